@@ -69,5 +69,5 @@
 //   - Where that cannot be done, as when two indexes begin alike, name the index by its order: see [query.NoSort].
 //   - Change a page of rows by ctid=ANY(ARRAY(SELECT ctid …)), and test the condition again in a hidden form.
 //
-// TestStatisticsKeepTheBounds in client/quorate checks this, with QUORATE_LONG=1.
+// TestStatisticsKeepTheBounds in actor/fleet/cli checks this, with QUORATE_LONG=1.
 package tables

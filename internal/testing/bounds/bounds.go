@@ -2,7 +2,7 @@
 // the tables, uses all of Quorate on them, and counts the rows that each statement reads and writes.
 // table.go states the bounds. It also pins the texts of those statements: see pin.go.
 //
-// The test itself is TestBounds in client/quorate, since no other package can run the commands.
+// The test itself is TestBounds in actor/fleet/cli, since no other package can run the commands.
 package bounds
 
 import (

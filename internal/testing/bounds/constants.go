@@ -14,9 +14,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// repository is the root of the module, seen from client/quorate.
+// repository is the root of the module, seen from actor/fleet/cli.
 const (
-	repository = "../.."
+	repository = "../../.."
 	module     = "github.com/quorate/quorate/"
 )
 

@@ -6,7 +6,7 @@
 // the rows of the same executions in the same way.
 //
 // The lines follow from the CLI's help. A new flag, or a new form of arguments, fails the test until lines_test.go has
-// examples for it. What is printed is left to the tests of client/quorate.
+// examples for it. What is printed is left to the tests of actor/fleet/cli.
 //
 // QUORATE_COMPARE=1d8a329..9717ccf chooses other releases. ../corrected.txt lists the differences that are meant.
 package commands

@@ -1,0 +1,335 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/internal/ops/selection"
+	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/store"
+)
+
+// each returns the command that applies an action to the executions that were named, or to those that the filters select.
+func each(a fleet.Action, done string) func(*call) error {
+	return func(c *call) error {
+		switch {
+		case len(c.args) > 0 && c.filtered():
+			return usageError("give ids or filters, not both")
+		case len(c.args) > 0:
+			return c.eachNamed(a, done)
+		case c.filtered():
+			return c.eachSelected(a, done)
+		}
+		return usagef(`%s what? Give ids, filters, or -all: see "quorate help %s"`, a, a)
+	}
+}
+
+// eachNamed checks every id before it changes anything.
+func (c *call) eachNamed(a fleet.Action, done string) error {
+	var found []store.Summary
+	var ids, unreadable, queued []string
+	var problems []error
+	for _, id := range c.args {
+		if slices.Contains(ids, id) {
+			continue
+		}
+		x, err := selection.ByIDFor(c, c.Fleet, id, a)
+		var refusal error
+		if err == nil {
+			refusal, err = x.Refusal(c, c.Fleet, a)
+		}
+		switch {
+		case errors.Is(err, store.ErrNotFound):
+			problems = append(problems, err)
+		case err != nil:
+			return err
+		case refusal != nil:
+			problems = append(problems, refusal)
+		case x.Unreadable != nil:
+			unreadable = append(unreadable, id)
+		case a == fleet.ActionDelete && x.Status == fleet.StatusQueued:
+			queued = append(queued, id)
+		}
+		ids, found = append(ids, id), append(found, x.Summary)
+	}
+	if err := errors.Join(problems...); err != nil && len(ids) > 1 {
+		return fmt.Errorf("nothing was changed:\n%w", err)
+	} else if err != nil {
+		return err
+	}
+	if len(unreadable) > 0 {
+		if err := c.confirm(fmt.Sprintf("The stored JSON of %s cannot be read. %s all the same?", strings.Join(unreadable, " "), capitalize(string(a)))); err != nil {
+			return err
+		}
+	}
+	if len(queued) > 0 {
+		if err := c.confirm(fmt.Sprintf("Work is queued for %s, and would never run. Delete all the same?", strings.Join(queued, " "))); err != nil {
+			return err
+		}
+	}
+	if warning := selection.Warning(a); warning != "" {
+		if err := c.confirm(fmt.Sprintf("%s\n%s %s?", warning, capitalize(string(a)), strings.Join(ids, " "))); err != nil {
+			return err
+		}
+	}
+	c.beginBulkChange(ids, oncall.IDs(found))
+	for one, err := range selection.Parts(c, found, 1, c.rate) {
+		i := c.audit.Changed
+		c.progress.show("%s: %d of %d", a, i, len(found))
+		if err == nil {
+			err = c.Do(c, a, one[0])
+		}
+		if err != nil && len(ids) > 1 {
+			return fmt.Errorf("%s %s: %w\n  changed: %q\n  not tried: %q", a, ids[i], err, ids[:i], ids[i+1:])
+		} else if err != nil {
+			return err
+		}
+		c.audit.Changed++
+	}
+	return c.done("%s: %s", done, strings.Join(ids, " "))
+}
+
+// eachSelected asks first, and leaves out the executions to which the action does not apply.
+func (c *call) eachSelected(a fleet.Action, done string) error {
+	q := c.query()
+	if c.definition == "" && !c.anyDefinition {
+		q = q.OnlyRuns()
+	}
+	targets, change, err := c.targetsOf(q, a)
+	if err != nil {
+		return err
+	}
+	if err := c.hintWaiting(q, a); err != nil {
+		return err
+	}
+	if a == fleet.ActionMend {
+		c.hintEarlierFailures()
+	}
+	verb := string(a)
+	if a == actionRetryStep {
+		verb = "retry"
+	}
+	return c.changeAll(targets, verb, selection.Warning(a), done, change)
+}
+
+// changeAll asks about the executions that the filters have selected, and changes them.
+func (c *call) changeAll(targets *selection.Targets, verb, warning, done string, change selection.Change[store.Summary]) error {
+	found := targets.Found
+	if targets.More {
+		c.note("Only the latest %s failed events were searched; there are more.", words.Thousands(searchedToChange))
+	}
+	for _, remark := range targets.Remarks("-status failed") {
+		c.note("%s", remark)
+	}
+	if targets.NoRuns.N > 0 {
+		c.note("Left out, since -state %s alone changes only runs of workflows that have begun: %s. To include them, add -definition NAME or -any-definition.",
+			c.state, words.Number(targets.NoRuns, "execution"))
+		if verb == string(fleet.ActionMend) && c.state == selection.State(fleet.JobFailed) {
+			c.note("The failed jobs among them would run again from their beginning.")
+		}
+	}
+	if len(found) == 0 {
+		return c.noneChanged(fmt.Sprintf("There is no such execution to %s.", verb))
+	}
+	if lines := targets.Troubles.Frequent(); len(lines) > 0 {
+		c.note("  %s", strings.Join(lines, "\n  "))
+	} else {
+		c.nameErrors(selection.ExecutionTexts(found))
+	}
+	question := fmt.Sprintf("%s\n%s %s%s?", warning, capitalize(verb), number(len(found), "execution"), c.rate.For(len(found)))
+	if err := c.confirm(strings.TrimSpace(question)); err != nil {
+		return err
+	}
+	c.beginBulkChange(c.args[:min(len(c.args), 1)], oncall.IDs(found)) // an event's kind, and never its data
+	changed, err := change.All(c, found, c.rate, c.progressOf(len(found)))
+	c.audit.Changed = changed
+	if err != nil {
+		return fmt.Errorf("%d of %d executions were changed: %w", changed, len(found), err)
+	}
+	if changed < len(found) {
+		c.note("Skipped, because they changed meanwhile: %s", number(len(found)-changed, "execution"))
+	}
+	return c.done("%s: %s", done, number(changed, "execution"))
+}
+
+func (c *call) progressOf(total int) func(int) {
+	show := func(n int) { c.progress.show("%s: %s of %s", c.name, words.Thousands(n), words.Thousands(total)) }
+	show(0)
+	return show
+}
+
+// nameErrors lists the texts that -error has matched, if there are others than its own.
+func (c *call) nameErrors(texts selection.Texts) {
+	if lines := texts.Lines(c.contains); len(lines) > 0 {
+		c.note("-contains matches these texts:\n  %s", strings.Join(lines, "\n  "))
+	} else if lines := texts.Lines(c.errorText); len(lines) > 0 && !c.exact {
+		c.note("-error matches these texts; -exact would match only its own:\n  %s", strings.Join(lines, "\n  "))
+	}
+}
+
+// purge deletes what finished long ago.
+func purge(c *call) error {
+	q := c.query()
+	if q.FinishedBefore.IsZero() {
+		return usageError("purge needs -finished TIME, as in -finished 30d")
+	}
+	if slices.Contains(q.Status, fleet.StatusQueued) {
+		return usageError("purge takes finished executions only. For queued ones, use delete -status queued")
+	}
+	if c.step != "" || c.state != "" {
+		return usagef("purge cannot search steps or states. Use: %s delete%s", c.self, c.sameFilters())
+	}
+	if c.contains != "" {
+		return usagef("purge cannot search errors. Use: %s delete%s", c.self, c.sameFilters())
+	}
+	if q.Refined() {
+		if err := c.checkPurgeByError(q); err != nil {
+			return err
+		}
+	}
+	total, err := q.Count(c, c.Fleet, 10_000)
+	if err != nil {
+		return err
+	}
+	oldJobs := oldJobsOf(q.ListQuery)
+	hasOldJobs, err := oldJobs.Exist(c, c.cleanupTables())
+	if err != nil {
+		return err
+	}
+	if total.N == 0 && !hasOldJobs {
+		return c.noneChanged("There is no such execution to purge.")
+	}
+	what := words.Number(total, "execution")
+	if hasOldJobs {
+		what += " and all earlier jobs"
+	}
+	if err := c.confirm(fmt.Sprintf("Permanently delete %s that finished before %s?", what, words.Stamp(q.FinishedBefore))); err != nil {
+		return err
+	}
+	c.beginBulkChange(nil, nil)
+	q.Limit = 2000 // each call goes through the backlog once
+	for n := 0; ; {
+		c.progress.show("purge: %s of %s", words.Thousands(n), words.Count(total))
+		removed, err := c.Store().Sync().Purge(c, q.ListQuery, 0)
+		c.audit.Changed += removed
+		n += removed
+		if err != nil {
+			return fmt.Errorf("after %d executions: %w", n, err)
+		}
+		if removed == 0 {
+			if n < total.N {
+				c.note("Some were kept, because they changed meanwhile, or an event will start them again.")
+				if q.Status != nil && !slices.Contains(q.Status, store.StatusFailed) {
+					c.note("Unless -status has failed, an id also stays if one of its earlier jobs has failed.")
+				}
+			}
+			if hasOldJobs {
+				return c.purgeOldJobs(oldJobs, n)
+			}
+			return c.done("Removed: %s", number(n, "execution"))
+		}
+	}
+}
+
+// checkPurgeByError refuses a purge that would delete more than q selects: the store purges by its
+// index, which ignores every number in an error.
+func (c *call) checkPurgeByError(q selection.Executions) error {
+	found, _, err := q.Find(c, c.Fleet, many)
+	if err != nil || len(found) == 0 {
+		return err
+	}
+	q.Limit = len(found)
+	indexed, err := c.Count(c, q.ListQuery)
+	if err != nil {
+		return err
+	}
+	if indexed.More {
+		return usagef("purge cannot tell this error from others that differ only in a number. Use: %s delete%s", c.self, c.sameFilters())
+	}
+	c.nameErrors(selection.ExecutionTexts(found))
+	return nil
+}
+
+// unknownDefinition says that the database knows no such definition, or returns "" if it does.
+func (c *call) unknownDefinition(name string) (string, error) {
+	all, err := c.Status(c)
+	var names []string
+	for _, s := range all {
+		names = append(names, s.DefinitionID)
+	}
+	if err != nil || slices.Contains(names, name) {
+		return "", err
+	}
+	return fmt.Sprintf("There is no definition %q here%s.", name, words.DidYouMean(name, names)), nil
+}
+
+// isKnown asks whether to continue with an unknown definition, whose name is most often mistyped.
+func (c *call) isKnown(definition, verb string) error {
+	unknown, err := c.unknownDefinition(definition)
+	if unknown == "" {
+		return err
+	}
+	if hasStray(definition) { // -yes would hide it
+		return usageError("nothing was changed: " + strayText(definition))
+	}
+	return c.confirm(unknown + " " + verb + " all the same?")
+}
+
+// hintDefinition explains an empty result by the name of its definition, if that is the cause.
+func (c *call) hintDefinition(name string) error {
+	if name == "" || name == record.SettingsID { // the fleet's settings exist, and are never listed
+		return nil
+	}
+	unknown, err := c.unknownDefinition(name)
+	if unknown != "" {
+		c.note("%s", unknown)
+	}
+	return err
+}
+
+// noneChanged reports that the filters have selected nothing to change.
+func (c *call) noneChanged(text string) error {
+	return errors.Join(c.done("%s", text), c.hintDefinition(c.definition), c.errIfStrayFilter())
+}
+
+// noneFound reports that the filters have selected nothing to show.
+func (c *call) noneFound(text string) error {
+	if !c.json {
+		fmt.Fprintln(c.out, text)
+	}
+	return errors.Join(c.hintDefinition(c.definition), c.errIfStrayFilter())
+}
+
+func pause(c *call) error {
+	if err := c.isKnown(c.args[0], "Pause it"); err != nil {
+		return err
+	}
+	c.beginChange(c.args, nil)
+	if err := c.Pause(c, c.args[0]); err != nil {
+		return err
+	}
+	c.audit.Changed++
+	return c.done("%s is paused in all processes within seconds, until: %s unpause %s", c.args[0], c.self, argument(c.args[0]))
+}
+
+func unpause(c *call) error {
+	if paused, err := c.Paused(c); err != nil {
+		return err
+	} else if !slices.Contains(paused, c.args[0]) {
+		if hasStray(c.args[0]) {
+			return fmt.Errorf("%w among the pauses: %s", errNoMatch, strayText(c.args[0]))
+		}
+		return errors.Join(c.done("%s was not paused.", c.args[0]), c.hintDefinition(c.args[0]))
+	}
+	c.beginChange(c.args, nil)
+	if err := c.Unpause(c, c.args[0]); err != nil {
+		return err
+	}
+	c.audit.Changed++
+	return c.done("%s goes on within seconds.", c.args[0])
+}

@@ -1,0 +1,41 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/ops/fanout"
+	"github.com/quorate/quorate/internal/ops/words"
+)
+
+// showChildren prints how many children have each status, and a few of them.
+func (c *call) showChildren(id string, in *fleet.Inspection) error {
+	family, err := fanout.Read(c, c.Fleet, id, in)
+	if err != nil || len(family.Rows) == 0 {
+		return err
+	}
+	fmt.Fprintln(c.out, "\nChildren:", family.Line())
+	if family.Partial {
+		fmt.Fprintln(c.out, " ", family.Remark())
+	}
+	tree(family.Rows).print(c.out)
+	if family.More {
+		fmt.Fprintf(c.out, "  … and more: %s list -parent %s\n", c.self, quote(id))
+	}
+	return nil
+}
+
+// tree returns a table of children, each with its own ones under it.
+func tree(rows []fanout.Row) *table {
+	t := newTable("  ", "ID", "DEFINITION", "STATUS", " MOVED", "OUTCOME OR ERROR")
+	for _, r := range rows {
+		branch := ""
+		if r.Depth > 0 {
+			branch = strings.Repeat("  ", r.Depth-1) + "└ "
+		}
+		t.add(branch+line(r.ID, idWidth), line(r.DefinitionID, 30), r.Standing.String(), words.Ago(r.MovedAt), errorLine(cmp.Or(r.Error, r.Outcome), 80))
+	}
+	return t
+}

@@ -1,0 +1,266 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/internal/ops/selection"
+	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+const (
+	// How many of the latest failed events are searched, for a list and for a change.
+	searchedToShow   = 10_000
+	searchedToChange = 1_000_000
+
+	eventsPerRequest = 500
+)
+
+func parked(c *call) error { return c.showFailed(true) }
+
+func retrying(c *call) error {
+	c.retrying = true
+	runs, err := c.retryingRuns()
+	if err != nil {
+		return err
+	}
+	if len(runs) == 0 {
+		return c.showFailed(true)
+	}
+	if err := c.showRetrying(runs); err != nil {
+		return err
+	}
+	return c.showFailed(false)
+}
+
+// showFailed shows events that have failed, or counts them by error. first tells that nothing was shown before.
+func (c *call) showFailed(first bool) error {
+	q := c.eventQuery()
+	q.Limit = max(searchedToShow, c.limit)
+	groups, more, err := c.Store().Sync().FailedEvents(c, q)
+	if err != nil {
+		return err
+	}
+	if more {
+		defer c.note("Only the latest %s events were searched; there are more. Add -limit all.", words.Thousands(q.Limit))
+	}
+	if !first && len(groups) > 0 && !c.json {
+		fmt.Fprintln(c.out)
+	}
+	switch {
+	case len(groups) == 0 && !first:
+		return nil
+	case len(groups) == 0:
+		return c.noneFound("There is no such event.")
+	case c.by != "":
+		return c.showGroups(firstGroups(c, groups))
+	}
+	seqs := selection.Seqs(groups)
+	t := newTable("", " SEQ", "DEFINITION", "EXECUTION", "KIND", " WAITS SINCE", " FAILED", "LAST ERROR")
+	for part := range slices.Chunk(seqs[:min(c.limit, len(seqs))], eventsPerRequest) {
+		entries, err := c.Store().Inbox(c, store.InboxQuery{Parked: !c.retrying, Seqs: part, Limit: len(part)}).Await(c)
+		if err != nil {
+			return err
+		}
+		if c.json {
+			if err := printEach(c, entriesJSON(entries)); err != nil {
+				return err
+			}
+			continue
+		}
+		for _, e := range entries {
+			t.add(fmt.Sprint(e.Seq), line(e.DefinitionID, 30), line(e.ExecutionID, idWidth), line(words.Kind(&e), 30), words.Ago(words.WaitsSince(&e)), fmt.Sprint(e.Attempts), errorLine(e.Error, 80))
+		}
+	}
+	if !c.json {
+		t.print(c.out)
+	}
+	if len(seqs) > c.limit {
+		c.footer("These are the first %d of %s: add -limit all. To group them: %s %s -by error%s", c.limit, words.Count(store.Count{N: len(seqs), More: more}), c.self, c.name, c.sameFilters())
+	}
+	return nil
+}
+
+func (c *call) showGroups(groups []store.FailedGroup) error {
+	if c.json {
+		return printEach(c, groups)
+	}
+	t := newTable("", " EVENTS", "DEFINITION", "LATEST ERROR")
+	for _, g := range groups {
+		t.add(fmt.Sprint(len(g.Seqs)), line(g.DefinitionID, 30), line(g.Error, 120))
+	}
+	t.print(c.out)
+	first, text := groups[0], selection.ErrorFilter(groups[0])
+	if c.exact {
+		text = c.errorText
+	}
+	filter := " -definition " + quote(first.DefinitionID) + " -error " + quote(text) + c.sameFilters("definition", "error")
+	if first.DefinitionID == "" { // another service's row, which no filter can name
+		filter = " " + strings.Trim(fmt.Sprint(first.Seqs), "[]")
+	}
+	eventFilter := filter
+	if c.retrying {
+		eventFilter = " -retrying" + filter
+	}
+	if isStray(first.Error) {
+		c.footer("To remove the first ones: %s discard%s", c.self, eventFilter)
+		return nil
+	}
+	latest, err := c.Store().Inbox(c, store.InboxQuery{Parked: !c.retrying, Seqs: first.Seqs[:1], Limit: 1}).Await(c)
+	if err != nil {
+		return err
+	}
+	if len(latest) > 0 {
+		id := latest[0].ExecutionID
+		if x, _ := c.Store().Load(c, id).Await(c); selection.Clashes(&latest[0], x) { // only for a better hint
+			c.footer("Trying the first ones again will not help. See: %s show %s", c.self, argument(id))
+			return nil
+		}
+	}
+	canMend, err := c.canMend(first, latest)
+	if err != nil {
+		return err
+	}
+	if canMend {
+		c.footer("To try the first ones again: %s mend%s", c.self, filter)
+	} else {
+		c.footer("To try the first ones again: %s replay%s", c.self, eventFilter)
+	}
+	return nil
+}
+
+// canMend reports whether mend takes the filters of a group, and would try its latest event again.
+func (c *call) canMend(g store.FailedGroup, latest []store.InboxEntry) (bool, error) {
+	hasOnlyEventFilter := g.DefinitionID == "" || c.exec != ""
+	if hasOnlyEventFilter || len(latest) == 0 {
+		return false, nil
+	}
+	mended, err := selection.MendedEvents(c, c.Fleet, g.DefinitionID, latest[0].ExecutionID)
+	return slices.Contains(mended, latest[0].Seq), err
+}
+
+// printLongError prints the first error of which a table shows only a line, such as a panic with its stack.
+func (c *call) printLongError(entries []store.InboxEntry) {
+	for _, e := range entries {
+		if text := strings.TrimSpace(inboxrow.Readable(e.Error)); strings.Contains(text, "\n") {
+			fmt.Fprintf(c.out, "\nThe error of event %d\n  %s\n", e.Seq, strings.NewReplacer("\r\n", "\n  ", "\n", "\n  ").Replace(text))
+			return
+		}
+	}
+}
+
+// entriesJSON returns entries for printing. An event that cannot be decoded is null, and Err says why.
+func entriesJSON(entries []store.InboxEntry) (out []any) {
+	type unreadable struct {
+		store.InboxEntry
+		Event *store.Event
+	}
+	if entries != nil {
+		out = make([]any, len(entries))
+	}
+	for i, e := range entries {
+		out[i] = e
+		if e.Event.ID == "" {
+			out[i] = unreadable{InboxEntry: e}
+		}
+	}
+	return out
+}
+
+func replay(c *call) error  { return c.eachFailed("To be handled again", c.Replay) }
+func discard(c *call) error { return c.eachFailed("Removed", c.Discard) }
+
+// eachFailed calls do with the events that were named, or with those that the filters select.
+func (c *call) eachFailed(done string, do func(context.Context, ...int64) error) error {
+	var seqs []int64
+	var err error
+	switch {
+	case len(c.args) > 0 && c.filtered():
+		return usageError("give sequence numbers or filters, not both")
+	case len(c.args) > 0:
+		seqs, err = c.namedEvents()
+	case c.filtered():
+		seqs, err = c.selectedEvents()
+	default:
+		return usagef(`%s what? Give the sequence numbers that "quorate parked" shows, filters, or -all`, c.name)
+	}
+	switch {
+	case err != nil:
+		return err
+	case len(seqs) == 0 && c.retrying:
+		return c.noneChanged("No such event is tried again.")
+	case len(seqs) == 0:
+		return c.noneChanged("No such event is parked.")
+	}
+	ids, err := oncall.Receivers(c, c.Store().Sync(), seqs)
+	if err != nil {
+		return err
+	}
+	c.cutsExecutions = len(seqs) > mostNamed
+	c.beginBulkChange(c.args, ids)
+	n, err := selection.OnEvents(do).All(c, seqs, c.rate, c.progressOf(len(seqs)))
+	c.audit.Changed = n
+	if err != nil {
+		return fmt.Errorf("after %d of %d events: %w", n, len(seqs), err)
+	}
+	return c.done("%s: %s", done, number(n, "event"))
+}
+
+// namedEvents returns the sequence numbers in the arguments, if all of these events exist.
+func (c *call) namedEvents() ([]int64, error) {
+	var seqs []int64
+	for _, arg := range c.args {
+		// "1,024" may be one number or two, so only a trailing comma is accepted.
+		seq, err := strconv.ParseInt(strings.TrimSuffix(strings.TrimSpace(arg), ","), 10, 64)
+		if err != nil {
+			if j, _ := c.Journal(c, arg, 0); j != nil && c.name == "replay" { // only for a better hint
+				return nil, usagef("%q is the run of a workflow, not a sequence number. Use: %s mend %s", arg, c.self, argument(arg))
+			}
+			return nil, usagef(`%q is not a sequence number: "quorate parked" shows them; to select by id, use -execution`, withoutPassword(arg))
+		}
+		seqs = append(seqs, seq)
+	}
+	slices.Sort(seqs)
+	seqs = slices.Compact(seqs)
+	found := make(map[int64]bool)
+	for part := range slices.Chunk(seqs, eventsPerRequest) {
+		for _, parked := range []bool{false, true} {
+			entries, err := c.Store().Inbox(c, store.InboxQuery{Parked: parked, Seqs: part, Limit: len(part)}).Await(c)
+			if err != nil {
+				return nil, err
+			}
+			for _, e := range entries {
+				if c.retrying && (parked || e.RetryAt.IsZero()) {
+					return nil, fmt.Errorf("nothing was changed: event %d does not wait for a retry", e.Seq)
+				}
+				found[e.Seq] = true
+			}
+		}
+	}
+	if len(found) < len(seqs) {
+		return nil, fmt.Errorf("nothing was changed: these events do not wait any more: %v", slices.DeleteFunc(seqs, func(seq int64) bool { return found[seq] }))
+	}
+	return seqs, nil
+}
+
+// selectedEvents returns the events that the filters select, after a confirmation.
+func (c *call) selectedEvents() ([]int64, error) {
+	q := c.eventQuery()
+	q.Limit, q.ByText = searchedToChange, q.Error+q.Contains != ""
+	groups, more, err := c.Store().Sync().FailedEvents(c, q)
+	if more {
+		c.note("Only the latest %s events were searched; there are more.", words.Thousands(q.Limit))
+	}
+	if err != nil || len(groups) == 0 {
+		return nil, err
+	}
+	c.nameErrors(selection.EventTexts(groups))
+	seqs := selection.Seqs(groups)
+	return seqs, c.confirm(fmt.Sprintf("%s %s%s?", capitalize(c.name), number(len(seqs), "event"), c.rate.For(len(seqs))))
+}

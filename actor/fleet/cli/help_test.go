@@ -1,0 +1,34 @@
+package cli
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestHelpDescribesEachCommandOnce(t *testing.T) {
+	overview := do(t, "", "", 0, "help")
+	more := do(t, "", "", 0, "help", "more")
+	for _, k := range commands {
+		if n := strings.Count(overview+more, " "+k.does+"\n"); n != 1 {
+			t.Errorf("the help describes %s %d times", k.name, n)
+		}
+		words := strings.Fields(strings.ReplaceAll(overview, ",", ""))
+		if !slices.Contains(words, k.name) {
+			t.Errorf("the overview does not name %s", k.name)
+		}
+	}
+}
+
+func TestHelpTeachesOneWayToRetryAndOneToRemove(t *testing.T) {
+	overview := do(t, "", "", 0, "help")
+	var described []string
+	for _, name := range []string{"mend", "replay", "retry", "retry-step", "resume", "restart", "discard", "delete", "purge", "erase"} {
+		if strings.Contains(overview, "\n  "+name+" ") {
+			described = append(described, name)
+		}
+	}
+	if want := []string{"mend", "delete"}; !slices.Equal(described, want) {
+		t.Errorf("the overview describes %v, want %v", described, want)
+	}
+}

@@ -1,0 +1,492 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/internal/ops/selection"
+	"github.com/quorate/quorate/internal/ops/timeline"
+	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// status shows how each definition stands, and what to look at first.
+func status(c *call) error {
+	all, err := c.Status(c)
+	if err != nil {
+		return err
+	}
+	wantsAlarm := c.isGiven("late")
+	tolerated := time.Minute
+	if wantsAlarm {
+		tolerated = c.late
+	}
+	isLate := slices.ContainsFunc(all, func(s fleet.Status) bool { return s.Late() > tolerated })
+	if c.json {
+		if err := printEach(c, all); err != nil {
+			return err
+		}
+	} else {
+		resting, err := oncall.CountResting(c, c.Fleet)
+		if err != nil {
+			return err
+		}
+		if err := addEarlierFailures(c, c.Fleet, all); err != nil {
+			return err
+		}
+		printStatus(c.out, c.self, all, resting, tolerated)
+	}
+	if wantsAlarm && isLate {
+		return errAlarm
+	}
+	return nil
+}
+
+func printStatus(out io.Writer, self string, all []fleet.Status, resting store.Count, late time.Duration) {
+	if len(all) == 0 {
+		fmt.Fprintln(out, "There is nothing yet: no execution, no event, and no process that runs a fleet.")
+		return
+	}
+	if resting.N > 0 {
+		defer fmt.Fprintf(out, "\nNot moved for a day: %s. See: %s steps, or %s list -idle 1d\n", words.Number(resting, "execution"), self, self)
+	}
+	t := newTable("", "DEFINITION", " LATE", " DUE", " RETRYING", " PARKED", " DELAYED", " RUNNING", " FAILED", "RUN BY")
+	jobs := newJobTable()
+	var notes [4]table // the most urgent first
+	harmless := 0      // of them
+	for _, s := range all {
+		runBy := "nobody"
+		switch {
+		case s.Paused:
+			runBy = "paused"
+		case s.Processes == 1:
+			runBy = "1 process"
+		case s.Processes > 1:
+			runBy = fmt.Sprintf("%d processes", s.Processes)
+		}
+		if s.Processes > 0 && s.Slots < store.Slots {
+			runBy += fmt.Sprintf(", %d%% of it", 100*s.Slots/store.Slots)
+		}
+		lateness := "-"
+		if s.Late() >= time.Second {
+			lateness = words.Short(s.Late())
+		}
+		name := line(s.DefinitionID, 30)
+		if s.Jobs != nil {
+			jobs.add(slices.Concat([]string{name, lateness}, jobCells(&s), []string{runBy})...)
+		} else {
+			t.add(name, lateness, words.Count(s.Due), words.Count(s.Retrying), words.Count(s.Parked), words.Count(s.Delayed), words.Count(s.Running), words.Count(s.Failed), runBy)
+		}
+
+		switch why, detail := s.Stuck(late); {
+		case why == "":
+		case s.Paused:
+			notes[1].add(name, why, self+" unpause "+argument(s.DefinitionID))
+		case s.Full:
+			notes[0].add(name, why, "make room on its disk")
+		case s.Processes == 0:
+			notes[0].add(name, why, "start one that defines it")
+		case oncall.HasHungHandler(&s):
+			advice := self + " mend -definition " + quote(s.DefinitionID)
+			if s.Limited != "" {
+				advice = "restart its process: hung handlers keep their permits"
+			}
+			notes[0].add(name, why, advice)
+			notes[0].add("", line(detail, 300))
+		case s.Limited != "":
+			notes[0].add(name, why, self+" limits -definition "+quote(s.DefinitionID))
+			notes[0].add("", line(detail, 300))
+		case s.DueExecution != "":
+			notes[0].add(name, why, self+" show "+argument(s.DueExecution))
+		default:
+			notes[0].add(name, why, self+" list -definition "+quote(s.DefinitionID)+" -idle 1m")
+		}
+		for i, step := range s.FailingSteps.All()[:min(len(s.FailingSteps.All()), 4)] {
+			if i == 3 {
+				notes[1].add(name, "more steps fail", self+" steps -definition "+quote(s.DefinitionID))
+				break
+			}
+			state := string(oncall.StateOf(step))
+			notes[1].add(name, fmt.Sprintf("%s %s at %s %s", words.Number(step.Runs, "run"), state, line(step.Step, 30), oncall.Outlook(step)),
+				self+" list -definition "+quote(s.DefinitionID)+" -step "+quote(step.Step)+" -state "+state)
+			notes[1].add("", errorLine(step.Error, 120))
+		}
+		if runs := oncall.RetryingRuns(&s); s.Retrying.N > runs {
+			notes[3].add(name, words.Number(store.Count{N: s.Retrying.N - runs, More: s.Retrying.More}, countedAs(&s, s.Retrying, fleet.JobRetrying, "event"))+" retrying", self+" retrying -by error -definition "+quote(s.DefinitionID))
+		}
+		if s.Parked.N > 0 {
+			notes[1].add(name, words.Number(s.Parked, countedAs(&s, s.Parked, fleet.JobParked, "event"))+" parked", self+" parked -by error -definition "+quote(s.DefinitionID))
+		}
+		if s.Suspended.N > 0 {
+			notes[2].add(name, words.Number(s.Suspended, "execution")+" suspended", self+" list -status suspended -definition "+quote(s.DefinitionID))
+		}
+		if s.Failed.N > 0 {
+			to, what := &notes[2], words.Number(s.Failed, countedAs(&s, s.Failed, fleet.JobFailed, "execution"))+" failed"
+			if s.OftenFails() {
+				to, what = &notes[1], what+"; "+oncall.FailureShare(&s)
+			} else {
+				harmless++
+			}
+			command := " list -by error -status failed"
+			if s.Jobs != nil {
+				command = " jobs -state failed"
+			}
+			to.add(name, what, self+command+" -definition "+quote(s.DefinitionID))
+		}
+	}
+	for _, counts := range []*table{jobs, t} {
+		if len(counts.rows) > 1 {
+			counts.print(out)
+			fmt.Fprintln(out)
+		}
+	}
+	var first, remarks table
+	for _, f := range oncall.Cleanup(all) {
+		to := &remarks
+		if f.Alarm {
+			to = &notes[1]
+		}
+		to.add(line(f.Subject, 30), line(f.What, 100), line(f.Advice, 100))
+	}
+	if len(remarks.rows) > 0 {
+		defer func() { fmt.Fprintln(out); remarks.print(out) }()
+	}
+	for _, urgency := range notes {
+		first.rows = append(first.rows, urgency.rows...)
+	}
+	const most = 20
+	n := len(first.rows)
+	if n == 0 {
+		verdict := "All is well: nothing is late or has failed."
+		if slices.ContainsFunc(all, func(s fleet.Status) bool { return s.Late() >= time.Second }) {
+			verdict = fmt.Sprintf("Nothing has failed, and nothing is late by more than %s.", words.Short(late))
+		} else if resting.N > 0 {
+			verdict = "Nothing is late or has failed."
+		}
+		fmt.Fprintln(out, verdict)
+		return
+	}
+	if n == harmless {
+		fmt.Fprint(out, "Nothing is stuck, and few executions have failed lately.\n\n")
+	}
+	first.rows = first.rows[:min(n, most)]
+	first.print(out)
+	if n > most {
+		fmt.Fprintf(out, "… and %d less urgent ones\n", n-most)
+	}
+}
+
+// listed is an execution as list prints it in JSON.
+type listed struct {
+	store.Summary
+	State string `json:",omitempty"`
+}
+
+// list shows executions, or counts them by error.
+func list(c *call) error {
+	q := c.query()
+	c.hintEarlierFailures()
+	if c.by != "" {
+		return countErrors(c, q)
+	}
+	t := newTable("", "ID", "DEFINITION", "STATUS", "STEP", " MOVED", "OUTCOME OR ERROR")
+	shown, steps, missing := 0, false, ""
+	add := func(by selection.Executions, items []store.Summary) error {
+		standings, err := by.Standings(c, c.Fleet, items)
+		if err != nil {
+			return err
+		}
+		for _, it := range items {
+			if c.json {
+				if err := c.print(listed{it, standings[it.ID].State()}); err != nil {
+					return err
+				}
+				continue
+			}
+			t.add(line(it.ID, idWidth), line(it.DefinitionID, 30), standings[it.ID].String(), line(standings[it.ID].Step(), 60), words.Ago(it.MovedAt),
+				errorLine(cmp.Or(standings[it.ID].At.Error, it.Error, it.Outcome), 80))
+		}
+		steps = steps || selection.HaveSteps(standings)
+		shown += len(items)
+		return nil
+	}
+	stored, more := q.WithQueued(), true
+	for more && shown < c.limit {
+		stored.Limit = stored.PageSize()
+		if !stored.Refined() {
+			stored.Limit = min(stored.Limit, c.limit-shown)
+		}
+		page, remark, err := stored.Glance(c, c.Fleet, max(1000, c.limit))
+		if err != nil {
+			return err
+		}
+		missing = cmp.Or(missing, remark)
+		items := page.Items[:min(len(page.Items), c.limit-shown)]
+		if err := add(stored, items); err != nil {
+			return err
+		}
+		stored.Cursor, more = page.Next, page.Next != "" || len(items) < len(page.Items)
+	}
+	if !more {
+		var err error
+		if more, err = c.listWaiting(q, c.limit-shown, add); err != nil {
+			return err
+		}
+	}
+	if missing != "" {
+		defer c.note("%s Add -limit all.", missing)
+	}
+	if shown == 0 {
+		return c.noneFound("There is no such execution.")
+	}
+	if !steps {
+		t.dropColumn(3)
+	}
+	if !c.json {
+		t.print(c.out)
+	}
+	if more {
+		c.footer("These are the first %d: add filters, or -limit %d.", shown, 10*c.limit)
+	}
+	return nil
+}
+
+func countErrors(c *call, q selection.Executions) error {
+	counts, cut, err := c.errorCounts(q)
+	if err != nil {
+		return err
+	}
+	if cut {
+		defer c.noteJobsNotSearched()
+	}
+	if len(counts) == 0 {
+		return c.noneFound(c.whereElseErrorsAre())
+	}
+	counts = firstGroups(c, counts)
+	if c.json {
+		return printEach(c, counts)
+	}
+	t := newTable("", " EXECUTIONS", "ERROR")
+	for _, n := range counts {
+		t.add(words.Count(n.Count), errorLine(n.Error, 120))
+	}
+	t.print(c.out)
+	c.footer("To see them: %s list%s -error %s", c.self, c.sameFilters("error"), quote(cmp.Or(q.Error, counts[0].Error)))
+	return nil
+}
+
+// whereElseErrorsAre is the text for a count without errors. The error of a handler is with its
+// event, so such a count does not mean that all is well.
+func (c *call) whereElseErrorsAre() string {
+	flags := "-by error"
+	if c.definition != "" {
+		flags += " -definition " + quote(c.definition)
+	}
+	return "No such execution has an error of its own, but events may be parked or retrying. See:\n" +
+		"  " + c.self + " parked " + flags + "\n" +
+		"  " + c.self + " retrying " + flags
+}
+
+// show shows one execution.
+func show(c *call) error {
+	id := c.args[0]
+	in, err := c.Inspect(c, id)
+	if bad, ok := errors.AsType[*store.InvalidDataError](err); ok && bad.ID == id {
+		return fmt.Errorf("%w\n  → repair its row in the table executions, or: %s delete %s", err, c.self, argument(id))
+	}
+	if errors.Is(err, store.ErrNotFound) {
+		return c.showOutlived(id, err)
+	}
+	if err != nil {
+		return err
+	}
+	var earlier earlierJobs
+	if in.Job != nil {
+		if earlier, err = c.readEarlier(id, in.Job); err != nil {
+			return err
+		}
+	}
+	if err := c.limitJournal(in); err != nil {
+		return err
+	}
+	h, err := c.readHistory(id)
+	if err != nil {
+		return err
+	}
+	if c.json {
+		if h.timeline.Omitted > 0 || h.moreChanges {
+			c.note("Earlier events or changes are left out: add -limit all.")
+		}
+		if earlier.more {
+			c.note("Earlier jobs are left out: add -limit all.")
+		}
+		if in.Journal != nil && in.Journal.Omitted > 0 {
+			c.note("Some steps are left out: add -limit all.")
+		}
+		return c.print(struct {
+			*fleet.Inspection
+			Waiting  []any
+			Labels   map[string]string `json:",omitempty"`
+			Timeline []timeline.Row    `json:",omitempty"`
+			Changes  []oncall.Change   `json:",omitempty"`
+			Earlier  []fleet.JobInfo   `json:",omitempty"`
+		}{in, entriesJSON(in.Waiting), h.labels, h.timeline.Rows, h.changes, earlier.jobs})
+	}
+	standing := selection.StandingOf(in)
+	x := in.Execution
+	if standing.Status == fleet.StatusQueued {
+		c.printStanding(in.Definition.DefinitionID, id, standing)
+		fmt.Fprintln(c.out)
+		if x != nil && x.Status.Finished() {
+			fmt.Fprintf(c.out, "The run before it is %s; the state and history below are that run's.\n", statusName(x.Status))
+		}
+	} else if x != nil {
+		c.printStanding(x.DefinitionID, id, standing)
+		if !x.CreatedAt.IsZero() {
+			fmt.Fprintf(c.out, ", created %s (%s)", words.Stamp(x.CreatedAt), words.Ago(x.CreatedAt))
+		}
+		fmt.Fprintf(c.out, ", %s\n", number(int(x.Version), "commit"))
+		if x.ParentID != "" {
+			fmt.Fprintf(c.out, "Its parent: %s show %s\n", c.self, argument(x.ParentID))
+		}
+	} else {
+		fmt.Fprintf(c.out, "%s %s: not there yet\n", in.Waiting[0].DefinitionID, line(id, idWidth))
+	}
+	fmt.Fprintln(c.out, line(in.Why, 500))
+	if err := c.suggest(id, in); err != nil {
+		return err
+	}
+	c.explainClash(id, in)
+	c.showJob(id, in.Job)
+	c.printJournal(in.Journal)
+	if len(in.Waiting) > 0 {
+		mended, err := c.mendedEvents(id, in)
+		if err != nil {
+			return err
+		}
+		fmt.Fprintln(c.out, "\nWaiting")
+		t := newTable("  ", " SEQ", "KIND", "DUE", " FAILED", "NEXT TRY", "LAST ERROR")
+		for _, e := range in.Waiting[:min(len(in.Waiting), 50)] {
+			due, next := "now", words.Ago(e.RetryAt)
+			if e.At.After(time.Now()) {
+				due = words.Ago(e.At)
+			}
+			if e.Parked {
+				due, next = "parked", c.cureOf(&e, in, mended)
+			}
+			t.add(fmt.Sprint(e.Seq), line(words.Kind(&e), 30), due, fmt.Sprint(e.Attempts), next, errorLine(inboxrow.Readable(e.Error), 100))
+		}
+		t.print(c.out)
+		if n := len(in.Waiting); n > 50 {
+			fmt.Fprintf(c.out, "  … and %d more\n", n-50)
+		}
+		c.printLongError(in.Waiting)
+	}
+	if len(in.Replies) > 0 {
+		fmt.Fprintln(c.out, "\nReplies (up to 10)")
+		t := newTable("  ", "CALL", "EXPIRES", "REPLY")
+		for _, r := range in.Replies {
+			t.add(line(r.CallID, 32), words.Ago(r.Expires), line(r.Data.Raw(), 80))
+		}
+		t.print(c.out)
+	}
+	c.showCheckpoints(in)
+	c.showStream(in)
+	if err := c.showChildren(id, in); err != nil {
+		return err
+	}
+	c.showEarlier(id, earlier, mustWaitForLaterJob(in))
+	c.printHistory(id, h)
+	c.printPairs("Labels", h.labels)
+	c.printPairs("Carried values", record.ValuesFor(in.Execution, in.Waiting))
+	if x := in.Execution; x != nil {
+		c.showState(id, x)
+	}
+	return nil
+}
+
+func (c *call) printStanding(definition, id string, s selection.Standing) {
+	fmt.Fprintf(c.out, "%s %s: ", definition, line(id, idWidth))
+	paint(c.out, styleOfState(s.String()), s.String())
+}
+
+// mendedEvents returns the events that a mend would try again. It reads nothing unless one is parked.
+func (c *call) mendedEvents(id string, in *fleet.Inspection) ([]int64, error) {
+	if !slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return e.Parked }) {
+		return nil, nil
+	}
+	return selection.MendedEvents(c, c.Fleet, in.Definition.DefinitionID, id)
+}
+
+// cureOf says what to do about a parked event. It names replay only for those that a mend leaves alone.
+func (c *call) cureOf(e *store.InboxEntry, in *fleet.Inspection, mended []int64) string {
+	x := in.Execution
+	isMended := slices.Contains(mended, e.Seq)
+	isUseless := isStray(e.Error) || e.Err != nil
+	hasEnded := x != nil && record.PhaseOf(x) == record.Finished && x.DefinitionID == e.DefinitionID
+	comesTooLate := hasEnded && !isMended
+	switch {
+	case selection.Clashes(e, x):
+		return "not at this id"
+	case isUseless || comesTooLate:
+		return fmt.Sprint(c.self, " discard ", e.Seq)
+	case isMended:
+		return "after a mend"
+	}
+	return fmt.Sprint(c.self, " replay ", e.Seq)
+}
+
+// isStray reports whether an event was parked because it has no execution.
+func isStray(errorText string) bool { return record.ReasonIn(errorText) == record.Stray }
+
+// trace shows the steps that an execution has taken.
+func trace(c *call) error {
+	steps, unreadable := c.Store().ReadTrace(c, c.args[0]).Await(c) // those that can be read come beside the error
+	for _, step := range steps {
+		var err error
+		if c.json {
+			err = c.print(step)
+		} else {
+			_, err = fmt.Fprintf(c.out, "%6d  %s\n", step.Index, step.Entry.Raw())
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if unreadable != nil {
+		return unreadable
+	}
+	if len(steps) > 0 {
+		return nil
+	}
+	return c.explainEmptyTrace(c.args[0])
+}
+
+// explainEmptyTrace tells an execution without steps from a mistyped id.
+func (c *call) explainEmptyTrace(id string) error {
+	_, err := c.Store().Load(c, id).Await(c)
+	if errors.Is(err, store.ErrNotFound) {
+		if _, err := c.Inspect(c, id); err != nil {
+			return err
+		}
+		if !c.json { // The exit codes of both forms were released.
+			return fmt.Errorf("%w: %q has not begun, so it has no trace yet", errNoMatch, id)
+		}
+		return nil
+	}
+	if c.json && errors.Is(err, store.ErrInvalidData) { // Its trace was read, and is empty.
+		return nil
+	}
+	if err == nil && !c.json {
+		fmt.Fprintln(c.out, "It has no trace: fleet.WithTrace records one.")
+	}
+	return err
+}

@@ -1,0 +1,94 @@
+package cli
+
+import (
+	"errors"
+	"io"
+	"io/fs"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/ops/schemafiles"
+	"github.com/quorate/quorate/internal/sql/migration"
+	"github.com/quorate/quorate/store"
+)
+
+// migrate creates or upgrades all tables. With -down it returns them to the format of the previous release.
+func migrate(c *call) error {
+	if c.db == "" {
+		return errWhichDatabase
+	}
+	a, change, done := creating, store.Migrate, "The tables are up to date."
+	if c.down {
+		a, change, done = writing, store.MigrateDown, "Release "+migration.PreviousNumber+" can open the tables."
+	}
+	source, err := c.loggingSourceOf(c.db, a, c.warnings())
+	if err != nil {
+		return err
+	}
+	eng, err := source(c)
+	if c.down && errors.Is(err, fs.ErrNotExist) {
+		return noDatabase(c.db)
+	}
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(change(c, eng), eng.Close()); err != nil {
+		return err
+	}
+	return c.done("%s", done)
+}
+
+// printSchema prints the SQL that creates all tables. With -tool it writes migration files instead.
+func printSchema(c *call) error {
+	name := strings.ToLower(c.args[0])
+	switch name {
+	case "postgresql", "pg":
+		name = "postgres"
+	case "sqlite3":
+		name = "sqlite"
+	}
+	if c.tool != "" || len(c.args) > 1 {
+		return addMigrationFiles(c, name)
+	}
+	script, err := store.SchemaSQL(name)
+	if err != nil {
+		return err
+	}
+	if c.json {
+		return c.print(map[string]string{"engine": name, "sql": script})
+	}
+	_, err = io.WriteString(afterProgress{c.progress, c.stdout}, script) // c.out would replace its tabs
+	return err
+}
+
+// addMigrationFiles adds to a folder the files for a migration tool that it lacks.
+func addMigrationFiles(c *call, engineName string) error {
+	tool := schemafiles.Tool(c.tool)
+	switch {
+	case !slices.Contains(schemafiles.Tools, tool):
+		return usagef("to write files into a folder, give -tool goose, golang-migrate or atlas")
+	case len(c.args) < 2:
+		return usagef("-tool needs the folder of the migrations: %s schema -tool %s postgres FOLDER", c.self, tool)
+	case engineName != "postgres":
+		return usagef(`migration files are for postgres only: on other engines use "quorate migrate"`)
+	}
+	storeSchema := hidden.Of(new(store.Store)).PostgresSchema
+	report, err := schemafiles.Add(storeSchema, c.args[1], tool, time.Now())
+	for _, path := range report.Different {
+		c.note("%s differs from what this release would write. It was left as it is.", path)
+	}
+	for _, path := range report.Added {
+		err = errors.Join(err, c.done("Added %s", path))
+	}
+	switch {
+	case err != nil:
+		return err
+	case len(report.Added) == 0:
+		return c.done("No file is missing.")
+	case tool == schemafiles.Atlas:
+		c.note(`Now run "atlas migrate hash".`)
+	}
+	return nil
+}

@@ -1,0 +1,136 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/ops/selection"
+	"github.com/quorate/quorate/store"
+)
+
+// send sends an event.
+func send(c *call) error {
+	switch {
+	case c.filtered():
+		return sendToSelected(c)
+	case len(c.args) < 3:
+		return usageError(`send needs DEFINITION ID KIND [JSON], or filters and KIND [JSON]: see "quorate help send"`)
+	}
+	definition, id, kind := c.args[0], c.args[1], c.args[2]
+	if hasStray(kind) {
+		return errStraySend(kind)
+	}
+	data, err := c.eventData(c.args[3:])
+	if err != nil {
+		return err
+	}
+	if err := c.checkReceiver(definition, id); err != nil {
+		return err
+	}
+	c.progress.show("sending")
+	c.beginChange(c.args[:3], []string{id})
+	if _, err := c.Send(c, definition, id, kind, data, c.sendOptions...).Await(c); err != nil {
+		return err
+	}
+	c.audit.Changed++
+	return c.done("Sent %s to %s %s.", kind, definition, id)
+}
+
+func sendToSelected(c *call) error {
+	switch {
+	case len(c.args) == 0 || len(c.args) > 2:
+		return usageError("with filters, send takes KIND [JSON]")
+	case c.definition == "":
+		return usageError("with filters, send needs -definition, since a kind of event belongs to one")
+	case len(c.args) == 2 && c.args[1] == "-" && !c.yes:
+		return usageError("standard input cannot bring both the data and your answer: add -yes")
+	case hasStray(c.args[0]):
+		return errStraySend(c.args[0])
+	}
+	data, err := c.eventData(c.args[1:])
+	if err != nil {
+		return err
+	}
+	targets, err := c.query().Targets(c, c.Fleet, fleet.ActionCancel, many) // those that have not ended
+	if err != nil {
+		return err
+	}
+	kind := c.args[0]
+	return c.changeAll(targets, "send "+kind+" to", "", "Sent "+kind, c.query().Sending(c.Fleet, kind, data, c.sendOptions...))
+}
+
+// maxInput bounds what is read from standard input. It is above the store's limit for an event, to
+// leave room for indentation.
+const maxInput = 64 << 20
+
+// eventData returns the JSON value in the argument behind the kind, if there is one, or for "-" the one on standard input.
+func (c *call) eventData(rest []string) (store.Object, error) {
+	if len(rest) == 0 {
+		return store.Object{}, nil
+	}
+	text := rest[0]
+	if text == "-" {
+		c.progress.hide()
+		// Windows tools write a byte order mark, and PowerShell writes UTF-16.
+		in := transform.NewReader(c.in, unicode.BOMOverride(transform.Nop))
+		input, err := interruptible(c, func() ([]byte, error) { return io.ReadAll(io.LimitReader(in, maxInput+1)) })
+		switch text = string(input); {
+		case err != nil:
+			return store.Object{}, fmt.Errorf("read standard input: %w", err)
+		case len(input) > maxInput:
+			return store.Object{}, usagef("standard input is larger than %d MiB", maxInput>>20)
+		case strings.TrimSpace(text) == "":
+			return store.Object{}, usageError("standard input is empty: leave out the - to send an event without data")
+		}
+	}
+	object, err := selection.ParseData(text)
+	if err != nil {
+		return object, usageError(err.Error())
+	}
+	return object, nil
+}
+
+// checkReceiver refuses an event that no handler would get, and asks about one that looks like a mistake.
+func (c *call) checkReceiver(definition, id string) error {
+	if isPublisher(definition) { // a message has the id of its sender
+		return c.isKnown(definition, "Send")
+	}
+	in, err := c.Inspect(c, id)
+	if errors.Is(err, store.ErrNotFound) {
+		if hasStray(id) { // it would begin another execution than the one that is meant
+			return errStraySend(id)
+		}
+		return c.isKnown(definition, "Send")
+	}
+	if err != nil {
+		return fmt.Errorf("nothing was sent: %w", err)
+	}
+	switch x := in.Execution; {
+	case x == nil:
+		if i := slices.IndexFunc(in.Waiting, func(e store.InboxEntry) bool { return e.DefinitionID != definition && !isPublisher(e.DefinitionID) }); i >= 0 {
+			return c.confirm(fmt.Sprintf("An event for %q waits under the definition %q. Send all the same?", id, in.Waiting[i].DefinitionID))
+		}
+		return c.isKnown(definition, "Send")
+	case x.DefinitionID != definition:
+		return fmt.Errorf("nothing was sent: execution %q has the definition %q, not %q", id, x.DefinitionID, definition)
+	case record.IsReuseUnknown(x):
+		return c.confirm(fmt.Sprintf("%q was terminated before it began. Unless it is a job or can be reused, it handles no more events. Send all the same?", id))
+	case record.PhaseOf(x) == record.Finished:
+		return fmt.Errorf("nothing was sent: execution %q is %s and handles no more events", id, strings.ToLower(string(x.Status)))
+	}
+	return nil
+}
+
+func errStraySend(word string) error { return usageError("nothing was sent: " + strayText(word)) }
+
+func isPublisher(definition string) bool {
+	return strings.HasPrefix(definition, record.PublisherPrefix)
+}

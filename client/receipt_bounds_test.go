@@ -3,7 +3,7 @@ package client
 import (
 	"testing"
 
-	"github.com/quorate/quorate/internal/testing/bounds"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/bounds"
 	"github.com/quorate/quorate/internal/testing/testkit"
 )
 

@@ -13,8 +13,8 @@ import (
 
 // layers has the folders of each internal tree. A package may import its own folder, and those before it.
 var layers = map[string][]string{
-	"internal/":             {"base", "json", "sql", "format", "tables", "ops", "testing"},
-	"actor/fleet/internal/": {"sched", "rules", "data", "process", "effects", "admin", "executor", "erasure", "worker", "testing"},
+	"internal/":             {"base", "json", "sql", "testing"},
+	"actor/fleet/internal/": {"format", "tables", "report", "sched", "rules", "data", "process", "effects", "admin", "executor", "erasure", "worker", "ops", "testing"},
 }
 
 // belowTheStore are the layers that package store imports. Of the public packages they know only store/engine.
@@ -74,13 +74,14 @@ func ownImports(t *testing.T, name, source string) (paths []string) {
 	return paths
 }
 
-// aboveTables are the folders that leave SQL and dialects to internal/tables. Below them lie the store, internal/sql and the engines.
-var aboveTables = []string{"actor/", "client/quorate/", "internal/format/", "internal/ops/"}
+// aboveTables are the folders that leave SQL and dialects to actor/fleet/internal/tables. Below them lie the store, internal/sql and the engines.
+var aboveTables = []string{"actor/", "client/quorate/"}
 
 // withOwnSQL are the parts of those whose subject is the database itself.
 var withOwnSQL = []string{
-	"internal/ops/schemafiles/", "internal/ops/transfer/", // tools for any schema
-	"actor/fleet/fleettest/", // it stands in for an engine and its clock
+	"actor/fleet/internal/tables/",
+	"actor/fleet/internal/ops/transfer/", // a tool for any schema
+	"actor/fleet/fleettest/",             // it stands in for an engine and its clock
 	"actor/fleet/internal/testing/",
 }
 
@@ -101,11 +102,11 @@ func TestNoSQLAboveTables(t *testing.T) {
 			switch n := node.(type) {
 			case *ast.BasicLit:
 				if beginsWithSQL.MatchString(n.Value) || strings.HasSuffix(n.Value, `/internal/sql/query"`) {
-					t.Errorf("%s has SQL, which belongs in internal/tables: %.60s", name, n.Value)
+					t.Errorf("%s has SQL, which belongs in actor/fleet/internal/tables: %.60s", name, n.Value)
 				}
 			case *ast.SelectorExpr:
 				if n.Sel.Name == "Dialect" {
-					t.Errorf("%s goes by the dialect, which only internal/tables and the layers below it may", name)
+					t.Errorf("%s goes by the dialect, which only actor/fleet/internal/tables and the layers below it may", name)
 				}
 			}
 		}

@@ -2,7 +2,7 @@ package store
 
 import "github.com/quorate/quorate/internal/base/hidden"
 
-// The journal of a workflow is written by its execution's commits, and read by internal/format/runlog.
+// The journal of a workflow is written by its execution's commits, and read by actor/fleet/internal/format/runlog.
 // A trigger removes it with the execution, whoever deletes that.
 
 const (

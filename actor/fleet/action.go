@@ -12,8 +12,8 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/admin/mending"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet/internal/admin/mending"
-	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/store"
 )
 

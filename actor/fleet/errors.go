@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/executor/publishing"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
-	"github.com/quorate/quorate/internal/format/record"
 )
 
 var (

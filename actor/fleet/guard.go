@@ -7,9 +7,9 @@ import (
 	"runtime/debug"
 
 	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/internal/base/hidden"
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
 

@@ -8,12 +8,12 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/internal/base/retry"
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/cleanup"
-	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 

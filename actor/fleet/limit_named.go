@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/permitdb"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/auditlog"
 	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/internal/base/retry"
-	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/ops/auditlog"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/internal/json/strictjson"
 	"github.com/quorate/quorate/store"

@@ -1,7 +1,7 @@
 package fleet
 
 import (
-	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
 

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/actor/fleet/internal/executor/publishing"
-	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
 

@@ -7,9 +7,9 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/retry"
-	"github.com/quorate/quorate/internal/ops/standing"
 	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"

@@ -5,9 +5,9 @@ import (
 	"log/slog"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/retry"
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store/coordination"
 )
 

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/permitdb"
-	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/ops/standing"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
 	"github.com/quorate/quorate/store"
 )
 

@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/tables"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/hidden"
-	"github.com/quorate/quorate/internal/ops/schemafiles"
+	"github.com/quorate/quorate/internal/sql/schemafiles"
 	"github.com/quorate/quorate/store"
 )
 

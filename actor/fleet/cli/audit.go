@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/quorate/quorate/internal/ops/auditlog"
-	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
+	"github.com/quorate/quorate/actor/fleet/internal/report/auditlog"
 	"github.com/quorate/quorate/store/engine"
 )
 

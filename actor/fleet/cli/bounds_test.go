@@ -8,16 +8,16 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/quorate/quorate/actor/fleet/internal/testing/bounds"
 	"github.com/quorate/quorate/client"
-	"github.com/quorate/quorate/internal/testing/bounds"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
-var update = flag.Bool("update", false, "let TestBounds write the files of statements in internal/tables")
+var update = flag.Bool("update", false, "let TestBounds write the files of statements in bounds/testdata")
 
-// No statement of any package reads or writes more rows than internal/testing/bounds/table.go says, and their texts are
-// those in internal/tables.
+// No statement of any package reads or writes more rows than actor/fleet/internal/testing/bounds/table.go says, and their texts are
+// those in bounds/testdata.
 func TestBounds(t *testing.T) {
 	if !*update {
 		testkit.LongOnly(t)

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/ops/fanout"
-	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/fanout"
+	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 )
 
 // showChildren prints how many children have each status, and a few of them.

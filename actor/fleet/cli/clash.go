@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/ops/selection"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 )
 
 // explainClash says what helps an event that is parked because its id is stored under another definition.

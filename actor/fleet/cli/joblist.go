@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/ops/joblist"
-	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 )
 
 // listedJob is a job or a run as jobs prints it in JSON.

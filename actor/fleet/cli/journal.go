@@ -7,8 +7,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/ops/runview"
-	"github.com/quorate/quorate/internal/ops/selection"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/runview"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 )
 
 // suggest prints the command that lets an execution go on, if it needs one.

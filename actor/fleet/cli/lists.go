@@ -3,7 +3,7 @@ package cli
 import (
 	"strings"
 
-	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 )
 
 // showList returns the command that prints a list.

@@ -13,8 +13,8 @@ import (
 	"syscall"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/ops/auditlog"
-	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
+	"github.com/quorate/quorate/actor/fleet/internal/report/auditlog"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"

@@ -19,9 +19,9 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/fanout"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/client"
-	"github.com/quorate/quorate/internal/ops/fanout"
-	"github.com/quorate/quorate/internal/ops/selection"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"

@@ -10,9 +10,9 @@ import (
 	"unicode/utf16"
 	"unicode/utf8"
 
+	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
+	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/base/errortext"
-	"github.com/quorate/quorate/internal/ops/selection"
-	"github.com/quorate/quorate/internal/ops/words"
 	"github.com/quorate/quorate/store"
 )
 

@@ -3,7 +3,7 @@ package cli
 import (
 	"testing"
 
-	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/sqlite"
 )

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/health"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/actor/fleet/monitor"
-	"github.com/quorate/quorate/internal/tables"
 )
 
 // canRead reports whether the page can be shown, which is needed most while writes fail.

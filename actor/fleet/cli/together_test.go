@@ -10,7 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
-	"github.com/quorate/quorate/internal/ops/transfer"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/transfer"
 	"github.com/quorate/quorate/internal/testing/compat"
 	"github.com/quorate/quorate/store/engine"
 )

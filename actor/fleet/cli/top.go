@@ -12,7 +12,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/store"
 )
 

@@ -2,8 +2,8 @@ package cli
 
 import (
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/ops/selection"
-	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
+	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/store"
 )
 

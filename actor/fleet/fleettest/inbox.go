@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/permitdb"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/internal/base/hidden"
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/json/strictjson"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"

@@ -5,7 +5,7 @@ import (
 	"iter"
 	"slices"
 
-	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
 // AsTheyEnd yields each future with its index once it has succeeded or failed, in the order that [First] would give

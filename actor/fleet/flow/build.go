@@ -10,8 +10,8 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/internal/base/ids"
-	"github.com/quorate/quorate/internal/format/runlog"
 	"github.com/quorate/quorate/internal/json/jsontext"
 )
 

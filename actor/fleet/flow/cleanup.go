@@ -11,7 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
 // Finally registers a step that runs at the end, whether the run succeeds, fails or is cancelled. It is for what

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
-	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
 // Exec writes to the application's own tables with the run's next commit, exactly once: see [fleet.Step.Exec].

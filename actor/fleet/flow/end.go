@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor"
-	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
 // isClosing reports whether the run was cancelled or has failed, and so begins no new work.

@@ -7,7 +7,7 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
 // Future is a step, timer, message, child or call that a run can wait for. Like its [Run], it is for the

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
 // This file keeps other goroutines than the function's away from a Run.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
-	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
 // Events wait in the inbox until the turn before theirs has ended, which takes as long as steps execute. This

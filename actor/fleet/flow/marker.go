@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
-	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
 // Changed marks a change of code. It reports false to runs that had gone past this place before the

@@ -5,7 +5,7 @@ import (
 	"runtime"
 	"slices"
 
-	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
 // The uses of a repeated name are matched by their numbers. If a change of code or the order of a map

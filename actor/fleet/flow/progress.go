@@ -9,7 +9,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
-	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 )
 
 // The cursors of [fleet.Progress] are in their step's entry, since checkpoints end with the event of a turn.

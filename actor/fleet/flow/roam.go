@@ -4,7 +4,7 @@ import (
 	"errors"
 
 	"github.com/quorate/quorate/actor"
-	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
 // What a run does about a call can depend on what its function is going to do. This file finds that out as far as dry

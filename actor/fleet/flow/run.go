@@ -11,10 +11,10 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
 	"github.com/quorate/quorate/internal/base/names"
-	"github.com/quorate/quorate/internal/format/runlog"
 )
 
 // Run is a workflow's run, as one call of its function sees it. Apart from ID, it is only for that

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
 // scout is the state of a dry run that finds out which entries the code can come to. Where a replay would

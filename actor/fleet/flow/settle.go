@@ -3,7 +3,7 @@ package flow
 import (
 	"time"
 
-	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/internal/json/jsontext"
 )
 

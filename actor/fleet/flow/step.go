@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
 // Do runs a step and returns its result, or a [*StepError] after its last attempt. A step whose outcome is

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
-	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
 // A call that finds its run busy waits until the function next waits for something else than a step. It is never in the journal.

@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/internal/base/ids"
-	"github.com/quorate/quorate/internal/format/runlog"
 )
 
 // A replay costs as much as the journal is long, so a loop that waits in each round would take quadratic

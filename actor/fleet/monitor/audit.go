@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/quorate/quorate/internal/ops/auditlog"
-	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
+	"github.com/quorate/quorate/actor/fleet/internal/report/auditlog"
 )
 
 // WithOperator names who sends a request, for the audit log of changes. By default, or if name returns

@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/joblist"
 	"github.com/quorate/quorate/internal/base/errortext"
-	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/ops/joblist"
 	"github.com/quorate/quorate/store"
 )
 

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/joblist"
 	"github.com/quorate/quorate/internal/base/hidden"
-	"github.com/quorate/quorate/internal/ops/joblist"
 )
 
 // mostEarlier is how many of the jobs that have ended at an id its page shows.

@@ -4,8 +4,8 @@ import (
 	"net/http"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/internal/base/hidden"
-	"github.com/quorate/quorate/internal/ops/oncall"
 	"github.com/quorate/quorate/internal/sql/jobtally"
 )
 

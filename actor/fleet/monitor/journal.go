@@ -3,7 +3,7 @@ package monitor
 import (
 	"errors"
 
-	"github.com/quorate/quorate/internal/ops/runview"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/runview"
 	"github.com/quorate/quorate/store"
 )
 

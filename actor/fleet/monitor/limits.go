@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/internal/base/hidden"
-	"github.com/quorate/quorate/internal/ops/oncall"
-	"github.com/quorate/quorate/internal/ops/selection"
 	"github.com/quorate/quorate/store"
 )
 

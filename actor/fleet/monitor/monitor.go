@@ -19,10 +19,10 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/option"
-	"github.com/quorate/quorate/internal/ops/joblist"
-	"github.com/quorate/quorate/internal/ops/oncall"
 	"github.com/quorate/quorate/store"
 )
 

@@ -11,10 +11,10 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/ops/joblist"
-	"github.com/quorate/quorate/internal/ops/oncall"
-	"github.com/quorate/quorate/internal/ops/selection"
-	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
+	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/sql/jobtally"
 	"github.com/quorate/quorate/store"
 )

@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/quorate/quorate/internal/ops/selection"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 )
 
 // pacer carries out a change with a rate, which may take longer than a request can. It takes one at a

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/quorate/quorate/internal/ops/timeline"
-	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/actor/fleet/internal/report/timeline"
+	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/sql/jobtally"
 )
 

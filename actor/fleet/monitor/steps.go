@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/store"
 )
 

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 )
 
 // emitted is an entry of a stream, with its data as it may be shown.

@@ -3,7 +3,7 @@ package monitor
 import (
 	"net/http"
 
-	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 )
 
 // mostRows is how many rows the lists of workers, schedules, limits and changes show.

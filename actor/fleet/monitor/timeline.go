@@ -7,7 +7,7 @@ import (
 	"html/template"
 	"maps"
 
-	"github.com/quorate/quorate/internal/ops/timeline"
+	"github.com/quorate/quorate/actor/fleet/internal/report/timeline"
 	"github.com/quorate/quorate/store"
 )
 

@@ -87,7 +87,7 @@ func fill(t *testing.T, eng engine.Engine, n int) {
 // explained returns a statement that asks for the plan of each query in the file of all statements. The plans of writes
 // are tested by their bounds.
 func explained(t *testing.T) (stmts []engine.Statement) {
-	for _, entry := range strings.Split(string(must(os.ReadFile("../../tables/sqlite.sql"))), "\n\n-- ")[1:] {
+	for _, entry := range strings.Split(string(must(os.ReadFile("../../../actor/fleet/internal/testing/bounds/testdata/sqlite.sql"))), "\n\n-- ")[1:] {
 		title, sql, _ := strings.Cut(strings.TrimSuffix(strings.TrimSpace(entry), ";"), "\n")
 		isQuery := strings.HasPrefix(sql, "SELECT") && !strings.Contains(sql, "…") && !strings.Contains(sql, "sqlite_")
 		if !isQuery || strings.HasPrefix(title, "schema") {

@@ -14,7 +14,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/base/hidden"
-	"github.com/quorate/quorate/internal/ops/schemafiles"
+	"github.com/quorate/quorate/internal/sql/schemafiles"
 	"github.com/quorate/quorate/store"
 )
 

@@ -9,8 +9,8 @@ import (
 	"math"
 	"slices"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/json/jsontext"
 	"github.com/quorate/quorate/store"
 )

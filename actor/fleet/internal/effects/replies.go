@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
-	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/store"
 )
 

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/asked"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
 

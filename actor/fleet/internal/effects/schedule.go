@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/asked"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/internal/base/cron"
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
 

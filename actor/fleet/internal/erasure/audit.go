@@ -3,8 +3,8 @@ package erasure
 import (
 	"context"
 
-	"github.com/quorate/quorate/internal/ops/auditlog"
-	"github.com/quorate/quorate/internal/tables"
+	"github.com/quorate/quorate/actor/fleet/internal/report/auditlog"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 )
 
 // readChanges returns the entries that an erasure may have to redact.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/quorate/quorate/internal/tables"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 )
 
 // maxChildren is how many children one request returns. Tests lower it.

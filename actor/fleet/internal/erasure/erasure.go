@@ -18,13 +18,13 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet/internal/admin/control"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/report/auditlog"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/names"
-	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/ops/auditlog"
 	"github.com/quorate/quorate/internal/sql/cleanup"
-	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )

@@ -4,7 +4,7 @@ import (
 	"context"
 	"strings"
 
-	"github.com/quorate/quorate/internal/tables"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 )
 
 // reportSamples says once in a process that the planner's statistics may keep some of what was erased. Only a superuser

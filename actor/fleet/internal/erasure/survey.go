@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet/internal/process"
-	"github.com/quorate/quorate/internal/tables"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 

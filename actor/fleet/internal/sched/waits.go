@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 )
 
 // Waits tells why the due events of each definition wait, if one of them has done so for some time. It goes through

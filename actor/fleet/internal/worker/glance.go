@@ -6,9 +6,9 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/dispensable"
 	"github.com/quorate/quorate/internal/base/retry"
-	"github.com/quorate/quorate/internal/tables"
 )
 
 // glance stands in for notifications on a cluster, until ctx ends: see feed/glance.go. It reports no failure, since

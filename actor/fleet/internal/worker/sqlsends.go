@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/commitwatch"
-	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
-	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/format/runlog"
 	"github.com/quorate/quorate/store"
 )
 

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
-	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 )
 
 // restoreTimer returns the plan for a run whose timer is gone, and whether it is one. A turn that a wake event brings

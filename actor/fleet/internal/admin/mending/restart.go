@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/internal/base/errortext"
-	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/format/runlog"
 	"github.com/quorate/quorate/store"
 )
 

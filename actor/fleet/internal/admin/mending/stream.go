@@ -5,8 +5,8 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
-	"github.com/quorate/quorate/internal/format/runlog"
-	"github.com/quorate/quorate/internal/tables"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 )
 
 // clearStream lets the commit of a restart remove what the failed try has emitted. The second has other keys, so a

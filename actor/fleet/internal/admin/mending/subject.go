@@ -11,8 +11,8 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
 

@@ -4,8 +4,8 @@ package lookup
 import (
 	"context"
 
-	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/tables"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 

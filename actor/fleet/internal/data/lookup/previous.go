@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/sql/lease"
-	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 

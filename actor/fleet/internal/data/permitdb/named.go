@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/failure"
-	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 

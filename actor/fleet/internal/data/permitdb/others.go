@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
-	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/tables"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 )
 
 // A limit's name, and whether it has a By, are part of the key of its ledgers. So a deployment that changes either has two

@@ -5,8 +5,8 @@ import (
 	"log/slog"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/retry"
-	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 

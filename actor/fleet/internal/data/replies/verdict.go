@@ -3,8 +3,8 @@ package replies
 import (
 	"fmt"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/json/strictjson"
 	"github.com/quorate/quorate/store"
 )

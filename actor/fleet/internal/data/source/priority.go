@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
-	"github.com/quorate/quorate/internal/tables"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 )
 
 // Prioritized is that of [feed.Source].

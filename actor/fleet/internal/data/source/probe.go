@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
-	"github.com/quorate/quorate/internal/tables"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 

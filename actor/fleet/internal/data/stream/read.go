@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 	"slices"
 
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/replicated"
-	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/hidden"
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
 

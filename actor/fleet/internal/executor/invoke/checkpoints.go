@@ -10,11 +10,11 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
 	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/internal/base/retry"
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/internal/json/strictjson"
 	"github.com/quorate/quorate/store"

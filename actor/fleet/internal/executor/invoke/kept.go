@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/asked"
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
 

@@ -4,12 +4,12 @@ import (
 	"context"
 	"errors"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/base/replicated"
-	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/format/runlog"
 	"github.com/quorate/quorate/store"
 )
 

@@ -4,10 +4,10 @@ import (
 	"fmt"
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
-	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/format/runlog"
 	"github.com/quorate/quorate/store"
 )
 

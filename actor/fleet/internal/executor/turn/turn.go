@@ -10,8 +10,8 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/internal/base/hidden"
-	"github.com/quorate/quorate/internal/format/runlog"
 	"github.com/quorate/quorate/store"
 )
 

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
 	"github.com/quorate/quorate/internal/base/errortext"
-	"github.com/quorate/quorate/internal/format/record"
 )
 
 // The first two are exported by package fleet. Package record has the errors by whose texts stored events are recognized.

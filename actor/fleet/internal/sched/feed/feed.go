@@ -29,7 +29,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )

@@ -3,7 +3,7 @@ package feed
 import (
 	"time"
 
-	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
 

@@ -13,8 +13,8 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
-	"github.com/quorate/quorate/internal/ops/oncall"
-	"github.com/quorate/quorate/internal/ops/timeline"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
+	"github.com/quorate/quorate/actor/fleet/internal/report/timeline"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )

@@ -10,7 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
-	"github.com/quorate/quorate/internal/ops/selection"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )

@@ -8,7 +8,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
-	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 )
 
 func TestScheduleInAnotherZoneShowsItsNextTickInUTC(t *testing.T) {

@@ -57,7 +57,7 @@ var faults = []fault{
 var stormFaults = []fault{
 	{"the statements of a repeated commit are applied", "../../../internal/sql/plan/application.go", "if guard.Text != nil {", "if false {"},
 	{"calls with different keys share a reply", "../caller.go", "to.Kind, s.once))", `to.Kind, ""))`},
-	{"a reply expires before its key", "../../../internal/format/record/meta.go", "meta == onceCall &&", `meta == "never" &&`},
+	{"a reply expires before its key", "format/record/meta.go", "meta == onceCall &&", `meta == "never" &&`},
 	{"stored checkpoints are not read", "executor/invoke/checkpoints.go", "j.remember(c)", "_ = c"},
 	{"a replaced schedule keeps its tick", "effects/schedule.go", "\ts.stop(name)\n", ""},
 	{"a replayed tick sets another", "effects/schedule.go", "!ok || c.Key != e.Event.ID", "!ok"},
@@ -66,7 +66,7 @@ var stormFaults = []fault{
 // lifecycleFaults are about what events mean. The fleet has had them, and package model has to find them.
 var lifecycleFaults = []fault{
 	{"retention takes a job that was sent after Terminate", "../../../internal/sql/cleanup/retention.go", "v.due || v.restarts || v.sent && r.Reuse", "false"},
-	{"a replay revives a cancelled job", "../../../internal/format/record/history.go", "if !facts.HasWithdrawn(x.History) ||", "if e.Parked || e.Replayed || !facts.HasWithdrawn(x.History) ||"},
+	{"a replay revives a cancelled job", "format/record/history.go", "if !facts.HasWithdrawn(x.History) ||", "if e.Parked || e.Replayed || !facts.HasWithdrawn(x.History) ||"},
 	{"Cancel cuts OnJobFailure short", "executor/handlers/executor.go", "job != nil && lifecycle.IsExhausted(job)", "false && lifecycle.IsExhausted(job)"},
 	{"DoAll deletes what runs", "admin/control/parent.go", "err == nil && onlyOver", "false"},
 	{"a child whose start is parked has no parent", "executor/handlers/parking.go", "return t.keepParent(e)", "return nil"},

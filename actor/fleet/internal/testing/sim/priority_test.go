@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
-	"github.com/quorate/quorate/internal/format/record"
 )
 
 // The reads by which jobs with a priority pass a backlog. Here every plain event counts as a start, so that checkOrder

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/internal/ops/selection"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 )
 
 func TestAJobThatWaitsIsNotExplainedByAParkedOneAtItsID(t *testing.T) {

@@ -1,0 +1,80 @@
+package runlog
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/json/jsontext"
+	"github.com/quorate/quorate/store"
+)
+
+// Write adds a header and the entries that have changed to a commit. Unless needs is nil, the database
+// refuses the commit if that event has left the inbox.
+func Write(s *store.Store, c *store.Commit, h Header, changed []*Entry, needs *store.InboxEntry) error {
+	if err := record.SetRunHeader(c.Execution, h); err != nil {
+		return err
+	}
+	record.Stand(c.Execution, h.Position)
+	if slices.ContainsFunc(changed, needsVersion6) {
+		record.RunFormat.Set(c.Execution, 6)
+	}
+	rows, err := addToBuffer(c.Execution, changed, bufferLimit(s))
+	hidden.Of(c).Set(rows, needs)
+	return err
+}
+
+// needsVersion6 reports whether release 0.3 would refuse an entry, give its step another key, or execute it after all.
+func needsVersion6(e *Entry) bool {
+	switch e.Kind {
+	case Call, Answer, Exec, Publish:
+		return true
+	}
+	return e.Key != "" || e.Withdrawn
+}
+
+// pageRows is how many rows one request reads at most.
+const pageRows = 2000
+
+// Read returns the first n entries of a run: at most [Header.Entries]. Some may be newer than x. If one
+// is missing or broken, it returns those before it and a [*store.InvalidDataError].
+func Read(ctx context.Context, s *store.Store, x *store.Execution, n int) (entries []*Entry, err error) {
+	buffer, err := appendBuffered(nil, x)
+	if err != nil {
+		return nil, err
+	}
+	texts := make(map[int64]string)
+	for _, row := range buffer {
+		texts[row.Place] = row.Data
+	}
+	for place := range n {
+		broken := func(why any) error {
+			return &store.InvalidDataError{ID: x.ID, Reason: fmt.Sprintf("entry %d of the journal: %v", place, why)}
+		}
+		if _, found := texts[int64(place)]; !found {
+			page, err := hidden.Of(s).Journal(ctx, x.ID, int64(place), int64(min(n, place+pageRows)))
+			if err != nil {
+				return nil, fmt.Errorf("read the journal of %q: %w", x.ID, err)
+			}
+			for _, row := range page {
+				if _, buffered := texts[row.Place]; !buffered {
+					texts[row.Place] = row.Data
+				}
+			}
+		}
+		text, found := texts[int64(place)]
+		if !found {
+			return entries, broken("it is missing")
+		}
+		delete(texts, int64(place))
+		e, err := Decode(place, text)
+		if err != nil {
+			return entries, broken(err)
+		}
+		e.Value = jsontext.AppendCompact(e.Value[:0], string(e.Value)) // anybody may have edited the row
+		entries = append(entries, e)
+	}
+	return entries, nil
+}

@@ -1,0 +1,161 @@
+// Package fanout sums up the children of an execution for the CLI and the web UI.
+package fanout
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
+	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/store"
+)
+
+const (
+	// mostCounted is how many stored children are read, and how many of those that the parent waits for. A count for
+	// each status would have no such bound: no index has both the parent and the status.
+	mostCounted = 5000
+	// mostShown is how many children get a row, and how many of their descendants.
+	mostShown = 10
+)
+
+// Summary is how the children of an execution stand. The zero value has none.
+type Summary struct {
+	// Counts has each status that a child has, the most frequent first.
+	Counts []Count
+	// Partial tells that there are more children than were counted.
+	Partial bool
+	// Rows are a few children, those that need attention first. Each is followed by some of its descendants.
+	Rows []Row
+	// More tells that some children have no row.
+	More bool
+}
+
+// Count is how many children have a status.
+type Count struct {
+	Status store.Status
+	store.Count
+}
+
+// String returns the count, as in "98 cancelled" or "5,000+ done".
+func (c Count) String() string {
+	return words.Count(c.Count) + " " + selection.Standing{Status: c.Status}.String()
+}
+
+// Row is a child, or at a depth above 0 a descendant of one.
+type Row struct {
+	store.Summary
+	Standing selection.Standing
+	Depth    int
+}
+
+// Line returns the counts, as in "101 done, 98 cancelled, 1 running".
+func (s Summary) Line() string {
+	var counts []string
+	for _, c := range s.Counts {
+		counts = append(counts, c.String())
+	}
+	return strings.Join(counts, ", ")
+}
+
+// Remark says where the counts have stopped. It is empty if they are complete.
+func (s Summary) Remark() string {
+	if !s.Partial {
+		return ""
+	}
+	counted := 0
+	for _, c := range s.Counts {
+		counted += c.N
+	}
+	return "Only " + words.Thousands(counted) + " children were counted; the others may have any status."
+}
+
+// Read sums up the children of the execution that was inspected.
+func Read(ctx context.Context, f *fleet.Fleet, id string, in *fleet.Inspection) (Summary, error) {
+	return read(ctx, f, id, in, mostCounted)
+}
+
+func read(ctx context.Context, f *fleet.Fleet, id string, in *fleet.Inspection, bound int) (Summary, error) {
+	if len(in.Children) == 0 {
+		return Summary{}, nil
+	}
+	children, partial, err := readChildren(ctx, f, id, in.Execution, bound)
+	if err != nil {
+		return Summary{}, err
+	}
+	if err := markFailedStarts(ctx, f.Store().Sync(), children); err != nil {
+		return Summary{}, err
+	}
+	slices.SortStableFunc(children, byUrgency)
+	shown := children[:min(len(children), mostShown)]
+	return Summary{
+		Counts:  count(children, partial),
+		Partial: partial,
+		Rows:    withDescendants(shown, in.Children),
+		More:    partial || len(shown) < len(children),
+	}, nil
+}
+
+// count keeps the order of the children between statuses that are equally frequent.
+func count(children []Row, partial bool) (counts []Count) {
+	for _, child := range children {
+		i := slices.IndexFunc(counts, func(c Count) bool { return c.Status == child.Status })
+		if i < 0 {
+			i = len(counts)
+			counts = append(counts, Count{child.Status, store.Count{More: partial}})
+		}
+		counts[i].N++
+	}
+	slices.SortStableFunc(counts, func(a, b Count) int { return b.N - a.N })
+	return counts
+}
+
+// byUrgency puts the children first that somebody should look at. Between others, the one that has moved last comes first.
+func byUrgency(a, b Row) int {
+	return cmp.Or(a.rank()-b.rank(), b.MovedAt.Compare(a.MovedAt))
+}
+
+func (r Row) rank() int {
+	waitsForOperator := r.Standing.Phase == string(fleet.JobParked) || r.Status == store.StatusSuspended || r.Status == ""
+	keepsFailing := r.Standing.Phase == string(fleet.JobRetrying) || r.Standing.At.State.HoldsUp()
+	switch {
+	case waitsForOperator:
+		return 0
+	case keepsFailing:
+		return 1
+	case r.Status == store.StatusFailed:
+		return 2
+	case r.Status == fleet.StatusQueued:
+		return 4
+	case r.Status == store.StatusCancelled:
+		return 5
+	case r.Status == store.StatusDone:
+		return 6
+	}
+	return 3
+}
+
+// withDescendants puts under each child the descendants that the inspection has found, while there is room.
+func withDescendants(children []Row, inspected []fleet.Relative) (rows []Row) {
+	room := mostShown
+	var descend func(relatives []fleet.Relative, depth int)
+	descend = func(relatives []fleet.Relative, depth int) {
+		for _, r := range relatives {
+			if room == 0 {
+				return
+			}
+			room--
+			rows = append(rows, newRow(r.Summary, depth))
+			descend(r.Children, depth+1)
+		}
+	}
+	for _, child := range children {
+		rows = append(rows, child)
+		if i := slices.IndexFunc(inspected, func(r fleet.Relative) bool { return r.ID == child.ID }); i >= 0 {
+			descend(inspected[i].Children, 1)
+		}
+	}
+	return rows
+}

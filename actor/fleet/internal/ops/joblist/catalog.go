@@ -1,0 +1,138 @@
+package joblist
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/store"
+)
+
+// catalog is where jobs and runs are.
+type catalog struct {
+	definitions []string // sorted
+	shelves     []tables.Shelf
+	ended       []tables.Ended
+}
+
+// readCatalog returns that of one definition, or else of all but those of handlers and publishers. A process need not have a
+// definition, so its latest executions tell what it is.
+func readCatalog(ctx context.Context, t tables.Jobs, definition string) (c catalog, err error) {
+	if c.shelves, err = t.Shelves(ctx); err != nil {
+		return c, err
+	}
+	withEarlierJobs, err := t.DefinitionsWithEarlierJobs(ctx)
+	if err != nil {
+		return c, err
+	}
+	if definition != "" {
+		c.definitions = []string{definition}
+	} else if c.definitions, err = ofJobsAndRuns(ctx, t, c.shelves, withEarlierJobs); err != nil {
+		return c, err
+	}
+	for _, name := range withEarlierJobs {
+		if c.has(name) {
+			c.ended = append(c.ended, tables.EndedOf(name)...)
+		}
+	}
+	c.shelves = slices.DeleteFunc(c.shelves, func(s tables.Shelf) bool { return !c.has(s.Definition) })
+	return c, nil
+}
+
+func ofJobsAndRuns(ctx context.Context, t tables.Jobs, shelves []tables.Shelf, withEarlierJobs []string) ([]string, error) {
+	names, err := t.DefinitionsWithEvents(ctx)
+	names = append(names, withEarlierJobs...)
+	sorts := make(map[string][]tables.Sort)
+	for _, s := range shelves {
+		names = append(names, s.Definition)
+		sorts[s.Definition] = append(sorts[s.Definition], s.Latest)
+	}
+	slices.Sort(names)
+	return slices.DeleteFunc(slices.Compact(names), func(name string) bool {
+		hasHandlers := slices.Contains(sorts[name], tables.OfHandlers) && !slices.Contains(sorts[name], tables.OfJobOrRun)
+		return hasHandlers || name == record.SettingsID || strings.HasPrefix(name, record.PublisherPrefix)
+	}), err
+}
+
+func (c catalog) has(definition string) bool {
+	_, found := slices.BinarySearch(c.definitions, definition)
+	return found
+}
+
+// Counts are numbers of jobs and runs by state.
+type Counts map[fleet.JobState]store.Count
+
+func (c Counts) add(state fleet.JobState, n store.Count) {
+	c[state] = store.Count{N: c[state].N + n.N, More: c[state].More || n.More}
+}
+
+// All returns their sum.
+func (c Counts) All() (sum store.Count) {
+	for _, n := range c {
+		sum.N += n.N
+		sum.More = sum.More || n.More
+	}
+	return sum
+}
+
+// Census has the counts of each definition that has jobs or runs.
+type Census map[string]Counts
+
+// Sum returns those of all definitions together.
+func (c Census) Sum() Counts {
+	sum := make(Counts)
+	for _, counts := range c {
+		for state, n := range counts {
+			sum.add(state, n)
+		}
+	}
+	return sum
+}
+
+// Count counts the rows of one definition, or of all if that is "". For each definition and state it stops at about a thousand.
+func Count(ctx context.Context, f *fleet.Fleet, definition string) (Census, error) {
+	if err := (Query{Definition: definition}).check(); err != nil {
+		return nil, err
+	}
+	census, err := count(ctx, tables.Jobs{Store: f.Store().Sync()}, definition)
+	if err != nil {
+		return nil, fmt.Errorf("count jobs: %w", err)
+	}
+	return census, nil
+}
+
+func count(ctx context.Context, t tables.Jobs, definition string) (Census, error) {
+	c, err := readCatalog(ctx, t, definition)
+	if err != nil {
+		return nil, err
+	}
+	counted, err := t.Count(ctx, c.definitions, c.shelves, c.ended)
+	if err != nil {
+		return nil, err
+	}
+	runs, more, err := c.retryingRuns(ctx, t.Store)
+	if err != nil {
+		return nil, err
+	}
+	retrying := make(map[string]int)
+	for _, name := range runs {
+		retrying[name]++
+	}
+	census := make(Census)
+	for name, byState := range counted {
+		counts := make(Counts)
+		for state, n := range byState {
+			counts[fleet.JobState(state)] = store.Count(n)
+		}
+		if n := retrying[name]; n > 0 {
+			counts.add(fleet.JobRetrying, store.Count{N: n, More: more})
+			counts.add(fleet.JobRunning, store.Count{N: -min(n, counts[fleet.JobRunning].N)})
+		}
+		census[name] = counts
+	}
+	return census, nil
+}

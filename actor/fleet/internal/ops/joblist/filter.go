@@ -1,0 +1,105 @@
+package joblist
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/internal/base/errortext"
+	"github.com/quorate/quorate/store"
+)
+
+// filter decides about each row that was read, however it was found.
+type filter struct {
+	Query
+	words []string
+}
+
+func newFilter(q Query) filter {
+	q.Search = strings.TrimSpace(q.Search)
+	return filter{Query: q, words: strings.Fields(q.Search)}
+}
+
+// isSearch reports whether most rows may be read in vain.
+func (f filter) isSearch() bool { return f.Prefix+f.Error+f.Search != "" || len(f.Labels) > 0 }
+
+// keeps also replaces the row's input by what may be shown of it.
+func (f filter) keeps(row *Row, labels []store.Label) bool {
+	lacks := func(l store.Label) bool { return !slices.Contains(labels, l) }
+	switch {
+	case f.State != "" && row.State != f.State:
+		return false
+	case !strings.HasPrefix(row.ID, f.Prefix), slices.ContainsFunc(f.Labels, lacks), !errortext.Contains(row.Error, f.Error):
+		return false
+	}
+	row.Input = f.shown(row)
+	if len(f.words) == 0 || hasLabel(labels, f.Search) { // a value may have several words
+		return true
+	}
+	texts := append([]string{row.ID, row.Definition, row.Error, readable(row.Input)}, row.EarlierErrors...)
+	text := strings.ToLower(strings.Join(texts, "\n"))
+	for _, word := range f.words {
+		if !strings.Contains(text, strings.ToLower(word)) && !hasLabel(labels, word) {
+			return false
+		}
+	}
+	return true
+}
+
+// hasLabel takes no parts, by which one could spell out a label that is not shown.
+func hasLabel(labels []store.Label, text string) bool {
+	return slices.ContainsFunc(labels, func(l store.Label) bool { return text == l.Value || text == l.Name+"="+l.Value })
+}
+
+func (f filter) shown(row *Row) json.RawMessage {
+	if f.Show == nil || row.Input == nil {
+		return row.Input
+	}
+	var data string
+	if row.IsRun {
+		data = f.Show(row.Definition, string(row.Input))
+	} else {
+		data = ShownOfJob(f.Show, row.Definition, row.Input)
+	}
+	if data == "" {
+		return nil
+	}
+	return json.RawMessage(data)
+}
+
+// ShownOfJob returns what may be shown of a job's input or result. show gets an object, as it does for an event or a state,
+// and so finds the same members before and after the job's end.
+func ShownOfJob(show func(definition, data string) string, definition string, value json.RawMessage) string {
+	if value == nil {
+		return ""
+	}
+	packed, _ := record.Pack(value) // it has come from an object
+	return Unpacked(show(definition, packed.Raw()))
+}
+
+// Unpacked returns the value for which the text of an object stands. Another text stays as it is.
+func Unpacked(data string) string {
+	if object, err := store.ParseObject(data); err == nil && data != "" {
+		return record.Unpack(object)
+	}
+	return data
+}
+
+// readable adds to JSON the texts in it that have escapes, so that "R&D" finds "R\u0026D".
+func readable(data json.RawMessage) string {
+	text := string(data)
+	if !strings.Contains(text, `\`) {
+		return text
+	}
+	all := []string{text}
+	for tokens := json.NewDecoder(strings.NewReader(text)); ; {
+		token, err := tokens.Token()
+		if err != nil {
+			return strings.Join(all, "\n")
+		}
+		if s, isText := token.(string); isText {
+			all = append(all, s)
+		}
+	}
+}

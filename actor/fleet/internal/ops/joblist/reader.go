@@ -1,0 +1,231 @@
+package joblist
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
+)
+
+// mostFound is how many keys are taken from an index that is not in the order of the list.
+const mostFound = 1000
+
+// reader reads one page.
+type reader struct {
+	fleet   *fleet.Fleet
+	table   tables.Jobs
+	filter  filter
+	catalog catalog
+	streams [streams]*stream
+}
+
+func (r *reader) page(ctx context.Context, at cursor) (page Page, err error) {
+	limit := cmp.Or(r.filter.Limit, defaultLimit)
+	if err := r.open(ctx, at, limit); err != nil {
+		return page, err
+	}
+	for {
+		newest, err := r.newest(ctx)
+		if err != nil {
+			return page, err
+		}
+		if newest == nil || len(page.Rows) == limit {
+			break
+		}
+		page.Rows = append(page.Rows, newest.matches[0].Row)
+		newest.matches = newest.matches[1:]
+	}
+	hasMore := false
+	for i, s := range r.streams {
+		at[i] = s.place()
+		hasMore = hasMore || len(s.matches) > 0 || s.hasUnread()
+		page.Read += s.read
+		// A full page lacks nothing that is older than its last row.
+		isBeyondPage := len(page.Rows) == limit && s.backTo.Before(page.Rows[limit-1].At)
+		if s.hasStopped() && !isBeyondPage {
+			page.Stopped = true
+			if s.backTo.After(page.BackTo) {
+				page.BackTo = s.backTo
+			}
+		}
+	}
+	if hasMore {
+		page.Next = at.String()
+	}
+	return page, nil
+}
+
+// newest returns the stream whose next match is the newest, or nil if none has one. No stream reads further back than that match.
+func (r *reader) newest(ctx context.Context) (*stream, error) {
+	for {
+		var newest *stream
+		for _, s := range r.streams {
+			if len(s.matches) > 0 && (newest == nil || s.matches[0].At.After(newest.matches[0].At)) {
+				newest = s
+			}
+		}
+		hasRead := false
+		for _, s := range r.streams {
+			isPast := newest != nil && !s.backTo.IsZero() && s.backTo.Before(newest.matches[0].At)
+			if isPast || !s.needsBatch() {
+				continue
+			}
+			if err := r.readBatch(ctx, s); err != nil {
+				return nil, err
+			}
+			hasRead = true
+		}
+		if !hasRead {
+			return newest, nil
+		}
+	}
+}
+
+// open makes the streams.
+func (r *reader) open(ctx context.Context, at cursor, limit int) (err error) {
+	if r.catalog, err = readCatalog(ctx, r.table, r.filter.Definition); err != nil {
+		return err
+	}
+	mostRead := max(mostListed, limit+1)
+	if r.filter.isSearch() {
+		mostRead = max(mostSearched, mostRead)
+	}
+	hits, isAll, err := r.findByIndex(ctx)
+	if err != nil {
+		return err
+	}
+	loaders := [tables.JobTables]func(context.Context, []tables.JobKey) (tables.JobRows, error){
+		tables.AmongStarts: r.table.Starts, tables.AmongExecutions: r.table.Executions, tables.AmongEarlierJobs: r.table.EarlierJobs,
+	}
+	for table, load := range loaders {
+		for _, i := range []int{scanned(table), found(table)} {
+			r.streams[i] = &stream{load: load, loaded: at[i], batch: min(limit+1, tables.MostJobRows), mostRead: cmp.Or(r.filter.MostRead, mostRead)}
+		}
+		r.streams[found(table)].add(hits[table])
+		r.streams[scanned(table)].passed = setOf(hits[table])
+	}
+	if isAll {
+		return nil
+	}
+	r.openEarlierJobs(r.streams[scanned(tables.AmongEarlierJobs)])
+	if err := r.openStarts(ctx, r.streams[scanned(tables.AmongStarts)]); err != nil {
+		return err
+	}
+	return r.openExecutions(ctx, r.streams[scanned(tables.AmongExecutions)])
+}
+
+func setOf(keys []tables.JobKey) map[tables.JobKey]bool {
+	set := make(map[tables.JobKey]bool, len(keys))
+	for _, k := range keys {
+		set[k] = true
+	}
+	return set
+}
+
+// findByIndex looks for the prefix and the labels, and for the search as if it were either. isAll tells that no other row can match.
+func (r *reader) findByIndex(ctx context.Context) (all tables.JobKeys, isAll bool, _ error) {
+	type look struct {
+		prefix     string
+		label      store.Label
+		isRequired bool
+	}
+	looks := []look{{prefix: r.filter.Prefix, isRequired: true}}
+	for _, label := range r.filter.Labels {
+		looks = append(looks, look{label: label, isRequired: true})
+	}
+	const mostWords = 4
+	for _, text := range slices.Compact(append([]string{r.filter.Search}, r.filter.words[:min(len(r.filter.words), mostWords)]...)) {
+		looks = append(looks, look{prefix: text})
+		if name, value, isLabel := strings.Cut(text, "="); isLabel {
+			looks = append(looks, look{label: store.Label{Name: name, Value: value}})
+		}
+	}
+	for _, l := range looks {
+		var hits tables.JobKeys
+		var err error
+		switch {
+		case l.prefix != "":
+			hits, err = r.table.WithPrefix(ctx, l.prefix, mostFound)
+		case l.label.Name != "":
+			hits, err = r.table.WithLabel(ctx, l.label, mostFound)
+		default:
+			continue
+		}
+		mayBeMore := slices.ContainsFunc(hits[:], func(keys []tables.JobKey) bool { return len(keys) == mostFound })
+		if err != nil || l.isRequired && !mayBeMore {
+			return hits, true, err
+		}
+		for table, keys := range hits {
+			all[table] = append(all[table], keys...)
+		}
+	}
+	return all, false, nil
+}
+
+func (r *reader) openEarlierJobs(s *stream) {
+	for _, ended := range r.catalog.ended {
+		if state := jobrows.State(r.filter.State); state == "" || slices.Contains(ended.States(), state) {
+			s.addRange(ended.Range())
+		}
+	}
+}
+
+// openStarts gives a stream the parts of the inbox that have the state.
+func (r *reader) openStarts(ctx context.Context, s *stream) error {
+	state := jobrows.State(r.filter.State)
+	needsAll := state == ""
+	if state == jobrows.Queued {
+		// The index by definition has those that have fallen due among all that are scheduled.
+		overdue, err := r.table.Overdue(ctx, mostFound)
+		if err != nil {
+			return err
+		}
+		if needsAll = len(overdue) == mostFound; !needsAll {
+			s.add(overdue)
+		}
+	}
+	for _, name := range r.catalog.definitions {
+		ranges := jobrows.RangesOf(name, state)
+		if needsAll {
+			ranges = jobrows.AllEvents(name)
+		}
+		for _, events := range ranges {
+			s.addRange(tables.RangeOfEvents(events))
+		}
+	}
+	return nil
+}
+
+// openExecutions gives a stream the shelves that have the state.
+func (r *reader) openExecutions(ctx context.Context, s *stream) error {
+	state := jobrows.State(r.filter.State)
+	if state == jobrows.Retrying {
+		// Such runs lie among all that wait. Unless they are many, they were all found.
+		retrying, more, err := r.catalog.retryingRuns(ctx, r.table.Store)
+		if err != nil {
+			return err
+		}
+		if !more {
+			return r.addRuns(ctx, s, slices.Sorted(maps.Keys(retrying)))
+		}
+		state = jobrows.Running
+	}
+	for _, shelf := range r.catalog.shelves {
+		if state == "" || slices.Contains(shelf.States(), state) {
+			s.addRange(shelf.Range())
+		}
+	}
+	return nil
+}
+
+func (r *reader) addRuns(ctx context.Context, s *stream, ids []string) error {
+	keys, err := r.table.KeysOf(ctx, ids)
+	s.add(keys)
+	return err
+}

@@ -1,0 +1,106 @@
+package joblist
+
+import (
+	"context"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
+)
+
+// A run is retrying if a step has failed, which its execution tells, or a whole turn, which only the inbox does.
+
+// retryingRuns returns their definitions by their ids, and whether there may be more.
+func (c catalog) retryingRuns(ctx context.Context, s *store.Store) (runs map[string]string, more bool, _ error) {
+	var withRuns []string
+	for _, shelf := range c.shelves {
+		if shelf.Status == store.StatusRunning && !slices.Contains(withRuns, shelf.Definition) {
+			withRuns = append(withRuns, shelf.Definition)
+		}
+	}
+	heldUp, more, err := standing.HeldUp(ctx, s, withRuns, jobrows.MostCounted)
+	if err != nil {
+		return nil, false, err
+	}
+	runs = make(map[string]string)
+	for _, run := range heldUp {
+		if run.State == record.StepRetrying {
+			runs[run.ExecutionID] = run.DefinitionID
+		}
+	}
+	for _, name := range withRuns {
+		ids, hasOthers, err := idsWithFailedEvents(ctx, s, name)
+		if err != nil {
+			return nil, false, err
+		}
+		turns, err := failedTurns(ctx, s, ids)
+		if err != nil {
+			return nil, false, err
+		}
+		for _, turn := range turns {
+			runs[turn.ID] = turn.Definition
+		}
+		more = more || hasOthers
+	}
+	return runs, more, nil
+}
+
+// idsWithFailedEvents returns those of a definition whose events are tried again. It looks at the first that are due.
+func idsWithFailedEvents(ctx context.Context, s *store.Store, definition string) (ids []string, more bool, _ error) {
+	const perRequest = 100
+	groups, more, err := s.FailedEvents(ctx, store.FailedQuery{Retrying: true, DefinitionID: definition, Limit: jobrows.MostCounted})
+	if err != nil {
+		return nil, false, err
+	}
+	var seqs []int64
+	for _, g := range groups {
+		seqs = append(seqs, g.Seqs...)
+	}
+	for some := range slices.Chunk(seqs, perRequest) {
+		receivers, err := tables.Inbox{Store: s}.Receivers(ctx, some)
+		if err != nil {
+			return nil, false, err
+		}
+		ids = append(ids, receivers...)
+	}
+	return ids, more, nil
+}
+
+// failedTurns finds none while the store lacks the index for them.
+func failedTurns(ctx context.Context, s *store.Store, ids []string) ([]jobrows.FailedTurn, error) {
+	if !hidden.Of(s).CanSearchJobs() {
+		return nil, nil
+	}
+	return jobrows.FailedTurns(ctx, s, ids)
+}
+
+// failedTurnsAmong returns those of the runs in a batch.
+func failedTurnsAmong(ctx context.Context, s *store.Store, batch []*tables.JobRow) ([]jobrows.FailedTurn, error) {
+	var ids []string
+	for _, it := range batch {
+		if it == nil || it.Execution == nil {
+			continue
+		}
+		if x := it.Execution; x.Status == store.StatusRunning && record.IsRun(x) {
+			ids = append(ids, x.ID)
+		}
+	}
+	return failedTurns(ctx, s, ids)
+}
+
+// noteFailedTurn lets a run stand as retrying if one of the turns is its own.
+func (row *Row) noteFailedTurn(turns []jobrows.FailedTurn) {
+	i := slices.IndexFunc(turns, func(turn jobrows.FailedTurn) bool { return turn.ID == row.ID })
+	if i < 0 || !row.IsRun {
+		return
+	}
+	turn := turns[i]
+	row.State, row.Error = fleet.JobRetrying, turn.Error
+	row.Attempts, row.AttemptsLeft = turn.Failed, turn.Left
+	row.Step = record.Position{} // it has gone on from the step that is stored
+}

@@ -1,0 +1,95 @@
+package joblist
+
+import (
+	"cmp"
+	"encoding/json"
+	"strconv"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// Row is a job or a run.
+type Row struct {
+	ID, Definition string
+	// JobInfo has no Result, and of the Input what may be shown, which need not be JSON. For a run, SentAt is when it began,
+	// and the attempts are those of a step or turn that holds it up.
+	fleet.JobInfo
+	// IsRun tells that it is a workflow's run that has begun. Until then one cannot be told from a job.
+	IsRun bool
+	// Step is where a run stands, if that is known.
+	Step record.Position
+	// Seq is the number of its start while that waits in the inbox, and otherwise 0.
+	Seq int64
+	// CreatedAt tells the executions apart that have had one id. It is zero for a start and for an earlier job.
+	CreatedAt time.Time
+	// At is the time that gives it its place: when a start was sent, and when an execution last moved.
+	At time.Time
+}
+
+// IsEarlier reports whether it is a job that has given way to a later one at its id.
+func (row *Row) IsEarlier() bool { return row.Seq == 0 && row.CreatedAt.IsZero() }
+
+// rowOf returns false for an execution that is neither a job nor a run. The Input is still to be shown.
+func rowOf(f *fleet.Fleet, it *tables.JobRow) (Row, bool) {
+	if start := it.Start; start != nil {
+		info := hidden.Of(f).JobInfo(nil, start)
+		row := Row{ID: start.ExecutionID, Definition: start.DefinitionID, JobInfo: info, Seq: start.Seq, At: info.SentAt}
+		row.NoteAttempt(start)
+		return row, true
+	}
+	x := it.Execution
+	row := Row{ID: x.ID, Definition: x.DefinitionID, JobInfo: hidden.Of(f).JobInfo(x, nil), IsRun: record.IsRun(x), CreatedAt: x.CreatedAt, At: it.MovedAt}
+	row.Result = nil
+	if it.Unreadable {
+		row.Error = "Its stored state cannot be read."
+	}
+	if row.IsRun {
+		row.describeRun(x, it.FirstEntry)
+	}
+	return row, row.IsRun || x.Status.Finished()
+}
+
+// NoteAttempt gives a job that runs the beginning and the process of its attempt, if an event tells them.
+func (row *Row) NoteAttempt(e *store.InboxEntry) {
+	if _, note := inboxrow.SplitNote(e.Error); row.State == fleet.JobRunning && inboxrow.SaysRunning(note, time.Now()) {
+		attempt := inboxrow.AttemptOf(note)
+		row.BeganAt, row.Process = attempt.Since, attempt.Host+":"+strconv.Itoa(attempt.PID)
+	}
+}
+
+func (row *Row) describeRun(x *store.Execution, firstEntry string) {
+	row.Step, row.SentAt, row.Input = record.PositionIn(x), x.CreatedAt, inputOfRun(x, firstEntry)
+	row.Attempts, row.AttemptsLeft = row.Step.Failed, row.Step.Left
+	row.Error = cmp.Or(row.Step.Error, x.Error)
+	switch {
+	case x.Status.Finished():
+	case record.PhaseOf(x) == record.Halted:
+		row.State = fleet.JobParked
+	case x.Status == store.StatusSuspended:
+		row.State = Suspended
+	case row.Step.State == record.StepRetrying:
+		row.State = fleet.JobRetrying
+	default:
+		row.State = fleet.JobRunning
+	}
+}
+
+// inputOfRun returns nil if the journal is broken, which the run's own page reports.
+func inputOfRun(x *store.Execution, firstEntry string) json.RawMessage {
+	var buffered json.RawMessage
+	if buffer, err := record.RunBuffer(x); err == nil {
+		_, _ = buffer.Get("0", &buffered)
+	}
+	entry, err := runlog.Decode(0, cmp.Or(string(buffered), firstEntry))
+	if err != nil {
+		return nil
+	}
+	return entry.Value
+}

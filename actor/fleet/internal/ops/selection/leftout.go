@@ -1,0 +1,64 @@
+package selection
+
+import (
+	"context"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/store"
+)
+
+// A change may take less than a list with its filters shows. Scripts have those filters from releases in which they
+// selected less, and must not begin to repeat or destroy other work. This file has these rules, and what operators are told.
+
+// sparesFailedJobs reports whether the action leaves out jobs that have ended as failed. A mend would do again what
+// OnJobFailure has undone, so the filter has to name that status or state.
+func (q Executions) sparesFailedJobs(a fleet.Action) bool {
+	namesFailed := !q.impliedStatus && slices.Contains(q.Status, store.StatusFailed)
+	return a == fleet.ActionMend && !namesFailed
+}
+
+// OnlyRuns narrows a filter by the state of a step to the runs that have such a step. Other filters stay as they are, also
+// those by a state that no step can have, such as scheduled or done.
+func (q Executions) OnlyRuns() Executions {
+	if q.step != "" || !slices.Contains(record.StepStates, record.StepState(q.state)) {
+		return q
+	}
+	runs := q.withoutQueued()
+	runs.withOthers = &q
+	return runs
+}
+
+// countNoRuns counts the further executions that the action would change without [Executions.OnlyRuns].
+func (q Executions) countNoRuns(ctx context.Context, f *fleet.Fleet, a fleet.Action, runs []store.Summary) (store.Count, error) {
+	const mostCounted = 1000
+	if q.withOthers == nil {
+		return store.Count{}, nil
+	}
+	all, err := q.withOthers.Targets(ctx, f, a, len(runs)+mostCounted)
+	if err != nil {
+		return store.Count{}, err
+	}
+	isRun := make(map[string]bool, len(runs))
+	for _, it := range runs {
+		isRun[it.ID] = true
+	}
+	others := slices.DeleteFunc(all.Found, func(it store.Summary) bool { return isRun[it.ID] })
+	return store.Count{N: len(others), More: all.More}, nil
+}
+
+// Remarks returns what an operator has to know about those that were left out. failedFilter is how the operator selects
+// the status failed. The caller of [Executions.OnlyRuns] reports NoRuns.
+func (t *Targets) Remarks(failedFilter string) (remarks []string) {
+	if t.Spared > 0 {
+		remarks = append(remarks, "Left out, since the same id has jobs in another state too: "+words.Number(store.Count{N: t.Spared}, "execution")+
+			". Name such an id to change all its jobs.")
+	}
+	if t.FailedJobs > 0 {
+		remarks = append(remarks, "Left out, since a job that has ended as failed would run again from its beginning: "+words.Number(store.Count{N: t.FailedJobs}, "job")+
+			". To mend those, name their ids or select "+failedFilter+".")
+	}
+	return remarks
+}

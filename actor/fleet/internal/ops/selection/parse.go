@@ -1,0 +1,128 @@
+package selection
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"regexp"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/store"
+)
+
+// StatusNames are the statuses as operators write them.
+var StatusNames = []string{"queued", "pending", "running", "suspended", "cancelling", "done", "failed", "cancelled"}
+
+var britishSpelling = strings.NewReplacer("canceled", "cancelled", "canceling", "cancelling")
+
+// ParseStatuses reads one or more statuses, separated by commas or spaces.
+func ParseStatuses(text string) ([]store.Status, error) {
+	var statuses []store.Status
+	for name := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ',' || unicode.IsSpace(r) }) {
+		status := store.Status(strings.ToUpper(britishSpelling.Replace(strings.ToLower(name))))
+		if !status.Valid() && status != record.StatusQueued {
+			if state, err := ParseState(name); err == nil {
+				return nil, fmt.Errorf("%q is a state, not a status: use -state %s", name, state)
+			}
+			return nil, fmt.Errorf("there is no status %q%s: use one of %s", name, words.DidYouMean(name, StatusNames), strings.Join(StatusNames, ", "))
+		}
+		statuses = append(statuses, status)
+	}
+	if statuses == nil {
+		return nil, errors.New("the list of statuses is empty")
+	}
+	return statuses, nil
+}
+
+var (
+	durationPart = regexp.MustCompile(`^(\d+\.?\d*|\.\d+) ?(\pL+) ?`)
+	errDuration  = errors.New("it is not a duration such as 90m, 1d12h or 2w")
+	errTooLong   = errors.New("it is longer than 292 years")
+)
+
+// ParseDuration is [time.ParseDuration] with days, weeks, spaces and units that are spelled out. It
+// refuses negative durations.
+func ParseDuration(text string) (time.Duration, error) {
+	text = strings.Join(strings.Fields(text), " ")
+	if d, err := time.ParseDuration(text); err == nil && d >= 0 {
+		return d, nil
+	}
+	var total time.Duration
+	for text = strings.TrimPrefix(text, "+"); ; {
+		part := durationPart.FindStringSubmatch(text)
+		if part == nil {
+			return 0, errDuration
+		}
+		unit, times, err := parseUnit(part[2])
+		if err != nil {
+			return 0, err
+		}
+		d, err := time.ParseDuration(part[1] + unit)
+		if err != nil || d > (math.MaxInt64-total)/times {
+			return 0, errTooLong
+		}
+		total += d * times
+		if text = text[len(part[0]):]; text == "" {
+			return total, nil
+		}
+	}
+}
+
+// parseUnit returns a unit as a multiple of one that package time knows.
+func parseUnit(name string) (unit string, times time.Duration, err error) {
+	if name == "M" {
+		return "", 0, errors.New("the unit M is ambiguous: write m for minutes, or 30d for a month")
+	}
+	switch name = strings.ToLower(name); name {
+	case "ns", "us", "µs", "ms":
+		return name, 1, nil
+	case "s", "sec", "secs", "second", "seconds", "m", "min", "mins", "minute", "minutes", "h", "hr", "hrs", "hour", "hours":
+		return name[:1], 1, nil
+	case "d", "day", "days":
+		return "h", 24, nil
+	case "w", "week", "weeks":
+		return "h", 7 * 24, nil
+	case "mo", "month", "months", "y", "year", "years":
+		return "", 0, errors.New("months and years vary in length: write days, as in 30d")
+	}
+	return "", 0, errDuration
+}
+
+// ParseCutoff reads a time before now: an age, or a date with an optional time, in UTC unless it has
+// an offset. An age of zero or a date in the future would filter nothing, and is refused.
+func ParseCutoff(text string, now time.Time) (time.Time, error) {
+	text = strings.Join(strings.Fields(text), " ")
+	if t, ok := parseDate(text); ok {
+		if t.Unix() < 0 || !t.Before(now) {
+			return time.Time{}, errors.New("it is not between 1970 and now (times without an offset are in UTC)")
+		}
+		return t, nil
+	}
+	age, err := ParseDuration(strings.TrimSuffix(text, " ago"))
+	switch {
+	case errors.Is(err, errDuration):
+		return time.Time{}, fmt.Errorf("%w, nor a date such as 2026-01-31 or 2026-01-31T09:00+01:00", err)
+	case err != nil:
+		return time.Time{}, err
+	case age == 0:
+		return time.Time{}, errors.New("an age of zero would match everything: write 1ns if you mean that")
+	}
+	return now.Add(-age), nil
+}
+
+// parseDate takes no zone by name but UTC: package time would read an unknown one as UTC too.
+func parseDate(text string) (time.Time, bool) {
+	text = strings.ToUpper(strings.ReplaceAll(text, "/", "-"))
+	for _, clock := range []string{"", "T15:04", "T15:04:05", " 15:04", " 15:04:05"} {
+		for _, zone := range []string{"", " UTC", "Z07:00", "Z0700", "Z07", " Z07:00", " Z0700"} {
+			if t, err := time.Parse("2006-1-2"+clock+zone, text); err == nil && (clock != "" || zone == "") {
+				return t, true
+			}
+		}
+	}
+	return time.Time{}, false
+}

@@ -1,0 +1,184 @@
+package selection
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
+)
+
+// Standing is how an execution stands, for operators.
+type Standing struct {
+	// Status is what a filter finds it by.
+	Status store.Status
+	// Phase is what no status tells, or "": halted, cancelling, the state of a job that has not ended, or retrying for a
+	// run whose turn has failed.
+	Phase string
+	// At is where a listed run stands, if that is known.
+	At record.Position
+}
+
+// String returns the status, as in "running" or "suspended (halted)", or else the state of a job.
+func (s Standing) String() string {
+	name := strings.ToLower(string(s.Status))
+	if name == "" {
+		return "unreadable"
+	} else if s.Phase == "" || s.Phase == name {
+		return name
+	} else if s.Status == fleet.StatusQueued && jobrows.State(s.Phase).IsOpen() {
+		return s.Phase // The status says no more than that the job has not ended.
+	}
+	return name + " (" + s.Phase + ")"
+}
+
+// State returns the word by which [Executions.At] finds it, or "". Only a run whose turn has failed is still found by the
+// state of its step, since a change by a filter must not take more runs than it did.
+func (s Standing) State() string {
+	switch {
+	case s.Status.Finished():
+		return strings.ToLower(string(s.Status))
+	case s.Phase == record.Halted.String():
+		return string(jobrows.Parked)
+	case jobrows.State(s.Phase).IsOpen():
+		return s.Phase
+	}
+	return string(s.At.State)
+}
+
+// Step returns the step with its state, as in "charge (retrying, 22 attempts left)", or "".
+func (s Standing) Step() string {
+	switch at := s.At; {
+	case at.Step == "", at.State == record.StepFailed, at.State == record.StepSuspended:
+		return at.Step
+	case at.State == record.StepRetrying:
+		return at.Step + " (retrying, " + words.Number(store.Count{N: at.Left}, "attempt") + " left)"
+	default:
+		return at.Step + " (" + string(at.State) + ")"
+	}
+}
+
+// HaveSteps reports whether any execution of a list stands at a step.
+func HaveSteps(all map[string]Standing) bool {
+	for _, s := range all {
+		if s.At.Step != "" {
+			return true
+		}
+	}
+	return false
+}
+
+// IsQueued reports whether the latest run of an id has not begun.
+func IsQueued(in *fleet.Inspection) bool {
+	if in.Phase == record.Cancelling {
+		x := in.Execution
+		return x == nil || x.Status.Finished() || record.PhaseOf(x) == record.Queued
+	}
+	return in.Phase == record.Queued.String()
+}
+
+// statusOf returns the status by which actions go. It is "" if only events wait that cannot begin an execution.
+func statusOf(in *fleet.Inspection) store.Status {
+	switch {
+	case IsQueued(in):
+		return fleet.StatusQueued
+	case in.Execution != nil:
+		return in.Execution.Status
+	}
+	return ""
+}
+
+// StandingOf returns that of an execution. It is zero if only events wait that cannot begin one.
+func StandingOf(in *fleet.Inspection) (s Standing) {
+	// A parked job keeps its id queued, even if a later one has ended there. The id then stands for the later one, as in Info.
+	hasEndedJob := in.Job != nil && !jobrows.State(in.Job.State).IsOpen()
+	isPhaseOfParkedJob := in.Phase == record.Queued.String() || in.Phase == record.Cancelling
+	if hasEndedJob && isPhaseOfParkedJob {
+		return Standing{Status: in.Execution.Status}
+	}
+	s.Status = statusOf(in)
+	if in.Phase == record.Cancelling || in.Phase == record.Halted.String() {
+		s.Phase = in.Phase
+	} else if in.Job != nil && s.Status == fleet.StatusQueued {
+		s.Phase = string(in.Job.State)
+	}
+	return s
+}
+
+// Standings returns those of a list that q has selected, by id.
+func (q Executions) Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[string]Standing, error) {
+	all := make(map[string]Standing, len(list))
+	for some := range slices.Chunk(list, 500) {
+		jobs, err := jobStates(ctx, f, some)
+		if err != nil {
+			return nil, err
+		}
+		open, sent := []string{}, make(map[string]time.Time)
+		for _, it := range some {
+			s := Standing{Status: it.Status, At: record.PositionOf(&it)}
+			if record.IsHalted(&it) {
+				s.Phase = record.Halted.String()
+			}
+			states := jobs[it.ID]
+			if len(states) > 0 && s.Phase == "" {
+				s.Phase = string(states[0])
+			}
+			if q.seeksJobs() && slices.Contains(states, jobrows.State(q.state)) { // another job at its id may have its turn first
+				s.Phase = string(q.state)
+			}
+			all[it.ID] = s
+			if it.Status == fleet.StatusQueued || it.Status.Valid() && !it.Status.Finished() {
+				open = append(open, it.ID)
+			}
+			if it.Status == fleet.StatusQueued {
+				sent[it.ID] = it.CreatedAt
+			}
+		}
+		if err := noteFailedTurns(ctx, f, some, all); err != nil {
+			return nil, err
+		}
+		for requests := (store.InboxQuery{Executions: open, Delayed: true, Until: inboxrow.DelegatedAt, Limit: 100}); ; {
+			urgent, err := f.Store().Sync().Inbox(ctx, requests)
+			if err != nil {
+				return nil, err
+			}
+			for _, e := range urgent {
+				if e.Event.Kind == record.CancelKind && !e.Event.CreatedTime.Before(sent[e.ExecutionID]) { // it does not cover what was sent after it
+					all[e.ExecutionID] = Standing{all[e.ExecutionID].Status, record.Cancelling, all[e.ExecutionID].At}
+				}
+			}
+			if len(urgent) < requests.Limit {
+				break
+			}
+			requests.Behind = &urgent[len(urgent)-1]
+		}
+	}
+	return all, nil
+}
+
+// noteFailedTurns lets the runs of a list stand as retrying whose turn has failed, as when their own SQL was refused.
+func noteFailedTurns(ctx context.Context, f *fleet.Fleet, list []store.Summary, all map[string]Standing) error {
+	if !hidden.Of(f.Store().Sync()).CanSearchJobs() {
+		return nil
+	}
+	var running []string
+	for _, it := range list {
+		if it.Status == store.StatusRunning {
+			running = append(running, it.ID)
+		}
+	}
+	turns, err := jobrows.FailedTurns(ctx, f.Store().Sync(), running)
+	for _, turn := range turns {
+		s := all[turn.ID]
+		s.Phase, s.At.Error = string(jobrows.Retrying), turn.Error
+		all[turn.ID] = s
+	}
+	return err
+}

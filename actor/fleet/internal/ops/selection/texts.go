@@ -1,0 +1,66 @@
+package selection
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/internal/base/errortext"
+	"github.com/quorate/quorate/store"
+)
+
+// Texts counts the different errors that one filter has matched, so that a confirmation can name them.
+type Texts map[string]int
+
+// EventTexts counts the errors of groups that a query with ByText has returned.
+func EventTexts(groups []store.FailedGroup) Texts {
+	t := make(Texts)
+	for _, g := range groups {
+		t[g.Error] += len(g.Seqs)
+	}
+	return t
+}
+
+// ExecutionTexts counts the errors of executions.
+func ExecutionTexts(found []store.Summary) Texts {
+	t := make(Texts)
+	for _, it := range found {
+		t[errortext.FirstLine(it.Error)]++
+	}
+	return t
+}
+
+// Lines describes the most frequent texts and counts the rest. It is empty if there is no filter, or
+// if the filter has matched nothing but itself.
+func (t Texts) Lines(filter string) []string {
+	if filter == "" || len(t) == 1 && t[errortext.FirstLine(filter)] > 0 {
+		return nil
+	}
+	return t.Frequent()
+}
+
+// Frequent describes the most frequent texts and counts the rest.
+func (t Texts) Frequent() []string {
+	const most = 10
+	var lines []string
+	for i, text := range slices.SortedFunc(maps.Keys(t), func(a, b string) int { return cmp.Or(t[b]-t[a], cmp.Compare(a, b)) }) {
+		if i == most {
+			return append(lines, "… and "+words.Number(store.Count{N: len(t) - most}, "other text"))
+		}
+		lines = append(lines, words.Thousands(t[text])+" × "+text)
+	}
+	return lines
+}
+
+// Seqs returns the events of some groups, in order.
+func Seqs(groups []store.FailedGroup) (seqs []int64) {
+	for _, g := range groups {
+		seqs = append(seqs, g.Seqs...)
+	}
+	slices.Sort(seqs)
+	return seqs
+}
+
+// ErrorFilter returns the filter that selects a group. An empty one would select every group.
+func ErrorFilter(g store.FailedGroup) string { return cmp.Or(g.Error, " ") }

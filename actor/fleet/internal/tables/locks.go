@@ -1,0 +1,61 @@
+package tables
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/lease"
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Locks is quorate_locks and quorate_rwlock_holders. Package coordination writes them; these reads find the fleets' processes.
+type Locks struct{ Store *store.Store }
+
+// Members returns the tokens of those who take part in the slots of that name.
+func (t Locks) Members(ctx context.Context, slots string) ([]string, error) {
+	// A member whose lease has just ended may be about to come back.
+	rows, err := query.Rows(ctx, t.Store, "members", `SELECT token FROM quorate_rwlock_holders WHERE name=? AND kind='r' AND deadline_us>?`,
+		engine.Text("~"+slots), engine.Now(-time.Minute))
+	return each(rows, firstText), err
+}
+
+// Lease is a process's hold on a slot of a definition, or its membership.
+type Lease struct {
+	Definition, Token string
+	IsSlot            bool
+	Ends              time.Time
+}
+
+const (
+	slotsPrefix = "~" + record.SlotsPrefix
+	ofFleets    = ` WHERE name>='` + slotsPrefix + `' AND name<'~fleet0'`
+	workersSQL  = `SELECT name,token,` + lease.SlotDeadline + ` AS deadline_us,1 AS slots FROM quorate_locks` + ofFleets + ` AND ` + lease.SlotDeadline + `>?1` +
+		` UNION ALL SELECT name,token,deadline_us,0 FROM quorate_rwlock_holders` + ofFleets + ` AND deadline_us>?1 AND kind='r'`
+)
+
+// LiveLeases returns those of all definitions.
+func (t Locks) LiveLeases(ctx context.Context) ([]Lease, error) {
+	rows, err := rowsIfCreated(ctx, t.Store, "quorate_locks", workersSQL, engine.Now(0))
+	return each(rows, func(row query.Row) Lease {
+		name, isSlot := strings.TrimPrefix(row.Text(0), "~"), row.Int(3) > 0
+		if isSlot { // its name ends in its number
+			name = name[:max(0, strings.LastIndexByte(name, '/'))]
+		}
+		return Lease{Definition: record.DefinitionOf(name), Token: row.Text(1), IsSlot: isSlot, Ends: time.UnixMicro(row.Int(2)).UTC()}
+	}), err
+}
+
+// PermitFences returns the fences of the live locks that cover permits, by name.
+func (t Locks) PermitFences(ctx context.Context) (map[string]int64, error) {
+	rows, err := query.Rows(ctx, t.Store, onCall,
+		`SELECT name,fence FROM quorate_locks WHERE name>='`+record.PermitsPrefix+`' AND name<'fleet/permits0' AND deadline_us>?`, engine.Now(0))
+	fences := make(map[string]int64)
+	for _, row := range rows {
+		fences[row.Text(0)] = row.Int(1)
+	}
+	return fences, err
+}

@@ -1,0 +1,48 @@
+package bounds
+
+import (
+	"net/http"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/joblist"
+	"github.com/quorate/quorate/store"
+)
+
+func listOfJobs() []bound {
+	return []bound{
+		is("shelves", 1000, 0, "the latest execution of each definition and status"),
+		is("definitions with events", 200, 0, "a look into an index for each"),
+		is("latest executions", 750, 0, "up to 250 keys"),
+		is("definitions with earlier jobs", 200, 0, "a look into an index for each"),
+		is("latest earlier jobs", 1500, 0, "up to 250 keys"),
+		is("count earlier jobs", 6000, 0, "counts to 1,000"),
+		is("latest events", 750, 0, "up to 250 keys"),
+		is("events that fell due", 3000, 0, "up to 1,000 keys"),
+		is("jobs with a prefix", 3000, 0, "up to 1,000 keys"),
+		is("jobs with a label", 6000, 0, "up to 1,000 ids, with a look for each"),
+		is("sizes of jobs", few, 0, "its keys"),
+		is("rows of jobs", few, 0, "its keys"),
+		is("count starts", 25_000, 0, "counts to 1,000, with a few looks for the execution of each"),
+		is("count on a shelf", 6000, 0, "counts to 1,000"),
+	}
+}
+
+// playListOfJobs reads that list in each state, and searches it by each index and by none.
+func (w *world) playListOfJobs(f *fleet.Fleet, ui http.Handler) {
+	w.scene("list of jobs")
+	for _, view := range []string{"?view=list", "?view=list&definition=post&state=parked", "?search=post/done/700", "?id=post/done/700"} {
+		w.browse(ui, view)
+	}
+	queries := []joblist.Query{
+		{}, {Definition: "delivery"}, {Prefix: "post/done/70"}, {Labels: []store.Label{{Name: "customer", Value: "acme"}}, MostRead: 600},
+		{Search: "nowhere", MostRead: 600},
+	}
+	for _, state := range joblist.States {
+		queries = append(queries, joblist.Query{State: state, MostRead: 600})
+	}
+	for _, q := range queries {
+		if q.Cursor = must(joblist.Read(w.ctx, f, q)).Next; q.Cursor != "" {
+			must(joblist.Read(w.ctx, f, q))
+		}
+	}
+}

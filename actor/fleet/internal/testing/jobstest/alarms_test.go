@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
@@ -38,7 +39,7 @@ func TestATurnThatWaitsForItsCommitIsNoHungHandler(t *testing.T) {
 			return flow.Do(r, "pay", func(context.Context, string) (int, error) { return 0, nil })
 		})
 		run(t, f)
-		enqueue(t, t.Context(), fleet.NewMethod[int, int](f, "trip", fleet.Start), "t", 1)
+		harness.Send(t, t.Context(), fleet.NewMethod[int, int](f, "trip", fleet.Start), "t", 1)
 		until(t, "the run ends", func() bool { return count(t, f, "quorate_inbox") == 0 })
 		if silentUntil.Load() == nil || strings.Contains(log.String(), "goes on although") {
 			t.Errorf("the log: %s", log.String())

@@ -14,10 +14,9 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store/engine"
 )
-
-var errOutage = errors.New("the service is down")
 
 // outage fails each attempt, and notes when it was.
 type outage struct {
@@ -29,7 +28,7 @@ func (o *outage) fail() error {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.times = append(o.times, time.Now())
-	return errOutage
+	return harness.ErrOutage
 }
 
 func (o *outage) Publish(context.Context, []fleet.Message) error { return o.fail() }
@@ -46,7 +45,7 @@ func (o *outage) pauses() (pauses []time.Duration) {
 
 // tenMinutesMore is a backoff that also checks its error.
 func tenMinutesMore(attempt int, err error) time.Duration {
-	if !errors.Is(err, errOutage) {
+	if !errors.Is(err, harness.ErrOutage) {
 		return time.Second
 	}
 	return time.Duration(attempt) * 10 * time.Minute
@@ -56,9 +55,9 @@ func TestBackoffSetsThePausesOfJobsStepsAndPublishers(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		opts := []fleet.Option{fleet.WithBackoff(tenMinutesMore), fleet.WithMaxAttempts(4)}
 		var job, called, step, publisher outage
-		plainJob(f.Fleet, "job", func(context.Context, struct{}) error { return job.fail() }, opts...)
-		callee := plainJob(f.Fleet, "called", func(context.Context, struct{}) error { return called.fail() }, opts...)
-		plainJob(f.Fleet, "publishing", func(ctx context.Context, _ struct{}) error { return fleet.Publish(ctx, "out", nil) })
+		harness.PlainJob(f.Fleet, "job", func(context.Context, struct{}) error { return job.fail() }, opts...)
+		callee := harness.PlainJob(f.Fleet, "called", func(context.Context, struct{}) error { return called.fail() }, opts...)
+		harness.PlainJob(f.Fleet, "publishing", func(ctx context.Context, _ struct{}) error { return fleet.Publish(ctx, "out", nil) })
 		f.Publisher("out", publisher.Publish, opts...)
 		flow.Define(f.Fleet, "stepping", func(r *flow.Run, _ struct{}) (int, error) {
 			return flow.Do(r, "step", func(context.Context, string) (int, error) { return 0, step.fail() }, opts...)
@@ -70,8 +69,8 @@ func TestBackoffSetsThePausesOfJobsStepsAndPublishers(t *testing.T) {
 			f.Send(definition, definition, fleet.Start, nil)
 		}
 		f.Advance(2 * time.Hour)
-		parkedWith(t, f, "job", errOutage.Error())
-		parkedWith(t, f, "publishing", errOutage.Error())
+		harness.ParkedWith(t, f, "job", harness.ErrOutage.Error())
+		harness.ParkedWith(t, f, "publishing", harness.ErrOutage.Error())
 		want := []time.Duration{10 * time.Minute, 20 * time.Minute, 30 * time.Minute}
 		for name, o := range map[string]*outage{"job": &job, "called job": &called, "step": &step, "publisher": &publisher} {
 			if got := o.pauses(); !slices.Equal(got, want) {
@@ -86,10 +85,10 @@ func TestBackoffOutlastsARestart(t *testing.T) {
 		var o outage
 		work := func(context.Context, struct{}) error { return o.fail() }
 		first, second := open(t, eng), open(t, eng)
-		job := plainJob(first, "job", work, fleet.WithBackoff(tenMinutesMore))
-		plainJob(second, "job", work, fleet.WithMaxAttempts(2))
+		job := harness.PlainJob(first, "job", work, fleet.WithBackoff(tenMinutesMore))
+		harness.PlainJob(second, "job", work, fleet.WithMaxAttempts(2))
 		stop := run(t, first)
-		enqueue(t, t.Context(), job, "j", struct{}{})
+		harness.Send(t, t.Context(), job, "j", struct{}{})
 		time.Sleep(time.Minute)
 		stop()
 		run(t, second)
@@ -117,10 +116,10 @@ func TestBackoffFallsBackToTheRetryPause(t *testing.T) {
 			var log bytes.Buffer
 			var o outage
 			fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-				plainJob(f.Fleet, "job", func(context.Context, struct{}) error { return o.fail() }, c.ofJob, fleet.WithMaxAttempts(2))
+				harness.PlainJob(f.Fleet, "job", func(context.Context, struct{}) error { return o.fail() }, c.ofJob, fleet.WithMaxAttempts(2))
 				f.Send("job", "j", fleet.Start, nil)
 				f.Advance(time.Hour)
-				parkedWith(t, f, "j", errOutage.Error())
+				harness.ParkedWith(t, f, "j", harness.ErrOutage.Error())
 			}, c.ofFleet, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
 			if got := o.pauses(); len(got) != 1 || got[0] < pause*3/4 || got[0] > pause {
 				t.Errorf("the job has paused for %v", got)

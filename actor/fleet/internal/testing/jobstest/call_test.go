@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"reflect"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -13,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
@@ -20,57 +20,12 @@ import (
 	"github.com/quorate/quorate/store/sqlite"
 )
 
-type till struct{ Sum int }
-
-// defineTill replies with the new sum. It rejects a negative one, and finishes at 100.
-func defineTill(f *fleet.Fleet, opts ...fleet.Option) (*fleet.Definition[till], *fleet.Method[int, int]) {
-	d := fleet.Define[till](f, "till", opts...)
-	return d, fleet.OnCall(d, "add", func(_ context.Context, s *fleet.Step[till], n int) (int, error) {
-		switch s.State.Sum += n; {
-		case s.State.Sum < 0:
-			s.After("never", time.Hour)
-			return 0, fmt.Errorf("add: %w", fleet.Reject("overdrawn", "too little"))
-		case s.State.Sum == 100:
-			s.Finish("full")
-		}
-		return s.State.Sum, nil
-	})
-}
-
-func awaitReply[T any](t *testing.T, call *fleet.CallFuture[T]) (T, error) {
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
-	return call.Await(ctx)
-}
-
-func wantReply[T any](t *testing.T, call *fleet.CallFuture[T], want T) {
-	t.Helper()
-	if got, err := awaitReply(t, call); err != nil || !reflect.DeepEqual(got, want) {
-		t.Fatalf("reply %v, %v; want %v", got, err, want)
-	}
-}
-
-func wantCallError[T any](t *testing.T, call *fleet.CallFuture[T], want error, outcome engine.Outcome) {
-	t.Helper()
-	if _, err := awaitReply(t, call); !errors.Is(err, want) || engine.OutcomeOf(err) != outcome {
-		t.Fatalf("error %v, %v; want %v, %v", err, engine.OutcomeOf(err), want, outcome)
-	}
-}
-
-func wantOverdrawn(t *testing.T, call *fleet.CallFuture[int]) {
-	t.Helper()
-	_, err := awaitReply(t, call)
-	if r, _ := errors.AsType[*fleet.RejectedError](err); r == nil || r.Code != "overdrawn" || r.Message != "too little" || !errors.Is(err, engine.ErrNotApplied) {
-		t.Fatalf("error %v, want a rejection", err)
-	}
-}
-
 func TestCallFromAnotherProcess(t *testing.T) {
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
 		ctx, worker, web := t.Context(), open(t, eng), open(t, eng)
-		d, local := defineTill(worker)
+		d, local := harness.DefineTill(worker)
 		var mended atomic.Bool
-		fleet.OnCall(d, "flaky", func(context.Context, *fleet.Step[till], int) (string, error) {
+		fleet.OnCall(d, "flaky", func(context.Context, *fleet.Step[harness.Till], int) (string, error) {
 			if !mended.Load() {
 				return "", fleet.Permanent(errors.New("broken"))
 			}
@@ -79,59 +34,59 @@ func TestCallFromAnotherProcess(t *testing.T) {
 		stop := run(t, worker)
 		add, flaky := fleet.NewMethod[int, int](web, "till", "add"), fleet.NewMethod[int, string](web, "till", "flaky")
 
-		wantOverdrawn(t, add.Call(ctx, "a", -1, fleet.Once("early")))
+		harness.WantOverdrawn(t, add.Call(ctx, "a", -1, fleet.Once("early")))
 		if n := count(t, web, "executions") + count(t, web, "quorate_inbox"); n != 0 {
 			t.Fatalf("a rejected first event left %d rows", n)
 		}
-		wantReply(t, local.Call(ctx, "a", 5, fleet.Once("k")), 5)
+		harness.WantReply(t, local.Call(ctx, "a", 5, fleet.Once("k")), 5)
 		var calls []*fleet.CallFuture[int]
 		for range 10 {
 			calls = append(calls, add.Call(ctx, "a", 1), add.Call(ctx, "a", -50))
 		}
 		for i := range 10 {
-			wantReply(t, calls[2*i], 6+i)
-			wantOverdrawn(t, calls[2*i+1])
+			harness.WantReply(t, calls[2*i], 6+i)
+			harness.WantOverdrawn(t, calls[2*i+1])
 		}
 
-		wantCallError(t, flaky.Call(ctx, "a", 0, fleet.Once("replayed")), fleet.ErrParked, engine.Unknown)
-		wantCallError(t, flaky.Call(ctx, "a", 0, fleet.Once("discarded")), fleet.ErrParked, engine.Unknown)
+		harness.WantCallError(t, flaky.Call(ctx, "a", 0, fleet.Once("replayed")), fleet.ErrParked, engine.Unknown)
+		harness.WantCallError(t, flaky.Call(ctx, "a", 0, fleet.Once("discarded")), fleet.ErrParked, engine.Unknown)
 		parked, err := web.Parked(ctx, 0, 0)
 		must(t, err)
 		mended.Store(true)
 		surely(t, func() error { return web.Replay(ctx, parked[0].Seq) })
 		surely(t, func() error { return web.Discard(ctx, parked[1].Seq) })
-		wantReply(t, flaky.Call(ctx, "a", 0, fleet.Once("replayed")), "mended")
-		wantCallError(t, flaky.Call(ctx, "a", 0, fleet.Once("discarded")), fleet.ErrDiscarded, engine.NotApplied)
-		wantCallError(t, flaky.Call(ctx, "a", 0, fleet.Once("k")), fleet.ErrNoReply, engine.Unknown)
+		harness.WantReply(t, flaky.Call(ctx, "a", 0, fleet.Once("replayed")), "mended")
+		harness.WantCallError(t, flaky.Call(ctx, "a", 0, fleet.Once("discarded")), fleet.ErrDiscarded, engine.NotApplied)
+		harness.WantCallError(t, flaky.Call(ctx, "a", 0, fleet.Once("k")), fleet.ErrNoReply, engine.Unknown)
 
-		wantReply(t, add.Call(ctx, "a", 85, fleet.At(time.Now().Add(3*time.Second))), 100)
-		wantCallError(t, add.Call(ctx, "a", 1), fleet.ErrStray, engine.NotApplied)
+		harness.WantReply(t, add.Call(ctx, "a", 85, fleet.At(time.Now().Add(3*time.Second))), 100)
+		harness.WantCallError(t, add.Call(ctx, "a", 1), fleet.ErrStray, engine.NotApplied)
 
 		stop()
-		wantReply(t, add.Call(ctx, "a", 5, fleet.Once("k")), 5)
-		wantOverdrawn(t, add.Call(ctx, "a", -1, fleet.Once("early")))
+		harness.WantReply(t, add.Call(ctx, "a", 5, fleet.Once("k")), 5)
+		harness.WantOverdrawn(t, add.Call(ctx, "a", -1, fleet.Once("early")))
 		short, cancel := context.WithTimeout(ctx, 3*time.Second)
 		defer cancel()
 		waiting := add.Call(ctx, "b", 1)
-		wantCallError(t, add.Call(short, "b", 1), context.DeadlineExceeded, engine.Unknown)
+		harness.WantCallError(t, add.Call(short, "b", 1), context.DeadlineExceeded, engine.Unknown)
 		if _, err := waiting.Await(short); !errors.Is(err, actor.ErrPending) {
 			t.Fatalf("Await gave up with %v", err)
 		}
 		must(t, web.Close(ctx))
-		wantCallError(t, waiting, store.ErrClosed, engine.Unknown)
-		wantCallError(t, add.Call(ctx, "b", 1), store.ErrClosed, engine.NotApplied)
+		harness.WantCallError(t, waiting, store.ErrClosed, engine.Unknown)
+		harness.WantCallError(t, add.Call(ctx, "b", 1), store.ErrClosed, engine.NotApplied)
 	})
 }
 
 func TestCallRepliesExpire(t *testing.T) {
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx := t.Context()
-		_, add := defineTill(f.Fleet, fleet.WithRetention(time.Minute, 0))
+		_, add := harness.DefineTill(f.Fleet, fleet.WithRetention(time.Minute, 0))
 		f.Wait()
-		wantReply(t, add.Call(ctx, "a", 1), 1)
-		wantReply(t, add.Call(ctx, "a", 1, fleet.Once("k")), 2)
-		wantReply(t, add.Call(ctx, "purged", 100, fleet.Once("k")), 100)
-		wantReply(t, add.Call(ctx, "deleted", 100, fleet.Once("k")), 100)
+		harness.WantReply(t, add.Call(ctx, "a", 1), 1)
+		harness.WantReply(t, add.Call(ctx, "a", 1, fleet.Once("k")), 2)
+		harness.WantReply(t, add.Call(ctx, "purged", 100, fleet.Once("k")), 100)
+		harness.WantReply(t, add.Call(ctx, "deleted", 100, fleet.Once("k")), 100)
 		x := f.Execution("deleted")
 		surely(t, func() error { return f.Store().Sync().Delete(ctx, x) })
 		in, err := f.Inspect(ctx, "a")
@@ -140,14 +95,14 @@ func TestCallRepliesExpire(t *testing.T) {
 		}
 		f.Advance(23 * time.Hour)
 		until(t, "expiry and retention", func() bool { return count(t, f.Fleet, "quorate_replies") == 2 && count(t, f.Fleet, "executions") == 1 })
-		wantReply(t, add.Call(ctx, "a", 1, fleet.Once("k")), 2)
-		wantReply(t, add.Call(ctx, "purged", 1, fleet.Once("k")), 100)
-		wantReply(t, add.Call(ctx, "deleted", 1, fleet.Once("k")), 1)
+		harness.WantReply(t, add.Call(ctx, "a", 1, fleet.Once("k")), 2)
+		harness.WantReply(t, add.Call(ctx, "purged", 1, fleet.Once("k")), 100)
+		harness.WantReply(t, add.Call(ctx, "deleted", 1, fleet.Once("k")), 1)
 		f.Advance(2 * time.Hour)
-		wantCallError(t, add.Call(ctx, "a", 1, fleet.Once("k")), fleet.ErrNoReply, engine.Unknown)
+		harness.WantCallError(t, add.Call(ctx, "a", 1, fleet.Once("k")), fleet.ErrNoReply, engine.Unknown)
 		f.Advance(70 * time.Hour)
 		until(t, "expiry", func() bool { return count(t, f.Fleet, "quorate_replies") == 0 })
-		wantReply(t, add.Call(ctx, "a", 1, fleet.Once("k")), 3)
+		harness.WantReply(t, add.Call(ctx, "a", 1, fleet.Once("k")), 3)
 	})
 }
 
@@ -194,13 +149,13 @@ func TestCallsNeedFewReads(t *testing.T) {
 
 func TestCallInAJobAdvisesWhatAJobHas(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		_, add := defineTill(f.Fleet)
+		_, add := harness.DefineTill(f.Fleet)
 		nested := fleet.Job(f.Fleet, "nested", func(ctx context.Context, _ int) (string, error) {
 			_, refused := add.Call(ctx, "a", 1).Await(ctx)
 			return fmt.Sprint(refused), nil
 		})
 		f.Wait()
-		if advice, err := awaitReply(t, nested.Call(t.Context(), "n", 0)); !strings.Contains(advice, "use fleet.SendTo") {
+		if advice, err := harness.AwaitReply(t, nested.Call(t.Context(), "n", 0)); !strings.Contains(advice, "use fleet.SendTo") {
 			t.Errorf("%q, %v", advice, err)
 		}
 	})
@@ -209,34 +164,36 @@ func TestCallInAJobAdvisesWhatAJobHas(t *testing.T) {
 func TestCallEdges(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx := t.Context()
-		d, add := defineTill(f.Fleet)
+		d, add := harness.DefineTill(f.Fleet)
 		echo := fleet.Job(f.Fleet, "echo", func(_ context.Context, v any) (any, error) { return v, nil })
-		fleet.On(d, "plain", func(context.Context, *fleet.Step[till], struct{}) error { return nil })
-		nested := fleet.OnCall(d, "nested", func(inner context.Context, s *fleet.Step[till], _ int) ([2]bool, error) {
+		fleet.On(d, "plain", func(context.Context, *fleet.Step[harness.Till], struct{}) error { return nil })
+		nested := fleet.OnCall(d, "nested", func(inner context.Context, s *fleet.Step[harness.Till], _ int) ([2]bool, error) {
 			_, refused := add.Call(inner, s.ID, 1).Await(inner)
 			_, pending := add.Call(ctx, s.ID, 2).Await(inner)
 			return [2]bool{errors.Is(refused, store.ErrInvalid), errors.Is(pending, actor.ErrPending)}, nil
 		})
-		large := fleet.OnCall(d, "large", func(context.Context, *fleet.Step[till], int) (string, error) { return strings.Repeat("x", 1<<20), nil })
+		large := fleet.OnCall(d, "large", func(context.Context, *fleet.Step[harness.Till], int) (string, error) {
+			return strings.Repeat("x", 1<<20), nil
+		})
 		f.Wait()
 		for _, v := range []any{nil, true, 1.5, "a\x00\"", []any{}, map[string]any{}, map[string]any{"$value": 1.0}, map[string]any{"value": nil}} {
-			wantReply(t, echo.Call(ctx, "e", v), v)
+			harness.WantReply(t, echo.Call(ctx, "e", v), v)
 		}
-		if _, err := awaitReply(t, echo.Call(ctx, "e", func() {})); !errors.Is(err, store.ErrInvalid) {
+		if _, err := harness.AwaitReply(t, echo.Call(ctx, "e", func() {})); !errors.Is(err, store.ErrInvalid) {
 			t.Errorf("a payload that is no JSON: %v", err)
 		}
-		wantReply(t, nested.Call(ctx, "a", 0), [2]bool{true, true})
-		wantReply(t, add.Call(ctx, "a", 0), 2)
-		wantReply(t, fleet.NewMethod[struct{}, struct{}](f.Fleet, "till", "plain").Call(ctx, "a", struct{}{}), struct{}{})
-		wantCallError(t, fleet.NewMethod[struct{}, int](f.Fleet, "till", "plain").Call(ctx, "a", struct{}{}), engine.ErrApplied, engine.Applied)
-		wantCallError(t, fleet.NewMethod[int, string](f.Fleet, "till", "add").Call(ctx, "a", 0), engine.ErrApplied, engine.Applied)
+		harness.WantReply(t, nested.Call(ctx, "a", 0), [2]bool{true, true})
+		harness.WantReply(t, add.Call(ctx, "a", 0), 2)
+		harness.WantReply(t, fleet.NewMethod[struct{}, struct{}](f.Fleet, "till", "plain").Call(ctx, "a", struct{}{}), struct{}{})
+		harness.WantCallError(t, fleet.NewMethod[struct{}, int](f.Fleet, "till", "plain").Call(ctx, "a", struct{}{}), engine.ErrApplied, engine.Applied)
+		harness.WantCallError(t, fleet.NewMethod[int, string](f.Fleet, "till", "add").Call(ctx, "a", 0), engine.ErrApplied, engine.Applied)
 
 		// The owner's cached state would reject this.
 		_, err := f.Store().Update(ctx, "a", func(c *store.Commit) error { return c.Execution.Context.Set("Sum", 50) }).Await(ctx)
 		must(t, err)
-		wantReply(t, add.Call(ctx, "a", -10), 40)
+		harness.WantReply(t, add.Call(ctx, "a", -10), 40)
 
-		wantCallError(t, large.Call(ctx, "a", 0), fleet.ErrParked, engine.Unknown)
+		harness.WantCallError(t, large.Call(ctx, "a", 0), fleet.ErrParked, engine.Unknown)
 		add.Send(ctx, "a", -99)
 		f.Wait()
 		if w := f.Waiting("a"); len(w) != 2 || !strings.Contains(w[0].Error, "too large") || !w[1].Parked || !strings.Contains(w[1].Error, "overdrawn") {
@@ -248,24 +205,24 @@ func TestCallEdges(t *testing.T) {
 func TestCallIsAnsweredAfterOnFailure(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx := t.Context()
-		d, add := defineTill(f.Fleet, fleet.WithMaxAttempts(2), fleet.WithReuse())
-		broken := fleet.OnCall(d, "broken", func(context.Context, *fleet.Step[till], int) (int, error) { return 0, errors.New("no luck") })
-		fleet.OnFailure(d, func(_ context.Context, s *fleet.Step[till], _ fleet.Failure) error {
+		d, add := harness.DefineTill(f.Fleet, fleet.WithMaxAttempts(2), fleet.WithReuse())
+		broken := fleet.OnCall(d, "broken", func(context.Context, *fleet.Step[harness.Till], int) (int, error) { return 0, errors.New("no luck") })
+		fleet.OnFailure(d, func(_ context.Context, s *fleet.Step[harness.Till], _ fleet.Failure) error {
 			if s.State.Sum++; s.ID == "worse" {
 				return fleet.Permanent(errors.New("neither"))
 			}
 			return nil
 		})
 		f.Wait()
-		wantReply(t, add.Call(ctx, "a", 100), 100) // so the call that fails restarts it
+		harness.WantReply(t, add.Call(ctx, "a", 100), 100) // so the call that fails restarts it
 		for range 2 {
-			if _, err := awaitReply(t, broken.Call(ctx, "a", 0, fleet.Once("k"))); !errors.Is(err, fleet.ErrFailed) || !strings.Contains(err.Error(), "no luck") {
+			if _, err := harness.AwaitReply(t, broken.Call(ctx, "a", 0, fleet.Once("k"))); !errors.Is(err, fleet.ErrFailed) || !strings.Contains(err.Error(), "no luck") {
 				t.Fatal(err)
 			}
 		}
-		wantOverdrawn(t, add.Call(ctx, "a", -5)) // which is no failure
-		wantReply(t, add.Call(ctx, "a", 0), 1)
-		wantCallError(t, broken.Call(ctx, "worse", 0), fleet.ErrParked, engine.Unknown)
+		harness.WantOverdrawn(t, add.Call(ctx, "a", -5)) // which is no failure
+		harness.WantReply(t, add.Call(ctx, "a", 0), 1)
+		harness.WantCallError(t, broken.Call(ctx, "worse", 0), fleet.ErrParked, engine.Unknown)
 		if w := f.Waiting("worse"); len(w) != 1 {
 			t.Errorf("waiting: %v", w)
 		}
@@ -302,9 +259,9 @@ func TestCallEndsAfterItsSend(t *testing.T) {
 		t.Cleanup(func() { must(t, inner.Close()) })
 		late := &lateSend{Engine: inner}
 		f := open(t, late)
-		d, add := defineTill(f)
+		d, add := harness.DefineTill(f)
 		run(t, f)
-		wantReply(t, add.Call(ctx, "a", 1, fleet.Once("k")), 1)
+		harness.WantReply(t, add.Call(ctx, "a", 1, fleet.Once("k")), 1)
 		_, x, err := d.Load(ctx, "a")
 		must(t, err)
 		must(t, f.Store().Sync().Delete(ctx, x))

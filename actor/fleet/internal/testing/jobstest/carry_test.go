@@ -4,12 +4,14 @@ import (
 	"context"
 	"errors"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -17,14 +19,14 @@ import (
 func TestValuesTravel(t *testing.T) {
 	const tenant = "a\x00\"é"
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
-		var mu notes
+		var mu sync.Mutex
 		got := make(map[string]string)
 		note := func(ctx context.Context, where string) {
-			mu.mu.Lock()
-			defer mu.mu.Unlock()
+			mu.Lock()
+			defer mu.Unlock()
 			got[where] = strings.Replace(fleet.Carried(ctx, "tenant"), tenant, "ours", 1) + "," + fleet.Carried(ctx, "hop")
 		}
-		job := plainJob(f.Fleet, "job", func(ctx context.Context, where string) error { note(ctx, where); return nil })
+		job := harness.PlainJob(f.Fleet, "job", func(ctx context.Context, where string) error { note(ctx, where); return nil })
 		d := fleet.Define[struct{}](f.Fleet, "d")
 		call := fleet.OnCall(d, "go", func(ctx context.Context, s *fleet.Step[struct{}], _ struct{}) (struct{}, error) {
 			note(ctx, "call")
@@ -63,11 +65,11 @@ func TestValuesTravel(t *testing.T) {
 
 func TestValuesSurviveFailuresButNotReuse(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
-		var seen notes
+		var seen harness.Lines
 		f, ctx := open(t, eng), t.Context()
-		job := plainJob(f, "job", func(ctx context.Context, fails int) error {
-			seen.add("%q", fleet.Carried(ctx, "tenant"))
-			if fails--; fails == 0 && len(seen.lines) < 3 {
+		job := harness.PlainJob(f, "job", func(ctx context.Context, fails int) error {
+			seen.Addf("%q", fleet.Carried(ctx, "tenant"))
+			if fails--; fails == 0 && len(seen.All()) < 3 {
 				return errors.New("no")
 			}
 			return nil
@@ -75,23 +77,26 @@ func TestValuesSurviveFailuresButNotReuse(t *testing.T) {
 		running, stop := context.WithCancel(fleet.Carry(ctx, "tenant", "of Run"))
 		defer stop()
 		go f.Run(running)
-		enqueue(t, fleet.Carry(ctx, "tenant", "a"), job, "j", 1)
+		harness.Send(t, fleet.Carry(ctx, "tenant", "a"), job, "j", 1)
 		time.Sleep(5 * time.Second)
 		parked, err := f.Parked(ctx, 0, 0)
 		must(t, err)
 		must(t, f.Replay(fleet.Carry(ctx, "tenant", "of the operator"), parked[0].Seq))
-		enqueue(t, ctx, job, "j", 0)
+		harness.Send(t, ctx, job, "j", 0)
 		time.Sleep(5 * time.Second)
-		seen.expect(t, `"a"`, `"a"`, `"a"`, `""`)
+		seen.Take(t, `"a"`, `"a"`, `"a"`, `""`)
 	})
 }
 
 func TestRunKeepsTheValuesOfItsStart(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		var seen notes
-		child := plainJob(f.Fleet, "child", func(ctx context.Context, _ int) error { seen.add("child %s", fleet.Carried(ctx, "tenant")); return nil })
+		var seen harness.Lines
+		child := harness.PlainJob(f.Fleet, "child", func(ctx context.Context, _ int) error {
+			seen.Addf("child %s", fleet.Carried(ctx, "tenant"))
+			return nil
+		})
 		note := func(ctx context.Context, _ string) (int, error) {
-			seen.add("step %s", fleet.Carried(ctx, "tenant"))
+			seen.Addf("step %s", fleet.Carried(ctx, "tenant"))
 			return 0, nil
 		}
 		w := flow.Define(f.Fleet, "w", func(r *flow.Run, round int) (int, error) {
@@ -111,13 +116,13 @@ func TestRunKeepsTheValuesOfItsStart(t *testing.T) {
 			_, err := f.Fleet.Send(fleet.Carry(t.Context(), "tenant", "of the message"), "w", "r", "go", nil).Await(t.Context())
 			must(t, err)
 			f.Wait()
-			seen.expect(t, "step "+tenant, "child "+tenant, "child "+tenant, "step "+tenant)
+			seen.Take(t, "step "+tenant, "child "+tenant, "child "+tenant, "step "+tenant)
 		}
-		enqueue(t, fleet.Carry(t.Context(), "tenant", "a"), w, "r", 0)
+		harness.Send(t, fleet.Carry(t.Context(), "tenant", "a"), w, "r", 0)
 		finish("a")
 		must(t, f.Do(t.Context(), fleet.ActionRestart, store.Summary{ID: "r", DefinitionID: "w", Version: f.Execution("r").Version}))
 		finish("a")
-		enqueue(t, t.Context(), w, "r", 0)
+		harness.Send(t, t.Context(), w, "r", 0)
 		finish("")
 	}, silent)
 }
@@ -127,7 +132,7 @@ func TestRefusedValues(t *testing.T) {
 		f, ctx := open(t, eng), t.Context()
 		job := fleet.NewMethod[int, int](f, "job", fleet.Start)
 		full := fleet.Carry(ctx, "a", strings.Repeat("x", 4096-len(`{"a":""}`)))
-		enqueue(t, full, job, "j", 0)
+		harness.Send(t, full, job, "j", 0)
 		for want, ctx := range map[string]context.Context{
 			"above the limit of 4096": fleet.Carry(full, "b", "x"),
 			"has no name":             fleet.Carry(ctx, "", "x"),

@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -34,14 +35,14 @@ func wantCheckpoints(t *testing.T, f *fleet.Fleet, want int) {
 
 func TestMemoSurvivesAttemptsAndReplays(t *testing.T) {
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
-		var log runLog
-		fleet.On(fleet.Define[diary](f.Fleet, "d"), "go", func(ctx context.Context, s *diaryStep, _ struct{}) error {
+		var log harness.Lines
+		fleet.On(fleet.Define[harness.Diary](f.Fleet, "d"), "go", func(ctx context.Context, s *harness.DiaryStep, _ struct{}) error {
 			for _, name := range []string{"a", "b", "c", "d"} {
 				line, err := fleet.Memo(ctx, name, func(_ context.Context, key string) (string, error) {
 					if key != s.Key()+"/"+name {
 						t.Errorf("the key is %q", key)
 					}
-					if n := log.add(name); n > 1 {
+					if n := log.Tally(name); n > 1 {
 						return fmt.Sprint(name, n), nil
 					}
 					return "", errors.New("busy")
@@ -56,7 +57,7 @@ func TestMemoSurvivesAttemptsAndReplays(t *testing.T) {
 		f.Send("d", "x", "go", nil)
 		for _, stored := range []int{1, 3} {
 			f.Advance(2 * time.Second)
-			e := theParked(t, f, "x", "busy")
+			e := harness.TheParked(t, f, "x", "busy")
 			in, err := f.Inspect(t.Context(), "x")
 			must(t, err)
 			if c := in.Checkpoints; len(c) != stored || c[stored-1].Preview != `"a2"` || c[0].Seq != e.Seq || c[0].Progress {
@@ -65,7 +66,7 @@ func TestMemoSurvivesAttemptsAndReplays(t *testing.T) {
 			must(t, f.Replay(t.Context(), e.Seq))
 		}
 		f.Send("d", "x", "go", nil)
-		if got := strings.Join(fleettest.State[diary](f, "x").Lines, " "); got != "a2 b2 c2 d2 a3 b3 c3 d3" {
+		if got := strings.Join(fleettest.State[harness.Diary](f, "x").Lines, " "); got != "a2 b2 c2 d2 a3 b3 c3 d3" {
 			t.Error(got)
 		}
 		wantCheckpoints(t, f.Fleet, 0)
@@ -75,10 +76,10 @@ func TestMemoSurvivesAttemptsAndReplays(t *testing.T) {
 func TestCheckpointsGoWithTheirEvent(t *testing.T) {
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx := t.Context()
-		d := fleet.Define[diary](f.Fleet, "d")
-		fleet.On(d, "set", func(_ context.Context, s *diaryStep, _ struct{}) error { s.After("t", 0); return nil })
-		fleet.On(d, "stop", func(_ context.Context, s *diaryStep, _ struct{}) error { s.Stop("t"); return nil })
-		fleet.OnTimer(d, "t", func(ctx context.Context, s *diaryStep) error {
+		d := fleet.Define[harness.Diary](f.Fleet, "d")
+		fleet.On(d, "set", func(_ context.Context, s *harness.DiaryStep, _ struct{}) error { s.After("t", 0); return nil })
+		fleet.On(d, "stop", func(_ context.Context, s *harness.DiaryStep, _ struct{}) error { s.Stop("t"); return nil })
+		fleet.OnTimer(d, "t", func(ctx context.Context, s *harness.DiaryStep) error {
 			if err := memoOf(ctx, "m", 1); err != nil || s.ID != "terminated" {
 				return fleet.Permanent(errors.Join(err, errors.New("no")))
 			}
@@ -88,13 +89,13 @@ func TestCheckpointsGoWithTheirEvent(t *testing.T) {
 			id     string
 			remove func(id string)
 		}{
-			{"discarded", func(id string) { must(t, f.Discard(ctx, theParked(t, f, id).Seq)) }},
+			{"discarded", func(id string) { must(t, f.Discard(ctx, harness.TheParked(t, f, id).Seq)) }},
 			{"stopped", func(id string) { f.Send("d", id, "stop", nil) }},
 			{"deleted", func(id string) {
 				x := f.Execution(id)
 				surely(t, func() error { return f.Store().Sync().Delete(ctx, x) })
 			}},
-			{"sql", func(string) { byHand(t, f.Fleet, "DELETE FROM quorate_inbox WHERE execution_id='sql'") }},
+			{"sql", func(string) { harness.ByHand(t, f.Fleet, "DELETE FROM quorate_inbox WHERE execution_id='sql'") }},
 			{"terminated", func(id string) { must(t, f.Terminate(ctx, id)); f.Advance(time.Second) }},
 		}
 		for _, way := range ways {
@@ -113,19 +114,19 @@ func TestCheckpointsGoWithTheirEvent(t *testing.T) {
 func TestProgressAcrossProcesses(t *testing.T) {
 	const rows, executions = 12, 4
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
-		var log runLog
+		var log harness.Lines
 		process := func() *fleet.Fleet {
 			f := open(t, eng, fleet.WithGrace(1200*time.Millisecond), fleet.WithTimeout(3*time.Second), fleet.WithMaxAttempts(1))
-			fleet.On(fleet.Define[diary](f, "d"), "go", func(ctx context.Context, s *diaryStep, _ struct{}) error {
+			fleet.On(fleet.Define[harness.Diary](f, "d"), "go", func(ctx context.Context, s *harness.DiaryStep, _ struct{}) error {
 				done, resumed, err := fleet.Recall[int](ctx, "rows")
-				if log.add(fmt.Sprint(s.ID, resumed)) > 1 {
+				if log.Tally(fmt.Sprint(s.ID, resumed)) > 1 {
 					t.Errorf("%s has started once too often", s.ID)
 				}
 				for ; err == nil && done < rows; done++ {
 					if err := memoOf(ctx, fmt.Sprint(done), done); err != nil {
 						return err
 					}
-					if time.Sleep(600 * time.Millisecond); log.add(fmt.Sprint(s.ID, "/", done)) > 1 {
+					if time.Sleep(600 * time.Millisecond); log.Tally(fmt.Sprint(s.ID, "/", done)) > 1 {
 						t.Errorf("%s repeats row %d", s.ID, done)
 					}
 					err = fleet.Progress(ctx, "rows", done+1)
@@ -197,7 +198,7 @@ func TestCheckpointRows(t *testing.T) {
 
 		// After a rollback its number is another event's; then that one goes.
 		for i, sql := range []string{`UPDATE quorate_inbox SET event='{"id":"other"}'`, "DELETE FROM quorate_inbox"} {
-			byHand(t, f, sql)
+			harness.ByHand(t, f, sql)
 			_, err = s.SaveCheckpoint(ctx, e, store.Checkpoint{Name: "late", Value: "1"})
 			testkit.WantErr(t, err, store.ErrGone)
 			wantCheckpoints(t, f, []int{23, 0}[i])
@@ -224,20 +225,20 @@ func TestCheckpointMistakes(t *testing.T) {
 		},
 	}
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		fleet.On(fleet.Define[diary](f.Fleet, "d"), "go", func(ctx context.Context, s *diaryStep, _ struct{}) error { return cases[s.ID](ctx) })
+		fleet.On(fleet.Define[harness.Diary](f.Fleet, "d"), "go", func(ctx context.Context, s *harness.DiaryStep, _ struct{}) error { return cases[s.ID](ctx) })
 		for id := range cases {
 			_, err := f.Fleet.Send(t.Context(), "d", id, "go", nil).Await(t.Context())
 			must(t, err)
 		}
 		const fill = `WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i+1 FROM n WHERE i<%d) INSERT INTO quorate_checkpoints` +
 			` SELECT execution_id,seq,i,0,0,%d,hex(zeroblob(%[2]d/2)) FROM quorate_inbox CROSS JOIN n WHERE execution_id='%s'`
-		byHand(t, f.Fleet, "UPDATE quorate_inbox SET checkpoints=seq")
+		harness.ByHand(t, f.Fleet, "UPDATE quorate_inbox SET checkpoints=seq")
 		for id, size := range map[string][2]int{"of 10000": {10_000, 2}, "of 16777216": {16, 1 << 20}} {
-			byHand(t, f.Fleet, fmt.Sprintf(fill, size[0], size[1], id))
+			harness.ByHand(t, f.Fleet, fmt.Sprintf(fill, size[0], size[1], id))
 		}
 		f.Wait()
 		for id := range cases {
-			theParked(t, f, id, "checkpoint ", id)
+			harness.TheParked(t, f, id, "checkpoint ", id)
 		}
 	})
 }
@@ -246,21 +247,21 @@ func TestCheckpointMistakes(t *testing.T) {
 // event is gone begins nothing new.
 func TestMemoWhenTheHandlerMustStop(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		var log runLog
-		fleet.On(fleet.Define[diary](f.Fleet, "d"), "go", func(ctx context.Context, _ *diaryStep, _ struct{}) (err error) {
+		var log harness.Lines
+		fleet.On(fleet.Define[harness.Diary](f.Fleet, "d"), "go", func(ctx context.Context, _ *harness.DiaryStep, _ struct{}) (err error) {
 			step := func(name string, do func() error) {
-				_, err = fleet.Memo(ctx, name, func(context.Context, string) (int, error) { return log.add(name), do() })
+				_, err = fleet.Memo(ctx, name, func(context.Context, string) (int, error) { return log.Tally(name), do() })
 			}
 			step("late", func() error { <-ctx.Done(); return nil })
 			step("retried", func() error { return errors.New("busy") })
-			step("retried", func() error { byHand(t, f.Fleet, "DELETE FROM quorate_inbox"); return nil })
+			step("retried", func() error { harness.ByHand(t, f.Fleet, "DELETE FROM quorate_inbox"); return nil })
 			step("never", func() error { return nil })
-			log.add(context.Cause(ctx).Error())
+			log.Add(context.Cause(ctx).Error())
 			return err
 		}, fleet.WithTimeout(time.Second))
 		f.Send("d", "x", "go", nil)
 		f.Advance(time.Second)
-		log.want(t, "late", fleet.ErrTimeout.Error(), "retried", "retried", fleet.ErrStopped.Error())
+		log.Want(t, "late", fleet.ErrTimeout.Error(), "retried", "retried", fleet.ErrStopped.Error())
 		wantCheckpoints(t, f.Fleet, 0)
 	})
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 )
 
 func TestOnChildHasTheValuesOfTheSpawn(t *testing.T) {
@@ -38,7 +39,7 @@ func TestOnChildHasTheValuesOfTheSpawn(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 				type step = fleet.Step[struct{}]
-				var heard notes
+				var heard harness.Lines
 				var child string
 				orders := fleet.Define[struct{}](f.Fleet, "order")
 				fleet.On(orders, "placed", func(_ context.Context, s *step, _ struct{}) error {
@@ -46,7 +47,7 @@ func TestOnChildHasTheValuesOfTheSpawn(t *testing.T) {
 					return nil
 				})
 				fleet.OnChild(orders, "payment", func(ctx context.Context, _ *step, _ fleet.Child) error {
-					heard.add("%s %s", fleet.Carried(ctx, "tenant"), fleet.Carried(ctx, "user"))
+					heard.Addf("%s %s", fleet.Carried(ctx, "tenant"), fleet.Carried(ctx, "user"))
 					return nil
 				})
 				payments := fleet.Define[struct{}](f.Fleet, "payment")
@@ -62,7 +63,7 @@ func TestOnChildHasTheValuesOfTheSpawn(t *testing.T) {
 				f.Wait()
 				must(t, c.end(t.Context(), f, child))
 				f.Wait()
-				heard.expect(t, c.want)
+				heard.Take(t, c.want)
 			})
 		})
 	}

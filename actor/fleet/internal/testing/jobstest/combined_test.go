@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -28,9 +29,9 @@ func replayParked(t *testing.T, f *fleet.Fleet, n int) {
 }
 
 // defineBrittle is a call that is parked the first time, and returns later after that.
-func defineBrittle(d *fleet.Definition[till], later error) *fleet.Method[int, int] {
+func defineBrittle(d *fleet.Definition[harness.Till], later error) *fleet.Method[int, int] {
 	var tried atomic.Bool
-	return fleet.OnCall(d, "brittle", func(_ context.Context, s *fleet.Step[till], n int) (int, error) {
+	return fleet.OnCall(d, "brittle", func(_ context.Context, s *fleet.Step[harness.Till], n int) (int, error) {
 		if !tried.Swap(true) {
 			return 0, fleet.Permanent(errors.New("broken"))
 		}
@@ -48,8 +49,8 @@ func TestCancelEndsTheBackoffOfACall(t *testing.T) {
 			}
 			return n, nil
 		})
-		d, _ := defineTill(f)
-		snooze := fleet.OnCall(d, "snooze", func(context.Context, *fleet.Step[till], int) (int, error) { return 0, fleet.Again(time.Hour) })
+		d, _ := harness.DefineTill(f)
+		snooze := fleet.OnCall(d, "snooze", func(context.Context, *fleet.Step[harness.Till], int) (int, error) { return 0, fleet.Again(time.Hour) })
 		run(t, f)
 		cancelled := func(definition string, m *fleet.Method[int, int]) *fleet.CallFuture[int] {
 			call := m.Call(ctx, definition, 0)
@@ -60,27 +61,27 @@ func TestCancelEndsTheBackoffOfACall(t *testing.T) {
 		}
 		for range 2 { // on a new id and a used one
 			call := cancelled("job", job)
-			wantReply(t, job.Call(ctx, "job", 1), 1)
-			wantCallError(t, call, fleet.ErrDiscarded, engine.NotApplied)
+			harness.WantReply(t, job.Call(ctx, "job", 1), 1)
+			harness.WantCallError(t, call, fleet.ErrDiscarded, engine.NotApplied)
 		}
-		wantCallError(t, cancelled("till", snooze), fleet.ErrStray, engine.NotApplied)
+		harness.WantCallError(t, cancelled("till", snooze), fleet.ErrStray, engine.NotApplied)
 	})
 }
 
 func TestEventBehindAParkedRestartIsKept(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		ctx, f := t.Context(), open(t, eng)
-		d, add := defineTill(f, fleet.WithReuse(), fleet.WithCreatedBy("brittle"))
-		start := fleet.OnCall(d, fleet.Start, func(context.Context, *fleet.Step[till], int) (int, error) { return 0, nil })
+		d, add := harness.DefineTill(f, fleet.WithReuse(), fleet.WithCreatedBy("brittle"))
+		start := fleet.OnCall(d, fleet.Start, func(context.Context, *fleet.Step[harness.Till], int) (int, error) { return 0, nil })
 		brittle := defineBrittle(d, nil)
 		run(t, f)
-		wantReply(t, start.Call(ctx, "a", 0), 0)
-		wantReply(t, add.Call(ctx, "a", 100), 100)
-		wantCallError(t, brittle.Call(ctx, "a", 5), fleet.ErrParked, engine.Unknown)
-		wantCallError(t, add.Call(ctx, "a", 2), fleet.ErrParked, engine.Unknown)
+		harness.WantReply(t, start.Call(ctx, "a", 0), 0)
+		harness.WantReply(t, add.Call(ctx, "a", 100), 100)
+		harness.WantCallError(t, brittle.Call(ctx, "a", 5), fleet.ErrParked, engine.Unknown)
+		harness.WantCallError(t, add.Call(ctx, "a", 2), fleet.ErrParked, engine.Unknown)
 		replayParked(t, f, 2)
 		time.Sleep(5 * time.Second)
-		wantReply(t, add.Call(ctx, "a", 0), 7)
+		harness.WantReply(t, add.Call(ctx, "a", 0), 7)
 	})
 }
 
@@ -89,18 +90,18 @@ func TestRejectedReplayEndsAHalt(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {
 				ctx, f := t.Context(), open(t, eng)
-				d, add := defineTill(f, fleet.WithHalt())
+				d, add := harness.DefineTill(f, fleet.WithHalt())
 				d.Migrate(1, func(*store.Object) error { return errors.New("a new state needs no migration") })
 				brittle := defineBrittle(d, fleet.Reject("overdrawn", "too little"))
 				run(t, f)
 				if sum > 0 {
-					wantReply(t, add.Call(ctx, "a", sum), sum)
+					harness.WantReply(t, add.Call(ctx, "a", sum), sum)
 				}
-				wantCallError(t, brittle.Call(ctx, "a", 50, fleet.Once("k")), fleet.ErrParked, engine.Unknown)
+				harness.WantCallError(t, brittle.Call(ctx, "a", 50, fleet.Once("k")), fleet.ErrParked, engine.Unknown)
 				behind := add.Call(ctx, "a", 1)
 				replayParked(t, f, 1)
-				wantOverdrawn(t, brittle.Call(ctx, "a", 50, fleet.Once("k")))
-				wantReply(t, behind, sum+1)
+				harness.WantOverdrawn(t, brittle.Call(ctx, "a", 50, fleet.Once("k")))
+				harness.WantReply(t, behind, sum+1)
 			})
 		})
 	}
@@ -109,20 +110,20 @@ func TestRejectedReplayEndsAHalt(t *testing.T) {
 func TestResumeWithoutTheFirstEventStopsOldTimers(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		ctx, f := t.Context(), open(t, eng)
-		d, add := defineTill(f, fleet.WithReuse(), fleet.WithHalt())
+		d, add := harness.DefineTill(f, fleet.WithReuse(), fleet.WithHalt())
 		brittle := defineBrittle(d, nil)
-		arm := fleet.OnCall(d, "arm", func(_ context.Context, s *fleet.Step[till], _ int) (int, error) {
+		arm := fleet.OnCall(d, "arm", func(_ context.Context, s *fleet.Step[harness.Till], _ int) (int, error) {
 			s.After("ring", 10*time.Second)
 			s.Finish("armed")
 			return 0, nil
 		})
-		fleet.OnTimer(d, "ring", func(_ context.Context, s *fleet.Step[till]) error { s.State.Sum += 1000; return nil })
+		fleet.OnTimer(d, "ring", func(_ context.Context, s *fleet.Step[harness.Till]) error { s.State.Sum += 1000; return nil })
 		run(t, f)
-		wantReply(t, arm.Call(ctx, "a", 0), 0)
-		wantCallError(t, brittle.Call(ctx, "a", 5), fleet.ErrParked, engine.Unknown)
+		harness.WantReply(t, arm.Call(ctx, "a", 0), 0)
+		harness.WantCallError(t, brittle.Call(ctx, "a", 5), fleet.ErrParked, engine.Unknown)
 		must(t, f.Resume(ctx, "a"))
 		time.Sleep(15 * time.Second)
-		wantReply(t, add.Call(ctx, "a", 1), 1)
+		harness.WantReply(t, add.Call(ctx, "a", 1), 1)
 	})
 }
 
@@ -134,11 +135,11 @@ func TestResumeKeepsTheLastRunOfAJob(t *testing.T) {
 			return n, []error{nil, fleet.Again(time.Hour), fleet.Reject("overdrawn", "too little")}[calls.Add(1)-1]
 		})
 		f.Wait()
-		wantReply(t, job.Call(ctx, "a", 1), 1)
+		harness.WantReply(t, job.Call(ctx, "a", 1), 1)
 		second := job.Call(ctx, "a", 2)
 		time.Sleep(time.Second)
 		must(t, f.Resume(ctx, "a"))
-		wantOverdrawn(t, second)
+		harness.WantOverdrawn(t, second)
 		if x := f.Execution("a"); x.Status != store.StatusDone || x.Context.Raw() != `{"$value":1}` {
 			t.Errorf("the job is %s with the result %s", x.Status, x.Context.Raw())
 		}
@@ -148,15 +149,15 @@ func TestResumeKeepsTheLastRunOfAJob(t *testing.T) {
 func TestTerminateWithdrawsTheEventsOfAnUnreadableRun(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		ctx, f := t.Context(), open(t, eng)
-		_, add := defineTill(f, fleet.WithReuse())
+		_, add := harness.DefineTill(f, fleet.WithReuse())
 		run(t, f)
-		wantReply(t, add.Call(ctx, "a", 100), 100)
+		harness.WantReply(t, add.Call(ctx, "a", 100), 100)
 		_, err := eng.Exec(ctx, []engine.Statement{{SQL: `UPDATE executions SET data='{' WHERE id='a'`}})
 		must(t, err)
 		before := add.Call(ctx, "a", 1)
 		time.Sleep(time.Second)
 		must(t, f.Terminate(ctx, "a"))
-		wantCallError(t, before, fleet.ErrDiscarded, engine.NotApplied)
-		wantReply(t, add.Call(ctx, "a", 2), 2)
+		harness.WantCallError(t, before, fleet.ErrDiscarded, engine.NotApplied)
+		harness.WantReply(t, add.Call(ctx, "a", 2), 2)
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -22,7 +23,7 @@ func TestMoreProcessesThanSlots(t *testing.T) {
 			run(t, f)
 		}
 		time.Sleep(6 * time.Second)
-		flood(t, f, "job", "job/%d", "go", events, nil)
+		harness.Flood(t, f, "job", "job/%d", "go", events, nil)
 		until(t, "all is handled", func() bool { return count(t, f, "quorate_inbox") == 0 })
 		var total int64
 		for i := range calls {

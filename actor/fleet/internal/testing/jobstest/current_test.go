@@ -13,64 +13,22 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/sqlite"
 )
 
 var silent = fleet.WithLogger(slog.New(slog.DiscardHandler))
 
-// notes collects lines from any goroutine.
-type notes struct {
-	mu    sync.Mutex
-	lines []string
-}
-
-func (n *notes) add(format string, args ...any) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	n.lines = append(n.lines, fmt.Sprintf(format, args...))
-}
-
-// expect compares the lines since the last call.
-func (n *notes) expect(t *testing.T, want ...string) {
-	t.Helper()
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	if !slices.Equal(n.lines, want) {
-		t.Errorf("got  %q\nwant %q", n.lines, want)
-	}
-	n.lines = nil
-}
-
-// plainJob defines a job without a result.
-func plainJob[In any](f *fleet.Fleet, name string, run func(context.Context, In) error, opts ...fleet.Option) *fleet.Method[In, struct{}] {
-	return fleet.Job(f, name, func(ctx context.Context, in In) (struct{}, error) { return struct{}{}, run(ctx, in) }, opts...)
-}
-
-// enqueue sends without waiting for the handler.
-func enqueue[In, Out any](t *testing.T, ctx context.Context, m *fleet.Method[In, Out], id string, in In, opts ...fleet.SendOption) {
-	t.Helper()
-	_, err := m.Send(ctx, id, in, opts...).Await(ctx)
-	must(t, err)
-}
-
-// parkedWith fails the test unless the one event of an execution is parked with a text.
-func parkedWith(t *testing.T, f *fleettest.Fleet, id, text string) {
-	t.Helper()
-	if w := f.Waiting(id); len(w) != 1 || !w[0].Parked || !strings.Contains(w[0].Error, text) {
-		t.Errorf("%s has the events %+v, want one that is parked with %q", id, w, text)
-	}
-}
-
 func TestCurrent(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		var seen notes
+		var seen harness.Lines
 		check := func(ctx context.Context, s *fleet.Step[struct{}]) {
 			w := fleet.Current(ctx)
 			if want := (fleet.Work{Definition: "d", ID: s.ID, Kind: s.Kind, Key: s.Key(), Attempt: s.Attempt}); w != want {
 				t.Errorf("Current is %+v, want %+v", w, want)
 			}
-			seen.add("%s %d", w.Kind, w.Attempt)
+			seen.Addf("%s %d", w.Kind, w.Attempt)
 		}
 		d := fleet.Define[struct{}](f.Fleet, "d", fleet.WithMaxAttempts(2))
 		fleet.On(d, "go", func(ctx context.Context, s *fleet.Step[struct{}], _ struct{}) error {
@@ -82,29 +40,29 @@ func TestCurrent(t *testing.T) {
 			return fleet.Publish(ctx, "out", nil)
 		})
 		f.Publisher("out", func(ctx context.Context, _ []fleet.Message) error {
-			seen.add("publisher %v %t", fleet.Current(ctx) == fleet.Work{}, errors.Is(fleet.Label(ctx, "a", "b"), store.ErrInvalid))
+			seen.Addf("publisher %v %t", fleet.Current(ctx) == fleet.Work{}, errors.Is(fleet.Label(ctx, "a", "b"), store.ErrInvalid))
 			return nil
 		})
 		f.Send("d", "x", "go", nil)
 		f.Advance(time.Second)
-		seen.expect(t, "go 1", "go 2", "go 1", "publisher true true")
+		seen.Take(t, "go 1", "go 2", "go 1", "publisher true true")
 	}, silent)
 }
 
 func TestJobWritesWithItsEnd(t *testing.T) {
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx := t.Context()
-		surely(t, func() error { return f.Store().Sync().Engine().Define(ctx, creditTables) })
-		var seen notes
+		surely(t, func() error { return f.Store().Sync().Engine().Define(ctx, harness.CreditTables) })
+		var seen harness.Lines
 		var out fleettest.Target[struct{ Attempt int }]
 		f.Publisher("out", out.Publish)
-		next := plainJob(f.Fleet, "next", func(_ context.Context, n int) error { seen.add("next %d", n); return nil })
+		next := harness.PlainJob(f.Fleet, "next", func(_ context.Context, n int) error { seen.Addf("next %d", n); return nil })
 		var late context.Context
-		job := plainJob(f.Fleet, "job", func(ctx context.Context, _ struct{}) error {
+		job := harness.PlainJob(f.Fleet, "job", func(ctx context.Context, _ struct{}) error {
 			n := fleet.Current(ctx).Attempt
 			var all sync.WaitGroup
 			for _, ask := range []func() error{
-				func() error { return fleet.Exec(ctx, insertCredit, "a", n) },
+				func() error { return fleet.Exec(ctx, harness.InsertCredit, "a", n) },
 				func() error { return fleet.Label(ctx, fmt.Sprint("attempt", n), "yes") },
 				func() error { return fleet.Publish(ctx, "out", struct{ Attempt int }{n}) },
 				func() error { return fleet.SendTo(ctx, next, "n", n, fleet.At(time.Now().Add(time.Minute))) },
@@ -120,15 +78,15 @@ func TestJobWritesWithItsEnd(t *testing.T) {
 			case 1:
 				return errors.New("no")
 			case 2:
-				return fleet.Exec(ctx, insertCredit, "a", -1) // the database refuses the commit
+				return fleet.Exec(ctx, harness.InsertCredit, "a", -1) // the database refuses the commit
 			}
 			return nil
 		})
-		enqueue(t, ctx, job, "j", struct{}{})
+		harness.Send(t, ctx, job, "j", struct{}{})
 		f.Advance(30 * time.Second)
-		seen.expect(t)
+		seen.Take(t)
 		f.Advance(time.Minute)
-		seen.expect(t, "next 3")
+		seen.Take(t, "next 3")
 		for rows, want := range map[string]int{"credits": 1, "credits WHERE amount=3": 1, "quorate_labels WHERE value='yes'": 1, "quorate_labels WHERE name='attempt3'": 1} {
 			if n := count(t, f.Fleet, rows); n != want {
 				t.Errorf("%s: %d rows, want %d", rows, n, want)
@@ -164,27 +122,27 @@ func TestBadRequestFailsTheAttempt(t *testing.T) {
 				return fleet.SendTo(ctx, fleet.NewMethod[int, int](other, "d", "k"), "x", 1)
 			},
 		}
-		job := plainJob(f.Fleet, "job", func(ctx context.Context, name string) error {
+		job := harness.PlainJob(f.Fleet, "job", func(ctx context.Context, name string) error {
 			if err := asks[name](ctx); !errors.Is(err, store.ErrInvalid) {
 				t.Errorf("%s: %v", name, err)
 			}
 			return nil
 		})
 		for name := range asks {
-			enqueue(t, t.Context(), job, name, name)
+			harness.Send(t, t.Context(), job, name, name)
 			f.Wait()
-			parkedWith(t, f, name, name)
+			harness.ParkedWith(t, f, name, name)
 		}
 	}, silent)
 }
 
 func TestContextAndStepKeepTheirOrder(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		var seen notes
+		var seen harness.Lines
 		d := fleet.Define[struct{}](f.Fleet, "d")
 		type number struct{ N int }
 		note := fleet.OnCall(d, "note", func(_ context.Context, s *fleet.Step[struct{}], n number) (struct{}, error) {
-			seen.add("%d", n.N)
+			seen.Addf("%d", n.N)
 			return struct{}{}, nil
 		})
 		fleet.On(d, "go", func(ctx context.Context, s *fleet.Step[struct{}], _ struct{}) error {
@@ -193,20 +151,20 @@ func TestContextAndStepKeepTheirOrder(t *testing.T) {
 			return fleet.SendTo(ctx, note, "y", number{2})
 		})
 		f.Send("d", "x", "go", nil)
-		seen.expect(t, "1", "2", "3")
+		seen.Take(t, "1", "2", "3")
 	})
 }
 
 func TestCancelledJobWritesNothing(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx := t.Context()
-		job := plainJob(f.Fleet, "job", func(ctx context.Context, _ struct{}) error {
+		job := harness.PlainJob(f.Fleet, "job", func(ctx context.Context, _ struct{}) error {
 			err := fleet.Label(ctx, "a", "yes")
 			<-ctx.Done()
 			return errors.Join(err, ctx.Err())
 		})
 		f.Wait()
-		enqueue(t, ctx, job, "j", struct{}{})
+		harness.Send(t, ctx, job, "j", struct{}{})
 		time.Sleep(time.Second)
 		_, err := f.Cancel(ctx, "job", "j").Await(ctx)
 		must(t, err)

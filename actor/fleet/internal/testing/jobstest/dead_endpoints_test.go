@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -51,7 +52,7 @@ func TestDeadEndpointsPageNobody(t *testing.T) {
 			for range looksInARound {
 				sendTo("healthy/", 1)
 				time.Sleep(*downtime / (rounds * looksInARound))
-				if why, _ := statusOf(t, operator, "deliver").Stuck(10 * time.Second); why != "" {
+				if why, _ := harness.StatusOf(t, operator, "deliver").Stuck(10 * time.Second); why != "" {
 					t.Fatalf("somebody is paged: %s", why)
 				}
 			}
@@ -59,7 +60,7 @@ func TestDeadEndpointsPageNobody(t *testing.T) {
 		if wait := time.Duration(longestWait.Load()); delivered.Load() != rounds*looksInARound || wait > time.Second {
 			t.Errorf("%d deliveries to the healthy endpoint, after up to %v", delivered.Load(), wait)
 		}
-		if jobs := statusOf(t, operator, "deliver").Jobs; !jobs.Retrying.More || !jobs.Queued.More || jobs.Parked.N > 0 {
+		if jobs := harness.StatusOf(t, operator, "deliver").Jobs; !jobs.Retrying.More || !jobs.Queued.More || jobs.Parked.N > 0 {
 			t.Errorf("the counts are %+v", jobs)
 		}
 
@@ -67,7 +68,7 @@ func TestDeadEndpointsPageNobody(t *testing.T) {
 		stop()
 		sendTo("healthy/", 1)
 		time.Sleep(2 * time.Minute)
-		if s := statusOf(t, operator, "deliver"); s.Late() < 2*time.Minute {
+		if s := harness.StatusOf(t, operator, "deliver"); s.Late() < 2*time.Minute {
 			t.Errorf("without a worker it is %v late", s.Late())
 		}
 	})

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -26,11 +27,11 @@ func TestDebounceCountsOnlyRunsTowardsItsLimit(t *testing.T) {
 			return nil
 		}, fleet.WithLimit(fleet.Limit{Rate: 1, Per: 10 * time.Second}))
 		for n := range 40 {
-			enqueue(t, t.Context(), edited, fmt.Sprint("draft/", n/20), n%20)
+			harness.Send(t, t.Context(), edited, fmt.Sprint("draft/", n/20), n%20)
 		}
 		began = time.Now()
 		stop := run(t, f)
-		awaitEmptyInbox(t, f)
+		harness.AwaitEmptyInbox(t, f)
 		stop()
 		if len(starts) != 2 || starts[0] > 15*time.Second || starts[1]-starts[0] < 9*time.Second {
 			t.Errorf("the runs began after %v, want one soon and the other 10 s later", starts)

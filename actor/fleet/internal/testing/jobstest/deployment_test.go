@@ -3,44 +3,15 @@ package jobstest
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store/engine"
 )
-
-// logbook collects a fleet's log.
-type logbook struct {
-	mu   sync.Mutex
-	text strings.Builder
-}
-
-func (l *logbook) Write(line []byte) (int, error) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.text.Write(line)
-}
-
-func (l *logbook) option() fleet.Option {
-	return fleet.WithLogger(slog.New(slog.NewTextHandler(l, nil)))
-}
-
-// lines returns those that have a text in them.
-func (l *logbook) lines(text string) (found []string) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for line := range strings.Lines(l.text.String()) {
-		if strings.Contains(line, text) {
-			found = append(found, line)
-		}
-	}
-	return found
-}
 
 func TestJobWithOptionalFieldsRunsOnAnyPayload(t *testing.T) {
 	type options struct {
@@ -48,7 +19,7 @@ func TestJobWithOptionalFieldsRunsOnAnyPayload(t *testing.T) {
 		Tenant *string
 		DryRun bool
 	}
-	var log logbook
+	var log harness.Logbook
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		ran := 0
 		fleet.Job(f.Fleet, "sweep", func(context.Context, options) (int, error) { ran++; return 0, nil })
@@ -63,8 +34,8 @@ func TestJobWithOptionalFieldsRunsOnAnyPayload(t *testing.T) {
 		if left := f.Waiting("renamed"); ran != 4 || len(left) != 1 || !left[0].Parked {
 			t.Errorf("%d have run, and the one with a renamed field has %v", ran, left)
 		}
-	}, log.option())
-	if got := log.lines("definition=sweep"); len(got) != 2 || !strings.Contains(got[1], "area") {
+	}, log.Option())
+	if got := log.Lines("definition=sweep"); len(got) != 2 || !strings.Contains(got[1], "area") {
 		t.Errorf("the warnings: %q", got)
 	}
 }
@@ -73,18 +44,18 @@ func TestTickThatANewScheduleRemovesIsLogged(t *testing.T) {
 	for _, expr := range []string{"@daily", "off"} {
 		t.Run(expr, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {
-				var log logbook
+				var log harness.Logbook
 				job := func(context.Context, time.Time) error { return fleet.Permanent(errors.New("no ledger")) }
 				f := open(t, eng)
 				fleet.Periodic(f, "invoices", "@every 10s", job)
 				stop := run(t, f)
 				time.Sleep(15 * time.Second)
 				stop()
-				f = open(t, eng, log.option())
+				f = open(t, eng, log.Option())
 				fleet.Periodic(f, "invoices", expr, job)
 				run(t, f)
 				time.Sleep(4 * time.Second)
-				got := log.lines("removed with its schedule")
+				got := log.Lines("removed with its schedule")
 				if len(got) != 1 || !strings.Contains(got[0], "T00:00:10") || !strings.Contains(got[0], "no ledger") {
 					t.Errorf("the log has %q", got)
 				}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -20,26 +21,26 @@ func TestDirectCallDoesNotRunBesideItsRepetition(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {
-				var order notes
+				var order harness.Lines
 				k := openDesk(t, eng, fleet.WithTimeout(c.timeout))
 				id := k.warm()
 				repeat := func(context.Context, *tallyStep) error {
-					order.add("the repetition runs")
+					order.Addf("the repetition runs")
 					return nil
 				}
 				k.during(func(context.Context, *tallyStep) error {
 					k.during(repeat)
 					time.Sleep(10 * time.Second)
-					order.add("the first run returns")
+					order.Addf("the first run returns")
 					return nil
 				})
 				call := k.call(id, 1)
 				if c.joins {
 					openDesk(t, eng).during(repeat)
 				}
-				wantReply(t, call, []int{1})
+				harness.WantReply(t, call, []int{1})
 				time.Sleep(10 * time.Second)
-				order.expect(t, "the first run returns", "the repetition runs")
+				order.Take(t, "the first run returns", "the repetition runs")
 			})
 		})
 	}

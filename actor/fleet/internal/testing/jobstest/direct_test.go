@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/bubble"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
@@ -114,7 +115,7 @@ func (k *desk) call(id string, n int, opts ...fleet.SendOption) *fleet.CallFutur
 // want makes a call and checks its reply.
 func (k *desk) want(id string, n int, got ...int) {
 	k.t.Helper()
-	wantReply(k.t, k.call(id, n), got)
+	harness.WantReply(k.t, k.call(id, n), got)
 }
 
 // took checks whether a direct commit was tried since warm, and whether anything went through the inbox.
@@ -149,7 +150,7 @@ func TestDirectCallTakesOneCommit(t *testing.T) {
 		replies := count(t, k.Fleet, "quorate_replies")
 		k.want(id, 1, 1)
 		k.during(func(context.Context, *tallyStep) error { return fleet.Reject("no", "") })
-		if _, err := awaitReply(t, k.call(id, 2)); !errors.As(err, new(*fleet.RejectedError)) {
+		if _, err := harness.AwaitReply(t, k.call(id, 2)); !errors.As(err, new(*fleet.RejectedError)) {
 			t.Fatalf("error %v, want a rejection", err)
 		}
 		if k.took(true, false); count(t, k.Fleet, "quorate_replies") != replies {
@@ -187,11 +188,11 @@ func TestDirectCallIsOnlyForThePlainCase(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		ctx, k := t.Context(), openDesk(t, eng)
 		for _, kind := range []string{"plain", "limited"} {
-			wantReply(t, fleet.NewMethod[int, []int](k.Fleet, "desk", kind).Call(ctx, k.warm(), 1), []int{1})
+			harness.WantReply(t, fleet.NewMethod[int, []int](k.Fleet, "desk", kind).Call(ctx, k.warm(), 1), []int{1})
 			k.took(false, true)
 		}
 		for _, opt := range []fleet.SendOption{fleet.Once("key"), fleet.At(time.Now().Add(time.Minute / 2))} {
-			wantReply(t, k.call(k.warm(), 1, opt), []int{1})
+			harness.WantReply(t, k.call(k.warm(), 1, opt), []int{1})
 			k.took(false, true)
 		}
 
@@ -202,12 +203,12 @@ func TestDirectCallIsOnlyForThePlainCase(t *testing.T) {
 		time.Sleep(time.Second)
 		k.took(false, true)
 		must(t, k.Unpause(ctx, "desk"))
-		wantReply(t, paused, []int{1})
+		harness.WantReply(t, paused, []int{1})
 
 		ended, cancel := context.WithCancel(ctx)
 		cancel()
 		id = k.warm()
-		wantCallError(t, k.add.Call(ended, id, 1), context.Canceled, engine.NotApplied)
+		harness.WantCallError(t, k.add.Call(ended, id, 1), context.Canceled, engine.NotApplied)
 		k.want(id, 0)
 	})
 }
@@ -225,9 +226,9 @@ func TestDirectCallKeepsItsOrder(t *testing.T) {
 		id, beside := k.warm(), k.warm()
 		stored(t, adder(other).Send(ctx, id, 1))
 		calls := []*fleet.CallFuture[[]int]{k.call(beside, 5), k.call(id, 2), k.call("desk/1", 3)}
-		wantReply(t, calls[0], []int{5})
-		wantReply(t, calls[1], []int{1, 2})
-		wantReply(t, calls[2], []int{1, 2, 3})
+		harness.WantReply(t, calls[0], []int{5})
+		harness.WantReply(t, calls[1], []int{1, 2})
+		harness.WantReply(t, calls[2], []int{1, 2, 3})
 		k.took(true, true)
 
 		// Behind an event that waits for another attempt.
@@ -246,7 +247,7 @@ func TestDirectCallKeepsItsOrder(t *testing.T) {
 		time.Sleep(time.Second * 2 / 3)
 		call := k.call(id, 2)
 		time.AfterFunc(10*time.Millisecond, goOn)
-		wantReply(t, call, []int{1, 2})
+		harness.WantReply(t, call, []int{1, 2})
 
 		// Before later sends and calls, whether it succeeds or goes through the inbox after all.
 		for _, err := range []error{nil, fleet.Permanent(errors.New("only this once"))} {
@@ -257,8 +258,8 @@ func TestDirectCallKeepsItsOrder(t *testing.T) {
 			last := k.call(id, 3)
 			time.Sleep(10 * time.Millisecond)
 			goOn()
-			wantReply(t, first, []int{1})
-			wantReply(t, last, []int{1, 2, 3})
+			harness.WantReply(t, first, []int{1})
+			harness.WantReply(t, last, []int{1, 2, 3})
 		}
 	})
 }
@@ -268,7 +269,7 @@ func TestDirectCallMeetsAnOperator(t *testing.T) {
 		ctx, k, other := t.Context(), openDesk(t, eng), open(t, eng)
 		id := k.warm()
 		stored(t, other.Cancel(ctx, "desk", id))
-		wantCallError(t, k.call(id, 1), fleet.ErrStray, engine.NotApplied)
+		harness.WantCallError(t, k.call(id, 1), fleet.ErrStray, engine.NotApplied)
 		k.took(true, true)
 
 		race := func(act func(id string) error) (string, *fleet.CallFuture[[]int]) {
@@ -282,11 +283,11 @@ func TestDirectCallMeetsAnOperator(t *testing.T) {
 			return id, call
 		}
 		_, call := race(func(id string) error { return other.Terminate(ctx, id) })
-		wantCallError(t, call, fleet.ErrStray, engine.NotApplied)
+		harness.WantCallError(t, call, fleet.ErrStray, engine.NotApplied)
 
 		// The erasure waits for the handler. The call goes to the inbox meanwhile, and is erased like any other.
 		id, call = race(func(id string) error { _, err := other.Erase(ctx, id); return err })
-		wantCallError(t, call, fleet.ErrNoReply, engine.Unknown)
+		harness.WantCallError(t, call, fleet.ErrNoReply, engine.Unknown)
 		k.want(id, 3, 3) // nothing of the erased state comes back
 
 		id, call = race(func(id string) error { return other.Suspend(ctx, id) })
@@ -295,7 +296,7 @@ func TestDirectCallMeetsAnOperator(t *testing.T) {
 			t.Fatalf("while it is suspended: %v, %v", state, err)
 		}
 		must(t, other.Resume(ctx, id))
-		wantReply(t, call, []int{1, 2})
+		harness.WantReply(t, call, []int{1, 2})
 	})
 }
 
@@ -332,7 +333,7 @@ func TestDirectCallLosesItsResponse(t *testing.T) {
 		if state, _, err := k.d.Load(ctx, id); err != nil || len(state.Got) > 0 {
 			t.Fatalf("the commit was applied although the call went through the inbox: %v, %v", state, err)
 		}
-		wantCallError(t, call, fleet.ErrNoReply, engine.Unknown)
+		harness.WantCallError(t, call, fleet.ErrNoReply, engine.Unknown)
 	})
 }
 
@@ -360,7 +361,7 @@ func TestDirectCallIsSentTwice(t *testing.T) {
 				}
 				return answer()
 			})
-			if _, err := awaitReply(t, k.call(id, 1)); err != nil && (between == 0 || !errors.Is(err, store.ErrOutcomeUnknown)) {
+			if _, err := harness.AwaitReply(t, k.call(id, 1)); err != nil && (between == 0 || !errors.Is(err, store.ErrOutcomeUnknown)) {
 				t.Errorf("with %d commits between: %v", between, err)
 			}
 			k.want(id, 0, 1)
@@ -381,7 +382,7 @@ func TestDirectCallOfACrashedProcess(t *testing.T) {
 					}
 					return nil, wire.ErrLost
 				})))
-				wantCallError(t, k.call(id, 1), store.ErrOutcomeUnknown, engine.Unknown)
+				harness.WantCallError(t, k.call(id, 1), store.ErrOutcomeUnknown, engine.Unknown)
 				k.took(true, false)
 				k.stop()
 				if next := openDesk(t, eng); applied {
@@ -405,7 +406,7 @@ func TestDirectCallLosesItsLease(t *testing.T) {
 		call := k.call(id, 1)
 		openDesk(t, eng, fleet.WithLease(2*time.Second)).want(id, 2, 2)
 		close(stalled)
-		wantReply(t, call, []int{2, 1})
+		harness.WantReply(t, call, []int{2, 1})
 		k.want(id, 0, 2, 1)
 	})
 }
@@ -422,7 +423,7 @@ func TestDirectCallGivesWay(t *testing.T) {
 			t.Errorf("a send has waited for %v", time.Since(began))
 		}
 		goOn()
-		wantReply(t, call, []int{1})
+		harness.WantReply(t, call, []int{1})
 		k.want(id, 0, 1, 2)
 
 		id = k.warm()
@@ -437,7 +438,7 @@ func TestDirectCallGivesWay(t *testing.T) {
 			k.add.Send(ctx, id, 0, fleet.Try())
 		}
 		goOn()
-		if wantReply(t, call, []int{1}); time.Since(began) >= time.Second {
+		if harness.WantReply(t, call, []int{1}); time.Since(began) >= time.Second {
 			t.Errorf("the call has waited for %v", time.Since(began))
 		}
 
@@ -447,7 +448,7 @@ func TestDirectCallGivesWay(t *testing.T) {
 		waiting, cancel := context.WithCancel(ctx)
 		call = k.add.Call(waiting, id, 1)
 		cancel()
-		wantCallError(t, call, context.Canceled, engine.Unknown)
+		harness.WantCallError(t, call, context.Canceled, engine.Unknown)
 		time.AfterFunc(time.Millisecond, goOn)
 		must(t, k.Close(ctx))
 		openDesk(t, eng).want(id, 0, 1)

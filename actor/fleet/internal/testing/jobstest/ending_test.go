@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -91,7 +92,7 @@ func TestCancelTakesSecondsAnywhereInABacklog(t *testing.T) {
 			return flow.Spawn(r, "encode", encode, none{}).Await()
 		})
 		run(t, client)
-		flood(t, client, "encode", "%d", fleet.Start, backlog, none{})
+		harness.Flood(t, client, "encode", "%d", fleet.Start, backlog, none{})
 		call := encode.Call(ctx, "called", none{})
 		_, err := video.Send(ctx, "parent", none{}).Await(ctx)
 		must(t, err)
@@ -178,7 +179,7 @@ func TestCleanupGoesFirstForAWorker(t *testing.T) {
 				_, err := video.Send(ctx, "early", none{}).Await(ctx)
 				must(t, err)
 				time.Sleep(5 * time.Second)
-				flood(t, f, "video", "ordinary/%d", fleet.Start, 2, none{})
+				harness.Flood(t, f, "video", "ordinary/%d", fleet.Start, 2, none{})
 				time.Sleep(time.Second)
 				sendEight(t, video, c.others...)
 				_, err = f.Cancel(ctx, "video", "early").Await(ctx)

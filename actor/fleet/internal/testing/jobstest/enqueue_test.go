@@ -277,7 +277,7 @@ func TestEnqueueStatements(t *testing.T) {
 
 func TestEnqueueTx(t *testing.T) {
 	withEachDriver(t, func(t *testing.T, source engine.Source, begin beginTx) {
-		ctx, f := t.Context(), open(t, openForTest(t, source))
+		ctx, f := t.Context(), open(t, harness.OpenEngine(t, source))
 		mail := echoJob(f, "mail")
 		within := func(tx engine.Execer, opts ...fleet.SendOption) fleet.Receipt {
 			t.Helper()

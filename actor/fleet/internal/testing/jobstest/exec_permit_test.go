@@ -18,10 +18,10 @@ import (
 func TestAPermitIsKeptUntilItsSQLIsStored(t *testing.T) {
 	const each = 4
 	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
-		must(t, eng.Define(t.Context(), creditTables))
+		must(t, eng.Define(t.Context(), harness.CreditTables))
 		link := &wire.Wire{Engine: eng}
 		link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
-			if creditsIn(stmts) > 0 {
+			if harness.CreditsIn(stmts) > 0 {
 				time.Sleep(20 * time.Millisecond)
 			}
 			return send()
@@ -43,9 +43,9 @@ func TestAPermitIsKeptUntilItsSQLIsStored(t *testing.T) {
 				return "", err
 			}
 			if id == "refused" {
-				return "", fleet.Exec(ctx, insertCredit, id, -1)
+				return "", fleet.Exec(ctx, harness.InsertCredit, id, -1)
 			}
-			return "", fleet.Exec(ctx, insertCredit, id, len(taken)+1)
+			return "", fleet.Exec(ctx, harness.InsertCredit, id, len(taken)+1)
 		}
 		f := harness.Open(t, link)
 		oneAtATime := fleet.WithLimit(fleet.Limit{Name: "numbers", Running: 1})

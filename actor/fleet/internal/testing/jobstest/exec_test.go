@@ -16,6 +16,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/client/rqlitetest"
@@ -27,13 +28,6 @@ import (
 	"github.com/quorate/quorate/store/sqlite"
 )
 
-var creditTables = []string{
-	"CREATE TABLE IF NOT EXISTS banks(id TEXT PRIMARY KEY)",
-	"CREATE TABLE IF NOT EXISTS credits(id TEXT,amount INTEGER CHECK(amount>0),bank TEXT REFERENCES banks DEFERRABLE INITIALLY DEFERRED)",
-}
-
-const insertCredit = "INSERT INTO credits(id,amount) VALUES($1,$2)"
-
 // creditStore is a store with creditTables, in real time.
 type creditStore struct {
 	*store.Store
@@ -43,14 +37,14 @@ type creditStore struct {
 func newCreditStore(t *testing.T, eng engine.Engine) creditStore {
 	s, err := store.New(t.Context(), eng)
 	must(t, err)
-	must(t, eng.Define(t.Context(), creditTables))
+	must(t, eng.Define(t.Context(), harness.CreditTables))
 	return creditStore{s, t}
 }
 
 // crediting returns a commit that creates an execution and credits it.
 func crediting(id string) *store.Commit {
 	c := &store.Commit{Execution: &store.Execution{ID: id, DefinitionID: "account", Status: store.StatusRunning}}
-	c.Exec(insertCredit, id, 1)
+	c.Exec(harness.InsertCredit, id, 1)
 	return c
 }
 
@@ -80,16 +74,9 @@ func (s creditStore) expect(want int64, format string, args ...any) {
 	}
 }
 
-func openForTest(t *testing.T, source engine.Source) engine.Engine {
-	eng, err := source(t.Context())
-	must(t, err)
-	t.Cleanup(func() { must(t, eng.Close()) })
-	return eng
-}
-
 func TestExecInCommits(t *testing.T) {
 	all := func(t *testing.T, source engine.Source) {
-		eng := openForTest(t, source)
+		eng := harness.OpenEngine(t, source)
 		t.Run("refused", func(t *testing.T) { execRefused(t, newCreditStore(t, eng)) })
 		t.Run("arguments", func(t *testing.T) { execArguments(t, newCreditStore(t, eng)) })
 		t.Run("once", func(t *testing.T) { execOnce(t, eng) })
@@ -212,11 +199,11 @@ func execArguments(t *testing.T, s creditStore) {
 // Commits lock two rows in opposite orders, and a third row is held by the application.
 func TestExecWithRowLocks(t *testing.T) {
 	ctx, url := t.Context(), postgrestest.Schema(t)
-	f := open(t, openForTest(t, postgres.Server(url)))
+	f := open(t, harness.OpenEngine(t, postgres.Server(url)))
 	s := newCreditStore(t, f.Store().Sync().Engine())
 	must(t, errors.Join(s.batch("x", crediting("0"), crediting("1"), crediting("held"))...))
 	const add = "UPDATE credits SET amount=amount+1 WHERE id=$1"
-	tx, err := openSQL(t, "pgx", url).BeginTx(ctx, nil)
+	tx, err := harness.OpenSQL(t, "pgx", url).BeginTx(ctx, nil)
 	must(t, err)
 	_, err = tx.ExecContext(ctx, add, "held")
 	must(t, err)
@@ -247,11 +234,11 @@ func TestExecInSteps(t *testing.T) {
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		type credit struct{ Amount int }
 		type account struct{ Seen []int }
-		surely(t, func() error { return f.Store().Sync().Engine().Define(t.Context(), creditTables) })
+		surely(t, func() error { return f.Store().Sync().Engine().Define(t.Context(), harness.CreditTables) })
 		d := fleet.Define[account](f.Fleet, "account", fleet.WithMaxAttempts(2))
 		fleet.On(d, "credit", func(_ context.Context, s *fleet.Step[account], c credit) error {
 			s.State.Seen = append(s.State.Seen, count(t, f.Fleet, "credits WHERE id='"+s.ID+"'"))
-			s.Exec(insertCredit, s.ID, c.Amount)
+			s.Exec(harness.InsertCredit, s.ID, c.Amount)
 			switch {
 			case c.Amount == 99:
 				s.Exec("COMMIT")

@@ -7,91 +7,38 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
-
-type diary struct{ Lines []string }
-
-type diaryStep = fleet.Step[diary]
-
-// runLog records what handlers did, whether or not their steps were stored.
-type runLog struct {
-	mu    sync.Mutex
-	lines []string
-}
-
-// add returns how often the line has occurred.
-func (l *runLog) add(line string) (n int) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.lines = append(l.lines, line)
-	for _, other := range l.lines {
-		if other == line {
-			n++
-		}
-	}
-	return n
-}
-
-func (l *runLog) want(t *testing.T, lines ...string) {
-	t.Helper()
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if !slices.Equal(l.lines, lines) {
-		t.Fatalf("ran %q, want %q", l.lines, lines)
-	}
-}
-
-// theParked returns the one event of an execution, which must be parked with these words in its error.
-func theParked(t *testing.T, f *fleettest.Fleet, id string, words ...string) store.InboxEntry {
-	t.Helper()
-	waiting := f.Waiting(id)
-	if len(waiting) != 1 || !waiting[0].Parked || slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(waiting[0].Error, w) }) {
-		t.Fatalf("%s has %v, want one event parked with %q", id, waiting, words)
-	}
-	entries, err := f.Store().Sync().Waiting(t.Context(), id)
-	must(t, err)
-	return entries[0]
-}
-
-func byHand(t *testing.T, f *fleet.Fleet, sql string) {
-	t.Helper()
-	surely(t, func() error {
-		_, err := f.Store().Sync().Engine().Exec(t.Context(), []engine.Statement{{SQL: sql}})
-		return err
-	})
-}
 
 func TestOnFailureTakesThePlaceOfParking(t *testing.T) {
 	cases := map[string]struct {
-		fail     func(context.Context, *diaryStep) error
+		fail     func(context.Context, *harness.DiaryStep) error
 		attempts int
 		reason   string
 	}{
-		"error":     {func(context.Context, *diaryStep) error { return errors.New("no\x00pe") }, 2, "no\uFFFDpe"},
-		"permanent": {func(context.Context, *diaryStep) error { return fleet.Permanent(errors.New("")) }, 1, ""},
-		"panic":     {func(context.Context, *diaryStep) error { panic("boom") }, 2, "boom"},
-		"exit":      {func(context.Context, *diaryStep) error { runtime.Goexit(); return nil }, 2, "goroutine"},
-		"timeout":   {func(ctx context.Context, _ *diaryStep) error { <-ctx.Done(); return ctx.Err() }, 2, "too long"},
-		"refused":   {func(_ context.Context, s *diaryStep) error { s.Label("", "x"); return nil }, 2, "is empty"},
+		"error":     {func(context.Context, *harness.DiaryStep) error { return errors.New("no\x00pe") }, 2, "no\uFFFDpe"},
+		"permanent": {func(context.Context, *harness.DiaryStep) error { return fleet.Permanent(errors.New("")) }, 1, ""},
+		"panic":     {func(context.Context, *harness.DiaryStep) error { panic("boom") }, 2, "boom"},
+		"exit":      {func(context.Context, *harness.DiaryStep) error { runtime.Goexit(); return nil }, 2, "goroutine"},
+		"timeout":   {func(ctx context.Context, _ *harness.DiaryStep) error { <-ctx.Done(); return ctx.Err() }, 2, "too long"},
+		"refused":   {func(_ context.Context, s *harness.DiaryStep) error { s.Label("", "x"); return nil }, 2, "is empty"},
 	}
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
-		d := fleet.Define[diary](f.Fleet, "d", fleet.WithHalt())
-		fleet.On(d, fleet.AnyKind, func(ctx context.Context, s *diaryStep, _ store.Object) error {
+		d := fleet.Define[harness.Diary](f.Fleet, "d", fleet.WithHalt())
+		fleet.On(d, fleet.AnyKind, func(ctx context.Context, s *harness.DiaryStep, _ store.Object) error {
 			if s.State.Lines = append(s.State.Lines, s.Kind); s.Kind == "bad" {
 				return cases[s.ID].fail(ctx, s)
 			}
 			return nil
 		})
-		fleet.OnFailure(d, func(_ context.Context, s *diaryStep, failure fleet.Failure) error {
+		fleet.OnFailure(d, func(_ context.Context, s *harness.DiaryStep, failure fleet.Failure) error {
 			if c := cases[s.ID]; failure.Attempts != c.attempts || !strings.Contains(failure.Reason, c.reason) || s.Attempt != 1 {
 				t.Errorf("%s: attempt %d after %d: %s", s.ID, s.Attempt, failure.Attempts, failure)
 			}
@@ -106,7 +53,7 @@ func TestOnFailureTakesThePlaceOfParking(t *testing.T) {
 		}
 		f.Advance(4 * time.Second)
 		for id := range cases {
-			if got := fleettest.State[diary](f, id).Lines; !slices.Equal(got, []string{"before", `undo bad{"N":7}`, "after"}) {
+			if got := fleettest.State[harness.Diary](f, id).Lines; !slices.Equal(got, []string{"before", `undo bad{"N":7}`, "after"}) {
 				t.Errorf("%s: %q", id, got)
 			}
 		}
@@ -116,14 +63,14 @@ func TestOnFailureTakesThePlaceOfParking(t *testing.T) {
 // Work that may be half undone must not go forward again, unless OnFailure has declined.
 func TestOnFailureThatFailsOrDeclines(t *testing.T) {
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
-		var log runLog
-		d := fleet.Define[diary](f.Fleet, "d")
-		fleet.On(d, "go", func(context.Context, *diaryStep, struct{}) error {
-			log.add("go")
+		var log harness.Lines
+		d := fleet.Define[harness.Diary](f.Fleet, "d")
+		fleet.On(d, "go", func(context.Context, *harness.DiaryStep, struct{}) error {
+			log.Add("go")
 			return fleet.Permanent(errors.New("sold out"))
 		})
-		fleet.OnFailure(d, func(_ context.Context, s *diaryStep, failure fleet.Failure) error {
-			switch log.add(fmt.Sprint("undo ", s.Attempt)) {
+		fleet.OnFailure(d, func(_ context.Context, s *harness.DiaryStep, failure fleet.Failure) error {
+			switch log.Tally(fmt.Sprint("undo ", s.Attempt)) {
 			case 1:
 				return fmt.Errorf("no refund after %w", failure)
 			case 2:
@@ -134,15 +81,15 @@ func TestOnFailureThatFailsOrDeclines(t *testing.T) {
 		}, fleet.WithMaxAttempts(2))
 		f.Send("d", "a", "go", nil)
 		f.Advance(2 * time.Second)
-		must(t, f.Replay(t.Context(), theParked(t, f, "a", "OnFailure: no refund", "failed with: sold out").Seq))
+		must(t, f.Replay(t.Context(), harness.TheParked(t, f, "a", "OnFailure: no refund", "failed with: sold out").Seq))
 		f.Wait()
-		e := theParked(t, f, "a")
+		e := harness.TheParked(t, f, "a")
 		if e.Error != "sold out" || e.Attempts != 1 {
 			t.Errorf("declined after %d attempts: %s", e.Attempts, e.Error)
 		}
 		must(t, f.Replay(t.Context(), e.Seq))
 		f.Wait()
-		log.want(t, "go", "undo 1", "undo 2", "undo 1", "go", "undo 1")
+		log.Want(t, "go", "undo 1", "undo 2", "undo 1", "go", "undo 1")
 		if x := f.Execution("a"); x.Status != store.StatusFailed || x.Error != "sold out" {
 			t.Errorf("%s: %s", x.Status, x.Error)
 		}
@@ -152,13 +99,13 @@ func TestOnFailureThatFailsOrDeclines(t *testing.T) {
 // The rows are as crashes leave them. The simulation has processes that really crash.
 func TestOnFailureAfterCrashes(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		var log runLog
-		handle := func(context.Context, *diaryStep, struct{}) error { log.add("go"); return nil }
-		d := fleet.Define[diary](f.Fleet, "d", fleet.WithStraysParked())
+		var log harness.Lines
+		handle := func(context.Context, *harness.DiaryStep, struct{}) error { log.Tally("go"); return nil }
+		d := fleet.Define[harness.Diary](f.Fleet, "d", fleet.WithStraysParked())
 		fleet.On(d, "go", handle)
-		fleet.On(fleet.Define[diary](f.Fleet, "without"), "go", handle)
-		fleet.OnFailure(d, func(_ context.Context, s *diaryStep, failure fleet.Failure) error {
-			log.add("undo " + s.ID)
+		fleet.On(fleet.Define[harness.Diary](f.Fleet, "without"), "go", handle)
+		fleet.OnFailure(d, func(_ context.Context, s *harness.DiaryStep, failure fleet.Failure) error {
+			log.Add("undo " + s.ID)
 			s.Fail(failure)
 			return nil
 		})
@@ -166,8 +113,8 @@ func TestOnFailureAfterCrashes(t *testing.T) {
 			_, err := f.Fleet.Send(t.Context(), definition, id, "go", nil).Await(t.Context())
 			must(t, err)
 		}
-		byHand(t, f.Fleet, fmt.Sprintf("UPDATE quorate_inbox SET crashes=%d WHERE definition_id='d'", sched.ParkAfter))
-		byHand(t, f.Fleet, "UPDATE quorate_inbox SET attempts=1,exhausted_after=1,exhausted_by='first' WHERE execution_id<>'handler'")
+		harness.ByHand(t, f.Fleet, fmt.Sprintf("UPDATE quorate_inbox SET crashes=%d WHERE definition_id='d'", sched.ParkAfter))
+		harness.ByHand(t, f.Fleet, "UPDATE quorate_inbox SET attempts=1,exhausted_after=1,exhausted_by='first' WHERE execution_id<>'handler'")
 		if in, err := f.Inspect(t.Context(), "both"); err != nil || !strings.Contains(in.Why, "OnFailure handler after it had failed once: first") {
 			t.Errorf("%+v, %v", in, err)
 		}
@@ -175,22 +122,22 @@ func TestOnFailureAfterCrashes(t *testing.T) {
 		if x := f.Execution("handler"); !strings.Contains(x.Error, "crashed") {
 			t.Errorf("%s: %s", x.Status, x.Error)
 		}
-		theParked(t, f, "both", "OnFailure: the process crashed", "first")
-		theParked(t, f, "older", "first")
+		harness.TheParked(t, f, "both", "OnFailure: the process crashed", "first")
+		harness.TheParked(t, f, "older", "first")
 		f.Send("d", "handler", "go", nil)
-		if e := theParked(t, f, "handler"); e.Error != fleet.ErrStray.Error() {
+		if e := harness.TheParked(t, f, "handler"); e.Error != fleet.ErrStray.Error() {
 			t.Errorf("the stray has %q", e.Error)
 		}
-		log.want(t, "undo handler")
+		log.Want(t, "undo handler")
 	})
 }
 
 func TestOnFailureDefinedWrongly(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		d := fleet.Define[diary](f.Fleet, "d", fleet.WithLimit(fleet.Limit{Running: 2}))
+		d := fleet.Define[harness.Diary](f.Fleet, "d", fleet.WithLimit(fleet.Limit{Running: 2}))
 		define := func(opt fleet.Option) (panicked any) {
 			defer func() { panicked = recover() }()
-			fleet.OnFailure(d, func(context.Context, *diaryStep, fleet.Failure) error { return nil }, opt)
+			fleet.OnFailure(d, func(context.Context, *harness.DiaryStep, fleet.Failure) error { return nil }, opt)
 			return nil
 		}
 		got := []any{define(fleet.WithHalt()), define(fleet.WithLimit(fleet.Limit{Running: 1})), define(nil), define(nil)}

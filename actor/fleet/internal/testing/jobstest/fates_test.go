@@ -4,40 +4,16 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
-
-// noted collects what handlers saw.
-type noted[T any] struct {
-	mu  sync.Mutex
-	all []T
-}
-
-func (n *noted[T]) add(v T) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	n.all = append(n.all, v)
-}
-
-func (n *noted[T]) get() []T {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return slices.Clone(n.all)
-}
-
-func sendJob[In, Out any](t *testing.T, m *fleet.Method[In, Out], id string, in In) {
-	t.Helper()
-	_, err := m.Send(t.Context(), id, in).Await(t.Context())
-	must(t, err)
-}
 
 func cancelJob(t *testing.T, f *fleet.Fleet, definition, id string) {
 	t.Helper()
@@ -61,17 +37,17 @@ func TestCancelledJobStaysCancelledThroughReplay(t *testing.T) {
 			t.Run(how+"/"+between, func(t *testing.T) {
 				inMemory(t, func(t *testing.T, eng engine.Engine) {
 					var mended atomic.Bool
-					var charged noted[int]
+					var charged harness.Recorder[int]
 					f := open(t, eng)
 					job := fleet.Job(f, "charge", func(_ context.Context, cents int) (none, error) {
 						if !mended.Load() {
 							return none{}, fleet.Permanent(errors.New("declined"))
 						}
-						charged.add(cents)
+						charged.Add(cents)
 						return none{}, nil
 					}, fleet.WithRetention(time.Second, time.Second))
 					stop := run(t, f)
-					sendJob(t, job, "a", 500)
+					harness.SendJob(t, job, "a", 500)
 					until(t, "it is parked", func() bool { return len(parkedSeqs(t, f)) == 1 })
 					if mended.Store(true); between == "workers down" {
 						stop()
@@ -84,7 +60,7 @@ func TestCancelledJobStaysCancelledThroughReplay(t *testing.T) {
 					want, replay := []int{7}, f.Replay
 					switch time.Sleep(200 * time.Millisecond); between {
 					case "another run":
-						sendJob(t, job, "a", 6)
+						harness.SendJob(t, job, "a", 6)
 						want = []int{6, 7}
 						time.Sleep(200 * time.Millisecond)
 					case "retention":
@@ -93,11 +69,11 @@ func TestCancelledJobStaysCancelledThroughReplay(t *testing.T) {
 						replay = f.Store().Sync().Replay
 					}
 					must(t, replay(t.Context(), parkedSeqs(t, f)...))
-					if sendJob(t, job, "a", 7); between == "workers down" {
+					if harness.SendJob(t, job, "a", 7); between == "workers down" {
 						run(t, f)
 					}
 					until(t, "all is handled", func() bool { return count(t, f, "quorate_inbox") == 0 })
-					if got := charged.get(); !slices.Equal(got, want) {
+					if got := charged.All(); !slices.Equal(got, want) {
 						t.Errorf("charged %v, want %v", got, want)
 					}
 				})
@@ -109,23 +85,23 @@ func TestCancelledJobStaysCancelledThroughReplay(t *testing.T) {
 func TestJobThatWasSentAfterCancelCanBeReplayed(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		var mended atomic.Bool
-		var charged noted[int]
+		var charged harness.Recorder[int]
 		job := fleet.Job(f.Fleet, "charge", func(_ context.Context, cents int) (none, error) {
 			if !mended.Load() {
 				return none{}, fleet.Permanent(errors.New("declined"))
 			}
-			charged.add(cents)
+			charged.Add(cents)
 			return none{}, nil
 		})
-		sendJob(t, job, "a", 1)
+		harness.SendJob(t, job, "a", 1)
 		f.Wait()
 		cancelJob(t, f.Fleet, "charge", "a")
-		sendJob(t, job, "a", 2)
+		harness.SendJob(t, job, "a", 2)
 		f.Wait()
 		mended.Store(true)
 		must(t, f.Replay(t.Context(), parkedSeqs(t, f.Fleet)...))
-		if f.Wait(); !slices.Equal(charged.get(), []int{2}) {
-			t.Errorf("charged %v", charged.get())
+		if f.Wait(); !slices.Equal(charged.All(), []int{2}) {
+			t.Errorf("charged %v", charged.All())
 		}
 	})
 }
@@ -135,14 +111,14 @@ func TestCorrectedJobSurvivesRemovalOfItsTerminatedRun(t *testing.T) {
 		t.Run(how, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {
 				ctx := t.Context()
-				var ran noted[int]
+				var ran harness.Recorder[int]
 				f := open(t, eng)
-				job := fleet.Job(f, "job", func(_ context.Context, n int) (none, error) { ran.add(n); return none{}, nil },
+				job := fleet.Job(f, "job", func(_ context.Context, n int) (none, error) { ran.Add(n); return none{}, nil },
 					fleet.WithRetention(time.Second, time.Second))
 				for _, id := range ofOneSlot("job", 20) {
-					sendJob(t, job, id, -1)
+					harness.SendJob(t, job, id, -1)
 					must(t, f.Terminate(ctx, id))
-					sendJob(t, job, id, 1)
+					harness.SendJob(t, job, id, 1)
 				}
 				switch time.Sleep(time.Hour); how {
 				case "purge":
@@ -157,7 +133,7 @@ func TestCorrectedJobSurvivesRemovalOfItsTerminatedRun(t *testing.T) {
 				}
 				run(t, f)
 				until(t, "all is handled", func() bool { return count(t, f, "quorate_inbox") == 0 })
-				if got := ran.get(); !slices.Equal(got, slices.Repeat([]int{1}, 20)) {
+				if got := ran.All(); !slices.Equal(got, slices.Repeat([]int{1}, 20)) {
 					t.Errorf("ran %v", got)
 				}
 			})
@@ -169,10 +145,10 @@ func TestCancelLetsOnJobFailureComplete(t *testing.T) {
 	for _, when := range []string{"while it runs", "between its attempts"} {
 		t.Run(when, func(t *testing.T) {
 			fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-				var ran, cleaned noted[int]
+				var ran, cleaned harness.Recorder[int]
 				var attempts atomic.Int64
 				job := fleet.Job(f.Fleet, "job", func(_ context.Context, n int) (none, error) {
-					ran.add(n)
+					ran.Add(n)
 					return none{}, fleet.Permanent(errors.New("broken"))
 				})
 				fleet.OnJobFailure(job, func(ctx context.Context, n int, _ fleet.Failure) error {
@@ -183,18 +159,18 @@ func TestCancelLetsOnJobFailureComplete(t *testing.T) {
 					case <-ctx.Done():
 						return ctx.Err()
 					case <-time.After(5 * time.Second):
-						cleaned.add(n)
+						cleaned.Add(n)
 						return nil
 					}
 				}, fleet.WithMaxAttempts(2), fleet.WithRetryPause(8*time.Second))
 				f.Wait()
-				sendJob(t, job, "a", 1)
-				sendJob(t, job, "a", 2)
+				harness.SendJob(t, job, "a", 1)
+				harness.SendJob(t, job, "a", 2)
 				time.Sleep(2 * time.Second)
 				cancelJob(t, f.Fleet, "job", "a")
 				f.Advance(30 * time.Second)
-				if !slices.Equal(ran.get(), []int{1}) || !slices.Equal(cleaned.get(), []int{1}) || len(f.Waiting("a")) > 0 || !f.Execution("a").Status.Finished() {
-					t.Errorf("ran %v, cleaned up after %v, and %v waits; it is %s", ran.get(), cleaned.get(), f.Waiting("a"), f.Execution("a").Status)
+				if !slices.Equal(ran.All(), []int{1}) || !slices.Equal(cleaned.All(), []int{1}) || len(f.Waiting("a")) > 0 || !f.Execution("a").Status.Finished() {
+					t.Errorf("ran %v, cleaned up after %v, and %v waits; it is %s", ran.All(), cleaned.All(), f.Waiting("a"), f.Execution("a").Status)
 				}
 			})
 		})
@@ -222,21 +198,21 @@ func TestDoAllDeletesOnlyFinishedExecutions(t *testing.T) {
 
 func TestParentHearsOfChildWhoseStartIsParked(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		var ids, heard noted[string]
+		var ids, heard harness.Recorder[string]
 		child := fleet.Define[none](f.Fleet, "child")
 		fleet.On(child, fleet.Start, func(context.Context, *fleet.Step[none], none) error { return fleet.Permanent(errors.New("broken")) })
 		fleet.On(child, "finish", func(_ context.Context, s *fleet.Step[none], _ none) error { s.Finish("by hand"); return nil })
 		parent := fleet.Define[none](f.Fleet, "parent")
-		fleet.On(parent, "go", func(_ context.Context, s *fleet.Step[none], _ none) error { ids.add(s.Spawn("child", nil)); return nil })
-		fleet.OnChild(parent, "child", func(_ context.Context, _ *fleet.Step[none], c fleet.Child) error { heard.add(c.Outcome); return nil })
+		fleet.On(parent, "go", func(_ context.Context, s *fleet.Step[none], _ none) error { ids.Add(s.Spawn("child", nil)); return nil })
+		fleet.OnChild(parent, "child", func(_ context.Context, _ *fleet.Step[none], c fleet.Child) error { heard.Add(c.Outcome); return nil })
 		f.Send("parent", "p", "go", nil)
-		f.Send("child", ids.get()[0], "finish", nil)
-		if !slices.Equal(heard.get(), []string{"by hand"}) {
-			t.Errorf("the parent has heard %q", heard.get())
+		f.Send("child", ids.All()[0], "finish", nil)
+		if !slices.Equal(heard.All(), []string{"by hand"}) {
+			t.Errorf("the parent has heard %q", heard.All())
 		}
 		must(t, f.Replay(t.Context(), parkedSeqs(t, f.Fleet)...))
-		if f.Wait(); len(heard.get()) != 1 {
-			t.Errorf("after a replay it has heard %q", heard.get())
+		if f.Wait(); len(heard.All()) != 1 {
+			t.Errorf("after a replay it has heard %q", heard.All())
 		}
 	})
 }
@@ -269,11 +245,11 @@ func TestPeriodicJobGoesOnAfterItsRunIsEnded(t *testing.T) {
 
 func TestTicksBehindAParkedOneBecomeOne(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		var ran noted[int]
+		var ran harness.Recorder[int]
 		began := time.Now().Truncate(time.Hour)
 		fleet.Periodic(f.Fleet, "report", "*/15 * * * *", func(_ context.Context, tick time.Time) error {
 			if minute := int(tick.Sub(began).Minutes()); minute != 15 {
-				ran.add(minute)
+				ran.Add(minute)
 				return nil
 			} else if time.Since(tick) < 50*time.Minute {
 				return fleet.Again(50 * time.Minute)
@@ -281,7 +257,7 @@ func TestTicksBehindAParkedOneBecomeOne(t *testing.T) {
 			return fleet.Permanent(errors.New("broken"))
 		})
 		f.Advance(80 * time.Minute)
-		if got := ran.get(); !slices.Equal(got, []int{30, 75}) || !f.Waiting("periodic/report")[1].Parked {
+		if got := ran.All(); !slices.Equal(got, []int{30, 75}) || !f.Waiting("periodic/report")[1].Parked {
 			t.Errorf("ran the ticks of the minutes %v; %v waits", got, f.Waiting("periodic/report"))
 		}
 	})
@@ -289,24 +265,24 @@ func TestTicksBehindAParkedOneBecomeOne(t *testing.T) {
 
 func TestDebouncedPayloadDoesNotWaitForAFailingOne(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		var indexed noted[string]
+		var indexed harness.Recorder[string]
 		var failures atomic.Int64
 		edited := fleet.Debounce(f.Fleet, "draft", time.Second, func(_ context.Context, text string) error {
 			if text == "broken" {
 				failures.Add(1)
 				return errors.New(text)
 			}
-			indexed.add(text)
+			indexed.Add(text)
 			return nil
 		}, fleet.WithRetryPause(time.Minute))
 		for i, restart := range []bool{false, true} {
-			sendJob(t, edited, "a", "broken")
+			harness.SendJob(t, edited, "a", "broken")
 			if f.Advance(5 * time.Second); restart {
 				f.Advance(20 * time.Second)
 			}
-			sendJob(t, edited, "a", "corrected")
-			if f.Advance(3 * time.Second); len(indexed.get()) != i+1 || failures.Load() != int64(i+1) || len(f.Waiting("a")) > 0 {
-				t.Fatalf("indexed %q after %d failures; %v waits", indexed.get(), failures.Load(), f.Waiting("a"))
+			harness.SendJob(t, edited, "a", "corrected")
+			if f.Advance(3 * time.Second); len(indexed.All()) != i+1 || failures.Load() != int64(i+1) || len(f.Waiting("a")) > 0 {
+				t.Fatalf("indexed %q after %d failures; %v waits", indexed.All(), failures.Load(), f.Waiting("a"))
 			}
 		}
 	})

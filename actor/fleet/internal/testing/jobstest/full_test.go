@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -79,7 +80,7 @@ func TestAFullDiskRepeatsTheWriteAndNotTheCode(t *testing.T) {
 				var runs atomic.Int32
 				define(f, func() { d.isFull.Store(runs.Add(1) == 1 || d.isFull.Load()) })
 				run(t, f)
-				enqueue(t, t.Context(), fleet.NewMethod[int, int](f, "work", fleet.Start), "w", 1)
+				harness.Send(t, t.Context(), fleet.NewMethod[int, int](f, "work", fleet.Start), "w", 1)
 				time.Sleep(45 * time.Second)
 				d.isFull.Store(false)
 				until(t, "the outcome is stored", func() bool { return count(t, f, "quorate_inbox WHERE parked=0") == 0 })
@@ -96,7 +97,7 @@ func TestAWriteThatStaysRefusedIsGivenUp(t *testing.T) {
 		f, d := onDisk(t, eng)
 		var runs atomic.Int32
 		mail := fleet.Job(f, "mail", func(context.Context, int) (int, error) { runs.Add(1); return 0, nil })
-		enqueue(t, t.Context(), mail, "m", 1)
+		harness.Send(t, t.Context(), mail, "m", 1)
 		d.isFull.Store(true)
 		stop := run(t, f)
 		time.Sleep(5 * time.Minute)
@@ -125,7 +126,7 @@ func TestAFullDiskIsReported(t *testing.T) {
 			must(t, err)
 			return fmt.Sprintf("ready: %v; status: %s; show: %s", f.Ready(ctx), why, in.Why)
 		}
-		enqueue(t, ctx, mail, "m", 1)
+		harness.Send(t, ctx, mail, "m", 1)
 		d.isFull.Store(true)
 		run(t, f)
 		for range 4 {
@@ -136,7 +137,7 @@ func TestAFullDiskIsReported(t *testing.T) {
 		}
 		d.isFull.Store(false)
 		time.Sleep(15 * time.Second)
-		wantRecord(t, mail, "m", store.StatusDone)
+		harness.WantRecord(t, mail, "m", store.StatusDone)
 		if text := told(); strings.Contains(text, " full") || f.Ready(ctx) != nil {
 			t.Errorf("afterwards: %s", text)
 		}

@@ -64,7 +64,7 @@ func TestAJobGoesThroughEachState(t *testing.T) {
 		}
 
 		due := time.Now().Add(5 * time.Second)
-		enqueue(t, ctx, job, "photo", 4000, fleet.At(due))
+		harness.Send(t, ctx, job, "photo", 4000, fleet.At(due))
 		if info := want(fleet.JobScheduled, 0, ""); !info.NextAttempt.Equal(due) {
 			t.Errorf("it is due at %v, want %v", info.NextAttempt, due)
 		}
@@ -87,7 +87,7 @@ func TestAJobGoesThroughEachState(t *testing.T) {
 		}
 
 		// The id's next job does not show the result of the one before.
-		enqueue(t, ctx, job, "photo", 4000)
+		harness.Send(t, ctx, job, "photo", 4000)
 		if info := want(fleet.JobRunning, 0, ""); info.Result != nil {
 			t.Errorf("the next job has the result %s", info.Result)
 		}
@@ -100,7 +100,7 @@ func TestAJobGoesThroughEachState(t *testing.T) {
 func TestAJobOfADeadProcessStopsBeingRunning(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		f := open(t, eng)
-		enqueue(t, t.Context(), fleet.NewMethod[int, int](f, "resize", fleet.Start), "photo", 1)
+		harness.Send(t, t.Context(), fleet.NewMethod[int, int](f, "resize", fleet.Start), "photo", 1)
 		note := "running since 2000-01-01T00:00:00Z in process 7 on gone,until=2000-01-01T00:01:00Z"
 		_, err := eng.Exec(t.Context(), []engine.Statement{{SQL: "UPDATE quorate_inbox SET error=?", Args: []engine.Value{engine.Text(note)}}})
 		must(t, err)
@@ -127,7 +127,7 @@ func newFlaky(f *fleet.Fleet, opts ...fleet.Option) *flaky {
 		defer j.mu.Unlock()
 		j.tries = append(j.tries, fleet.Current(ctx).Key+" "+in+" "+fleet.Carried(ctx, "tenant"))
 		if j.broken.Load() {
-			return "", fleet.Permanent(errOutage)
+			return "", fleet.Permanent(harness.ErrOutage)
 		}
 		return "sent", fleet.Publish(ctx, "out", nil)
 	}, opts...)
@@ -154,11 +154,11 @@ func TestAFailedJobRunsAgainWithItsInputAndKey(t *testing.T) {
 			t.Fatalf("the call: %v", err)
 		}
 		info := awaitState(t, operator, "flaky", "mail", fleet.JobFailed)
-		if info.Attempts != 1 || info.Error != errOutage.Error() || string(info.Input) != `"ann"` {
+		if info.Attempts != 1 || info.Error != harness.ErrOutage.Error() || string(info.Input) != `"ann"` {
 			t.Errorf("the job is %+v", info)
 		}
 		must(t, mendJob(operator, "flaky", "mail"))
-		awaitEmptyInbox(t, worker)
+		harness.AwaitEmptyInbox(t, worker)
 		awaitState(t, operator, "flaky", "mail", fleet.JobFailed)
 
 		stop()
@@ -172,7 +172,7 @@ func TestAFailedJobRunsAgainWithItsInputAndKey(t *testing.T) {
 		if reply, err := j.Call(ctx, "mail", "ann", fleet.Once("k")).Await(ctx); reply != "sent" {
 			t.Errorf("the repeated call gets %q, %v", reply, err)
 		}
-		awaitEmptyInbox(t, worker)
+		harness.AwaitEmptyInbox(t, worker)
 
 		j.mu.Lock()
 		defer j.mu.Unlock()
@@ -198,7 +198,7 @@ func TestAMendedChildStaysAChildAndTellsItsParentNothing(t *testing.T) {
 		})
 		fleet.OnChild(parents, "flaky", func(context.Context, *fleet.Step[struct{}], fleet.Child) error { return nil })
 		children := func(status store.Status) []store.Summary {
-			awaitEmptyInbox(t, f)
+			harness.AwaitEmptyInbox(t, f)
 			found, _, err := f.Find(ctx, store.ListQuery{ParentID: "p", Status: []store.Status{status}}, 10)
 			must(t, err)
 			return found
@@ -230,12 +230,12 @@ func TestAMendedChildStaysAChildAndTellsItsParentNothing(t *testing.T) {
 func TestAJobThatARunHasCalledIsNotMended(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		f := open(t, eng)
-		charge := plainJob(f, "charge", func(context.Context, int) error { return fleet.Permanent(errOutage) })
+		charge := harness.PlainJob(f, "charge", func(context.Context, int) error { return fleet.Permanent(harness.ErrOutage) })
 		order := flow.Define(f, "order", func(r *flow.Run, cents int) (struct{}, error) {
 			return flow.Call(r, "charge", charge, "charge/1", cents).Await()
 		})
 		run(t, f)
-		enqueue(t, t.Context(), order, "order/1", 500)
+		harness.Send(t, t.Context(), order, "order/1", 500)
 		if info := awaitState(t, f, "charge", "charge/1", fleet.JobFailed); info.Attempts != 1 || string(info.Input) != "500" {
 			t.Errorf("the job is %+v", info)
 		}
@@ -265,7 +265,7 @@ func TestAJobNeverFailsForTheSizeOfItsRecord(t *testing.T) {
 		} {
 			id := fmt.Sprint("mail/", c.size)
 			j.broken.Store(c.state == fleet.JobFailed)
-			enqueue(t, t.Context(), j.Method, id, strings.Repeat("x", c.size))
+			harness.Send(t, t.Context(), j.Method, id, strings.Repeat("x", c.size))
 			if info := awaitState(t, f, "flaky", id, c.state); (info.Input != nil) != c.kept || info.Attempts != 1 {
 				t.Errorf("a job with %d bytes that is %s has kept %d, and %d attempts", c.size, c.state, len(info.Input), info.Attempts)
 			}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -33,14 +34,14 @@ func TestLastFailureOfAJob(t *testing.T) {
 		})
 		f.Wait()
 		for range 2 { // under a new id and a used one
-			wantCallError(t, job.Call(ctx, "a", "bad"), fleet.ErrFailed, engine.Applied)
+			harness.WantCallError(t, job.Call(ctx, "a", "bad"), fleet.ErrFailed, engine.Applied)
 			if x := f.Execution("a"); x.Status != store.StatusFailed || x.Error != "broken" {
 				t.Errorf("the job is %s with the error %q", x.Status, x.Error)
 			}
-			wantReply(t, job.Call(ctx, "a", "good"), "good")
+			harness.WantReply(t, job.Call(ctx, "a", "good"), "good")
 		}
-		wantCallError(t, job.Call(ctx, "b", "declined"), fleet.ErrParked, engine.Unknown)
-		wantCallError(t, fleet.NewMethod[int, string](f.Fleet, "job", fleet.Start).Call(ctx, "c", 1), fleet.ErrParked, engine.Unknown)
+		harness.WantCallError(t, job.Call(ctx, "b", "declined"), fleet.ErrParked, engine.Unknown)
+		harness.WantCallError(t, fleet.NewMethod[int, string](f.Fleet, "job", fleet.Start).Call(ctx, "c", 1), fleet.ErrParked, engine.Unknown)
 		if left := append(f.Waiting("b"), f.Waiting("c")...); len(left) != 2 {
 			t.Errorf("parked: %v", left)
 		}
@@ -67,7 +68,7 @@ func TestDebounceLosesNoLastPayload(t *testing.T) {
 		f.Wait()
 		for _, burst := range [][]int{{1, 2}, {4, 5}} {
 			for _, n := range burst {
-				wantReply(t, edit.Call(t.Context(), "a", n), struct{}{})
+				harness.WantReply(t, edit.Call(t.Context(), "a", n), struct{}{})
 			}
 			f.Advance(3 * time.Second)
 		}

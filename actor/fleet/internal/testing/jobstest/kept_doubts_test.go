@@ -10,16 +10,17 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 )
 
 // inJobAndStep runs a program as a job and as a workflow's step. Its attempts fail at the places that cuts chooses.
 // judge gets the rows, what a reader shows, and the log.
-func inJobAndStep(t *testing.T, cuts func(nth int) bool, program func(context.Context, *script), judge func(t *testing.T, rows, entries []string, log *logbook)) {
+func inJobAndStep(t *testing.T, cuts func(nth int) bool, program func(context.Context, *script), judge func(t *testing.T, rows, entries []string, log *harness.Logbook)) {
 	for _, sort := range []string{"job", "step"} {
 		t.Run(sort, func(t *testing.T) {
-			var log logbook
+			var log harness.Logbook
 			fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-				byHand(t, f.Fleet, createTraces)
+				harness.ByHand(t, f.Fleet, createTraces)
 				p := &script{id: "x", cuts: cuts, places: map[string]bool{}}
 				perform := func(ctx context.Context, _ string) (bool, error) {
 					return true, catch(func() { program(ctx, p) })
@@ -33,7 +34,7 @@ func inJobAndStep(t *testing.T, cuts func(nth int) bool, program func(context.Co
 				f.Send("d", "x", fleet.Start, nil)
 				f.Advance(time.Second)
 				judge(t, tracesOf(t, f.Fleet, "x"), shown(t, f.Fleet, "x"), &log)
-			}, log.option())
+			}, log.Option())
 		})
 	}
 }
@@ -102,8 +103,8 @@ func TestRequestsBesideACursorAreRightOrReported(t *testing.T) {
 		}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inJobAndStep(t, c.cuts, c.program, func(t *testing.T, rows, entries []string, log *logbook) {
-				got, warnings := fmt.Sprint(rows, entries), log.lines("before Recall")
+			inJobAndStep(t, c.cuts, c.program, func(t *testing.T, rows, entries []string, log *harness.Logbook) {
+				got, warnings := fmt.Sprint(rows, entries), log.Lines("before Recall")
 				if c.right == "" && len(warnings) != 1 {
 					t.Errorf("%s, and the warnings %q", got, warnings)
 				}

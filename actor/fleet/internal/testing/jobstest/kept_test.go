@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -278,9 +279,9 @@ func TestCutAttemptsLeaveWhatOneWould(t *testing.T) {
 	testkit.LongOnly(t)
 	quiet := fleet.WithLogger(slog.New(slog.DiscardHandler))
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
-		byHand(t, f.Fleet, createTraces)
+		harness.ByHand(t, f.Fleet, createTraces)
 		var scripts, keys sync.Map
-		mail := fleet.OnCall(fleet.Define[diary](f.Fleet, "mail"), "mail", func(_ context.Context, s *diaryStep, text string) (struct{}, error) {
+		mail := fleet.OnCall(fleet.Define[harness.Diary](f.Fleet, "mail"), "mail", func(_ context.Context, s *harness.DiaryStep, text string) (struct{}, error) {
 			if other, used := keys.LoadOrStore(s.Key(), s.ID+text); used && other != s.ID+text {
 				t.Errorf("%s and %s have one key", other, s.ID+text)
 			}
@@ -314,7 +315,7 @@ func TestCutAttemptsLeaveWhatOneWould(t *testing.T) {
 					return p
 				}
 				outcome := func(p *script) string {
-					rows, mails := tracesOf(t, f.Fleet, p.id), fleettest.State[diary](f, "mail/"+p.id).Lines
+					rows, mails := tracesOf(t, f.Fleet, p.id), fleettest.State[harness.Diary](f, "mail/"+p.id).Lines
 					if program.unordered {
 						slices.Sort(rows)
 						slices.Sort(mails)
@@ -350,11 +351,11 @@ func TestCutAttemptsLeaveWhatOneWould(t *testing.T) {
 
 func TestProgressKeepsMailsThroughADeployment(t *testing.T) {
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
-		var sent runLog
+		var sent harness.Lines
 		var hangs atomic.Bool
 		process := func() (*fleet.Fleet, *fleet.Method[int, int]) {
 			f := open(t, eng, fleet.WithGrace(time.Second))
-			mail := fleet.Job(f, "mail", func(_ context.Context, page int) (int, error) { return sent.add(fmt.Sprint(page)), nil })
+			mail := fleet.Job(f, "mail", func(_ context.Context, page int) (int, error) { return sent.Tally(fmt.Sprint(page)), nil })
 			return f, fleet.Job(f, "export", func(ctx context.Context, pages int) (int, error) {
 				done, _, err := fleet.Recall[int](ctx, "pages")
 				for ; err == nil && done < pages; done++ {
@@ -383,7 +384,7 @@ func TestProgressKeepsMailsThroughADeployment(t *testing.T) {
 		must(t, err)
 		time.Sleep(10 * time.Second)
 		for page := range 5 {
-			if n := sent.add(fmt.Sprint(page)) - 1; n != 1 {
+			if n := sent.Tally(fmt.Sprint(page)) - 1; n != 1 {
 				t.Errorf("mail %d is sent %d times", page, n)
 			}
 		}
@@ -395,9 +396,9 @@ func TestCheckpointsKeepWhatAStepIsAskedFor(t *testing.T) {
 		var target fleettest.Target[map[string]int]
 		f.Publisher("out", target.Publish)
 		child := fleet.Job(f.Fleet, "child", func(context.Context, struct{}) (int, error) { return 1, nil })
-		d := fleet.Define[diary](f.Fleet, "d")
+		d := fleet.Define[harness.Diary](f.Fleet, "d")
 		var spawned string
-		fleet.On(d, "go", func(ctx context.Context, s *diaryStep, _ struct{}) error {
+		fleet.On(d, "go", func(ctx context.Context, s *harness.DiaryStep, _ struct{}) error {
 			s.After("stopped", time.Second)
 			id, err := fleet.Memo(ctx, "all", func(context.Context, string) (string, error) {
 				s.Stop("stopped")
@@ -424,20 +425,20 @@ func TestCheckpointsKeepWhatAStepIsAskedFor(t *testing.T) {
 			}
 			return nil
 		}, fleet.WithMaxAttempts(3))
-		note := func(_ context.Context, s *diaryStep) error {
+		note := func(_ context.Context, s *harness.DiaryStep) error {
 			s.State.Lines = append(s.State.Lines, s.Kind)
 			return nil
 		}
 		for _, name := range []string{"stopped", "timer", "tick"} {
 			fleet.OnTimer(d, name, note)
 		}
-		fleet.OnChild(d, "child", func(_ context.Context, s *diaryStep, c fleet.Child) error {
+		fleet.OnChild(d, "child", func(_ context.Context, s *harness.DiaryStep, c fleet.Child) error {
 			s.State.Lines = append(s.State.Lines, "child "+c.ID)
 			return nil
 		})
 		f.Send("d", "x", "go", nil)
 		f.Advance(150 * time.Second)
-		lines := fleettest.State[diary](f, "x").Lines
+		lines := fleettest.State[harness.Diary](f, "x").Lines
 		all := strings.Join(lines, ",")
 		hasChildren := strings.Count(all, "child ") == 5 && strings.Contains(all, "child chosen") && strings.Contains(all, "child "+spawned)
 		if !hasChildren || len(lines) != 7 || !strings.HasSuffix(lines[5], "timer") || !strings.HasSuffix(lines[6], "tick") {
@@ -457,7 +458,7 @@ func TestCheckpointsKeepWhatAStepIsAskedFor(t *testing.T) {
 
 func TestKeptRequestsWaitForSuccess(t *testing.T) {
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
-		byHand(t, f.Fleet, createTraces)
+		harness.ByHand(t, f.Fleet, createTraces)
 		var mended atomic.Bool
 		work := func(ctx context.Context, _ struct{}) (int, error) {
 			p := &script{id: fleet.Current(ctx).ID, cuts: func(int) bool { return false }, places: map[string]bool{}}
@@ -484,7 +485,7 @@ func TestKeptRequestsWaitForSuccess(t *testing.T) {
 			t.Errorf("the parked job has written %v, the failed one %v", parked, failed)
 		}
 		mended.Store(true)
-		must(t, f.Replay(t.Context(), theParked(t, f, "parks").Seq))
+		must(t, f.Replay(t.Context(), harness.TheParked(t, f, "parks").Seq))
 		f.Wait()
 		if got := fmt.Sprint(tracesOf(t, f.Fleet, "parks")); got != "[charge page0 page1]" {
 			t.Errorf("the replay has written %s", got)
@@ -498,7 +499,7 @@ func TestKeptStatementsKeepTheirArguments(t *testing.T) {
 		if f.Store().Sync().Traits().Dialect == engine.PostgreSQL {
 			blob = "BYTEA"
 		}
-		byHand(t, f.Fleet, "CREATE TABLE args(a TEXT,b BIGINT,c DOUBLE PRECISION,d BOOLEAN,e "+blob+",f TEXT,g BIGINT,h TEXT,i TEXT)")
+		harness.ByHand(t, f.Fleet, "CREATE TABLE args(a TEXT,b BIGINT,c DOUBLE PRECISION,d BOOLEAN,e "+blob+",f TEXT,g BIGINT,h TEXT,i TEXT)")
 		at := time.Date(2031, 2, 3, 4, 5, 6, 7000, time.FixedZone("", 3600))
 		insert := func(ctx context.Context, _ string) (bool, error) {
 			large := strings.Repeat("ä<", 200_000) // more than one row keeps
@@ -522,7 +523,7 @@ func TestKeptStatementsKeepTheirArguments(t *testing.T) {
 
 func TestNoCheckpointSkipsARequestThatHasFailed(t *testing.T) {
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
-		fleet.On(fleet.Define[diary](f.Fleet, "d"), "go", func(ctx context.Context, s *diaryStep, _ struct{}) error {
+		fleet.On(fleet.Define[harness.Diary](f.Fleet, "d"), "go", func(ctx context.Context, s *harness.DiaryStep, _ struct{}) error {
 			_, err := fleet.Memo(ctx, "send", func(context.Context, string) (bool, error) {
 				s.Send("d", "", "go", nil)
 				return true, nil
@@ -530,15 +531,15 @@ func TestNoCheckpointSkipsARequestThatHasFailed(t *testing.T) {
 			return err
 		})
 		f.Send("d", "x", "go", nil)
-		must(t, f.Replay(t.Context(), theParked(t, f, "x", "nobody").Seq))
+		must(t, f.Replay(t.Context(), harness.TheParked(t, f, "x", "nobody").Seq))
 		f.Wait()
-		theParked(t, f, "x", "nobody")
+		harness.TheParked(t, f, "x", "nobody")
 	})
 }
 
 func TestAStepThatAsksForTooMuchRepeatsItsPages(t *testing.T) {
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
-		byHand(t, f.Fleet, createTraces)
+		harness.ByHand(t, f.Fleet, createTraces)
 		p := &script{id: "x", cuts: func(nth int) bool { return nth == 8 }, places: map[string]bool{}}
 		flow.Define(f.Fleet, "w", func(r *flow.Run, _ struct{}) (bool, error) {
 			return flow.Do(r, "work", func(ctx context.Context, _ string) (bool, error) {

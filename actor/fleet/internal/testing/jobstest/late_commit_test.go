@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store/postgres"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
@@ -20,14 +21,14 @@ type application struct {
 	t    *testing.T
 	db   *sql.DB
 	job  *fleet.Method[string, struct{}]
-	runs notes
+	runs harness.Lines
 }
 
 func openApplication(t *testing.T, opts ...fleet.Option) *application {
 	url := postgrestest.Schema(t)
-	a := &application{t: t, Fleet: open(t, openForTest(t, postgres.Server(url))), db: openSQL(t, "pgx", url)}
-	a.job = plainJob(a.Fleet, "report", func(_ context.Context, name string) error {
-		a.runs.add("%s", name)
+	a := &application{t: t, Fleet: open(t, harness.OpenEngine(t, postgres.Server(url))), db: harness.OpenSQL(t, "pgx", url)}
+	a.job = harness.PlainJob(a.Fleet, "report", func(_ context.Context, name string) error {
+		a.runs.Addf("%s", name)
 		return nil
 	}, opts...)
 	return a
@@ -72,36 +73,36 @@ func TestCancelSparesWhatCommitsAfterIt(t *testing.T) {
 				run(t, a.Fleet)
 			} else {
 				run(t, a.Fleet)
-				awaitEmptyInbox(t, a.Fleet)
+				harness.AwaitEmptyInbox(t, a.Fleet)
 				must(t, tx.Commit())
 			}
-			awaitEmptyInbox(t, a.Fleet)
-			a.runs.expect(t, "late", "late", "late", "late", "late", "late")
+			harness.AwaitEmptyInbox(t, a.Fleet)
+			a.runs.Take(t, "late", "late", "late", "late", "late", "late")
 		})
 	}
 }
 
 func TestSecondCancelCoversWhatTheFirstHasSpared(t *testing.T) {
 	a, ctx := openApplication(t), t.Context()
-	enqueue(t, ctx, a.job, "r", "earlier")
+	harness.Send(t, ctx, a.job, "r", "earlier")
 	tx := a.begin()
 	must(t, a.job.SendTx(ctx, tx, "r", "late"))
 	a.cancel("r")
 	must(t, tx.Commit())
 	a.cancel("r")
 	run(t, a.Fleet)
-	awaitEmptyInbox(t, a.Fleet)
-	a.runs.expect(t)
+	harness.AwaitEmptyInbox(t, a.Fleet)
+	a.runs.Take(t)
 }
 
 func TestJobThatACancelSparesWaitsForItsLimit(t *testing.T) {
 	a, ctx := openApplication(t, fleet.WithLimit(fleet.Limit{Rate: 1, Per: time.Hour})), t.Context()
 	stop := run(t, a.Fleet)
-	enqueue(t, ctx, a.job, "first", "takes the permit")
-	awaitEmptyInbox(t, a.Fleet)
+	harness.Send(t, ctx, a.job, "first", "takes the permit")
+	harness.AwaitEmptyInbox(t, a.Fleet)
 	stop()
 
-	enqueue(t, ctx, a.job, "r", "earlier")
+	harness.Send(t, ctx, a.job, "r", "earlier")
 	tx := a.begin()
 	must(t, a.job.SendTx(ctx, tx, "r", "late"))
 	a.cancel("r")
@@ -109,7 +110,7 @@ func TestJobThatACancelSparesWaitsForItsLimit(t *testing.T) {
 	run(t, a.Fleet)
 	until(t, "only the late job waits", func() bool { return count(t, a.Fleet, "quorate_inbox") <= 1 })
 	time.Sleep(200 * time.Millisecond)
-	a.runs.expect(t, "takes the permit")
+	a.runs.Take(t, "takes the permit")
 	if n := count(t, a.Fleet, "quorate_inbox"); n != 1 {
 		t.Errorf("%d events wait, want the late job", n)
 	}
@@ -119,7 +120,7 @@ func TestStartThatCommitsAfterARunHasEndedBeginsTheNext(t *testing.T) {
 	a, ctx := openApplication(t), t.Context()
 	sync := flow.Define(a.Fleet, "sync", func(r *flow.Run, name string) (int, error) {
 		return flow.Do(r, "copy", func(context.Context, string) (int, error) {
-			a.runs.add("%s", name)
+			a.runs.Addf("%s", name)
 			return 0, nil
 		})
 	}, fleet.WithReuse())
@@ -129,6 +130,6 @@ func TestStartThatCommitsAfterARunHasEndedBeginsTheNext(t *testing.T) {
 	_, err := sync.Call(ctx, "s", "earlier").Await(ctx)
 	must(t, err)
 	must(t, tx.Commit())
-	awaitEmptyInbox(t, a.Fleet)
-	a.runs.expect(t, "earlier", "late")
+	harness.AwaitEmptyInbox(t, a.Fleet)
+	a.runs.Take(t, "earlier", "late")
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -21,15 +22,15 @@ func TestLimitedDefinitionGetsAWorker(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {
 				var bulk, texts atomic.Int64
 				f := open(t, eng, fleet.WithConcurrency(4))
-				fleet.On(fleet.Define[none](f, "bulk"), "go", taking(4*time.Second, &bulk))
-				fleet.On(fleet.Define[none](f, "sms", limit), "go", taking(0, &texts))
+				fleet.On(fleet.Define[none](f, "bulk"), "go", harness.Taking(4*time.Second, &bulk))
+				fleet.On(fleet.Define[none](f, "sms", limit), "go", harness.Taking(0, &texts))
 				run(t, f)
 				for i := range 4 { // a worker becomes free each second
 					time.Sleep(time.Second)
-					flood(t, f, "bulk", fmt.Sprint("first", i, "/%d"), "go", 1, nil)
+					harness.Flood(t, f, "bulk", fmt.Sprint("first", i, "/%d"), "go", 1, nil)
 				}
-				flood(t, f, "bulk", "bulk/%d", "go", 100, nil)
-				flood(t, f, "sms", "sms/%d", "go", 1, nil)
+				harness.Flood(t, f, "bulk", "bulk/%d", "go", 100, nil)
+				harness.Flood(t, f, "sms", "sms/%d", "go", 1, nil)
 				time.Sleep(time.Minute)
 				if texts.Load() == 0 {
 					t.Errorf("it has not run, while %d of another definition have", bulk.Load())
@@ -44,12 +45,12 @@ func TestRatedHandlerGetsARunningPermit(t *testing.T) {
 		var bulk, texts atomic.Int64
 		f := open(t, eng)
 		d := fleet.Define[none](f, "job", fleet.WithLimit(fleet.Limit{Running: 1}))
-		fleet.On(d, "bulk", taking(time.Second, &bulk))
-		fleet.On(d, "sms", taking(0, &texts), fleet.WithLimit(fleet.Limit{Rate: 100}))
+		fleet.On(d, "bulk", harness.Taking(time.Second, &bulk))
+		fleet.On(d, "sms", harness.Taking(0, &texts), fleet.WithLimit(fleet.Limit{Rate: 100}))
 		run(t, f)
-		flood(t, f, "job", "bulk/%d", "bulk", 100, nil)
+		harness.Flood(t, f, "job", "bulk/%d", "bulk", 100, nil)
 		time.Sleep(2 * time.Second)
-		flood(t, f, "job", "sms/%d", "sms", 1, nil)
+		harness.Flood(t, f, "job", "sms/%d", "sms", 1, nil)
 		time.Sleep(time.Minute)
 		if texts.Load() == 0 {
 			t.Errorf("it has not run, while %d of another kind have", bulk.Load())
@@ -62,17 +63,17 @@ func TestWaitingTenantsWriteNothing(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {
 				var calls atomic.Int64
-				m := &meter{Engine: eng}
+				m := &harness.Meter{Engine: eng}
 				f := open(t, m)
 				d := fleet.Define[none](f, "job", fleet.WithLimit(total), fleet.WithLimit(fleet.Limit{Rate: 1, By: path.Dir}))
-				fleet.On(d, "go", taking(time.Second, &calls))
+				fleet.On(d, "go", harness.Taking(time.Second, &calls))
 				run(t, f)
-				flood(t, f, "job", "tenant%d/1", "go", 200, nil)
+				harness.Flood(t, f, "job", "tenant%d/1", "go", 200, nil)
 				time.Sleep(3 * time.Second)
 				calls.Store(0)
-				m.ledgerWrites.Store(0)
+				m.LedgerWrites.Store(0)
 				time.Sleep(10 * time.Second)
-				if n, writes := calls.Load(), m.ledgerWrites.Load(); n == 0 || writes > 20*n {
+				if n, writes := calls.Load(), m.LedgerWrites.Load(); n == 0 || writes > 20*n {
 					t.Errorf("%d writes of ledgers for %d starts", writes, n)
 				}
 			})
@@ -85,17 +86,17 @@ func TestCancelledJobsUseNoStarts(t *testing.T) {
 		var old, fresh atomic.Int64
 		f := open(t, eng)
 		d := fleet.Define[none](f, "sms", fleet.WithLimit(fleet.Limit{Rate: 1}))
-		fleet.On(d, "old", taking(0, &old))
-		fleet.On(d, "fresh", taking(0, &fresh))
+		fleet.On(d, "old", harness.Taking(0, &old))
+		fleet.On(d, "fresh", harness.Taking(0, &fresh))
 		run(t, f)
-		flood(t, f, "sms", "old/%d", "old", 100, nil)
+		harness.Flood(t, f, "sms", "old/%d", "old", 100, nil)
 		for i := range 100 {
 			_, err := f.Cancel(t.Context(), "sms", fmt.Sprint("old/", i)).Await(t.Context())
 			must(t, err)
 		}
 		time.Sleep(2 * time.Second)
 		began := time.Now()
-		flood(t, f, "sms", "fresh/%d", "fresh", 1, nil)
+		harness.Flood(t, f, "sms", "fresh/%d", "fresh", 1, nil)
 		until(t, "it runs", func() bool { return fresh.Load() > 0 })
 		if took := time.Since(began); took > 10*time.Second {
 			t.Errorf("it waited %v at one start a second, behind %d calls", took, old.Load())
@@ -107,12 +108,12 @@ func TestProcessesShareASlowRate(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var calls [2]atomic.Int64
 		for i := range calls {
-			f := open(t, &meter{Engine: eng, latency: time.Duration(1+2*i) * time.Millisecond})
-			fleet.On(fleet.Define[none](f, "sms", fleet.WithLimit(fleet.Limit{Rate: 20, Per: time.Minute})), "go", taking(0, &calls[i]))
+			f := open(t, &harness.Meter{Engine: eng, Latency: time.Duration(1+2*i) * time.Millisecond})
+			fleet.On(fleet.Define[none](f, "sms", fleet.WithLimit(fleet.Limit{Rate: 20, Per: time.Minute})), "go", harness.Taking(0, &calls[i]))
 			run(t, f)
 		}
 		time.Sleep(5 * time.Second)
-		flood(t, open(t, eng), "sms", "sms/%d", "go", 200, nil)
+		harness.Flood(t, open(t, eng), "sms", "sms/%d", "go", 200, nil)
 		time.Sleep(2 * time.Minute)
 		if near, far := calls[0].Load(), calls[1].Load(); min(near, far) < 10 {
 			t.Errorf("%d starts at 1 ms from the database, %d at 3 ms", near, far)
@@ -132,7 +133,7 @@ func TestPermitIsHeldThroughAPause(t *testing.T) {
 			return nil
 		})
 		run(t, f)
-		flood(t, f, "job", "job/%d", "go", 2, nil)
+		harness.Flood(t, f, "job", "job/%d", "go", 2, nil)
 		time.Sleep(time.Second)
 		must(t, f.Pause(t.Context(), "job"))
 		time.Sleep(30 * time.Second)
@@ -147,14 +148,14 @@ func TestPermitIsHeldThroughAPause(t *testing.T) {
 func TestLedgersOfAStoppedProcessExpire(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		f := open(t, eng)
-		fleet.On(fleet.Define[none](f, "job", fleet.WithLimit(fleet.Limit{Running: 1, By: path.Dir})), "go", taking(2*time.Second, new(atomic.Int64)))
+		fleet.On(fleet.Define[none](f, "job", fleet.WithLimit(fleet.Limit{Running: 1, By: path.Dir})), "go", harness.Taking(2*time.Second, new(atomic.Int64)))
 		stop := run(t, f)
-		flood(t, f, "job", "tenant%d/1", "go", 20, nil)
+		harness.Flood(t, f, "job", "tenant%d/1", "go", 20, nil)
 		time.Sleep(time.Second)
 		stop()
 		time.Sleep(24 * time.Hour)
 		run(t, f)
-		flood(t, f, "job", "other/%d", "go", 1, nil) // its exchange sweeps
+		harness.Flood(t, f, "job", "other/%d", "go", 1, nil) // its exchange sweeps
 		time.Sleep(5 * time.Second)
 		if n := count(t, f, "quorate_permits WHERE group_id<>'other'"); n > 0 {
 			t.Errorf("%d unused rows after a day", n)
@@ -166,13 +167,13 @@ func TestDamagedLedgerStopsOnlyItsGroup(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var calls atomic.Int64
 		f := open(t, eng)
-		fleet.On(fleet.Define[none](f, "job", fleet.WithLimit(fleet.Limit{Running: 1, By: path.Dir})), "go", taking(0, &calls))
+		fleet.On(fleet.Define[none](f, "job", fleet.WithLimit(fleet.Limit{Running: 1, By: path.Dir})), "go", harness.Taking(0, &calls))
 		stop := run(t, f) // it makes the table
 		time.Sleep(time.Second)
 		stop()
 		_, err := eng.Exec(t.Context(), []engine.Statement{{SQL: `INSERT INTO quorate_permits(definition_id,name,group_id,version,ledger,until) VALUES('job','running by group','tenant0','v','',9000000000000000000)`}})
 		must(t, err)
-		flood(t, f, "job", "tenant%d/1", "go", 20, nil)
+		harness.Flood(t, f, "job", "tenant%d/1", "go", 20, nil)
 		run(t, f)
 		time.Sleep(time.Minute)
 		if n := calls.Load(); n < 19 {
@@ -185,7 +186,7 @@ func TestInspectNamesALimitThatFillsGradually(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var calls atomic.Int64
 		f := open(t, eng, fleet.WithGrace(1))
-		fleet.On(fleet.Define[none](f, "job", fleet.WithLimit(fleet.Limit{Running: 2, By: path.Dir})), "go", taking(time.Minute, &calls))
+		fleet.On(fleet.Define[none](f, "job", fleet.WithLimit(fleet.Limit{Running: 2, By: path.Dir})), "go", harness.Taking(time.Minute, &calls))
 		run(t, f)
 		for _, id := range []string{"acme/1", "acme/2", "acme/3"} {
 			_, err := f.Send(t.Context(), "job", id, "go", nil).Await(t.Context())

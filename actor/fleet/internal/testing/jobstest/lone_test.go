@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -39,7 +40,7 @@ func TestOnlyLoneCallsHaveShortPauses(t *testing.T) {
 	inMemory(t, func(t *testing.T, inner engine.Engine) {
 		ctx, eng := t.Context(), &distant{Notifier: inner.(engine.Notifier)}
 		worker := open(t, eng)
-		fleet.OnCall(fleet.Define[till](worker, "till"), "wait", func(_ context.Context, _ *fleet.Step[till], d time.Duration) (bool, error) {
+		fleet.OnCall(fleet.Define[harness.Till](worker, "till"), "wait", func(_ context.Context, _ *fleet.Step[harness.Till], d time.Duration) (bool, error) {
 			time.Sleep(d)
 			return true, nil
 		})

@@ -5,6 +5,7 @@ import (
 
 	"go.uber.org/goleak"
 
+	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 )
 
@@ -21,4 +22,9 @@ var (
 	count      = harness.Count
 	ofOneSlot  = harness.OfOneSlot
 	must       = harness.Must
+)
+
+type (
+	none = struct{}
+	step = fleet.Step[none]
 )

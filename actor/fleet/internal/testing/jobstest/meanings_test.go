@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
@@ -142,7 +143,7 @@ func TestCallInAStepFailsAtOnce(t *testing.T) {
 				return job.Call(ctx, key, none{}).Await(ctx)
 			})
 		})
-		sendJob(t, workflow, "a", none{})
+		harness.SendJob(t, workflow, "a", none{})
 		f.Wait()
 		if x := f.Execution("a"); x.Status != store.StatusFailed || !strings.Contains(x.Error, "flow.Spawn") || attempts.Load() != 1 {
 			t.Errorf("after %d attempts it is %s: %s", attempts.Load(), x.Status, x.Error)
@@ -154,11 +155,11 @@ func TestPayloadOfWhichNoFieldIsKnown(t *testing.T) {
 	type payment struct{ Amount, Fee int }
 	var log testkit.Buffer
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		var ran noted[int]
-		fleet.Job(f.Fleet, "charge", func(_ context.Context, p *payment) (none, error) { ran.add(p.Amount); return none{}, nil })
-		fleet.Debounce(f.Fleet, "later", time.Second, func(_ context.Context, p payment) error { ran.add(p.Amount); return nil })
-		fleet.Job(f.Fleet, "anything", func(context.Context, none) (none, error) { ran.add(-1); return none{}, nil })
-		fleet.On(fleet.Define[none](f.Fleet, "account"), "pay", func(_ context.Context, _ *fleet.Step[none], p payment) error { ran.add(-2); return nil })
+		var ran harness.Recorder[int]
+		fleet.Job(f.Fleet, "charge", func(_ context.Context, p *payment) (none, error) { ran.Add(p.Amount); return none{}, nil })
+		fleet.Debounce(f.Fleet, "later", time.Second, func(_ context.Context, p payment) error { ran.Add(p.Amount); return nil })
+		fleet.Job(f.Fleet, "anything", func(context.Context, none) (none, error) { ran.Add(-1); return none{}, nil })
+		fleet.On(fleet.Define[none](f.Fleet, "account"), "pay", func(_ context.Context, _ *fleet.Step[none], p payment) error { ran.Add(-2); return nil })
 		old := map[string]int{"Cents": 500}
 		for _, definition := range []string{"charge", "later"} {
 			f.Send(definition, definition, fleet.Start, old)
@@ -173,7 +174,7 @@ func TestPayloadOfWhichNoFieldIsKnown(t *testing.T) {
 		f.Send("anything", "e", fleet.Start, old)
 		f.Send("account", "f", "pay", old)
 		f.Send("account", "g", "pay", old)
-		if got := ran.get(); !slices.Equal(got, []int{3, 0, 0, -1, -2, -2}) {
+		if got := ran.All(); !slices.Equal(got, []int{3, 0, 0, -1, -2, -2}) {
 			t.Errorf("ran %v", got)
 		}
 		if n := strings.Count(log.String(), "kind=pay"); n != 1 {

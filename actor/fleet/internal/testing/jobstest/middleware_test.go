@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/sqlite"
 )
@@ -17,28 +18,28 @@ import (
 type nextFunc = func(context.Context) error
 
 func TestMiddlewareNests(t *testing.T) {
-	var seen notes
+	var seen harness.Lines
 	named := func(name string) fleet.Option {
 		return fleet.WithMiddleware(func(ctx context.Context, next nextFunc) error {
-			seen.add("%s %s", name, fleet.Current(ctx).Kind)
-			defer seen.add("/%s", name)
+			seen.Addf("%s %s", name, fleet.Current(ctx).Kind)
+			defer seen.Addf("/%s", name)
 			return next(ctx)
 		})
 	}
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		d := fleet.Define[struct{}](f.Fleet, "d", named("definition"))
-		handle := func(context.Context, *fleet.Step[struct{}], struct{}) error { seen.add("code"); return nil }
+		handle := func(context.Context, *fleet.Step[struct{}], struct{}) error { seen.Addf("code"); return nil }
 		fleet.On(d, "a", handle, named("handler"))
 		fleet.On(d, "b", handle)
 		later := fleet.Debounce(f.Fleet, "later", time.Second, func(context.Context, int) error { return nil })
 		fleet.Periodic(f.Fleet, "yearly", "@yearly", func(context.Context, time.Time) error { return nil })
 		f.Send("d", "x", "a", nil)
-		seen.expect(t, "fleet a", "definition a", "handler a", "code", "/handler", "/definition", "/fleet")
+		seen.Take(t, "fleet a", "definition a", "handler a", "code", "/handler", "/definition", "/fleet")
 		f.Send("d", "x", "b", nil)
-		seen.expect(t, "fleet b", "definition b", "code", "/definition", "/fleet")
-		enqueue(t, t.Context(), later, "l", 1)
+		seen.Take(t, "fleet b", "definition b", "code", "/definition", "/fleet")
+		harness.Send(t, t.Context(), later, "l", 1)
 		f.Advance(2 * time.Second)
-		seen.expect(t, "fleet timer:quiet", "/fleet")
+		seen.Take(t, "fleet timer:quiet", "/fleet")
 	}, named("fleet"))
 
 	if _, err := fleet.Open(t.Context(), sqlite.File(":memory:"), fleet.WithMiddleware(nil)); !errors.Is(err, store.ErrInvalid) {
@@ -83,7 +84,7 @@ func TestMiddlewareMisbehaves(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		runs := make(map[string]int)
 		for name, c := range cases {
-			plainJob(f.Fleet, name, func(ctx context.Context, _ struct{}) error {
+			harness.PlainJob(f.Fleet, name, func(ctx context.Context, _ struct{}) error {
 				runs[name]++
 				return errors.Join(fleet.Label(ctx, "ran", name), c.code())
 			}, fleet.WithMiddleware(c.around), fleet.WithMaxAttempts(1))
@@ -94,7 +95,7 @@ func TestMiddlewareMisbehaves(t *testing.T) {
 			labels := 1
 			if c.parked != "" {
 				labels = 0
-				parkedWith(t, f, name, c.parked)
+				harness.ParkedWith(t, f, name, c.parked)
 			}
 			if n := count(t, f.Fleet, "quorate_labels WHERE name='ran' AND value='"+name+"'"); n != labels || runs[name] != c.runs {
 				t.Errorf("%s: %d runs and %d labels", name, runs[name], n)

@@ -74,8 +74,8 @@ func TestDefinitionsShareANamedLimitThatChangesAtRunTime(t *testing.T) {
 		limit := fleet.WithLimit(fleet.Limit{Name: "api", Running: 2, By: path.Dir})
 		start := func() (stop func()) {
 			f := open(t, eng)
-			plainJob(f, "read", l.work, limit)
-			plainJob(f, "write", l.work, limit)
+			harness.PlainJob(f, "read", l.work, limit)
+			harness.PlainJob(f, "write", l.work, limit)
 			return run(t, f)
 		}
 		want := func(acme, zeta int) {
@@ -118,7 +118,7 @@ func TestANamedRateChangesWithinSeconds(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		ctx, l, f := t.Context(), newLoad(0), open(t, eng)
 		for _, f := range []*fleet.Fleet{f, open(t, eng)} {
-			plainJob(f, "sms", l.work, fleet.WithLimit(fleet.Limit{Name: "sms", Rate: 1, Per: time.Hour}))
+			harness.PlainJob(f, "sms", l.work, fleet.WithLimit(fleet.Limit{Name: "sms", Rate: 1, Per: time.Hour}))
 			run(t, f)
 		}
 		want := func(least, most int) {
@@ -148,7 +148,7 @@ func TestAFullDefinitionLeavesASharedRateToOthers(t *testing.T) {
 		work := func(ctx context.Context, _ *fleet.Step[struct{}], in struct{}) error { return slow.work(ctx, in) }
 		fleet.On(exports, fleet.Start, work, limit)
 		fleet.On(exports, "unlimited", work)
-		plainJob(f, "ping", quick.work, limit)
+		harness.PlainJob(f, "ping", quick.work, limit)
 		run(t, f)
 		sendJobs(t, f, "ping", "all", 100)
 		time.Sleep(5 * time.Second)
@@ -159,7 +159,7 @@ func TestAFullDefinitionLeavesASharedRateToOthers(t *testing.T) {
 			t.Errorf("%d jobs have started in 20 seconds, at a rate of 2", started["all"])
 		}
 		time.Sleep(3 * time.Minute)
-		awaitEmptyInbox(t, f)
+		harness.AwaitEmptyInbox(t, f)
 	})
 }
 
@@ -168,8 +168,8 @@ func TestLimitsInOppositeOrdersDoNotDeadlock(t *testing.T) {
 		l, operator := newLoad(100*time.Millisecond), open(t, eng)
 		a, b := fleet.WithLimit(fleet.Limit{Name: "a", Running: 1}), fleet.WithLimit(fleet.Limit{Name: "b", Running: 1})
 		first, second := open(t, eng), open(t, eng)
-		plainJob(first, "ab", l.work, a, b)
-		plainJob(second, "ba", l.work, b, a)
+		harness.PlainJob(first, "ab", l.work, a, b)
+		harness.PlainJob(second, "ba", l.work, b, a)
 		sendJobs(t, operator, "ab", "all", 40)
 		sendJobs(t, operator, "ba", "all", 40)
 		run(t, first)
@@ -184,7 +184,7 @@ func TestTwoRunningLimitsMayGroupDifferently(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		f, l := open(t, eng), newLoad(time.Second)
 		tenant := func(id string) string { return path.Dir(path.Dir(id)) }
-		plainJob(f, "report", l.work, fleet.WithLimit(fleet.Limit{Running: 3, By: tenant}), fleet.WithLimit(fleet.Limit{Running: 2, By: path.Dir}))
+		harness.PlainJob(f, "report", l.work, fleet.WithLimit(fleet.Limit{Running: 3, By: tenant}), fleet.WithLimit(fleet.Limit{Running: 2, By: path.Dir}))
 		sendJobs(t, f, "report", "acme/ann", 30)
 		sendJobs(t, f, "report", "acme/bob", 30)
 		sendJobs(t, f, "report", "zeta/eve", 30)
@@ -200,7 +200,7 @@ func TestTwoRunningLimitsMayGroupDifferently(t *testing.T) {
 func TestSettingsThatWouldHaveNoEffectAreRefused(t *testing.T) {
 	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
 		ctx, f, l := t.Context(), open(t, eng), newLoad(0)
-		plainJob(f, "read", l.work, fleet.WithLimit(fleet.Limit{Name: "api", Running: 2}))
+		harness.PlainJob(f, "read", l.work, fleet.WithLimit(fleet.Limit{Name: "api", Running: 2}))
 		for _, c := range []struct {
 			name, group string
 			to          fleet.Limit
@@ -232,7 +232,7 @@ func TestSettingsThatWouldHaveNoEffectAreRefused(t *testing.T) {
 				t.Errorf("one name with two numbers: %s", text)
 			}
 		}()
-		plainJob(f, "write", l.work, fleet.WithLimit(fleet.Limit{Name: "api", Running: 3}))
+		harness.PlainJob(f, "write", l.work, fleet.WithLimit(fleet.Limit{Name: "api", Running: 3}))
 	})
 }
 
@@ -266,19 +266,19 @@ func TestALimitThatCountsApartDuringADeploymentIsLogged(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
 				l, old := newLoad(time.Second), open(t, eng)
-				plainJob(old, "read", l.work, fleet.WithLimit(c.before))
+				harness.PlainJob(old, "read", l.work, fleet.WithLimit(c.before))
 				sendJobs(t, old, "read", "acme", 20)
 				stop := run(t, old)
 				time.Sleep(2 * time.Second)
 				if c.oldOneLeaves {
 					stop()
 				}
-				var log logbook
-				next := open(t, eng, log.option())
-				plainJob(next, "read", l.work, fleet.WithLimit(c.after))
+				var log harness.Logbook
+				next := open(t, eng, log.Option())
+				harness.PlainJob(next, "read", l.work, fleet.WithLimit(c.after))
 				run(t, next)
 				time.Sleep(2 * time.Second)
-				lines := log.lines("level=WARN")
+				lines := log.Lines("level=WARN")
 				isLogged := len(lines) == 1 && strings.Contains(lines[0], `limits="`+c.logged+`"`)
 				if c.logged == "" && len(lines) > 0 || c.logged != "" && !isLogged {
 					t.Errorf("the warnings are %q, want the limits %q", lines, c.logged)
@@ -300,13 +300,13 @@ func TestADefinitionThatLeavesASharedLimitIsLogged(t *testing.T) {
 				vendor := api
 				vendor.Name = "vendor"
 				start := func(ofRead fleet.Limit) (warnings []string, stop func()) {
-					var log logbook
-					f := open(t, eng, log.option())
-					plainJob(f, "read", l.work, fleet.WithLimit(ofRead))
-					plainJob(f, "write", l.work, fleet.WithLimit(api))
+					var log harness.Logbook
+					f := open(t, eng, log.Option())
+					harness.PlainJob(f, "read", l.work, fleet.WithLimit(ofRead))
+					harness.PlainJob(f, "write", l.work, fleet.WithLimit(api))
 					stop = run(t, f)
 					time.Sleep(2 * time.Second)
-					return log.lines("level=WARN"), stop
+					return log.Lines("level=WARN"), stop
 				}
 				sendJobs(t, sender, "read", "acme", 40)
 				sendJobs(t, sender, "write", "acme", 40)
@@ -331,18 +331,18 @@ func TestADefinitionThatLeavesASharedLimitIsLogged(t *testing.T) {
 func TestTheWarningOfAnotherRateTellsThatItOutlastsItsProcesses(t *testing.T) {
 	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
 		l, old := newLoad(time.Second), open(t, eng)
-		plainJob(old, "read", l.work, fleet.WithLimit(fleet.Limit{Rate: 1, Per: time.Hour}))
+		harness.PlainJob(old, "read", l.work, fleet.WithLimit(fleet.Limit{Rate: 1, Per: time.Hour}))
 		sendJobs(t, old, "read", "acme", 1)
 		stop := run(t, old)
 		time.Sleep(2 * time.Second)
 		stop()
-		var log logbook
-		next := open(t, eng, log.option())
-		plainJob(next, "read", l.work, fleet.WithLimit(fleet.Limit{Name: "api", Rate: 1, Per: time.Hour}))
+		var log harness.Logbook
+		next := open(t, eng, log.Option())
+		harness.PlainJob(next, "read", l.work, fleet.WithLimit(fleet.Limit{Name: "api", Rate: 1, Per: time.Hour}))
 		run(t, next)
 		time.Sleep(2 * time.Second)
-		if len(log.lines("even if its processes have left")) != 1 {
-			t.Errorf("the warnings are %q", log.lines("level=WARN"))
+		if len(log.Lines("even if its processes have left")) != 1 {
+			t.Errorf("the warnings are %q", log.Lines("level=WARN"))
 		}
 	})
 }
@@ -351,15 +351,15 @@ func TestTheWarningOfAnotherLimitGoesByLiveProcesses(t *testing.T) {
 	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
 		l, old := newLoad(time.Second), open(t, eng)
 		warnings := func() int {
-			var log logbook
-			next := open(t, eng, log.option())
-			plainJob(next, "read", l.work, fleet.WithLimit(fleet.Limit{Name: "api", Running: 2}))
+			var log harness.Logbook
+			next := open(t, eng, log.Option())
+			harness.PlainJob(next, "read", l.work, fleet.WithLimit(fleet.Limit{Name: "api", Running: 2}))
 			stop := run(t, next)
 			time.Sleep(2 * time.Second)
 			stop()
-			return len(log.lines("level=WARN"))
+			return len(log.Lines("level=WARN"))
 		}
-		plainJob(old, "read", l.work, fleet.WithLimit(fleet.Limit{Running: 2, By: path.Dir}))
+		harness.PlainJob(old, "read", l.work, fleet.WithLimit(fleet.Limit{Running: 2, By: path.Dir}))
 		run(t, old)
 		time.Sleep(time.Second)
 

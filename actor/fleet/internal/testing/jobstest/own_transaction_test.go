@@ -3,7 +3,6 @@ package jobstest
 import (
 	"context"
 	"fmt"
-	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -15,34 +14,26 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// creditsIn counts the statements of a request that write credits.
-func creditsIn(stmts []engine.Statement) (n int) {
-	for _, st := range stmts {
-		if strings.HasPrefix(st.SQL, "INSERT INTO credits") {
-			n++
-		}
-	}
-	return n
-}
-
 func TestEachStepWithSQLHasItsOwnRequest(t *testing.T) {
 	const each = 8
 	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
-		must(t, eng.Define(t.Context(), creditTables))
+		must(t, eng.Define(t.Context(), harness.CreditTables))
 		link := &wire.Wire{Engine: eng}
 		link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
-			if n := creditsIn(stmts); n > 1 {
+			if n := harness.CreditsIn(stmts); n > 1 {
 				t.Errorf("%d steps share a transaction", n)
 			}
 			time.Sleep(time.Millisecond) // so that batches gather
 			return send()
 		})
 		f := harness.Open(t, link)
-		credit := func(ctx context.Context, id string) (string, error) { return "", fleet.Exec(ctx, insertCredit, id, 1) }
+		credit := func(ctx context.Context, id string) (string, error) {
+			return "", fleet.Exec(ctx, harness.InsertCredit, id, 1)
+		}
 		job := fleet.Job(f, "job", credit, fleet.WithOwnTransaction())
 		workflow := flow.Define(f, "run", func(r *flow.Run, id string) (string, error) {
 			_, err := flow.Do(r, "step", credit)
-			r.Exec("own", insertCredit, id, 1)
+			r.Exec("own", harness.InsertCredit, id, 1)
 			return "", err
 		}, fleet.WithOwnTransaction())
 		for i := range each {
@@ -57,18 +48,20 @@ func TestEachStepWithSQLHasItsOwnRequest(t *testing.T) {
 func TestASendPassesTheStepsThatWaitForTheOnlyWriter(t *testing.T) {
 	const steps, flush = 50, 10 * time.Millisecond
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
-		must(t, eng.Define(t.Context(), creditTables))
+		must(t, eng.Define(t.Context(), harness.CreditTables))
 		link, writer := &wire.Wire{Engine: eng}, make(chan struct{}, 1)
 		var stored atomic.Int64
 		link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
 			writer <- struct{}{}
 			defer func() { <-writer }()
 			time.Sleep(flush)
-			stored.Add(int64(creditsIn(stmts)))
+			stored.Add(int64(harness.CreditsIn(stmts)))
 			return send()
 		})
 		f := harness.Open(t, link, fleet.WithOwnTransaction())
-		job := fleet.Job(f, "job", func(ctx context.Context, id string) (string, error) { return "", fleet.Exec(ctx, insertCredit, id, 1) })
+		job := fleet.Job(f, "job", func(ctx context.Context, id string) (string, error) {
+			return "", fleet.Exec(ctx, harness.InsertCredit, id, 1)
+		})
 		for i := range steps {
 			job.Send(t.Context(), fmt.Sprint(i), "job")
 		}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
@@ -13,17 +14,17 @@ import (
 
 // A dump keeps the transaction ids that its rows name, and the cluster that it is restored into gives them out again.
 func TestOnceHoldsWhenATransactionIDComesAgain(t *testing.T) {
-	eng := openForTest(t, postgres.Server(postgrestest.Schema(t)))
+	eng := harness.OpenEngine(t, postgres.Server(postgrestest.Schema(t)))
 	link := &wire.Wire{Engine: eng}
 	f := open(t, link)
 	job := fleet.NewMethod[int, struct{}](f, "charge", fleet.Start)
-	enqueue(t, t.Context(), job, "c", 1, fleet.Once("payment-81"))
+	harness.Send(t, t.Context(), job, "c", 1, fleet.Once("payment-81"))
 
 	link.OnWrite(func(stmts []engine.Statement, _ wire.Request) ([]engine.Result, error) {
 		return execAfterRestore(t.Context(), eng, stmts)
 	})
-	enqueue(t, t.Context(), job, "c", 2, fleet.Once("payment-81"))
-	enqueue(t, t.Context(), job, "c", 3, fleet.Once("payment-82"))
+	harness.Send(t, t.Context(), job, "c", 2, fleet.Once("payment-81"))
+	harness.Send(t, t.Context(), job, "c", 3, fleet.Once("payment-82"))
 	if n := count(t, f, "quorate_inbox"); n != 2 {
 		t.Errorf("two keys have sent %d events", n)
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -50,8 +51,8 @@ func findings(t *testing.T, f *fleet.Fleet) []oncall.Finding {
 func TestJobRunsOnceBesideALongPassOfRetention(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		ctx, first := t.Context(), open(t, eng)
-		nap, stop := defineNap(first, new(atomic.Int64)), run(t, first)
-		wantReply(t, nap.Call(ctx, "a", 0), 0)
+		nap, stop := harness.DefineNap(first, new(atomic.Int64)), run(t, first)
+		harness.WantReply(t, nap.Call(ctx, "a", 0), 0)
 		stop()
 		finishedLongAgo(t, eng, "nap", 600)
 		time.Sleep(time.Hour)
@@ -83,7 +84,7 @@ func TestRetentionKeepsALaterStartOfWhatFinishedBeforeReuse(t *testing.T) {
 			})
 		}
 		report, stop := define(before), run(t, before)
-		wantReply(t, report.Call(ctx, "a", 0), 1)
+		harness.WantReply(t, report.Call(ctx, "a", 0), 1)
 		stop()
 		report = define(after, fleet.WithReuse(), forAMinute)
 		run(t, after)
@@ -104,7 +105,7 @@ func TestRetentionOfOddNames(t *testing.T) {
 		f.Wait()
 		ids := []string{"a", "A", "a ", "007", "7", "1e3", "x'ab&", `%_\"'`, "\U0010FFFF", "1:", "?1", "NULL"}
 		for i, id := range ids {
-			wantReply(t, job.Call(ctx, id, i, fleet.Once("k")), i)
+			harness.WantReply(t, job.Call(ctx, id, i, fleet.Once("k")), i)
 		}
 		_, err := job.Send(ctx, "7", 1, fleet.At(time.Now().Add(24*time.Hour))).Await(ctx)
 		must(t, err)
@@ -174,9 +175,9 @@ func TestChildOfARemovedParentIsNotThatOfTheNext(t *testing.T) {
 func TestRetentionOfAPausedDefinition(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		ctx, f := t.Context(), open(t, eng)
-		nap := defineNap(f, new(atomic.Int64), forAMinute)
+		nap := harness.DefineNap(f, new(atomic.Int64), forAMinute)
 		run(t, f)
-		wantReply(t, nap.Call(ctx, "a", 0), 0)
+		harness.WantReply(t, nap.Call(ctx, "a", 0), 0)
 		must(t, f.Pause(ctx, "nap"))
 		time.Sleep(12 * time.Minute)
 		if found := findings(t, f); count(t, f, "executions WHERE id='a'") != 1 || len(found) != 1 || !strings.Contains(found[0].Advice, "paused") {
@@ -191,8 +192,8 @@ func TestRetentionOfAPausedDefinition(t *testing.T) {
 func TestNoAlarmForAJobThatWaitsForItsNextRun(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		ctx, f := t.Context(), open(t, eng)
-		nap, stop := defineNap(f, new(atomic.Int64), forAMinute), run(t, f)
-		wantReply(t, nap.Call(ctx, "a", 0), 0)
+		nap, stop := harness.DefineNap(f, new(atomic.Int64), forAMinute), run(t, f)
+		harness.WantReply(t, nap.Call(ctx, "a", 0), 0)
 		_, err := nap.Send(ctx, "a", 0, fleet.At(time.Now().AddDate(1, 0, 0))).Await(ctx)
 		must(t, err)
 		time.Sleep(3 * time.Minute)
@@ -206,8 +207,8 @@ func TestNoAlarmForAJobThatWaitsForItsNextRun(t *testing.T) {
 func TestStatusSaysThatItCannotSeeRetention(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		ctx, f := t.Context(), open(t, eng)
-		nap, stop := defineNap(f, new(atomic.Int64), forAMinute), run(t, f)
-		wantReply(t, nap.Call(ctx, "a", 0), 0)
+		nap, stop := harness.DefineNap(f, new(atomic.Int64), forAMinute), run(t, f)
+		harness.WantReply(t, nap.Call(ctx, "a", 0), 0)
 		stop()
 		time.Sleep(time.Hour)
 		refusal := &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrUnauthorized, Err: &engine.StatementError{Message: "permission denied"}}

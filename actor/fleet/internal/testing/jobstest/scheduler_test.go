@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -38,7 +39,7 @@ func TestBusyProcessReadsSlotsThatItGains(t *testing.T) {
 			stop = run(t, f)
 		}
 		time.Sleep(5 * time.Second)
-		flood(t, open(t, eng), "loop", "loop/%d", "go", executions, nil)
+		harness.Flood(t, open(t, eng), "loop", "loop/%d", "go", executions, nil)
 		time.Sleep(3 * time.Second)
 		stop()
 		time.Sleep(2 * time.Minute)
@@ -52,22 +53,22 @@ func TestEventsAreNotReadAgainForEachHandler(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		const events = 300
 		var calls atomic.Int64
-		m := &meter{Engine: eng}
+		m := &harness.Meter{Engine: eng}
 		f := open(t, m)
-		fleet.On(fleet.Define[none](f, "job"), "go", taking(10*time.Millisecond, &calls))
+		fleet.On(fleet.Define[none](f, "job"), "go", harness.Taking(10*time.Millisecond, &calls))
 		run(t, f)
-		flood(t, f, "job", "job/%d", "go", 1, nil)
+		harness.Flood(t, f, "job", "job/%d", "go", 1, nil)
 		time.Sleep(2 * time.Second)
 		must(t, f.Suspend(t.Context(), "job/0"))
 		for range events {
-			flood(t, f, "job", "job/%d", "go", 1, nil)
+			harness.Flood(t, f, "job", "job/%d", "go", 1, nil)
 		}
 		time.Sleep(time.Second)
-		m.inboxRows.Store(0)
+		m.InboxRows.Store(0)
 		must(t, f.Resume(t.Context(), "job/0"))
 		until(t, "all is handled", func() bool { return count(t, f, "quorate_inbox") == 0 })
-		t.Logf("%d rows were read for %d events", m.inboxRows.Load(), events)
-		if calls.Load() <= events || m.inboxRows.Load() > 5*events {
+		t.Logf("%d rows were read for %d events", m.InboxRows.Load(), events)
+		if calls.Load() <= events || m.InboxRows.Load() > 5*events {
 			t.Fail()
 		}
 	})
@@ -86,10 +87,10 @@ func TestWaitingEventDoesNotKeepItsPage(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		const pages = 6
 		f := open(t, eng)
-		fleet.On(fleet.Define[none](f, "job"), "go", taking(0, new(atomic.Int64)))
+		fleet.On(fleet.Define[none](f, "job"), "go", harness.Taking(0, new(atomic.Int64)))
 		stop := run(t, f)
 		for i := range pages {
-			flood(t, f, "job", fmt.Sprint("held", i, "/%d"), "go", 1, nil)
+			harness.Flood(t, f, "job", fmt.Sprint("held", i, "/%d"), "go", 1, nil)
 		}
 		time.Sleep(2 * time.Second)
 		for i := range pages {
@@ -98,8 +99,8 @@ func TestWaitingEventDoesNotKeepItsPage(t *testing.T) {
 		time.Sleep(2 * time.Second)
 		stop()
 		for i := range pages {
-			flood(t, f, "job", fmt.Sprint("held", i, "/%d"), "go", 1, nil)
-			flood(t, f, "job", fmt.Sprint("page", i, "/%d"), "go", 999, map[string]string{"text": strings.Repeat("x", 20_000)})
+			harness.Flood(t, f, "job", fmt.Sprint("held", i, "/%d"), "go", 1, nil)
+			harness.Flood(t, f, "job", fmt.Sprint("page", i, "/%d"), "go", 999, map[string]string{"text": strings.Repeat("x", 20_000)})
 		}
 		before := heapMiB()
 		run(t, f)
@@ -115,10 +116,10 @@ func TestWaitingEventDoesNotKeepItsPage(t *testing.T) {
 func TestJoinInterruptsNoHandlerWithAShortGrace(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var calls atomic.Int64
-		flood(t, open(t, eng), "job", "job/%d", "go", 20, nil)
+		harness.Flood(t, open(t, eng), "job", "job/%d", "go", 20, nil)
 		for range 2 {
 			f := open(t, eng, fleet.WithGrace(100*time.Millisecond))
-			fleet.On(fleet.Define[none](f, "job"), "go", taking(time.Minute, &calls))
+			fleet.On(fleet.Define[none](f, "job"), "go", harness.Taking(time.Minute, &calls))
 			run(t, f)
 			time.Sleep(5 * time.Second)
 		}

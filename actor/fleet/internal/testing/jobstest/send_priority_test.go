@@ -62,7 +62,7 @@ func TestPriorityOfASend(t *testing.T) {
 				f := open(t, eng)
 				job := fleet.Job(f, "job", order.job, scarce, fleet.WithPriority(1))
 				sendNamed(t, job, "low", "low", fleet.Priority(0), fleet.At(time.Now().Add(time.Hour)))
-				flood(t, f, "job", "job/%d", fleet.Start, 100, emptyInput)
+				harness.Flood(t, f, "job", "job/%d", fleet.Start, 100, emptyInput)
 				run(t, f)
 				time.Sleep(2 * time.Second)
 				sendNamed(t, job, "a", "earlier")
@@ -107,7 +107,7 @@ func TestPriorityPassesABacklogThatIsNotRead(t *testing.T) {
 		var order startOrder
 		f := open(t, eng)
 		job := fleet.Job(f, "job", order.job, fleet.WithConcurrency(2))
-		flood(t, f, "job", "job/%d", fleet.Start, 7000, emptyInput)
+		harness.Flood(t, f, "job", "job/%d", fleet.Start, 7000, emptyInput)
 		sendNamed(t, job, "a", "earlier")
 		run(t, f)
 		sendNamed(t, job, "a", "urgent", fleet.Priority(1))
@@ -130,7 +130,7 @@ func TestEnqueuedRunPassesABacklogThatIsNotRead(t *testing.T) {
 		workflow := flow.Define(f, "workflow", func(r *flow.Run, in string) (none, error) {
 			return flow.Do(r, "work", func(ctx context.Context, _ string) (none, error) { return order.job(ctx, in) })
 		})
-		flood(t, f, "workflow", "run/%d", fleet.Start, 7000, emptyInput)
+		harness.Flood(t, f, "workflow", "run/%d", fleet.Start, 7000, emptyInput)
 		sendNamed(t, workflow, "a", "sent", fleet.Priority(4))
 		run(t, f)
 		for in, opts := range map[string][]fleet.SendOption{"urgent": {fleet.Priority(4)}, "ordinary": nil} {
@@ -186,7 +186,7 @@ func TestRunGivesItsPriorityToItsChildren(t *testing.T) {
 		relay := fleet.Job(f, "relay", func(ctx context.Context, in string) (none, error) {
 			return none{}, fleet.SendTo(ctx, workflow, "run", in, fleet.Priority(4))
 		})
-		flood(t, f, "job", "job/%d", fleet.Start, 100, emptyInput)
+		harness.Flood(t, f, "job", "job/%d", fleet.Start, 100, emptyInput)
 		sendNamed(t, relay, "relay", "")
 		run(t, f)
 		time.Sleep(15 * time.Second)

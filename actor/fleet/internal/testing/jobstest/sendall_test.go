@@ -12,13 +12,14 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
 func TestSendAllTx(t *testing.T) {
 	withEachDriver(t, func(t *testing.T, source engine.Source, begin beginTx) {
-		f, ctx := open(t, openForTest(t, source)), fleet.Carry(t.Context(), "tenant", "a")
+		f, ctx := open(t, harness.OpenEngine(t, source)), fleet.Carry(t.Context(), "tenant", "a")
 		job := fleet.NewMethod[string, struct{}](f, `j"ob`, fleet.Start)
 		ids := []string{"NULL", `{a,"b\}`, " c\n'$1?", "é"}
 		payload := func(i int) string { return fmt.Sprint(i, ids[i%len(ids)], strings.Repeat("x", 1000)) }
@@ -64,22 +65,22 @@ func TestSendAllTx(t *testing.T) {
 // The job that waits may begin before a transaction with a duplicate commits, and then sees nothing of it.
 func TestUniqueInATransaction(t *testing.T) {
 	withEachDriver(t, func(t *testing.T, source engine.Source, begin beginTx) {
-		eng := openForTest(t, source)
+		eng := harness.OpenEngine(t, source)
 		f, ctx := open(t, eng), t.Context()
-		var seen notes
+		var seen harness.Lines
 		var runs atomic.Int64
 		committed := make(chan struct{})
-		job := plainJob(f, "sync", func(ctx context.Context, n int) error {
+		job := harness.PlainJob(f, "sync", func(ctx context.Context, n int) error {
 			runs.Add(1)
 			select {
 			case <-committed:
 			case <-ctx.Done():
 			}
-			seen.add("%d", n)
+			seen.Addf("%d", n)
 			return nil
 		})
 		awaitRun := func() { until(t, "the job runs", func() bool { return runs.Load() > 0 }) }
-		enqueue(t, ctx, job, "j", 1, fleet.Unique())
+		harness.Send(t, ctx, job, "j", 1, fleet.Unique())
 		if eng.Traits().Dialect == engine.SQLite { // it has one writer
 			run(t, f)
 			awaitRun()
@@ -87,13 +88,13 @@ func TestUniqueInATransaction(t *testing.T) {
 		tx, commit, _ := begin()
 		must(t, job.SendAllTx(ctx, tx, func(yield func(string, int) bool) { _ = yield("j", 2) && yield("j", 3) }, fleet.Unique()))
 		if runs.Load() == 0 {
-			enqueue(t, ctx, job, "j", 4, fleet.Unique()) // has a higher number, and is visible first
+			harness.Send(t, ctx, job, "j", 4, fleet.Unique()) // has a higher number, and is visible first
 			run(t, f)
 			awaitRun()
 		}
 		must(t, commit())
 		close(committed)
-		awaitEmptyInbox(t, f)
-		seen.expect(t, "1", "2")
+		harness.AwaitEmptyInbox(t, f)
+		seen.Take(t, "1", "2")
 	})
 }

@@ -13,11 +13,10 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	_ "github.com/jackc/pgx/v5/stdlib"
-	_ "github.com/ncruces/go-sqlite3/driver"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -25,13 +24,6 @@ import (
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 	"github.com/quorate/quorate/store/sqlite"
 )
-
-func openSQL(t *testing.T, driver, name string) *sql.DB {
-	db, err := sql.Open(driver, name)
-	must(t, err)
-	t.Cleanup(func() { must(t, db.Close()) })
-	return db
-}
 
 type beginTx func() (tx engine.Execer, commit, rollback func() error)
 
@@ -47,11 +39,11 @@ func withEachDriver(t *testing.T, test func(*testing.T, engine.Source, beginTx))
 	}
 	t.Run("sqlite", func(t *testing.T) {
 		path := filepath.Join(t.TempDir(), "app.db")
-		test(t, sqlite.File(path), on(t, openSQL(t, "sqlite3", path)))
+		test(t, sqlite.File(path), on(t, harness.OpenSQL(t, "sqlite3", path)))
 	})
 	// The application's search path is another one.
 	t.Run("postgres", func(t *testing.T) {
-		test(t, postgres.Server(postgrestest.Schema(t)), on(t, openSQL(t, "pgx", postgrestest.Schema(t))))
+		test(t, postgres.Server(postgrestest.Schema(t)), on(t, harness.OpenSQL(t, "pgx", postgrestest.Schema(t))))
 	})
 	for _, mode := range []string{"cache_statement", "simple_protocol"} {
 		t.Run("pgx "+mode, func(t *testing.T) {
@@ -69,7 +61,7 @@ func withEachDriver(t *testing.T, test func(*testing.T, engine.Source, beginTx))
 }
 
 func sendsInTx(t *testing.T, source engine.Source, begin beginTx) {
-	eng := openForTest(t, source)
+	eng := harness.OpenEngine(t, source)
 	f := open(t, eng)
 	var listener sync.WaitGroup
 	defer listener.Wait()
@@ -179,16 +171,16 @@ func TestSendTxOfAMethod(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	path := filepath.Join(t.TempDir(), "app.db")
-	eng := openForTest(t, sqlite.File(path))
+	eng := harness.OpenEngine(t, sqlite.File(path))
 	f := open(t, eng)
-	must(t, eng.Define(ctx, creditTables))
+	must(t, eng.Define(ctx, harness.CreditTables))
 	credit := fleet.OnCall(fleet.Define[struct{}](f, "account"), "credit", func(_ context.Context, s *fleet.Step[struct{}], n int) (int, error) {
-		if s.Exec(insertCredit, s.ID, n); n > 2 {
+		if s.Exec(harness.InsertCredit, s.ID, n); n > 2 {
 			return 0, fleet.Reject("limit", "too much")
 		}
 		return n, nil
 	})
-	tx, err := openSQL(t, "sqlite3", path).BeginTx(ctx, nil)
+	tx, err := harness.OpenSQL(t, "sqlite3", path).BeginTx(ctx, nil)
 	must(t, err)
 	must(t, credit.SendTx(ctx, tx, "a", 1))
 	must(t, tx.Commit())
@@ -221,7 +213,7 @@ func TestSendTxWarnsOfALessDurableTransaction(t *testing.T) {
 			f, err := fleet.Open(t.Context(), sqlite.File("app.db", sqlite.WithDurability(c.durability)), fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
 			must(t, err)
 			defer f.Close(context.Background())
-			db := openSQL(t, "sqlite3", "file:app.db"+c.params)
+			db := harness.OpenSQL(t, "sqlite3", "file:app.db"+c.params)
 			for range 2 {
 				tx, err := db.BeginTx(t.Context(), nil)
 				must(t, err)

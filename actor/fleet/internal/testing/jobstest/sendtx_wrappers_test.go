@@ -12,6 +12,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
@@ -40,7 +41,7 @@ func (p preparing) ExecContext(ctx context.Context, query string, args ...any) (
 
 func TestSendTxTellsPoolsFromTransactions(t *testing.T) {
 	test := func(t *testing.T, source engine.Source, db *sql.DB) {
-		ctx, f := t.Context(), open(t, openForTest(t, source))
+		ctx, f := t.Context(), open(t, harness.OpenEngine(t, source))
 		method := fleet.OnCall(fleet.Define[struct{}](f, "order"), "place", func(context.Context, *fleet.Step[struct{}], int) (int, error) { return 0, nil })
 		conn, err := db.Conn(ctx)
 		must(t, err)
@@ -74,11 +75,11 @@ func TestSendTxTellsPoolsFromTransactions(t *testing.T) {
 	}
 	t.Run("sqlite", func(t *testing.T) {
 		path := filepath.Join(t.TempDir(), "app.db")
-		test(t, sqlite.File(path), openSQL(t, "sqlite3", path))
+		test(t, sqlite.File(path), harness.OpenSQL(t, "sqlite3", path))
 	})
 	t.Run("postgres", func(t *testing.T) {
 		url := postgrestest.Schema(t)
-		test(t, postgres.Server(url), openSQL(t, "pgx", url))
+		test(t, postgres.Server(url), harness.OpenSQL(t, "pgx", url))
 	})
 }
 

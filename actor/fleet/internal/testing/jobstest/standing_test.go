@@ -22,20 +22,6 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-func statusNamed(t *testing.T, f *fleet.Fleet, definition string) (found fleet.Status) {
-	t.Helper()
-	harness.Surely(t, func() error {
-		all, err := f.Status(t.Context())
-		for _, s := range all {
-			if s.DefinitionID == definition {
-				found = s
-			}
-		}
-		return err
-	})
-	return found
-}
-
 // Runs are found by their errors, which the store's index has without digits: also those in names.
 func TestRunsThatAreHeldUpAreFound(t *testing.T) {
 	harness.Fleets(t, func(t *testing.T, f *fleettest.Fleet) {
@@ -59,7 +45,7 @@ func TestRunsThatAreHeldUpAreFound(t *testing.T) {
 			return err
 		})
 
-		got := statusNamed(t, f.Fleet, "trip 1")
+		got := harness.StatusOf(t, f.Fleet, "trip 1")
 		if steps := got.FailingSteps.All(); got.Retrying.N != 6 || len(steps) != 4 || steps[0].Step != strings.ReplaceAll(step, "#", "##") || steps[0].Error != "b" || steps[0].Runs.N != 3 {
 			t.Errorf("%+v", got)
 		}
@@ -113,7 +99,7 @@ func TestANoteLapses(t *testing.T) {
 		})
 		for _, late := range []bool{false, true} {
 			time.Sleep(70 * time.Second)
-			if s := statusNamed(t, f, "export"); (s.Late() > 0) != late {
+			if s := harness.StatusOf(t, f, "export"); (s.Late() > 0) != late {
 				t.Errorf("late by %v, want %v", s.Late(), late)
 			}
 		}
@@ -132,7 +118,7 @@ func TestTimersOfOneDefinitionHideNoOthers(t *testing.T) {
 					had, had+5000, time.Now().Add(100*time.Hour).UnixMilli())}})
 				return err == nil
 			})
-			if got := statusNamed(t, f.Fleet, "trip").Delayed; got != want {
+			if got := harness.StatusOf(t, f.Fleet, "trip").Delayed; got != want {
 				t.Errorf("%v, want %v", got, want)
 			}
 		}
@@ -170,7 +156,7 @@ func TestEachFailureIsReportedAndLogged(t *testing.T) {
 		}
 		f.Send("order", "o", "lost", nil)
 		f.Send("order", "o", "lost", nil)
-		if s := statusNamed(t, f.Fleet, "trip"); s.FailedLately != 4 || !s.OftenFails() {
+		if s := harness.StatusOf(t, f.Fleet, "trip"); s.FailedLately != 4 || !s.OftenFails() {
 			t.Errorf("%+v", s)
 		}
 	}, fleet.WithObserver(&seen), fleet.WithLogger(slog.New(slog.NewTextHandler(&seen, nil))))

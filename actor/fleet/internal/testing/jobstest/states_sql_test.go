@@ -93,18 +93,6 @@ func idsIn(t *testing.T, f *fleet.Fleet, definition string, state fleet.JobState
 	}
 }
 
-func statusOf(t *testing.T, f *fleet.Fleet, definition string) *fleet.Status {
-	t.Helper()
-	all, err := f.Status(t.Context())
-	must(t, err)
-	for i := range all {
-		if all[i].DefinitionID == definition {
-			return &all[i]
-		}
-	}
-	return new(fleet.Status)
-}
-
 // farAhead leads from the fake time into the future of the databases' own clocks, by which the view goes.
 const farAhead = 200 * 365 * 24 * time.Hour
 
@@ -198,8 +186,8 @@ func TestSQLAndCountsAndListsSayWhatInfoSays(t *testing.T) {
 
 		check := func() {
 			t.Helper()
-			until(t, "the notice", func() bool { return statusOf(t, operator, "job").Jobs != nil })
-			for _, c := range oncall.JobCounts(statusOf(t, operator, "job")) {
+			until(t, "the notice", func() bool { return harness.StatusOf(t, operator, "job").Jobs != nil })
+			for _, c := range oncall.JobCounts(harness.StatusOf(t, operator, "job")) {
 				ids := slices.Sorted(slices.Values(byState[c.State]))
 				if c.Count != (store.Count{N: len(ids)}) {
 					t.Errorf("%v are %s, and %v are counted", ids, c.State, c.Count)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -22,11 +23,11 @@ func TestIdleWorkersStealSlowEvents(t *testing.T) {
 			everywhere(t, func(t *testing.T, eng engine.Engine) {
 				var calls [processes]atomic.Int64
 				var f *fleet.Fleet
-				var d *fleet.Definition[diary]
+				var d *fleet.Definition[harness.Diary]
 				for i := range processes {
 					f = open(t, eng, fleet.WithConcurrency(1))
-					d = fleet.Define[diary](f, "d", limit)
-					fleet.On(d, fleet.AnyKind, func(_ context.Context, s *diaryStep, _ none) error {
+					d = fleet.Define[harness.Diary](f, "d", limit)
+					fleet.On(d, fleet.AnyKind, func(_ context.Context, s *harness.DiaryStep, _ none) error {
 						calls[i].Add(1)
 						time.Sleep(takes)
 						s.State.Lines = append(s.State.Lines, s.Kind)
@@ -110,7 +111,7 @@ func TestFewEventsAreOfferedInVain(t *testing.T) {
 				var f *fleet.Fleet
 				for range c.processes {
 					f = open(t, eng, fleet.WithConcurrency(8))
-					fleet.On(fleet.Define[none](f, "job"), "go", taking(c.takes, &calls))
+					fleet.On(fleet.Define[none](f, "job"), "go", harness.Taking(c.takes, &calls))
 					run(t, f)
 				}
 				time.Sleep(4 * time.Second)
@@ -121,7 +122,7 @@ func TestFewEventsAreOfferedInVain(t *testing.T) {
 					_, err := eng.Exec(t.Context(), []engine.Statement{{SQL: sql}})
 					must(t, err)
 				}
-				flood(t, f, "job", "job/%d", "go", events, nil)
+				harness.Flood(t, f, "job", "job/%d", "go", events, nil)
 				until(t, "all is handled", func() bool { return count(t, f, "quorate_inbox") == 0 })
 				if offered := count(t, f, "offered"); calls.Load() != events || offered > c.most {
 					t.Errorf("%d calls and %d offers for %d events", calls.Load(), offered, events)
@@ -142,8 +143,8 @@ func TestPermitsDoNotWaitForLoads(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var calls atomic.Int64
 		f := open(t, slowReads{eng})
-		fleet.On(fleet.Define[none](f, "job", fleet.WithLimit(fleet.Limit{Running: 10})), "go", taking(100*time.Millisecond, &calls))
-		flood(t, f, "job", "job/%d", "go", 300, nil)
+		fleet.On(fleet.Define[none](f, "job", fleet.WithLimit(fleet.Limit{Running: 10})), "go", harness.Taking(100*time.Millisecond, &calls))
+		harness.Flood(t, f, "job", "job/%d", "go", 300, nil)
 		run(t, f)
 		until(t, "it is under way", func() bool { return calls.Load() > 30 })
 		calls.Store(0)

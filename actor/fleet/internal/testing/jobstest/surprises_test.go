@@ -42,7 +42,7 @@ func TestAFieldThatGetsNothingBesideAnUnknownKeyIsReported(t *testing.T) {
 			fleet.Job(f, "ship", func(context.Context, order) (int, error) { return 0, nil })
 			run(t, f)
 			for _, id := range []string{"a", "b"} {
-				enqueue(t, t.Context(), fleet.NewMethod[json.RawMessage, int](f, "ship", fleet.Start), id, json.RawMessage(payload))
+				harness.Send(t, t.Context(), fleet.NewMethod[json.RawMessage, int](f, "ship", fleet.Start), id, json.RawMessage(payload))
 			}
 			until(t, "both are done", func() bool { return count(t, f, "executions WHERE quorate_list='DONE'") == 2 })
 			if strings.Count(log.String(), "WARN") != warnings || strings.Count(log.String(), "has customer_id but no CustomerID") != warnings {
@@ -104,7 +104,7 @@ func TestARunWhoseTimerIsGoneIsFoundAndMended(t *testing.T) {
 		flow.Define(f, "nap", func(r *flow.Run, _ int) (int, error) { return 0, flow.Sleep(r, "night", time.Minute) })
 		stop := run(t, f)
 		for _, id := range []string{"lost", "sound"} {
-			enqueue(t, ctx, fleet.NewMethod[int, int](f, "nap", fleet.Start), id, 1)
+			harness.Send(t, ctx, fleet.NewMethod[int, int](f, "nap", fleet.Start), id, 1)
 		}
 		until(t, "both sleep", func() bool { return count(t, f, "quorate_inbox WHERE name IS NOT NULL") == 2 })
 		stop()

@@ -8,11 +8,12 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store"
 )
 
 func TestASuspensionThatReplacesARecordOrHoldsNothingIsLogged(t *testing.T) {
-	var log logbook
+	var log harness.Logbook
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx := t.Context()
 		job := fleet.Job(f.Fleet, "job", func(_ context.Context, n int) (int, error) { return n, nil })
@@ -38,12 +39,12 @@ func TestASuspensionThatReplacesARecordOrHoldsNothingIsLogged(t *testing.T) {
 		}
 		check(f.Suspend(ctx, "only-waiting")) // it is held already
 		for id, want := range map[string]string{"by-id": "has replaced", "listed": "has replaced", "only-finished": "nothing was suspended"} {
-			if got := log.lines("execution=" + id); len(got) != 1 || !strings.Contains(got[0], want) {
+			if got := log.Lines("execution=" + id); len(got) != 1 || !strings.Contains(got[0], want) {
 				t.Errorf("%s: logged %q, want one line with %q", id, got, want)
 			}
 		}
-		if got := log.lines("execution=only-waiting"); len(got) > 0 {
+		if got := log.Lines("execution=only-waiting"); len(got) > 0 {
 			t.Errorf("only-waiting: logged %q", got)
 		}
-	}, log.option())
+	}, log.Option())
 }

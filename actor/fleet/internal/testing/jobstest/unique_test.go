@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -21,14 +22,14 @@ import (
 // uniqueJob notes its payloads, takes a second, and fails for negative ones.
 type uniqueJob struct {
 	*fleet.Method[int, struct{}]
-	notes
+	harness.Lines
 	t *testing.T
 }
 
 func newUniqueJob(t *testing.T, f *fleet.Fleet, opts ...fleet.Option) *uniqueJob {
 	j := &uniqueJob{t: t}
-	j.Method = plainJob(f, "sync", func(ctx context.Context, n int) error {
-		j.add("%d", n)
+	j.Method = harness.PlainJob(f, "sync", func(ctx context.Context, n int) error {
+		j.Addf("%d", n)
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
@@ -57,18 +58,13 @@ func (j *uniqueJob) sendTogether(payloads ...int) {
 	j.t.Helper()
 	due := time.Now().Add(10 * time.Millisecond)
 	for _, n := range payloads {
-		enqueue(j.t, j.t.Context(), j.Method, "j", n, fleet.Unique(), fleet.At(due))
+		harness.Send(j.t, j.t.Context(), j.Method, "j", n, fleet.Unique(), fleet.At(due))
 	}
 }
 
 func (j *uniqueJob) awaitRuns(n int) {
 	j.t.Helper()
-	until(j.t, "the job runs", func() bool { j.mu.Lock(); defer j.mu.Unlock(); return len(j.lines) >= n })
-}
-
-func awaitEmptyInbox(t *testing.T, f *fleet.Fleet) {
-	t.Helper()
-	until(t, "the inbox is empty", func() bool { return count(t, f, "quorate_inbox WHERE parked=0") == 0 })
+	until(j.t, "the job runs", func() bool { return len(j.All()) >= n })
 }
 
 func TestUniqueWaitsOnceBesideOneThatRuns(t *testing.T) {
@@ -80,11 +76,11 @@ func TestUniqueWaitsOnceBesideOneThatRuns(t *testing.T) {
 		run(t, f)
 		j.awaitRuns(1)
 		j.send(2, 3, 4)
-		enqueue(t, t.Context(), j.Method, "j", 5) // is not unique
-		awaitEmptyInbox(t, f)
+		harness.Send(t, t.Context(), j.Method, "j", 5) // is not unique
+		harness.AwaitEmptyInbox(t, f)
 		j.send(6) // there is no window
-		awaitEmptyInbox(t, f)
-		j.expect(t, "1", "2", "5", "6")
+		harness.AwaitEmptyInbox(t, f)
+		j.Take(t, "1", "2", "5", "6")
 		if n := count(t, f, "quorate_checkpoints"); n != 0 {
 			t.Errorf("%d checkpoints are left", n)
 		}
@@ -102,8 +98,8 @@ func TestUniqueLosesNothing(t *testing.T) {
 		"send before a retry": {-1, func(_ *testing.T, _ *fleet.Fleet, j *uniqueJob, _ func()) { j.send(4, 5) }, []string{"-1", "-1", "4"}},
 		"parking":             {-9, func(*testing.T, *fleet.Fleet, *uniqueJob, func()) {}, []string{"-9", "-9", "3"}},
 		"replay": {-9, func(t *testing.T, f *fleet.Fleet, j *uniqueJob, _ func()) {
-			awaitEmptyInbox(t, f)
-			enqueue(t, t.Context(), j.Method, "j", 4, fleet.Unique(), fleet.At(time.Now().Add(10*time.Second)))
+			harness.AwaitEmptyInbox(t, f)
+			harness.Send(t, t.Context(), j.Method, "j", 4, fleet.Unique(), fleet.At(time.Now().Add(10*time.Second)))
 			parked, err := f.Parked(t.Context(), 0, 0)
 			must(t, err)
 			must(t, f.Replay(t.Context(), parked[0].Seq))
@@ -128,8 +124,8 @@ func TestUniqueLosesNothing(t *testing.T) {
 				stop := run(t, f)
 				j.awaitRuns(1)
 				c.then(t, f, j, func() { stop(); run(t, f) })
-				awaitEmptyInbox(t, f)
-				j.expect(t, c.want...)
+				harness.AwaitEmptyInbox(t, f)
+				j.Take(t, c.want...)
 			})
 		})
 	}
@@ -138,32 +134,32 @@ func TestUniqueLosesNothing(t *testing.T) {
 func TestUniqueWithDelayAndOnce(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx, j := t.Context(), newUniqueJob(t, f.Fleet)
-		again := plainJob(f.Fleet, "again", func(ctx context.Context, n int) error {
+		again := harness.PlainJob(f.Fleet, "again", func(ctx context.Context, n int) error {
 			return errors.Join(fleet.SendTo(ctx, j.Method, "j", n, fleet.Unique()), fleet.SendTo(ctx, j.Method, "j", n+1, fleet.Unique()))
 		})
 		for n := range 6 {
-			enqueue(t, ctx, j.Method, "j", n, fleet.Unique(), fleet.At(time.Now().Add(time.Minute)))
+			harness.Send(t, ctx, j.Method, "j", n, fleet.Unique(), fleet.At(time.Now().Add(time.Minute)))
 			f.Advance(25 * time.Second)
 		}
 		f.Advance(time.Hour)
-		j.expect(t, "0", "3")
-		enqueue(t, ctx, j.Method, "j", 1, fleet.Unique(), fleet.At(time.Now().Add(time.Hour)))
+		j.Take(t, "0", "3")
+		harness.Send(t, ctx, j.Method, "j", 1, fleet.Unique(), fleet.At(time.Now().Add(time.Hour)))
 		for range 2 {
-			enqueue(t, ctx, j.Method, "j", 2, fleet.Unique(), fleet.Once("key"))
+			harness.Send(t, ctx, j.Method, "j", 2, fleet.Unique(), fleet.Once("key"))
 			f.Advance(2 * time.Hour)
 		}
-		enqueue(t, ctx, again, "a", 7)
+		harness.Send(t, ctx, again, "a", 7)
 		f.Wait()
-		j.expect(t, "2", "1", "7")
+		j.Take(t, "2", "1", "7")
 	})
 }
 
 func TestUniqueIsNotTakenFromAPayload(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		runs := 0
-		job := plainJob(f.Fleet, "job", func(context.Context, map[string]bool) error { runs++; return nil })
-		enqueue(t, t.Context(), job, "j", nil, fleet.Unique())
-		enqueue(t, t.Context(), job, "j", map[string]bool{"quorate_unique": true}, fleet.At(time.Now().Add(time.Minute)))
+		job := harness.PlainJob(f.Fleet, "job", func(context.Context, map[string]bool) error { runs++; return nil })
+		harness.Send(t, t.Context(), job, "j", nil, fleet.Unique())
+		harness.Send(t, t.Context(), job, "j", map[string]bool{"quorate_unique": true}, fleet.At(time.Now().Add(time.Minute)))
 		if f.Advance(time.Hour); runs != 2 {
 			t.Errorf("%d runs", runs)
 		}
@@ -220,7 +216,7 @@ func TestUniqueInManyProcesses(t *testing.T) {
 			stop()
 		}
 		all.Wait()
-		awaitEmptyInbox(t, f)
+		harness.AwaitEmptyInbox(t, f)
 		for id := range ids {
 			if seen, _, err := job.Load(t.Context(), fmt.Sprint(id)); seen != sends || runs[id].Load() >= sends {
 				t.Errorf("job %d has seen %d of %d changes in %d runs: %v", id, seen, sends, runs[id].Load(), err)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 )
 
 func TestUniqueKeepsSendsForOtherTimes(t *testing.T) {
@@ -26,10 +27,10 @@ func TestUniqueKeepsSendsForOtherTimes(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			fleets(t, func(t *testing.T, f *fleettest.Fleet) {
-				var runs notes
+				var runs harness.Lines
 				began := time.Now()
-				job := plainJob(f.Fleet, "sync", func(_ context.Context, n int) error {
-					runs.add("%d after %v", n, time.Since(began).Truncate(time.Minute))
+				job := harness.PlainJob(f.Fleet, "sync", func(_ context.Context, n int) error {
+					runs.Addf("%d after %v", n, time.Since(began).Truncate(time.Minute))
 					return nil
 				})
 				for n, s := range c.sends {
@@ -38,10 +39,10 @@ func TestUniqueKeepsSendsForOtherTimes(t *testing.T) {
 					if s.delay > 0 {
 						opts = append(opts, fleet.At(time.Now().Add(s.delay)))
 					}
-					enqueue(t, t.Context(), job, "j", n, opts...)
+					harness.Send(t, t.Context(), job, "j", n, opts...)
 				}
 				f.Advance(3 * day)
-				runs.expect(t, c.want...)
+				runs.Take(t, c.want...)
 			})
 		})
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -17,7 +18,7 @@ func TestStatusCountsTheSuccessesOfJobsWithoutRecord(t *testing.T) {
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
 		worker, operator := open(t, eng), open(t, eng)
 		var successes atomic.Int64 // over the number of jobs if a troubled database makes one run again
-		job := plainJob(worker, "mail", func(_ context.Context, fails bool) error {
+		job := harness.PlainJob(worker, "mail", func(_ context.Context, fails bool) error {
 			if fails {
 				return fleet.Permanent(errors.New("no such address"))
 			}
@@ -35,13 +36,13 @@ func TestStatusCountsTheSuccessesOfJobsWithoutRecord(t *testing.T) {
 			}
 			_, err := actor.AwaitAll(t.Context(), sent...)
 			must(t, err)
-			awaitEmptyInbox(t, worker)
+			harness.AwaitEmptyInbox(t, worker)
 			time.Sleep(5 * time.Second)
 		}
 		want := func(failed, ended int, alarm bool) {
 			t.Helper()
 			for _, f := range []*fleet.Fleet{worker, operator} {
-				s := statusNamed(t, f, "mail")
+				s := harness.StatusOf(t, f, "mail")
 				mostEnded := min(200, failed+int(successes.Load()))
 				hasEnded := ended <= s.EndedLately && s.EndedLately <= mostEnded
 				if s.FailedLately != failed || !hasEnded || s.OftenFails() != alarm {

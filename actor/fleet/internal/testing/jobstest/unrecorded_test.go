@@ -12,23 +12,11 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
-
-// wantRecord checks the status of a job, which is "" if there is none.
-func wantRecord[In, Out any](t *testing.T, m *fleet.Method[In, Out], id string, want store.Status) {
-	t.Helper()
-	var got store.Status
-	if _, x, err := m.Load(t.Context(), id); !errors.Is(err, store.ErrNotFound) {
-		must(t, err)
-		got = x.Status
-	}
-	if got != want {
-		t.Errorf("%s is %q, want %q", id, got, want)
-	}
-}
 
 func wantNoRows(t *testing.T, f *fleet.Fleet, tables ...string) {
 	t.Helper()
@@ -41,20 +29,20 @@ func wantNoRows(t *testing.T, f *fleet.Fleet, tables ...string) {
 
 func TestUnrecordedJobsLeaveNothing(t *testing.T) {
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
-		var ran notes
+		var ran harness.Lines
 		ctx := t.Context()
 		double := fleet.Job(f.Fleet, "double", func(ctx context.Context, n int) (int, error) {
-			result, err := fleet.Memo(ctx, "m", func(context.Context, string) (int, error) { ran.add("%d", n); return 2 * n, nil })
+			result, err := fleet.Memo(ctx, "m", func(context.Context, string) (int, error) { ran.Addf("%d", n); return 2 * n, nil })
 			if n == 2 && fleet.Current(ctx).Attempt == 1 {
 				return 0, errors.New("not yet")
 			}
 			return result, err
 		}, fleet.WithoutRecord())
 		for _, n := range []int{1, 2, 3} {
-			enqueue(t, ctx, double, "j", n, fleet.Once(fmt.Sprint(n)))
+			harness.Send(t, ctx, double, "j", n, fleet.Once(fmt.Sprint(n)))
 		}
 		f.Advance(time.Minute)
-		enqueue(t, ctx, double, "j", 1, fleet.Once("1"))
+		harness.Send(t, ctx, double, "j", 1, fleet.Once("1"))
 		for range 2 {
 			call := double.Call(ctx, "j", 4, fleet.Once("call"))
 			f.Advance(time.Second)
@@ -62,8 +50,8 @@ func TestUnrecordedJobsLeaveNothing(t *testing.T) {
 				t.Errorf("the reply is %d, %v", got, err)
 			}
 		}
-		ran.expect(t, "1", "2", "3", "4")
-		wantRecord(t, double, "j", "")
+		ran.Take(t, "1", "2", "3", "4")
+		harness.WantRecord(t, double, "j", "")
 		wantNoRows(t, f.Fleet, "executions", "quorate_inbox", "quorate_checkpoints")
 	})
 }
@@ -77,9 +65,9 @@ func TestUnrecordedUniqueJobsStandForTheirDuplicates(t *testing.T) {
 		run(t, f)
 		j.awaitRuns(1)
 		j.send(4)
-		awaitEmptyInbox(t, f)
+		harness.AwaitEmptyInbox(t, f)
 		time.Sleep(3 * time.Second)
-		j.expect(t, "1", "4")
+		j.Take(t, "1", "4")
 		wantNoRows(t, f, "executions")
 	})
 }
@@ -96,29 +84,29 @@ func TestUnrecordedJobsThatFail(t *testing.T) {
 			}
 			return nil
 		}
-		parks, fails := plainJob(f.Fleet, "parks", work, fleet.WithoutRecord()), plainJob(f.Fleet, "fails", work, fleet.WithoutRecord())
-		var why notes
+		parks, fails := harness.PlainJob(f.Fleet, "parks", work, fleet.WithoutRecord()), harness.PlainJob(f.Fleet, "fails", work, fleet.WithoutRecord())
+		var why harness.Lines
 		fleet.OnJobFailure(fails, func(_ context.Context, _ bool, failure fleet.Failure) error {
-			why.add("%t", strings.Contains(failure.Error(), "WithoutRecord"))
+			why.Addf("%t", strings.Contains(failure.Error(), "WithoutRecord"))
 			return nil
 		})
-		enqueue(t, ctx, fails, "f", true)
+		harness.Send(t, ctx, fails, "f", true)
 		f.Wait()
-		why.expect(t, "true")
-		wantRecord(t, fails, "f", store.StatusFailed)
-		enqueue(t, ctx, parks, "p", false)
+		why.Take(t, "true")
+		harness.WantRecord(t, fails, "f", store.StatusFailed)
+		harness.Send(t, ctx, parks, "p", false)
 		f.Wait()
-		parkedWith(t, f, "p", "broken")
-		wantRecord(t, parks, "p", fleet.StatusQueued)
+		harness.ParkedWith(t, f, "p", "broken")
+		harness.WantRecord(t, parks, "p", fleet.StatusQueued)
 
 		mended.Store(true)
 		parked, err := f.Parked(ctx, 0, 0)
 		must(t, err)
 		must(t, f.Replay(ctx, parked[0].Seq))
-		enqueue(t, ctx, fails, "f", false)
+		harness.Send(t, ctx, fails, "f", false)
 		f.Wait()
-		wantRecord(t, parks, "p", "")
-		wantRecord(t, fails, "f", store.StatusDone) // the failure must not stand for it
+		harness.WantRecord(t, parks, "p", "")
+		harness.WantRecord(t, fails, "f", store.StatusDone) // the failure must not stand for it
 	})
 }
 
@@ -143,13 +131,13 @@ func TestUnrecordedJobsAreRecordedWhereOthersDependOnIt(t *testing.T) {
 		parent := flow.Define(f.Fleet, "parent", func(r *flow.Run, _ int) ([]string, error) {
 			return flow.All(flow.SpawnAs(r, "child", job, "child", "child"), flow.Call(r, "callee", job, "callee", "callee"))
 		})
-		enqueue(t, ctx, parent, "parent", 0)
+		harness.Send(t, ctx, parent, "parent", 0)
 		for _, what := range []string{"exec", "label", "publish"} {
-			enqueue(t, ctx, job, what, what)
+			harness.Send(t, ctx, job, what, what)
 		}
 		f.Wait()
 		for _, id := range []string{"exec", "label", "publish", "child", "callee"} {
-			wantRecord(t, job, id, store.StatusDone)
+			harness.WantRecord(t, job, id, store.StatusDone)
 		}
 		results, _, err := parent.Load(ctx, "parent")
 		if got := fmt.Sprint(results, err, published.Load(), count(t, f.Fleet, "written")); got != "[child callee] <nil> 1 1" {
@@ -163,28 +151,28 @@ func TestUnrecordedJobsUnderControl(t *testing.T) {
 		ctx, f := t.Context(), open(t, eng)
 		j := newUniqueJob(t, f, fleet.WithoutRecord())
 		stubborn := fleet.Job(f, "stubborn", func(ctx context.Context, _ int) (int, error) {
-			j.add("stubborn")
+			j.Addf("stubborn")
 			<-ctx.Done()
 			return 1, nil
 		}, fleet.WithoutRecord())
-		enqueue(t, ctx, j.Method, "held", 1)
+		harness.Send(t, ctx, j.Method, "held", 1)
 		must(t, f.Suspend(ctx, "held"))
-		enqueue(t, ctx, j.Method, "ended", 2)
+		harness.Send(t, ctx, j.Method, "ended", 2)
 		must(t, f.Terminate(ctx, "ended"))
 		run(t, f)
 		time.Sleep(5 * time.Second)
-		j.expect(t)
+		j.Take(t)
 		must(t, f.Resume(ctx, "held"))
-		awaitEmptyInbox(t, f)
-		j.expect(t, "1")
+		harness.AwaitEmptyInbox(t, f)
+		j.Take(t, "1")
 
-		enqueue(t, ctx, j.Method, "cancelled", 3)
-		enqueue(t, ctx, j.Method, "cancelled", 4)
+		harness.Send(t, ctx, j.Method, "cancelled", 3)
+		harness.Send(t, ctx, j.Method, "cancelled", 4)
 		j.awaitRuns(1)
 		f.Cancel(ctx, "sync", "cancelled")
-		awaitEmptyInbox(t, f)
-		j.expect(t, "3")
-		wantRecord(t, j.Method, "cancelled", store.StatusCancelled)
+		harness.AwaitEmptyInbox(t, f)
+		j.Take(t, "3")
+		harness.WantRecord(t, j.Method, "cancelled", store.StatusCancelled)
 
 		call := stubborn.Call(ctx, "terminated", 0)
 		j.awaitRuns(1)
@@ -192,17 +180,17 @@ func TestUnrecordedJobsUnderControl(t *testing.T) {
 		if _, err := call.Await(ctx); !errors.Is(err, fleet.ErrDiscarded) {
 			t.Errorf("the caller of a job that was terminated gets %v", err)
 		}
-		j.expect(t, "stubborn")
+		j.Take(t, "stubborn")
 
-		enqueue(t, ctx, j.Method, "late", 5)
+		harness.Send(t, ctx, j.Method, "late", 5)
 		j.awaitRuns(1)
 		must(t, f.Suspend(ctx, "late"))
-		awaitEmptyInbox(t, f)
-		wantRecord(t, j.Method, "late", store.StatusSuspended)
+		harness.AwaitEmptyInbox(t, f)
+		harness.WantRecord(t, j.Method, "late", store.StatusSuspended)
 		must(t, f.Resume(ctx, "late"))
-		awaitEmptyInbox(t, f)
-		j.expect(t, "5")
-		wantRecord(t, j.Method, "late", "")
+		harness.AwaitEmptyInbox(t, f)
+		j.Take(t, "5")
+		harness.WantRecord(t, j.Method, "late", "")
 	})
 }
 
@@ -212,9 +200,9 @@ func TestUnrecordedJobsOutliveTheirWorker(t *testing.T) {
 		inMemory(t, func(t *testing.T, eng engine.Engine) {
 			ctx, link, thaw := t.Context(), &wire.Wire{Engine: eng}, make(chan struct{})
 			first, second := open(t, link, fleet.WithLease(3*time.Second)), open(t, eng, fleet.WithLease(3*time.Second))
-			var ran notes
+			var ran harness.Lines
 			fleet.Job(first, "job", func(_ context.Context, n int) (string, error) {
-				ran.add("first %d", n)
+				ran.Addf("first %d", n)
 				link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
 					if <-thaw; dies {
 						return nil, wire.ErrNotTaken
@@ -223,17 +211,17 @@ func TestUnrecordedJobsOutliveTheirWorker(t *testing.T) {
 				})
 				return "first", nil
 			}, fleet.WithoutRecord())
-			job := fleet.Job(second, "job", func(_ context.Context, n int) (string, error) { ran.add("second %d", n); return "second", nil }, fleet.WithoutRecord())
+			job := fleet.Job(second, "job", func(_ context.Context, n int) (string, error) { ran.Addf("second %d", n); return "second", nil }, fleet.WithoutRecord())
 			call := job.Call(ctx, "j", 1, fleet.Once("key"))
-			enqueue(t, ctx, job, "j", 2)
+			harness.Send(t, ctx, job, "j", 2)
 			run(t, first)
 			time.Sleep(time.Second)
 			run(t, second)
-			awaitEmptyInbox(t, second)
-			enqueue(t, ctx, job, "j", 3, fleet.At(time.Now().Add(time.Hour)))
+			harness.AwaitEmptyInbox(t, second)
+			harness.Send(t, ctx, job, "j", 3, fleet.At(time.Now().Add(time.Hour)))
 			close(thaw)
 			time.Sleep(time.Second)
-			ran.expect(t, "first 1", "second 1", "second 2")
+			ran.Take(t, "first 1", "second 1", "second 2")
 			reply, err := call.Await(ctx)
 			again, _ := job.Call(ctx, "j", 1, fleet.Once("key")).Await(ctx)
 			if got := fmt.Sprint(reply, again, err, count(t, second, "quorate_inbox WHERE due>1000")); got != "secondsecond<nil> 1" {
@@ -259,12 +247,12 @@ func TestALostResponseRepeatsNoUnrecordedJob(t *testing.T) {
 		f := open(t, link)
 		j := newUniqueJob(t, f, fleet.WithoutRecord())
 		run(t, f)
-		enqueue(t, t.Context(), j.Method, "j", 1)
+		harness.Send(t, t.Context(), j.Method, "j", 1)
 		_, err := j.Call(t.Context(), "j", 2).Await(t.Context())
 		must(t, err)
 		until(t, "both are removed twice", func() bool { return drops.Load() == 4 })
 		time.Sleep(3 * time.Second)
-		j.expect(t, "1", "2")
+		j.Take(t, "1", "2")
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -24,7 +25,7 @@ func suspendBefore(t *testing.T, f *fleet.Fleet, add *fleet.Method[int, int], id
 func TestFirstEventThatComesToNothingLeavesNoExecution(t *testing.T) {
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
 		ctx, f := t.Context(), open(t, eng)
-		d, add := defineTill(f, fleet.WithHalt(), fleet.WithTrace())
+		d, add := harness.DefineTill(f, fleet.WithHalt(), fleet.WithTrace())
 		brittle := defineBrittle(d, fleet.Reject("overdrawn", "too little"))
 		run(t, f)
 		wantNothing := func(why string) {
@@ -42,7 +43,7 @@ func TestFirstEventThatComesToNothingLeavesNoExecution(t *testing.T) {
 		}
 		call, _ := suspendBefore(t, f, add, "rejected")
 		resume("rejected")
-		wantOverdrawn(t, call)
+		harness.WantOverdrawn(t, call)
 		wantNothing("rejected")
 
 		_, seq := suspendBefore(t, f, add, "discarded")
@@ -50,31 +51,31 @@ func TestFirstEventThatComesToNothingLeavesNoExecution(t *testing.T) {
 		resume("discarded")
 		wantNothing("discarded")
 
-		wantCallError(t, brittle.Call(ctx, "halted", 5), fleet.ErrParked, engine.Unknown)
+		harness.WantCallError(t, brittle.Call(ctx, "halted", 5), fleet.ErrParked, engine.Unknown)
 		parked, err := f.Parked(ctx, 0, 0)
 		must(t, err)
 		surely(t, func() error { return f.Replay(ctx, parked[0].Seq) })
 		wantNothing("halted")
 
-		wantOverdrawn(t, add.Call(ctx, "rejected", 1, fleet.Once("k"))) // the key and its reply stay
-		wantReply(t, add.Call(ctx, "rejected", 1), 1)
+		harness.WantOverdrawn(t, add.Call(ctx, "rejected", 1, fleet.Once("k"))) // the key and its reply stay
+		harness.WantReply(t, add.Call(ctx, "rejected", 1), 1)
 	})
 }
 
 func TestRunThatComesToNothingEnds(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		ctx, f := t.Context(), open(t, eng)
-		d, add := defineTill(f, fleet.WithReuse())
+		d, add := harness.DefineTill(f, fleet.WithReuse())
 		run(t, f)
-		wantReply(t, add.Call(ctx, "a", 100), 100)
+		harness.WantReply(t, add.Call(ctx, "a", 100), 100)
 		call, _ := suspendBefore(t, f, add, "a")
 		must(t, f.Resume(ctx, "a"))
-		wantOverdrawn(t, call)
+		harness.WantOverdrawn(t, call)
 		_, x, err := d.Load(ctx, "a")
 		if must(t, err); x.Status != store.StatusCancelled || x.Outcome != "discarded" {
 			t.Errorf("the run is %s with the outcome %q", x.Status, x.Outcome)
 		}
-		wantReply(t, add.Call(ctx, "a", 1), 1)
+		harness.WantReply(t, add.Call(ctx, "a", 1), 1)
 	})
 }
 
@@ -85,11 +86,11 @@ func TestStateThatNoHandlerWroteIsNotMigrated(t *testing.T) {
 				ctx, f := t.Context(), open(t, eng)
 				errMigrated := errors.New("migrated")
 				refuse := func(*store.Object) error { return errMigrated }
-				d, add := defineTill(f, fleet.WithHalt())
+				d, add := harness.DefineTill(f, fleet.WithHalt())
 				d.Migrate(1, refuse)
 				brittle := defineBrittle(d, nil)
 				stop := run(t, f)
-				wantCallError(t, brittle.Call(ctx, "a", 5), fleet.ErrParked, engine.Unknown)
+				harness.WantCallError(t, brittle.Call(ctx, "a", 5), fleet.ErrParked, engine.Unknown)
 				switch how {
 				case "resume":
 					must(t, errors.Join(f.Resume(ctx, "a"), f.Suspend(ctx, "a"), f.Resume(ctx, "a")))
@@ -98,11 +99,11 @@ func TestStateThatNoHandlerWroteIsNotMigrated(t *testing.T) {
 				case "cancel":
 					f.Cancel(ctx, "till", "a")
 				}
-				_, _, err := d.Wait(ctx, "a", func(_ till, x *store.Execution) bool { return x.Status != store.StatusSuspended })
+				_, _, err := d.Wait(ctx, "a", func(_ harness.Till, x *store.Execution) bool { return x.Status != store.StatusSuspended })
 				if must(t, err); how != "resume" {
 					return
 				}
-				wantReply(t, add.Call(ctx, "a", 1), 1)
+				harness.WantReply(t, add.Call(ctx, "a", 1), 1)
 				stop()
 				d.Migrate(2, refuse)
 				if _, _, err := d.Load(ctx, "a"); !errors.Is(err, errMigrated) {

@@ -130,7 +130,7 @@ func TestStatusOfLateJobsBeforeAnyWorkerHasRun(t *testing.T) {
 func TestDemandForWorkersLeavesOutWaitsAtALimit(t *testing.T) {
 	harness.Engines{}.Everywhere(t, func(t *testing.T, eng engine.Engine) {
 		f := open(t, eng)
-		flood(t, f, "job", "job/%d", fleet.Start, 10, emptyInput)
+		harness.Flood(t, f, "job", "job/%d", fleet.Start, 10, emptyInput)
 		want := func(forWorkers int) {
 			t.Helper()
 			if count(t, f, fmt.Sprint("quorate_demand WHERE executions=10 AND for_workers=", forWorkers)) != 1 {
@@ -199,7 +199,7 @@ func TestFailedJobsLeaveTheLine(t *testing.T) {
 			run(t, f)
 		}
 		time.Sleep(5 * time.Second)
-		flood(t, f, "job", "job/%d", fleet.Start, jobs, emptyInput)
+		harness.Flood(t, f, "job", "job/%d", fleet.Start, jobs, emptyInput)
 		time.Sleep(55 * time.Second)
 		if n := count(t, f, "quorate_inbox WHERE due=2"); failed.Load() != jobs || n > 250 {
 			t.Errorf("%d jobs have failed, and %d are delegated", failed.Load(), n)

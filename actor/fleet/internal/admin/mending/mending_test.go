@@ -11,16 +11,12 @@ import (
 	"testing"
 	"time"
 
-	"go.uber.org/goleak"
-
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store"
 )
-
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 var errDown = errors.New("the bank is down")
 

@@ -1,3 +1,2 @@
-// Package jobstest has black-box tests of calls, jobs, checkpoints and schedules. They run on each
-// engine in fake time.
+// Package jobstest has black-box tests of sending, and of whole fleets. They run on each engine in fake time.
 package jobstest

@@ -5,7 +5,6 @@ import (
 
 	"go.uber.org/goleak"
 
-	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 )
 
@@ -20,11 +19,7 @@ var (
 	until      = harness.Until
 	surely     = harness.Surely
 	count      = harness.Count
-	ofOneSlot  = harness.OfOneSlot
 	must       = harness.Must
 )
 
-type (
-	none = struct{}
-	step = fleet.Step[none]
-)
+type none = struct{}

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/internal/base/ids"
+	"github.com/quorate/quorate/internal/sql/forwarded"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -17,23 +17,11 @@ import (
 // The follower reports only its last attempt. So "not leader" counts as an unknown outcome, and a refused write is
 // not applied only once another request has used up its receipt.
 
-// keptReceipts is how many stay. They go by count, since the clients share no clock; the second copy
-// of a request follows the first at once.
-const keptReceipts = 100_000
-
 var errNeedsReceipt = errors.New("the write would be forwarded without a receipt")
-
-func newReceipt() []engine.Statement {
-	return []engine.Statement{
-		{Name: "receipt", SQL: `CREATE TABLE IF NOT EXISTS quorate_forwarded(n INTEGER PRIMARY KEY,token TEXT NOT NULL UNIQUE)`},
-		{Name: "receipt", SQL: `INSERT INTO quorate_forwarded(token) VALUES(?)`, Args: []engine.Value{engine.Text(ids.Ordered())}},
-		{Name: "receipt", SQL: `DELETE FROM quorate_forwarded WHERE n<=(SELECT max(n) FROM quorate_forwarded)-?`, Args: []engine.Value{engine.Int(keptReceipts)}},
-	}
-}
 
 // execWithReceipt is Exec for a write that may be forwarded.
 func (e *Engine) execWithReceipt(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-	receipt := newReceipt()
+	receipt := forwarded.NewReceipt()
 	results, err := e.exec(ctx, slices.Concat(receipt, stmts), len(receipt))
 	fail, ok := errors.AsType[*engine.Error](err)
 	switch {

@@ -1,5 +1,5 @@
 // Package facts names what is not stored about an event or an execution, but follows from its row. Each fact has a form
-// in Go, and beside it one in SQL whose name begins with SQL. A seeded test of package crosstest/states compares the two
+// in Go, and beside it one in SQL whose name begins with SQL. A seeded test of package tables compares the two
 // on each engine.
 //
 // Users' texts decide nothing. A search for a word only spares a row from being parsed, and never is the answer.

@@ -18,7 +18,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-var errDown = errors.New("the bank is down")
+var errBankDown = errors.New("the bank is down")
 
 // bank fails until it is up. An execution's id says how it takes that.
 type bank struct {
@@ -35,9 +35,9 @@ func (b *bank) call(id, name, key string) error {
 		b.calls[id] = append(b.calls[id], name+" "+key)
 		return nil
 	case strings.Contains(id, "backoff"):
-		return errDown
+		return errBankDown
 	}
-	return fleet.Permanent(errDown)
+	return fleet.Permanent(errBankDown)
 }
 
 func (b *bank) names(id string) (names string) {

@@ -187,7 +187,7 @@ func cleanUp() []bound {
 		is("database file", few, 0, "the open files").only(onSQLite),
 		is("forget events", 600, 200, "a page of 200"),
 		is("sweep permits", 1100, 1, "a page of 500"),
-		is("receipt", few, 1, "one goes for each that comes; client's TestReceiptsAreBounded sends it").rare(),
+		is("receipt", few, 1, "one goes for each that comes; TestReceiptsAreBounded sends it").rare(),
 		is("sweep", 1600, 500, "a page of 500; of replies and tokens 250 at first, and more as time passes"),
 	})
 }

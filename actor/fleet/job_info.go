@@ -1,11 +1,11 @@
 package fleet
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/base/hidden"
@@ -94,38 +94,7 @@ func (a *address) checkIsJob() error {
 
 // jobInfo describes the job whose start waits. If start is nil, it describes the one that x has stored.
 func jobInfo(x *store.Execution, start *store.InboxEntry) JobInfo {
-	info := JobInfo{State: JobState(lifecycle.StateOfJob(x, start, time.Now()))}
-	if start != nil {
-		info.Attempts, info.Error = lifecycle.FailuresOf(start)
-		info.AttemptsLeft, info.EarlierErrors = lifecycle.AttemptsLeft(start), lifecycle.EarlierErrorsOf(start)
-		info.SentAt = start.Event.CreatedTime.Truncate(time.Millisecond)
-		if start.Err == nil {
-			info.Input = json.RawMessage(record.Unpack(start.Event.Data))
-		}
-		if info.State == JobScheduled || info.State == JobRetrying {
-			info.NextAttempt = cmp.Or(start.RetryAt, start.At)
-		}
-		return info
-	}
-	job, _ := record.JobOf(x)
-	info.Attempts = job.Attempts
-	info.SentAt, info.FinishedAt = job.SentAt(), x.FinishedAt
-	info.BeganAt, info.Took, info.Process = job.LastAttempt()
-	if info.State == JobFailed {
-		info.Key = job.Key
-	}
-	info.Error = x.Error
-	if last := len(job.Errors) - 1; last >= 0 {
-		info.Error = cmp.Or(x.Error, job.Errors[last])
-		info.EarlierErrors = append(info.EarlierErrors, job.Errors[:last]...)
-	}
-	if job.Input != nil {
-		info.Input = json.RawMessage(record.Unpack(*job.Input))
-	}
-	if info.State == JobDone {
-		info.Result = json.RawMessage(record.Unpack(x.Context))
-	}
-	return info
+	return JobInfo(joblist.InfoOf[JobState](x, start))
 }
 
 // inspectJob returns the [Inspection.Job] of an execution of a definition.

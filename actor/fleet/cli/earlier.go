@@ -8,11 +8,12 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/actor/fleet/internal/ops/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
@@ -29,7 +30,7 @@ func (c *call) readEarlier(id string, shown *fleet.JobInfo) (earlierJobs, error)
 		c.note("Its earlier jobs cannot be read: %v", err)
 		return earlierJobs{}, nil
 	}
-	jobs = joblist.Beside(jobs, shown)
+	jobs = selection.Beside(jobs, shown)
 	return earlierJobs{jobs[:min(len(jobs), c.limit)], len(jobs) > c.limit}, err
 }
 
@@ -68,9 +69,9 @@ func addEarlierFailures(ctx context.Context, f *fleet.Fleet, all []fleet.Status)
 	if !slices.ContainsFunc(all, func(s fleet.Status) bool { return s.Jobs != nil }) {
 		return nil
 	}
-	census, err := joblist.Count(ctx, f, "")
+	census, err := joblist.Count(ctx, f.Store().Sync(), "")
 	for i, s := range all {
-		failed := census[s.DefinitionID][fleet.JobFailed]
+		failed := census[s.DefinitionID][jobrows.Failed]
 		if s.Jobs != nil && failed.N > s.Failed.N {
 			all[i].Failed, all[i].Jobs.Failed = failed, failed
 		}
@@ -84,7 +85,7 @@ func (c *call) hintEarlierFailures() {
 	if !asksForFailed {
 		return
 	}
-	if exist, _ := joblist.HasEarlierFailures(c, c.Fleet, c.definition); exist { // a hint is not worth a failed command
+	if exist, _ := joblist.HasEarlierFailures(c, c.Store().Sync(), c.definition); exist { // a hint is not worth a failed command
 		c.note("Left out: failed jobs that later ones have followed at their ids. \"%s jobs -state failed\" lists them, and show ID says how to mend one.", c.self)
 	}
 }

@@ -6,8 +6,9 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/actor/fleet/internal/ops/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 )
 
 // listedJob is a job or a run as jobs prints it in JSON.
@@ -20,20 +21,20 @@ type listedJob struct {
 // jobs lists jobs and runs, the newest first.
 func jobs(c *call) error {
 	const mostPerPage = 1000
-	q := joblist.Query{State: fleet.JobState(c.state), Definition: c.definition, Prefix: c.prefix, Labels: c.labels, Error: c.contains, Search: strings.Join(c.args, " ")}
+	q := joblist.Query{State: jobrows.State(c.state), Definition: c.definition, Prefix: c.prefix, Labels: c.labels, Error: c.contains, Search: strings.Join(c.args, " ")}
 	t := newTable("", "ID", "DEFINITION", "STATE", " ATTEMPTS", " WHEN", "INPUT", "ERROR")
 	var page joblist.Page
 	shown := 0
 	for {
 		q.Limit, q.Cursor = min(c.limit-shown, mostPerPage), page.Next
 		var err error
-		if page, err = joblist.Read(c, c.Fleet, q); err != nil {
+		if page, err = joblist.Read(c, c.Store().Sync(), q); err != nil {
 			return err
 		}
 		for _, row := range page.Rows {
 			if !c.json {
 				t.add(jobRow(&row)...)
-			} else if err := c.print(listedJob{row.ID, row.Definition, row.JobInfo, row.Step.Step}); err != nil {
+			} else if err := c.print(listedJob{row.ID, row.Definition, infoOf(&row), row.Step.Step}); err != nil {
 				return err
 			}
 		}
@@ -60,12 +61,16 @@ func jobs(c *call) error {
 	return nil
 }
 
+func infoOf(row *joblist.Row) fleet.JobInfo {
+	return fleet.JobInfo(joblist.Convert[fleet.JobState](row.Info))
+}
+
 func jobRow(row *joblist.Row) []string {
 	attempts := "-"
 	if row.Attempts > 0 {
 		attempts = fmt.Sprint(row.Attempts)
 	}
-	return []string{line(row.ID, idWidth), line(row.Definition, 30), string(row.State), attempts, words.Ago(row.At), inputCell(&row.JobInfo), errorLine(row.Error, 60)}
+	return []string{line(row.ID, idWidth), line(row.Definition, 30), string(row.State), attempts, words.Ago(row.At), inputCell(new(infoOf(row))), errorLine(row.Error, 60)}
 }
 
 // inputCell returns the beginning of a job's input.

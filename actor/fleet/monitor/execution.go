@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/fanout"
-	"github.com/quorate/quorate/actor/fleet/internal/ops/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/runview"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"

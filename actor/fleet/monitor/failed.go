@@ -7,9 +7,10 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
-	"github.com/quorate/quorate/actor/fleet/internal/ops/joblist"
 	"github.com/quorate/quorate/internal/base/errortext"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
@@ -20,8 +21,8 @@ const mostFailed = 200
 // executions that are left. The index of errors knows neither definitions nor the earlier jobs of an id.
 func (h *Handler) failed(ctx context.Context, census joblist.Census, indexed []store.ErrorCount) (groups []failing, err error) {
 	var page joblist.Page
-	if census.Sum()[fleet.JobFailed].N > 0 {
-		if page, err = joblist.Read(ctx, h.fleet, joblist.Query{State: fleet.JobFailed, Limit: mostFailed}); err != nil {
+	if census.Sum()[jobrows.Failed].N > 0 {
+		if page, err = joblist.Read(ctx, h.fleet.Store().Sync(), joblist.Query{State: jobrows.Failed, Limit: mostFailed}); err != nil {
 			return nil, err
 		}
 	}

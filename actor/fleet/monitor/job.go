@@ -7,8 +7,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/actor/fleet/internal/ops/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 )
 
 // mostEarlier is how many of the jobs that have ended at an id its page shows.
@@ -29,9 +31,9 @@ func (r *request) readJob(v *one) (err error) {
 	if v.isSurelyJob, err = r.isJob(definition); err != nil {
 		return err
 	}
-	row := joblist.Row{ID: v.ID, Definition: definition, JobInfo: *v.Job}
+	row := rowOf(definition, v.ID, *v.Job)
 	for i := range v.Waiting {
-		if row.State == fleet.JobRunning && row.BeganAt.IsZero() {
+		if row.State == jobrows.Running && row.BeganAt.IsZero() {
 			row.NoteAttempt(&v.Waiting[i])
 		}
 	}
@@ -41,6 +43,10 @@ func (r *request) readJob(v *one) (err error) {
 	}
 	v.Earlier, err = r.earlierJobs(definition, v.ID, v.Job)
 	return err
+}
+
+func rowOf(definition, id string, info fleet.JobInfo) joblist.Row {
+	return joblist.Row{ID: id, Definition: definition, Info: joblist.Convert[jobrows.State](joblist.Info[fleet.JobState](info))}
 }
 
 // isJob reports whether a definition is known to be a job's.
@@ -57,13 +63,13 @@ func (r *request) shower() func(definition, data string) string {
 func (r *request) earlierJobs(definition, id string, shown *fleet.JobInfo) (jobs []earlierJob, _ error) {
 	const longValue = 4 << 10
 	ended, err := hidden.Of(r.h.fleet).JobHistory(r.Context(), definition, id, mostEarlier)
-	for _, info := range joblist.Beside(ended, shown) {
+	for _, info := range selection.Beside(ended, shown) {
 		input := joblist.ShownOfJob(r.shower(), definition, info.Input)
 		var job earlierJob
 		job.InputText = prettyPart(input, longValue)
 		job.ResultText = prettyPart(joblist.ShownOfJob(r.shower(), definition, info.Result), longValue)
 		info.Input = []byte(input)
-		job.Row = joblist.Row{ID: id, Definition: definition, JobInfo: info}
+		job.Row = rowOf(definition, id, info)
 		jobs = append(jobs, job)
 	}
 	return jobs, err
@@ -71,7 +77,7 @@ func (r *request) earlierJobs(definition, id string, shown *fleet.JobInfo) (jobs
 
 // showEarlierJobs is the page of an id that has nothing else left. It returns false if there are none.
 func (r *request) showEarlierJobs(w http.ResponseWriter, id string) (shown bool, _ error) {
-	definition, err := joblist.DefinitionOfEarlier(r.Context(), r.h.fleet, id)
+	definition, err := joblist.DefinitionOfEarlier(r.Context(), r.h.fleet.Store().Sync(), id)
 	if err != nil || definition == "" {
 		return false, err
 	}

@@ -13,13 +13,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/actor/fleet/internal/ops/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/timeline"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/json/jsontext"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
@@ -41,7 +41,7 @@ type listOfJobs struct {
 
 // tab leads to the rows in a state, or to all.
 type tab struct {
-	State     fleet.JobState
+	State     jobrows.State
 	Count     store.Count
 	Link      template.URL
 	IsCurrent bool
@@ -50,7 +50,9 @@ type tab struct {
 type jobItem struct{ joblist.Row }
 
 func (h *Handler) countJobs(ctx context.Context) (joblist.Census, error) {
-	return h.census.get(ctx, keptFor, func(ctx context.Context) (joblist.Census, error) { return joblist.Count(ctx, h.fleet, "") })
+	return h.census.get(ctx, keptFor, func(ctx context.Context) (joblist.Census, error) {
+		return joblist.Count(ctx, h.fleet.Store().Sync(), "")
+	})
 }
 
 // search answers the box of each page with the list. If that has nothing but one id, it goes there.
@@ -65,11 +67,11 @@ func (r *request) listJobs(w http.ResponseWriter) error {
 		return err
 	}
 	q := joblist.Query{
-		State: fleet.JobState(r.Get("state")), Definition: r.Get("definition"), Search: strings.TrimSpace(r.Get("q")),
+		State: jobrows.State(r.Get("state")), Definition: r.Get("definition"), Search: strings.TrimSpace(r.Get("q")),
 		Show:  r.shower(),
 		Limit: pageSize, Cursor: r.Get("after"),
 	}
-	page, err := joblist.Read(r.Context(), r.h.fleet, q)
+	page, err := joblist.Read(r.Context(), r.h.fleet.Store().Sync(), q)
 	if err != nil {
 		return err
 	}
@@ -99,14 +101,14 @@ func (r *request) listJobs(w http.ResponseWriter) error {
 		}
 	}
 	l.Tabs = tabsOf(counts, q)
-	isWaiting := q.State == fleet.JobParked || q.State == fleet.JobRetrying // no such filter reaches the earlier jobs that have failed
+	isWaiting := q.State == jobrows.Parked || q.State == jobrows.Retrying // no such filter reaches the earlier jobs that have failed
 	l.CanRetryAll = q.Definition != "" && q.Search == "" && isWaiting && len(page.Rows) > 0
 	r.Title, r.Page, r.Body = "Jobs", "list", l
 	return r.show(w, http.StatusOK, "list.html")
 }
 
 func tabsOf(counts joblist.Counts, q joblist.Query) (tabs []tab) {
-	for _, state := range append([]fleet.JobState{""}, joblist.States...) {
+	for _, state := range append([]jobrows.State{""}, joblist.States...) {
 		t := tab{State: state, Count: counts[state], IsCurrent: state == q.State}
 		t.Link = link("view", "list", "state", state, "definition", q.Definition, "q", q.Search)
 		if state == "" {
@@ -141,8 +143,8 @@ func (r *request) lookBesideJobs(l *listOfJobs, text string, census joblist.Cens
 	return err
 }
 
-func mayBeRetried(state fleet.JobState) bool {
-	return state == fleet.JobParked || state == fleet.JobRetrying || state == fleet.JobFailed
+func mayBeRetried(state jobrows.State) bool {
+	return state == jobrows.Parked || state == jobrows.Retrying || state == jobrows.Failed
 }
 
 // CanRetry reports whether the row has a button for that.
@@ -182,7 +184,7 @@ func (it jobItem) Duration() string {
 		return timeline.Duration(it.FinishedAt.Sub(it.SentAt))
 	case it.BeganAt.IsZero():
 		return ""
-	case it.State == fleet.JobRunning:
+	case it.State == jobrows.Running:
 		return words.Short(time.Since(it.BeganAt))
 	}
 	return timeline.Duration(it.Took)

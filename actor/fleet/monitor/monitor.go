@@ -19,7 +19,7 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/actor/fleet/internal/ops/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/option"

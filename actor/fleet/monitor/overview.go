@@ -11,10 +11,11 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/actor/fleet/internal/ops/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/sql/jobtally"
 	"github.com/quorate/quorate/store"
 )
@@ -147,13 +148,13 @@ func (o *overview) sortOutJobs(census joblist.Census) {
 			continue
 		}
 		for _, state := range tabledStates {
-			row.Counts = append(row.Counts, oncall.JobCount{State: state, Count: counts[state]})
+			row.Counts = append(row.Counts, oncall.JobCount{State: state, Count: counts[jobrows.State(state)]})
 		}
 		o.Jobs = append(o.Jobs, row)
 	}
 	sum := census.Sum()
 	for _, state := range tabledStates {
-		o.Totals = append(o.Totals, tab{State: state, Count: sum[state], Link: link("view", "list", "state", state)})
+		o.Totals = append(o.Totals, tab{State: jobrows.State(state), Count: sum[jobrows.State(state)], Link: link("view", "list", "state", state)})
 	}
 	jobs := jobsAmong(o.Status)
 	for i, f := range o.Failing {
@@ -220,7 +221,7 @@ func (o *overview) sumUp(census joblist.Census) {
 	for _, s := range o.Status {
 		plus(&parked, s.Parked)
 		plus(&retrying, s.Retrying)
-		if withEarlierJobs := census[s.DefinitionID][fleet.JobFailed]; withEarlierJobs.N > s.Failed.N {
+		if withEarlierJobs := census[s.DefinitionID][jobrows.Failed]; withEarlierJobs.N > s.Failed.N {
 			s.Failed = withEarlierJobs
 		}
 		plus(&o.Failed, s.Failed)

@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
-	"github.com/quorate/quorate/actor/fleet/internal/ops/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/base/hidden"
@@ -171,7 +171,7 @@ func (r *request) planFor(job tick, a fleet.Action) (func(context.Context) error
 }
 
 func (r *request) planMendByKey(job tick) (func(context.Context) error, error) {
-	isKept, err := joblist.HasFailedJob(r.Context(), r.h.fleet, job.id, job.key)
+	isKept, err := selection.HasFailedJob(r.Context(), r.h.fleet, job.id, job.key)
 	if err != nil {
 		return nil, err
 	}

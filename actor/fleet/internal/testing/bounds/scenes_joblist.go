@@ -4,7 +4,7 @@ import (
 	"net/http"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/actor/fleet/internal/ops/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/store"
 )
 
@@ -41,8 +41,8 @@ func (w *world) playListOfJobs(f *fleet.Fleet, ui http.Handler) {
 		queries = append(queries, joblist.Query{State: state, MostRead: 600})
 	}
 	for _, q := range queries {
-		if q.Cursor = must(joblist.Read(w.ctx, f, q)).Next; q.Cursor != "" {
-			must(joblist.Read(w.ctx, f, q))
+		if q.Cursor = must(joblist.Read(w.ctx, f.Store().Sync(), q)).Next; q.Cursor != "" {
+			must(joblist.Read(w.ctx, f.Store().Sync(), q))
 		}
 	}
 }

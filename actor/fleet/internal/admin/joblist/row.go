@@ -6,21 +6,20 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
-	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
 // Row is a job or a run.
 type Row struct {
 	ID, Definition string
-	// JobInfo has no Result, and of the Input what may be shown, which need not be JSON. For a run, SentAt is when it began,
+	// Info has no Result, and of the Input what may be shown, which need not be JSON. For a run, SentAt is when it began,
 	// and the attempts are those of a step or turn that holds it up.
-	fleet.JobInfo
+	Info[jobrows.State]
 	// IsRun tells that it is a workflow's run that has begun. Until then one cannot be told from a job.
 	IsRun bool
 	// Step is where a run stands, if that is known.
@@ -37,15 +36,15 @@ type Row struct {
 func (row *Row) IsEarlier() bool { return row.Seq == 0 && row.CreatedAt.IsZero() }
 
 // rowOf returns false for an execution that is neither a job nor a run. The Input is still to be shown.
-func rowOf(f *fleet.Fleet, it *tables.JobRow) (Row, bool) {
+func rowOf(it *tables.JobRow) (Row, bool) {
 	if start := it.Start; start != nil {
-		info := hidden.Of(f).JobInfo(nil, start)
-		row := Row{ID: start.ExecutionID, Definition: start.DefinitionID, JobInfo: info, Seq: start.Seq, At: info.SentAt}
+		info := InfoOf[jobrows.State](nil, start)
+		row := Row{ID: start.ExecutionID, Definition: start.DefinitionID, Info: info, Seq: start.Seq, At: info.SentAt}
 		row.NoteAttempt(start)
 		return row, true
 	}
 	x := it.Execution
-	row := Row{ID: x.ID, Definition: x.DefinitionID, JobInfo: hidden.Of(f).JobInfo(x, nil), IsRun: record.IsRun(x), CreatedAt: x.CreatedAt, At: it.MovedAt}
+	row := Row{ID: x.ID, Definition: x.DefinitionID, Info: InfoOf[jobrows.State](x, nil), IsRun: record.IsRun(x), CreatedAt: x.CreatedAt, At: it.MovedAt}
 	row.Result = nil
 	if it.Unreadable {
 		row.Error = "Its stored state cannot be read."
@@ -58,7 +57,7 @@ func rowOf(f *fleet.Fleet, it *tables.JobRow) (Row, bool) {
 
 // NoteAttempt gives a job that runs the beginning and the process of its attempt, if an event tells them.
 func (row *Row) NoteAttempt(e *store.InboxEntry) {
-	if _, note := inboxrow.SplitNote(e.Error); row.State == fleet.JobRunning && inboxrow.SaysRunning(note, time.Now()) {
+	if _, note := inboxrow.SplitNote(e.Error); row.State == jobrows.Running && inboxrow.SaysRunning(note, time.Now()) {
 		attempt := inboxrow.AttemptOf(note)
 		row.BeganAt, row.Process = attempt.Since, attempt.Host+":"+strconv.Itoa(attempt.PID)
 	}
@@ -71,13 +70,13 @@ func (row *Row) describeRun(x *store.Execution, firstEntry string) {
 	switch {
 	case x.Status.Finished():
 	case record.PhaseOf(x) == record.Halted:
-		row.State = fleet.JobParked
+		row.State = jobrows.Parked
 	case x.Status == store.StatusSuspended:
 		row.State = Suspended
 	case row.Step.State == record.StepRetrying:
-		row.State = fleet.JobRetrying
+		row.State = jobrows.Retrying
 	default:
-		row.State = fleet.JobRunning
+		row.State = jobrows.Running
 	}
 }
 

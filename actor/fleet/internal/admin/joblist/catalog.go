@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
@@ -64,9 +64,9 @@ func (c catalog) has(definition string) bool {
 }
 
 // Counts are numbers of jobs and runs by state.
-type Counts map[fleet.JobState]store.Count
+type Counts map[jobrows.State]store.Count
 
-func (c Counts) add(state fleet.JobState, n store.Count) {
+func (c Counts) add(state jobrows.State, n store.Count) {
 	c[state] = store.Count{N: c[state].N + n.N, More: c[state].More || n.More}
 }
 
@@ -94,11 +94,11 @@ func (c Census) Sum() Counts {
 }
 
 // Count counts the rows of one definition, or of all if that is "". For each definition and state it stops at about a thousand.
-func Count(ctx context.Context, f *fleet.Fleet, definition string) (Census, error) {
+func Count(ctx context.Context, s *store.Store, definition string) (Census, error) {
 	if err := (Query{Definition: definition}).check(); err != nil {
 		return nil, err
 	}
-	census, err := count(ctx, tables.Jobs{Store: f.Store().Sync()}, definition)
+	census, err := count(ctx, tables.Jobs{Store: s}, definition)
 	if err != nil {
 		return nil, fmt.Errorf("count jobs: %w", err)
 	}
@@ -126,11 +126,11 @@ func count(ctx context.Context, t tables.Jobs, definition string) (Census, error
 	for name, byState := range counted {
 		counts := make(Counts)
 		for state, n := range byState {
-			counts[fleet.JobState(state)] = store.Count(n)
+			counts[state] = store.Count(n)
 		}
 		if n := retrying[name]; n > 0 {
-			counts.add(fleet.JobRetrying, store.Count{N: n, More: more})
-			counts.add(fleet.JobRunning, store.Count{N: -min(n, counts[fleet.JobRunning].N)})
+			counts.add(jobrows.Retrying, store.Count{N: n, More: more})
+			counts.add(jobrows.Running, store.Count{N: -min(n, counts[jobrows.Running].N)})
 		}
 		census[name] = counts
 	}

@@ -101,7 +101,7 @@ func (r *reader) judge(s *stream, it *tables.JobRow, turns []jobrows.FailedTurn)
 	if it == nil {
 		return
 	}
-	row, isListed := rowOf(r.fleet, it)
+	row, isListed := rowOf(it)
 	row.noteFailedTurn(turns)
 	s.backTo = cmp.Or(row.At, s.backTo)
 	if isListed && r.catalog.has(row.Definition) && r.filter.keeps(&row, it.Labels) {

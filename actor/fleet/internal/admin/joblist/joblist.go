@@ -15,17 +15,17 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
 // Suspended is the state of a run that an operator holds. A job at a suspended id is queued.
-const Suspended = fleet.JobState(tables.Suspended)
+const Suspended = tables.Suspended
 
 // States are all that a row can have, in the order of a job's life.
-var States = []fleet.JobState{
-	fleet.JobScheduled, fleet.JobQueued, fleet.JobRunning, fleet.JobRetrying, fleet.JobParked, Suspended, fleet.JobDone, fleet.JobFailed, fleet.JobCancelled,
+var States = []jobrows.State{
+	jobrows.Scheduled, jobrows.Queued, jobrows.Running, jobrows.Retrying, jobrows.Parked, Suspended, jobrows.Done, jobrows.Failed, jobrows.Cancelled,
 }
 
 const (
@@ -39,7 +39,7 @@ const (
 
 // Query selects rows. Each field that is set narrows the list.
 type Query struct {
-	State      fleet.JobState
+	State      jobrows.State
 	Definition string
 	// Prefix begins the id.
 	Prefix string
@@ -74,7 +74,7 @@ type Page struct {
 }
 
 // Read returns a page. The error matches [store.ErrInvalid] if the query cannot be used.
-func Read(ctx context.Context, f *fleet.Fleet, q Query) (Page, error) {
+func Read(ctx context.Context, s *store.Store, q Query) (Page, error) {
 	if err := q.check(); err != nil {
 		return Page{}, err
 	}
@@ -82,7 +82,7 @@ func Read(ctx context.Context, f *fleet.Fleet, q Query) (Page, error) {
 	if err != nil {
 		return Page{}, err
 	}
-	r := &reader{fleet: f, table: tables.Jobs{Store: f.Store().Sync()}, filter: newFilter(q)}
+	r := &reader{table: tables.Jobs{Store: s}, filter: newFilter(q)}
 	page, err := r.page(ctx, at)
 	if err != nil {
 		return Page{}, fmt.Errorf("list jobs: %w", err)

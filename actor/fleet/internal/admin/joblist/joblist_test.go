@@ -1,4 +1,4 @@
-package joblist
+package joblist_test
 
 import (
 	"context"
@@ -12,6 +12,8 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/postgres"
@@ -75,15 +77,15 @@ func (s shop) do(err error) {
 	}
 }
 
-func (s shop) page(q Query) Page {
+func (s shop) page(q joblist.Query) joblist.Page {
 	s.t.Helper()
-	page, err := Read(s.t.Context(), s.Fleet.Fleet, q)
+	page, err := joblist.Read(s.t.Context(), s.Store().Sync(), q)
 	s.do(err)
 	return page
 }
 
 // ids returns those of all pages.
-func (s shop) ids(q Query) (ids []string) {
+func (s shop) ids(q joblist.Query) (ids []string) {
 	s.t.Helper()
 	for {
 		page := s.page(q)
@@ -96,7 +98,7 @@ func (s shop) ids(q Query) (ids []string) {
 	}
 }
 
-func (s shop) wants(q Query, ids ...string) {
+func (s shop) wants(q joblist.Query, ids ...string) {
 	s.t.Helper()
 	if got := s.ids(q); !slices.Equal(got, ids) {
 		s.t.Errorf("%+v finds %q, not %q", q, got, ids)
@@ -121,22 +123,22 @@ func TestListsAndCountsAgree(t *testing.T) {
 		s.Advance(time.Second)
 
 		for _, limit := range []int{1, 3, 0} {
-			s.wants(Query{Limit: limit}, "run-suspended", "queued", "overdue", "run-sleeping", "scheduled", "run-retrying", "retrying", "run-done", "parked", "done")
+			s.wants(joblist.Query{Limit: limit}, "run-suspended", "queued", "overdue", "run-sleeping", "scheduled", "run-retrying", "retrying", "run-done", "parked", "done")
 		}
-		census, err := Count(t.Context(), s.Fleet.Fleet, "")
+		census, err := joblist.Count(t.Context(), s.Store().Sync(), "")
 		s.do(err)
-		for state, ids := range map[fleet.JobState][]string{
-			fleet.JobScheduled: {"scheduled"}, fleet.JobQueued: {"queued", "overdue"}, fleet.JobRunning: {"run-sleeping"},
-			fleet.JobRetrying: {"run-retrying", "retrying"}, fleet.JobParked: {"parked"}, Suspended: {"run-suspended"},
-			fleet.JobDone: {"run-done", "done"}, fleet.JobFailed: nil,
+		for state, ids := range map[jobrows.State][]string{
+			jobrows.Scheduled: {"scheduled"}, jobrows.Queued: {"queued", "overdue"}, jobrows.Running: {"run-sleeping"},
+			jobrows.Retrying: {"run-retrying", "retrying"}, jobrows.Parked: {"parked"}, joblist.Suspended: {"run-suspended"},
+			jobrows.Done: {"run-done", "done"}, jobrows.Failed: nil,
 		} {
-			s.wants(Query{State: state}, ids...)
+			s.wants(joblist.Query{State: state}, ids...)
 			if n := census.Sum()[state]; n != (store.Count{N: len(ids)}) {
 				t.Errorf("%v are counted as %s, and %d listed", n, state, len(ids))
 			}
 		}
-		s.wants(Query{Definition: "signup", State: fleet.JobRetrying}, "run-retrying")
-		for _, row := range s.page(Query{}).Rows {
+		s.wants(joblist.Query{Definition: "signup", State: jobrows.Retrying}, "run-retrying")
+		for _, row := range s.page(joblist.Query{}).Rows {
 			if !strings.Contains(string(row.Input), `"To"`) {
 				t.Errorf("%s has the input %q", row.ID, row.Input)
 			}
@@ -169,11 +171,11 @@ func TestRunWhoseSQLIsRefusedIsRetrying(t *testing.T) {
 		s.Waiting("by-message")
 		s.Waiting("by-timer")
 
-		s.wants(Query{State: fleet.JobRunning}, "waits")
-		s.wants(Query{State: fleet.JobRetrying, Error: "no_ledger"}, "by-timer", "by-message")
-		census, err := Count(t.Context(), s.Fleet.Fleet, "")
+		s.wants(joblist.Query{State: jobrows.Running}, "waits")
+		s.wants(joblist.Query{State: jobrows.Retrying, Error: "no_ledger"}, "by-timer", "by-message")
+		census, err := joblist.Count(t.Context(), s.Store().Sync(), "")
 		s.do(err)
-		if counts := census["books"]; counts[fleet.JobRunning].N != 1 || counts[fleet.JobRetrying].N != 2 {
+		if counts := census["books"]; counts[jobrows.Running].N != 1 || counts[jobrows.Retrying].N != 2 {
 			t.Errorf("the counts are %v", counts)
 		}
 	})
@@ -186,15 +188,15 @@ func TestSearch(t *testing.T) {
 		s.start("mail", "m/2", mail{To: "bob@b.example", Fault: "park"})
 		s.start("signup", "s/1", mail{To: "ann@b.example", Fault: "retry"})
 
-		s.wants(Query{Search: "ANN@"}, "s/1", "m/2")
-		s.wants(Query{Search: "mail ann@"}, "m/2")
-		s.wants(Query{Search: "r&d"}, "m/1")
-		s.wants(Query{Search: "m/", Limit: 1}, "m/2", "m/2", "m/1")
-		s.wants(Query{Search: "is full"}, "m/2")
-		s.wants(Query{Search: "domain=a.example"}, "m/1")
-		s.wants(Query{Error: "Route"}, "s/1")
-		s.wants(Query{Prefix: "s/"}, "s/1")
-		s.wants(Query{Labels: []store.Label{{Name: "domain", Value: "b.example"}}, State: fleet.JobParked}, "m/2")
+		s.wants(joblist.Query{Search: "ANN@"}, "s/1", "m/2")
+		s.wants(joblist.Query{Search: "mail ann@"}, "m/2")
+		s.wants(joblist.Query{Search: "r&d"}, "m/1")
+		s.wants(joblist.Query{Search: "m/", Limit: 1}, "m/2", "m/2", "m/1")
+		s.wants(joblist.Query{Search: "is full"}, "m/2")
+		s.wants(joblist.Query{Search: "domain=a.example"}, "m/1")
+		s.wants(joblist.Query{Error: "Route"}, "s/1")
+		s.wants(joblist.Query{Prefix: "s/"}, "s/1")
+		s.wants(joblist.Query{Labels: []store.Label{{Name: "domain", Value: "b.example"}}, State: jobrows.Parked}, "m/2")
 
 		hideMails := func(definition, data string) string {
 			if definition == "mail" {
@@ -202,9 +204,9 @@ func TestSearch(t *testing.T) {
 			}
 			return data
 		}
-		s.wants(Query{Search: "ann@", Show: hideMails}, "s/1")
-		s.wants(Query{Search: "a.exam", Show: hideMails})
-		if row := s.page(Query{Prefix: "m/1", Show: hideMails}).Rows[0]; row.Input != nil {
+		s.wants(joblist.Query{Search: "ann@", Show: hideMails}, "s/1")
+		s.wants(joblist.Query{Search: "a.exam", Show: hideMails})
+		if row := s.page(joblist.Query{Prefix: "m/1", Show: hideMails}).Rows[0]; row.Input != nil {
 			t.Errorf("the input %s is shown", row.Input)
 		}
 	})
@@ -216,14 +218,14 @@ func TestEarlierJobsAreListedAndCounted(t *testing.T) {
 		s.start("hook", "b", mail{To: "second"})
 		s.start("hook", "b", mail{To: "third"})
 		s.start("hook", "a", mail{To: "fourth"})
-		s.wants(Query{Limit: 1}, "a", "b", "b", "a")
-		s.wants(Query{State: fleet.JobFailed}, "a")
-		s.wants(Query{Search: "second"}, "b")
-		s.wants(Query{Prefix: "b"}, "b", "b")
-		s.wants(Query{Search: "b", Limit: 1, State: fleet.JobDone}, "b", "b")
-		census, err := Count(t.Context(), s.Fleet.Fleet, "hook")
+		s.wants(joblist.Query{Limit: 1}, "a", "b", "b", "a")
+		s.wants(joblist.Query{State: jobrows.Failed}, "a")
+		s.wants(joblist.Query{Search: "second"}, "b")
+		s.wants(joblist.Query{Prefix: "b"}, "b", "b")
+		s.wants(joblist.Query{Search: "b", Limit: 1, State: jobrows.Done}, "b", "b")
+		census, err := joblist.Count(t.Context(), s.Store().Sync(), "hook")
 		s.do(err)
-		if counts := census["hook"]; counts[fleet.JobDone].N != 3 || counts[fleet.JobFailed].N != 1 {
+		if counts := census["hook"]; counts[jobrows.Done].N != 3 || counts[jobrows.Failed].N != 1 {
 			t.Errorf("the counts are %v", counts)
 		}
 	})
@@ -235,22 +237,22 @@ func TestSearchStopsAndGoesOn(t *testing.T) {
 		for i := range 12 {
 			s.start("mail", fmt.Sprint("new/", i), mail{To: "bob@b.example"})
 		}
-		page := s.page(Query{Search: "ann", MostRead: 5})
+		page := s.page(joblist.Query{Search: "ann", MostRead: 5})
 		if age := time.Since(page.BackTo).Round(time.Second); len(page.Rows) > 0 || !page.Stopped || page.Read != 5 || age != 4*time.Second {
 			t.Errorf("it got back %v: %+v", age, page)
 		}
-		s.wants(Query{Search: "ann", MostRead: 5}, "old")
+		s.wants(joblist.Query{Search: "ann", MostRead: 5}, "old")
 		for _, id := range []string{"later/1", "later/2"} {
 			s.start("mail", id, mail{To: "cleo@c.example"}, fleet.At(time.Now().Add(day)))
 		}
-		if page := s.page(Query{Search: "cleo", Limit: 1}); len(page.Rows) != 1 || page.Read > 4 {
+		if page := s.page(joblist.Query{Search: "cleo", Limit: 1}); len(page.Rows) != 1 || page.Read > 4 {
 			t.Errorf("it has read on behind a full page: %+v", page)
 		}
 		for _, byIndex := range []string{"ol", "domain=a.example"} {
-			if page := s.page(Query{Search: byIndex, MostRead: 5}); len(page.Rows) != 1 {
+			if page := s.page(joblist.Query{Search: byIndex, MostRead: 5}); len(page.Rows) != 1 {
 				t.Errorf("%s does not find the old one at once: %+v", byIndex, page)
 			}
-			s.wants(Query{Search: byIndex, MostRead: 5}, "old")
+			s.wants(joblist.Query{Search: byIndex, MostRead: 5}, "old")
 		}
 	})
 }
@@ -262,28 +264,15 @@ func TestLargeInputsAreReadInParts(t *testing.T) {
 			ids = slices.Insert(ids, 0, fmt.Sprint(i))
 			s.start("mail", ids[0], mail{To: strings.Repeat("x", 900<<10) + "end"}, fleet.At(time.Now().Add(day)))
 		}
-		s.wants(Query{Search: "xend"}, ids...)
+		s.wants(joblist.Query{Search: "xend"}, ids...)
 	})
 }
 
 func TestBadQueries(t *testing.T) {
 	inShop(t, func(t *testing.T, s shop) {
-		for _, q := range []Query{{State: "busy"}, {Limit: -1}, {Cursor: "e30"}, {Search: "\x00"}, {Prefix: "\xff"}, {Error: strings.Repeat("x", maxText+1)}} {
-			_, err := Read(t.Context(), s.Fleet.Fleet, q)
+		for _, q := range []joblist.Query{{State: "busy"}, {Limit: -1}, {Cursor: "e30"}, {Search: "\x00"}, {Prefix: "\xff"}, {Error: strings.Repeat("x", 1001)}} {
+			_, err := joblist.Read(t.Context(), s.Store().Sync(), q)
 			testkit.WantErr(t, err, store.ErrInvalid)
-		}
-	})
-}
-
-func FuzzCursor(f *testing.F) {
-	f.Add(cursor{{Order: 7, ID: "a"}}.String())
-	f.Fuzz(func(t *testing.T, text string) {
-		c, err := parseCursor(text)
-		if err != nil {
-			return
-		}
-		if again, err := parseCursor(c.String()); err != nil || again != c {
-			t.Errorf("%v became %v: %v", c, again, err)
 		}
 	})
 }

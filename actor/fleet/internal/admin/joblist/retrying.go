@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
@@ -100,7 +99,7 @@ func (row *Row) noteFailedTurn(turns []jobrows.FailedTurn) {
 		return
 	}
 	turn := turns[i]
-	row.State, row.Error = fleet.JobRetrying, turn.Error
+	row.State, row.Error = jobrows.Retrying, turn.Error
 	row.Attempts, row.AttemptsLeft = turn.Failed, turn.Left
 	row.Step = record.Position{} // it has gone on from the step that is stored
 }

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
@@ -18,7 +17,6 @@ const mostFound = 1000
 
 // reader reads one page.
 type reader struct {
-	fleet   *fleet.Fleet
 	table   tables.Jobs
 	filter  filter
 	catalog catalog
@@ -170,7 +168,7 @@ func (r *reader) findByIndex(ctx context.Context) (all tables.JobKeys, isAll boo
 
 func (r *reader) openEarlierJobs(s *stream) {
 	for _, ended := range r.catalog.ended {
-		if state := jobrows.State(r.filter.State); state == "" || slices.Contains(ended.States(), state) {
+		if state := r.filter.State; state == "" || slices.Contains(ended.States(), state) {
 			s.addRange(ended.Range())
 		}
 	}
@@ -178,7 +176,7 @@ func (r *reader) openEarlierJobs(s *stream) {
 
 // openStarts gives a stream the parts of the inbox that have the state.
 func (r *reader) openStarts(ctx context.Context, s *stream) error {
-	state := jobrows.State(r.filter.State)
+	state := r.filter.State
 	needsAll := state == ""
 	if state == jobrows.Queued {
 		// The index by definition has those that have fallen due among all that are scheduled.
@@ -204,7 +202,7 @@ func (r *reader) openStarts(ctx context.Context, s *stream) error {
 
 // openExecutions gives a stream the shelves that have the state.
 func (r *reader) openExecutions(ctx context.Context, s *stream) error {
-	state := jobrows.State(r.filter.State)
+	state := r.filter.State
 	if state == jobrows.Retrying {
 		// Such runs lie among all that wait. Unless they are many, they were all found.
 		retrying, more, err := r.catalog.retryingRuns(ctx, r.table.Store)

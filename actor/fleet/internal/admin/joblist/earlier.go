@@ -1,0 +1,40 @@
+package joblist
+
+import (
+	"context"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
+)
+
+// This file has what the CLI and the web UI ask about the earlier jobs of ids.
+
+// DefinitionOfEarlier returns that of the latest job which has ended at an id and is still kept, or "".
+func DefinitionOfEarlier(ctx context.Context, s *store.Store, id string) (string, error) {
+	jobs, _, err := tables.History{Store: s}.From(ctx, id, tables.LastJob, 1)
+	if len(jobs) == 0 {
+		return "", err
+	}
+	return jobs[0].Definition, nil
+}
+
+// HasEarlierFailures reports whether a definition has a failed job that a later one has followed at its id. "" stands for any.
+func HasEarlierFailures(ctx context.Context, s *store.Store, definition string) (bool, error) {
+	t := tables.Jobs{Store: s}
+	names, err := t.DefinitionsWithEarlierJobs(ctx)
+	var failed []tables.RangeBelow
+	for _, name := range names {
+		for _, ended := range tables.EndedOf(name) {
+			if (definition == "" || name == definition) && slices.Contains(ended.States(), jobrows.Failed) {
+				failed = append(failed, tables.RangeBelow{Range: ended.Range(), Below: tables.FirstJobKey})
+			}
+		}
+	}
+	if err != nil || len(failed) == 0 {
+		return false, err
+	}
+	keys, err := t.Keys(ctx, failed, 1)
+	return len(slices.Concat(keys...)) > 0, err
+}

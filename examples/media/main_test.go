@@ -3,10 +3,10 @@ package main
 import (
 	"context"
 	"errors"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -42,7 +42,7 @@ type studio struct {
 	customer
 
 	mu            sync.Mutex
-	begun         []string
+	begun         map[string][]time.Time // by video
 	running, most int
 }
 
@@ -57,6 +57,7 @@ func (d direct) RoundTrip(r *http.Request) (*http.Response, error) {
 
 func newStudio(t *testing.T, f *fleettest.Fleet) *studio {
 	s := &studio{customer: customer{&http.Client{Transport: direct{newAPI(f.Fleet, t.TempDir())}}, ""}}
+	s.begun = make(map[string][]time.Time)
 	define(f.Fleet, s.encode)
 	f.Wait()
 	return s
@@ -65,7 +66,7 @@ func newStudio(t *testing.T, f *fleettest.Fleet) *studio {
 func (s *studio) encode(ctx context.Context, r Rendition) (string, error) {
 	name := string(must(os.ReadFile(r.File)))
 	s.mu.Lock()
-	s.begun = append(s.begun, name)
+	s.begun[name] = append(s.begun[name], time.Now())
 	s.running++
 	s.most = max(s.most, s.running)
 	s.mu.Unlock()
@@ -86,10 +87,10 @@ func (s *studio) encode(ctx context.Context, r Rendition) (string, error) {
 	}
 }
 
-func (s *studio) seen() (begun []string, running, most int) {
+func (s *studio) seen() (begun map[string][]time.Time, running, most int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return slices.Clone(s.begun), s.running, s.most
+	return maps.Clone(s.begun), s.running, s.most
 }
 
 func TestPayingCustomerGoesFirstAndTwoRunAtOnce(t *testing.T) {
@@ -107,8 +108,12 @@ func TestPayingCustomerGoesFirstAndTwoRunAtOnce(t *testing.T) {
 		}
 		f.AdvanceExactly(7 * encodingTime)
 		begun, _, most := s.seen()
-		if len(begun) != 15 || !slices.Equal(begun[2:5], []string{"paid", "paid", "paid"}) || most != 2 {
-			t.Errorf("at most %d ran at once, in the order %v", most, begun)
+		if len(begun["free"]) != 12 || len(begun["paid"]) != 3 || most != 2 {
+			t.Fatalf("at most %d ran at once, and they began at %v", most, begun)
+		}
+		// Both workers come free at the same instant, and their goroutines run in any order. So this compares times.
+		if nextFree, lastPaid := begun["free"][2], begun["paid"][2]; nextFree.Before(lastPaid) {
+			t.Errorf("a free rendition began at %v, and a paid one waited until %v", nextFree, lastPaid)
 		}
 	})
 }
@@ -128,7 +133,7 @@ func TestCancelTakesSecondsWhetherAVideoRunsOrWaits(t *testing.T) {
 				t.Errorf("the video is %s", got)
 			}
 		}
-		if begun, running, _ := s.seen(); running > 0 || slices.Contains(begun, "waiting") {
+		if begun, running, _ := s.seen(); running > 0 || len(begun["waiting"]) > 0 {
 			t.Errorf("%d still run of %v", running, begun)
 		}
 	})

@@ -25,6 +25,11 @@
 // stops the clock: give your definitions a fake in place of a client, or see [RunOn] for PostgreSQL. A test that stands still
 // for 30 s of real time ends in a panic that shows such goroutines.
 //
+// # What may vary
+//
+// Handlers that begin at the same instant are goroutines, and run in any order. So does the work that they send. Backoffs
+// and generated ids are random, as in production. To test an order, compare the times at which handlers begin.
+//
 // # Failures
 //
 // A handler that fails or panics runs again later, as in production. If its event is still

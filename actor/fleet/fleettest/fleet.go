@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"math"
 	"os"
 	"testing"
 	"testing/synctest"
@@ -165,7 +166,7 @@ func (f *Fleet) Send(definition, id, kind string, data any, opts ...fleet.SendOp
 	f.Wait()
 }
 
-// patience is how long an event may be due, in fake time.
+// patience is how long a handler may take, in fake time.
 const patience = time.Minute
 
 // settling is ample for all to start that no rate limit holds back.
@@ -177,9 +178,23 @@ const settling = 20 * time.Millisecond
 // embedded fleet, which does not wait.
 func (f *Fleet) Wait() {
 	f.t.Helper()
-	began := time.Now()
-	if busy := f.waitPatiently(); busy != nil {
-		f.t.Fatalf("fleettest: a handler or publisher does not return: %s was due %s ago\n\n%s", describe(busy), time.Since(began).Round(time.Second), f.handling(busy))
+	// A backlog may take any time, as long as it shrinks and each of its handlers returns.
+	for before := math.MaxInt; ; {
+		busy := f.waitPatiently()
+		if busy == nil {
+			return
+		}
+		running := f.handling(busy)
+		backlog := f.backlog()
+		for _, e := range backlog {
+			if took := runningFor(&e); took > patience {
+				f.t.Fatalf("fleettest: a handler or publisher does not return: it began with %s %s ago\n\n%s", describe(&e), took.Round(time.Second), running)
+			}
+		}
+		if len(backlog) >= before {
+			f.neverIdle(busy)
+		}
+		before = len(backlog)
 	}
 }
 
@@ -194,13 +209,17 @@ func (f *Fleet) waitPatiently() (busy *store.InboxEntry) {
 		if nothingDue || time.Since(began) >= settling && f.throttled(next) {
 			return nil
 		}
-		if since := due(next); time.Since(began) > patience && !since.IsZero() && time.Since(since) < patience {
-			f.t.Fatalf("fleettest: there is always something to do, so the fleet is never idle; now it is %s", describe(next))
-		} else if time.Since(began) > patience {
+		if time.Since(began) > patience {
 			return next
 		}
 		time.Sleep(max(time.Millisecond, time.Since(began)/20))
 	}
+}
+
+// neverIdle ends the test because the fleet keeps making work for itself.
+func (f *Fleet) neverIdle(next *store.InboxEntry) {
+	f.t.Helper()
+	f.t.Fatalf("fleettest: there is always something to do, so the fleet is never idle; now it is %s", describe(next))
 }
 
 // handling returns the stacks of the handlers that run. If there are none, it ends the test,
@@ -232,6 +251,9 @@ func (f *Fleet) Advance(d time.Duration) {
 	f.t.Helper()
 	f.AdvanceExactly(d)
 	if busy := f.waitPatiently(); busy != nil {
+		if time.Since(due(busy)) < patience {
+			f.neverIdle(busy)
+		}
 		f.handling(busy)
 		f.t.Logf("fleettest: Advance has waited a minute more for %s, which is still being handled; AdvanceExactly does not wait", describe(busy))
 	}

@@ -322,3 +322,30 @@ func TestAdvanceWhileAJobSleeps(t *testing.T) {
 		})
 	}
 }
+
+func TestWaitTimesEachHandlerAndNotTheBacklog(t *testing.T) {
+	const jobs = 10
+	for name, scarce := range map[string]fleet.Option{
+		"overlapping at a rate": fleet.WithLimit(fleet.Limit{Rate: 1, Per: 14 * time.Second}),
+		"one worker":            fleet.WithConcurrency(1),
+	} {
+		t.Run(name, func(t *testing.T) {
+			fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+				var done atomic.Int64
+				job := fleet.Job(f.Fleet, "mail", func(context.Context, int) (int64, error) {
+					time.Sleep(15 * time.Second)
+					return done.Add(1), nil
+				}, scarce)
+				for i := range jobs {
+					if _, err := job.Enqueue(t.Context(), i).Await(t.Context()); err != nil {
+						t.Fatal(err)
+					}
+				}
+				f.Wait()
+				if got := done.Load(); got != jobs {
+					t.Errorf("%d jobs are done, want %d", got, jobs)
+				}
+			})
+		})
+	}
+}

@@ -132,6 +132,21 @@ func due(e *store.InboxEntry) time.Time {
 	return e.At
 }
 
+// backlog returns the events that are due, with those that are being handled.
+func (f *Fleet) backlog() []store.InboxEntry {
+	f.t.Helper()
+	return slices.DeleteFunc(f.inbox(f.t.Context()), func(e store.InboxEntry) bool { return e.Parked || due(&e).After(time.Now()) })
+}
+
+// runningFor returns how long the handler of an event has run. It is 0 until its row says so, which takes a second.
+func runningFor(e *store.InboxEntry) time.Duration {
+	_, note := inboxrow.SplitNote(e.Error)
+	if note == "" {
+		return 0
+	}
+	return time.Since(inboxrow.AttemptOf(note).Since)
+}
+
 // next returns the event that can be handled first, or nil if none can without the test's
 // doing.
 func (f *Fleet) next() (next *store.InboxEntry) {
@@ -152,8 +167,8 @@ func (f *Fleet) next() (next *store.InboxEntry) {
 		if passedUntried && e.Error != "" && note == "" {
 			f.nobody(e)
 		}
-		mayRun := due(e).After(now) || !f.onHold(e)
-		if mayRun && (next == nil || due(e).Before(due(next))) {
+		isEarlier := next == nil || due(e).Before(due(next))
+		if isEarlier && (due(e).After(now) || !f.onHold(e)) {
 			next = e
 		}
 	}

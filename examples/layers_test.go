@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -11,52 +12,77 @@ import (
 	"testing"
 )
 
-// layers has the folders of each internal tree. A package may import its own folder, and those before it.
-var layers = map[string][]string{
-	"internal/":             {"base", "json", "sql", "testing"},
-	"actor/fleet/internal/": {"format", "tables", "report", "sched", "rules", "data", "process", "effects", "admin", "executor", "erasure", "worker", "ops", "testing"},
+const fleetInternal = "actor/fleet/internal/"
+
+// layers are the folders of the picture in DESIGN.md, from the ground up. A package belongs to the longest one that holds
+// it, and may import that one and those before it.
+var layers = []string{
+	"store/engine",
+	"internal/base", "internal/json", "internal/sql",
+	"batcher",
+	"store",
+	"actor",
+	fleetInternal + "format",
+	fleetInternal + "tables",
+	fleetInternal + "report",
+	fleetInternal + "sched",
+	fleetInternal + "rules",
+	fleetInternal + "data",
+	fleetInternal + "process",
+	fleetInternal + "effects",
+	fleetInternal + "admin",
+	fleetInternal + "executor",
+	fleetInternal + "erasure",
+	fleetInternal + "worker",
+	"actor/fleet",
+	fleetInternal + "ops",
+	"actor/telemetry", "actor/fleet/monitor", "actor/fleet/cli",
+	"client",
+	"bench", "examples",
 }
 
-// belowTheStore are the layers that package store imports. Of the public packages they know only store/engine.
-var belowTheStore = []string{"internal/base/", "internal/json/", "internal/sql/"}
+// testSupport may import anything.
+var testSupport = []string{"internal/testing", fleetInternal + "testing", "store/storetest"}
 
 func TestImportsRunOneWay(t *testing.T) {
 	checked := 0
 	for name, source := range repository(t, ".go") {
-		tree, layer := layerOf(name)
-		if tree == "" || strings.HasSuffix(name, "_test.go") {
+		if strings.HasSuffix(name, "_test.go") || isWithin(name, testSupport...) || name == "doc.go" {
 			continue
 		}
+		layer := layerOf(name)
 		if layer < 0 {
-			t.Errorf("%s is in none of the folders %v", name, layers[tree])
+			t.Errorf("%s is in no layer", name)
 			continue
 		}
-		isBelowStore := slices.ContainsFunc(belowTheStore, func(folder string) bool { return strings.HasPrefix(name, folder) })
+		isShipped := !isWithin(name, "bench", "examples")
 		for _, imported := range ownImports(t, name, source) {
 			checked++
-			otherTree, otherLayer := layerOf(imported)
-			if otherTree == tree && otherLayer > layer {
+			if layerOf(imported) > layer {
 				t.Errorf("%s imports %s, which is of a higher layer", name, imported)
 			}
-			if isBelowStore && otherTree != tree && imported != "store/engine" {
-				t.Errorf("%s imports %s, although package store builds on it", name, imported)
+			if isShipped && isWithin(imported, testSupport...) {
+				t.Errorf("%s imports %s, which is for tests", name, imported)
 			}
 		}
 	}
-	if checked < 100 {
+	if checked < 1000 {
 		t.Errorf("found only %d imports", checked)
 	}
 }
 
-// layerOf returns the internal tree of a path, or "", and the index of its folder there, or -1.
-func layerOf(path string) (tree string, layer int) {
-	for tree, folders := range layers {
-		if rest, found := strings.CutPrefix(path, tree); found {
-			folder, _, _ := strings.Cut(rest, "/")
-			return tree, slices.Index(folders, folder)
+func isWithin(name string, folders ...string) bool {
+	return slices.ContainsFunc(folders, func(folder string) bool { return strings.HasPrefix(name+"/", folder+"/") })
+}
+
+// layerOf returns the index of a file's or package's layer, or -1. A folder in the fleet's internal needs a layer of its own.
+func layerOf(name string) int {
+	for ; name != "." && name+"/" != fleetInternal; name = path.Dir(name) {
+		if i := slices.Index(layers, name); i >= 0 {
+			return i
 		}
 	}
-	return "", -1
+	return -1
 }
 
 // ownImports returns the packages of this module that a file imports.

@@ -18,7 +18,8 @@ type Till struct{ Sum int }
 func DefineTill(f *fleet.Fleet, opts ...fleet.Option) (*fleet.Definition[Till], *fleet.Method[int, int]) {
 	d := fleet.Define[Till](f, "till", opts...)
 	return d, fleet.OnCall(d, "add", func(_ context.Context, s *fleet.Step[Till], n int) (int, error) {
-		switch s.State.Sum += n; {
+		s.State.Sum += n
+		switch {
 		case s.State.Sum < 0:
 			s.After("never", time.Hour)
 			return 0, fmt.Errorf("add: %w", fleet.Reject("overdrawn", "too little"))

@@ -106,19 +106,37 @@ func (u *newcomer) fromZip() {
 	write(u.t, dir, version+".zip", archive.String())
 }
 
+// besideClone moves the user to an empty folder beside a copy of this source tree.
+func (u *newcomer) besideClone() {
+	for name, text := range repository(u.t, "") {
+		write(u.t, filepath.Join(u.dir, "quorate"), name, text)
+	}
+	u.dir = filepath.Join(u.dir, "shop")
+	must(u.t, os.Mkdir(u.dir, 0o755))
+}
+
 func TestInstallAsTheReadmeSays(t *testing.T) {
-	for name, publish := range map[string]func(*newcomer){"git": (*newcomer).fromGit, "zip": (*newcomer).fromZip} {
+	blocks := make(map[string][]string) // by language
+	for _, block := range fenced.FindAllStringSubmatch(repository(t, "README.md")["README.md"], -1) {
+		blocks[block[1]] = append(blocks[block[1]], block[2])
+	}
+	fromClone := blocks["sh"][1]
+	lines := strings.SplitAfter(fromClone, "\n")
+	published := lines[0] + lines[2] + "go install " + module + "/client/quorate@latest"
+
+	for name, way := range map[string]struct {
+		provide func(*newcomer)
+		script  string
+	}{
+		"clone": {(*newcomer).besideClone, fromClone},
+		"git":   {(*newcomer).fromGit, published},
+		"zip":   {(*newcomer).fromZip, published},
+	} {
 		t.Run(name, func(t *testing.T) {
 			u := arrive(t)
-			publish(u)
-			first := make(map[string]string) // block of each language
-			for _, block := range fenced.FindAllStringSubmatch(repository(t, "README.md")["README.md"], -1) {
-				if first[block[1]] == "" {
-					first[block[1]] = block[2]
-				}
-			}
-			u.run(first["sh"])
-			write(t, u.dir, "main.go", first["go"])
+			way.provide(u)
+			u.run(way.script)
+			write(t, u.dir, "main.go", blocks["go"][0])
 			if out := u.run("go run ."); out != "sent a mail to ann\n" {
 				t.Errorf("the first program prints %q", out)
 			}

@@ -35,13 +35,9 @@ import (
 // names.
 //
 //	build.go                      telling a deployment from a function that is not deterministic
-//	path.go                       noticing that the uses of a repeated name have shifted
-//	scout.go                      a dry run that finds out which entries the code can still reach
-//	roam.go                       dry runs that find out what the function is going to do
-//	marker.go                     telling old code from new code at a marker
+//	guess.go                      what a run without a version does about changed code
 //	foresee.go                    what Check finds beyond a run's wait
 //	listen.go, runs/later.go      taking messages and children's ends while steps execute
-//	undo.go                       finding compensations that new code no longer reaches
 //	withdraw.go, runs/withdraw.go compensating only after calls, which are withdrawn or awaited
 //	effect.go, runs/refusal.go    cancelling a run whose SQL the database refuses
 //	void.go                       taking back what a step has emitted if it comes to nothing

@@ -196,6 +196,14 @@ func (r *Run) require(what, name string, err error) {
 	}
 }
 
+// requireFit is [Run.require] for an entry that does not fit the code.
+func (r *Run) requireFit(kind runlog.Kind, name string, err error) {
+	if err != nil && r.scout != nil {
+		r.scout.misfit = fmt.Errorf("%s %.250q: %w", kind, name, err)
+	}
+	r.require(string(kind), name, err)
+}
+
 func (r *Run) abort(fault error) {
 	if r.enter() {
 		r.fault, r.unwinding = fault, true

@@ -10,7 +10,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
-	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/json/jsontext"
@@ -75,24 +74,6 @@ func (m *machine) present() error {
 		return nil
 	}
 	return err
-}
-
-// isCatchingUp reports whether the function waits for a step that a deployment has added above the place where the run
-// stands. The display of that moment is out of date, and would take back a status that callers have already seen.
-func (r *Run) isCatchingUp() bool {
-	o := r.awaited
-	hasDisplay := r.shown != nil || len(r.labels) > 0
-	if !hasDisplay || o == nil || o.Kind != runlog.Step {
-		return false
-	}
-	if o.Skips == 0 || r.lastUnreached() == 0 {
-		return false
-	}
-	// The steps that the function has not come to may also have been removed. Then the run is moving on.
-	ahead := r.lookAhead()
-	return slices.ContainsFunc(r.m.log.entries[:o.Skips+1], func(e *runlog.Entry) bool {
-		return isStep(e) && r.declared[e.Name] == nil && ahead[e.Name] != nil
-	})
 }
 
 func (m *machine) storeDisplay() error {

@@ -62,12 +62,6 @@ func (m *machine) returnAlike(a, b *Run) bool {
 	return reflect.DeepEqual(a.returned, b.returned) || m.sameResult(a.result, b.result)
 }
 
-// reaches reports whether the code can come to all these operations.
-func (m *machine) reaches(trail []*operation) bool {
-	ahead := m.explore(nil).declared
-	return !slices.ContainsFunc(trail, func(o *operation) bool { return ahead[o.Name] == nil })
-}
-
 func (r *Run) describeStep(i int, otherwise string) string {
 	if i < len(r.trail) {
 		return "came to " + strconv.Quote(r.trail[i].Name)

@@ -12,14 +12,11 @@ import (
 // execution's inbox. So a closing run, which is a run that is cancelled or has failed, withdraws its calls: it asks
 // each callee to drop the call. The run then waits for the replies, as it waits for its children. The entries of those
 // calls and children stay open meanwhile, so the function gets the result of any that succeeds all the same.
-//
-// It withdraws only the calls that a compensation may be about. For the others, such as a notice that the function
-// never awaits, the run only stops waiting, and they take effect.
 
 // firstCheck is how long a closing run waits before it first checks why its children and calls have not ended.
 const firstCheck = 5 * time.Second
 
-// withdrawCalls withdraws those calls of a closing run, and notes when the run began to wait for its calls and
+// withdrawCalls withdraws the calls of a closing run, and notes when the run began to wait for its calls and
 // children. The caller cancels the children. No step may be executing.
 func (m *machine) withdrawCalls() error {
 	if m.header.Closed != 0 {
@@ -46,57 +43,6 @@ func (m *machine) withdrawCalls() error {
 		}
 	}
 	return nil
-}
-
-// partCalls parts the unanswered calls into those that a compensation may be about, and the others.
-func (m *machine) partCalls() (withdrawn, left []*runlog.Entry) {
-	calls := m.unansweredCalls()
-	if len(calls) == 0 || !m.mayCompensate() {
-		return nil, calls
-	}
-	undos := slices.DeleteFunc(slices.Clone(m.log.entries), func(e *runlog.Entry) bool { return e.Kind != runlog.Undo || e.Final })
-	ways := m.waysOn()
-	seesTheEnd := slices.ContainsFunc(ways, (*Run).hasSucceeded)
-	ways = append(ways, m.dryRun(nil, nil))
-	for _, call := range calls {
-		followsUndo := slices.ContainsFunc(undos, func(undo *runlog.Entry) bool {
-			wasAddedAbove := undo.Skips >= call.Place
-			return undo.Place < call.Place || wasAddedAbove
-		})
-		isAwaited := slices.ContainsFunc(ways, func(r *Run) bool { return r.hasAwaited(call) })
-		// The Undo of a run that waits for this one comes before all of these calls. So in doubt they are withdrawn.
-		isSentAndForgotten := seesTheEnd && !call.Withdrawn
-		mayFollowAnothersUndo := m.turn.Calls.ServesAnother() && !isSentAndForgotten
-		if followsUndo || isAwaited || mayFollowAnothersUndo {
-			withdrawn = append(withdrawn, call)
-		} else {
-			left = append(left, call)
-		}
-	}
-	return withdrawn, left
-}
-
-// waysOn returns how the function would have gone on if the run were not closing.
-func (m *machine) waysOn() []*Run {
-	if m.functionHasFailed() {
-		return m.roam(m.run.culprit)
-	}
-	return m.roam("")
-}
-
-func (m *machine) functionHasFailed() bool { return m.run != nil && m.run.failure != nil }
-
-// mayCompensate reports whether a compensation could follow the run's calls. The run may have registered a
-// compensation, its function may register one after the replies, or a parent or calling run may compensate.
-func (m *machine) mayCompensate() bool {
-	if m.log.undos > 0 || m.turn.Calls.ServesAnother() {
-		return true
-	}
-	if m.functionHasFailed() {
-		return false
-	}
-	ahead := m.dryRun(nil, &scout{inputs: make(map[string]bool)})
-	return ahead.compensates || ahead.hasPanicked()
 }
 
 // unansweredCalls returns the calls that may yet take effect, in the journal's order.

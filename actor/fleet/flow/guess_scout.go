@@ -2,7 +2,6 @@ package flow
 
 import (
 	"errors"
-	"fmt"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
@@ -15,7 +14,7 @@ type scout struct {
 	added  int             // operations that the journal lacks, before the last that it has
 	inputs map[string]bool // the digests of children, if it collects those
 
-	// See roam.go.
+	// See guess_roam.go.
 	roams  bool   // it goes on to the function's end
 	fails  bool   // the open steps fail
 	spared string // the name of an entry whose failure it overlooks
@@ -97,14 +96,6 @@ func (s *scout) pass(kind runlog.Kind, name string) {
 	if s != nil && kind != runlog.Undo && kind != runlog.Change {
 		s.passed = append(s.passed, name)
 	}
-}
-
-// requireFit is [Run.require] for an entry that does not fit the code.
-func (r *Run) requireFit(kind runlog.Kind, name string, err error) {
-	if err != nil && r.scout != nil {
-		r.scout.misfit = fmt.Errorf("%s %.250q: %w", kind, name, err)
-	}
-	r.require(string(kind), name, err)
 }
 
 var errExplored = errors.New("the scout has come to all entries")

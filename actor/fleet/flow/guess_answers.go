@@ -1,0 +1,51 @@
+package flow
+
+import (
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+)
+
+// In a run without a version, a call that has missed its Answer does not sit out a long backoff only to hear that.
+
+// shortBackoff is for how long after it was sent a call waits for the attempts of steps in any case. Dry runs can miss
+// the way to an Answer, so they decide only where waiting would take long.
+const shortBackoff = 3 * time.Second
+
+// waitsInVain reports whether a call would wait for a long backoff, although the function has left its Answer behind.
+func (m *machine) waitsInVain(call turn.Event) bool {
+	if m.run.awaited == nil || len(m.executing) > 0 {
+		return false
+	}
+	patience := max(record.FirstDue(call.InboxEntry).Add(shortBackoff).UnixMicro(), time.Now().UnixMicro())
+	question := call.Event.Kind
+	return m.nextAttempt() > patience && m.hasAsked(question) && !m.mayAskAgain(question)
+}
+
+// mayAskAgain reports whether the waiting function may come to an [Answer] of a question that it has asked before.
+func (m *machine) mayAskAgain(question string) bool {
+	if m.repeatsStepAround(question) {
+		return true
+	}
+	ways := m.roam("")
+	if !slices.ContainsFunc(ways, func(r *Run) bool { return !r.hasPanicked() }) {
+		return true
+	}
+	name := runlog.Name(runlog.Answer, question, 1)
+	asksAgain := func(r *Run) bool { return r.uses[name] > m.run.uses[name] || r.next != nil }
+	return slices.ContainsFunc(ways, asksAgain) || asksAgain(m.roamAfterFailure())
+}
+
+// repeatsStepAround reports whether the function waits for a step that it has also come to before its last Answer of a
+// question. That shows a loop, whichever result keeps it going.
+func (m *machine) repeatsStepAround(question string) bool {
+	r := m.run
+	last := r.declared[runlog.Name(runlog.Answer, question, r.uses[runlog.Name(runlog.Answer, question, 1)])]
+	return last != nil && slices.ContainsFunc(r.awaited.choices(), func(o *operation) bool {
+		first := r.declared[runlog.BaseName(o.Name)]
+		return o.Kind == runlog.Step && first != nil && first != o && first.index < last.index
+	})
+}

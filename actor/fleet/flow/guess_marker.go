@@ -1,0 +1,278 @@
+package flow
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"sync"
+
+	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+)
+
+// markerSet holds the names of the markers that a workflow's function has come to in this process.
+type markerSet struct {
+	mu    sync.Mutex
+	names map[string]bool
+}
+
+// maxSeenMarkers bounds the set for a function that makes the names from data.
+const maxSeenMarkers = 1000
+
+func (s *markerSet) add(name string) (isNew bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.names == nil {
+		s.names = make(map[string]bool)
+	}
+	if s.names[name] || len(s.names) == maxSeenMarkers {
+		return false
+	}
+	s.names[name] = true
+	return true
+}
+
+func (s *markerSet) has(name string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.names[name]
+}
+
+// decide gives a new marker its answer. One that is true needs no [runlog.Entry.After], since its branch follows it.
+func (r *Run) decide(marker *runlog.Entry) {
+	from, passed := r.oldBranchFrom(marker)
+	if passed {
+		marker.After = r.lastStepBefore(from)
+	}
+	marker.Value = strconv.AppendBool(nil, !passed)
+	marker.OtherWay = r.m.otherWay(marker)
+	r.m.log.succeed(marker, marker.Value)
+}
+
+// maxOtherWay is how many steps a marker notes. The first would do, if the same deployment could not have added it.
+const maxOtherWay = 8
+
+// otherWay returns the names of the steps that a run would have come to if a marker had the other answer. If that
+// branch has steps of its own, the list ends with the step at which the branches meet.
+func (m *machine) otherWay(marker *runlog.Entry) []string {
+	other := m.stepsAhead(&scout{flipped: marker, roams: true})
+	taken := m.stepsAhead(&scout{roams: true})
+	for i, name := range slices.Backward(other) {
+		if !slices.Contains(taken, name) {
+			other = other[:min(i+2, len(other))]
+			break
+		}
+	}
+	return other[:min(len(other), maxOtherWay)]
+}
+
+// stepsAhead returns the unnumbered names of the steps beyond the journal that a scout comes to, each once.
+func (m *machine) stepsAhead(s *scout) (names []string) {
+	m.dryRun(nil, s)
+	for _, step := range s.passed {
+		if name := runlog.BaseName(step); !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// oldBranchFrom reports whether the run may have gone past the place of a new marker, and the first place that
+// may belong to the old branch. The run has gone past if it is at its end, or has steps that the function has not come to,
+// and that are not known to have been removed from the code.
+func (r *Run) oldBranchFrom(marker *runlog.Entry) (place int, passed bool) {
+	if r.lastUnreached() > 0 {
+		ahead := r.m.explore(marker).declared
+		for _, e := range r.m.log.entries[:r.lastUnreached()+1] {
+			if !isStep(e) || r.declared[e.Name] != nil {
+				continue
+			}
+			// The scout may have gone astray, so an effect counts as removed only if it came before the marker.
+			if ahead[e.Name] != nil || hasEffect(e) && !r.hasLeftBehind(e) {
+				return e.Place, true
+			}
+		}
+	}
+	return marker.Place, r.m.hasReturned()
+}
+
+// hasLeftBehind reports whether the function has come to a step that followed an entry in the code that stored both.
+func (r *Run) hasLeftBehind(e *runlog.Entry) bool {
+	return slices.ContainsFunc(r.trail, func(o *operation) bool {
+		return isStep(o.Entry) && o.Skips < e.Place && e.Place < o.Place
+	})
+}
+
+// lastStepBefore returns the highest place below a limit that the function has come to, or 0.
+func (r *Run) lastStepBefore(limit int) (place int) {
+	for _, o := range r.trail {
+		if isStep(o.Entry) && o.Place < limit {
+			place = max(place, o.Place)
+		}
+	}
+	return place
+}
+
+// lacks reports whether nothing shows that the code has a marker. Its steps do not tell whether the function has
+// come to the marker's place, since the steps around it may be as new as the marker.
+func (r *Run) lacks(marker *runlog.Entry) bool {
+	if r.declared[marker.Name] != nil {
+		return false
+	}
+	// A build that has stored the marker and now goes another way has switched it off.
+	if !r.m.isOwn(marker) && r.m.seenMarkers.has(marker.Name) {
+		return false
+	}
+	return !r.mayComeTo(marker) && !r.mayStandAbove(marker)
+}
+
+// mayStandAbove reports whether the function seems to stand at an added step, which no invented result gets past.
+// It has yet to come to the last step before the marker. Code with only the other branch would be on its way into that.
+func (r *Run) mayStandAbove(marker *runlog.Entry) bool {
+	after, known := r.m.branchAfter(marker)
+	if !known || len(marker.OtherWay) == 0 {
+		return false
+	}
+	var last *runlog.Entry
+	for _, e := range r.m.log.entries[:after+1] {
+		if isStep(e) && e.Kind != runlog.Undo { // an Undo may stand on either side of its step
+			last = e
+		}
+	}
+	if last == nil || r.declared[last.Name] != nil || r.mayComeTo(last) {
+		return false
+	}
+	isOfOtherWay := func(name string) bool { return slices.Contains(marker.OtherWay, runlog.BaseName(name)) }
+	return !slices.ContainsFunc(r.m.roam(""), func(way *Run) bool {
+		return slices.ContainsFunc(way.scout.passed, isOfOtherWay) || slices.ContainsFunc(slices.Collect(maps.Keys(way.declared)), isOfOtherWay)
+	})
+}
+
+// checkMarkers stops code that is about to leave the journal, and might take the other branch of a marker as well.
+func (r *Run) checkMarkers() {
+	if r.dry || r.lastUnreached() == 0 {
+		return
+	}
+	for _, marker := range r.m.log.markers {
+		if next := r.skippedStepAfter(marker); next != nil {
+			r.abort(fmt.Errorf("%w: it has %q and then %q; a new step directly before that marker needs a marker of its own", turn.ErrOtherCode, marker.Name, next.Name))
+		}
+	}
+	r.checkBranches()
+}
+
+// skippedStepAfter returns the step that follows a marker in the journal, if the function stands at the marker's place and
+// is about to do something else without asking the marker. Otherwise it returns nil.
+func (r *Run) skippedStepAfter(marker *runlog.Entry) *runlog.Entry {
+	if r.declared[marker.Name] != nil {
+		return nil
+	}
+	next := r.m.log.neighbour(marker, 1)
+	if next == nil || r.declared[next.Name] != nil {
+		return nil
+	}
+	if r.lacks(marker) {
+		if r.standsAt(marker) {
+			return next
+		}
+		return nil
+	}
+	if r.standsAt(marker) && !r.mayComeTo(next) && r.asksLate(marker) {
+		return next
+	}
+	return nil
+}
+
+// standsAt reports whether the function has come to the last step before a marker that this code has.
+func (r *Run) standsAt(marker *runlog.Entry) bool {
+	for e := r.m.log.neighbour(marker, -1); e != nil; e = r.m.log.neighbour(e, -1) {
+		if r.declared[e.Name] != nil {
+			return true
+		}
+		if r.mayComeTo(e) {
+			return false
+		}
+	}
+	return true
+}
+
+// asksLate reports whether the code comes to a marker only after a step that followed the marker in the journal.
+func (r *Run) asksLate(marker *runlog.Entry) bool {
+	ahead := r.lookAhead()
+	asked := ahead[marker.Name]
+	if asked == nil {
+		return false
+	}
+	for _, o := range ahead {
+		comesFirstNow := isStep(o.Entry) && o.index < asked.index
+		if comesFirstNow && r.m.preceded(marker, o.Entry) && o.Skips == 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// checkBranches stops code that lacks a marker, and also a step which may be of the branch that the run has taken.
+// Such code must not even wait, since it would set no timer for the steps that it does not know.
+func (r *Run) checkBranches() {
+	if r.dry || len(r.m.log.markers) == 0 {
+		return
+	}
+	for _, marker := range r.m.log.markers {
+		after, known := r.m.branchAfter(marker)
+		if !known || after >= r.lastUnreached() || !r.lacks(marker) {
+			continue
+		}
+		for _, e := range r.m.log.entries[after+1 : r.lastUnreached()+1] {
+			if isStep(e) && r.declared[e.Name] == nil && !r.mayComeTo(e) {
+				r.abort(fmt.Errorf("%w: it has the marker %q and the %s %q, and this code comes to neither; if the step was removed, keep the call of Run.Changed, and if a step was added above the marker, give it a marker of its own", turn.ErrOtherCode, marker.Name, e.Kind, e.Name))
+			}
+		}
+	}
+}
+
+// branchAfter returns the place beyond which steps may be of the branch that a marker has chosen.
+func (m *machine) branchAfter(marker *runlog.Entry) (place int, known bool) {
+	if isTrue(marker) {
+		return marker.Place, true
+	}
+	// A marker that is false was added after the steps of the old branch.
+	place = min(max(marker.After, 0), marker.Place)
+	if place == marker.Place-1 && m.log.entries[place].Skips > 0 {
+		// Release 0.4 names the step before the marker, even if that too was added after the old branch.
+		place = 0
+	}
+	return place, m.knowsOrder(marker)
+}
+
+// missMarkers notes that code without a marker adds to the journal. It is older than the marker, or has
+// kept only the new branch. Code with both branches can tell which.
+func (r *Run) missMarkers() {
+	for _, marker := range r.m.log.markers {
+		if isTrue(marker) && !marker.Missed && r.lacks(marker) {
+			r.m.log.miss(marker)
+		}
+	}
+}
+
+func (l *journal) miss(marker *runlog.Entry) {
+	marker.Missed = true
+	l.touch(marker)
+}
+
+// revise makes a marker false if the journal fits the old branch better.
+func (r *Run) revise(marker *runlog.Entry) {
+	yes, no := r.m.exploreFurthest(nil), r.m.exploreFurthest(marker)
+	more := len(no.declared) - len(yes.declared)
+	// Release 0.3 may have had the marker. Then a step that the journal lacks was added to the new branch since.
+	lacksFewer := no.scout.added < yes.scout.added && r.m.knowsOrder(marker)
+	if more > 0 || more == 0 && lacksFewer {
+		marker.Value = []byte("false")
+		marker.After = r.lastStepBefore(marker.Place)
+		marker.OtherWay = nil
+	}
+	marker.Missed = false
+	r.ahead, r.aheadFilled = nil, nil
+	r.m.log.touch(marker)
+}

@@ -2,6 +2,8 @@ package fleet
 
 import (
 	"context"
+	"fmt"
+	"slices"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/runs"
@@ -34,7 +36,9 @@ type bridge struct{ f *Fleet }
 
 // DefineWorkflow adds a workflow, and returns its settings and what gives its steps their policies.
 func (b bridge) DefineWorkflow(name string, opts []Option, takeTurn turn.Handler) (turn.Settings, func([]Option) (attempt.Policy, error)) {
-	o, err := b.f.options.with(ofDefinition, opts)
+	inherited := b.f.options
+	inherited.workflow = true
+	o, err := inherited.with(ofDefinition, opts)
 	if err == nil && len(o.createdBy) > 0 {
 		err = &store.InvalidError{Field: "WithCreatedBy", Reason: "means nothing for a workflow"}
 	}
@@ -49,6 +53,22 @@ func (b bridge) DefineWorkflow(name string, opts []Option, takeTurn turn.Handler
 	return *hidden.Of(&o), o.stepPolicy
 }
 
+// checkVersions returns what is wrong with the option flow.WithVersion, if that was given.
+func (o *options) checkVersions() error {
+	versions := hidden.Of(&o.flowOptions).Versions
+	for i, version := range versions {
+		switch {
+		case !o.workflow || o.level != ofDefinition:
+			return &store.InvalidError{Field: "WithVersion", Reason: "is only for flow.Define"}
+		case version < 0:
+			return &store.InvalidError{Field: "WithVersion", Reason: fmt.Sprintf("has the negative version %d", version)}
+		case slices.Contains(versions[:i], version):
+			return &store.InvalidError{Field: "WithVersion", Reason: fmt.Sprintf("names version %d twice", version)}
+		}
+	}
+	return nil
+}
+
 func (o *options) stepPolicy(opts []Option) (attempt.Policy, error) {
 	if len(opts) > 0 {
 		own, err := o.with(ofStep, opts)
@@ -59,6 +79,9 @@ func (o *options) stepPolicy(opts []Option) (attempt.Policy, error) {
 	}
 	return o.policy(), nil
 }
+
+// Successor returns a fleet without definitions that has the same options, and borrows the store.
+func (b bridge) Successor() *Fleet { return newFleet(b.f.store, b.f.options, false) }
 
 // Process returns what the parts of the fleet share.
 func (b bridge) Process() *process.Process { return &b.f.process }

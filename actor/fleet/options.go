@@ -40,6 +40,7 @@ type options struct {
 	parkStrays  bool
 	reuse       bool
 	job         bool // defined by Job
+	workflow    bool // defined by flow.Define
 	unrecorded  bool
 	halt        bool
 	payloads    bool // in the trace
@@ -287,6 +288,7 @@ const anywhere = ofFleet | ofDefinition | ofHandler | ofPublisher | ofStep
 func (o *options) with(l level, opts []Option) (options, error) {
 	next := *o
 	next.level, next.wrong = l, nil
+	hidden.Of(&next.flowOptions).Versions = nil
 	if l == ofDefinition || l == ofPublisher {
 		next.concurrency, next.jobOptions = 0, jobOptions{history: -1}
 	}
@@ -304,6 +306,9 @@ func (o *options) with(l level, opts []Option) (options, error) {
 	}
 	if hidden.Of(&next.flowOptions).SharedCommit {
 		next.at(ofStep, "WithSharedCommit", true)
+	}
+	if next.wrong == nil {
+		next.wrong = next.checkVersions()
 	}
 	needsRecord := !next.job || next.trace
 	if next.wrong == nil && next.unrecorded && needsRecord {

@@ -24,6 +24,8 @@ import (
 // result, with the run's definition. In the web UI more than ten children share one row, and so do the waits for the first
 // of them.
 type Journal struct {
+	// Version is the one that flow.WithVersion has given the run, or 0.
+	Version int `json:",omitempty"`
 	// Entries are in the order in which the run came to them. Omitted counts those beyond the limit,
 	// which keeps what holds up the run, and then the latest.
 	Entries []JournalEntry
@@ -95,6 +97,7 @@ func (f *Fleet) readRun(ctx context.Context, x *store.Execution) (*storedRun, er
 	r := &storedRun{x: x}
 	if r.header, _, r.broken = runlog.HeaderOf(x); r.broken == nil {
 		r.entries, r.broken = runlog.Read(ctx, f.store.Sync(), x, r.header.Entries)
+		r.entries = runlog.WithoutFence(r.entries)
 	}
 	if r.broken != nil && !errors.Is(r.broken, store.ErrInvalidData) {
 		return nil, r.broken
@@ -105,7 +108,7 @@ func (f *Fleet) readRun(ctx context.Context, x *store.Execution) (*storedRun, er
 func (r *storedRun) journal(limit int) *Journal {
 	kept := r.header.ByRelevance(r.entries)[:min(limit, len(r.entries))]
 	slices.SortFunc(kept, func(a, b *runlog.Entry) int { return a.Place - b.Place })
-	j := &Journal{Entries: make([]JournalEntry, len(kept)), Omitted: len(r.entries) - len(kept)}
+	j := &Journal{Version: r.header.Version, Entries: make([]JournalEntry, len(kept)), Omitted: len(r.entries) - len(kept)}
 	for i, e := range kept {
 		j.Entries[i] = r.entry(e)
 	}

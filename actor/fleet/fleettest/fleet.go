@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"math"
 	"os"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -34,6 +35,8 @@ type Fleet struct {
 	done   chan error         // what Run returned
 	seen   map[int64]bool     // the failed events that the test knows of
 	clock  *serverClock
+
+	replaced []*fleet.Fleet // by Deploy; the first owns the store
 }
 
 // Run runs a test in fake time, with a fleet that is empty. The test's function may call all
@@ -147,11 +150,15 @@ func (f *Fleet) close() {
 	for _, e := range f.inbox(ctx) {
 		if e.Attempts > 0 && !f.seen[e.Seq] {
 			f.t.Errorf("fleettest: %s has failed, the last time with: %s", describe(&e), e.Error)
+		} else if waitsForVersion(&e) && !f.seen[e.Seq] {
+			f.t.Errorf("fleettest: nothing handles %s: %s", describe(&e), e.Error)
 		}
 	}
 	f.pause()
-	if err := f.Close(ctx); err != nil {
-		f.t.Errorf("fleettest: %v", err)
+	for _, deployed := range slices.Backward(append(f.replaced, f.Fleet)) {
+		if err := deployed.Close(ctx); err != nil {
+			f.t.Errorf("fleettest: %v", err)
+		}
 	}
 }
 

@@ -162,6 +162,9 @@ func (f *Fleet) next() (next *store.InboxEntry) {
 			continue
 		}
 		seen[x] = true
+		if waitsForVersion(e) {
+			continue
+		}
 		_, note := inboxrow.SplitNote(e.Error)
 		passedUntried := e.Passed && e.Attempts == 0 && e.RetryAt.IsZero()
 		if passedUntried && e.Error != "" && note == "" {

@@ -69,6 +69,7 @@ func Question[In, Out any](f *fleet.Fleet, workflow, name string) *fleet.Method[
 // A call that waits for a step's next attempt is listed as a delayed event. It holds up no message, timer or cancellation,
 // and costs one turn for each failed attempt.
 //
+// Only in a run without a version ([WithVersion]) is there an exception.
 // A call does not wait for an attempt that is more than 3 seconds away if the function has left its Answer behind: it is
 // "too_late" at once. Dry runs look for a way back to the Answer, on which the step fails, or returns zero or other invented
 // values. They miss one that takes a particular result, unless the step has already led to that Answer in an earlier round.

@@ -29,8 +29,10 @@ func AsTheyEnd[F Awaitable](r *Run, name string, futures ...F) iter.Seq2[int, F]
 			operations[i].noteAwaited()
 		}
 		for i := range r.orderOfEnds(name, operations) {
-			// A future is still open here after a cancellation, or if an operator has retried its step.
-			if o := operations[i]; o.Open() && !r.scout.skips(o) {
+			// A future is still open here after a cancellation, or if an operator has retried its step. In the
+			// latter case the run may have stored what follows, and a strict replay has to come to that before it waits.
+			mayWait := !r.isStrict() || r.unmet() == nil
+			if o := operations[i]; o.Open() && mayWait && !r.scout.skips(o) {
 				r.waitFor(o)
 			}
 			if !yield(i, futures[i]) {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -21,14 +22,15 @@ import (
 // [fleet.Method.Call], such as a [*fleet.RejectedError]. A job that fails for good ends as failed, and the run
 // gets its error, unless the job has a [fleet.OnJobFailure] that does not succeed. While a call is parked, the run waits.
 //
-// A run that fails or is cancelled withdraws a call that a compensation may be about, and compensates only after it:
+// A run that fails or is cancelled withdraws its unanswered calls, and compensates only after them. A run without a
+// version ([WithVersion]) withdraws only a call that a compensation may be about:
 //
 //   - one that comes after a [Run.Undo];
 //   - one that the function awaits or would have awaited later, if an Undo or [Run.Finally] could follow. Dry runs with
 //     invented results find that out, and miss an Await behind a failure that a step's result has caused;
 //   - any call of a run for which another waits, unless such a dry run succeeds without awaiting or cancelling it.
 //
-// Such a call is dropped if it waits, is in backoff or is parked, and awaited if its handler runs. A workflow that it has
+// A withdrawn call is dropped if it waits, is in backoff or is parked, and awaited if its handler runs. A workflow that it has
 // begun is cancelled, unless somebody else has started it too: then it is awaited. A withdrawn call gives [ErrCancelled],
 // and one that succeeds all the same its reply. Other work at the callee's id is left alone.
 //
@@ -71,12 +73,12 @@ func request[In, Out any](r *Run, kind runlog.Kind, name string, method *fleet.M
 	if kind == runlog.Child && to.Kind != fleet.Start {
 		r.require("child", name, errors.New("the method starts neither a workflow nor a job"))
 	}
-	o, _ := r.declare(kind, name)
 	input, err := encode(in)
-	if err == nil && id == "" {
-		r.checkInput(o, name, input)
-	} else if err == nil {
-		r.checkInput(o, name+"\x00"+id, input)
+	var o *operation
+	if err == nil {
+		o = r.declareRequest(kind, name, requestDigest(name, id, input))
+	} else {
+		o, _ = r.declare(kind, name)
 	}
 	o.to = effects.Address{Definition: to.Definition, ID: id, Kind: to.Kind}
 	_, expectsNothing := any((*Out)(nil)).(*struct{})
@@ -90,6 +92,36 @@ func request[In, Out any](r *Run, kind runlog.Kind, name string, method *fleet.M
 		r.queue = append(r.queue, o)
 	}
 	return &Future[Out]{o}
+}
+
+// declareRequest is [Run.declare] for a child or call, which must not be taken for another of its name.
+func (r *Run) declareRequest(kind runlog.Kind, name, digest string) *operation {
+	if r.isStrict() && r.enter() {
+		r.requireOwnInput(kind, name, digest)
+	}
+	o, _ := r.declare(kind, name)
+	if !r.isStrict() {
+		r.checkInput(o, digest)
+	}
+	if r.dry || o.isDetached || o.Digest == digest {
+		return o
+	}
+	if o.Digest != "" && r.m.isOwn(o.Entry) {
+		r.m.turn.Worker.Warn("a replay gives a child another input than it was started with", fmt.Errorf("child %q: %s", o.Name, outsideSteps))
+	}
+	if o.State == runlog.Waiting {
+		o.Digest, r.m.log.digests[digest] = digest, o.Entry
+	}
+	return o
+}
+
+// requestDigest returns the [runlog.Entry.Digest] of a child or call.
+func requestDigest(name, id string, input json.RawMessage) string {
+	label := name + "\x00"
+	if id != "" {
+		label += id + "\x00"
+	}
+	return strconv.FormatUint(digest(label, string(input), 8), 36)
 }
 
 func isRequest(e *runlog.Entry) bool { return e.Kind == runlog.Child || e.Kind == runlog.Call }

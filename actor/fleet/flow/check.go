@@ -21,7 +21,7 @@ import (
 type Finding struct {
 	// ID is the run's.
 	ID string
-	// Err is why it would be parked or left to another program, or nil.
+	// Err is why it would be parked, be left to another program or end early, or nil.
 	Err error
 	// Anew names the steps of any kind that it would execute although it is past their place. That includes an open wait
 	// which has moved up, so that the run would wait again at its present place.
@@ -29,14 +29,23 @@ type Finding struct {
 }
 
 // Check replays each unfinished run of a workflow against this program's code, and returns those that would be parked, be left to
-// another program or execute steps anew, by id. It only reads, and no step executes; the fleet need not run. workflow comes from [Define].
+// another program, end early or execute steps anew, by id. So it names each run whose version the code does not serve or fit:
+// see [WithVersion]. It only reads, and no step executes; the fleet need not run. workflow comes from [Define].
 //
 // That includes what would happen later: a compensation or [Run.Finally] that the code has lost, a stored result or message
 // that it cannot read, the input of a run that is queued. Beyond the place where a run waits, Check assumes that steps
 // return zero values, so it sees one way of several. The error is that of a read.
 //
-// The manual's page workflow-changes.md has the common changes. These are the rare ones, with what each does to runs in flight:
+// # Runs without a version
 //
+// Their steps are matched by name, and a replay may skip stored ones. This is what a change does to such runs in flight:
+//
+//   - Add a step or a wait: they execute it, even if they have passed that line.
+//   - Remove or reorder steps with distinct names: they go on. One that stands in a removed wait does so only at its next
+//     event, or after [fleet.Fleet.Resume].
+//   - Rename or replace a step: they execute both.
+//   - Add or remove a use of a name that several steps share: those get each other's results.
+//   - Rename a field of a stored value, change a name's kind or result type, or remove an Undo that is needed: they are parked.
 //   - Move a step between two receives of one message: they go on. They may be parked if you also move a step out from
 //     between the receives, or add a step above the first receive.
 //   - Move a repeated name past other steps: a run is parked if another step now stands between two uses of the name.
@@ -114,6 +123,9 @@ func (w *workflow) check(ctx context.Context, id string) (Finding, error) {
 	case err != nil:
 		return Finding{}, err
 	}
+	if err := w.checkVersion(h.Version); err != nil {
+		return Finding{ID: id, Err: err}, nil
+	}
 	newMachine := func() *machine {
 		own := make([]*runlog.Entry, len(entries))
 		for i, e := range entries {
@@ -157,12 +169,25 @@ func (w *workflow) check(ctx context.Context, id string) (Finding, error) {
 	if found.Err == nil && waits {
 		found.Err = foresee(m.run, newMachine())
 	}
+	if found.Err == nil && !waits && !m.hasReturned() {
+		found.Err = m.run.errEarlyEnd()
+	}
 	for _, name := range moved {
 		if !slices.Contains(found.Anew, name) {
 			found.Anew = append(found.Anew, name)
 		}
 	}
 	return found, nil
+}
+
+// errEarlyEnd returns an error if the function has returned without coming to something that the run waits for.
+func (r *Run) errEarlyEnd() error {
+	for _, e := range r.m.log.entries {
+		if e.IsAwaited() && r.declared[e.Name] == nil {
+			return fmt.Errorf("the run would end early, without the %s %q that it waits for", e.Kind, e.Name)
+		}
+	}
+	return nil
 }
 
 // readSteady reads a run again if it has moved meanwhile, since rows of its journal may be newer than its header.

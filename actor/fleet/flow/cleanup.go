@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -9,7 +8,6 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
@@ -65,10 +63,11 @@ func (r *Run) stopIfDoomed() {
 	switch cause, site := unwoundBy(); cause {
 	case "runtime.Goexit":
 		r.abort(fleet.Permanent(errors.New("the workflow has ended its goroutine")))
-	case "runtime.gopanic": // the stack does not tell whether it is recovered, but a dry run does
-		fault := r.m.dryRun(nil, nil).fault
-		if panicked, ok := errors.AsType[*actor.PanicError](fault); ok && bytes.Contains(panicked.Stack, []byte(site)) {
-			r.abort(fault)
+	case "runtime.gopanic":
+		if !r.isStrict() {
+			r.stopUnlessRecovered(site)
+		} else if !r.m.header.CancelledTwice { // see overlooksPanic
+			r.abort(fleet.Permanent(fmt.Errorf("the workflow panics at %s, and a deferred call then begins a step; use Run.Finally", site)))
 		}
 	}
 }

@@ -10,7 +10,8 @@ import (
 
 // ContinueAsNew returns an error for the workflow's function to return. The run then ends its work as if it had
 // succeeded, with the steps of [Run.Finally], and its function begins again with this input, an empty journal and new keys.
-// So a loop without end stays within [WithJournalLimit], and its replays stay short.
+// So a loop without end stays within [WithJournalLimit], and its replays stay short. It gets the current version of
+// [WithVersion], whose code has to understand the input.
 //
 // It is still the same run: it keeps its id, parent, callers, labels, what it shows, the messages that it has not received,
 // and the children that run, which it can no longer await. Its compensations are forgotten. A run that was cancelled
@@ -43,7 +44,7 @@ func (m *machine) continueAsNew() error {
 	m.voidEndedSteps()
 	old, next := m.lastHeader(), newJournal(nil)
 	// The new input keeps the digest of the run's first input, with which later starts are compared.
-	next.succeed(next.add(&runlog.Entry{Kind: runlog.Input, Digest: runlog.StartDigest(m.log.entries[0])}), m.run.next)
+	next.begin(m.currentVersion(), m.run.next, runlog.StartDigest(m.log.entries[0]))
 	for _, e := range m.log.entries {
 		if e.Kind == runlog.Message && e.Open() {
 			next.add(new(*e))
@@ -51,6 +52,7 @@ func (m *machine) continueAsNew() error {
 	}
 	// The prefix of the keys is derived from Start, so the old prefix as Start gives the next round keys of its own.
 	h := runlog.Header{Start: strings.TrimSuffix(m.keyPrefix, "/"), Entries: len(next.entries), Wake: time.Now().UnixMicro()}
+	h.Version = m.currentVersion()
 	h.Mail, h.Holding, h.Position = old.Mail, old.Holding, old.Position
 	// This machine has the old journal. Without a stamp it is not kept in memory.
 	m.header.Stamp = ""

@@ -11,7 +11,7 @@
 //		}
 //		_, err = flow.Receive(r, paid, 48*time.Hour)
 //		return hotel, err
-//	})
+//	}, flow.WithVersion(1))
 //	hotel, err := trips.Call(ctx, "trip/17", trip).Await(ctx)
 //
 // [Define] adds a workflow to a fleet, and returns a [fleet.Method]. Its Enqueue starts a run, and Send does so
@@ -25,7 +25,8 @@
 // what the journal holds. So the function must depend only on its input and on what this package returns.
 // Clocks, random numbers and I/O belong inside [Do].
 //
-// A function that breaks this rule may take another path in a replay. If the executable is unchanged, the run is parked
+// A function that breaks this rule may take another path in a replay. A run with a version stops before that path has
+// an effect. Without a version, and if the executable is unchanged, the run is parked
 // when its replay swaps the inputs of children, moves a repeated name, or would succeed without a step that it has
 // stored. By then the other path's steps have run. Deploy a fix and mend the run, or terminate it. If a child's input
 // differs in each replay, say because it holds the time, that is only logged, and a swap goes unnoticed.
@@ -63,21 +64,19 @@
 //
 // # Changing the code
 //
-// Steps are matched by name, so code may add, remove and reorder them while runs are in flight. A name has
-// up to 200 bytes. One that is used again, as in a loop, is numbered: "poll", "poll#2". A value has up to
-// 1 MiB of JSON that decodes to the same value. Code that breaks these rules, panics outside a step or does
-// not match its journal parks the run, which goes on after [fleet.ActionMend].
+// Give each workflow [WithVersion]. When you change its function, raise the number, and keep the old code for the runs
+// whose [Run.Version] is lower. A run that meets code which does not fit it waits unharmed for code that does. [Check]
+// tries new code on the stored runs, and its comment says what a change does to runs without a version. Their function
+// may also be called on invented results, to find out which steps it comes to. No step executes then.
 //
-// [Run.Changed] keeps runs in flight on an old branch. In the repository, docs/workflow-changes.md says which changes
-// need it, and [Check] tries them on stored runs. Test workflows with [github.com/quorate/quorate/actor/fleet/fleettest].
-// It replays them at each step, and less often once the journal has over 100 entries.
+// A step's name has up to 200 bytes. One that is used again, as in a loop, is numbered: "poll", "poll#2". A value has up to
+// 1 MiB of JSON that decodes to the same value. Code that breaks these rules or panics outside a step parks the run, which
+// goes on after [fleet.ActionMend]. A run that is parked has the status suspended, and its parked event has the error.
 //
-// To find out which steps the code comes to, the function may be called once more, with zero values for unfinished
-// steps. No step executes then.
+// A waiting run meets new code at its next event, or after [fleet.Fleet.Resume].
 //
-// A waiting run meets new code at its next event, or after [fleet.Fleet.Resume]. A run that is parked has the status
-// suspended, and its parked event has the error. If a run succeeds after a step seems to have been renamed without a
-// marker, the log warns.
+// Test workflows and their deployments with [github.com/quorate/quorate/actor/fleet/fleettest]. It replays them at each
+// step, and less often once the journal has over 100 entries.
 //
 // # Cost
 //

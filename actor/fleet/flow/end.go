@@ -97,11 +97,13 @@ func (m *machine) conclude() (finished bool, err error) {
 		}
 		return !r.queueUndo(func(o *operation) bool { return o.Final }) && !m.returned, nil
 	}
-	if !m.recoverUndos() {
+	if !m.hasVersion() && !m.recoverUndos() {
 		return false, nil
 	}
 	if !r.concluded {
-		m.warnOfMissedResults()
+		if !m.hasVersion() {
+			m.warnOfMissedResults()
+		}
 		if err := m.closeWork(); err != nil {
 			return false, err
 		}

@@ -50,7 +50,8 @@ type workflow struct {
 // With [fleet.WithReuse], a start after the end begins a new run, with an empty journal and new keys. So does a start
 // that follows a [fleet.Fleet.Cancel]. It waits for the end of the cancelled run, and so do the messages behind it.
 //
-// The options and panics are those of [fleet.Define]. Options that [Do] takes are defaults for all steps.
+// Give each workflow [WithVersion], so that its code can change while runs are in flight.
+// The other options and the panics are those of [fleet.Define]. Options that [Do] takes are defaults for all steps.
 func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (Out, error), opts ...fleet.Option) *fleet.Method[In, Out] {
 	if run == nil {
 		panic(fmt.Sprintf("flow: the workflow %q has no function", name))
@@ -74,6 +75,9 @@ func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (O
 	w.sameResult = decodeAlike[Out]
 	w.Settings, w.policy = hidden.Of(f).DefineWorkflow(name, opts, w.takeTurn)
 	w.MaxSteps, w.MaxBytes = cmp.Or(w.MaxSteps, 10_000), cmp.Or(w.MaxBytes, 16<<20)
+	if w.Versions == nil {
+		w.Versions = []int{0}
+	}
 	start := fleet.NewMethod[In, Out](f, name, fleet.Start)
 	hidden.Of(start).Workflow = w
 	return start

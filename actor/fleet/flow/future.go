@@ -29,6 +29,7 @@ func (f *Future[T]) await() (value T, err error) {
 		return value, err
 	}
 	if r.search.skips(f.o, reflect.TypeFor[T]().Size() > 0) || r.scout.skips(f.o) {
+		r.scout.stopAtQuantity(r, reflect.TypeFor[T]())
 		return invented[T](r.scout), nil
 	}
 	if err := r.await(f.o); err != nil {

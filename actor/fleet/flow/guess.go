@@ -1,8 +1,11 @@
 package flow
 
 import (
+	"bytes"
+	"errors"
 	"slices"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
@@ -43,4 +46,37 @@ func (r *Run) isCatchingUp() bool {
 func (m *machine) reaches(trail []*operation) bool {
 	ahead := m.explore(nil).declared
 	return !slices.ContainsFunc(trail, func(o *operation) bool { return ahead[o.Name] == nil })
+}
+
+// stopUnlessRecovered parks the run if the panic at a line will end the function. The stack does not tell, but a dry run does.
+func (r *Run) stopUnlessRecovered(site string) {
+	fault := r.m.dryRun(nil, nil).fault
+	if panicked, ok := errors.AsType[*actor.PanicError](fault); ok && bytes.Contains(panicked.Stack, []byte(site)) {
+		r.abort(fault)
+	}
+}
+
+// reportSkip names a run whose function goes on to something new, although it has not come to a stored step. Each such
+// run may repeat or miss work, so each is logged, but only once for a deployment.
+func (r *Run) reportSkip(next string) {
+	m, place := r.m, r.lastUnreached()
+	inWorker := m.ctx != nil
+	if place == 0 || m.skipReported || r.dry || !inWorker {
+		return
+	}
+	m.skipReported = true
+	wasReported := slices.ContainsFunc(m.log.entries, func(e *runlog.Entry) bool {
+		skipsInThisBuild := e.Skips > 0 && m.isOwn(e)
+		return isStep(e) && (e.Skips == place || skipsInThisBuild)
+	})
+	if wasReported || m.hasReturned() {
+		return
+	}
+	skipped := r.unmet()
+	cause := "the code has changed"
+	if m.isOwn(skipped) {
+		cause = outsideSteps
+	}
+	m.process.Log.Warn("flow: a run leaves the path of its journal, and may repeat or miss work; flow.WithVersion prevents that",
+		"definition", m.name, "execution", m.id, "skipped", skipped.Name, "next", next, "cause", cause)
 }

@@ -2,9 +2,8 @@ package flow
 
 import (
 	"fmt"
-	"strconv"
 
-	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
@@ -50,17 +49,17 @@ func (r *Run) checkEnd() {
 }
 
 func errLacksFinally(e *runlog.Entry) error {
-	return fmt.Errorf("%w: it has %q from Run.Finally, which this code does not come to; to drop that step, give it an empty function", turn.ErrOtherCode, e.Name)
+	return fmt.Errorf("%w: it has %q from Run.Finally, which this code does not come to; to drop that step, give it an empty function", record.ErrOtherCode, e.Name)
 }
 
 // checkInput parks a run that would take a child for another one. An input that merely differs from the stored
 // one is no reason: it may hold a time or a random number, and the child has got the first.
-func (r *Run) checkInput(o *operation, name string, input []byte) {
+func (r *Run) checkInput(o *operation, digest string) {
 	collected := r.scout.collects() && r.enter()
 	if !collected && (r.dry || o.isDetached) {
 		return
 	}
-	o.digest = strconv.FormatUint(digest(name+"\x00", string(input), 8), 36)
+	o.digest = digest
 	if collected {
 		r.scout.inputs[o.digest] = true
 		return
@@ -75,11 +74,6 @@ func (r *Run) checkInput(o *operation, name string, input []byte) {
 	case o.Digest == "":
 	case r.lookAtInputs().scout.inputs[o.Digest] && r.lookAtInputs().scout.inputs[o.digest]:
 		r.require(string(o.Kind), o.Name, fmt.Errorf("its input now goes to another %s of that name; %s", o.Kind, cure))
-	case r.m.isOwn(o.Entry):
-		r.m.turn.Worker.Warn("a replay gives a child another input than it was started with", fmt.Errorf("child %q: %s", o.Name, outsideSteps))
-	}
-	if o.State == runlog.Waiting {
-		o.Digest, r.m.log.digests[o.digest] = o.digest, o.Entry
 	}
 }
 

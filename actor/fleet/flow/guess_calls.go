@@ -10,8 +10,7 @@ import (
 // notice that the function never awaits, the run only stops waiting, and they take effect.
 
 // partCalls parts the unanswered calls into those that a compensation may be about, and the others.
-func (m *machine) partCalls() (withdrawn, left []*runlog.Entry) {
-	calls := m.unansweredCalls()
+func (m *machine) partCalls(calls []*runlog.Entry) (withdrawn, left []*runlog.Entry) {
 	if len(calls) == 0 || !m.mayCompensate() {
 		return nil, calls
 	}
@@ -33,6 +32,10 @@ func (m *machine) partCalls() (withdrawn, left []*runlog.Entry) {
 		} else {
 			left = append(left, call)
 		}
+	}
+	if len(left) > 0 {
+		m.process.Log.Warn("flow: a call may take effect after its run's compensations; with flow.WithVersion it would be withdrawn",
+			"definition", m.name, "execution", m.id, "call", left[0].Name, "callee", left[0].Child, "calls", len(left))
 	}
 	return withdrawn, left
 }

@@ -1,6 +1,9 @@
 package flow
 
-import "reflect"
+import (
+	"errors"
+	"reflect"
+)
 
 // invented returns what a dry run gets in place of a result. s may be nil.
 func invented[T any](s *scout) (value T) {
@@ -37,4 +40,26 @@ func fill(v reflect.Value, depth int) {
 			fill(v.Field(i), depth-1)
 		}
 	}
+}
+
+var errQuantity = errors.New("the dry run needs a result that it must not invent")
+
+// stopAtQuantity ends the dry run of a wary scout before it gets an invented number or list. A loop that advances by such
+// a value would never end, and nothing can stop a function that only computes. s may be nil.
+func (s *scout) stopAtQuantity(r *Run, result reflect.Type) {
+	if s != nil && s.wary && hasQuantity(result) {
+		r.abort(errQuantity)
+	}
+}
+
+func hasQuantity(t reflect.Type) bool {
+	if t.Kind() != reflect.Struct {
+		return t.Kind() != reflect.String && t.Kind() != reflect.Bool
+	}
+	for field := range t.Fields() {
+		if hasQuantity(field.Type) {
+			return true
+		}
+	}
+	return false
 }

@@ -1,15 +1,35 @@
 package flow
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strconv"
 	"sync"
 
-	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
+
+// guessChanged is [Run.Changed] for a run without a version.
+func (r *Run) guessChanged(name string) bool {
+	o, isNew := r.declare(runlog.Change, name)
+	if r.m.seenMarkers.add(runlog.Name(runlog.Change, name, 1)) {
+		r.m.process.NewMarkers.Note(r.m.name)
+	}
+	switch {
+	case r.scout != nil && r.scout.denied == o.Entry:
+		return false
+	case r.scout != nil && r.scout.flipped == o.Entry:
+		return !isTrue(o.Entry)
+	case isNew:
+		r.decide(o.Entry)
+	case o.Missed && !r.dry:
+		r.revise(o.Entry)
+	}
+	return isTrue(o.Entry)
+}
 
 // markerSet holds the names of the markers that a workflow's function has come to in this process.
 type markerSet struct {
@@ -55,27 +75,37 @@ const maxOtherWay = 8
 
 // otherWay returns the names of the steps that a run would have come to if a marker had the other answer. If that
 // branch has steps of its own, the list ends with the step at which the branches meet.
+//
+// It returns nil if the dry run has to stop before that. A part of the list could let old code pass for new, while
+// without one the run only waits.
 func (m *machine) otherWay(marker *runlog.Entry) []string {
-	other := m.stepsAhead(&scout{flipped: marker, roams: true})
-	taken := m.stepsAhead(&scout{roams: true})
+	other, isWhole := m.stepsAhead(marker)
+	taken, _ := m.stepsAhead(nil)
 	for i, name := range slices.Backward(other) {
 		if !slices.Contains(taken, name) {
+			branchesMeet := i+1 < len(other)
+			isWhole = isWhole || branchesMeet
 			other = other[:min(i+2, len(other))]
 			break
 		}
 	}
+	if !isWhole {
+		return nil
+	}
 	return other[:min(len(other), maxOtherWay)]
 }
 
-// stepsAhead returns the unnumbered names of the steps beyond the journal that a scout comes to, each once.
-func (m *machine) stepsAhead(s *scout) (names []string) {
-	m.dryRun(nil, s)
+// stepsAhead returns the unnumbered names of the steps beyond the journal that a scout comes to, each once. Every
+// run with a marker comes here, so the scout is wary. flipped may be nil.
+func (m *machine) stepsAhead(flipped *runlog.Entry) (names []string, isWhole bool) {
+	s := &scout{flipped: flipped, roams: true, wary: true}
+	dry := m.dryRun(nil, s)
 	for _, step := range s.passed {
 		if name := runlog.BaseName(step); !slices.Contains(names, name) {
 			names = append(names, name)
 		}
 	}
-	return names
+	return names, !errors.Is(dry.fault, errQuantity)
 }
 
 // oldBranchFrom reports whether the run may have gone past the place of a new marker, and the first place that
@@ -156,7 +186,7 @@ func (r *Run) checkMarkers() {
 	}
 	for _, marker := range r.m.log.markers {
 		if next := r.skippedStepAfter(marker); next != nil {
-			r.abort(fmt.Errorf("%w: it has %q and then %q; a new step directly before that marker needs a marker of its own", turn.ErrOtherCode, marker.Name, next.Name))
+			r.abort(fmt.Errorf("%w: it has %q and then %q; a new step directly before that marker needs a marker of its own", record.ErrOtherCode, marker.Name, next.Name))
 		}
 	}
 	r.checkBranches()
@@ -226,7 +256,7 @@ func (r *Run) checkBranches() {
 		}
 		for _, e := range r.m.log.entries[after+1 : r.lastUnreached()+1] {
 			if isStep(e) && r.declared[e.Name] == nil && !r.mayComeTo(e) {
-				r.abort(fmt.Errorf("%w: it has the marker %q and the %s %q, and this code comes to neither; if the step was removed, keep the call of Run.Changed, and if a step was added above the marker, give it a marker of its own", turn.ErrOtherCode, marker.Name, e.Kind, e.Name))
+				r.abort(fmt.Errorf("%w: it has the marker %q and the %s %q, and this code comes to neither; if the step was removed, keep the call of Run.Changed, and if a step was added above the marker, give it a marker of its own", record.ErrOtherCode, marker.Name, e.Kind, e.Name))
 			}
 		}
 	}

@@ -20,6 +20,7 @@ type scout struct {
 	spared string // the name of an entry whose failure it overlooks
 
 	flipped *runlog.Entry // a marker to which it gives the other answer, or nil
+	wary    bool          // it stops where it would have to invent a quantity
 
 	// For Check.
 	passed []string // the steps that the journal lacks

@@ -16,7 +16,7 @@ type journal struct {
 	sizes   []int // of their values and errors
 	bytes   int   // the sum
 
-	named    map[string]*runlog.Entry    // all but the input and messages
+	named    map[string]*runlog.Entry    // all that the function can come to
 	children map[string]*runlog.Entry    // that run, by id
 	calls    map[string]*runlog.Entry    // that are unanswered, by the ids of their events
 	answered map[string]bool             // the events of questions
@@ -50,7 +50,7 @@ func (l *journal) index(e *runlog.Entry) {
 	l.measure(e)
 	l.order = max(l.order, e.Order)
 	switch e.Kind {
-	case runlog.Input:
+	case runlog.Input, runlog.Fence:
 		return
 	case runlog.Message:
 		l.arrived[[2]string{e.Name, e.Event}] = e

@@ -35,6 +35,7 @@ import (
 // names.
 //
 //	build.go                      telling a deployment from a function that is not deterministic
+//	version.go, strict.go         keeping a run with a version from code that does not fit it
 //	guess.go                      what a run without a version does about changed code
 //	foresee.go                    what Check finds beyond a run's wait
 //	listen.go, runs/later.go      taking messages and children's ends while steps execute
@@ -59,6 +60,7 @@ type machine struct {
 	run           *Run        // nil until the function is replayed
 	misused       atomic.Bool // another goroutine than the function's has used the Run
 	unverified    int         // pauses of the function since verify
+	skipReported  bool        // see reportSkip
 
 	executing map[*runlog.Entry]runningAttempt
 	outcomes  chan outcome
@@ -120,6 +122,12 @@ func (w *workflow) takeTurn(ctx context.Context, t turn.Turn, e turn.Event) erro
 }
 
 func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
+	if e.Header.Entries == 0 {
+		e.Header.Version = w.currentVersion()
+	}
+	if err := w.checkVersion(e.Header.Version); err != nil {
+		return nil, err
+	}
 	entries, err := t.Journal.Read(e.Header.Entries)
 	if err != nil {
 		return nil, err
@@ -131,7 +139,7 @@ func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
 			return nil, refuse(err)
 		}
 		m.header.Start = e.Event.ID
-		m.log.succeed(m.log.add(&runlog.Entry{Kind: runlog.Input}), input)
+		m.log.begin(m.header.Version, input, "")
 	}
 	m.claim()
 	m.keyPrefix = runlog.KeyPrefix(e.DefinitionID, m.id, m.header.Start)
@@ -394,6 +402,9 @@ func (m *machine) lastHeader() runlog.Header {
 func (m *machine) save() error {
 	if m.failedSave != nil {
 		return m.failedSave
+	}
+	if m.mustStoreNothing() {
+		return m.parking
 	}
 	if m.answering {
 		if err := m.completeAnswer(); err != nil {

@@ -5,8 +5,16 @@ import (
 )
 
 // Changed marks a change of code. It reports false to runs that had gone past this place before the
-// marker was there, and true to the others. A run keeps its answer to a name, unless a process without
-// the marker takes it through the old branch first.
+// marker was there, and true to the others. So a fix can reach runs in flight, which a new version does not.
+//
+// A run with a version ([WithVersion]) keeps its answer to a name. After true, it waits for code that has the marker. So
+// keep the call for as long as you serve that version.
+//
+// # Runs without a version
+//
+// Such a run keeps its answer unless a process without the marker takes it through the old branch first. One that sleeps
+// on the old branch from before the marker is added until after it is deleted takes both branches. [fleet.Fleet.Resume]
+// prevents that, if it is called for each run while the marker is there.
 //
 // Code without the marker leaves a run to other processes if the run has steps that this code does not
 // come to. So delete the call only when no run in flight has such a step.
@@ -22,24 +30,34 @@ import (
 //
 // The other is to add a step above a marker, if only a particular result of that step leads to the marker. That is safe if
 // an older step stands between the two, and the dry runs come to no step of the other branch, nor to the one after it.
-// A run knows those steps if it has passed the marker with a release after 0.5. Otherwise it goes on once another run has
+// A run knows those steps if it has passed the marker with a release after 0.5, and their results hold only strings
+// and booleans. Otherwise it goes on once another run has
 // come to the marker in the same process, or at once if the added step has a marker of its own.
 func (r *Run) Changed(name string) bool {
-	o, isNew := r.declare(runlog.Change, name)
-	if r.m.seenMarkers.add(runlog.Name(runlog.Change, name, 1)) {
-		r.m.process.NewMarkers.Note(r.m.name)
+	if !r.isStrict() {
+		return r.guessChanged(name)
 	}
-	switch {
-	case r.scout != nil && r.scout.denied == o.Entry:
+	if !r.enter() || r.hasPassed(name) {
 		return false
-	case r.scout != nil && r.scout.flipped == o.Entry:
-		return !isTrue(o.Entry)
-	case isNew:
-		r.decide(o.Entry)
-	case o.Missed && !r.dry:
-		r.revise(o.Entry)
+	}
+	o, isNew := r.declare(runlog.Change, name)
+	if isNew {
+		r.m.log.succeed(o.Entry, []byte("true"))
 	}
 	return isTrue(o.Entry)
+}
+
+// hasPassed reports whether a run with a version had gone past a marker's place before the marker was there. That needs
+// no entry: what the run has stored behind that place shows it to each replay.
+func (r *Run) hasPassed(marker string) bool {
+	isStored := r.m.log.named[runlog.Name(runlog.Change, marker, 1)] != nil
+	if !isStored && (r.unmet() != nil || r.hadReturned) {
+		if r.refused == nil {
+			r.refused = make(map[string]bool)
+		}
+		r.refused[marker] = true
+	}
+	return r.refused[marker]
 }
 
 func isTrue(marker *runlog.Entry) bool { return string(marker.Value) == "true" }

@@ -7,6 +7,7 @@ import (
 // path is the way that a call of the function has taken through the journal.
 type path struct {
 	trail       []*operation // in the order of their declaration
+	met         int          // it has come to all entries before this place
 	unreached   int          // it has come to all entries beyond this place
 	furthest    int          // the highest place that it has come to
 	disordered  bool         // it has come to an entry after a later one
@@ -33,7 +34,11 @@ func (u use) plus(n int) use { return use{u.kind, u.name, u.nth + n} }
 
 // isStep reports whether an entry is a step of any kind: one that code comes to, other than a marker.
 func isStep(e *runlog.Entry) bool {
-	return e.Kind != runlog.Input && e.Kind != runlog.Message && e.Kind != runlog.Change
+	switch e.Kind {
+	case runlog.Input, runlog.Fence, runlog.Message, runlog.Change:
+		return false
+	}
+	return true
 }
 
 // lastUnreached returns the place of the latest step that the function has not come to, or 0.
@@ -47,3 +52,15 @@ func (r *Run) lastUnreached() int {
 }
 
 func (m *machine) knowsOrder(e *runlog.Entry) bool { return e.Place >= m.header.OrderFrom }
+
+// unmet returns the first entry that the function has yet to come to, or nil.
+func (r *Run) unmet() *runlog.Entry {
+	for entries := r.m.log.entries; r.met < len(entries); r.met++ {
+		e := entries[r.met]
+		isOnPath := isStep(e) || e.Kind == runlog.Change && isTrue(e)
+		if isOnPath && r.declared[e.Name] == nil {
+			return e
+		}
+	}
+	return nil
+}

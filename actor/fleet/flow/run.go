@@ -17,7 +17,7 @@ import (
 	"github.com/quorate/quorate/internal/base/names"
 )
 
-// Run is a workflow's run, as one call of its function sees it. Apart from ID, it is only for that
+// Run is a workflow's run, as one call of its function sees it. Apart from ID and Version, it is only for that
 // function's goroutine.
 // A step or another goroutine that uses it parks the run.
 type Run struct {
@@ -38,6 +38,7 @@ type Run struct {
 	sawCancel bool                  // a wait has returned ErrCancelled to the function
 	refusals  int                   // how often the function has got ErrCancelled
 	path
+	strictPath
 	display
 
 	// These tell why the function has paused. It waits if awaited is set, and cannot go on if fault is set, which
@@ -132,6 +133,7 @@ func (m *machine) start(r *Run) *Run {
 	r.m, r.resume, r.paused = m, make(chan struct{}), make(chan struct{})
 	r.uses, r.declared = make(map[string]int), make(map[string]*operation, len(m.log.named))
 	r.promised, r.path = make(map[string]string), newPath(m.log)
+	r.hadReturned = r.isStrict() && m.hasReturned()
 	go r.call()
 	<-r.paused
 	return r
@@ -146,6 +148,9 @@ func (r *Run) call() {
 	defer func() {
 		if !r.unwinding {
 			r.fault = fleet.Permanent(broken)
+		}
+		if r.isStrict() {
+			r.fault = r.faultAtEnd()
 		}
 		r.executing.Store(false)
 		close(r.paused)
@@ -162,8 +167,11 @@ func (r *Run) call() {
 			}
 		}
 		r.exitIfStopped()
-		r.checkMarkers()
-		r.checkEnd()
+		if !r.isStrict() {
+			r.checkMarkers()
+			r.checkEnd()
+			r.reportSkip("its end")
+		}
 		return nil
 	})
 	if r.overlooksPanic(broken) {
@@ -246,7 +254,7 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 		}
 		r.scout.pass(kind, name)
 		r.unknown++
-		if r.unknown > closingSteps {
+		if r.isStrict() || r.unknown > closingSteps { // a detached operation would have an invented outcome
 			r.abort(errors.New("the dry run has left the journal"))
 		}
 		return r.detached(kind, name), false
@@ -255,7 +263,13 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 	if isEffect && !r.dry && (!found || e.Open()) {
 		r.saveSQLOfStep()
 	}
-	o = &operation{Entry: e, run: r, position: r.place(u, e)}
+	o = &operation{Entry: e, run: r}
+	switch {
+	case !r.isStrict():
+		o.position = r.place(u, e)
+	case found:
+		r.requirePlace(u, e)
+	}
 	if !found {
 		o.Entry = r.add(kind, name)
 	}
@@ -276,9 +290,13 @@ const closingSteps = 1000
 
 func (r *Run) add(kind runlog.Kind, name string) *runlog.Entry {
 	m := r.m
-	if kind != runlog.Change {
+	if r.isStrict() {
+		r.requireAllMet("comes to", kind, name)
+		r.requireOpenEnd(kind, name)
+	} else if kind != runlog.Change {
 		r.checkMarkers()
 		r.missMarkers()
+		r.reportSkip(name)
 	}
 	over := len(m.log.named) - m.MaxSteps
 	isFull := over >= 0 || m.log.bytes >= m.MaxBytes
@@ -300,7 +318,11 @@ func (r *Run) add(kind runlog.Kind, name string) *runlog.Entry {
 
 // waitFor pauses the function until an open operation has ended.
 func (r *Run) waitFor(o *operation) {
-	r.checkBranches()
+	if r.isStrict() {
+		r.requireAllMet("waits for", o.Kind, o.Name)
+	} else {
+		r.checkBranches()
+	}
 	r.awaited = o
 	r.executing.Store(false)
 	r.paused <- struct{}{}

@@ -15,7 +15,7 @@ import (
 // It gives up that a step which has returned never runs again. After a crash, a lost lease, [fleet.Fleet.Suspend], Resume or a
 // refused commit, all that were not stored run again, with the same keys. They may return other results then, so one may have
 // acted on a result that the run never keeps. For those 100 ms they may also begin although the run was suspended or
-// terminated, and a run that begins with them is still queued.
+// terminated, and a run that begins with them is still queued, and has no version yet.
 //
 // All else rests only on stored results: other steps, compensations, children, calls, replies, and what a step writes
 // through its context, which takes effect once. A step that writes or fails is stored at once.
@@ -48,7 +48,7 @@ func (m *machine) saveStarts() (mayStart bool, _ error) {
 	binds := func(e *runlog.Entry) bool { // the input is in the turn's event too
 		o := m.run.declared[e.Name]
 		sharesCommit := o != nil && o.Entry == e && o.policy.SharedCommit
-		return e.Kind != runlog.Input && !sharesCommit
+		return e.Kind != runlog.Input && e.Kind != runlog.Fence && !sharesCommit
 	}
 	mayWait := !m.mustSave() && !m.isClosing() && len(m.log.changed) <= maxChanges
 	if mayWait && !slices.ContainsFunc(m.log.changed, binds) {

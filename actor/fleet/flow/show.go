@@ -65,7 +65,7 @@ func (m *machine) present() error {
 	if m.header.Failure != nil {
 		return nil
 	}
-	if m.run.isCatchingUp() {
+	if !m.hasVersion() && m.run.isCatchingUp() {
 		return nil
 	}
 	err := m.storeDisplay()

@@ -1,12 +1,14 @@
 package flow
 
 import (
+	"errors"
 	"fmt"
 	"reflect"
 	"slices"
 	"strconv"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 )
 
 // verifyEach is the length of a journal up to which each pause is verified. Beyond it that would take quadratic time.
@@ -28,7 +30,12 @@ func (m *machine) verify() error {
 	first := m.run
 	pause, waited := first.describePause(), first.awaited != nil
 	first.unwind()
-	if m.run = m.replay(); m.run.fault != nil {
+	m.run = m.replay()
+	hasLeftPath := errors.Is(m.run.fault, record.ErrOtherVersion)
+	if hasLeftPath { // no other code would do better
+		return fleet.Permanent(fmt.Errorf("the workflow is not deterministic: %s", record.CodeAwaited(m.run.fault.Error())))
+	}
+	if m.run.fault != nil {
 		return m.run.fault
 	}
 	i := 0
@@ -36,7 +43,7 @@ func (m *machine) verify() error {
 		i++
 	}
 	was, is := first.describeStep(i, pause), m.run.describeStep(i, m.run.describePause())
-	if i < min(len(first.trail), len(m.run.trail)) && m.reaches(slices.Concat(first.trail, m.run.trail)) {
+	if i < min(len(first.trail), len(m.run.trail)) && m.haveSameSteps(first, m.run) {
 		// Only the order differs, as in a loop over a map whose keys are in the names.
 		was, is = pause, m.run.describePause()
 		if waited || m.run.awaited != nil {
@@ -51,6 +58,14 @@ func (m *machine) verify() error {
 		return fleet.Permanent(fmt.Errorf("the workflow is not deterministic: after %d steps it %.300s, but its replay %.300s", i, was, is))
 	}
 	return nil
+}
+
+// haveSameSteps reports whether a call of the function and its replay come to the same entries.
+func (m *machine) haveSameSteps(first, replay *Run) bool {
+	if m.hasVersion() { // the replay has come to all that the first call has
+		return len(first.declared) == len(replay.declared)
+	}
+	return m.reaches(slices.Concat(first.trail, replay.trail))
 }
 
 // returnAlike reports whether two calls of the function have returned the same value. Their texts may differ, since a

@@ -68,7 +68,10 @@ func (m *machine) hasCallsToDecide() bool {
 	if m.parking != nil || m.answering {
 		return false
 	}
-	return !m.isBusy() || m.waitsInVain(m.waiting[0])
+	if !m.isBusy() {
+		return true
+	}
+	return !m.hasVersion() && m.waitsInVain(m.waiting[0])
 }
 
 // mayHaveCall reports whether a call that came before the timeout of an answer may still have to be decided.

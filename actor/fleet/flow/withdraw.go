@@ -22,7 +22,11 @@ func (m *machine) withdrawCalls() error {
 	if m.header.Closed != 0 {
 		return nil
 	}
-	withdrawn, left := m.partCalls()
+	withdrawn := m.unansweredCalls()
+	var left []*runlog.Entry
+	if !m.hasVersion() {
+		withdrawn, left = m.partCalls(withdrawn)
+	}
 	m.header.AwaitsCalls = len(withdrawn) > 0
 	if m.header.AwaitsCalls || m.turn.Children.RunningChildren() > 0 {
 		m.header.Closed = time.Now().UnixMicro()

@@ -92,6 +92,7 @@ func (c *Core) put(s *Slot, e *store.InboxEntry, stale bool) {
 	if e.Passed && !stale {
 		c.leaveLostPlace(m)
 		c.noteTaken(m, e)
+		c.renewHold(m, e)
 	}
 	c.ring(m.task)
 	c.review(m)

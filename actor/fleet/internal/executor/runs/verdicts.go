@@ -161,7 +161,7 @@ func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) 
 	t.turn.Store(now)
 	defer t.turn.Store(nil)
 	switch err = t.takeTurn(c.Scope(), now.parts(), turn.Event{Cause: cause, InboxEntry: c.Event, Header: header, Parked: parked, Preceded: !begun && t.sawEarly.Load()}); {
-	case errors.Is(err, turn.ErrOtherCode):
+	case errors.Is(err, record.ErrOtherCode), errors.Is(err, record.ErrOtherVersion):
 		return fault.Mismatch(err)
 	case cause == turn.Asked:
 		s.Commit.Replies = append(s.Commit.Replies, now.last...)

@@ -5,7 +5,6 @@ package turn
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
@@ -205,15 +204,14 @@ type ChildEnd struct {
 	IsCancelled bool
 }
 
-// Handler takes a turn. It wraps [ErrOtherCode] or record.ErrRefused to say what becomes of its event.
+// Handler takes a turn. It wraps record.ErrOtherCode, ErrOtherVersion or ErrRefused to say what becomes of its event.
 type Handler func(ctx context.Context, t Turn, e Event) error
-
-// ErrOtherCode leaves the event to another program.
-var ErrOtherCode = errors.New("waits for a program whose code matches the journal")
 
 // Settings are the options that only workflows have.
 type Settings struct {
 	MaxSteps, MaxBytes int
+	// Versions are those that the code serves, or nil. New runs get the first.
+	Versions []int
 	// Verify replays the function at each step.
 	Verify bool
 	// SharedCommit is of one step.

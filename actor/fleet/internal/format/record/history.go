@@ -22,6 +22,7 @@ const (
 	ChildRows       Number = "child_rows"         // how many children are in rows of their own
 	CancelledUpTo   Number = "children_cancelled" // the position of the last child that was asked to end
 	ParkedFrom      Number = inboxrow.ParkedFrom  // the first event that was parked after it had finished, though sent by the time it began
+	RunVersion      Number = "run_version"        // that of flow.WithVersion; 0 is left out
 	StateVersion    Number = "state_version"      // how many migrations the state has had
 
 	HaltedByKey      = inboxrow.HaltedBy    // the id of the parked event; for SQL

@@ -17,6 +17,9 @@ func Write(s *store.Store, c *store.Commit, h Header, changed []*Entry, needs *s
 	if err := record.SetRunHeader(c.Execution, h); err != nil {
 		return err
 	}
+	if len(changed) > 0 && changed[0].Kind == Input { // only a new journal can have another version
+		setVersion(c.Execution, h.Version)
+	}
 	record.Stand(c.Execution, h.Position)
 	if slices.ContainsFunc(changed, needsVersion6) {
 		record.RunFormat.Set(c.Execution, 6)

@@ -72,6 +72,8 @@ type Header struct {
 	Dispensable Effects `json:"-"`
 	// LateBytes is the room that messages have taken in its journal since it failed.
 	LateBytes int `json:"late_bytes,omitempty"`
+	// Version is that of flow.WithVersion, or 0. It is stored beside the header, from which release 0.6 would drop it.
+	Version int `json:"-"`
 	// Position is written beside the header, and not read back.
 	Position record.Position `json:"-"`
 }
@@ -107,6 +109,11 @@ func HeaderOf(x *store.Execution) (h Header, found bool, err error) {
 	if err != nil {
 		return h, true, &store.InvalidDataError{ID: x.ID, Reason: "the header of the journal: " + err.Error()}
 	}
+	version, err := record.RunVersion.Read(x)
+	if err != nil {
+		return h, true, &store.InvalidDataError{ID: x.ID, Reason: "the version of the run: " + err.Error()}
+	}
+	h.Version = int(version)
 	return h, true, nil
 }
 
@@ -130,6 +137,9 @@ const (
 	Answer  Kind = "answer" // its value is the input of the call that was accepted
 	Exec    Kind = "exec"
 	Publish Kind = "publish"
+
+	// Fence is stored as two other kinds: see [NewFence].
+	Fence Kind = "fence"
 )
 
 // State is how an entry stands.
@@ -215,6 +225,9 @@ func (e *Entry) KeySuffix() string { return cmp.Or(e.Key, e.Name) }
 
 // encode returns the row. Each step is encoded twice, and package json would parse its value again.
 func (e *Entry) encode() string {
+	if e.Kind == Fence {
+		return e.encodeFence()
+	}
 	b := jsontext.AppendQuoted(append(make([]byte, 0, 256), `{"name":`...), e.Name)
 	text := func(member, value string) {
 		if value != "" {
@@ -286,6 +299,8 @@ func Decode(place int, data string) (*Entry, error) {
 		return nil, fmt.Errorf("unknown state %.50q", e.State)
 	case e.State == Failed && e.Error == nil:
 		return nil, fmt.Errorf("%.200q has failed without an error", e.Name)
+	case e.isStoredFence():
+		return &Entry{Place: place, Name: e.Name, Kind: Fence, State: Done}, nil
 	}
 	return e, nil
 }

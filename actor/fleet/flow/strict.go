@@ -1,0 +1,112 @@
+package flow
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/internal/base/errortext"
+)
+
+// Somebody may change a workflow and forget to raise its version. So the replay of a run with a version is strict: the
+// function has to come to all stored entries before it adds one, waits or ends. The code that stored them does, since
+// it added each under the same rule, and gets the same results again. Any other code is stopped before it has had an
+// effect, and its turn stores nothing. So the run goes on as if nothing had happened once fitting code is back.
+
+// strictPath is what a strict replay knows of its way.
+type strictPath struct {
+	hadReturned bool            // an earlier call of the function has, and compensations or a Finally have followed
+	refused     map[string]bool // the markers that the run had passed before they were there
+
+	// These hold the digests of the children and calls whose input is not the stored one: as stored, and as it is now.
+	lostInputs, givenInputs map[string]bool
+}
+
+// isStrict reports whether this call of the function follows that rule. Only [Check] sends a scout into a run with a version.
+func (r *Run) isStrict() bool { return r.m.hasVersion() && r.scout == nil }
+
+// requireAllMet stops a function that is about to add an entry, or to wait for one, too early.
+func (r *Run) requireAllMet(does string, kind runlog.Kind, name string) {
+	if e := r.unmet(); e != nil {
+		r.abort(r.m.errMisfit(e, fmt.Sprintf("%s the %s %q first", does, kind, name)))
+	}
+}
+
+// requireOpenEnd stops a function that would add an entry behind the place where it has returned before. That would come
+// after the run has begun to clean up. A panic that was overlooked is no such place, since a fix gets past it.
+func (r *Run) requireOpenEnd(kind runlog.Kind, name string) {
+	if r.hadReturned && !r.m.header.CancelledTwice {
+		r.abort(fmt.Errorf("%w: version %d has returned, and this code goes on to the %s %q; %s", record.ErrOtherVersion, r.Version(), kind, name, restoreCode))
+	}
+}
+
+// faultAtEnd returns why a function that has ended cannot go on, or nil. A panic or an unreadable value before the end of
+// the journal parks nothing, since other code has got past that place.
+func (r *Run) faultAtEnd() error {
+	e := r.unmet()
+	switch {
+	case e == nil, errors.Is(r.fault, record.ErrOtherVersion), r.m.misused.Load():
+		return r.fault
+	case r.fault != nil:
+		return r.m.errMisfit(e, fmt.Sprintf("stops before it (%.300s)", errortext.FirstLine(r.fault.Error())))
+	}
+	return r.m.errMisfit(e, "returns before it")
+}
+
+// requirePlace stops a function that comes to a use of a repeated name out of order. Only their order tells such uses
+// apart, so they would get each other's results.
+func (r *Run) requirePlace(u use, e *runlog.Entry) {
+	if u.kind == runlog.Change {
+		return
+	}
+	isInOrder := e == r.unmet() && e.Place > r.furthest
+	r.furthest = max(r.furthest, e.Place)
+	if isInOrder {
+		return
+	}
+	if isRepeated := u.nth > 1 || r.m.log.named[u.plus(1).entryName()] != nil; isRepeated {
+		r.abort(r.m.errMisfit(e, "comes to that repeated name at another place"))
+	}
+}
+
+// requireOwnInput stops a function that is about to give the next child or call of a name the input of another one, as
+// after an insertion into a list. An input that merely differs is no reason, since it may hold the time.
+func (r *Run) requireOwnInput(kind runlog.Kind, name, digest string) {
+	stored := ""
+	if e := r.m.log.named[runlog.Name(kind, name, r.uses[runlog.Name(kind, name, 1)]+1)]; e != nil {
+		stored = e.Digest
+	}
+	if stored == digest {
+		return
+	}
+	if stored != "" {
+		if r.lostInputs == nil {
+			r.lostInputs, r.givenInputs = make(map[string]bool), make(map[string]bool)
+		}
+		r.lostInputs[stored], r.givenInputs[digest] = true, true
+	}
+	const does = "gives its input to another of that name"
+	switch {
+	case r.lostInputs[digest]:
+		r.abort(r.m.errMisfit(r.m.log.digests[digest], does))
+	case r.givenInputs[stored]:
+		r.abort(r.m.errMisfit(r.m.log.digests[stored], does))
+	}
+}
+
+const restoreCode = "restore the code of that version, and give the change a new one"
+
+// errMisfit returns the error that leaves a run to other code, because of what this code does about an entry.
+func (m *machine) errMisfit(e *runlog.Entry, does string) error {
+	cure := restoreCode
+	if m.isOwn(e) {
+		cure = outsideSteps
+	}
+	return fmt.Errorf("%w: version %d has stored the %s %q, and this code %s; %s", record.ErrOtherVersion, m.header.Version, e.Kind, e.Name, does, cure)
+}
+
+// mustStoreNothing reports whether the code has turned out not to fit before the turn has started a step.
+func (m *machine) mustStoreNothing() bool {
+	return errors.Is(m.parking, record.ErrOtherVersion) && m.since.IsZero()
+}

@@ -1,0 +1,47 @@
+package record
+
+import (
+	"errors"
+	"strings"
+
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+)
+
+// These errors leave the event of a run to other processes. Their texts are a stored format, like those in reason.go.
+var (
+	// ErrOtherCode is for a run without a version. It rests on a guess, which the same process may revise.
+	ErrOtherCode = errors.New("waits for a program whose code matches the journal")
+	// ErrOtherVersion tells that a process does not serve the run's version, or that its code for that version does not
+	// fit the journal. That holds for as long as the process lives.
+	ErrOtherVersion = errors.New("the run waits for other code")
+)
+
+// FenceMarker names the entry of a journal that release 0.6 quotes when it leaves a run with a version to others.
+const FenceMarker = "#version"
+
+// WaitsForVersion reports whether the error in an event's row is [ErrOtherVersion].
+func WaitsForVersion(text string) bool {
+	return strings.HasPrefix(lastReason(text), ErrOtherVersion.Error())
+}
+
+// CodeAwaited returns what does not fit and the cure, if the error in an event's row tells that its run waits for other
+// code. Otherwise it returns "".
+func CodeAwaited(text string) string {
+	switch err, detail, _ := strings.Cut(lastReason(text), ": "); {
+	case err == ErrOtherCode.Error() && strings.Contains(detail, `"`+FenceMarker+`"`):
+		return "it has a version, which a worker of release 0.6 cannot serve; deploy code that names it in flow.WithVersion"
+	case err == ErrOtherCode.Error(), err == ErrOtherVersion.Error():
+		return detail
+	}
+	return ""
+}
+
+// lastReason returns the line of a row's error that says why its event was left to others, or "" while a handler runs.
+// The error of an earlier attempt may stand above that line.
+func lastReason(text string) string {
+	failure, note := inboxrow.SplitNote(text)
+	if note != "" {
+		return ""
+	}
+	return failure[strings.LastIndexByte(failure, '\n')+1:]
+}

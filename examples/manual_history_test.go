@@ -44,7 +44,7 @@ func TestManualChildWithoutParking(t *testing.T) {
 		encode := fleet.Job(f, "encode", toMP4, fleet.WithoutParking())
 		uploads := flow.Define(f, "upload", func(r *flow.Run, name string) (string, error) {
 			return flow.Spawn(r, "encode", encode, name).Await() // gets the error if the job fails for good
-		})
+		}, flow.WithVersion(1))
 		_, err := uploads.Send(ctx, "upload/1", "cat").Await(ctx)
 		must(t, err)
 		test.Wait()

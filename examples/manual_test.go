@@ -111,7 +111,7 @@ func TestManualWorkflow(t *testing.T) {
 			return flow.Do(r, "charge", func(ctx context.Context, key string) (string, error) { // retried with the same key
 				return charge(ctx, key, user)
 			})
-		})
+		}, flow.WithVersion(1))
 		trials.Send(t.Context(), "trial/ann", "ann")
 		test.Advance(31 * 24 * time.Hour)
 		if got, err := flow.Result(t.Context(), trials, "trial/ann"); got != "ann after 30 days" {

@@ -29,7 +29,7 @@ func TestManualChildrenInParallel(t *testing.T) {
 				children = append(children, flow.Spawn(r, "encode", encode, name))
 			}
 			return flow.All(children...)
-		})
+		}, flow.WithVersion(1))
 		good, err := albums.Enqueue(ctx, []string{"beach", "hike"}).Await(ctx)
 		must(t, err)
 		bad, err := albums.Enqueue(ctx, []string{"beach", "broken"}).Await(ctx)
@@ -53,7 +53,7 @@ func TestManualRunsOnASchedule(t *testing.T) {
 				written <- struct{}{}
 				return struct{}{}, nil
 			})
-		})
+		}, flow.WithVersion(1))
 		fleet.Periodic(test.Fleet, "nightly", "@daily", func(ctx context.Context, tick time.Time) error {
 			if _, err := fleet.EnqueueTo(ctx, reports, tick); err != nil {
 				return err

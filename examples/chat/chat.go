@@ -56,7 +56,7 @@ type agent struct {
 func define(f *fleet.Fleet, model Model, refund Tool, allow func(*http.Request, string) bool) http.Handler {
 	a := agent{model, refund, flow.Question[Approval, string](f, "chat", "approve")}
 	// A chat counts while its steps run, not while it waits.
-	chat := flow.Define(f, "chat", a.converse, fleet.WithLimit(fleet.Limit{Running: 2, By: path.Dir}))
+	chat := flow.Define(f, "chat", a.converse, fleet.WithLimit(fleet.Limit{Running: 2, By: path.Dir}), flow.WithVersion(1, 0))
 
 	const at, id = "/chats/{tenant}/{name}", "{tenant}/{name}"
 	return fleethttp.New(fleethttp.Config{Authorize: allow},

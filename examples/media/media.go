@@ -47,5 +47,5 @@ func define(f *fleet.Fleet, encoder Encoder) {
 			progress.Done++
 		}
 		return flow.All(renditions...)
-	})
+	}, flow.WithVersion(1))
 }

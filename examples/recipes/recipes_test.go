@@ -77,7 +77,7 @@ func TestOnlyARunThatIsLateIsCancelled(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		order := flow.Define(f.Fleet, "order", func(r *flow.Run, cents int) (string, error) {
 			return "shipped", flow.Sleep(r, "pack", time.Duration(cents)*time.Minute)
-		})
+		}, flow.WithVersion(1))
 		deadline := time.Now().Add(time.Hour)
 		must(t, StartWithDeadline(t.Context(), f.Fleet, order, "order/quick", 10, deadline))
 		must(t, StartWithDeadline(t.Context(), f.Fleet, order, "order/slow", 100, deadline))

@@ -17,5 +17,5 @@ func DefineUploads(f *fleet.Fleet) *fleet.Method[string, string] {
 	transcode := fleet.NewMethod[string, string](f, "transcode", fleet.Start)
 	return flow.Define(f, "upload", func(r *flow.Run, video string) (string, error) {
 		return flow.Spawn(r, "transcode", transcode, video).Await()
-	})
+	}, flow.WithVersion(1))
 }

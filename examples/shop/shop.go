@@ -31,7 +31,7 @@ func defineShop(f *fleet.Fleet, s services) []fleethttp.Route {
 	ship := flow.Define(f, "shipment", func(r *flow.Run, item string) (string, error) {
 		r.Publish("pick up", "carrier", map[string]string{"shipment": r.ID(), "item": item})
 		return flow.Receive(r, delivered, 14*24*time.Hour)
-	})
+	}, flow.WithVersion(1))
 	amend := flow.Question[[]string, int](f, "order", "amend")
 	orders := flow.Define(f, "order", func(r *flow.Run, o Order) (Status, error) {
 		status := Status{Stage: "open"}
@@ -69,7 +69,7 @@ func defineShop(f *fleet.Fleet, s services) []fleethttp.Route {
 		}
 		status.Stage = "delivered"
 		return status, nil
-	})
+	}, flow.WithVersion(1))
 	return []fleethttp.Route{
 		fleethttp.Send("/orders/{n}", "order/{n}", orders),
 		fleethttp.Call("/orders/{n}/items", "order/{n}", amend),

@@ -64,6 +64,6 @@ func defineRefund(f *fleet.Fleet, mail *MailJob, send Mailer, pay Bank) (*fleet.
 			return "paid, but not told", nil
 		}
 		return "paid", nil
-	})
+	}, flow.WithVersion(1))
 	return refunds, decide
 }

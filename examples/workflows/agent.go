@@ -36,5 +36,5 @@ func defineAgent(f *fleet.Fleet, a agent) *fleet.Method[string, string] {
 			}
 			chat = append(chat, results...)
 		}
-	})
+	}, flow.WithVersion(1))
 }

@@ -35,6 +35,6 @@ func defineExpense(f *fleet.Fleet, pay payer) (*fleet.Method[int, string], *flee
 			return "declined", nil
 		}
 		return flow.Do(r, "pay", func(ctx context.Context, key string) (string, error) { return pay(ctx, key, cents) })
-	})
+	}, flow.WithVersion(1))
 	return expenses, decide
 }

@@ -30,5 +30,5 @@ func defineTrip(f *fleet.Fleet, a agency) *fleet.Method[string, []string] {
 			bookings = append(bookings, booking)
 		}
 		return bookings, nil
-	})
+	}, flow.WithVersion(1))
 }

@@ -36,7 +36,7 @@ func ExampleCall_takeFromStock() {
 			return rejected.Code, nil
 		}
 		return shelf, err
-	})
+	}, flow.WithVersion(1))
 	go func() {
 		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
 			log.Fatal(err)
@@ -66,7 +66,7 @@ func ExampleAnswer_acceptBid() {
 			}
 			return "sold", nil
 		})
-	})
+	}, flow.WithVersion(1))
 	go func() {
 		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
 			log.Fatal(err)
@@ -101,7 +101,7 @@ func ExampleSpawnAs_findChildByID() {
 	})
 	orders := flow.Define(f, "order", func(r *flow.Run, cents int) (string, error) {
 		return flow.SpawnAs(r, "invoice", invoices, r.ID()+"/invoice", cents).Await()
-	})
+	}, flow.WithVersion(1))
 	go func() {
 		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
 			log.Fatal(err)
@@ -134,7 +134,7 @@ func ExampleRun_Show_trackParcel() {
 			status = "delivered to " + by
 		}
 		return by, err
-	})
+	}, flow.WithVersion(1))
 	go func() {
 		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
 			log.Fatal(err)
@@ -184,7 +184,7 @@ func ExampleRun_ContinueAsNew_billEachMonth() {
 			return "", err
 		}
 		return "", r.ContinueAsNew(n + 1)
-	})
+	}, flow.WithVersion(1))
 	go func() {
 		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
 			log.Fatal(err)
@@ -199,7 +199,7 @@ func ExampleRun_ContinueAsNew_billEachMonth() {
 	// expired <nil>
 }
 
-// The new code has renamed a step. Check finds the run that would be charged a second time.
+// The new code has renamed a step, but has the same version. Check finds the run that could not go on.
 func ExampleCheck_beforeDeploying() {
 	const shipped = flow.Message[bool]("shipped")
 	charged := make(chan struct{})
@@ -221,7 +221,7 @@ func ExampleCheck_beforeDeploying() {
 		log.Fatal(err)
 	}
 	defer f.Close(ctx)
-	orders := flow.Define(f, "order", version("charge"))
+	orders := flow.Define(f, "order", version("charge"), flow.WithVersion(1))
 	go func() {
 		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
 			log.Fatal(err)
@@ -235,13 +235,13 @@ func ExampleCheck_beforeDeploying() {
 		log.Fatal(err)
 	}
 	defer next.Close(ctx)
-	newOrders := flow.Define(next, "order", version("pay"))
+	newOrders := flow.Define(next, "order", version("pay"), flow.WithVersion(1))
 	findings, err := flow.Check(ctx, newOrders)
 	if err != nil {
 		log.Fatal(err)
 	}
 	for _, found := range findings {
-		fmt.Println(found.ID, "would execute", found.Anew)
+		fmt.Println(found.ID, found.Err)
 	}
-	// Output: order/17 would execute [pay]
+	// Output: order/17 the run waits for other code: version 1 has stored the step "charge", and this code comes to the step "pay" first; restore the code of that version, and give the change a new one
 }

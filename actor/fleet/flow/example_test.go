@@ -34,7 +34,7 @@ func Example_chargeAndShip() {
 		return flow.Do(r, "ship", func(context.Context, string) (string, error) {
 			return item + " shipped after " + payment, nil
 		})
-	})
+	}, flow.WithVersion(1))
 	go func() {
 		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
 			log.Fatal(err)
@@ -74,7 +74,7 @@ func ExampleRun_Undo_cancelBookings() {
 			}
 		}
 		return "booked", nil
-	})
+	}, flow.WithVersion(1))
 	go func() {
 		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
 			log.Fatal(err)
@@ -104,7 +104,7 @@ func ExampleReceive_waitForPayment() {
 			return "", err
 		}
 		return fmt.Sprint(customer, " has paid ", cents), nil
-	})
+	}, flow.WithVersion(1))
 	go func() {
 		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
 			log.Fatal(err)
@@ -140,7 +140,7 @@ func ExampleAll_askSuppliersInParallel() {
 			}))
 		}
 		return flow.All(asked...)
-	})
+	}, flow.WithVersion(1))
 	go func() {
 		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
 			log.Fatal(err)
@@ -171,7 +171,7 @@ func ExampleFirst_escalateWithoutReply() {
 			return reply.Await()
 		}
 		return "escalated: " + subject, nil
-	})
+	}, flow.WithVersion(1))
 	go func() {
 		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
 			log.Fatal(err)
@@ -197,7 +197,7 @@ func ExampleSpawn_runJobAsChild() {
 			children = append(children, flow.Spawn(r, "encode", encode, name))
 		}
 		return flow.All(children...)
-	})
+	}, flow.WithVersion(1))
 	go func() {
 		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
 			log.Fatal(err)
@@ -231,7 +231,7 @@ func ExampleAsTheyEnd_showProgress() {
 			done++
 		}
 		return done, nil
-	})
+	}, flow.WithVersion(1))
 	go func() {
 		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
 			log.Fatal(err)
@@ -255,7 +255,7 @@ func ExampleRun_Changed_replaceStep() {
 			return flow.Do(r, "invoice", func(context.Context, string) (string, error) { return "invoiced", nil })
 		}
 		return flow.Do(r, "card", func(context.Context, string) (string, error) { return "charged", nil })
-	})
+	}, flow.WithVersion(1))
 	go func() {
 		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
 			log.Fatal(err)

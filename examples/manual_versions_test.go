@@ -1,0 +1,61 @@
+package examples
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/flow"
+)
+
+// The code of docs/workflow-changes.md.
+
+func defineTrial(f *fleet.Fleet) *fleet.Method[string, string] {
+	return flow.Define(f, "trial", func(r *flow.Run, user string) (string, error) {
+		if err := flow.Sleep(r, "free month", 30*24*time.Hour); err != nil {
+			return "", err
+		}
+		if r.Version() < 2 {
+			return flow.Do(r, "charge", chargeCard(user))
+		}
+		return flow.Do(r, "invoice", sendInvoice(user))
+	}, flow.WithVersion(2, 1)) // new runs get version 2, and those of version 1 go on
+}
+
+func TestTrialsKeepTheirVersion(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		trials := defineTrialV1(f.Fleet) // a copy of the code that is deployed now
+		trials.Send(t.Context(), "ann", "ann")
+		f.Advance(7 * 24 * time.Hour)
+
+		f.Deploy()
+		trials = defineTrial(f.Fleet)
+		trials.Send(t.Context(), "bob", "bob")
+		f.Advance(31 * 24 * time.Hour)
+
+		for id, want := range map[string]string{"ann": "charged ann", "bob": "invoiced bob"} {
+			if got, err := flow.Result(t.Context(), trials, id); got != want {
+				t.Errorf("got %q, %v; want %q", got, err, want)
+			}
+		}
+	})
+}
+
+func defineTrialV1(f *fleet.Fleet) *fleet.Method[string, string] {
+	return flow.Define(f, "trial", func(r *flow.Run, user string) (string, error) {
+		if err := flow.Sleep(r, "free month", 30*24*time.Hour); err != nil {
+			return "", err
+		}
+		return flow.Do(r, "charge", chargeCard(user))
+	}, flow.WithVersion(1))
+}
+
+func chargeCard(user string) func(context.Context, string) (string, error) {
+	return func(context.Context, string) (string, error) { return "charged " + user, nil }
+}
+
+func sendInvoice(user string) func(context.Context, string) (string, error) {
+	return func(context.Context, string) (string, error) { return "invoiced " + user, nil }
+}

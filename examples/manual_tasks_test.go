@@ -92,7 +92,7 @@ func TestManualLimitsOfJobs(t *testing.T) {
 		}
 
 		for _, tenant := range []string{"acme", "acme", "acme", "globex"} {
-			_, err := reports.Send(ctx, tenant+"/"+fleet.NewID(), "march").Await(ctx)
+			_, err := reports.Enqueue(ctx, "march", fleet.Under(tenant+"/")).Await(ctx)
 			must(t, err)
 		}
 		time.Sleep(30 * time.Second)

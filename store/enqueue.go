@@ -8,6 +8,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"strconv"
 
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/ids"
@@ -15,7 +16,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// To enqueue is to send an event to a new id. Its key counts within its definition: see receipt.go in package plan.
+// To enqueue is to send an event to a new id. Its key counts within its definition and the id's prefix: see receipt.go in package plan.
 
 // Receipt tells what has become of a job or a run that was enqueued. It serves the fleet, as fleet.Receipt.
 type Receipt struct {
@@ -29,7 +30,12 @@ func receiptFor(own, holder string) Receipt { return Receipt{ID: holder, Duplica
 
 // giveKey makes w, which sends one event, one with a receipt.
 func (s *Store) giveKey(w *plan.Write, key string) {
-	sum := sha256.Sum256(fmt.Appendf(nil, "%q/%s", w.Plain.Sends[0].Definition, key))
+	e := &w.Plain.Sends[0]
+	scope := strconv.Quote(e.Definition)
+	if prefix, _ := ids.Cut(e.ID); prefix != "" {
+		scope += strconv.Quote(prefix)
+	}
+	sum := sha256.Sum256([]byte(scope + "/" + key))
 	w.ID = plan.DefinitionKey(hex.EncodeToString(sum[:16]))
 	w.Token, w.Other = plan.OnceTokens(clock.Now(s.eng), w.ID)
 	w.ID = "~" + w.ID // two of them never share a transaction

@@ -1,6 +1,7 @@
 package fleet
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -75,12 +76,17 @@ func SendTo[In, Out any](ctx context.Context, m *Method[In, Out], id string, in 
 }
 
 func (m *Method[In, Out]) newSending(ctx context.Context, id string, in In, opts []SendOption) (sending, error) {
+	s, err := m.prepare(ctx, id, in, opts)
+	return s, cmp.Or(err, s.checkGivenID())
+}
+
+func (m *Method[In, Out]) prepare(ctx context.Context, id string, in In, opts []SendOption) (sending, error) {
 	data, err := packPayload(in)
 	if err != nil {
 		return sending{}, err
 	}
 	to := hidden.Of(m)
-	s, err := to.Fleet.newSending(ctx, to.Definition, id, to.Kind, nil, opts)
+	s, err := to.Fleet.prepare(ctx, to.Definition, id, to.Kind, nil, opts)
 	s.Event.Data = data // as an argument it would move to the heap
 	if to.IsQuestion() {
 		record.MarkQuestion(&s.Event)

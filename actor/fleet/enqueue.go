@@ -17,16 +17,16 @@ import (
 type Receipt = store.Receipt
 
 // Enqueue starts a job or a workflow's run at a new id, and returns a future that resolves when that is durable.
-// Enqueued work is independent, and runs in no particular order. [Method.Send] is for work at an id of your own,
-// and so for work that [Fleet.ErasePrefix] has to find, as at "customer/7/" + [NewID]().
+// Enqueued work is independent, and runs in no particular order. [Under] begins the id with a tenant.
+// [Method.Send] is for work at an id of your own.
 //
 // Enqueue blocks only while the store is full, until ctx ends. The errors are those of [Fleet.Send], and
 // [store.ErrInvalid] for [Unique], or unless the method's kind is [Start].
 //
 // # With Once
 //
-// The key counts within the definition, apart from the keys of Send. Of all callers with one key, in any process, one
-// enqueues. The others get its id and Duplicate, whatever their input and whatever has become of that job.
+// The key counts within the definition and the prefix of Under, apart from the keys of Send. Of all callers with one key, in
+// any process, one enqueues. The others get its id and Duplicate, whatever their input and whatever has become of that job.
 // If the error matches [store.ErrOutcomeUnknown], call again with the same key. The first call may then turn
 // out to have enqueued, so that the second is the duplicate.
 //
@@ -76,8 +76,12 @@ func (m *Method[In, Out]) EnqueueStatements(ctx context.Context, in In, opts ...
 }
 
 // EnqueueTo is [Method.Enqueue] with the commit of the work that ctx belongs to: see [Exec]. It refuses [Once], as [SendTo] does.
-// Each attempt makes another id, and the receipt holds if this attempt succeeds.
+// Each attempt makes another id, and the receipt holds if this attempt succeeds. If the work has a prefix from [Under],
+// the new id has it too.
 func EnqueueTo[In, Out any](ctx context.Context, m *Method[In, Out], in In, opts ...SendOption) (Receipt, error) {
+	if call := invoke.CallOf(ctx); call != nil && call.Prefix != "" {
+		opts = append([]SendOption{Under(call.Prefix)}, opts...)
+	}
 	s, err := m.newEnqueuing(ctx, in, opts)
 	if err := invoke.Send(ctx, &hidden.Of(m).Fleet.process, s.Send, s.once, err); err != nil {
 		return Receipt{}, err
@@ -89,9 +93,14 @@ func (m *Method[In, Out]) newEnqueuing(ctx context.Context, in In, opts []SendOp
 	if hidden.Of(m).Kind != Start {
 		return sending{}, &store.InvalidError{Field: "method", Reason: "is not that of a job or a workflow, so it needs an id: use Send"}
 	}
-	s, err := m.newSending(ctx, NewID(), in, opts)
+	s, err := m.prepare(ctx, NewID(), in, opts)
 	if err == nil && record.IsUnique(&s.Event) {
 		err = &store.InvalidError{Field: "Unique", Reason: "merges the sends to one id, and Enqueue makes a new id each time; use Send, or Once"}
+	}
+	if err == nil && s.prefix != "" {
+		s.ExecutionID = s.prefix + s.ExecutionID
+		record.SetPrefix(&s.Event, s.prefix)
+		hidden.Of(m).Fleet.warnOfOpenPrefix(&s)
 	}
 	if s.At.IsZero() {
 		record.MarkNewID(&s.Event)

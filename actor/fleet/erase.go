@@ -47,8 +47,8 @@ func (f *Fleet) Erase(ctx context.Context, id string) (Erased, error) {
 // ErasePrefix is [Fleet.Erase] for all ids that begin with a text. End that with a separator: "customer/1" also covers
 // "customer/17". The empty prefix is refused.
 //
-// It does not find the ids that [Method.Enqueue], [EnqueueTo] and [NewID] make, also if an erased execution has enqueued
-// them. If the database may have any, the log says so once. Find them by their input, in the view quorate_jobs or with
+// It finds the work that was enqueued with [Under], and all that this has enqueued with [EnqueueTo]. Other generated ids have
+// no prefix. If the database may have any, the log says so once. Find them by their input, in the view quorate_jobs or with
 // "quorate jobs", and give them to Erase.
 func (f *Fleet) ErasePrefix(ctx context.Context, prefix string) (Erased, error) {
 	n, err := f.erasure(prefix, true).Audited(ctx, f.tables())

@@ -149,6 +149,8 @@ type sending struct {
 	store.Send
 	once string
 	try  bool
+	// prefix is that of Under, or "".
+	prefix string
 	// invalid is why an option is refused, or nil.
 	invalid error
 }
@@ -163,7 +165,7 @@ func At(t time.Time) SendOption { return func(s *sending) { s.At = record.DueAt(
 // That also holds while its job or run is not over. Deleting the execution frees its keys at once; retention does not.
 // The empty key is no key, so an optional header can be passed as it is.
 //
-// With [Method.Enqueue], the key counts within the definition instead.
+// With [Method.Enqueue], the key counts within the definition and the prefix of [Under] instead.
 //
 // Only the key is compared, so the data of a repetition is ignored. The times are fixed: for one event each day, put the
 // date into the key.
@@ -225,7 +227,14 @@ func (f *Fleet) send(ctx context.Context, s *sending, err error) *actor.DoneFutu
 	return to.Send(ctx, s.Send)
 }
 
+// newSending returns an event for an id that the caller has given.
 func (f *Fleet) newSending(ctx context.Context, definition, id, kind string, data any, opts []SendOption) (sending, error) {
+	s, err := f.prepare(ctx, definition, id, kind, data, opts)
+	return s, cmp.Or(err, s.checkGivenID())
+}
+
+// prepare makes an event, and applies its options.
+func (f *Fleet) prepare(ctx context.Context, definition, id, kind string, data any, opts []SendOption) (sending, error) {
 	send, err := process.NewSend(definition, id, kind, data)
 	if err = cmp.Or(process.ErrIfReserved(kind), err); err != nil {
 		return sending{}, err

@@ -43,7 +43,8 @@ type Limit struct {
 	Burst int
 
 	// By gives each group, such as a tenant, a limit of its own, and lets groups take turns. It returns
-	// the group of an execution. The scheduler waits for it, so it must only compute.
+	// the group of an execution. The scheduler waits for it, so it must only compute. For work that is enqueued
+	// with [Under] and a prefix such as "acme/", it is [path.Dir].
 	By func(id string) (group string)
 
 	// Name lets definitions and handlers share the limit, and lets [Fleet.SetLimit] change its numbers at run time. It has

@@ -53,7 +53,7 @@ func erase(c *call) error {
 			c.note("Others may have used the id of an erased child, so some of that child's data may stay there. To remove all that the id has: %s erase %s", c.self, argument(id))
 		},
 		Unreached: func() {
-			c.note("No prefix finds the jobs and runs whose ids are from Enqueue or NewID. Look for them by their input, and erase them by their ids: %s jobs -limit all TEXT", c.self)
+			c.note("No prefix finds the jobs and runs whose ids are from Enqueue without Under, or from NewID. Look for them by their input, and erase them by their ids: %s jobs -limit all TEXT", c.self)
 		},
 	}
 	for _, target := range targets {

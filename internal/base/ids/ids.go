@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"encoding/binary"
 	"encoding/hex"
+	"strings"
 	"time"
 )
 
@@ -35,6 +36,21 @@ func OrderedAt(t time.Time) string {
 	binary.BigEndian.PutUint64(b[:8], uint64(t.UnixMilli())<<16)
 	_, _ = rand.Read(b[6:])
 	return text(b)
+}
+
+// Cut returns what stands before the identifier with which a text ends, and whether it ends with one.
+func Cut(text string) (prefix string, found bool) {
+	begin := len(text) - 32
+	if begin < 0 || strings.Trim(text[begin:], "0123456789abcdef") != "" {
+		return "", false
+	}
+	return text[:begin], true
+}
+
+// IsUnder reports whether a text is a prefix, which may be empty, followed by an identifier.
+func IsUnder(text, prefix string) bool {
+	before, found := Cut(text)
+	return found && before == prefix
 }
 
 func text(b [16]byte) string {

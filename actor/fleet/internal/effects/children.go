@@ -22,13 +22,20 @@ func (s *Step) Spawn(definition string, data any) (id string) {
 	if err != nil {
 		return ""
 	}
-	s.startChild(definition, e.ID, record.Parent{Definition: s.Commit.Execution.DefinitionID, ID: s.ID}, e)
-	return e.ID
+	id = s.childID(&e)
+	s.startChild(definition, id, record.Parent{Definition: s.Commit.Execution.DefinitionID, ID: s.ID}, e)
+	return id
+}
+
+// childID returns the id of a child for which the code has chosen none.
+func (s *Step) childID(start *store.Event) string {
+	return record.PrefixOf(s.Commit.Execution) + start.ID
 }
 
 func (s *Step) startChild(definition, id string, p record.Parent, e store.Event) {
 	s.Check(record.NameParent(&e, p))
 	s.Check(record.MarkBehalf(&e, s.chosenBy()))
+	record.SetPrefix(&e, record.PrefixOf(s.Commit.Execution))
 	start := store.Send{DefinitionID: definition, ExecutionID: id, Event: e}
 	s.addChild(start, p)
 	s.note(asked.Request{Kind: asked.Child, Event: asked.EventOf(start), Chosen: p.Mark != ""})

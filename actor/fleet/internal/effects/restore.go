@@ -133,7 +133,7 @@ func (s *Step) startAnother(first, second *asked.Request) {
 		return
 	}
 	send.Event.ID = s.nextID()
-	send.ExecutionID = send.Event.ID
+	send.ExecutionID = s.childID(&send.Event)
 	parent, _ := record.ParentIn(&send.Event)
 	s.addChild(send, parent)
 }

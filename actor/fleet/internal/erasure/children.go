@@ -107,6 +107,6 @@ func (s *survey) findOrphans(ctx context.Context, named []string) error {
 }
 
 // claimRows claims the children that a parent has in rows of their own.
-func (s *survey) claimRows(ctx context.Context, parent string) error {
-	return s.tables().ChildRows(ctx, parent, func(child string) { s.claim(parent, child) })
+func (s *survey) claimRows(ctx context.Context, parent, prefix string) error {
+	return s.tables().ChildRows(ctx, parent, func(child string) { s.claim(parent, prefix, child) })
 }

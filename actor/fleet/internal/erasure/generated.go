@@ -19,7 +19,7 @@ func (e *Erasure) reportGeneratedIDs(ctx context.Context) {
 	if isRuledOut || e.GeneratedReported.Swap(true) {
 		return
 	}
-	e.Log.Warn("fleet: an erasure by prefix does not find the jobs and runs whose ids are from Enqueue or NewID; " +
+	e.Log.Warn("fleet: an erasure by prefix does not find the jobs and runs whose ids are from Enqueue without Under, or from NewID; " +
 		"look for them by their input in the view quorate_jobs, and erase them by their ids")
 	if e.Unreached != nil {
 		e.Unreached()

@@ -5,10 +5,11 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"strings"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/store"
 )
 
@@ -201,12 +202,14 @@ func (s *survey) examine(ctx context.Context, some []*victim) error {
 	}
 	for some := range slices.Chunk(parents, 16) { // states may be large
 		for i, load := range process.LoadAll(ctx, s.Store, some, func(v *victim) string { return v.id }) {
+			var prefix string
 			if x, err := load.Await(ctx); err == nil {
-				s.claim(x.ID, x.Children.Keys()...)
+				prefix = record.PrefixOf(x)
+				s.claim(x.ID, prefix, x.Children.Keys()...)
 			} else if !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData) {
 				return err
 			}
-			if err := s.claimRows(ctx, some[i].id); err != nil {
+			if err := s.claimRows(ctx, some[i].id, prefix); err != nil {
 				return err
 			}
 		}
@@ -216,12 +219,13 @@ func (s *survey) examine(ctx context.Context, some []*victim) error {
 
 // claim adds the children that a parent names. Retention may have removed one, and left its children or its
 // parked events. An id that the application chose may be another's by now, so only those from Spawn count.
-func (s *survey) claim(parent string, children ...string) {
+// They have the prefix that the parent passes on.
+func (s *survey) claim(parent, prefix string, children ...string) {
 	for _, id := range children {
 		if s.byID[parent].chosen {
 			s.namedBy[id] = parent
 		}
-		if len(id) == 32 && strings.Trim(id, "0123456789abcdef") == "" {
+		if ids.IsUnder(id, prefix) {
 			s.add(id)
 		} else if !s.Target.covers(id) {
 			s.named = append(s.named, id)

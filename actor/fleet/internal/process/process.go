@@ -39,6 +39,7 @@ type Process struct {
 	Questions       Questions
 	NewMarkers      NewMarkers
 	withoutPrevious sync.Map // by definition, when HasPreviousRelease last found none
+	mistakes        sync.Map // those that were logged
 
 	// Successes are those of jobs without a record.
 	Successes *cleanup.Successes

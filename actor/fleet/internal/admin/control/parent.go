@@ -5,12 +5,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -20,10 +20,13 @@ import (
 
 // FindParent gives an execution its parent if its Start event is parked.
 func (o Operator) FindParent(ctx context.Context, x *store.Execution) error {
-	if x.ParentID != "" || len(x.ID) != 32 || strings.Trim(x.ID, "0123456789abcdef") != "" { // not an id from Spawn
+	prefix, mayBeSpawned := ids.Cut(x.ID)
+	if x.ParentID != "" || !mayBeSpawned {
 		return nil
 	}
-	start, err := o.EventsOf(x.DefinitionID, x.ID).FindLasting(ctx, record.StartsChild)
+	start, err := o.EventsOf(x.DefinitionID, x.ID).FindLasting(ctx, func(e *store.InboxEntry) bool {
+		return record.StartsChild(e) && record.PrefixIn(&e.Event) == prefix
+	})
 	record.Adopt(x, start)
 	return err
 }

@@ -151,6 +151,7 @@ func (t *Executor) StartCallUnder(under record.Carried, name string, h *Handler,
 	c := t.task.Start(name, h.Timeout, e, under)
 	c.Creates = x.Version == 0
 	c.ChosenBy = record.ChosenBy(x)
+	c.Prefix = record.PrefixOf(x)
 	span := t.process.Observer.Span(c.Ctx)
 	if span.Parent != "" {
 		s.Check(record.SetSpan(&s.Event, span))

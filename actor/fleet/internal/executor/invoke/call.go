@@ -28,6 +28,8 @@ type Call struct {
 	Creates bool
 	// ChosenBy is [record.ChosenBy] of its execution.
 	ChosenBy string
+	// Prefix is [record.PrefixOf] its execution.
+	Prefix string
 
 	task    *Task
 	cancel  context.CancelCauseFunc

@@ -135,7 +135,7 @@ func Send(ctx context.Context, p *process.Process, e store.Send, once string, er
 		switch {
 		case err != nil:
 		case once != "":
-			err = &store.InvalidError{Field: "Once", Reason: "does not go with a commit, which sends its events once anyway"}
+			err = &store.InvalidError{Field: "Once", Reason: "does not go with a commit, which sends its events once anyway; leave it out, or use the method's own Enqueue or Send"}
 		case p.Store != CodeOf(ctx).Call.task.Process.Store:
 			err = &store.InvalidError{Field: "method", Reason: "is of another fleet, whose database may be another one"}
 		default:

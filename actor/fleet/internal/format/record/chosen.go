@@ -89,6 +89,7 @@ func WithoutParent(x *store.Execution) *store.Execution {
 	x.History.Delete(ParentMarkKey)
 	x.History.Delete(spawnValues)
 	x.History.Delete(BehalfKey)
+	x.History.Delete(prefixKey)
 	x.History.Delete(parentTold)
 	return x
 }

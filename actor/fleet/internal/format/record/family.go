@@ -30,17 +30,18 @@ func StartsChild(e *store.InboxEntry) bool {
 	return ok
 }
 
-// Adopt gives an execution without a parent the one that an event names, if any. e may be nil.
+// Adopt gives an execution without a parent the one that an event names, if any, and the event's prefix. e may be nil.
 func Adopt(x *store.Execution, e *store.InboxEntry) {
 	if e == nil || x.ParentID != "" {
 		return
 	}
-	p, ok := ParentIn(&e.Event)
-	if !ok {
+	p, isChild := ParentIn(&e.Event)
+	idTaken := p.Mark != "" && (HasStarted(x) || x.Status.Finished())
+	if idTaken {
 		return
 	}
-	idTaken := p.Mark != "" && (HasStarted(x) || x.Status.Finished())
-	if !idTaken {
+	KeepPrefix(x, PrefixIn(&e.Event))
+	if isChild {
 		SetParent(x, p)
 		keepBehalf(x, &e.Event)
 		SetSpawnValues(x, ValuesOf(&e.Event))

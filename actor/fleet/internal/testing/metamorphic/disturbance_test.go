@@ -68,6 +68,10 @@ type disturbance struct {
 	mixed bool
 	// outdated begins with the previous version alone.
 	outdated bool
+	// flips replaces a process by one of the other version, and lets its own come back a little later.
+	flips bool
+	// defineVersions, unless it is nil, defines the workflow with flow.WithVersion: see versions_test.go.
+	defineVersions func(*process)
 	// calm holds the code at a mishap until all else has come to rest, so that the order of goroutines does not decide what follows.
 	calm bool
 	// latency is the time that a write takes, so that others share the next one, and callers see what is between two.

@@ -19,6 +19,8 @@
 // Add -log to see what the fleet logs. To cover more of the released API, give it a verb or an operation in
 // program_test.go, and carry that out in code_test.go or workflow_test.go.
 //
+// versions_test.go gives the programs a version, edits them, and deploys the edits.
+//
 // # Comparing releases
 //
 // TestCompatBehaviourOfPrograms builds this package with the library of a release and with this tree, and compares

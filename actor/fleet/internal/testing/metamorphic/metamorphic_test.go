@@ -31,7 +31,7 @@ var signs = []string{
 
 func TestSeeds(t *testing.T) {
 	t.Run("sqlite", func(t *testing.T) {
-		seen := judgeSeeds(t, sqlite.File(":memory:", sqlite.WithReaders(1)), testkit.Size[uint64](12, 100))
+		seen := judgeSeeds(t, sqlite.File(":memory:", sqlite.WithReaders(1)), testkit.Size[uint64](12, 100), judge)
 		if *firstSeed != 1 || *seedCount != 0 || t.Failed() {
 			return
 		}
@@ -42,7 +42,7 @@ func TestSeeds(t *testing.T) {
 		}
 	})
 	t.Run("postgres", func(t *testing.T) {
-		judgeSeeds(t, bubble.Outside(t, postgres.Server(postgrestest.Schema(t))), testkit.Size[uint64](3, 10))
+		judgeSeeds(t, bubble.Outside(t, postgres.Server(postgrestest.Schema(t))), testkit.Size[uint64](3, 10), judge)
 	})
 }
 
@@ -67,7 +67,7 @@ func TestKnownSeeds(t *testing.T) {
 }
 
 // judgeSeeds returns what the first of the seeds have brought about.
-func judgeSeeds(t *testing.T, source engine.Source, usual uint64) string {
+func judgeSeeds(t *testing.T, source engine.Source, usual uint64, judge func(engine.Engine, uint64, func(result)) error) string {
 	const enough = 1 << 20
 	var seen strings.Builder
 	faketime.Test(t, func(t *testing.T) {
@@ -97,28 +97,33 @@ func judgeSeeds(t *testing.T, source engine.Source, usual uint64) string {
 
 // judge runs the program of a seed undisturbed and under each disturbance, and returns the first difference.
 func judge(db engine.Engine, seed uint64, tell func(result)) error {
-	p := generate(seed)
-	run := func(d disturbance) (result, error) {
-		r, err := play(db, p, d)
-		tell(r)
-		for _, lines := range r.lines {
-			for _, line := range lines {
-				if strings.HasPrefix(line, wrong) {
-					return r, fmt.Errorf("%s\nunder %v", line, d)
-				}
+	return judgeDisturbances(db, generate(seed), func(c course) []disturbance { return disturbances(seed, c) }, tell)
+}
+
+// playRight is play that also returns an error for a line that no run may have.
+func playRight(db engine.Engine, p program, d disturbance, tell func(result)) (result, error) {
+	r, err := play(db, p, d)
+	tell(r)
+	for _, lines := range r.lines {
+		for _, line := range lines {
+			if strings.HasPrefix(line, wrong) {
+				return r, fmt.Errorf("%s\nunder %v", line, d)
 			}
 		}
-		if err != nil {
-			return r, fmt.Errorf("%w\nunder %v\n%q", err, d, r.lines)
-		}
-		return r, nil
 	}
-	plain, err := run(disturbance{name: "no disturbance"})
+	if err != nil {
+		return r, fmt.Errorf("%w\nunder %v\n%q", err, d, r.lines)
+	}
+	return r, nil
+}
+
+func judgeDisturbances(db engine.Engine, p program, disturb func(course) []disturbance, tell func(result)) error {
+	plain, err := playRight(db, p, disturbance{name: "no disturbance"}, tell)
 	if err != nil {
 		return err
 	}
-	for _, d := range disturbances(seed, plain.course) {
-		disturbed, err := run(d)
+	for _, d := range disturb(plain.course) {
+		disturbed, err := playRight(db, p, d, tell)
 		if err != nil {
 			return err
 		}

@@ -37,10 +37,19 @@ func (p *process) defineWorkflow() {
 			define(p, o)
 		}
 	}
-	flow.Define(p.fleet, "workflow", func(r *flow.Run, in progress) (progress, error) {
-		f := &function{process: p, r: r, tenant: path.Dir(r.ID()), progress: in}
+	if p.defineVersions != nil {
+		p.defineVersions(p)
+	} else {
+		flow.Define(p.fleet, "workflow", p.codeOf(p.version, p.workflow))
+	}
+}
+
+// codeOf returns the function that carries out some operations, as a version has them.
+func (p *process) codeOf(v version, workflow []operation) func(*flow.Run, progress) (progress, error) {
+	return func(r *flow.Run, in progress) (progress, error) {
+		f := &function{process: p, version: v, workflow: workflow, r: r, tenant: path.Dir(r.ID()), progress: in}
 		return f.run()
-	})
+	}
 }
 
 func (p *process) defineQuestion(o operation) {
@@ -50,6 +59,10 @@ func (p *process) defineQuestion(o operation) {
 // function is one call of the workflow's function.
 type function struct {
 	*process
+	// version and workflow hide those of the process, which may serve several.
+	version  version
+	workflow []operation
+
 	r        *flow.Run
 	tenant   string
 	progress progress

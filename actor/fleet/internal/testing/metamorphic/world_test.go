@@ -192,14 +192,18 @@ func (w *world) start(v version) {
 // successorOf keeps a process of the new version, for the runs that wait for one. The previous
 // version is deployed over, and comes back as in a rollback.
 func (w *world) successorOf(v version) version {
-	if !w.mixed || v == previous {
+	comesBack := w.flips || w.mixed && v == current
+	if !comesBack {
 		return current
 	}
 	w.background.Go(func() {
 		if rest(w.ctx, shortLease) == nil {
-			w.start(current)
+			w.start(v)
 		}
 	})
+	if v == previous {
+		return current
+	}
 	return previous
 }
 

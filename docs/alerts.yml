@@ -44,6 +44,12 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: Step {{ $labels.quorate_step }} of {{ $labels.quorate_definition }} ignores its timeout in {{ $value }} runs.
+      - alert: QuorateStranded
+        expr: max by (quorate_definition) (quorate_stranded_runs) > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} runs of {{ $labels.quorate_definition }} wait for other code. quorate status says which version to deploy."
       - alert: QuorateFailures
         expr: |
           max by (quorate_definition) (quorate_executions_ended{quorate_state="failed"})

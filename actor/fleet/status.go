@@ -48,6 +48,8 @@ type Status struct {
 	Jobs *JobCounts `json:",omitempty"`
 	// Limited names the limits that are reached while events are late, and how many wait in each group.
 	Limited string `json:",omitempty"`
+	// Stranded is zero unless runs wait for other code.
+	Stranded StrandedRuns `json:",omitzero"`
 	// Waits tells whether another worker would help.
 	Waits Waits `json:",omitzero"`
 }
@@ -434,6 +436,8 @@ func (in *Inspection) why(children childWaits, limits string, run *storedRun) st
 		return sentence("It is parked", reason)
 	case x != nil && x.Status == store.StatusSuspended:
 		say("%s", sentence("It is suspended", x.Error))
+	case due && describeStranded(next) != "":
+		return describeStranded(next)
 	case due && isLeftByAll(next) && note == "":
 		if record.ReasonIn(next.Error) == record.Unhandled {
 			say("No process that runs %s knows events of the kind %q. What is behind it waits; if that kind is a mistake, discard event %d.", name, words.Kind(next), next.Seq)

@@ -52,6 +52,9 @@ func (f *Fleet) lookAtTrouble(ctx context.Context, all []Status) error {
 	if err := f.countJobs(ctx, all, jobs); err != nil {
 		return err
 	}
+	if err := f.lookAtStranded(ctx, all); err != nil {
+		return err
+	}
 	if err := f.lookAtWaits(ctx, all); err != nil {
 		return err
 	}

@@ -27,6 +27,8 @@
 //	quorate.step.failing      s           for how long the first of them has been there
 //	quorate.executions.ended  {execution} the latest 200 that ended within an hour, by quorate.state: done, failed
 //
+// quorate.stranded.runs counts the runs that wait for other code: see flow.WithVersion.
+//
 // These tell how clean-up stands. The last two are about the whole database, and have no attribute.
 //
 //	quorate.retention.late    s           for how long the oldest finished execution should have been gone

@@ -45,6 +45,7 @@ func (s *status) create(m metric.Meter) error {
 	errs = append(errs, err)
 	heldBack, err := m.Float64ObservableGauge("quorate.wait.held", metric.WithUnit("s"), metric.WithDescription("The longest wait at a limit, or behind a handler of the same id."))
 	errs = append(errs, err)
+	stranded := gauge("quorate.stranded.runs", "{execution}", "Runs that wait for other code.")
 	processes := gauge("quorate.processes", "{process}", "Processes that run the definition.")
 	paused := gauge("quorate.paused", "", "1 if the definition is paused, otherwise 0.")
 	retention, err := m.Float64ObservableGauge("quorate.retention.late", metric.WithUnit("s"), metric.WithDescription("For how long the oldest finished execution should have been gone."))
@@ -81,6 +82,7 @@ func (s *status) create(m metric.Meter) error {
 				o.ObserveInt64(runs, int64(g.runs), step)
 				o.ObserveFloat64(failing, g.longest.Seconds(), step)
 			}
+			o.ObserveInt64(stranded, int64(d.Stranded.Runs.N), of(d.DefinitionID))
 			o.ObserveInt64(processes, int64(d.Processes), of(d.DefinitionID))
 			o.ObserveInt64(paused, oneIf(d.Paused), of(d.DefinitionID))
 			if d.Cleanup.Error != "" {
@@ -94,7 +96,7 @@ func (s *status) create(m metric.Meter) error {
 			}
 		}
 		return nil
-	}, late, forWorker, heldBack, events, executions, ended, jobs, runs, failing, processes, paused, retention, kept, unswept, pinned)
+	}, late, forWorker, heldBack, events, executions, ended, jobs, runs, failing, stranded, processes, paused, retention, kept, unswept, pinned)
 	return errors.Join(append(errs, err)...)
 }
 

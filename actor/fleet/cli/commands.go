@@ -50,6 +50,8 @@ var commands = []command{
 		more: "It looks among 10,000 due events of each definition, unless -limit is higher."},
 	{name: "steps", does: "at which steps the runs of workflows stand, and for how long", flags: "definition limit", run: showList(oncall.Steps),
 		more: "Runs that retry or hang are found however many others there are. Of many others, also\nof parked ones, it counts a sample: those that have stood longest and those that have\nmoved last. A plus says that a count is partial.\nTo list some: quorate list -definition NAME -step NAME -state STATE"},
+	{name: "versions", does: "how many unfinished runs each version of a workflow has", flags: "definition limit", run: showList(oncall.Versions),
+		more: "The code of a version that is not listed can go, once no process begins runs with it.\nA failed run still needs it for mend, but not for restart. Runs without a version have 0.\nIt reads all unfinished executions, so give -definition in a large database."},
 	{name: "workers", does: "running processes and their slots", flags: "definition limit", run: showList(oncall.Workers),
 		more: "A process is shown as host:pid, with its slots of each definition that is not paused. A\ndead one stays until its lease ends."},
 	{name: "schedules", does: "periodic jobs and repeating timers, with their next ticks", flags: "definition limit", run: showList(oncall.Schedules),

@@ -39,7 +39,7 @@ var everydayCommands = []helpGroup{
 
 // moreCommands are all the others, which "quorate help more" describes.
 var moreCommands = []helpGroup{
-	{"Look closer", []string{"top", "steps", "trace", "workers", "schedules", "limits", "audit"}},
+	{"Look closer", []string{"top", "steps", "versions", "trace", "workers", "schedules", "limits", "audit"}},
 	{"Try again", []string{"restart", "replay", "retry", "retry-step"}},
 	{"Remove", []string{"discard", "purge", "erase"}},
 	{"Hold or end", []string{"suspend", "resume", "terminate"}},

@@ -41,7 +41,11 @@ func (c *call) printJournal(j *fleet.Journal) {
 	if j == nil {
 		return
 	}
-	fmt.Fprintln(c.out, "\nWorkflow steps")
+	title := "Workflow steps"
+	if j.Version != 0 {
+		title += fmt.Sprint(", version ", j.Version)
+	}
+	fmt.Fprintln(c.out, "\n"+title)
 	if j.Omitted > 0 {
 		fmt.Fprintf(c.out, "  … %s left out: add -limit all\n", number(j.Omitted, "step"))
 	}

@@ -86,6 +86,10 @@ func printStatus(out io.Writer, self string, all []fleet.Status, resting store.C
 			t.add(name, lateness, words.Count(s.Due), words.Count(s.Retrying), words.Count(s.Parked), words.Count(s.Delayed), words.Count(s.Running), words.Count(s.Failed), runBy)
 		}
 
+		if stranded := oncall.Stranded(&s); stranded != "" {
+			notes[0].add(name, stranded, self+" show "+argument(s.Stranded.Example))
+			notes[0].add("", line(s.Stranded.Reason, 600))
+		}
 		switch why, detail := s.Stuck(late); {
 		case why == "":
 		case s.Paused:

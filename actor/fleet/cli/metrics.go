@@ -125,6 +125,7 @@ func (m *metrics) text() []byte {
 	steps("quorate_step_runs", "Runs whose step is retrying or hung. Each error is counted to 1000.", func(g oncall.StepGauge) float64 { return float64(g.Runs) })
 	steps("quorate_step_failing_seconds", "For how long the first of these runs has been at the step.", func(g oncall.StepGauge) float64 { return g.Longest.Seconds() })
 	m.writeDemand(&out)
+	gauge("quorate_stranded_runs", "Runs that wait for other code.", func(s *fleet.Status) float64 { return float64(s.Stranded.Runs.N) })
 	gauge("quorate_processes", "Processes that run the definition.", func(s *fleet.Status) float64 { return float64(s.Processes) })
 	gauge("quorate_paused", "1 if the definition is paused, otherwise 0.", func(s *fleet.Status) float64 { return oneIf(s.Paused) })
 	if len(m.all) == 0 || m.all[0].Cleanup.Error != "" {

@@ -201,6 +201,9 @@ func (o *overview) findStuck(suspended store.Page) {
 		} else {
 			it.CanMend = hung
 		}
+		if stranded := oncall.Stranded(&s); stranded != "" {
+			o.Stuck = append(o.Stuck, stuck{DefinitionID: s.DefinitionID, ExecutionID: s.Stranded.Example, Why: "has " + stranded, Detail: s.Stranded.Reason})
+		}
 		if s.Paused {
 			paused = append(paused, it)
 		} else if why != "" {

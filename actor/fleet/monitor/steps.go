@@ -21,11 +21,12 @@ type picture struct {
 }
 
 type workflowPicture struct {
-	Name    string
-	Rows    []pictureRow
-	Omitted int
-	Runs    store.Count
-	most    int // runs in a row
+	Name     string
+	Rows     []pictureRow
+	Versions []oncall.Version
+	Omitted  int
+	Runs     store.Count
+	most     int // runs in a row
 }
 
 type pictureRow struct {
@@ -51,6 +52,9 @@ func (r *request) steps(w http.ResponseWriter) error {
 		p.Workflows[len(p.Workflows)-1].add(s)
 	}
 	for _, w := range p.Workflows {
+		if w.Versions, err = oncall.VersionsOf(r.Context(), r.h.fleet.Store().Sync(), w.Name, 2*p.Sample); err != nil {
+			return err
+		}
 		for i := range w.Rows {
 			w.Rows[i].Width = max(4, 1000*w.Rows[i].Runs.N/w.most)
 		}

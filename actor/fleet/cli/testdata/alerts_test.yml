@@ -42,6 +42,20 @@ tests:
           - {labels: '{alertname="QuorateFailures"}', value: 1}
           - {labels: '{alertname="QuorateHung"}', value: 1}
 
+  - name: runs wait for a version, briefly in a rollout and then for good
+    interval: 1m
+    input_series:
+      - {series: 'quorate_late_seconds{quorate_definition="order"}', values: 0x12}
+      - {series: 'quorate_stranded_runs{quorate_definition="order"}', values: 3 3 0 0 7x8}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="QuorateStranded"}', value: 1}
+
   - name: a tenant's backlog, and parked runs
     interval: 1m
     input_series:

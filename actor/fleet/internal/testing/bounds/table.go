@@ -128,6 +128,8 @@ func lists() []bound {
 		is("list", 6000, 0, "a page of 1,000 of a search").in("steps"),
 		is("list", 6000, 0, "a page of 1,000 of a search").in("jobs"),
 		is("count", 3000, 0, "counts to 1,000"),
+		is("delegated events", 15_000, 0, "counts to 5,000"),
+		is("versions of runs", 6000, 0, "a page of 500"),
 		is("held-up runs", 6000, 0, "counts to 1,000"),
 		is("held-up runs", 60_000, 0, "the first 10,000 with an error").in("retrying events"),
 		is("held-up runs", 30_000, 0, "the first 5,000 with an error").in("steps of one"),

@@ -5468,6 +5468,13 @@ WHERE execution_id=? AND (name IS NOT NULL OR due>0 OR parked=1) AND parked=0
 ORDER BY seq
 LIMIT 1000;
 
+-- delegated events
+SELECT definition_id AS definition,execution_id AS id,error AS error,crashes AS crashes
+FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE due>0 AND parked=0 AND due>1 AND due<3
+ORDER BY due,seq
+LIMIT ?;
+
 -- delete
 WITH w(id) AS (VALUES (?))
 INSERT INTO quorate_history(execution_id,ending,place,definition_id,finished,data)
@@ -9058,6 +9065,27 @@ FROM (
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
       FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C">?
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  ORDER BY e.id COLLATE "C"
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.id COLLATE "C";
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
       WHERE p.quorate_list=k.y AND p.definition_id=d.x
       ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
       LIMIT ?
@@ -11579,6 +11607,20 @@ ON CONFLICT(space,key) DO UPDATE
 SET value=substr(excluded.value||quorate_cache.value,1,6400),expires=excluded.expires,until=excluded.until,
   written=excluded.written
 WHERE quorate_cache.value NOT LIKE ?5;
+
+-- versions of runs
+SELECT coalesce(
+  CAST(substring(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_version') FROM '^[0-9]{1,18}') AS bigint),0
+) AS run_version,
+  count(*) AS n,min(e.id) AS example
+FROM executions e
+WHERE e.id IN (?)
+  AND CASE
+    WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+      THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+    ELSE false
+  END
+GROUP BY 1;
 
 -- view of jobs
 SELECT state AS state FROM quorate_job_history WHERE id='other/done/7';

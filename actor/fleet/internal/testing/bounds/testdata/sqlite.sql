@@ -4964,6 +4964,13 @@ WHERE execution_id=? AND (name IS NOT NULL OR due>0 OR parked=1) AND parked=0
 ORDER BY seq
 LIMIT 1000;
 
+-- delegated events
+SELECT definition_id AS definition,execution_id AS id,error AS error,crashes AS crashes
+FROM quorate_inbox
+WHERE due>0 AND parked=0 AND due>1 AND due<3
+ORDER BY due,seq
+LIMIT ?;
+
 -- delete
 DELETE FROM quorate_history WHERE execution_id IN (?) AND ending='spared';
 
@@ -8539,6 +8546,23 @@ FROM (
   SELECT e.id AS id
   FROM d CROSS JOIN k CROSS JOIN executions e
   WHERE e.id IN (
+    SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' AND p.id>? ORDER BY p.id LIMIT ?
+  )
+  ORDER BY e.id
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY e.id;
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
     SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
   )
   ORDER BY e.id
@@ -10312,6 +10336,22 @@ SET version=executions.version+1,quorate_before=executions.commit_token,commit_t
   quorate_summary=w.summary,data=w.data
 FROM w
 WHERE executions.id=w.id AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version);
+
+-- versions of runs
+SELECT coalesce(
+  CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."run_version"') END,0
+) AS run_version,
+  count(*) AS n,min(e.id) AS example
+FROM executions e
+WHERE e.id IN (?)
+  AND CASE
+    WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+      THEN CASE
+        WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+      END IS NOT NULL
+    ELSE false
+  END
+GROUP BY 1;
 
 -- view of jobs
 SELECT state AS state FROM quorate_job_history WHERE id='other/done/7';

@@ -3,6 +3,7 @@ package examples
 import (
 	"context"
 	"errors"
+	"slices"
 	"testing"
 	"time"
 
@@ -67,6 +68,51 @@ func TestManualRunsOnASchedule(t *testing.T) {
 		test.Advance(49 * time.Hour)
 		if len(written) != 2 {
 			t.Errorf("%d runs for two ticks, each of which was retried", len(written))
+		}
+	})
+}
+
+func TestManualInspectListsChildrenThatRun(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		encode := fleet.Job(f.Fleet, "encode", func(_ context.Context, n int) (int, error) {
+			time.Sleep(time.Duration(n) * time.Second)
+			return n, nil
+		})
+		albums := flow.Define(f.Fleet, "album", func(r *flow.Run, _ string) ([]int, error) {
+			return flow.All(flow.Spawn(r, "a", encode, 0), flow.Spawn(r, "b", encode, 5), flow.Spawn(r, "c", encode, 5))
+		}, flow.WithVersion(1))
+		albums.Send(t.Context(), "album/1", "")
+		f.AdvanceExactly(2 * time.Second)
+		in, err := f.Inspect(t.Context(), "album/1")
+		must(t, err)
+		if len(in.Children) != 3 {
+			t.Errorf("the children are %v; want one that has ended and two that run", in.Children)
+		}
+	})
+}
+
+func TestManualSeveralApproversInAnyOrder(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		ctx := t.Context()
+		approve := flow.Question[string, string](f.Fleet, "contract", "approve")
+		contracts := flow.Define(f.Fleet, "contract", func(r *flow.Run, missing []string) (string, error) {
+			for len(missing) > 0 {
+				who, err := flow.Answer(r, approve, time.Hour, func(string) (string, error) { return "noted", nil })
+				if err != nil {
+					return "", err
+				}
+				missing = slices.DeleteFunc(missing, func(name string) bool { return name == who })
+			}
+			return "approved", nil
+		}, flow.WithVersion(1))
+		contracts.Send(ctx, "contract/1", []string{"ann", "bob"})
+		f.Wait()
+		for _, who := range []string{"bob", "bob", "ann"} {
+			_, err := approve.Call(ctx, "contract/1", who).Await(ctx)
+			must(t, err)
+		}
+		if got, err := flow.Result(ctx, contracts, "contract/1"); got != "approved" {
+			t.Errorf("got %q, %v; want approved", got, err)
 		}
 	})
 }

@@ -76,7 +76,14 @@ func (t *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) e
 		record.CancelledUpTo.Set(c.Execution, s.Spawned())
 		s.Ended()
 	}
-	t.keepJob(c.Execution, c.Creator.Value)
+	start := c.Creator.Value
+	if t.def.Job && !c.Creator.IsKnown { // the job was stored before its attempt, as by a mend
+		var err error
+		if start, err = t.findCreator(c); err != nil {
+			return fault.Unreachable(err)
+		}
+	}
+	t.keepJob(c.Execution, start)
 	if ending.Withdraw {
 		t.withdrawCovered(s, c)
 	}

@@ -340,6 +340,7 @@ func (s *Store) PrepareDefer(e InboxEntry) (*Write, error) {
 	d := plan.Deferral{InboxRow: e.row(), Attempts: e.Attempts, Crashes: e.Crashes, Parked: e.Parked, Passed: e.Passed, Error: storable(e.Error)}
 	d.ExhaustedAfter, d.ExhaustedBy = e.ExhaustedAfter, storable(e.ExhaustedBy)
 	d.MaxAttempts, d.EarlierErrors = e.MaxAttempts, storable(e.EarlierErrors)
+	d.Noted = clock.Now(s.eng).UnixMilli()
 	if !e.RetryAt.IsZero() {
 		d.RetryAt = max(1, millis(e.RetryAt))
 	}

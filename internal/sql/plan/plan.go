@@ -187,7 +187,7 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 			}
 			p.add(deferEvent, w, engine.Int(d.Seq), engine.Text(d.Execution), engine.Text(d.Fingerprint),
 				engine.Int(int64(d.Attempts)), engine.Int(int64(d.Crashes)), engine.Int(d.RetryAt), engine.Int(parked), engine.Text(d.Error),
-				engine.Int(int64(d.ExhaustedAfter)), engine.Text(d.ExhaustedBy), engine.Int(int64(d.MaxAttempts)), engine.Text(d.EarlierErrors))
+				engine.Int(int64(d.ExhaustedAfter)), engine.Text(d.ExhaustedBy), engine.Int(int64(d.MaxAttempts)), engine.Text(d.EarlierErrors), engine.Int(d.Noted))
 		case KindCheckpoint:
 			p.addCheckpoint(w)
 		case KindAppend:

@@ -109,12 +109,17 @@ const (
 const trimTrace = `WITH w(id,keep) AS (VALUES {(?,?)}) DELETE FROM trace WHERE (execution_id,idx) IN (SELECT t.execution_id,t.idx` +
 	` FROM w CROSS JOIN trace t WHERE t.execution_id=w.id AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep)`
 
+// wasDue is the value of that column after a deferral w. An event that is delegated keeps its due time there. Any other event has
+// when its last attempt ended, which is when it was last due.
+const wasDue = `CASE WHEN w.parked=2 THEN CASE WHEN due>2 THEN due WHEN due=2 THEN was_due ELSE 0 END` +
+	` WHEN w.parked=1 OR w.attempts>quorate_inbox.attempts OR w.retry_at>quorate_inbox.retry_at THEN w.noted ELSE was_due END`
+
 // deferWhere returns the text that puts events off, which finds them by the given condition.
 func deferWhere(isIts string) *Text {
-	return NewText("defer", `WITH w(seq,id,fingerprint,attempts,crashes,retry_at,parked,error,exhausted_after,exhausted_by,max_attempts,earlier_errors) AS (VALUES {(?,?,?,?,?,?,?,?,?,?,?,?)})`+
+	return NewText("defer", `WITH w(seq,id,fingerprint,attempts,crashes,retry_at,parked,error,exhausted_after,exhausted_by,max_attempts,earlier_errors,noted) AS (VALUES {(?,?,?,?,?,?,?,?,?,?,?,?,?)})`+
 		` UPDATE quorate_inbox SET attempts=w.attempts,crashes=w.crashes,retry_at=w.retry_at,error=w.error,parked=CASE WHEN w.parked=1 THEN 1 ELSE 0 END,`+
 		`exhausted_after=w.exhausted_after,exhausted_by=w.exhausted_by,max_attempts=w.max_attempts,earlier_errors=w.earlier_errors,`+
-		`was_due=CASE WHEN w.parked=2 AND due>2 THEN due ELSE was_due END,`+
+		`was_due=`+wasDue+`,`+
 		`slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,due=CASE WHEN w.parked=2 THEN 2 ELSE due END FROM w WHERE `+isIts+` AND quorate_inbox.parked=0 AND quorate_inbox.attempts<=w.attempts`)
 }
 

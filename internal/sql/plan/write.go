@@ -160,6 +160,7 @@ type Deferral struct {
 	Attempts int
 	Crashes  int
 	RetryAt  int64 // in milliseconds since 1970
+	Noted    int64 // the present time, likewise
 	Parked   bool
 	Passed   bool // all processes get it
 	Error    string

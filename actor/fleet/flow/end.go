@@ -122,6 +122,7 @@ func (m *machine) conclude() (finished bool, err error) {
 	if r.queueUndo(func(*operation) bool { return true }) || m.returned {
 		return false, nil
 	}
+	m.header.Reopens = m.placesToReopen()
 	if m.canRetry(r.culprit) {
 		m.header.RetryFrom = r.culprit
 		m.reopenCancelled()
@@ -219,8 +220,7 @@ func (m *machine) retry(from *runlog.Entry) error {
 		}
 	}
 	m.log.forgive(from)
-	m.header.Failure, m.header.RetryFrom = nil, ""
-	m.header.Closed, m.header.AwaitsCalls, m.header.LateBytes = 0, false, 0
+	m.header.ForgetFailure()
 	return m.takeBackDisplay()
 }
 

@@ -197,6 +197,7 @@ func (m *machine) deliver(e turn.Event) error {
 		if step := m.log.named[m.header.RetryFrom]; step != nil {
 			return m.retry(step)
 		}
+		return m.goOnWithChildren()
 	}
 	return nil
 }

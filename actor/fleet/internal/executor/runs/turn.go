@@ -149,7 +149,7 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 		s.End(store.StatusFailed, record.Failed, h.Failure.Error())
 		if x.ParentID != "" {
 			s.Result(map[string]*runlog.Error{failureMember: h.Failure})
-			h.RetryFrom = "" // the parent acts on the failure
+			h.RetryWithParent, h.RetryFrom = h.RetryFrom, "" // the parent acts on the failure
 		}
 	}
 	if t.executor.def.LetsStartsJoin(h) && err == nil {

@@ -45,6 +45,11 @@ type Header struct {
 	// RetryFrom names the step from which a [record.RetryKind] event resumes the run after it has failed.
 	// It is empty where that would be unsound: something was undone, or has acted on the failure.
 	RetryFrom string `json:"retry_from,omitempty"`
+	// RetryWithParent takes the place of RetryFrom in a child, which may go on only if its parent can.
+	RetryWithParent string `json:"retry_with_parent,omitempty"`
+	// Reopens has the places of the entries with which a retry goes on after the run has failed by a child. It is empty where that
+	// would be unsound, as RetryFrom is. Releases up to 0.6 write neither this nor RetryWithParent.
+	Reopens []int `json:"reopens,omitempty"`
 	// Build identifies the program that has added all entries from the place BuildFrom on.
 	Build     string `json:"build,omitempty"`
 	BuildFrom int    `json:"build_from,omitempty"`
@@ -76,6 +81,12 @@ type Header struct {
 	Version int `json:"-"`
 	// Position is written beside the header, and not read back.
 	Position record.Position `json:"-"`
+}
+
+// ForgetFailure lets a failed run go on.
+func (h *Header) ForgetFailure() {
+	h.Failure, h.RetryFrom = nil, ""
+	h.Closed, h.AwaitsCalls, h.LateBytes = 0, false, 0
 }
 
 // Effects selects entries of the kinds Exec and Publish.

@@ -1,0 +1,48 @@
+package flow
+
+import (
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+)
+
+// placesToReopen returns the entries that a retry has to reopen if the run has failed by a child: see runlog.Header.Reopens. It
+// returns nil if the run has failed otherwise, or if the failure has had a consequence that a retry cannot take back.
+func (m *machine) placesToReopen() (places []int) {
+	r := m.run
+	culprit := r.declared[r.culprit]
+	if culprit == nil || !r.mayRepeatChild(culprit) || m.header.Cancelled || m.log.undos > 0 {
+		return nil
+	}
+	for name, o := range r.declared {
+		isAbandonedCall := o.Kind == runlog.Call && o.State == runlog.Cancelled && o.Event != ""
+		isCancelledRival := o.IsCancelledChild && o.raced && !o.Withdrawn
+		isWait := o.Kind == runlog.Sleep || o.Kind == runlog.Receive
+		wasCancelledByFailure := o.State == runlog.Cancelled && (!o.raced || isWait)
+		switch {
+		case isAbandonedCall, isCancelledRival:
+			return nil
+		case o.Withdrawn:
+		case r.mayRepeatChild(o), r.mayRepeat(name), wasCancelledByFailure:
+			places = append(places, o.Place)
+		}
+	}
+	slices.Sort(places)
+	return places
+}
+
+// mayRepeatChild is [Run.mayRepeat] for a child.
+func (r *Run) mayRepeatChild(o *operation) bool {
+	hasFailed := o.Kind == runlog.Child && o.State == runlog.Failed && o.Child != ""
+	isLastSeen := o.seenAt == 0 || o.seenAt == len(r.declared)
+	return hasFailed && isLastSeen && !o.raced && !o.Withdrawn
+}
+
+// goOnWithChildren follows the commit by which an operator has reopened those entries.
+func (m *machine) goOnWithChildren() error {
+	if m.header.Reopens == nil {
+		return nil
+	}
+	m.header.Reopens = nil
+	return m.takeBackDisplay()
+}

@@ -31,6 +31,8 @@ const (
 	JobRetrying = JobState(jobrows.Retrying)
 	// JobParked has run out of attempts, and waits for an operator.
 	JobParked = JobState(jobrows.Parked)
+	// JobSuspended is the state in [Fleet.Jobs] of a run that an operator holds. No job has it.
+	JobSuspended = JobState(joblist.Suspended)
 	// JobDone has succeeded.
 	JobDone = JobState(jobrows.Done)
 	// JobFailed has ended through [OnJobFailure] or [WithoutParking], or has failed the call of a workflow.

@@ -38,8 +38,11 @@ var commands = []command{
 		more: "Jobs are counted by their state, all else by events and executions.\nLATE is how long the oldest due event has waited. DUE events could be handled now,\nRETRYING events and steps wait for another attempt, PARKED ones for you, DELAYED ones for their time.\nCounting stops at a thousand: a plus says that there may be more."},
 	{name: "top", does: "status, refreshed until you press q", run: top,
 		more: "The rate of events sent includes timers and messages.\nIf the output is not a terminal, it prints once."},
-	{name: "jobs", args: "[WORDS...]", does: "jobs and runs, the newest first", flags: "definition state prefix label contains limit", max: many, run: jobs,
-		more: "Each word has to be a part of the id, the definition, an error or the input, or be a\nlabel. A search reads the newest 10,000, and says where it has stopped; -limit all\ngoes on to the end."},
+	{name: "jobs", args: "[WORDS...]", does: "list jobs and runs; add -retry, -cancel or -delete to act on them", max: many, run: jobs,
+		flags: "state definition prefix id parent since label contains limit retry cancel delete rate yes",
+		more: "  quorate jobs -state parked,failed -since 30m refused\n  quorate jobs -state parked,failed -since 30m refused -retry\n\n" +
+			"Each word has to be a part of the id, the definition, an error or the input, or be a\nlabel. The newest come first. A search reads the newest 10,000, and says where it has\nstopped; -limit all goes on to the end.\n" +
+			"An action takes all that -limit all lists. It counts, asks, and says what it leaves out.\n-retry runs scheduled jobs now if -state or -id names them."},
 	{name: "list", does: "executions, by any combination of filters", flags: filters + " by limit newest waiting", run: list,
 		more: "They are listed by id, or oldest first with a filter by time. That order goes by the\nlast commit, to within ten minutes: a commit that leaves the status unchanged moves an\nexecution only if its place is at least that old. -by error shows a # for each number\nand id. Without -state, an id with several jobs has one row, for a parked job if any."},
 	{name: "show", args: "ID", does: "one execution: what it waits for, its steps, mailbox, timeline, children and state", flags: "limit", min: 1, max: 1, run: show},
@@ -144,6 +147,8 @@ func (k *command) check(f *flags, args []string) error {
 		return usagef("%s does not take %q%s", k.name, withoutPassword(args[k.max]), see)
 	case slices.Contains(args, "") && k.name != "unpause": // earlier versions could pause ""
 		return usageError("an argument is empty; is a shell variable unset?")
+	case len(f.states) > 1 && k.name != "jobs":
+		return usagef("-state: %v; only jobs takes several states", errRepeatedFilter)
 	case f.by != "" && f.by != "error":
 		return usageError("-by takes error only")
 	case f.exact && f.errorText == "":

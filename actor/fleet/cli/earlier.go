@@ -86,7 +86,7 @@ func (c *call) hintEarlierFailures() {
 		return
 	}
 	if exist, _ := joblist.HasEarlierFailures(c, c.Store().Sync(), c.definition); exist { // a hint is not worth a failed command
-		c.note("Left out: failed jobs that later ones have followed at their ids. \"%s jobs -state failed\" lists them, and show ID says how to mend one.", c.self)
+		c.note("Left out: failed jobs that later ones have followed at their ids. \"%s jobs -state failed\" lists them, and with -retry runs them again.", c.self)
 	}
 }
 

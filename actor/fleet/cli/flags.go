@@ -33,6 +33,8 @@ type flags struct {
 	rate                                           selection.Rate
 	sendOptions                                    []fleet.SendOption
 
+	jobFlags
+
 	given []givenFlag
 }
 
@@ -60,19 +62,13 @@ func (f *flags) set() *flag.FlagSet {
 	s.Func("label", "with the label `NAME=VALUE`; may be repeated", f.addLabel)
 	s.Func("idle", "unfinished, with no commit for this `TIME` (90m, 1d12h, 2w) or since a date", timeFilter(&f.idle))
 	s.Func("finished", "finished more than this `TIME` ago, or before a date (2026-01-31, in UTC)", timeFilter(&f.finished))
-	s.Func("since", "with a commit within this `TIME`, or since a date", timeFilter(&f.since))
+	s.Func("since", "with a commit, or for jobs an attempt, within this `TIME`, or since a date", timeFilter(&f.since))
 	s.Func("prefix", "whose id begins with this `TEXT`", textFilter(&f.prefix))
 	s.Func("contains", "with this `TEXT` in their error, ignoring case", textFilter(&f.contains))
 	s.Func("job", "an earlier failed job of the id, by the `KEY` that show lists", textFilter(&f.job))
 	s.Func("step", "runs that stand at the step `NAME`", textFilter(&f.step))
-	s.Func("state", "jobs and runs in this `STATE`: scheduled, queued, running, retrying, parked, failed, …", func(text string) error {
-		state, err := selection.ParseState(text)
-		if err == nil && f.state != "" && f.state != state {
-			return errRepeatedFilter
-		}
-		f.state = state
-		return err
-	})
+	s.Func("state", "jobs and runs in this `STATE`: scheduled, queued, running, retrying, parked, failed, …; jobs takes a list", f.addStates)
+	f.jobFlags.addTo(s)
 	s.BoolVar(&f.anyDefinition, "any-definition", false, "with -state, change jobs and handlers too; without it or -definition, only runs of workflows")
 	s.BoolVar(&f.waiting, "waiting", false, "with -error, -contains or -label, take jobs that wait or are parked too; a list without -json always does")
 	s.Func("group", "only for this `GROUP` of the limit", textFilter(&f.group))

@@ -3,12 +3,13 @@ package cli
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
-	"github.com/quorate/quorate/internal/sql/jobrows"
 )
 
 // listedJob is a job or a run as jobs prints it in JSON.
@@ -18,11 +19,84 @@ type listedJob struct {
 	Step string `json:",omitempty"`
 }
 
-// jobs lists jobs and runs, the newest first.
+// jobs lists jobs and runs, the newest first, or acts on them.
 func jobs(c *call) error {
+	switch {
+	case len(c.verbs()) > 0:
+		return c.changeJobs()
+	case c.rate > 0, c.yes:
+		return usageError("-rate and -yes need -retry, -cancel or -delete")
+	case c.limit == many:
+		return c.listAllJobs()
+	}
+	return c.listNewestJobs()
+}
+
+const noSuchJob = "There is no such job or run."
+
+func (c *call) jobQuery() joblist.Query {
+	q := joblist.Query{
+		States:     c.states,
+		Definition: c.definition,
+		Prefix:     c.prefix,
+		Parent:     c.parent,
+		Since:      c.since,
+		Labels:     c.labels,
+		Error:      c.contains,
+		Search:     strings.Join(c.args, " "),
+	}
+	if c.id != "" {
+		q.IDs = []string{c.id}
+	}
+	return q
+}
+
+func newListOfJobs() *table {
+	return newTable("", "ID", "DEFINITION", "STATE", " ATTEMPTS", " WHEN", "INPUT", "ERROR")
+}
+
+// listAllJobs reads them by id, which finds each once although they move, and then sorts them.
+func (c *call) listAllJobs() error {
+	type line struct {
+		at    time.Time
+		seq   int64
+		cells []string
+		job   *listedJob
+	}
+	var lines []line
+	for row, err := range joblist.All(c, c.Store().Sync(), c.jobQuery()) {
+		if err != nil {
+			return err
+		}
+		l := line{at: row.At, seq: row.Seq}
+		if c.json {
+			l.job = listedJobOf(&row)
+		} else {
+			l.cells = jobRow(&row)
+		}
+		lines = append(lines, l)
+	}
+	if len(lines) == 0 {
+		return c.noneFound(noSuchJob)
+	}
+	slices.SortStableFunc(lines, func(a, b line) int { return cmp.Or(b.at.Compare(a.at), cmp.Compare(b.seq, a.seq)) })
+	t := newListOfJobs()
+	for _, l := range lines {
+		if !c.json {
+			t.add(l.cells...)
+		} else if err := c.print(l.job); err != nil {
+			return err
+		}
+	}
+	if !c.json {
+		t.print(c.out)
+	}
+	return nil
+}
+
+func (c *call) listNewestJobs() error {
 	const mostPerPage = 1000
-	q := joblist.Query{State: jobrows.State(c.state), Definition: c.definition, Prefix: c.prefix, Labels: c.labels, Error: c.contains, Search: strings.Join(c.args, " ")}
-	t := newTable("", "ID", "DEFINITION", "STATE", " ATTEMPTS", " WHEN", "INPUT", "ERROR")
+	q, t := c.jobQuery(), newListOfJobs()
 	var page joblist.Page
 	shown := 0
 	for {
@@ -34,18 +108,17 @@ func jobs(c *call) error {
 		for _, row := range page.Rows {
 			if !c.json {
 				t.add(jobRow(&row)...)
-			} else if err := c.print(listedJob{row.ID, row.Definition, infoOf(&row), row.Step.Step}); err != nil {
+			} else if err := c.print(listedJobOf(&row)); err != nil {
 				return err
 			}
 		}
 		shown += len(page.Rows)
-		givesUp := page.Stopped && c.limit < many
-		if page.Next == "" || shown >= c.limit || givesUp {
+		if page.Next == "" || shown >= c.limit || page.Stopped {
 			break
 		}
 	}
 	if shown == 0 && !page.Stopped {
-		return c.noneFound("There is no such job or run.")
+		return c.noneFound(noSuchJob)
 	}
 	if shown > 0 && !c.json {
 		t.print(c.out)
@@ -59,6 +132,10 @@ func jobs(c *call) error {
 		c.footer("The search has stopped after %s, with %d found. Add filters, or -limit all.", number(page.Read, "row"), shown)
 	}
 	return nil
+}
+
+func listedJobOf(row *joblist.Row) *listedJob {
+	return &listedJob{row.ID, row.Definition, infoOf(row), row.Step.Step}
 }
 
 func infoOf(row *joblist.Row) fleet.JobInfo {

@@ -129,7 +129,7 @@ func (c *call) run(args []string) error {
 		return errWhichDatabase
 	}
 	c.progress.show("connecting")
-	if err := c.open(k.writes || c.change); err != nil {
+	if err := c.open(k.writes || c.change || len(c.verbs()) > 0); err != nil {
 		return err
 	}
 	c.progress.show("%s", k.name)

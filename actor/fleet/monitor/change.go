@@ -48,7 +48,7 @@ var deeds = append([]deed{
 	{"unpause", "Unpause", "", "Unpaused", "definition", false},
 	{"set-limit", "Set", "", "The limit changes within seconds", "limit", false},
 	{"reset-limit", "Reset", "", "The setting ends within seconds", "limit", false},
-}, tickedDeeds...)
+}, slices.Concat(tickedDeeds, listDeeds)...)
 
 func deedOf(name string) *deed {
 	if i := slices.IndexFunc(deeds, func(d deed) bool { return d.Do == name }); i >= 0 {
@@ -60,7 +60,7 @@ func deedOf(name string) *deed {
 // Final reports whether nobody can undo it.
 func (d deed) Final() bool {
 	switch d.Do {
-	case "terminate", "delete", "delete-jobs", "discard", "restart":
+	case "terminate", "delete", "delete-jobs", "delete-list", "discard", "restart":
 		return true
 	}
 	return false
@@ -79,6 +79,7 @@ type target struct {
 
 	None       bool     // is selected
 	executions []string // for the audit log
+	leftOut    int      // how many ticked rows do has not changed
 }
 
 // doing makes a change at a rate, tells its progress, and returns how many have surely changed.
@@ -120,6 +121,9 @@ func (r *request) change(w http.ResponseWriter) error {
 		return r.stopPaced(w)
 	}
 	d := deedOf(r.Get("do"))
+	if slices.Contains(listDeeds, *d) {
+		return r.changeList(w, d)
+	}
 	find := map[string]func(*deed) (*target, error){
 		"definition": r.definition, "event": r.someEvents, "execution": r.someExecutions, "job": r.tickedJobs, "limit": r.namedLimit,
 	}[d.thing]
@@ -133,11 +137,9 @@ func (r *request) change(w http.ResponseWriter) error {
 	if err != nil {
 		return err
 	}
-	var rate selection.Rate
-	if text := strings.TrimSpace(r.Get("rate")); text != "" {
-		if rate, err = selection.ParseRate(text); err != nil {
-			return badRequest("The rate “%s” cannot be used: %v. Nothing was changed.", text, err)
-		}
+	rate, err := r.rate()
+	if err != nil {
+		return err
 	}
 	t, err := find(d)
 	if err != nil {
@@ -169,12 +171,25 @@ func (r *request) change(w http.ResponseWriter) error {
 	if !recorded {
 		back.Set("unrecorded", "1")
 	}
-	if leavesRowsOut {
-		back.Set("left", strconv.Itoa(len(t.Remarks)))
+	if t.leftOut > 0 {
+		back.Set("left", strconv.Itoa(t.leftOut))
 	}
 	back.Set("did", d.Do)
 	back.Set("n", strconv.Itoa(n))
 	return r.goTo(w, back)
+}
+
+// rate returns that of a form, or 0.
+func (r *request) rate() (selection.Rate, error) {
+	text := strings.TrimSpace(r.Get("rate"))
+	if text == "" {
+		return 0, nil
+	}
+	rate, err := selection.ParseRate(text)
+	if err != nil {
+		return 0, badRequest("The rate “%s” cannot be used: %v. Nothing was changed.", text, err)
+	}
+	return rate, nil
 }
 
 // inputs are the fields of a question that an operator fills in.

@@ -39,7 +39,7 @@ func TestJobsThatHaveOutlivedTheLastOneAreDeleted(t *testing.T) {
 		wantGone("one")
 
 		p.outlived("two", 2)
-		wants(t, p.question("do=delete-jobs"+p.ticks("state=failed")), "other jobs of its id would be deleted too")
+		wants(t, p.question("do=delete-jobs"+p.ticks("state=failed")), "Delete 2 jobs?")
 		wants(t, p.get("?id=two"), "no longer kept", `name="do" value="delete"`)
 		_, sure, _ := strings.Cut(p.question("do=delete&id=two"), `name="sure" value="`)
 		sure, _, _ = strings.Cut(sure, `"`)
@@ -72,16 +72,13 @@ func TestAFailedJobIsRetriedHoweverManyHaveFollowedIt(t *testing.T) {
 	})
 }
 
-func TestARefusedRowKeepsNoOtherFromItsRetry(t *testing.T) {
+func TestTickedFailuresOfAnIDAreRetriedTogether(t *testing.T) {
 	atPost(t, func(t *testing.T, p post) {
 		p.send("hook", "acme", "bad-1")
 		p.send("hook", "acme", "bad-2") // It has to wait for the end of the first.
 		p.send("hook", "globex", "bad-3")
 		p.broken.Store(false)
-		answer := p.ask(form("/", "do=retry-jobs"+p.ticks("state=failed")), http.StatusConflict).Body.String()
-		wants(t, answer, "after 2 jobs", "try again when")
-		p.f.Advance(2 * time.Second)
-		wants(t, p.post("do=retry-jobs"+p.ticks("state=failed")), "n=1")
+		wants(t, p.post("do=retry-jobs"+p.ticks("state=failed")), "n=3")
 		p.f.Advance(2 * time.Second)
 		if len(p.delivered) != 3 {
 			t.Errorf("%d were delivered", len(p.delivered))

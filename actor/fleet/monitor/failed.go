@@ -22,7 +22,7 @@ const mostFailed = 200
 func (h *Handler) failed(ctx context.Context, census joblist.Census, indexed []store.ErrorCount) (groups []failing, err error) {
 	var page joblist.Page
 	if census.Sum()[jobrows.Failed].N > 0 {
-		if page, err = joblist.Read(ctx, h.fleet.Store().Sync(), joblist.Query{State: jobrows.Failed, Limit: mostFailed}); err != nil {
+		if page, err = joblist.Read(ctx, h.fleet.Store().Sync(), joblist.Query{States: []jobrows.State{jobrows.Failed}, Limit: mostFailed}); err != nil {
 			return nil, err
 		}
 	}

@@ -31,6 +31,8 @@ func (r *request) checkForm(d *deed) error {
 	switch {
 	case d.thing == "limit":
 		return r.checkLimitForm()
+	case slices.Contains(listDeeds, *d):
+		known = listFilters
 	case d.thing == "job":
 		return r.checkTickedForm()
 	case d.thing == "definition":
@@ -59,7 +61,7 @@ func (r *request) checkForm(d *deed) error {
 		}
 	}
 	for name := range r.URL.Query() {
-		if !r.values.Has(name) && slices.Contains(slices.Concat(filters, eventFilters, []string{"id", "seq"}), name) {
+		if !r.values.Has(name) && slices.Contains(slices.Concat(filters, eventFilters, listFilters, []string{"id", "seq"}), name) {
 			return badRequest("The field “%s” belongs in the form, not in the address. Nothing was changed.", name)
 		}
 	}

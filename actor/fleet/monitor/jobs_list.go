@@ -24,7 +24,7 @@ import (
 )
 
 // listFilters are the names of the values that select the rows of the list of jobs and runs.
-var listFilters = []string{"state", "definition", "q"}
+var listFilters = []string{"state", "definition", "prefix", "parent", "since", "q"}
 
 // listOfJobs is the view of jobs and runs.
 type listOfJobs struct {
@@ -35,8 +35,10 @@ type listOfJobs struct {
 	// Named is the execution whose id is the text of a search, and Handlers the address of those of handlers that it finds.
 	Named    string
 	Handlers template.URL
-	// CanRetryAll tells that a filter for executions selects just the rows of this list.
-	CanRetryAll bool
+	// Buttons act on all its pages.
+	Buttons []choice
+	// IsNarrowed tells that it has filters which the counts of the tabs do not know.
+	IsNarrowed bool
 }
 
 // tab leads to the rows in a state, or to all.
@@ -62,15 +64,37 @@ func (r *request) search(w http.ResponseWriter) error {
 	return r.listJobs(w)
 }
 
+// jobQuery returns the rows that the request selects. An age counts back from now.
+func (r *request) jobQuery(now time.Time) (q joblist.Query, err error) {
+	q = joblist.Query{
+		Definition: r.Get("definition"),
+		Prefix:     r.Get("prefix"),
+		Parent:     r.Get("parent"),
+		Search:     strings.TrimSpace(r.Get("q")),
+		Show:       r.shower(),
+	}
+	if text := r.Get("state"); text != "" {
+		for state := range strings.SplitSeq(text, ",") {
+			q.States = append(q.States, jobrows.State(state))
+		}
+	}
+	if text := r.Get("since"); text != "" {
+		if q.Since, err = selection.ParseCutoff(text, now); err != nil {
+			return q, badRequest("The time “%s” cannot be used: %v.", text, err)
+		}
+	}
+	return q, nil
+}
+
 func (r *request) listJobs(w http.ResponseWriter) error {
 	if err := r.checkFilters(listFilters); err != nil {
 		return err
 	}
-	q := joblist.Query{
-		State: jobrows.State(r.Get("state")), Definition: r.Get("definition"), Search: strings.TrimSpace(r.Get("q")),
-		Show:  r.shower(),
-		Limit: pageSize, Cursor: r.Get("after"),
+	q, err := r.jobQuery(time.Now())
+	if err != nil {
+		return err
 	}
+	q.Limit, q.Cursor = pageSize, r.Get("after")
 	page, err := joblist.Read(r.Context(), r.h.fleet.Store().Sync(), q)
 	if err != nil {
 		return err
@@ -100,19 +124,18 @@ func (r *request) listJobs(w http.ResponseWriter) error {
 			l.Definitions = append(l.Definitions, q.Definition)
 		}
 	}
-	l.Tabs = tabsOf(counts, q)
-	isWaiting := q.State == jobrows.Parked || q.State == jobrows.Retrying // no such filter reaches the earlier jobs that have failed
-	l.CanRetryAll = q.Definition != "" && q.Search == "" && isWaiting && len(page.Rows) > 0
+	l.Tabs, l.Buttons = r.tabsOf(counts, q), buttonsFor(q, page)
+	l.IsNarrowed = q.Search+q.Prefix+q.Parent != "" || !q.Since.IsZero()
 	r.Title, r.Page, r.Body = "Jobs", "list", l
 	return r.show(w, http.StatusOK, "list.html")
 }
 
-func tabsOf(counts joblist.Counts, q joblist.Query) (tabs []tab) {
+func (r *request) tabsOf(counts joblist.Counts, q joblist.Query) (tabs []tab) {
 	for _, state := range append([]jobrows.State{""}, joblist.States...) {
-		t := tab{State: state, Count: counts[state], IsCurrent: state == q.State}
-		t.Link = link("view", "list", "state", state, "definition", q.Definition, "q", q.Search)
+		t := tab{State: state, Count: counts[state], IsCurrent: slices.Contains(q.States, state)}
+		t.Link = link("view", "list", "state", state, "definition", q.Definition, "prefix", q.Prefix, "parent", q.Parent, "since", r.Get("since"), "q", q.Search)
 		if state == "" {
-			t.Count = counts.All()
+			t.Count, t.IsCurrent = counts.All(), len(q.States) == 0
 		}
 		if isRare := state == joblist.Suspended; !isRare || t.Count.N > 0 || t.IsCurrent {
 			tabs = append(tabs, t)
@@ -148,7 +171,7 @@ func mayBeRetried(state jobrows.State) bool {
 }
 
 // CanRetry reports whether the row has a button for that.
-func (it jobItem) CanRetry() bool { return mayBeRetried(it.State) }
+func (it jobItem) CanRetry() bool { return mayBeRetried(it.State) && it.NoRetry == "" }
 
 // Anchor names a job that has ended among the earlier ones of its id.
 func (it jobItem) Anchor() string { return "ended-" + strconv.FormatInt(it.FinishedAt.UnixMicro(), 10) }

@@ -149,7 +149,7 @@ func TestEarlierJobsAreShownAndRetried(t *testing.T) {
 		_, anchor, _ := strings.Cut(linkWith(t, p.get("?view=list&state=failed"), "?id=acme#"), "#")
 		wants(t, p.get("?id=acme"), `<tr id="`+anchor+`">`)
 		wants(t, p.question("do=delete-jobs"+p.ticks("state=done")), "earlier jobs of its id")
-		wants(t, p.question("do=delete-jobs"+p.ticks("state=failed")), "applies to none")
+		wants(t, p.question("do=delete-jobs"+p.ticks("state=failed")), "Delete 1 job?")
 
 		p.broken.Store(false)
 		failed := p.ticks("state=failed")

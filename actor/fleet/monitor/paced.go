@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 )
 
-// pacer carries out a change with a rate, which may take longer than a request can. It takes one at a
+// pacer carries out a change with a rate, or of a whole list of jobs, which may take longer than a request can. It takes one at a
 // time, so that a second click does not double the rate.
 type pacer struct {
 	mu     sync.Mutex
@@ -31,6 +31,7 @@ type paced struct {
 	changed atomic.Int64
 	err     error     // set when it has ended
 	endedAt time.Time // likewise
+	remarks []string  // likewise
 }
 
 // Changed returns how many it has changed so far.
@@ -54,6 +55,16 @@ func (p *paced) Failure() error {
 	return nil
 }
 
+// Remarks returns what it has left out, once it has ended.
+func (p *paced) Remarks() []string {
+	if p.Ended() {
+		return p.remarks
+	}
+	return nil
+}
+
+func (p *paced) noteProgress(changed int) { p.changed.Store(int64(changed)) }
+
 // Paced returns the change with a rate that is under way or has ended lately, or nil.
 func (r *request) Paced() *paced {
 	p := r.h.pacer.last()
@@ -76,15 +87,15 @@ func (p *pacer) last() *paced {
 	return p.latest
 }
 
-// begin calls do in a goroutine, with a function for its progress.
-func (p *pacer) begin(what string, rate selection.Rate, do func(context.Context, func(int)) error) error {
+// begin calls do in a goroutine.
+func (p *pacer) begin(what string, rate selection.Rate, do func(context.Context, *paced) error) (*paced, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch {
 	case p.closed:
-		return &refusal{http.StatusServiceUnavailable, "This page is shutting down. Nothing was changed."}
+		return nil, &refusal{http.StatusServiceUnavailable, "This page is shutting down. Nothing was changed."}
 	case p.latest != nil && !p.latest.Ended():
-		return &refusal{http.StatusConflict, "Another change with a rate is under way. Wait for it, or stop it. Nothing was changed."}
+		return nil, &refusal{http.StatusConflict, "Another long change is under way. Wait for it, or stop it. Nothing was changed."}
 	}
 	ctx, stop := context.WithCancelCause(context.Background())
 	now := &paced{ID: strconv.FormatInt(time.Now().UnixNano(), 36), What: what, Rate: rate, stop: stop, ended: make(chan struct{})}
@@ -92,10 +103,10 @@ func (p *pacer) begin(what string, rate selection.Rate, do func(context.Context,
 	go func() {
 		defer close(now.ended)
 		defer stop(nil)
-		now.err = do(ctx, func(n int) { now.changed.Store(int64(n)) })
+		now.err = do(ctx, now)
 		now.endedAt = time.Now()
 	}()
-	return nil
+	return now, nil
 }
 
 // end ends a change early, and waits for that.
@@ -117,11 +128,11 @@ func (p *pacer) close() {
 func (r *request) beginPaced(w http.ResponseWriter, d *deed, t *target, rate selection.Rate) error {
 	h, entry := r.h, r.entry(d, t)
 	entry.Target += ", at " + rate.String()
-	err := h.pacer.begin(d.Verb+" "+t.What, rate, func(ctx context.Context, progress func(int)) (err error) {
+	_, err := h.pacer.begin(d.Verb+" "+t.What, rate, func(ctx context.Context, p *paced) (err error) {
 		begun := entry
 		begun.Target += ", begun"
 		h.record(ctx, begun, nil)
-		entry.Changed, err = t.do(ctx, rate, progress)
+		entry.Changed, err = t.do(ctx, rate, p.noteProgress)
 		h.forget()
 		h.record(ctx, entry, err)
 		return err

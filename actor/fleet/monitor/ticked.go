@@ -1,33 +1,28 @@
 package monitor
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"maps"
+	"math"
 	"net/url"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
-	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/base/hidden"
-	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 
-// An action goes to an id, and several jobs may have one. A tick names a single job, so a row is left out if the action
-// would reach another one too.
-
 // tick names the job or run of a row.
 type tick struct {
-	// seq is the number of a start that waits. Otherwise created is when the execution began, in milliseconds.
+	// seq is the number of a start that waits. Otherwise created is when the execution began, in milliseconds, or for an
+	// earlier job its place.
 	seq, created int64
 	// key is that of a failed job which can run again.
 	key string
@@ -38,7 +33,18 @@ func tickOf(row joblist.Row) tick {
 	if row.Seq > 0 {
 		return tick{seq: row.Seq, id: row.ID}
 	}
+	if row.IsEarlier() {
+		return tick{created: row.Rank, key: row.Key, id: row.ID}
+	}
 	return tick{created: row.CreatedAt.UnixMilli(), key: row.Key, id: row.ID}
+}
+
+// names reports whether a row is that of the tick. A failed job keeps its key when a later one replaces it.
+func (t tick) names(row *joblist.Row) bool {
+	if t.key != "" {
+		return t.id == row.ID && t.key == row.Key
+	}
+	return t == tickOf(*row)
 }
 
 // String has no line breaks, which a browser would change.
@@ -63,12 +69,13 @@ func parseTick(text string) (t tick, ok bool) {
 // that selects all executions.
 var tickedDeeds = []deed{
 	{"retry-jobs", "Retry", "", "To be retried", "job", false},
-	{"cancel-jobs", "Cancel", "They are asked to end, and their children too. That can take as long as a handler runs.", "Asked to end", "job", true},
-	{"delete-jobs", "Delete", "They are deleted permanently. One that waits never runs.", "Deleted", "job", true},
+	{"run-jobs", "Run now", "", "To run now", "job", false},
+	{"cancel-jobs", "Cancel", meaningOfCancel, "Asked to end", "job", true},
+	{"delete-jobs", "Delete", meaningOfDelete, "Deleted", "job", true},
 }
 
-// tickedActions are what those do to an id, and what the audit log calls them.
-var tickedActions = map[string]fleet.Action{"retry-jobs": fleet.ActionMend, "cancel-jobs": fleet.ActionCancel, "delete-jobs": fleet.ActionDelete}
+// tickedActions are what the audit log calls those.
+var tickedActions = map[string]fleet.Action{"retry-jobs": fleet.ActionMend, "run-jobs": fleet.ActionMend, "cancel-jobs": fleet.ActionCancel, "delete-jobs": fleet.ActionDelete}
 
 // checkTickedForm allows the fields that name the view to return to.
 func (r *request) checkTickedForm() error {
@@ -87,148 +94,49 @@ func (r *request) checkTickedForm() error {
 	return nil
 }
 
-// leftOut is why an action does not apply to a row.
-type leftOut string
-
-func (e leftOut) Error() string { return string(e) }
-
 func (r *request) tickedJobs(d *deed) (*target, error) {
-	t := new(target)
-	var changes []func(context.Context) error
-	var applicable []string
+	var ticks []tick
+	var q joblist.Query
 	for _, text := range slices.Compact(slices.Sorted(slices.Values(r.values["job"]))) {
 		job, ok := parseTick(text)
 		if !ok {
 			return nil, badRequest("“%s” names no job. Nothing was changed.", text)
 		}
-		change, err := r.planFor(job, tickedActions[d.Do])
-		if why, isLeftOut := errors.AsType[leftOut](err); isLeftOut {
-			t.Remarks = append(t.Remarks, fmt.Sprintf("%s is left out: %s.", job.id, why))
-			continue
-		} else if err != nil {
-			return nil, err
-		}
-		changes, applicable = append(changes, change), append(applicable, text)
-		t.executions = append(t.executions, job.id)
+		ticks = append(ticks, job)
+		q.IDs = append(q.IDs, job.id)
 	}
-	t.What, t.Named, t.None = words.Number(store.Count{N: len(changes)}, "job"), t.executions, len(changes) == 0
-	if r.Get("sure") == "" && !t.None { // the answer is about no others
-		r.values["job"] = applicable
+	missing := slices.Clone(ticks)
+	q.Only = func(row *joblist.Row) bool {
+		isIts := func(t tick) bool { return t.names(row) }
+		missing = slices.DeleteFunc(missing, isIts)
+		return slices.ContainsFunc(ticks, isIts)
 	}
-	t.do = func(ctx context.Context, _ selection.Rate, _ func(int)) (changed int, refused error) {
-		for _, change := range changes {
-			switch err := change(ctx); {
-			case err == nil:
-				changed++
-			case errors.Is(err, store.ErrConflict), errors.Is(err, store.ErrNotFound): // that says nothing about the other rows
-				refused = cmp.Or(refused, err)
-			default:
-				return changed, err
-			}
-		}
-		return changed, refused
+	action := hidden.Of(r.h.fleet).OnJobs(jobVerbs[d.Do], q)
+	action.RunsScheduled = d.Do == "run-jobs" // who ticks a whole page and presses Retry does not mean those
+	preview, err := action.Preview(r.Context(), math.MaxInt)
+	if err != nil {
+		return nil, err
+	}
+	for _, job := range missing {
+		preview.LeaveOut(job.id, "it has been retried or removed, or has run since")
+	}
+	t := &target{
+		What:       words.Number(store.Count{N: preview.Changed}, "job"),
+		Named:      preview.IDs,
+		Remarks:    preview.Remarks(),
+		None:       preview.Changed == 0,
+		executions: preview.IDs,
+	}
+	if r.Get("sure") == "" && !t.None { // the answer is about no other ids
+		r.values["job"] = slices.DeleteFunc(r.values["job"], func(text string) bool {
+			job, _ := parseTick(text)
+			return !slices.Contains(preview.IDs, job.id)
+		})
+	}
+	t.do = func(ctx context.Context, _ selection.Rate, _ func(int)) (int, error) {
+		outcome, err := action.Do(ctx)
+		t.leftOut = len(ticks) - outcome.Changed
+		return outcome.Changed, err
 	}
 	return t, nil
-}
-
-// planFor returns what does an action to one job or run, or a [leftOut].
-func (r *request) planFor(job tick, a fleet.Action) (func(context.Context) error, error) {
-	f := r.h.fleet
-	if a == fleet.ActionMend && job.key != "" {
-		return r.planMendByKey(job)
-	}
-	in, err := f.Inspect(r.Context(), job.id)
-	switch {
-	case errors.Is(err, store.ErrNotFound) && a == fleet.ActionDelete && job.key != "":
-		return r.planDeleteOfOutlived(job)
-	case errors.Is(err, store.ErrNotFound):
-		return nil, leftOut("it is gone")
-	case errors.Is(err, store.ErrInvalidData):
-		return nil, leftOut("it cannot be read")
-	case err != nil:
-		return nil, err
-	}
-	if job.seq == 0 {
-		return r.planForStored(job, a, in)
-	}
-	i := slices.IndexFunc(in.Waiting, func(e store.InboxEntry) bool { return e.Seq == job.seq })
-	if i < 0 {
-		return nil, leftOut("it no longer waits")
-	}
-	start := &in.Waiting[i]
-	_, note := inboxrow.SplitNote(start.Error)
-	switch isRunning := !start.Parked && inboxrow.SaysRunning(note, time.Now()); {
-	case a == fleet.ActionCancel:
-		return r.planForID(job, a, in)
-	case isRunning:
-		return nil, leftOut("it is running")
-	case a == fleet.ActionDelete:
-		return func(ctx context.Context) error { return f.Discard(ctx, job.seq) }, nil
-	case !start.Parked && start.Attempts == 0:
-		return nil, leftOut("it has not failed")
-	}
-	return func(ctx context.Context) error { return f.Replay(ctx, job.seq) }, nil
-}
-
-func (r *request) planMendByKey(job tick) (func(context.Context) error, error) {
-	isKept, err := selection.HasFailedJob(r.Context(), r.h.fleet, job.id, job.key)
-	if err != nil {
-		return nil, err
-	}
-	if !isKept {
-		return nil, leftOut("it has been retried or removed")
-	}
-	return func(ctx context.Context) error { return r.h.fleet.MendJob(ctx, job.id, job.key) }, nil
-}
-
-// planDeleteOfOutlived is for a failed job at an id that has no execution.
-func (r *request) planDeleteOfOutlived(job tick) (func(context.Context) error, error) {
-	ended, err := hidden.Of(r.h.fleet).JobHistory(r.Context(), "", job.id, 2)
-	switch {
-	case err != nil:
-		return nil, err
-	case len(ended) > 1:
-		return nil, leftOut("the other jobs of its id would be deleted too")
-	case len(ended) == 0 || ended[0].Key != job.key:
-		return nil, leftOut("it is gone")
-	}
-	return func(ctx context.Context) error {
-		return r.h.fleet.Do(ctx, fleet.ActionDelete, store.Summary{ID: job.id})
-	}, nil
-}
-
-func (r *request) planForStored(job tick, a fleet.Action, in *fleet.Inspection) (func(context.Context) error, error) {
-	if x := in.Execution; x == nil || x.CreatedAt.UnixMilli() != job.created {
-		return nil, leftOut("its id has run again")
-	}
-	if a == fleet.ActionDelete {
-		ended, err := hidden.Of(r.h.fleet).JobHistory(r.Context(), "", job.id, 2)
-		if err != nil {
-			return nil, err
-		} else if len(ended) > 1 {
-			return nil, leftOut("the earlier jobs of its id would be deleted too")
-		}
-	}
-	return r.planForID(job, a, in)
-}
-
-// planForID is for an action that reaches all that waits at an id.
-func (r *request) planForID(job tick, a fleet.Action, in *fleet.Inspection) (func(context.Context) error, error) {
-	f := r.h.fleet
-	// The start of a run stays in the inbox until its first wait.
-	isRunUnderWay := in.Execution != nil && record.IsRun(in.Execution) && !in.Execution.Status.Finished()
-	isOtherJob := func(e store.InboxEntry) bool { return e.Event.Kind == record.StartKind && e.Seq != job.seq }
-	if !isRunUnderWay && slices.ContainsFunc(in.Waiting, isOtherJob) {
-		return nil, leftOut("this would also reach another job at its id")
-	}
-	x, err := selection.ByID(r.Context(), f, job.id)
-	if err != nil {
-		return nil, err
-	}
-	if why, err := x.Refusal(r.Context(), f, a); err != nil {
-		return nil, err
-	} else if why != nil {
-		return nil, leftOut(why.Error())
-	}
-	return func(ctx context.Context) error { return f.Do(ctx, a, x.Summary) }, nil
 }

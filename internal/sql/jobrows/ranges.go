@@ -1,6 +1,7 @@
 package jobrows
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -24,10 +25,10 @@ func AllEvents(definition string) []Range {
 	return []Range{{source{index: inboxrow.SQLPlain}, definition}, {source{index: inboxrow.SQLAside}, definition}}
 }
 
-// RangesOf returns those that have the jobs in a state, among others. They lack the queued jobs that were sent for later.
-func RangesOf(definition string, state State) (ranges []Range) {
+// RangesOf returns those that have the jobs in some states, among others. They lack the queued jobs that were sent for later.
+func RangesOf(definition string, states ...State) (ranges []Range) {
 	for _, from := range sources {
-		if from.mayHave(state) && !from.byTime {
+		if slices.ContainsFunc(states, from.mayHave) && !from.byTime {
 			ranges = append(ranges, Range{from, definition})
 		}
 	}

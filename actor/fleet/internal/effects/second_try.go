@@ -6,6 +6,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 
@@ -17,4 +18,15 @@ func (s *Step) TakeBackFailure(failed *store.Execution) {
 		tables.RemoveReply(&s.Commit, s.ID, callID, told[callID])
 	}
 	s.Check(record.AwaitAgain(s.Commit.Execution, told))
+}
+
+// Wake tells the owner of an execution what an operator has changed.
+func (s *Step) Wake(definition, id string, news record.Wake) {
+	s.send(inboxrow.UrgentAt, "", definition, id, record.WakeKind, news)
+}
+
+// HearAgainOf sends a parent the end of a child for which it waits once more.
+func (s *Step) HearAgainOf(child *store.Execution) {
+	parent, _ := record.ParentOf(child)
+	s.tell(parent, record.EndOf(child), record.SpawnValues(child))
 }

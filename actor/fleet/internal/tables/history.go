@@ -98,6 +98,21 @@ func (t History) DeleteOutlived(ctx context.Context, id string) error {
 	return err
 }
 
+// Delete removes one earlier job. The error is [store.ErrNotFound] if that is not there.
+func (t History) Delete(ctx context.Context, id string, hasFailed bool, place int64, finished time.Time) error {
+	const remove = `DELETE FROM quorate_history WHERE execution_id=substr(?,2) AND ending=? AND place=? AND finished+0=?`
+	ending := plan.EndedDone
+	if hasFailed {
+		ending = plan.EndedFailed
+	}
+	args := []engine.Value{query.Bound(id), engine.Text(ending), engine.Int(place), engine.Int(finished.UnixMicro())}
+	results, err := write(ctx, t.Store, []engine.Statement{{Name: "delete earlier job", SQL: remove, Args: args}})
+	if err == nil && results[0].RowsAffected == 0 {
+		return store.ErrNotFound
+	}
+	return err
+}
+
 // Requeue takes a failed job out of the history and sends its start, in one transaction. It reports false if the job was not there
 // any more. Unless callID is "", the replies to that call go too. It leaves the execution alone, so a job that runs is not disturbed.
 func (t History) Requeue(ctx context.Context, key string, job *EarlierJob, start store.Send, callID string) (bool, error) {

@@ -91,24 +91,34 @@ func (t Jobs) EarlierJobs(ctx context.Context, keys []JobKey) (JobRows, error) {
 	if err != nil {
 		return JobRows{}, err
 	}
-	columns := `h.definition_id AS definition,h.ending AS ending,h.data AS data,` + labelsOf(d, "v.x") + ` AS labels`
-	results, err := query.All(ctx, t.Store, statement("rows of jobs", columns, keys))
+	results, err := query.All(ctx, t.Store, statement("rows of jobs", t.earlierJobColumns(), keys))
 	if err != nil {
 		return JobRows{}, err
 	}
 	found := make(map[JobKey]*JobRow)
 	for _, row := range query.RowsOf(results...) {
-		k, definition := jobKeyIn(row), row.Text(3)
-		it := &JobRow{MovedAt: time.UnixMicro(k.Order).UTC(), Labels: labelsIn(row.Text(6))}
-		if it.Execution, err = record.ReadEarlierJob(definition, k.ID, it.MovedAt, row.Text(5)); err != nil {
-			it.Unreadable = true
-			it.Execution = &store.Execution{ID: k.ID, DefinitionID: definition, Status: store.Status(strings.ToUpper(row.Text(4))), FinishedAt: it.MovedAt}
-		}
-		found[k] = it
+		found[jobKeyIn(row)] = earlierJobIn(row)
 	}
 	read := JobRows{Bytes: bytes}
 	for _, k := range keys {
 		read.Rows = append(read.Rows, found[k])
 	}
 	return read, nil
+}
+
+// earlierJobColumns follow earlierKey for earlierJobIn.
+func (t Jobs) earlierJobColumns() string {
+	return `h.definition_id AS definition,h.ending AS ending,h.data AS data,` + labelsOf(t.dialect(), "v.x") + ` AS labels,h.parent AS parent`
+}
+
+func earlierJobIn(row query.Row) *JobRow {
+	k, definition := jobKeyIn(row), row.Text(3)
+	it := &JobRow{MovedAt: time.UnixMicro(k.Order).UTC(), Place: k.Place, Labels: labelsIn(row.Text(6))}
+	var err error
+	if it.Execution, err = record.ReadEarlierJob(definition, k.ID, it.MovedAt, row.Text(5)); err != nil {
+		it.Unreadable = true
+		it.Execution = &store.Execution{ID: k.ID, DefinitionID: definition, Status: store.Status(strings.ToUpper(row.Text(4))), FinishedAt: it.MovedAt}
+	}
+	it.Execution.ParentID = row.Text(7)
+	return it
 }

@@ -28,6 +28,10 @@ type JobRow struct {
 	Unreadable bool
 	// MovedAt is when an execution has finished, or about when it last moved.
 	MovedAt time.Time
+	// TriedAt is when the last attempt of a start has ended, if that is known.
+	TriedAt time.Time
+	// Place is that of an earlier job among those of its id.
+	Place int64
 	// FirstEntry is the row at the first place of its journal, or "".
 	FirstEntry string
 	// Labels are those of the id.
@@ -56,22 +60,17 @@ func (t Jobs) Starts(ctx context.Context, keys []JobKey) (JobRows, error) {
 	if err != nil {
 		return JobRows{}, err
 	}
-	own := jobrows.IsOpenStart(d) + ` AS is_open,q.parked AS is_parked,` + labelsOf(d, "q.execution_id") + ` AS labels,`
-	results, err := query.All(ctx, t.Store, statement("rows of jobs", own+hidden.Of(t.Store).EntryColumns(), keys))
+	results, err := query.All(ctx, t.Store, statement("rows of jobs", t.startColumns(), keys))
 	if err != nil {
 		return JobRows{}, err
 	}
-	entries, err := hidden.Of(t.Store).EntriesIn(&results[0])
+	starts, err := t.openStartsIn(results[0])
 	if err != nil {
 		return JobRows{}, err
 	}
 	found := make(map[int64]*JobRow)
-	for i, row := range query.RowsOf(results[0]) {
-		if isOpen := row.Int(0) == 1; isOpen {
-			start := &entries[i]
-			start.Parked = row.Int(1) == 1
-			found[start.Seq] = &JobRow{Start: start, Labels: labelsIn(row.Text(2))}
-		}
+	for _, it := range starts {
+		found[it.Start.Seq] = it
 	}
 	read := JobRows{Bytes: bytes}
 	for _, k := range keys {
@@ -80,9 +79,34 @@ func (t Jobs) Starts(ctx context.Context, keys []JobKey) (JobRows, error) {
 	return read, nil
 }
 
+// startColumns are those of a row q of the inbox for openStartsIn.
+func (t Jobs) startColumns() string {
+	d := t.dialect()
+	return jobrows.IsOpenStart(d) + ` AS is_open,q.parked AS is_parked,` + labelsOf(d, "q.execution_id") + ` AS labels,q.was_due AS tried,` +
+		hidden.Of(t.Store).EntryColumns()
+}
+
+func (t Jobs) openStartsIn(result engine.Result) (starts []*JobRow, _ error) {
+	entries, err := hidden.Of(t.Store).EntriesIn(&result)
+	if err != nil {
+		return nil, err
+	}
+	for i, row := range query.RowsOf(result) {
+		if isOpen := row.Int(0) == 1; !isOpen {
+			continue
+		}
+		it := &JobRow{Start: &entries[i], Labels: labelsIn(row.Text(2))}
+		it.Start.Parked = row.Int(1) == 1
+		if tried := row.Int(3); tried > 0 {
+			it.TriedAt = time.UnixMilli(tried).UTC()
+		}
+		starts = append(starts, it)
+	}
+	return starts, nil
+}
+
 // Executions reads those with some keys. One that has moved since is returned as it is now.
 func (t Jobs) Executions(ctx context.Context, keys []JobKey) (JobRows, error) {
-	d := t.dialect()
 	ids := make([]string, len(keys))
 	for i, k := range keys {
 		ids[i] = k.ID
@@ -91,9 +115,7 @@ func (t Jobs) Executions(ctx context.Context, keys []JobKey) (JobRows, error) {
 	if err != nil {
 		return JobRows{}, err
 	}
-	columns := `e.id AS id,e.definition_id AS definition,e.quorate_list AS list,e.version AS version,e.quorate_moved AS moved,e.data AS data,` +
-		firstEntry("j.data") + ` AS entry,` + labelsOf(d, "v.x") + ` AS labels`
-	results, err := query.All(ctx, t.Store, t.ofExecutions("rows of jobs", columns, ids[:len(keys)]))
+	results, err := query.All(ctx, t.Store, t.ofExecutions("rows of jobs", t.executionColumns(), ids[:len(keys)]))
 	if err != nil {
 		return JobRows{}, err
 	}
@@ -110,13 +132,21 @@ func (t Jobs) Executions(ctx context.Context, keys []JobKey) (JobRows, error) {
 
 // sizesOf selects the key and the size of each execution.
 func (t Jobs) sizesOf(ids []string) engine.Statement {
-	d := t.dialect()
-	size := sizeOf(d, "e.data") + `+coalesce(` + firstEntry(sizeOf(d, "j.data")) + `,0)`
-	return t.ofExecutions("sizes of jobs", `e.quorate_moved AS moved,e.id AS id,0 AS place,`+size+` AS size`, ids)
+	return t.ofExecutions("sizes of jobs", `e.quorate_moved AS moved,e.id AS id,0 AS place,`+sizeOfExecution(t.dialect())+` AS size`, ids)
+}
+
+func sizeOfExecution(d engine.Dialect) string {
+	return sizeOf(d, "e.data") + `+coalesce(` + firstEntry(sizeOf(d, "j.data")) + `,0)`
 }
 
 func firstEntry(column string) string {
 	return `(SELECT ` + column + ` FROM quorate_journal j WHERE j.execution_id=v.x AND j.place=0)`
+}
+
+// executionColumns are those of an execution e with the id v.x for executionIn.
+func (t Jobs) executionColumns() string {
+	return `e.id AS id,e.definition_id AS definition,e.quorate_list AS list,e.version AS version,e.quorate_moved AS moved,e.data AS data,` +
+		firstEntry("j.data") + ` AS entry,` + labelsOf(t.dialect(), "v.x") + ` AS labels`
 }
 
 func executionIn(row query.Row) *JobRow {

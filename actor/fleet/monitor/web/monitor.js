@@ -37,7 +37,7 @@ document.querySelector(".tabs [aria-current]")?.scrollIntoView({ block: "nearest
 // A link to an earlier job unfolds it.
 document.getElementById(location.hash.slice(1))?.querySelector("th > details")?.setAttribute("open", "");
 
-document.addEventListener("change", event => event.target.closest("[data-submit]")?.requestSubmit());
+document.addEventListener("change", event => event.target.closest("[data-submit]")?.closest("form").requestSubmit());
 
 document.addEventListener("keydown", event => {
   if (event.key === "/" && !event.target.matches("input:not([type=checkbox]), textarea, select")) {

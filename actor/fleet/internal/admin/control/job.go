@@ -71,10 +71,15 @@ func (o Operator) terminate(ctx context.Context, s *effects.Step, first *store.I
 	s.Check(o.withdrawAll(ctx, x))
 	s.Abort(record.Terminated, !record.HasStarted(x))
 	if kind.IsJob && first != nil {
-		end := lifecycle.EndOfJob(x, first)
-		end.WithoutInput, end.WithKey = kind.Unrecorded, record.StaysIfWithdrawn(&first.Event, kind.History)
-		record.MarkReusable(x)
-		record.KeepJob(x, end, hidden.Of(o.Store.Sync()).MaxState()/2)
+		o.keepJob(x, kind, first)
 	}
 	s.Ended()
+}
+
+// keepJob lets an execution that an operator has ended keep its start.
+func (o Operator) keepJob(x *store.Execution, kind cleanup.Kind, start *store.InboxEntry) {
+	end := lifecycle.EndOfJob(x, start)
+	end.WithoutInput, end.WithKey = kind.Unrecorded, record.StaysIfWithdrawn(&start.Event, kind.History)
+	record.MarkReusable(x)
+	record.KeepJob(x, end, hidden.Of(o.Store.Sync()).MaxState()/2)
 }

@@ -22,6 +22,13 @@ type catalog struct {
 // readCatalog returns that of one definition, or else of all but those of handlers and publishers. A process need not have a
 // definition, so its latest executions tell what it is.
 func readCatalog(ctx context.Context, t tables.Jobs, definition string) (c catalog, err error) {
+	// The tables are read in the order of a job's life, so that a definition is not missed whose jobs end meanwhile.
+	var withEvents []string
+	if definition == "" {
+		if withEvents, err = t.DefinitionsWithEvents(ctx); err != nil {
+			return c, err
+		}
+	}
 	if c.shelves, err = t.Shelves(ctx); err != nil {
 		return c, err
 	}
@@ -31,8 +38,8 @@ func readCatalog(ctx context.Context, t tables.Jobs, definition string) (c catal
 	}
 	if definition != "" {
 		c.definitions = []string{definition}
-	} else if c.definitions, err = ofJobsAndRuns(ctx, t, c.shelves, withEarlierJobs); err != nil {
-		return c, err
+	} else {
+		c.definitions = ofJobsAndRuns(c.shelves, append(withEvents, withEarlierJobs...))
 	}
 	for _, name := range withEarlierJobs {
 		if c.has(name) {
@@ -43,9 +50,8 @@ func readCatalog(ctx context.Context, t tables.Jobs, definition string) (c catal
 	return c, nil
 }
 
-func ofJobsAndRuns(ctx context.Context, t tables.Jobs, shelves []tables.Shelf, withEarlierJobs []string) ([]string, error) {
-	names, err := t.DefinitionsWithEvents(ctx)
-	names = append(names, withEarlierJobs...)
+// ofJobsAndRuns chooses among the definitions of the shelves and some others.
+func ofJobsAndRuns(shelves []tables.Shelf, names []string) []string {
 	sorts := make(map[string][]tables.Sort)
 	for _, s := range shelves {
 		names = append(names, s.Definition)
@@ -55,7 +61,7 @@ func ofJobsAndRuns(ctx context.Context, t tables.Jobs, shelves []tables.Shelf, w
 	return slices.DeleteFunc(slices.Compact(names), func(name string) bool {
 		hasHandlers := slices.Contains(sorts[name], tables.OfHandlers) && !slices.Contains(sorts[name], tables.OfJobOrRun)
 		return hasHandlers || name == record.SettingsID || strings.HasPrefix(name, record.PublisherPrefix)
-	}), err
+	})
 }
 
 func (c catalog) has(definition string) bool {
@@ -95,7 +101,7 @@ func (c Census) Sum() Counts {
 
 // Count counts the rows of one definition, or of all if that is "". For each definition and state it stops at about a thousand.
 func Count(ctx context.Context, s *store.Store, definition string) (Census, error) {
-	if err := (Query{Definition: definition}).check(); err != nil {
+	if err := (Query{Definition: definition}).Check(); err != nil {
 		return nil, err
 	}
 	census, err := count(ctx, tables.Jobs{Store: s}, definition)

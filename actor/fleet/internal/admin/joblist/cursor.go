@@ -3,6 +3,9 @@ package joblist
 import (
 	"encoding/base64"
 	"encoding/json"
+	"fmt"
+	"strconv"
+	"strings"
 
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
@@ -22,6 +25,8 @@ func (c cursor) String() string {
 	return base64.RawURLEncoding.EncodeToString(text)
 }
 
+var errBadCursor = &store.InvalidError{Field: "cursor", Reason: "is not that of such a list of jobs"}
+
 func parseCursor(text string) (c cursor, _ error) {
 	if text == "" {
 		for i := range c {
@@ -29,16 +34,38 @@ func parseCursor(text string) (c cursor, _ error) {
 		}
 		return c, nil
 	}
-	invalid := &store.InvalidError{Field: "cursor", Reason: "is not that of a list of jobs"}
 	var keys []tables.JobKey
 	data, err := base64.RawURLEncoding.DecodeString(text)
 	if err != nil || json.Unmarshal(data, &keys) != nil || len(keys) != streams {
-		return c, invalid
+		return c, errBadCursor
 	}
 	for _, k := range keys {
 		if !isStorable(k.ID) {
-			return c, invalid
+			return c, errBadCursor
 		}
 	}
 	return cursor(keys), nil
+}
+
+// idCursor is where a list by id goes on: at an id, with the jobs up to a rank.
+type idCursor struct {
+	ID   string
+	Rank int64
+}
+
+func (c idCursor) String() string {
+	return base64.RawURLEncoding.EncodeToString(fmt.Appendf(nil, "%d %s", c.Rank, c.ID))
+}
+
+func parseIDCursor(text string) (c idCursor, _ error) {
+	if text == "" {
+		return c, nil
+	}
+	data, undecoded := base64.RawURLEncoding.DecodeString(text)
+	number, id, _ := strings.Cut(string(data), " ")
+	rank, err := strconv.ParseInt(number, 10, 64)
+	if undecoded != nil || err != nil || rank < 0 || !isStorable(id) {
+		return c, errBadCursor
+	}
+	return idCursor{ID: id, Rank: rank}, nil
 }

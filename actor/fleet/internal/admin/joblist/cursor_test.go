@@ -14,3 +14,16 @@ func FuzzCursor(f *testing.F) {
 		}
 	})
 }
+
+func FuzzIDCursor(f *testing.F) {
+	f.Add(idCursor{ID: "a b", Rank: 7}.String())
+	f.Fuzz(func(t *testing.T, text string) {
+		c, err := parseIDCursor(text)
+		if err != nil {
+			return
+		}
+		if again, err := parseIDCursor(c.String()); err != nil || again != c {
+			t.Errorf("%v became %v: %v", c, again, err)
+		}
+	})
+}

@@ -4,9 +4,11 @@ import (
 	"encoding/json"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/base/errortext"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
@@ -22,13 +24,34 @@ func newFilter(q Query) filter {
 }
 
 // isSearch reports whether most rows may be read in vain.
-func (f filter) isSearch() bool { return f.Prefix+f.Error+f.Search != "" || len(f.Labels) > 0 }
+func (f filter) isSearch() bool {
+	return f.Prefix+f.Error+f.Search != "" || len(f.Labels) > 0 || !f.Since.IsZero()
+}
+
+// wants reports whether it takes rows in one of some states.
+func (f filter) wants(states ...jobrows.State) bool {
+	return len(f.States) == 0 || slices.ContainsFunc(states, func(s jobrows.State) bool { return slices.Contains(f.States, s) })
+}
+
+// namesIDs reports whether the ids of its rows are known without a search.
+func (f filter) namesIDs() bool { return len(f.IDs) > 0 || f.Parent != "" }
+
+// movedSince returns the earliest time that an index can have for one of its rows, or zero. A commit that leaves the status of an
+// execution as it is moves that in the index only once in ten minutes.
+func (f filter) movedSince() time.Time {
+	if f.Since.IsZero() {
+		return time.Time{}
+	}
+	return f.Since.Add(-10 * time.Minute)
+}
 
 // keeps also replaces the row's input by what may be shown of it.
 func (f filter) keeps(row *Row, labels []store.Label) bool {
 	lacks := func(l store.Label) bool { return !slices.Contains(labels, l) }
 	switch {
-	case f.State != "" && row.State != f.State:
+	case !f.wants(row.State), row.ActiveAt.Before(f.Since):
+		return false
+	case len(f.IDs) > 0 && !slices.Contains(f.IDs, row.ID), f.Parent != "" && row.Parent != f.Parent:
 		return false
 	case !strings.HasPrefix(row.ID, f.Prefix), slices.ContainsFunc(f.Labels, lacks), !errortext.Contains(row.Error, f.Error):
 		return false

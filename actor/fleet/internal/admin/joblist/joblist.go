@@ -5,9 +5,12 @@
 //
 // Neither inputs nor errors have an index, so a search reads the newest rows up to a bound, and says how far back that
 // was. Prefixes of ids and labels do have one, which adds their older rows.
+//
+// The same rows can be read by id, which finds each job once while they move: see walk.go.
 package joblist
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -39,10 +42,18 @@ const (
 
 // Query selects rows. Each field that is set narrows the list.
 type Query struct {
-	State      jobrows.State
+	States     []jobrows.State
 	Definition string
 	// Prefix begins the id.
 	Prefix string
+	// IDs are those of which it has one.
+	IDs []string
+	// Parent is the execution that has spawned it.
+	Parent string
+	// Since is the earliest [Row.ActiveAt].
+	Since time.Time
+	// Only, if set, has the last word on each row that the other fields select.
+	Only func(*Row) bool
 	// Labels are those of the id, which has them once a handler has run there.
 	Labels []store.Label
 	// Error is a part of the last error, in any case.
@@ -75,14 +86,15 @@ type Page struct {
 
 // Read returns a page. The error matches [store.ErrInvalid] if the query cannot be used.
 func Read(ctx context.Context, s *store.Store, q Query) (Page, error) {
-	if err := q.check(); err != nil {
-		return Page{}, err
-	}
 	at, err := parseCursor(q.Cursor)
 	if err != nil {
 		return Page{}, err
 	}
-	r := &reader{table: tables.Jobs{Store: s}, filter: newFilter(q)}
+	from, err := openSource(ctx, s, q)
+	if err != nil {
+		return Page{}, err
+	}
+	r := &reader{source: from}
 	page, err := r.page(ctx, at)
 	if err != nil {
 		return Page{}, fmt.Errorf("list jobs: %w", err)
@@ -90,8 +102,56 @@ func Read(ctx context.Context, s *store.Store, q Query) (Page, error) {
 	return page, nil
 }
 
-func (q Query) check() error {
-	if q.State != "" && !slices.Contains(States, q.State) {
+// ReadOn is [Read] that goes on where that stops, until its page is full.
+func ReadOn(ctx context.Context, s *store.Store, q Query) (Page, error) {
+	var rows []Row
+	for q.Limit = cmp.Or(q.Limit, defaultLimit); ; {
+		page, err := Read(ctx, s, q)
+		if err != nil {
+			return Page{}, err
+		}
+		rows = append(rows, page.Rows...)
+		q.Limit -= len(page.Rows)
+		q.Cursor = page.Next
+		if q.Limit == 0 || q.Cursor == "" {
+			return Page{Rows: rows, Next: page.Next}, nil
+		}
+	}
+}
+
+// source is what both orders of the list read from, and how they judge its rows.
+type source struct {
+	table   tables.Jobs
+	filter  filter
+	catalog catalog
+}
+
+func openSource(ctx context.Context, s *store.Store, q Query) (_ *source, err error) {
+	if err := q.Check(); err != nil {
+		return nil, err
+	}
+	from := &source{table: tables.Jobs{Store: s}, filter: newFilter(q)}
+	if from.catalog, err = readCatalog(ctx, from.table, q.Definition); err != nil {
+		return nil, fmt.Errorf("list jobs: %w", err)
+	}
+	return from, nil
+}
+
+func (s *source) selects(row *Row, labels []store.Label) bool {
+	isSelected := s.catalog.has(row.Definition) && s.filter.keeps(row, labels)
+	return isSelected && (s.filter.Only == nil || s.filter.Only(row))
+}
+
+// IsEmpty reports whether the query has no filter.
+func (q Query) IsEmpty() bool {
+	hasText := q.Definition+q.Prefix+q.Parent+q.Error+strings.TrimSpace(q.Search) != ""
+	return !hasText && len(q.States)+len(q.IDs)+len(q.Labels) == 0 && q.Since.IsZero()
+}
+
+// Check returns why the query cannot be used, or nil.
+func (q Query) Check() error {
+	isUnknown := func(s jobrows.State) bool { return !slices.Contains(States, s) }
+	if slices.ContainsFunc(q.States, isUnknown) {
 		names := make([]string, len(States))
 		for i, s := range States {
 			names[i] = string(s)
@@ -104,6 +164,11 @@ func (q Query) check() error {
 	texts := [][2]string{{"definition", q.Definition}, {"prefix", q.Prefix}, {"error", q.Error}, {"search", q.Search}}
 	for _, l := range q.Labels {
 		texts = append(texts, [2]string{"label", l.Name + l.Value})
+	}
+	for _, id := range append([]string{q.Parent}, q.IDs...) {
+		if !isStorable(id) {
+			return &store.InvalidError{Field: "id", Reason: "is not text"}
+		}
 	}
 	for _, t := range texts {
 		field, text := t[0], t[1]

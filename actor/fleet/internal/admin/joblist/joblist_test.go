@@ -132,12 +132,12 @@ func TestListsAndCountsAgree(t *testing.T) {
 			jobrows.Retrying: {"run-retrying", "retrying"}, jobrows.Parked: {"parked"}, joblist.Suspended: {"run-suspended"},
 			jobrows.Done: {"run-done", "done"}, jobrows.Failed: nil,
 		} {
-			s.wants(joblist.Query{State: state}, ids...)
+			s.wants(joblist.Query{States: []jobrows.State{state}}, ids...)
 			if n := census.Sum()[state]; n != (store.Count{N: len(ids)}) {
 				t.Errorf("%v are counted as %s, and %d listed", n, state, len(ids))
 			}
 		}
-		s.wants(joblist.Query{Definition: "signup", State: jobrows.Retrying}, "run-retrying")
+		s.wants(joblist.Query{Definition: "signup", States: []jobrows.State{jobrows.Retrying}}, "run-retrying")
 		for _, row := range s.page(joblist.Query{}).Rows {
 			if !strings.Contains(string(row.Input), `"To"`) {
 				t.Errorf("%s has the input %q", row.ID, row.Input)
@@ -171,8 +171,8 @@ func TestRunWhoseSQLIsRefusedIsRetrying(t *testing.T) {
 		s.Waiting("by-message")
 		s.Waiting("by-timer")
 
-		s.wants(joblist.Query{State: jobrows.Running}, "waits")
-		s.wants(joblist.Query{State: jobrows.Retrying, Error: "no_ledger"}, "by-timer", "by-message")
+		s.wants(joblist.Query{States: []jobrows.State{jobrows.Running}}, "waits")
+		s.wants(joblist.Query{States: []jobrows.State{jobrows.Retrying}, Error: "no_ledger"}, "by-timer", "by-message")
 		census, err := joblist.Count(t.Context(), s.Store().Sync(), "")
 		s.do(err)
 		if counts := census["books"]; counts[jobrows.Running].N != 1 || counts[jobrows.Retrying].N != 2 {
@@ -196,7 +196,7 @@ func TestSearch(t *testing.T) {
 		s.wants(joblist.Query{Search: "domain=a.example"}, "m/1")
 		s.wants(joblist.Query{Error: "Route"}, "s/1")
 		s.wants(joblist.Query{Prefix: "s/"}, "s/1")
-		s.wants(joblist.Query{Labels: []store.Label{{Name: "domain", Value: "b.example"}}, State: jobrows.Parked}, "m/2")
+		s.wants(joblist.Query{Labels: []store.Label{{Name: "domain", Value: "b.example"}}, States: []jobrows.State{jobrows.Parked}}, "m/2")
 
 		hideMails := func(definition, data string) string {
 			if definition == "mail" {
@@ -219,10 +219,10 @@ func TestEarlierJobsAreListedAndCounted(t *testing.T) {
 		s.start("hook", "b", mail{To: "third"})
 		s.start("hook", "a", mail{To: "fourth"})
 		s.wants(joblist.Query{Limit: 1}, "a", "b", "b", "a")
-		s.wants(joblist.Query{State: jobrows.Failed}, "a")
+		s.wants(joblist.Query{States: []jobrows.State{jobrows.Failed}}, "a")
 		s.wants(joblist.Query{Search: "second"}, "b")
 		s.wants(joblist.Query{Prefix: "b"}, "b", "b")
-		s.wants(joblist.Query{Search: "b", Limit: 1, State: jobrows.Done}, "b", "b")
+		s.wants(joblist.Query{Search: "b", Limit: 1, States: []jobrows.State{jobrows.Done}}, "b", "b")
 		census, err := joblist.Count(t.Context(), s.Store().Sync(), "hook")
 		s.do(err)
 		if counts := census["hook"]; counts[jobrows.Done].N != 3 || counts[jobrows.Failed].N != 1 {
@@ -270,7 +270,7 @@ func TestLargeInputsAreReadInParts(t *testing.T) {
 
 func TestBadQueries(t *testing.T) {
 	inShop(t, func(t *testing.T, s shop) {
-		for _, q := range []joblist.Query{{State: "busy"}, {Limit: -1}, {Cursor: "e30"}, {Search: "\x00"}, {Prefix: "\xff"}, {Error: strings.Repeat("x", 1001)}} {
+		for _, q := range []joblist.Query{{States: []jobrows.State{"busy"}}, {Limit: -1}, {Cursor: "e30"}, {Search: "\x00"}, {Prefix: "\xff"}, {Error: strings.Repeat("x", 1001)}} {
 			_, err := joblist.Read(t.Context(), s.Store().Sync(), q)
 			testkit.WantErr(t, err, store.ErrInvalid)
 		}

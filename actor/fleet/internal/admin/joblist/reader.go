@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 
@@ -17,14 +18,12 @@ const mostFound = 1000
 
 // reader reads one page.
 type reader struct {
-	table   tables.Jobs
-	filter  filter
-	catalog catalog
+	*source
 	streams [streams]*stream
 }
 
 func (r *reader) page(ctx context.Context, at cursor) (page Page, err error) {
-	limit := cmp.Or(r.filter.Limit, defaultLimit)
+	limit := min(cmp.Or(r.filter.Limit, defaultLimit), math.MaxInt32)
 	if err := r.open(ctx, at, limit); err != nil {
 		return page, err
 	}
@@ -86,10 +85,7 @@ func (r *reader) newest(ctx context.Context) (*stream, error) {
 }
 
 // open makes the streams.
-func (r *reader) open(ctx context.Context, at cursor, limit int) (err error) {
-	if r.catalog, err = readCatalog(ctx, r.table, r.filter.Definition); err != nil {
-		return err
-	}
+func (r *reader) open(ctx context.Context, at cursor, limit int) error {
 	mostRead := max(mostListed, limit+1)
 	if r.filter.isSearch() {
 		mostRead = max(mostSearched, mostRead)
@@ -104,6 +100,9 @@ func (r *reader) open(ctx context.Context, at cursor, limit int) (err error) {
 	for table, load := range loaders {
 		for _, i := range []int{scanned(table), found(table)} {
 			r.streams[i] = &stream{load: load, loaded: at[i], batch: min(limit+1, tables.MostJobRows), mostRead: cmp.Or(r.filter.MostRead, mostRead)}
+			if table != tables.AmongStarts {
+				r.streams[i].floor = r.filter.movedSince().UnixMicro()
+			}
 		}
 		r.streams[found(table)].add(hits[table])
 		r.streams[scanned(table)].passed = setOf(hits[table])
@@ -128,6 +127,13 @@ func setOf(keys []tables.JobKey) map[tables.JobKey]bool {
 
 // findByIndex looks for the prefix and the labels, and for the search as if it were either. isAll tells that no other row can match.
 func (r *reader) findByIndex(ctx context.Context) (all tables.JobKeys, isAll bool, _ error) {
+	if r.filter.namesIDs() {
+		ids, err := r.namedIDs(ctx)
+		if err == nil {
+			all, err = r.table.KeysAt(ctx, ids)
+		}
+		return all, true, err
+	}
 	type look struct {
 		prefix     string
 		label      store.Label
@@ -168,17 +174,16 @@ func (r *reader) findByIndex(ctx context.Context) (all tables.JobKeys, isAll boo
 
 func (r *reader) openEarlierJobs(s *stream) {
 	for _, ended := range r.catalog.ended {
-		if state := r.filter.State; state == "" || slices.Contains(ended.States(), state) {
+		if r.filter.wants(ended.States()...) {
 			s.addRange(ended.Range())
 		}
 	}
 }
 
-// openStarts gives a stream the parts of the inbox that have the state.
+// openStarts gives a stream the parts of the inbox that have the states.
 func (r *reader) openStarts(ctx context.Context, s *stream) error {
-	state := r.filter.State
-	needsAll := state == ""
-	if state == jobrows.Queued {
+	needsAll := len(r.filter.States) == 0
+	if slices.Contains(r.filter.States, jobrows.Queued) {
 		// The index by definition has those that have fallen due among all that are scheduled.
 		overdue, err := r.table.Overdue(ctx, mostFound)
 		if err != nil {
@@ -189,7 +194,7 @@ func (r *reader) openStarts(ctx context.Context, s *stream) error {
 		}
 	}
 	for _, name := range r.catalog.definitions {
-		ranges := jobrows.RangesOf(name, state)
+		ranges := jobrows.RangesOf(name, r.filter.States...)
 		if needsAll {
 			ranges = jobrows.AllEvents(name)
 		}
@@ -200,22 +205,22 @@ func (r *reader) openStarts(ctx context.Context, s *stream) error {
 	return nil
 }
 
-// openExecutions gives a stream the shelves that have the state.
+// openExecutions gives a stream the shelves that have the states.
 func (r *reader) openExecutions(ctx context.Context, s *stream) error {
-	state := r.filter.State
-	if state == jobrows.Retrying {
+	needsRunning := r.filter.wants(jobrows.Running)
+	if !needsRunning && r.filter.wants(jobrows.Retrying) {
 		// Such runs lie among all that wait. Unless they are many, they were all found.
 		retrying, more, err := r.catalog.retryingRuns(ctx, r.table.Store)
 		if err != nil {
 			return err
 		}
-		if !more {
-			return r.addRuns(ctx, s, slices.Sorted(maps.Keys(retrying)))
+		if err := r.addRuns(ctx, s, slices.Sorted(maps.Keys(retrying))); err != nil {
+			return err
 		}
-		state = jobrows.Running
+		needsRunning = more
 	}
 	for _, shelf := range r.catalog.shelves {
-		if state == "" || slices.Contains(shelf.States(), state) {
+		if needsRunning && shelf.Status == store.StatusRunning || r.filter.wants(shelf.States()...) {
 			s.addRange(shelf.Range())
 		}
 	}

@@ -6,8 +6,10 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/admin/mending"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/jobrows"
@@ -30,6 +32,19 @@ type Row struct {
 	CreatedAt time.Time
 	// At is the time that gives it its place: when a start was sent, and when an execution last moved.
 	At time.Time
+	// ActiveAt is the time of its last attempt, step or end, or else when it was sent.
+	ActiveAt time.Time
+	// Rank orders the jobs of its id: see [tables.JobRow.Rank].
+	Rank int64
+	// Parent is the execution that has spawned it, or "".
+	Parent string
+
+	// NoRetry says why one that has failed cannot be retried by itself, or is empty.
+	NoRetry string
+	// HasFailedByChild tells of a run whose retry would retry children.
+	HasFailedByChild bool
+	// IsEnding tells of a run that has been cancelled, and of a job that has gone to OnJobFailure.
+	IsEnding bool
 }
 
 // IsEarlier reports whether it is a job that has given way to a later one at its id.
@@ -40,19 +55,38 @@ func rowOf(it *tables.JobRow) (Row, bool) {
 	if start := it.Start; start != nil {
 		info := InfoOf[jobrows.State](nil, start)
 		row := Row{ID: start.ExecutionID, Definition: start.DefinitionID, Info: info, Seq: start.Seq, At: info.SentAt}
-		row.NoteAttempt(start)
+		row.describeStart(it)
 		return row, true
 	}
 	x := it.Execution
 	row := Row{ID: x.ID, Definition: x.DefinitionID, Info: InfoOf[jobrows.State](x, nil), IsRun: record.IsRun(x), CreatedAt: x.CreatedAt, At: it.MovedAt}
 	row.Result = nil
+	row.Rank, row.Parent = it.Rank(), x.ParentID
+	row.ActiveAt = cmp.Or(x.FinishedAt, x.UpdatedAt, it.MovedAt)
 	if it.Unreadable {
 		row.Error = "Its stored state cannot be read."
 	}
 	if row.IsRun {
 		row.describeRun(x, it.FirstEntry)
+	} else if row.State == jobrows.Failed {
+		row.NoRetry = mending.WhyFinal(x)
 	}
 	return row, row.IsRun || x.Status.Finished()
+}
+
+func (row *Row) describeStart(it *tables.JobRow) {
+	parent, _ := record.ParentIn(&it.Start.Event)
+	row.Rank, row.Parent = it.Rank(), parent.ID
+	row.IsEnding = lifecycle.IsExhausted(it.Start)
+	row.NoteAttempt(it.Start)
+	// An attempt's time is stored in milliseconds. Going by the end of that one misses no attempt just after Query.Since.
+	row.ActiveAt = it.Start.Event.CreatedTime
+	if !it.TriedAt.IsZero() {
+		row.ActiveAt = it.TriedAt.Add(time.Millisecond - 1)
+	}
+	if row.State == jobrows.Running {
+		row.ActiveAt = time.Now()
+	}
 }
 
 // NoteAttempt gives a job that runs the beginning and the process of its attempt, if an event tells them.
@@ -67,7 +101,14 @@ func (row *Row) describeRun(x *store.Execution, firstEntry string) {
 	row.Step, row.SentAt, row.Input = record.PositionIn(x), x.CreatedAt, inputOfRun(x, firstEntry)
 	row.Attempts, row.AttemptsLeft = row.Step.Failed, row.Step.Left
 	row.Error = cmp.Or(row.Step.Error, x.Error)
+	h, _, _ := runlog.HeaderOf(x)
+	row.IsEnding = h.Cancelled
 	switch {
+	case x.Status == store.StatusFailed:
+		row.HasFailedByChild = len(h.Reopens) > 0
+		if x.ParentID != "" || h.RetryFrom == "" && !row.HasFailedByChild {
+			row.NoRetry = "it has no step to go on from"
+		}
 	case x.Status.Finished():
 	case record.PhaseOf(x) == record.Halted:
 		row.State = jobrows.Parked

@@ -19,7 +19,9 @@ type stream struct {
 	keys   []tables.JobKey
 	// passed are the keys that another stream gives.
 	passed map[tables.JobKey]bool
-	batch  int
+	// floor is the lowest order that a key may have.
+	floor int64
+	batch int
 
 	// matches were loaded and not taken yet.
 	matches []match
@@ -43,7 +45,7 @@ func descending(a, b tables.JobKey) int {
 // add adds keys, but for those that an earlier page has passed.
 func (s *stream) add(keys []tables.JobKey) {
 	for _, k := range keys {
-		if descending(s.loaded, k) < 0 && !s.passed[k] {
+		if descending(s.loaded, k) < 0 && !s.passed[k] && k.Order >= s.floor {
 			s.keys = append(s.keys, k)
 		}
 	}
@@ -104,7 +106,7 @@ func (r *reader) judge(s *stream, it *tables.JobRow, turns []jobrows.FailedTurn)
 	row, isListed := rowOf(it)
 	row.noteFailedTurn(turns)
 	s.backTo = cmp.Or(row.At, s.backTo)
-	if isListed && r.catalog.has(row.Definition) && r.filter.keeps(&row, it.Labels) {
+	if isListed && r.selects(&row, it.Labels) {
 		s.matches = append(s.matches, match{row, s.loaded})
 	}
 }
@@ -128,7 +130,7 @@ func (r *reader) nextKeys(ctx context.Context, s *stream, n int) ([]tables.JobKe
 			return nil, err
 		}
 		for i, keys := range more {
-			if len(keys) == n {
+			if len(keys) == n && keys[n-1].Order >= s.floor {
 				others = append(others, tables.RangeBelow{Range: short[i].Range, Below: keys[n-1]})
 			}
 		}

@@ -36,20 +36,34 @@ func (m Mender) MendJob(ctx context.Context, id, key string) error {
 	}
 
 	// In this order, a job that the next one replaces meanwhile is not missed.
+	switch err := m.requeueEarlier(ctx, id, key, present); err {
+	case errNoEarlierJob:
+		return ifLast
+	case store.ErrNotFound:
+		return notFound
+	default:
+		return err
+	}
+}
+
+var errNoEarlierJob = fmt.Errorf("no earlier job has failed with that key: %w", store.ErrNotFound)
+
+// requeueEarlier runs a failed job of an id's history again. present is the definition that has the id now, or "".
+func (m Mender) requeueEarlier(ctx context.Context, id, key, present string) error {
 	history, indexed := tables.History{Store: m.Store.Sync()}, record.IndexedKey(id, key)
 	row, err := history.WithKey(ctx, indexed)
 	if err != nil {
 		return err
 	}
 	if row == nil {
-		return ifLast
+		return errNoEarlierJob
 	}
 	x, err := record.ReadEarlierJob(row.Definition, id, row.Finished, row.Data)
 	if err != nil {
 		return err
 	}
 	if x.Status != store.StatusFailed {
-		return ifLast
+		return errNoEarlierJob
 	}
 	if present != "" && present != row.Definition {
 		return refusal{id, "mended", fmt.Sprintf("its id now belongs to the definition %q", present)}
@@ -69,8 +83,10 @@ func (m Mender) MendJob(ctx context.Context, id, key string) error {
 	if wasThere, err := history.Requeue(ctx, indexed, row, dueNow(start), callID); wasThere || err != nil {
 		return err
 	}
-	return notFound
+	return store.ErrNotFound
 }
+
+const laterJobRuns = "a later job runs at its id, or is about to; try again when that one has ended or failed"
 
 // runBehindLaterJobs is for the last failed job of an id, which is still its execution. The mend commits that, so a later job that
 // is in its function meanwhile could not store its end, and would run twice.
@@ -83,7 +99,7 @@ func (m Mender) runBehindLaterJobs(ctx context.Context, s *Subject, job record.J
 	case err != nil:
 		return Plan{Err: err}
 	case mayRun:
-		return Plan{Err: refusal{s.ID, "mended", "a later job runs at its id, or is about to; try again when that one has ended or failed"}}
+		return Plan{Err: refusal{s.ID, "mended", laterJobRuns}}
 	}
 	return m.requeue(s, start)
 }

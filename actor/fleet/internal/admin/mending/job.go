@@ -71,16 +71,30 @@ func (m Mender) requeue(s *Subject, start store.Send) Plan {
 		if err := m.checkWorkers(ctx, s.DefinitionID); err != nil {
 			return err
 		}
-		send := dueNow(start)
-		c := &store.Commit{Execution: record.Requeued(s.x), Sends: []store.Send{send}}
-		record.Adopt(c.Execution, &store.InboxEntry{Send: send})
-		if record.IsCall(&send.Event) { // a caller that repeats its key gets the new outcome
-			tables.RemoveRepliesTo(c, s.ID, record.CallID(&send.Event))
-		}
-		_, err := m.Store.Commit(ctx, c).Await(ctx)
-		return err
+		return m.commit(ctx, requeueing(s.x, start))
 	}
 	return p
+}
+
+// requeueing returns that commit.
+func requeueing(x *store.Execution, start store.Send) *store.Commit {
+	send := dueNow(start)
+	c := &store.Commit{Execution: record.Requeued(x), Sends: []store.Send{send}}
+	record.Adopt(c.Execution, &store.InboxEntry{Send: send})
+	if record.IsCall(&send.Event) { // a caller that repeats its key gets the new outcome
+		tables.RemoveRepliesTo(c, x.ID, record.CallID(&send.Event))
+	}
+	return c
+}
+
+// WhyFinal returns why a job that has failed cannot run again, or "".
+func WhyFinal(x *store.Execution) string {
+	job, isKept := record.JobOf(x)
+	if !isKept {
+		return "it has not kept its input"
+	}
+	_, err := startAgain(x, job)
+	return Why(err)
 }
 
 // startAgain returns the start that runs the failed job x again, or the refusal.

@@ -28,6 +28,8 @@ func Restart(m Mender, ctx context.Context, s *Subject) Plan {
 		return refuse("its input is unreadable")
 	case s.awaits(record.StartKind), s.awaits(record.RetryKind), s.awaits(record.CancelKind):
 		return refuse("a request to start, retry or cancel it waits for a process to take it")
+	case s.Version == 0:
+		return refuse("the Version of its Summary is missing, which keeps a run from being restarted twice; take it from Fleet.List or Method.Load")
 	case x.Version != s.Version: // it may have been restarted, and have failed again
 		return refuse("it has changed since it was listed")
 	}

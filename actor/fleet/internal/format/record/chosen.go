@@ -94,6 +94,18 @@ func WithoutParent(x *store.Execution) *store.Execution {
 	return x
 }
 
+// RequeuedChild is [Requeued] for a child that its parent is going to start again.
+func RequeuedChild(x *store.Execution) *store.Execution {
+	next := Requeued(x)
+	parent, _ := ParentOf(x)
+	SetParent(next, parent)
+	SetSpawnValues(next, SpawnValues(x))
+	if behalf := get[string](x.History, BehalfKey); behalf != "" {
+		_ = next.History.Set(BehalfKey, behalf)
+	}
+	return next
+}
+
 // KeepAsItIs prepares an execution for a commit that is none of its business.
 func KeepAsItIs(x *store.Execution) {
 	if !x.Status.Finished() {

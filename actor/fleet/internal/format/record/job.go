@@ -182,3 +182,6 @@ func MendsOf(start *store.Event) int64 { return get[int64](start.Meta, mendsMeta
 
 // WasParentTold reports whether an execution is a child that runs again after its parent has heard of its failure.
 func WasParentTold(x *store.Execution) bool { return x.History.Has(parentTold) }
+
+// TellParentAgain lets such a child report its next end too, since its parent may be retried.
+func TellParentAgain(x *store.Execution) { x.History.Delete(parentTold) }

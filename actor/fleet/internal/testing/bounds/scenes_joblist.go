@@ -1,10 +1,14 @@
 package bounds
 
 import (
+	"errors"
 	"net/http"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
@@ -22,6 +26,14 @@ func listOfJobs() []bound {
 		is("jobs with a label", 6000, 0, "up to 1,000 ids, with a look for each"),
 		is("sizes of jobs", few, 0, "its keys"),
 		is("rows of jobs", few, 0, "its keys"),
+		is("ids of jobs", 5000, 0, "up to 1,000 rows of an index"),
+		is("ids of few jobs", 5000, 0, "the same"),
+		is("ids of children", 1000, 0, "the children of one parent"),
+		is("sizes at ids", 10_000, 0, "up to 1,000 jobs of each id"),
+		is("rows at ids", 5000, 0, "up to 1,000 jobs"),
+		is("keys at ids", few, 0, "the jobs of its ids"),
+		is("make due", few, 4, "its keys"),
+		is("delete earlier job", few, 1, "its key"),
 		is("count starts", 25_000, 0, "counts to 1,000, with a few looks for the execution of each"),
 		is("count on a shelf", 6000, 0, "counts to 1,000"),
 	}
@@ -38,11 +50,34 @@ func (w *world) playListOfJobs(f *fleet.Fleet, ui http.Handler) {
 		{Search: "nowhere", MostRead: 600},
 	}
 	for _, state := range joblist.States {
-		queries = append(queries, joblist.Query{State: state, MostRead: 600})
+		queries = append(queries, joblist.Query{States: []jobrows.State{state}, MostRead: 600})
 	}
 	for _, q := range queries {
 		if q.Cursor = must(joblist.Read(w.ctx, f.Store().Sync(), q)).Next; q.Cursor != "" {
 			must(joblist.Read(w.ctx, f.Store().Sync(), q))
 		}
+	}
+	w.playJobsByID(f)
+}
+
+// playJobsByID reads a page by each of its indexes, and sends the statements that only the actions on a list have.
+func (w *world) playJobsByID(f *fleet.Fleet) {
+	s := f.Store().Sync()
+	for _, q := range []joblist.Query{
+		{},
+		{Prefix: "post/done/70"},
+		{States: []jobrows.State{jobrows.Parked, jobrows.Failed}, Limit: 5},
+		{States: []jobrows.State{jobrows.Retrying}, Definition: "post", Since: time.Now().Add(-day)},
+		{Labels: []store.Label{{Name: "customer", Value: "nobody"}}},
+		{Parent: "post/done/700"},
+	} {
+		if q.Cursor = must(joblist.ReadByID(w.ctx, s, q)).Next; q.Cursor != "" {
+			must(joblist.ReadByID(w.ctx, s, q))
+		}
+	}
+	scheduled := must(joblist.Read(w.ctx, s, joblist.Query{IDs: []string{"post/scheduled/70"}})).Rows[0]
+	w.ok(tables.Inbox{Store: s}.MakeDue(w.ctx, []int64{scheduled.Seq}, time.Now()))
+	if err := (tables.History{Store: s}).Delete(w.ctx, "delivery/busy", true, 7, time.Now()); !errors.Is(err, store.ErrNotFound) {
+		w.Errorf("deleting a job that has ended at another time: got %v, want %v", err, store.ErrNotFound)
 	}
 }

@@ -1,0 +1,123 @@
+package control
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
+	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
+)
+
+// This file has what is done to single jobs. It leaves the others that wait at their ids alone.
+
+// RunNow makes events due that were sent for later, or that their handler has put off.
+func (o Operator) RunNow(ctx context.Context, seqs ...int64) error {
+	return o.inParts(ctx, seqs, func(waiting, _ []store.InboxEntry) error {
+		now := time.Now()
+		var delayed, putOff []store.InboxEntry
+		var moved []int64
+		for _, e := range waiting {
+			if e.At.After(now) {
+				delayed = append(delayed, e)
+				moved = append(moved, e.Seq)
+			} else {
+				putOff = append(putOff, e)
+			}
+		}
+		if err := o.tellOwners(ctx, putOff, func([]int64) record.Wake { return record.Wake{} }); err != nil {
+			return err
+		}
+		if err := untilKnown(ctx, func() error { return tables.Inbox{Store: o.Store.Sync()}.MakeDue(ctx, moved, now) }); err != nil {
+			return err
+		}
+		// An owner reads delayed events ahead, and must not handle them again under their old numbers.
+		return o.tellOwners(ctx, delayed, func(seqs []int64) record.Wake { return record.Wake{Discarded: seqs, Handled: true} })
+	})
+}
+
+// Definition is what an operator can know of one.
+type Definition struct {
+	cleanup.Kind
+	HasWorkers, IsPaused bool
+}
+
+// DefinitionOf reads that.
+func (o Operator) DefinitionOf(ctx context.Context, name string) (d Definition, err error) {
+	if d.Kind, err = o.kindOf(ctx, name); err != nil {
+		return d, err
+	}
+	paused, err := o.Paused(ctx)
+	if err != nil {
+		return d, err
+	}
+	d.IsPaused = slices.Contains(paused, name)
+	d.HasWorkers, err = o.HasWorkers(ctx, name)
+	return d, err
+}
+
+// CancelJob ends the job of a start as cancelled, and removes the start. If a worker has the job in its function, either that
+// commit or this one loses.
+func (o Operator) CancelJob(ctx context.Context, d Definition, start *store.InboxEntry) error {
+	stored, err := o.loadOrNil(ctx, start.ExecutionID)
+	if err != nil {
+		return err
+	}
+	if stored != nil && record.IsWithdrawn(stored, start) {
+		return errNotQueued
+	}
+	if stored != nil && isAnothers(stored, start) {
+		return o.Discard(ctx, start.Seq)
+	}
+	x := (&queued.Execution{Stored: stored, First: start}).Next()
+	s := effects.New(ctx, o.Store.Sync(), x)
+	record.GoOn(x)
+	record.Begin(x)
+	s.Abort(record.Cancelled, true)
+	o.keepJob(x, d.Kind, start)
+	o.keepReplaced(ctx, s, stored)
+	s.Ended()
+	s.Commit.Take(start)
+	if record.IsCall(&start.Event) {
+		replies.Add(&s.Commit, &start.Event, replies.CallDiscarded.To(&start.Event))
+	}
+	if d.HasWorkers && !d.IsPaused {
+		s.Wake(x.DefinitionID, x.ID, record.Wake{Discarded: []int64{start.Seq}, Deleted: true})
+	}
+	return o.commitStep(ctx, s)
+}
+
+// EndUnbegun terminates all that waits at the id of a start, which need not be a job's. stored is what the id had when nothing had
+// begun there, or nil. If that has changed, the error is a conflict.
+func (o Operator) EndUnbegun(ctx context.Context, stored *store.Execution, start *store.InboxEntry) error {
+	s := o.apply(ctx, (&queued.Execution{Stored: stored, First: start}).Next(), lifecycle.Terminate, start)
+	o.keepReplaced(ctx, s, stored)
+	return o.commitStep(ctx, s)
+}
+
+// isAnothers reports whether the execution at the id of a start stands for other work, which the end of that job must not end.
+func isAnothers(x *store.Execution, start *store.InboxEntry) bool {
+	isHaltedByOther := record.PhaseOf(x) == record.Halted && !record.IsHaltedBy(x, start)
+	return x.DefinitionID != start.DefinitionID || isHaltedByOther || record.Overtakes(x, start)
+}
+
+// DeleteJob removes a finished job with the earlier ones of its id. Unlike [Operator.Delete] it does not search the backlog, so it
+// is only for an id that has withdrawn no events.
+func (o Operator) DeleteJob(ctx context.Context, x *store.Execution) error {
+	waiting, err := jobrows.StatesAt(ctx, o.Store.Sync(), []string{x.ID})
+	if err != nil {
+		return err
+	}
+	if len(waiting) > 0 {
+		return &store.ConflictError{ID: x.ID, Expected: x.Version, Found: x.Version}
+	}
+	return untilKnown(ctx, func() error { return hidden.Of(o.Store.Sync()).DeleteWith(ctx, x, nil) })
+}

@@ -1,0 +1,112 @@
+package jobaction
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/admin/control"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
+)
+
+// A job that may be in its function is asked to end, so that it counts as done if it succeeds all the same. So is a run, which
+// may have to compensate. Any other job is ended at once, which needs no worker and reaches no other job of its id.
+
+func (w *work) planCancellations(ctx context.Context, plans []*plan) error {
+	known := make(map[string]control.Definition)
+	for _, p := range plans {
+		w.leaveOut(p, refusalOfCancellation)
+		// No handler would ever get these.
+		w.addOnStarts(p, discard, those(p.Selected, p.isForeign))
+		p.Selected = slices.DeleteFunc(p.Selected, p.isForeign)
+		if len(p.Selected) == 0 {
+			continue
+		}
+		name := p.Selected[0].Definition
+		if _, isKnown := known[name]; !isKnown {
+			d, err := w.Mender.DefinitionOf(ctx, name)
+			if err != nil {
+				return err
+			}
+			known[name] = d
+		}
+		w.planCancellation(p, known[name])
+	}
+	return nil
+}
+
+func refusalOfCancellation(job joblist.Row) string {
+	if job.IsEnding && job.State != jobrows.Parked {
+		return "it is ending already"
+	}
+	return ""
+}
+
+func (w *work) planCancellation(p *plan, d control.Definition) {
+	mayRun := func(job joblist.Row) bool {
+		return job.State == jobrows.Running || d.HasWorkers && !d.IsPaused && isDue(job)
+	}
+	isHalted := p.stored != nil && record.PhaseOf(p.stored) == record.Halted
+	holdsUpOthers := func(job joblist.Row) bool {
+		return job.State == jobrows.Running || job.State == jobrows.Retrying || isHalted && job.State == jobrows.Parked
+	}
+	hasAll := !slices.ContainsFunc(p.Others, isStart)
+	// The end of a job is stored in its id's execution. That would make a job which runs there lose its own end, and lift a suspension.
+	othersMayRun := slices.ContainsFunc(p.Others, mayRun) && !isHalted && !slices.ContainsFunc(p.Selected, holdsUpOthers)
+	othersAreHeld := !hasAll && p.stored != nil && record.PhaseOf(p.stored) == record.Suspended
+	isUnbegun := p.stored == nil || record.PhaseOf(p.stored) == record.Reusable
+	switch {
+	case hasAll && !d.IsJob && !d.HasWorkers && isUnbegun: // nobody would hear a request
+		p.add(func(ctx context.Context) error { return w.endUnbegun(ctx, p) }, p.Selected...)
+	case hasAll && (!d.IsJob || slices.ContainsFunc(p.Selected, mayRun)):
+		p.add(func(ctx context.Context) error { return w.askToEnd(ctx, d, p.Selected) }, p.Selected...)
+	case d.IsJob && !othersMayRun && !othersAreHeld:
+		// The job that holds up the others goes last, or those would begin meanwhile.
+		rest := slices.DeleteFunc(slices.Clone(p.Selected), holdsUpOthers)
+		for _, job := range append(rest, those(p.Selected, holdsUpOthers)...) {
+			p.add(func(ctx context.Context) error { return w.endAtOnce(ctx, d, job) }, job)
+		}
+	case d.IsJob && d.History <= 1: // the other job would replace their records anyway
+		w.addOnStarts(p, discard, p.Selected)
+	default:
+		w.leaveOut(p, func(joblist.Row) string {
+			return "this would also reach another job at its id; select that too, or delete this one"
+		})
+	}
+}
+
+// isDue reports whether a worker may have a job in its function by the time that the plan is carried out.
+func isDue(job joblist.Row) bool {
+	const soon = 5 * time.Second
+	return isStart(job) && job.State != jobrows.Parked && time.Until(job.NextAttempt) < soon
+}
+
+// askToEnd cancels all that waits or runs at an id.
+func (w *work) askToEnd(ctx context.Context, d control.Definition, jobs []joblist.Row) error {
+	first := jobs[max(0, slices.IndexFunc(jobs, isDue))]
+	start := &store.InboxEntry{Seq: first.Seq, Send: store.Send{DefinitionID: first.Definition, ExecutionID: first.ID}}
+	if err := w.Mender.CancelQueued(ctx, &queued.Execution{First: start}); err != nil || !d.IsJob {
+		return err
+	}
+	return w.Mender.Discard(ctx, seqsOf(startsIn(jobs, jobrows.Parked))...) // no worker comes to these
+}
+
+func (w *work) endAtOnce(ctx context.Context, d control.Definition, job joblist.Row) error {
+	start, err := w.readStart(ctx, job)
+	if err != nil {
+		return err
+	}
+	return w.Mender.CancelJob(ctx, d, start)
+}
+
+func (w *work) endUnbegun(ctx context.Context, p *plan) error {
+	start, err := w.readStart(ctx, p.Selected[0])
+	if err != nil {
+		return err
+	}
+	return w.Mender.EndUnbegun(ctx, p.stored, start)
+}

@@ -1,0 +1,82 @@
+package jobaction
+
+import (
+	"context"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
+	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
+)
+
+func (w *work) planDeletion(p *plan) {
+	hasOthers, othersWait := len(p.Others) > 0, slices.ContainsFunc(p.Others, isStart)
+	w.leaveOut(p, func(job joblist.Row) string {
+		switch {
+		case !isExecution(job):
+			return ""
+		case !p.stored.Status.Finished():
+			return cancelFirst
+		case othersWait:
+			return "this would also reach another job at its id"
+		case hasOthers:
+			return "the earlier jobs of its id would be deleted too"
+		}
+		return ""
+	})
+	starts := those(p.Selected, isStart)
+	if len(starts) > 0 && p.hasAllOfItsID() {
+		p.add(func(ctx context.Context) error { return w.deleteQueued(ctx, p.stored, starts) }, p.Selected...)
+		return
+	}
+	w.addOnStarts(p, discard, starts)
+	if slices.ContainsFunc(p.Selected, isExecution) { // the earlier jobs go with it
+		ended := slices.DeleteFunc(p.Selected, isStart)
+		p.add(func(ctx context.Context) error { return w.deleteFinished(ctx, p.stored) }, ended...)
+		return
+	}
+	history := tables.History{Store: w.Mender.Store.Sync()}
+	for _, job := range those(p.Selected, isEarlier) {
+		p.add(func(ctx context.Context) error {
+			return history.Delete(ctx, job.ID, job.State == jobrows.Failed, job.Rank, job.FinishedAt)
+		}, job)
+	}
+}
+
+// hasAllOfItsID reports whether the id has nothing but the selected jobs.
+func (p *plan) hasAllOfItsID() bool {
+	if len(p.Others) > 0 || slices.ContainsFunc(p.Selected, p.isForeign) {
+		return false
+	}
+	if p.stored == nil {
+		return true
+	}
+	isAccountedFor := slices.ContainsFunc(p.Selected, isExecution) || !p.stored.Status.Finished() && !record.HasStarted(p.stored)
+	return isAccountedFor && !mayHideEvents(p.stored)
+}
+
+// mayHideEvents reports whether events may wait at an id that no list shows, such as the starts of cancelled jobs. Finding those
+// takes a search of the backlog.
+func mayHideEvents(x *store.Execution) bool { return record.IsRun(x) || record.WithdrawnUpTo.In(x) }
+
+func (w *work) deleteQueued(ctx context.Context, stored *store.Execution, starts []joblist.Row) (err error) {
+	q := &queued.Execution{Stored: stored}
+	if q.First, err = w.readStart(ctx, starts[0]); err != nil {
+		return err
+	}
+	for _, job := range starts {
+		q.Events = append(q.Events, lookup.Ref{Definition: job.Definition, ID: job.ID, Seq: job.Seq})
+	}
+	return w.Mender.DeleteQueued(ctx, store.Summary{}, q)
+}
+
+func (w *work) deleteFinished(ctx context.Context, x *store.Execution) error {
+	if !record.HasEndedAsJob(x) || mayHideEvents(x) {
+		return w.Mender.Delete(ctx, store.Summary{ID: x.ID, DefinitionID: x.DefinitionID, Version: x.Version}, true)
+	}
+	return w.Mender.DeleteJob(ctx, x)
+}

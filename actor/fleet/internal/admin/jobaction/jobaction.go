@@ -1,0 +1,175 @@
+// Package jobaction retries, cancels or deletes the jobs and runs of a list, for package fleet, the CLI and the web UI.
+//
+// It walks through the list by id, so it meets each job once, also one that it has retried and that has failed again. For the
+// jobs of each id it makes a plan: steps that change some of them, and a reason for each that it leaves out. A preview counts
+// those plans, so what an operator confirms is what is done.
+//
+// Most of a fleet's operations go to an id, and so to all of its jobs. A plan uses those only where the list has all these jobs.
+package jobaction
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/mending"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Verb is what is done to the jobs.
+type Verb string
+
+// The verbs.
+const (
+	Retry  Verb = "retry"
+	Cancel Verb = "cancel"
+	Delete Verb = "delete"
+)
+
+// Action is a verb with the jobs that it is for.
+type Action struct {
+	Mender mending.Mender
+	Verb   Verb
+	// Query selects the jobs. Its Limit and Cursor mean nothing.
+	Query joblist.Query
+	// RunsScheduled lets a retry run scheduled jobs now.
+	RunsScheduled bool
+	// Asked, if set, is when an operator was shown the preview. Jobs that were sent later are left out. A deletion also leaves out
+	// those that have had an attempt since.
+	Asked time.Time
+	// Rate, if set, is how many jobs it changes in a second at most.
+	Rate float64
+	// Progress, if set, is told how many jobs have been changed, or counted by a preview.
+	Progress func(changed int)
+
+	// begin, if set, is called before the first change, with the first ids.
+	begin func(ids []string)
+}
+
+// New returns an action. A retry takes scheduled jobs only if the query names their state or their id.
+func New(m mending.Mender, verb Verb, q joblist.Query) Action {
+	namesScheduled := slices.Contains(q.States, jobrows.Scheduled) || len(q.IDs) > 0
+	return Action{Mender: m, Verb: verb, Query: q, RunsScheduled: namesScheduled}
+}
+
+// Check refuses a query that cannot be used, or has no filter.
+func (a Action) Check() error {
+	if a.Query.IsEmpty() {
+		return &store.InvalidError{Field: "query", Reason: "is empty, and would " + string(a.Verb) + " all jobs: name a state, a definition or a prefix"}
+	}
+	return a.Query.Check()
+}
+
+var errEnough = errors.New("the preview has counted enough")
+
+// Preview returns what [Action.Do] would do now. It stops once it has met most jobs.
+func (a Action) Preview(ctx context.Context, most int) (Outcome, error) {
+	a.Rate = 0
+	w := &work{Action: a}
+	err := w.walk(ctx, func(plans []*plan) error {
+		for _, p := range plans {
+			for _, s := range p.steps {
+				w.countChanged(s.jobs)
+			}
+		}
+		w.reportProgress()
+		if w.outcome.Changed+w.outcome.CountLeftOut() >= most {
+			return errEnough
+		}
+		return nil
+	})
+	if err == errEnough {
+		w.outcome.More, err = true, nil
+	}
+	return w.outcome, err
+}
+
+// Do carries the action out. After an error, the outcome has the jobs that have surely changed.
+func (a Action) Do(ctx context.Context) (Outcome, error) {
+	w := &work{Action: a}
+	err := w.walk(ctx, func(plans []*plan) error { return w.carryOut(ctx, plans) })
+	switch {
+	case err == nil, errors.Is(err, store.ErrOutcomeUnknown):
+	case ctx.Err() != nil:
+		err = context.Cause(ctx)
+	case w.outcome.Changed > 0:
+		err = partial{err}
+	}
+	return w.outcome, err
+}
+
+// partial is an error that follows some changes, and so must not read as "nothing has happened".
+type partial struct{ error }
+
+func (e partial) Is(target error) bool {
+	return target != engine.ErrNotApplied && target != store.ErrInvalid && errors.Is(e.error, target)
+}
+
+// work is an action under way.
+type work struct {
+	Action
+	began   time.Time
+	outcome Outcome
+	// nextRound is when the rate allows further changes.
+	nextRound time.Time
+	// pass is the walk that is under way, and needs has those for which it has met jobs.
+	pass  pass
+	needs [passes]bool
+}
+
+// walk makes the plans, some ids at a time.
+func (w *work) walk(ctx context.Context, visit func([]*plan) error) error {
+	if err := w.Check(); err != nil {
+		return err
+	}
+	w.began = time.Now()
+	w.needs[mostJobs] = true
+	q, how := w.Query, joblist.Grouping{MostIDs: w.roundSize(), WithAllOthers: w.Verb == Delete}
+	for w.pass = range passes {
+		if !w.needs[w.pass] {
+			continue
+		}
+		err := joblist.Groups(ctx, w.Mender.Store.Sync(), q, how, func(groups []joblist.Group) error {
+			plans, err := w.plan(ctx, groups)
+			if err != nil {
+				return err
+			}
+			return visit(plans)
+		})
+		if err != nil {
+			return err
+		}
+		q.States = []jobrows.State{jobrows.Failed}
+	}
+	return nil
+}
+
+func (w *work) reportProgress() {
+	if w.Progress != nil {
+		w.Progress(w.outcome.Changed)
+	}
+}
+
+// Applies reports whether a verb can change jobs that are in one of some states. No state stands for all.
+func (v Verb) Applies(states ...jobrows.State) bool {
+	return len(states) == 0 || slices.ContainsFunc(states, func(s jobrows.State) bool { return v.refusalIn(s) == "" })
+}
+
+// refusalIn returns why the verb changes no job in a state, or "".
+func (v Verb) refusalIn(s jobrows.State) string {
+	isUnderWay := s == jobrows.Running || s == joblist.Suspended
+	hasEnded := !s.IsOpen() && s != joblist.Suspended
+	switch {
+	case v == Retry && (isUnderWay || s == jobrows.Queued || s == jobrows.Done || s == jobrows.Cancelled):
+		return "it is " + string(s)
+	case v == Cancel && hasEnded:
+		return "it has ended"
+	case v == Delete && isUnderWay:
+		return cancelFirst
+	}
+	return ""
+}

@@ -1,0 +1,173 @@
+package jobaction
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
+)
+
+// The reasons that several verbs have.
+const (
+	hasChanged  = "it has changed meanwhile"
+	cancelFirst = "it is under way; cancel it first"
+	unreadable  = "its stored state cannot be read; terminate or delete its id"
+)
+
+// plan is what happens at one id. Its Selected are the oldest first. A job that is left out moves to its Others.
+type plan struct {
+	joblist.Group
+	// stored is the execution of the id, or nil.
+	stored *store.Execution
+	// steps are taken one after the other.
+	steps []step
+}
+
+// step changes some jobs: by a function of its own, or else by an operation on their starts.
+type step struct {
+	jobs     []joblist.Row
+	do       func(context.Context) error
+	onStarts operation
+}
+
+// operation takes the starts of many ids at once.
+type operation int
+
+const (
+	replay operation = iota
+	runNow
+	discard
+	operations // their number
+)
+
+func (p *plan) add(do func(context.Context) error, jobs ...joblist.Row) {
+	p.steps = append(p.steps, step{jobs: jobs, do: do})
+}
+
+func (w *work) addOnStarts(p *plan, op operation, jobs []joblist.Row) {
+	for some := range slices.Chunk(jobs, w.roundSize()) {
+		p.steps = append(p.steps, step{jobs: some, onStarts: op})
+	}
+}
+
+// leaveOut takes the jobs out of a plan for which there is a reason.
+func (w *work) leaveOut(p *plan, reason func(joblist.Row) string) {
+	p.Selected = slices.DeleteFunc(p.Selected, func(job joblist.Row) bool {
+		why := reason(job)
+		if why != "" {
+			w.outcome.LeaveOut(job.ID, why)
+			p.Others = append(p.Others, job)
+		}
+		return why != ""
+	})
+}
+
+func (w *work) plan(ctx context.Context, groups []joblist.Group) ([]*plan, error) {
+	var plans []*plan
+	for _, g := range groups {
+		p := &plan{Group: g}
+		p.Selected = slices.DeleteFunc(p.Selected, w.isForOtherPass)
+		slices.Reverse(p.Selected)
+		w.leaveOut(p, w.refusal)
+		if len(p.Selected) > 0 {
+			plans = append(plans, p)
+		}
+	}
+	if err := w.loadStored(ctx, plans); err != nil {
+		return nil, err
+	}
+	switch w.Verb {
+	case Retry:
+		return plans, w.planRetries(ctx, plans)
+	case Cancel:
+		return plans, w.planCancellations(ctx, plans)
+	}
+	for _, p := range plans {
+		w.planDeletion(p)
+	}
+	return plans, nil
+}
+
+// refusal returns why a job is left out, as far as its row tells, or "".
+func (w *work) refusal(job joblist.Row) string {
+	switch why := w.Verb.refusalIn(job.State); {
+	case why != "", w.Asked.IsZero():
+		return why
+	case !job.IsRun && job.SentAt.After(w.Asked): // a run knows only when it began
+		return "it was sent after you were asked"
+	case w.Verb == Delete && job.ActiveAt.Truncate(time.Millisecond).After(w.Asked):
+		return "it has run since you were asked"
+	}
+	return ""
+}
+
+// loadStored gives the plans their executions, and leaves out the jobs that are no longer these.
+func (w *work) loadStored(ctx context.Context, plans []*plan) error {
+	for i, load := range process.LoadAll(ctx, w.Mender.Store, plans, func(p *plan) string { return p.ID }) {
+		p := plans[i]
+		switch x, err := load.Await(ctx); {
+		case errors.Is(err, store.ErrInvalidData):
+			w.leaveOut(p, func(joblist.Row) string { return unreadable })
+		case errors.Is(err, store.ErrNotFound), errors.Is(err, store.ErrInvalid): // another service may send to any id
+		case err != nil:
+			return err
+		default:
+			p.stored = x
+		}
+		w.leaveOut(p, func(job joblist.Row) string {
+			if isExecution(job) && !isStill(job, p.stored) {
+				return hasChanged
+			}
+			return ""
+		})
+	}
+	return nil
+}
+
+func isStill(job joblist.Row, x *store.Execution) bool {
+	return x != nil && x.CreatedAt.Equal(job.CreatedAt) && x.FinishedAt.Equal(job.FinishedAt)
+}
+
+func isStart(job joblist.Row) bool     { return job.Rank > tables.LastJob }
+func isExecution(job joblist.Row) bool { return job.Rank == tables.LastJob }
+func isEarlier(job joblist.Row) bool   { return job.Rank < tables.LastJob }
+
+// those returns the jobs that meet a condition.
+func those(jobs []joblist.Row, meets func(joblist.Row) bool) []joblist.Row {
+	return slices.DeleteFunc(slices.Clone(jobs), func(job joblist.Row) bool { return !meets(job) })
+}
+
+// startsIn returns the starts that are in one of some states.
+func startsIn(jobs []joblist.Row, states ...jobrows.State) []joblist.Row {
+	return those(jobs, func(job joblist.Row) bool { return isStart(job) && slices.Contains(states, job.State) })
+}
+
+func seqsOf(jobs []joblist.Row) (seqs []int64) {
+	for _, job := range jobs {
+		seqs = append(seqs, job.Seq)
+	}
+	return seqs
+}
+
+// isForeign reports whether a job waits at an id that another definition has.
+func (p *plan) isForeign(job joblist.Row) bool {
+	return p.stored != nil && p.stored.DefinitionID != job.Definition
+}
+
+// readStart returns the event of a job, unless that has been handled, parked or replayed since it was listed.
+func (w *work) readStart(ctx context.Context, job joblist.Row) (*store.InboxEntry, error) {
+	found, err := w.Mender.Entries(ctx, []int64{job.Seq}, job.State == jobrows.Parked)
+	if err != nil {
+		return nil, err
+	}
+	if len(found) == 0 {
+		return nil, store.ErrNotFound
+	}
+	return &found[0], nil
+}

@@ -1,0 +1,131 @@
+package jobaction
+
+import (
+	"context"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/mending"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
+)
+
+// pass is one walk through the list. A retry takes a run that has failed by its children after those. They are often in the list too,
+// and are then retried and counted by themselves.
+type pass int
+
+const (
+	mostJobs pass = iota
+	parentsWithParents
+	topmostParents
+	passes // their number
+)
+
+// isForOtherPass also notes that the job's pass is needed.
+func (w *work) isForOtherPass(job joblist.Row) bool {
+	its := topmostParents
+	switch {
+	case w.Verb != Retry || !job.HasFailedByChild:
+		its = mostJobs
+	case job.Parent != "":
+		its = parentsWithParents
+	}
+	w.needs[its] = true
+	return its != w.pass
+}
+
+func (w *work) planRetries(ctx context.Context, plans []*plan) error {
+	retrier := w.Mender.Retrier(w.began)
+	var withRuns []*plan
+	for _, p := range plans {
+		w.leaveOut(p, func(job joblist.Row) string { return w.refusalOfRetry(p, job) })
+		if err := w.planFailedJobs(ctx, retrier, p); err != nil {
+			return err
+		}
+		w.addOnStarts(p, replay, startsIn(p.Selected, jobrows.Parked, jobrows.Retrying))
+		w.addOnStarts(p, runNow, startsIn(p.Selected, jobrows.Scheduled))
+		if slices.ContainsFunc(p.Selected, isRun) {
+			withRuns = append(withRuns, p)
+		}
+	}
+	return w.planRuns(ctx, retrier, withRuns)
+}
+
+func isRun(job joblist.Row) bool { return job.IsRun }
+
+func (w *work) refusalOfRetry(p *plan, job joblist.Row) string {
+	switch {
+	case job.State == jobrows.Scheduled && !w.RunsScheduled:
+		return "it has not failed; to run it now, select it by the state scheduled or by its id"
+	case p.isForeign(job):
+		return "its id belongs to another definition"
+	case p.stored != nil && record.PhaseOf(p.stored) == record.Suspended:
+		return "an operator has suspended its id; resume that first"
+	case job.HasFailedByChild && job.FinishedAt.After(w.began): // an earlier pass may have retried it
+		return "it has only just failed"
+	case job.IsRun: // its journal tells more
+		return ""
+	}
+	return job.NoRetry
+}
+
+// planFailedJobs runs those of an id again in the order in which they were sent.
+func (w *work) planFailedJobs(ctx context.Context, retrier *mending.Retrier, p *plan) error {
+	failed := those(p.Selected, func(job joblist.Row) bool { return job.State == jobrows.Failed && !job.IsRun })
+	if len(failed) == 0 {
+		return nil
+	}
+	slices.SortStableFunc(failed, func(a, b joblist.Row) int { return a.SentAt.Compare(b.SentAt) })
+	jobs := mending.FailedJobs{
+		Definition: failed[0].Definition,
+		ID:         p.ID,
+		OthersWait: slices.ContainsFunc(p.Selected, isStart) || slices.ContainsFunc(p.Others, isStart),
+	}
+	for _, job := range failed {
+		jobs.Keys = append(jobs.Keys, job.Key)
+		if isExecution(job) {
+			jobs.Last = p.stored
+		}
+	}
+	mends, err := retrier.Jobs(ctx, jobs)
+	if err != nil {
+		return err
+	}
+	for i, mend := range mends {
+		if err := w.addMend(p, failed[i], mend); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// planRuns is for the plans whose execution is a selected run.
+func (w *work) planRuns(ctx context.Context, retrier *mending.Retrier, plans []*plan) error {
+	var list []store.Summary
+	for _, p := range plans {
+		list = append(list, store.Summary{ID: p.ID, DefinitionID: p.stored.DefinitionID})
+	}
+	mends, err := retrier.Runs(ctx, list)
+	if err != nil {
+		return err
+	}
+	for i, p := range plans {
+		if err := w.addMend(p, those(p.Selected, isRun)[0], mends[i]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (w *work) addMend(p *plan, job joblist.Row, mend mending.Plan) error {
+	switch why := reasonIn(mend.Err); {
+	case why != "":
+		w.outcome.LeaveOut(job.ID, why)
+	case mend.Err != nil:
+		return mend.Err
+	default:
+		p.add(func(ctx context.Context) error { return w.Mender.CarryOut(ctx, mend) }, job)
+	}
+	return nil
+}

@@ -1,0 +1,171 @@
+package mending
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
+)
+
+// Retrier makes the plans that retry some jobs and runs of a list. It remembers what they have in common, so it is for one
+// goroutine and a short time.
+type Retrier struct {
+	Mender
+	// began is when the retry of the list did. What has failed since then has had its second try.
+	began time.Time
+	// checked are the definitions that have no worker which is too old.
+	checked map[string]bool
+	// awaited has the children with which failed runs would go on, by the ids of those runs.
+	awaited map[string]map[string]bool
+}
+
+// Retrier returns one.
+func (m Mender) Retrier(began time.Time) *Retrier {
+	return &Retrier{Mender: m, began: began, checked: make(map[string]bool), awaited: make(map[string]map[string]bool)}
+}
+
+// CarryOut does what a plan says.
+func (m Mender) CarryOut(ctx context.Context, p Plan) error { return m.carryOut(ctx, []Plan{p})[0] }
+
+// Why returns the reason of a refusal, or "" for any other error.
+func Why(err error) string {
+	refused, _ := errors.AsType[refusal](err)
+	return refused.why
+}
+
+func notRetried(id, why string) Plan { return Plan{Err: refusal{id, "retried", why}} }
+
+// FailedJobs are some of one id.
+type FailedJobs struct {
+	Definition, ID string
+	// Keys name them, in the order in which they are to run.
+	Keys []string
+	// Last is the execution of the id if that is one of them, and otherwise nil.
+	Last *store.Execution
+	// OthersWait tells that the id may have jobs that have not ended.
+	OthersWait bool
+}
+
+// Jobs returns a plan for each key. They have to be carried out in their order.
+func (r *Retrier) Jobs(ctx context.Context, jobs FailedJobs) ([]Plan, error) {
+	if err := r.checkWorkersOnce(ctx, jobs.Definition); err != nil {
+		return nil, err
+	}
+	plans := make([]Plan, len(jobs.Keys))
+	for i, key := range jobs.Keys {
+		plans[i].do = func(ctx context.Context) error { return r.requeueEarlier(ctx, jobs.ID, key, jobs.Definition) }
+	}
+	if jobs.Last == nil {
+		return plans, nil
+	}
+	job, _ := record.JobOf(jobs.Last)
+	last := r.lastJob(ctx, jobs.Last, jobs.OthersWait)
+	if i := slices.Index(jobs.Keys, job.Key); i == 0 || i > 0 && last.Err != nil {
+		plans[i] = last
+		return plans, nil
+	}
+	// Once the first job runs again, the execution cannot be changed without making that job run twice. So the last job becomes an
+	// earlier one beforehand. After a conflict, a later job has done that.
+	requeueFirst := plans[0].do
+	plans[0].do = func(ctx context.Context) error {
+		if err := r.vacate(ctx, jobs.Last); err != nil && !errors.Is(err, store.ErrConflict) {
+			return err
+		}
+		return requeueFirst(ctx)
+	}
+	return plans, nil
+}
+
+func (r *Retrier) checkWorkersOnce(ctx context.Context, definition string) error {
+	if r.checked[definition] {
+		return nil
+	}
+	err := r.checkWorkers(ctx, definition)
+	r.checked[definition] = err == nil
+	return err
+}
+
+// lastJob returns the plan for a failed job that is still the execution of its id.
+func (r *Retrier) lastJob(ctx context.Context, x *store.Execution, othersWait bool) Plan {
+	job, _ := record.JobOf(x)
+	start, err := startAgain(x, job)
+	if err == nil && othersWait {
+		err = r.checkIsIdle(ctx, x)
+	}
+	if err != nil {
+		return Plan{Err: err}
+	}
+	isAwaited, err := r.isAwaited(ctx, x)
+	return Plan{Err: err, do: func(ctx context.Context) error {
+		c := requeueing(x, start)
+		if isAwaited {
+			record.TellParentAgain(c.Execution)
+		}
+		return r.commit(ctx, c)
+	}}
+}
+
+// checkIsIdle refuses if a later job may be in its function at the id of a finished one.
+func (r *Retrier) checkIsIdle(ctx context.Context, x *store.Execution) error {
+	waiting, err := jobrows.StatesAt(ctx, r.Store.Sync(), []string{x.ID})
+	if err != nil || len(waiting[x.ID]) == 0 {
+		return err
+	}
+	d, err := r.DefinitionOf(ctx, x.DefinitionID)
+	mayRun := d.HasWorkers && !d.IsPaused || slices.Contains(waiting[x.ID], jobrows.Running)
+	if err != nil || !mayRun {
+		return err
+	}
+	_, next, err := r.Queued.Job(ctx, x.DefinitionID, x.ID)
+	if err != nil || next == nil {
+		return err
+	}
+	if !next.Parked && feed.RowOf(next).Due(time.Now()) {
+		return refusal{x.ID, "retried", laterJobRuns}
+	}
+	return nil
+}
+
+// vacate makes the id of a failed job queued, and keeps the job as an earlier one.
+func (m Mender) vacate(ctx context.Context, x *store.Execution) error {
+	c := &store.Commit{Execution: record.Requeued(x)}
+	hidden.Of(m.Store.Sync()).KeepEarlierJob(c, record.EarlierJob(x, 0))
+	return m.commit(ctx, c)
+}
+
+func (m Mender) commit(ctx context.Context, c *store.Commit) error {
+	_, err := m.Store.Commit(ctx, c).Await(ctx)
+	return err
+}
+
+// Runs returns a plan for each run of a list.
+func (r *Retrier) Runs(ctx context.Context, list []store.Summary) ([]Plan, error) {
+	return r.Plans(ctx, func(_ Mender, ctx context.Context, s *Subject) Plan { return r.run(ctx, s) }, list)
+}
+
+func (r *Retrier) run(ctx context.Context, s *Subject) Plan {
+	if !s.hasFailed() || s.run == nil {
+		return Mend(r.Mender, ctx, s)
+	}
+	isAwaited, err := r.isAwaited(ctx, s.x)
+	h, _, _ := runlog.HeaderOf(s.x)
+	hasFailedByChild := s.x.ParentID == "" && len(h.Reopens) > 0
+	switch {
+	case err != nil:
+		return Plan{Err: err}
+	case s.awaits(record.RetryKind):
+		return notRetried(s.ID, "its retry waits for a worker already")
+	case !isAwaited && !hasFailedByChild:
+		return RetryStep(r.Mender, ctx, s)
+	case record.IsReusable(s.x) && s.awaits(record.StartKind):
+		return notRetried(s.ID, "a new run is about to reuse its id")
+	}
+	return r.reopen(ctx, s.x, s.run)
+}

@@ -1,0 +1,123 @@
+package bounds
+
+import (
+	"cmp"
+	"flag"
+	"fmt"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/store/engine"
+)
+
+var manyJobs = flag.Int("jobs", 0, "the larger number of jobs for the tests of pages and retries")
+
+// onMeteredFleets runs a test with a fleet whose rows are counted. add stores so many jobs of a definition in each of some states.
+func onMeteredFleets(t *testing.T, test func(t *testing.T, r *record, f *fleet.Fleet, add func(tenant string, n int, states ...string))) {
+	for name, open := range map[string]func(testing.TB, *record) engine.Engine{onSQLite: openSQLite, onPostgres: openPostgres} {
+		t.Run(name, func(t *testing.T) {
+			r := newRecord()
+			eng := open(t, r)
+			test(t, r, harness.Open(t, eng), func(tenant string, n int, states ...string) {
+				r.begin("")
+				defer r.begin("jobs")
+				const part = 10_000
+				for from := 1; from <= n; from += part {
+					must(eng.Exec(t.Context(), jobsOfTenant(tenant, from, min(n, from+part-1), states)))
+				}
+			})
+		})
+	}
+}
+
+func jobsOfTenant(tenant string, from, to int, states []string) (stmts []engine.Statement) {
+	numbers := fmt.Sprintf(`WITH RECURSIVE g(i) AS (SELECT CAST(%d AS BIGINT) UNION ALL SELECT i+1 FROM g WHERE i<%d) `, from, to)
+	all := jobsInEachState("mail", "i", time.Now())
+	failing := strings.NewReplacer("/done/", "/failed/", "DONE", "FAILED", `:true}`, `:true,"quorate_job":{"input":{},"key":"k"}}`)
+	for _, sql := range append(all, failing.Replace(all[len(all)-1])) {
+		if slices.ContainsFunc(states, func(state string) bool { return strings.Contains(sql, "/"+state+"/") }) {
+			stmts = append(stmts, engine.Statement{SQL: numbers + strings.ReplaceAll(sql, "mail/", tenant)})
+		}
+	}
+	return stmts
+}
+
+func TestPageOfATenantIsFlatInTheNumberOfJobs(t *testing.T) {
+	large := cmp.Or(*manyJobs, 5000)
+	small := max(500, large/100)
+	states := []string{"scheduled", "queued", "parked", "done", "failed"}
+	queries := []fleet.JobQuery{
+		{Prefix: "tiny/"},
+		{Prefix: "tiny/", NewestFirst: true},
+		{Prefix: "big/"},
+		{Prefix: "big/", States: []fleet.JobState{fleet.JobParked, fleet.JobFailed}},
+	}
+	onMeteredFleets(t, func(t *testing.T, r *record, f *fleet.Fleet, add func(string, int, ...string)) {
+		read := func() (rows []int) {
+			for _, q := range queries {
+				before := r.total()
+				if got, want := len(must(f.Jobs(t.Context(), q)).Jobs), map[string]int{"tiny/": 5, "big/": 50}[q.Prefix]; got != want {
+					t.Errorf("%+v lists %d jobs, want %d", q, got, want)
+				}
+				rows = append(rows, r.total()-before)
+			}
+			return rows
+		}
+		add("tiny/", 1, states...)
+		add("big/a/", small/len(states), states...)
+		before := read()
+		add("big/b/", (large-small)/len(states), states...)
+		for i, after := range read() {
+			t.Logf("query %d reads %d rows beside %d jobs, and %d beside %d", i, before[i], small, after, large)
+			if before[i] == 0 || after > 2*before[i] {
+				t.Errorf("%+v is not flat", queries[i])
+			}
+		}
+	})
+}
+
+func TestRetryTakesLinearWorkAndBoundedMemory(t *testing.T) {
+	testkit.LongOnly(t)
+	large := cmp.Or(*manyJobs, 10_000)
+	onMeteredFleets(t, func(t *testing.T, r *record, f *fleet.Fleet, add func(string, int, ...string)) {
+		retry := func(jobs int) (rows int, heap uint64) {
+			add(fmt.Sprint(jobs, "/"), jobs/2, "parked", "failed", "queued")
+			action := hidden.Of(f).OnJobs(jobaction.Retry, joblist.Query{States: []jobrows.State{jobrows.Parked, jobrows.Failed}})
+			sampleAt := 0
+			action.Progress = func(changed int) {
+				if changed >= sampleAt {
+					heap = max(heap, liveHeap())
+					sampleAt += jobs / 4
+				}
+			}
+			before := r.total()
+			if got := must(action.Do(t.Context())); got.Changed != jobs {
+				t.Errorf("%d jobs were retried, want %d: %v", got.Changed, jobs, got.LeftOut)
+			}
+			rows = r.total() - before
+			t.Logf("%d jobs: %d rows, a heap of %d KiB", jobs, rows, heap>>10)
+			return rows, heap
+		}
+		fewRows, smallHeap := retry(large / 10)
+		if rows, heap := retry(large); rows > 12*fewRows || heap > 2*smallHeap {
+			t.Error("ten times the jobs take over twelve times the rows, or twice the memory")
+		}
+	})
+}
+
+func liveHeap() uint64 {
+	var stats runtime.MemStats
+	runtime.GC()
+	runtime.ReadMemStats(&stats)
+	return stats.HeapAlloc
+}

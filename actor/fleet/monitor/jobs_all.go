@@ -1,0 +1,156 @@
+package monitor
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
+)
+
+// This file has the buttons that act on all pages of the list of jobs.
+
+const (
+	meaningOfCancel = "Jobs that wait or are parked end at once. Runs and running jobs are asked to end, and their children too."
+	meaningOfDelete = "They are deleted permanently. One that waits never runs."
+)
+
+var listDeeds = []deed{
+	{"retry-list", "Retry", "They are tried now. A failed job runs again from its beginning, and a run goes on where it has stopped. Idempotency keys stay.", "To be retried", "job", true},
+	{"cancel-list", "Cancel", meaningOfCancel, "Cancelled", "job", true},
+	{"delete-list", "Delete", meaningOfDelete, "Deleted", "job", true},
+}
+
+// jobVerbs are what those do, and the buttons for ticked rows.
+var jobVerbs = map[string]jobaction.Verb{
+	"retry-list":  jobaction.Retry,
+	"retry-jobs":  jobaction.Retry,
+	"run-jobs":    jobaction.Retry,
+	"cancel-list": jobaction.Cancel,
+	"cancel-jobs": jobaction.Cancel,
+	"delete-list": jobaction.Delete,
+	"delete-jobs": jobaction.Delete,
+}
+
+const (
+	// mostPreviewed is where a question stops counting.
+	mostPreviewed = 100_000
+	// awaitedFor is how long a request waits for the end of a change, before it shows the progress instead.
+	awaitedFor = 2 * time.Second
+)
+
+// buttonsFor returns those that can change some jobs of a list, by their labels.
+func buttonsFor(q joblist.Query, page joblist.Page) (buttons []choice) {
+	if q.IsEmpty() {
+		return nil
+	}
+	hasOtherPages := q.Cursor != "" || page.Next != ""
+	namesScheduled := slices.Contains(q.States, jobrows.Scheduled)
+	for _, d := range listDeeds {
+		verb := jobVerbs[d.Do]
+		mayChange := func(row joblist.Row) bool {
+			if verb == jobaction.Retry {
+				return jobItem{row}.CanRetry() || row.State == jobrows.Scheduled && namesScheduled
+			}
+			return verb.Applies(row.State)
+		}
+		label := d.Verb + " all"
+		if verb == jobaction.Retry && namesScheduled && len(q.States) == 1 {
+			label = "Run all now"
+		}
+		if slices.ContainsFunc(page.Rows, mayChange) || hasOtherPages && verb.Applies(q.States...) {
+			buttons = append(buttons, choice{Value: d.Do, Text: label})
+		}
+	}
+	return buttons
+}
+
+// changeList asks, and then begins the change.
+func (r *request) changeList(w http.ResponseWriter, d *deed) error {
+	if err := r.checkForm(d); err != nil {
+		return err
+	}
+	rate, err := r.rate()
+	if err != nil {
+		return err
+	}
+	asked := time.Now()
+	if r.values.Has("sure") {
+		if asked, err = time.Parse(time.RFC3339Nano, r.Get("sure")); err != nil {
+			return badRequest("This is not the answer to a question. Nothing was changed.")
+		}
+	}
+	// WithData gets the request for as long as the change searches inputs, which may be after the answer.
+	lasting := *r
+	lasting.Request = r.Clone(context.WithoutCancel(r.Context()))
+	q, err := lasting.jobQuery(asked)
+	if err != nil {
+		return err
+	}
+	action := hidden.Of(r.h.fleet).OnJobs(jobVerbs[d.Do], q)
+	action.Asked, action.Rate = asked, float64(rate)
+	if err := action.Check(); err != nil {
+		return err
+	}
+	if !r.values.Has("sure") {
+		return r.askAboutList(w, *d, action)
+	}
+	h, who := r.h, r.operator()
+	change, err := h.pacer.begin(d.Verb+" jobs", rate, func(ctx context.Context, p *paced) error {
+		action.Progress = p.noteProgress
+		outcome, unrecorded, err := action.DoAndRecord(ctx, who, "web UI")
+		h.forget()
+		p.remarks = outcome.Remarks()
+		if unrecorded != nil {
+			h.log.Error("monitor: a change may be missing from the audit log", "who", who, "action", action.Verb, "error", unrecorded)
+			p.remarks = append(p.remarks, "This may be missing from the audit log.")
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	select {
+	case <-change.ended:
+		return r.goTo(w, r.back(d))
+	case <-time.After(awaitedFor):
+		return r.goTo(w, nil) // the overview refreshes itself, and a search does not
+	}
+}
+
+func (r *request) askAboutList(w http.ResponseWriter, d deed, action jobaction.Action) error {
+	preview, err := action.Preview(r.Context(), mostPreviewed)
+	if err != nil {
+		return err
+	}
+	t := &target{
+		What:    words.Number(store.Count{N: preview.Changed, More: preview.More}, "job"),
+		Remarks: preview.Remarks(),
+		None:    preview.Changed == 0 && !preview.More,
+	}
+	for _, name := range listFilters {
+		label := name
+		if name == "q" {
+			label = "search"
+		}
+		if text := r.Get(name); text != "" {
+			t.Where = append(t.Where, choice{Value: text, Text: label})
+		}
+	}
+	switch preview.Early {
+	case 0:
+	case preview.Changed:
+		d.Verb, d.Means = "Run", "They run now, and not again at their time."
+	default:
+		d.Means += " This also runs " + words.Number(store.Count{N: preview.Early}, "scheduled job") + " now."
+	}
+	r.values.Set("sure", action.Asked.UTC().Format(time.RFC3339Nano))
+	r.Title, r.Body = d.Verb, question{d, t, r.withoutInputs(), "?" + r.back(&d).Encode()}
+	return r.show(w, http.StatusOK, "confirm.html")
+}

@@ -1,0 +1,89 @@
+package monitor_test
+
+import (
+	"html"
+	"net/http"
+	"net/url"
+	"regexp"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/monitor"
+)
+
+// confirmed is what the form of a question adds to its fields.
+func confirmed() string { return "&sure=" + time.Now().UTC().Format(time.RFC3339Nano) }
+
+func TestButtonsAppearWhereTheyWork(t *testing.T) {
+	atPost(t, func(t *testing.T, p post) {
+		p.send("mail", "a/parked", "bad")
+		p.send("mail", "a/done", "ann")
+		p.send("mail", "a/later", "bob", fleet.At(time.Now().Add(time.Hour)))
+		lacks(t, p.get("?view=list"), "Retry all", "Cancel all", "Delete all")
+		lacks(t, p.get("?view=list&state=done"), "Retry all", "Cancel all", ">Run now")
+		wants(t, p.get("?view=list&q=a/"), "Retry all", "Cancel all", "Delete all", ">Run now")
+		wants(t, p.get("?view=list&state=scheduled"), "Run all now")
+		wants(t, p.question("do=retry-list&prefix=a/"), "Retry 1 job?", "(a/later): it has not failed", "(a/done): it is done")
+
+		wants(t, p.post("do=run-jobs"+p.ticks("state=scheduled")), "n=1")
+		p.f.Advance(2 * time.Second)
+		wants(t, p.get(p.post("do=cancel-list&prefix=a/"+confirmed())), "1 changed, finished", "Left out: 2 jobs (a/later, a/done): it has ended")
+	})
+}
+
+func TestChangeOfAListShowsProgressAndStops(t *testing.T) {
+	atPost(t, func(t *testing.T, p post) {
+		for _, id := range []string{"a", "b", "c"} {
+			p.send("mail", id, "bad")
+		}
+		page := p.get(p.post("do=delete-list&state=parked&rate=1/h" + confirmed()))
+		wants(t, page, "Delete jobs", "1 changed so far")
+		p.post("do=stop&change=" + regexp.MustCompile(`name="change" value="(\w+)"`).FindStringSubmatch(page)[1])
+		wants(t, p.get("?view=list"), "ended early: stopped by", "<span>parked</span> <b>2</b>")
+		wants(t, p.get("?view=audit"), "jobs, state &#34;parked&#34;", "stopped by")
+	})
+}
+
+func TestChangesOfListsAreGuarded(t *testing.T) {
+	var isReader atomic.Bool
+	access := monitor.WithAccess(func(*http.Request) monitor.Access {
+		if isReader.Load() {
+			return monitor.Read
+		}
+		return monitor.Change
+	})
+	hide := monitor.WithData(func(*http.Request, string, string) string { return "" })
+	atPost(t, func(t *testing.T, p post) {
+		p.fill()
+		before := p.get("?view=list")
+		for _, do := range []string{"retry-list", "cancel-list", "delete-list", "run-jobs" + p.ticks("")} {
+			fields := "state=parked&do=" + do + confirmed()
+			fromElsewhere := form("/", fields)
+			fromElsewhere.Header.Set("Sec-Fetch-Site", "cross-site")
+			p.ask(fromElsewhere, http.StatusForbidden)
+			isReader.Store(true)
+			p.ask(form("/", fields), http.StatusForbidden)
+			isReader.Store(false)
+			p.get("?" + fields)
+		}
+		for _, bad := range []string{"", "&q=+", "&state=dead", "&state=parked&prefix=", "&state=parked&status=done", "&since=soon", "&q=a&q=b", "&q=a&sure=yes"} {
+			p.ask(form("/", "do=delete-list"+bad+confirmed()), http.StatusBadRequest)
+		}
+		wants(t, p.question("do=delete-list&q=secret"), "applies to none")
+		if after := p.get("?view=list"); after != before {
+			t.Errorf("the list was\n%s\nand is\n%s", before, after)
+		}
+
+		search := "do=retry-list&q=" + url.QueryEscape(markup)
+		for _, page := range []string{p.question(search), p.get(p.post(search + confirmed()))} {
+			wants(t, page, "Left out", html.EscapeString(markup))
+			lacks(t, page, "<u>")
+		}
+		p.f.Advance(2 * time.Second)
+		for _, id := range []string{"parksfail", "parksretry", "endsretry"} {
+			p.f.Waiting(id + markup) // a failure that the test has seen does not fail it
+		}
+	}, access, hide)
+}

@@ -1,17 +1,17 @@
-// Saas is the background work of a service with many tenants: 2,000 jobs that are enqueued in the
-// application's transaction, a unique job, the tenant and request in each log line, error reports, and
-// erasing a customer. The service is in saas.go; this file sets it up and plays the world outside.
+// Saas is the background work of a service with many tenants. It enqueues a tenant's jobs in its own transaction,
+// and limits, lists, retries, cancels and erases them. Each log line names the tenant and the request.
+// The service is in saas.go; this file sets it up and plays the world outside.
 //
 //	go run ./examples/saas                      # on a temporary SQLite file
 //	go run ./examples/saas -db postgres://…     # on an empty database
 package main
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
 	"flag"
-	"fmt"
 	"io"
 	"log"
 	"log/slog"
@@ -19,6 +19,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
+	"time"
 
 	_ "github.com/jackc/pgx/v5/stdlib"
 	_ "github.com/ncruces/go-sqlite3/driver"
@@ -33,7 +35,7 @@ import (
 type outside struct {
 	logger *slog.Logger
 	mail   func(ctx context.Context, idempotencyKey string, in Invoice) error
-	book   func(ctx context.Context, tenant string, sent int) error
+	book   func(ctx context.Context, in Invoice) error
 }
 
 func main() {
@@ -66,32 +68,67 @@ func run(ctx context.Context, where string, users int, out io.Writer) error {
 	if err := fill(ctx, db, "acme", users); err != nil {
 		return err
 	}
-	booked, allBooked := context.WithCancelCause(ctx)
-	defer allBooked(nil)
+	var mailboxIsFull atomic.Bool
+	mailboxIsFull.Store(true)
 	s := newService(f, db, outside{
 		logger: slog.New(slog.NewTextHandler(out, nil)),
-		mail: func(ctx context.Context, _ string, in Invoice) error {
-			if in.Email == "user7@acme.example" && fleet.Current(ctx).Attempt == 1 {
-				return errors.New("the mail server is busy")
+		mail: func(_ context.Context, _ string, in Invoice) error {
+			switch {
+			case in.Email == "user7@acme.example" && mailboxIsFull.Swap(false):
+				return fleet.Permanent(errors.New("the mailbox is full"))
+			case in.Email == "user8@acme.example":
+				return fleet.Again(time.Hour) // its server asks for that
 			}
 			return nil
 		},
-		book: func(_ context.Context, _ string, sent int) error {
-			if sent == users {
-				allBooked(nil)
-			}
-			return nil
-		},
+		book: func(context.Context, Invoice) error { return nil },
 	})
-	go func() { allBooked(f.Run(ctx)) }()
-	if err := s.bill(forRequest(ctx, "acme", "req-1"), "2026-11"); err != nil {
+	running, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	go func() { stop(f.Run(running)) }()
+	return play(forRequest(running, "acme", "req-1"), s, "acme")
+}
+
+// play bills a tenant, who then looks at its dashboard, retries what has failed, and leaves.
+func play(ctx context.Context, s *service, tenant string) error {
+	if err := s.bill(ctx, "2026-11"); err != nil {
 		return err
 	}
-	<-booked.Done()
-	if err := context.Cause(booked); err != context.Canceled {
+	if err := awaitIdle(ctx, s.fleet); err != nil {
 		return err
 	}
-	return s.erase(forRequest(ctx, "acme", "req-2"), "acme")
+	page, err := s.troubles(ctx, tenant, "")
+	if err != nil {
+		return err
+	}
+	for _, job := range page.Jobs {
+		s.log(ctx).Info("in trouble", "job", job.ID, "state", job.State, "error", job.Error)
+	}
+	if err := s.retry(ctx, tenant); err != nil {
+		return err
+	}
+	if err := awaitIdle(ctx, s.fleet); err != nil {
+		return err
+	}
+	if err := s.cancel(ctx, tenant); err != nil {
+		return err
+	}
+	return s.erase(ctx, tenant)
+}
+
+// awaitIdle waits until no invoice is due, and then no booking.
+func awaitIdle(ctx context.Context, f *fleet.Fleet) error {
+	for _, definition := range []string{"invoice", "booking"} {
+		due := fleet.JobQuery{Definition: definition, States: []fleet.JobState{fleet.JobQueued, fleet.JobRunning}, Limit: 1}
+		for isBusy := true; isBusy; time.Sleep(50 * time.Millisecond) {
+			page, err := f.Jobs(ctx, due)
+			if err != nil {
+				return cmp.Or(context.Cause(ctx), err)
+			}
+			isBusy = len(page.Jobs) > 0
+		}
+	}
+	return nil
 }
 
 // open returns one database twice: for the fleet, and for the application.
@@ -102,20 +139,4 @@ func open(where string) (engine.Source, *sql.DB, error) {
 	}
 	db, err := sql.Open("sqlite3", "file:"+url.PathEscape(where)+"?_txlock=immediate&_pragma=busy_timeout(60000)&_pragma=foreign_keys(on)&_pragma=synchronous(full)&_pragma=fullfsync(on)")
 	return sqlite.File(where), db, err
-}
-
-// fill creates the application's tables, and the users of a tenant.
-func fill(ctx context.Context, db *sql.DB, tenant string, users int) error {
-	for _, statement := range []string{
-		"CREATE TABLE IF NOT EXISTS users(tenant TEXT, id INTEGER, email TEXT, PRIMARY KEY(tenant,id))",
-		"CREATE TABLE IF NOT EXISTS invoices(tenant TEXT, id INTEGER, month TEXT, email TEXT, sent INTEGER DEFAULT 0, PRIMARY KEY(tenant,email,month)," +
-			" FOREIGN KEY(tenant,id) REFERENCES users ON DELETE CASCADE)",
-		"CREATE INDEX IF NOT EXISTS invoices_of_user ON invoices(tenant,id)",
-		fmt.Sprintf("WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i+1 FROM n WHERE i<%d) INSERT INTO users SELECT '%s',i,'user'||i||'@%[2]s.example' FROM n", users, tenant),
-	} {
-		if _, err := db.ExecContext(ctx, statement); err != nil {
-			return err
-		}
-	}
-	return nil
 }

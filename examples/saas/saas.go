@@ -4,10 +4,8 @@ import (
 	"context"
 	"database/sql"
 	"errors"
-	"fmt"
 	"log/slog"
-	"maps"
-	"time"
+	"path"
 
 	"github.com/quorate/quorate/actor/fleet"
 )
@@ -17,19 +15,21 @@ type Invoice struct{ Email, Month string }
 
 type none = struct{}
 
-// service bills the users of its tenants. The id of each job begins with its tenant.
+// service bills the users of its tenants. It enqueues each job under its tenant.
 type service struct {
 	outside
 	db      *sql.DB
 	fleet   *fleet.Fleet
 	invoice *fleet.Method[Invoice, none]
-	sync    *fleet.Method[none, none]
+	booking *fleet.Method[Invoice, none]
 }
 
 func newService(f *fleet.Fleet, db *sql.DB, o outside) *service {
 	s := &service{outside: o, db: db, fleet: f}
-	s.invoice = fleet.Job(f, "invoice", s.sendInvoice, fleet.WithMiddleware(s.reportErrors))
-	s.sync = fleet.Job(f, "sync", s.syncBooks, fleet.WithMiddleware(s.reportErrors))
+	// No tenant sends more than twenty invoices at a time, so none has to wait for another's backlog.
+	perTenant := fleet.WithLimit(fleet.Limit{Running: 20, By: path.Dir})
+	s.invoice = fleet.Job(f, "invoice", s.sendInvoice, perTenant, fleet.WithMiddleware(s.reportErrors))
+	s.booking = fleet.Job(f, "booking", s.bookInvoice, fleet.WithMiddleware(s.reportErrors))
 	return s
 }
 
@@ -64,27 +64,59 @@ func (s *service) bill(ctx context.Context, month string) error {
 		return err
 	}
 	defer tx.Rollback()
-	rows, err := tx.QueryContext(ctx, "INSERT INTO invoices(tenant,id,email,month) SELECT tenant,id,email,$1 FROM users WHERE tenant=$2 RETURNING id,email", month, tenant)
+	invoices, err := writeInvoices(ctx, tx, tenant, month)
 	if err != nil {
 		return err
 	}
-	defer rows.Close()
-	jobs := make(map[string]Invoice)
-	for rows.Next() {
-		id, in := 0, Invoice{Month: month}
-		if err := rows.Scan(&id, &in.Email); err != nil {
+	for _, in := range invoices {
+		if _, err := s.invoice.EnqueueTx(ctx, tx, in, fleet.Under(tenant+"/")); err != nil {
 			return err
 		}
-		jobs[fmt.Sprintf("%s/invoice/%s/%d", tenant, month, id)] = in
 	}
-	if err := rows.Err(); err != nil {
-		return err
-	}
-	if err := s.invoice.SendAllTx(ctx, tx, maps.All(jobs)); err != nil {
-		return err
-	}
-	s.log(ctx).Info("billing", "invoices", len(jobs))
+	s.log(ctx).Info("billing", "invoices", len(invoices))
 	return tx.Commit()
+}
+
+// sendInvoice enqueues the booking with its own end, so that happens once. The booking is under the same tenant.
+func (s *service) sendInvoice(ctx context.Context, in Invoice) (none, error) {
+	if err := s.mail(ctx, fleet.Current(ctx).Key, in); err != nil {
+		return none{}, err
+	}
+	if err := markSent(ctx, fleet.Carried(ctx, "tenant"), in); err != nil {
+		return none{}, err
+	}
+	_, err := fleet.EnqueueTo(ctx, s.booking, in)
+	return none{}, err
+}
+
+func (s *service) bookInvoice(ctx context.Context, in Invoice) (none, error) {
+	return none{}, s.book(ctx, in)
+}
+
+// inTrouble selects the jobs of a tenant that have run out of attempts.
+func inTrouble(tenant string) fleet.JobQuery {
+	return fleet.JobQuery{Prefix: tenant + "/", States: []fleet.JobState{fleet.JobParked, fleet.JobFailed}}
+}
+
+// troubles returns a page of those, for the tenant's dashboard.
+func (s *service) troubles(ctx context.Context, tenant, cursor string) (fleet.JobPage, error) {
+	q := inTrouble(tenant)
+	q.Cursor = cursor // "" at first, and then the Next of the page before
+	return s.fleet.Jobs(ctx, q)
+}
+
+// retry is the button under that list.
+func (s *service) retry(ctx context.Context, tenant string) error {
+	done, err := s.fleet.RetryJobs(ctx, inTrouble(tenant))
+	s.log(ctx).Info("retried", "jobs", done.Count, "left_out", done.LeftOut)
+	return err
+}
+
+// cancel stops all work for a tenant that has given notice.
+func (s *service) cancel(ctx context.Context, tenant string) error {
+	done, err := s.fleet.CancelJobs(ctx, fleet.JobQuery{Prefix: tenant + "/"})
+	s.log(ctx).Info("cancelled", "jobs", done.Count)
+	return err
 }
 
 // erase removes a customer: first its jobs with all that they have stored, so that none writes a row again.
@@ -94,28 +126,5 @@ func (s *service) erase(ctx context.Context, tenant string) error {
 		return err
 	}
 	s.log(ctx).Info("erased", "executions", erased.Executions, "events", erased.Events)
-	_, err = s.db.ExecContext(ctx, "DELETE FROM users WHERE tenant=$1", tenant) // and their invoices
-	return err
-}
-
-// sendInvoice marks the invoice and asks for a sync with the job's end, so both happen once.
-func (s *service) sendInvoice(ctx context.Context, in Invoice) (none, error) {
-	tenant := fleet.Carried(ctx, "tenant")
-	if err := s.mail(ctx, fleet.Current(ctx).Key, in); err != nil {
-		return none{}, err
-	}
-	if err := fleet.Exec(ctx, "UPDATE invoices SET sent=sent+1 WHERE tenant=$1 AND email=$2 AND month=$3", tenant, in.Email, in.Month); err != nil {
-		return none{}, err
-	}
-	return none{}, fleet.SendTo(ctx, s.sync, tenant+"/sync", none{}, fleet.Unique(), fleet.At(time.Now().Add(time.Second)))
-}
-
-// syncBooks runs at most once a second, and always after the last invoice.
-func (s *service) syncBooks(ctx context.Context, _ none) (none, error) {
-	tenant, sent := fleet.Carried(ctx, "tenant"), 0
-	if err := s.db.QueryRowContext(ctx, "SELECT count(*) FROM invoices WHERE tenant=$1 AND sent>0", tenant).Scan(&sent); err != nil {
-		return none{}, err
-	}
-	s.log(ctx).Info("syncing the books", "sent", sent)
-	return none{}, s.book(ctx, tenant, sent)
+	return deleteUsers(ctx, s.db, tenant)
 }

@@ -5,8 +5,9 @@ import (
 	"errors"
 	"log/slog"
 	"path/filepath"
-	"slices"
+	"regexp"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -48,7 +49,7 @@ func count(t *testing.T, s *service, rows string) (n int) {
 func TestBilling(t *testing.T) {
 	var log strings.Builder
 	var keys []string
-	var booked []int
+	var booked atomic.Int64
 	withService(t, outside{
 		logger: slog.New(slog.NewTextHandler(&log, nil)),
 		mail: func(ctx context.Context, key string, in Invoice) error {
@@ -61,7 +62,7 @@ func TestBilling(t *testing.T) {
 			}
 			return nil
 		},
-		book: func(_ context.Context, _ string, sent int) error { booked = append(booked, sent); return nil },
+		book: func(context.Context, Invoice) error { booked.Add(1); return nil },
 	}, func(t *testing.T, f *fleettest.Fleet, s *service) {
 		ctx := forRequest(t.Context(), "acme", "req-1")
 		must(t, s.bill(ctx, "2026-11"))
@@ -69,12 +70,52 @@ func TestBilling(t *testing.T) {
 			t.Error("a month was billed twice")
 		}
 		f.Advance(time.Minute)
-		if n := count(t, s, "invoices WHERE sent=1"); n != 50 || !slices.Equal(booked, []int{49, 50}) || len(keys) != 2 || keys[0] != keys[1] {
-			t.Errorf("%d invoices were sent once; booked %v; keys %q", n, booked, keys)
+		if n := count(t, s, "invoices WHERE sent=1"); n != 50 || booked.Load() != 50 || len(keys) != 2 || keys[0] != keys[1] {
+			t.Errorf("%d invoices were sent once; booked %v; keys %q", n, booked.Load(), keys)
 		}
 		text := log.String()
-		if strings.Count(text, "tenant=acme request=req-1") != strings.Count(text, "\n") || !strings.Contains(text, "job=acme/invoice/2026-11/7 attempt=1 error=") {
+		if strings.Count(text, "tenant=acme request=req-1") != strings.Count(text, "\n") || !regexp.MustCompile(`job=acme/\w+ attempt=1 error=`).MatchString(text) {
 			t.Error(text)
+		}
+	})
+}
+
+func TestTenantsAreKeptApart(t *testing.T) {
+	var isMended atomic.Bool
+	withService(t, outside{
+		logger: slog.New(slog.DiscardHandler),
+		mail: func(context.Context, string, Invoice) error {
+			time.Sleep(10 * time.Second)
+			if isMended.Load() {
+				return nil
+			}
+			return fleet.Permanent(errors.New("refused"))
+		},
+		book: func(context.Context, Invoice) error { return nil },
+	}, func(t *testing.T, f *fleettest.Fleet, s *service) {
+		ctx := t.Context()
+		wantTroubles := func(tenant string, want int) {
+			t.Helper()
+			if page, err := s.troubles(ctx, tenant, ""); err != nil || len(page.Jobs) != want {
+				t.Errorf("%s has %d jobs in trouble and %v, want %d", tenant, len(page.Jobs), err, want)
+			}
+		}
+		f.Wait()
+		must(t, s.bill(forRequest(ctx, "acme", "req-1"), "2026-11"))
+		must(t, s.bill(forRequest(ctx, "other", "req-2"), "2026-11"))
+		time.Sleep(15 * time.Second)
+		wantTroubles("acme", 20)
+		wantTroubles("other", 2)
+
+		f.Advance(time.Minute)
+		isMended.Store(true)
+		must(t, s.retry(ctx, "other"))
+		wantTroubles("acme", 50)
+		must(t, s.cancel(ctx, "acme"))
+		wantTroubles("acme", 0)
+		f.Advance(time.Minute)
+		if sent := count(t, s, "invoices WHERE sent=1"); sent != 2 {
+			t.Errorf("%d invoices were sent, want the other tenant's 2", sent)
 		}
 	})
 }
@@ -91,8 +132,8 @@ func TestErasing(t *testing.T) {
 			}
 			return nil
 		},
-		book: func(_ context.Context, tenant string, _ int) error {
-			if tenant == "acme" {
+		book: func(ctx context.Context, _ Invoice) error {
+			if fleet.Carried(ctx, "tenant") == "acme" {
 				return fleet.Again(time.Hour)
 			}
 			return nil
@@ -110,7 +151,7 @@ func TestErasing(t *testing.T) {
 		before := mentions("other")
 		must(t, s.erase(t.Context(), "acme"))
 		f.Advance(2 * time.Hour)
-		if left, others := mentions("acme")+count(t, s, "quorate_checkpoints"), mentions("other"); left != 0 || others != before || before != 7 {
+		if left, others := mentions("acme")+count(t, s, "quorate_checkpoints"), mentions("other"); left != 0 || others != before || before != 8 {
 			t.Errorf("%d rows of the customer are left, and %d of the other's %d", left, others, before)
 		}
 	})
@@ -120,8 +161,10 @@ func TestProgram(t *testing.T) {
 	program := func(t *testing.T, where string) {
 		var out strings.Builder
 		must(t, run(t.Context(), where, 10, &out))
-		if !strings.Contains(out.String(), "sent=10") || !strings.Contains(out.String(), "erased") {
-			t.Error(out.String())
+		for _, want := range []string{"in trouble.* state=parked", `retried.* jobs=1\b`, `cancelled.* jobs=1\b`, "erased.* executions=19"} {
+			if !regexp.MustCompile(want).MatchString(out.String()) {
+				t.Errorf("no line matches %q:\n%s", want, &out)
+			}
 		}
 	}
 	t.Run("sqlite", func(t *testing.T) { program(t, "") })

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/rqlite/gorqlite"
 
@@ -30,6 +31,7 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	if err != nil {
 		return err
 	}
+	defer e.schema.setRefreshed(time.Time{})
 	done := 0
 	var unsure error // an earlier attempt ended with this, and may have been applied
 	for pause := retryPauses(); done < len(ddl); {

@@ -66,6 +66,11 @@
 //   - random() for several rows fails in an aggregate and in a recursive query. It also fails in a condition or window over
 //     a join, a view or a table without rowids. Where it works it is evenly spread, but four of its values give away the
 //     others.
+//   - random() goes by rowids in a SELECT from one table. Over a join, a view, groups, a WITH or a table without rowids it goes
+//     by the order of reading, as randomblob() does in any SELECT with FROM. Each node plans by its own statistics, so they
+//     may then differ, and the client warns. It does not warn of a LIMIT without a full ORDER BY, which has the same risk.
+//   - A VACUUM of one node may change the rowids of a table that has no INTEGER PRIMARY KEY, and with them its random values.
+//   - A write may miss an index on a function for times during the first second after somebody else has made it.
 //   - 'localtime' and 'utc' go by each node's zone, and the client warns of them. Give all nodes one zone.
 //   - last_insert_rowid() and changes() start at 0 on a node that has restarted. Use them only after their write, in the
 //     same commit.

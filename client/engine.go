@@ -58,7 +58,7 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	if len(stmts) == 0 {
 		return nil, e.usable("exec")
 	}
-	w, err := e.replicate(stmts)
+	w, err := e.replicate(ctx, stmts)
 	if err != nil {
 		return nil, err
 	}

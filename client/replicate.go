@@ -7,6 +7,7 @@ import (
 	"maps"
 	"net/http"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -29,11 +30,18 @@ type replicated struct {
 }
 
 // replicate returns what to send for stmts.
-func (e *Engine) replicate(stmts []engine.Statement) (replicated, error) {
+func (e *Engine) replicate(ctx context.Context, stmts []engine.Statement) (replicated, error) {
 	w := replicated{stmts: make([]engine.Statement, 0, len(stmts))}
-	nodes := e.nodes()
+	nodes := e.nodes(time.Now())
+	hasLooked := false
 	for i, st := range stmts {
 		r, err := appsql.Replicate(st.SQL, st.Args, nodes)
+		if r.DependsOnSchema && !hasLooked {
+			hasLooked = true
+			e.refreshSchema(ctx)
+			nodes = e.nodes(nodes.Now)
+			r, err = appsql.Replicate(st.SQL, st.Args, nodes)
+		}
 		if err != nil {
 			return w, refuseStatement("exec", i, err.Error())
 		}
@@ -93,7 +101,10 @@ func (w replicated) restate(results []engine.Result, err error) ([]engine.Result
 func (e *Engine) replicateSchema(ddl []string) ([]string, error) {
 	texts := make([]string, len(ddl))
 	for i, sql := range ddl {
-		r, err := appsql.Replicate(sql, nil, e.nodes())
+		// The statements before this one may put a view in the place of a table.
+		nodes := e.nodes(time.Now())
+		nodes.WithRowids = nil
+		r, err := appsql.Replicate(sql, nil, nodes)
 		if err != nil {
 			return nil, refuseStatement("define", i, err.Error())
 		}
@@ -113,15 +124,38 @@ func refuseStatement(op string, index int, why string) error {
 
 // schemaNotes is what an engine has seen of the application's schema.
 type schemaNotes struct {
-	mu      sync.Mutex
-	indexed map[string]bool // replaced, never changed
-	warned  map[string]bool
+	mu         sync.Mutex
+	indexed    map[string]bool // replaced, never changed
+	withRowids map[string]bool // likewise
+	refreshed  time.Time
+	warned     map[string]bool
 }
 
-func (e *Engine) nodes() appsql.Nodes {
+func (e *Engine) nodes(now time.Time) appsql.Nodes {
 	e.schema.mu.Lock()
 	defer e.schema.mu.Unlock()
-	return appsql.Nodes{Now: time.Now(), Indexed: e.schema.indexed}
+	return appsql.Nodes{Now: now, Indexed: e.schema.indexed, WithRowids: e.schema.withRowids}
+}
+
+// schemaLifetime is for how long a write may miss a change of the schema.
+const schemaLifetime = time.Second
+
+// refreshSchema reads the schema again, unless it has just done so.
+func (e *Engine) refreshSchema(ctx context.Context) {
+	e.schema.mu.Lock()
+	isFresh := time.Since(e.schema.refreshed) < schemaLifetime
+	e.schema.mu.Unlock()
+	if !isFresh && e.c.begin() {
+		defer e.c.end()
+		e.readSchema(ctx)
+		e.schema.setRefreshed(time.Now())
+	}
+}
+
+func (s *schemaNotes) setRefreshed(at time.Time) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.refreshed = at
 }
 
 // note logs each warning once, and remembers the indexes.
@@ -133,8 +167,8 @@ func (e *Engine) note(r appsql.Replicated) {
 	s.mu.Lock()
 	indexed := make(map[string]bool)
 	maps.Copy(indexed, s.indexed)
-	for _, column := range r.Indexed {
-		indexed[column] = true
+	for _, expression := range r.Indexed {
+		indexed[expression] = true
 	}
 	s.indexed = indexed
 	if s.warned == nil {
@@ -150,8 +184,11 @@ func (e *Engine) note(r appsql.Replicated) {
 	}
 }
 
+// schemaQuestion asks for the definitions that may have times or random values, and for the tables with rowids. A virtual
+// table has no root page, and to index_info a table without rowids is an index.
 var schemaQuestion = []byte(`["SELECT sql FROM sqlite_master WHERE name NOT GLOB 'quorate_*' AND (sql LIKE '%time%' OR sql LIKE '%date%'` +
-	` OR sql LIKE '%julianday%' OR sql LIKE '%unixepoch%' OR sql LIKE '%random%')"]`)
+	` OR sql LIKE '%julianday%' OR sql LIKE '%unixepoch%' OR sql LIKE '%random%')",` +
+	`"SELECT m.name FROM sqlite_master m WHERE m.type='table' AND m.rootpage>0 AND NOT EXISTS(SELECT 1 FROM pragma_index_info(m.name))"]`)
 
 // readSchema looks at the tables, indexes, triggers and views that others have defined. The engine works without that.
 func (e *Engine) readSchema(ctx context.Context) {
@@ -163,7 +200,7 @@ func (e *Engine) readSchema(ctx context.Context) {
 	var results []engine.Result
 	if f == nil {
 		defer r.buf.release()
-		results, f = readResults(r.buf.b, 1, maxProbe, true)
+		results, f = readResults(r.buf.b, 2, maxProbe, true)
 	}
 	if f != nil {
 		e.c.log.Debug("rqlite's schema cannot be read", "error", e.c.nodes.scrubber.Error(f.err))
@@ -175,4 +212,12 @@ func (e *Engine) readSchema(ctx context.Context) {
 			e.note(r)
 		}
 	}
+	withRowids := make(map[string]bool)
+	for _, v := range results[1].Values {
+		name, _ := v.Text()
+		withRowids[strings.ToLower(name)] = true
+	}
+	e.schema.mu.Lock()
+	defer e.schema.mu.Unlock()
+	e.schema.withRowids = withRowids
 }

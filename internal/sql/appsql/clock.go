@@ -92,6 +92,7 @@ func (r *replicator) fixTime(c call) error {
 			}
 		case isConstant, r.cannotBeNow(s):
 		default:
+			r.result.DependsOnSchema = true
 			again := r.copyOf(s)
 			r.copied += len(again)
 			if r.copied > maxCopied {
@@ -116,26 +117,34 @@ func (r *replicator) constantText(s span) (text string, ok bool) {
 	return t.name(), true
 }
 
-// cannotBeNow reports whether an expression is a time that SQLite has made, or a column with an index on a function
-// for times. SQLite keeps 'now' out of such a column, and would not use the index for another expression.
+// cannotBeNow reports whether an expression is a time that SQLite has made, or one that an index gives to a function
+// for times. SQLite refuses a row for which that is 'now', and would not use the index for another expression.
 func (r *replicator) cannotBeNow(s span) bool {
-	if c, ok := r.sensitiveCall(s.first); ok && c.span == s {
-		return c.function != "strftime"
+	if c, ok := r.sensitiveCall(s.first); ok && c.span == s && c.function != "strftime" {
+		return true
 	}
-	column, ok := r.column(s)
-	return ok && (r.nodes.Indexed[column] || r.isClockKeyword(s.first))
+	isKeyword := s.first == s.last && r.isClockKeyword(s.first)
+	return isKeyword || r.nodes.Indexed[r.normalized(s)]
 }
 
-// column returns the name of the column that an expression is.
-func (ts tokens) column(s span) (name string, ok bool) {
-	return ts[s.last].name(), ts[s.first].isName() && ts.lastOfName(s.first) == s.last
+// normalized returns an expression without what a statement may spell otherwise than an index: case, quotes, brackets
+// and the tables of columns.
+func (ts tokens) normalized(s span) string {
+	var words []string
+	for i := s.first; i <= s.last; i++ {
+		if ts[i].isName() {
+			i = min(ts.lastOfName(i), s.last)
+		}
+		if !ts.is(i, "(", ")") {
+			words = append(words, ts[i].name())
+		}
+	}
+	return strings.Join(words, " ")
 }
 
 func (r *replicator) noteIndexed(c call) {
 	times, _ := c.times()
 	for _, s := range times {
-		if column, ok := r.column(s); ok {
-			r.result.Indexed = append(r.result.Indexed, column)
-		}
+		r.result.Indexed = append(r.result.Indexed, r.normalized(s))
 	}
 }

@@ -1,5 +1,10 @@
 package appsql
 
+import (
+	"slices"
+	"strings"
+)
+
 // place is where a token stands in its statement. That tells how often SQLite evaluates it.
 type place struct {
 	query  *query // nil outside of any
@@ -106,6 +111,52 @@ func (ts tokens) onlyTable(q *query) (name string, ok bool) {
 		last++
 	}
 	return ts.at(last).text, ts.at(last).isName() && endsFrom(last+1)
+}
+
+// isCommonTable reports whether the statement defines a table of this name in a WITH.
+func (ts tokens) isCommonTable(name string) bool {
+	for i := range ts {
+		last := max(i, ts.at(i+1).partner) // behind its columns, if it names them
+		if ts.is(last+1, "AS") && ts.is(last+2, "(", "NOT", "MATERIALIZED") && ts[i].name() == name {
+			return true
+		}
+	}
+	return false
+}
+
+var aggregates = []string{
+	"avg", "count", "group_concat", "max", "median", "min", "percentile", "percentile_cont", "percentile_disc", "string_agg", "sum", "total",
+	"json_group_array", "json_group_object", "jsonb_group_array", "jsonb_group_object",
+}
+
+// mayMergeRows reports whether a row of a SELECT may stand for several rows of its table, or for none.
+func (ts tokens) mayMergeRows(q *query) bool {
+	for i := range ts {
+		isAggregate := ts.is(i+1, "(") && slices.Contains(aggregates, ts[i].name())
+		if ts[i].place.query == q && (isAggregate || ts.is(i, "GROUP", "DISTINCT")) {
+			return true
+		}
+	}
+	return false
+}
+
+// writtenTable returns the name of the table that a statement writes to, as it is spelt there.
+func (ts tokens) writtenTable() string {
+	verb := slices.IndexFunc(ts, func(t token) bool { return slices.Contains([]string{"INTO", "UPDATE", "DELETE"}, t.word) })
+	first := verb + 1
+	switch {
+	case verb < 0:
+		_, first = ts.object()
+	case ts.is(first, "OR"):
+		first += 2
+	case ts.is(first, "FROM"):
+		first++
+	}
+	var table strings.Builder
+	for i := first; i <= ts.lastOfName(first); i++ {
+		table.WriteString(ts.at(i).text)
+	}
+	return table.String()
 }
 
 func (p place) isSet() bool { return p.query != nil && p.query.writes && p.clause == inValues }

@@ -5,15 +5,18 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/quorate/quorate/internal/sql/sqllex"
 )
 
 // A call that SQLite evaluates once becomes a constant, which the client draws. For a call in each row, SQL has no
 // generator that the client could seed. So random() becomes a polynomial of the row's number or rowid, with random
 // coefficients: any four rows get independent values, but these four give away the rest. That will not do for the tokens that are
 // made with randomblob(). There, and where rows have no number, a guard fails the write if it has changed several rows.
+//
+// A row's number depends on the plan, and each node plans by statistics of its own. So the rowid is taken where there is one.
 
 // GuardFailure says why a [Replicated.Guard] has failed.
 const GuardFailure = "on rqlite, this statement cannot give several rows random values of their own: pass the values as arguments"
@@ -74,8 +77,8 @@ func (r *replicator) keyOfRow(here place) (string, error) {
 	mayNumberRows := !here.query.writes && here.clause != inCondition && !here.inWindow
 	table, readsOneTable := r.onlyTable(here.query)
 	switch {
-	case mayNumberRows:
-		return rowNumber, nil
+	case mayNumberRows && !(readsOneTable && r.hasRowids(here.query)):
+		return r.numberRows(), nil
 	case readsOneTable:
 		return table + "." + rowid, nil
 	case here.within(place.isPerRow):
@@ -87,6 +90,23 @@ func (r *replicator) keyOfRow(here place) (string, error) {
 	return rowid, nil
 }
 
+// hasRowids reports whether each row of a SELECT from one table is known to have a rowid.
+func (r *replicator) hasRowids(q *query) bool {
+	table := r.at(r.lastOfName(q.from + 1)).name()
+	if r.isCommonTable(table) || r.mayMergeRows(q) {
+		return false
+	}
+	r.result.DependsOnSchema = true
+	return r.nodes.WithRowids[table]
+}
+
+// numberRows returns the expression for a row's number, and warns that the nodes may disagree on it.
+func (r *replicator) numberRows() string {
+	r.warn("a write to " + r.writtenTable() + " draws random values for rows that each node may read in another order;" +
+		" choose the rows and values in Go, and pass them as arguments")
+	return rowNumber
+}
+
 // ExplainKey adds the cause to SQLite's refusal of a statement with [Replicated.DrawsByRow], if that names what was put in.
 func ExplainKey(refusal string) string {
 	namesKey := strings.Contains(refusal, rowid) || strings.Contains(refusal, "window function")
@@ -96,10 +116,15 @@ func ExplainKey(refusal string) string {
 	return GuardFailure + " (" + refusal + ")"
 }
 
-// hasColumns reports whether a subquery names anything but functions.
+// hasColumns reports whether a subquery names anything that may be a column or a table.
 func (ts tokens) hasColumns(q *query) bool {
 	for i := q.open + 2; i < ts[q.open].partner; i++ {
-		if ts[i].isName() && !ts.is(i+1, "(") {
+		isFunction := ts.is(i+1, "(")
+		// A name directly behind a value is an alias, an operator or the next keyword.
+		followsValue := ts.is(i-1, ")", "NULL") || ts[i-1].kind == sqllex.Text || ts[i-1].kind == sqllex.Param || startsWithDigit(ts[i-1].text)
+		isAliasOrType := ts.is(i-1, "AS", "COLLATE")
+		isReserved := ts.is(i, "SELECT", "AS", "CASE", "WHEN", "THEN", "ELSE", "NOT", "NULL", "LIMIT")
+		if ts[i].isName() && !isFunction && !followsValue && !isAliasOrType && !isReserved {
 			return true
 		}
 	}
@@ -144,7 +169,7 @@ func (r *replicator) blobOfOneRow(c call, here place) (string, error) {
 	}
 	// With one value for all, an INSERT that ignores conflicts would add one row, and pass the guard.
 	others, err := r.randomConstant(c)
-	return "CASE " + rowNumber + " WHEN 1 THEN " + first + " ELSE " + others + " END", err
+	return "CASE " + r.numberRows() + " WHEN 1 THEN " + first + " ELSE " + others + " END", err
 }
 
 // guardRowids guards an UPDATE in case its rows have no rowid, or FROM makes the name ambiguous.
@@ -153,15 +178,7 @@ func (r *replicator) guardRowids(q *query) {
 		r.result.Guard = failIfSeveral
 		return
 	}
-	first := 1 + slices.IndexFunc(r.tokens, func(t token) bool { return t.word == "INTO" || t.word == "UPDATE" })
-	if r.is(first, "OR") {
-		first += 2
-	}
-	var table strings.Builder
-	for i := first; i <= r.lastOfName(first); i++ {
-		table.WriteString(r.at(i).text)
-	}
-	r.result.Guard = failIfSeveral + ` AND (SELECT typeof(` + rowidOrZero + `) FROM ` + table.String() + ` LIMIT 1)='text'`
+	r.result.Guard = failIfSeveral + ` AND (SELECT typeof(` + rowidOrZero + `) FROM ` + r.writtenTable() + ` LIMIT 1)='text'`
 }
 
 // randomOf returns an expression with 64 random bits for each value of key. It joins three polynomials, since

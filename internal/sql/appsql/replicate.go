@@ -26,7 +26,9 @@ type Replicated struct {
 	DrawsByRow bool
 	// Warnings say what may differ between the nodes all the same.
 	Warnings []string
-	// Indexed has the columns that a CREATE INDEX gives to a function for times.
+	// DependsOnSchema tells that the text might be another if [Nodes] knew of a new index or table.
+	DependsOnSchema bool
+	// Indexed has the expressions that a CREATE INDEX gives to a function for times.
 	Indexed []string
 	// Names maps the name that SQLite gives a changed column of RETURNING, if that has no alias, to its name as written.
 	Names map[string]string
@@ -35,8 +37,10 @@ type Replicated struct {
 // Nodes is what [Replicate] needs to know beside the statement.
 type Nodes struct {
 	Now time.Time
-	// Indexed has the columns of [Replicated.Indexed] in the database.
+	// Indexed has the expressions of [Replicated.Indexed] in the database.
 	Indexed map[string]bool
+	// WithRowids has the names of the tables that have rowids, in lower case.
+	WithRowids map[string]bool
 }
 
 // Replicate returns what to send to rqlite for a write or a schema statement, with the same arguments.

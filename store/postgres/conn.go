@@ -73,6 +73,7 @@ type meter struct {
 
 	heard   atomic.Int64 // when the server last said something, in nanoseconds after born
 	born    time.Time
+	window  *windowWatch
 	onDead  func()                // called when the kernel has given the connection up
 	severed atomic.Pointer[error] // why the engine has
 }
@@ -95,7 +96,9 @@ func (m *meter) Write(b []byte) (int, error) {
 	if why := m.severed.Load(); why != nil {
 		return 0, *why
 	}
+	m.window.lookSoon()
 	n, err := m.Conn.Write(b)
+	m.window.lookSoon()
 	return n, m.explain(err)
 }
 

@@ -41,7 +41,7 @@ func (s *server) connect(ctx context.Context, pooled bool, p *pool) (_ *conn, er
 			if err != nil {
 				return nil, err
 			}
-			c.in = &meter{Conn: nc, born: time.Now(), onDead: func() { p.endSiblings(s) }}
+			c.in = &meter{Conn: nc, born: time.Now(), window: watchWindow(nc), onDead: func() { p.endSiblings(s) }}
 			c.in.left.Store(maxHandshake)
 			return c.in, nil
 		}

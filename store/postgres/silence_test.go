@@ -90,6 +90,21 @@ func TestATornRequestDoesNotKeepItsLocks(t *testing.T) {
 	}
 }
 
+// The server reads nothing while it runs a statement. The smaller rest fits into the buffer of the client's kernel.
+func TestALargeRequestWaitsBehindASlowStatement(t *testing.T) {
+	t.Parallel()
+	for name, size := range map[string]int{"1 MB": 1 << 20, "8 MB": 8 << 20} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			e := open(t, schema(t)+quickProbing)
+			exec(t, e, st("SELECT pg_sleep(3)::text"), st("INSERT INTO t(k,v) VALUES('a',length(?))", strings.Repeat("x", size)))
+			if got := number(t, e, "SELECT v FROM t"); got != int64(size) {
+				t.Errorf("%d bytes have arrived, want %d", got, size)
+			}
+		})
+	}
+}
+
 func TestTheServerProbesAsTheClientDoes(t *testing.T) {
 	_, base := relayed(t, postgrestest.Schema(t))
 	// Values that a login has not set are the system's.

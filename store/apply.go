@@ -61,7 +61,6 @@ func (s *Store) Apply(ctx context.Context, writes []*Write, report func(i int, e
 	if len(writes) == 0 {
 		return
 	}
-	s.statistics.Wrote(len(writes))
 	if s.onRequest != nil {
 		var done func()
 		report, done = s.observeBatch(len(writes), report)
@@ -218,6 +217,7 @@ func (a *applying) send(p *plan.Plan, isOwn bool) error {
 		}
 		defer a.s.endOwnTurn()
 	}
+	a.s.statistics.Wrote(p.MostRows())
 	results, err := a.s.eng.Exec(ctx, stmts)
 	if err != nil {
 		return err

@@ -122,6 +122,7 @@ func (a *applying) sendRounds(plans []*plan.Plan) error {
 	var stmts []engine.Statement
 	for _, p := range plans {
 		stmts = append(stmts, p.Statements...)
+		a.s.statistics.Wrote(p.MostRows())
 	}
 	if n, ok := a.s.eng.(engine.Notifier); ok && slices.ContainsFunc(plans, (*plan.Plan).Sends) {
 		stmts = append(stmts, n.Notification(InboxChannel))

@@ -216,7 +216,9 @@ func (a *applying) send(groups []*group) (again []int) {
 		uncertain = uncertain || a.all[at].uncertain
 	}
 	stmts := a.batch(groups)
-	a.s.statistics.Wrote(len(stmts))
+	for _, g := range groups {
+		a.s.statistics.Wrote(len(g.events))
+	}
 	for pause := retry.Pauses(); ; {
 		results, err := a.s.eng.Exec(heldup.With(a.ctx, a.stage, nil), stmts)
 		if err == nil && len(results) != len(stmts) {

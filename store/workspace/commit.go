@@ -53,9 +53,10 @@ type CommitRef struct {
 
 // commit is what a transaction sends.
 type commit struct {
-	ref   CommitRef
-	stmts []engine.Statement
-	move  int // the place of the statement that moves the row on; refusals are before it
+	ref    CommitRef
+	stmts  []engine.Statement
+	events int // that it appends
+	move   int // the place of the statement that moves the row on; refusals are before it
 }
 
 func (c *commit) add(sql string, more ...engine.Value) {
@@ -64,7 +65,7 @@ func (c *commit) add(sql string, more ...engine.Value) {
 
 // commit builds what the transaction sends. If the row is locked, nothing can refuse it.
 func (t *Tx) commit(locked bool) *commit {
-	c := &commit{ref: CommitRef{Ref: t.ref, Base: t.base.revision, Token: ids.Random()}}
+	c := &commit{ref: CommitRef{Ref: t.ref, Base: t.base.revision, Token: ids.Random()}, events: len(t.log)}
 	if !locked {
 		end := int64(-1)
 		if t.sawEnd {
@@ -135,7 +136,7 @@ func (s *Store) announce(c *commit, results []engine.Result) {
 func (s *Store) land(ctx context.Context, c *commit) (won bool, err error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, s.timeout, failure.ErrTimeout)
 	defer cancel()
-	s.statistics.Wrote(len(c.stmts))
+	s.statistics.Wrote(len(c.stmts) + c.events)
 	uncertain := false
 	for pause := retry.Pauses(); ; {
 		results, err := s.eng.Exec(ctx, c.stmts)

@@ -96,7 +96,7 @@ func (s *Store) locked(ctx context.Context, ref Ref, fn func(context.Context, *T
 		return err
 	}
 	c := t.commit(true)
-	s.statistics.Wrote(len(c.stmts))
+	s.statistics.Wrote(len(c.stmts) + c.events)
 	results, err = tx.Exec(ctx, c.stmts)
 	if err == nil && len(results) != len(c.stmts) {
 		err = errResults("exec", engine.NotApplied)

@@ -436,3 +436,17 @@ func (p *Plan) Read(results []engine.Result) bool {
 func (p *Plan) Sends() bool {
 	return p.sends || len(p.of(send).Args) > 0
 }
+
+// MostRows returns the number of writes, or that of their most numerous side rows if those are more.
+func (p *Plan) MostRows() int {
+	most := len(p.writes)
+	if p.others == nil {
+		return most
+	}
+	for i := range p.others {
+		if rows := &p.others[i]; len(rows.Args) > 0 {
+			most = max(most, rows.Len())
+		}
+	}
+	return most
+}

@@ -11,10 +11,10 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Statistics mislead once the tables have changed. So a writer looks for them when it starts, and again after some writes and some time.
+// Statistics mislead once the tables have changed. So a writer looks for them when it starts, and again after some rows and some time.
 const (
-	writesBetweenLooks = 100
-	lookInterval       = 10 * time.Second
+	rowsBetweenLooks = 100
+	lookInterval     = 10 * time.Second
 
 	timeLimit = 5 * time.Second
 )
@@ -29,7 +29,8 @@ type Guard struct {
 	looks sync.WaitGroup
 
 	mu     sync.Mutex
-	writes int // since the last look
+	rows   int         // written since the last look
+	next   *time.Timer // of a look that waits for its time, or nil
 	looked time.Time
 	warned bool
 }
@@ -67,18 +68,26 @@ func (g *Guard) look(ctx context.Context, everywhere bool) {
 	}
 }
 
-// Wrote counts writes, and begins a look in the background if one is due.
-func (g *Guard) Wrote(n int) {
+// Wrote counts rows. After enough of them a look follows in the background, also if nothing more is written.
+func (g *Guard) Wrote(rows int) {
 	if g == nil {
 		return
 	}
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.writes += n
-	if g.writes < writesBetweenLooks || time.Since(g.looked) < lookInterval || g.ctx.Err() != nil {
+	g.rows += rows
+	if g.rows >= rowsBetweenLooks && g.next == nil && g.ctx.Err() == nil {
+		g.next = time.AfterFunc(lookInterval-time.Since(g.looked), g.beginLook)
+	}
+}
+
+func (g *Guard) beginLook() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.ctx.Err() != nil {
 		return
 	}
-	g.writes, g.looked = 0, time.Now()
+	g.rows, g.looked, g.next = 0, time.Now(), nil
 	g.looks.Go(func() { g.look(g.ctx, nature.IsReplicated(g.eng.Traits())) })
 }
 
@@ -89,6 +98,9 @@ func (g *Guard) Close() {
 	}
 	g.mu.Lock()
 	g.stop()
+	if g.next != nil {
+		g.next.Stop()
+	}
 	g.mu.Unlock()
 	g.looks.Wait()
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
+	"github.com/quorate/quorate/client/rqlitetest"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/internal/sql/sqllex"
@@ -206,9 +207,51 @@ func TestEachWriterRemovesThem(t *testing.T) {
 					t.Error("it has looked again at once")
 				}
 				time.Sleep(10 * time.Second)
-				write()
 				if synctest.Wait(); hasStatistics(t, eng, "executions") {
 					t.Error("they are there after a hundred writes and ten seconds")
+				}
+			})
+		})
+	}
+}
+
+func TestOneLargeWriteRemovesThem(t *testing.T) {
+	const n = 200
+	ref := workspace.Ref{Tenant: "t", Workspace: "w"}
+	var entries []workspace.Entry
+	for range n {
+		entries = append(entries, must(workspace.NewEntry("new", struct{}{})))
+	}
+	for name, write := range map[string]func(context.Context, *store.Store, *workspace.Store){
+		"append": func(ctx context.Context, _ *store.Store, logs *workspace.Store) {
+			must(logs.Append(ctx, ref, entries...))
+		},
+		"transaction": func(ctx context.Context, _ *store.Store, logs *workspace.Store) {
+			check(logs.Transact(ctx, ref, func(ctx context.Context, tx *workspace.Tx) error { return tx.Append(ctx, entries...) }))
+		},
+		"commit": func(ctx context.Context, s *store.Store, _ *workspace.Store) {
+			c := &store.Commit{Execution: store.NewExecution("d")}
+			for range n {
+				c.Sends = append(c.Sends, store.Send{DefinitionID: "d", ExecutionID: store.NewID(), Event: store.Event{ID: "1", Kind: "new"}})
+			}
+			must(s.Commit(ctx, c))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			faketime.Test(t, func(t *testing.T) {
+				cluster := rqlitetest.Start(t, rqlitetest.Nodes(1), rqlitetest.InMemoryNetwork())
+				eng := must(client.Open(t.Context(), cluster.URLs(), client.WithDialContext(cluster.DialContext)))
+				defer eng.Close()
+				createTables(t, eng)
+				s, logs := must(store.New(t.Context(), eng)), must(workspace.New(t.Context(), eng))
+				defer s.Close()
+				defer logs.Close()
+				fill(t, eng, 1)
+				exec(t, eng, "ANALYZE")
+				write(t.Context(), s, logs)
+				time.Sleep(11 * time.Second)
+				if hasStatistics(t, eng, "quorate_ws_events") {
+					t.Error("they are there eleven seconds later")
 				}
 			})
 		})

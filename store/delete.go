@@ -29,7 +29,9 @@ import (
 // It is no error if there is no such execution, so after any other error Delete may be called
 // again. Errors: [ErrInvalid], [ErrConflict], [ErrRolledBack], [ErrOutcomeUnknown],
 // [ErrUnavailable], [ErrClosed], an engine's [engine.StatementError], the context's.
-func (s *Store) Delete(ctx context.Context, e *Execution) error {
+func (s *Store) Delete(ctx context.Context, e *Execution) error { return s.delete(ctx, e, false) }
+
+func (s *Store) delete(ctx context.Context, e *Execution, sparesFailedJobs bool) error {
 	if e == nil {
 		return &InvalidError{Field: "Execution", Reason: "is nil"}
 	}
@@ -39,7 +41,7 @@ func (s *Store) Delete(ctx context.Context, e *Execution) error {
 	if e.Version < 1 {
 		return &InvalidError{Field: "Execution.Version", Reason: "is less than 1"}
 	}
-	if gone, err := cleanup.Delete(ctx, s.tables(), victimOf(e)); gone || err != nil {
+	if gone, err := cleanup.Delete(ctx, s.tables(), victimOf(e, sparesFailedJobs)); gone || err != nil {
 		return err
 	}
 	rows, err := s.look(ctx, []string{e.ID})
@@ -74,8 +76,8 @@ func (s *Store) Delete(ctx context.Context, e *Execution) error {
 // Parked events other than timers stay in the inbox, since nobody has decided about them yet, and the keys of
 // [Store.PrepareSendOnce] last, since their senders may still repeat; so do replies, until they
 // expire. An execution that a fleet may start again stays while an event waits for it, and so does
-// one with a parked request to cancel. The earlier jobs of an id go with its execution, so if one of them has failed,
-// the execution stays unless q selects [StatusFailed] too.
+// one with a parked request to cancel. The earlier jobs of an id go with its execution, but those that have failed
+// stay unless q selects [StatusFailed] too.
 //
 // If the database refuses to remove an execution, the others go all the same. The error names
 // it, and the number is still right. Other errors are as for [Store.Delete].
@@ -87,6 +89,7 @@ func (s *Store) Purge(ctx context.Context, q ListQuery, share float64) (int, err
 		return 0, &InvalidError{Field: "share", Reason: "is not within 0 to 1"}
 	}
 	share = cmp.Or(share, 0.1)
+	sparesFailedJobs := q.Status != nil && !slices.Contains(q.Status, StatusFailed)
 	var refused []error
 	for {
 		page, rows, err := s.list(ctx, q)
@@ -95,12 +98,7 @@ func (s *Store) Purge(ctx context.Context, q ListQuery, share float64) (int, err
 		}
 		victims := make([]*cleanup.Victim, len(page.Items))
 		for i, it := range page.Items {
-			victims[i] = &cleanup.Victim{ID: it.ID, Definition: it.DefinitionID, Version: it.Version, Token: &rows.tokens[i]}
-		}
-		if q.Status != nil && !slices.Contains(q.Status, StatusFailed) {
-			if victims, err = s.spareFailedJobs(ctx, victims); err != nil {
-				return 0, errors.Join(append(refused, err)...)
-			}
+			victims[i] = &cleanup.Victim{ID: it.ID, Definition: it.DefinitionID, Version: it.Version, Token: &rows.tokens[i], SparesFailedJobs: sparesFailedJobs}
 		}
 		n, err := s.purger.Purge(ctx, s.tables(), victims, share, func(_ *cleanup.Victim, err error) { refused = append(refused, err) })
 		if n > 0 || err != nil || page.Next == "" {
@@ -110,18 +108,8 @@ func (s *Store) Purge(ctx context.Context, q ListQuery, share float64) (int, err
 	}
 }
 
-// spareFailedJobs leaves out the victims at whose ids an earlier job has failed.
-func (s *Store) spareFailedJobs(ctx context.Context, victims []*cleanup.Victim) ([]*cleanup.Victim, error) {
-	ids := make([]string, len(victims))
-	for i, v := range victims {
-		ids[i] = v.ID
-	}
-	spared, err := cleanup.WithFailedJobs(ctx, s.tables(), ids)
-	return slices.DeleteFunc(victims, func(v *cleanup.Victim) bool { return spared[v.ID] }), err
-}
-
-func victimOf(e *Execution) cleanup.Victim {
-	v := cleanup.Victim{ID: e.ID, Version: e.Version}
+func victimOf(e *Execution, sparesFailedJobs bool) cleanup.Victim {
+	v := cleanup.Victim{ID: e.ID, Version: e.Version, SparesFailedJobs: sparesFailedJobs}
 	if e.base.known() {
 		v.Token = &e.base.token
 	}

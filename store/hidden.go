@@ -47,7 +47,7 @@ func (b bridge) Check(labels []Label, sends []Send) error {
 // Uncreate removes an execution as Delete does, but leaves the events that wait for it, their keys and
 // their replies. It reports false if the row has changed or is gone.
 func (b bridge) Uncreate(ctx context.Context, x *Execution) (bool, error) {
-	return cleanup.Uncreate(ctx, b.s.tables(), victimOf(x))
+	return cleanup.Uncreate(ctx, b.s.tables(), victimOf(x, false))
 }
 
 // DecidedOn returns a copy of an entry that PrepareDropEntries and PrepareReply remove only while its execution is stored as x, or is
@@ -65,9 +65,14 @@ func (bridge) DecidedOn(e *InboxEntry, x *Execution) *InboxEntry {
 	return &decided
 }
 
+// Delete is [Store.Delete], which may leave the earlier jobs of the id that have failed.
+func (b bridge) Delete(ctx context.Context, x *Execution, sparesFailedJobs bool) error {
+	return b.s.delete(ctx, x, sparesFailedJobs)
+}
+
 // DeleteWith is Delete without a search through the backlog: of its due events, those with these numbers go.
-func (b bridge) DeleteWith(ctx context.Context, x *Execution, events []int64) error {
-	v := victimOf(x)
+func (b bridge) DeleteWith(ctx context.Context, x *Execution, events []int64, sparesFailedJobs bool) error {
+	v := victimOf(x, sparesFailedJobs)
 	if gone, err := cleanup.DeleteWith(ctx, b.s.tables(), v, events); gone || err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/quorate/quorate/actor/fleet/internal/admin/control"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/mending"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -200,7 +201,7 @@ func (f *Fleet) DoAll(ctx context.Context, a Action, found []store.Summary) (n i
 	if plan := actions[a].plan; plan != nil {
 		n, err = f.mender().DoAll(ctx, plan, found)
 	} else {
-		n, err = f.doAll(ctx, a, found)
+		n, err = f.doAll(ctx, a, found, f.control)
 	}
 	if err != nil {
 		err = fmt.Errorf("%d of %d executions were not changed: %w", len(found)-n, len(found), err)
@@ -208,7 +209,14 @@ func (f *Fleet) DoAll(ctx context.Context, a Action, found []store.Summary) (n i
 	return n, err
 }
 
-func (f *Fleet) doAll(ctx context.Context, a Action, found []store.Summary) (int, error) {
+// DeleteSparingFailedJobs is DoAll with [ActionDelete], but leaves the earlier jobs of the ids that have failed.
+func (b bridge) DeleteSparingFailedJobs(ctx context.Context, found []store.Summary) (int, error) {
+	deleter := b.f.control
+	deleter.SparesFailedJobs = true
+	return b.f.doAll(ctx, ActionDelete, found, deleter)
+}
+
+func (f *Fleet) doAll(ctx context.Context, a Action, found []store.Summary, deleter control.Operator) (int, error) {
 	waiting, err := f.queued.Among(ctx, found)
 	if err != nil {
 		return 0, err
@@ -223,9 +231,13 @@ func (f *Fleet) doAll(ctx context.Context, a Action, found []store.Summary) (int
 			if !applies { // it has begun, or is gone
 				applies, err = f.control.IsOpen(ctx, it.ID)
 			}
-			if a == ActionDelete && it.Status != StatusQueued {
-				err = f.control.Delete(ctx, it, true)
-			} else if applies {
+			switch {
+			case !applies:
+			case a == ActionDelete && it.Status == StatusQueued:
+				err = deleter.DeleteQueued(ctx, it, waiting[it.ID])
+			case a == ActionDelete:
+				err = deleter.Delete(ctx, it, true)
+			default:
 				err = f.do(ctx, a, it, waiting[it.ID])
 			}
 			if errors.Is(err, store.ErrConflict) || errors.Is(err, store.ErrNotFound) {

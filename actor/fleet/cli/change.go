@@ -224,9 +224,6 @@ func purge(c *call) error {
 		if removed == 0 {
 			if n < total.N {
 				c.note("Some were kept, because they changed meanwhile, or an event will start them again.")
-				if q.Status != nil && !slices.Contains(q.Status, store.StatusFailed) {
-					c.note("Unless -status has failed, an id also stays if one of its earlier jobs has failed.")
-				}
 			}
 			if hasOldJobs {
 				return c.purgeOldJobs(oldJobs, n)

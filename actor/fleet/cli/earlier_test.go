@@ -104,15 +104,27 @@ func TestAFilterForSuccessesDeletesNoFailedJob(t *testing.T) {
 	for _, command := range []string{"delete", "purge -finished 1s"} {
 		inShop(t, func(s *shop) {
 			s.deploy(func(f *fleet.Fleet) { mailWithoutInvoices(f, fleet.WithHistory(3)) })
-			s.mail("ann", "invoice", "receipt")
+			s.mail("ann", "greeting", "invoice", "receipt")
 			s.mail("bob", "greeting", "receipt")
-			s.cli(command+" -status done", `(Deleted|Removed): 1 execution`, "jobs in another state too|earlier jobs has failed")
-			s.cli("show ann", "no address")
+			s.cli(command+" -status done", `(Deleted|Removed): 2 executions`)
+			s.cli("show ann", "no longer kept", "no address", "!receipt", "!greeting")
 			s.cli("show bob", "not found", "!Earlier jobs")
+			s.mail("ann", "receipt")
 			s.cli(command+" -status done,failed", `(Deleted|Removed): 1 execution`)
 			s.cli("show ann", "not found", "!Earlier jobs")
 		})
 	}
+}
+
+func TestAFilterForQueuedJobsDeletesNoEarlierFailedJob(t *testing.T) {
+	inShop(t, func(s *shop) {
+		stop := s.deploy(func(f *fleet.Fleet) { mailWithoutInvoices(f) })
+		s.mail("ann", "invoice", "receipt")
+		stop()
+		s.mail("ann", "reminder")
+		s.cli("delete -status queued", "Deleted: 1 execution")
+		s.cli("show ann", "no longer kept", "no address", "!reminder")
+	})
 }
 
 // withEarlierJobs returns a database in which the id ann has a job that has failed, and two later ones.

@@ -3,7 +3,6 @@ package cleanup
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/retry"
@@ -13,7 +12,7 @@ import (
 )
 
 // The earlier jobs of an id expire by their own ends. So they go while the id stays busy, and a failed one stays when the
-// success behind it goes. Deletion and erasure take them all.
+// success behind it goes. Erasure takes them all, and so does a deletion unless it is to spare the failed ones.
 
 var (
 	// A trigger removes the history with the execution, unless this mark is there.
@@ -25,6 +24,8 @@ var (
 			` WHERE execution_id=ANY(ARRAY(SELECT w.id FROM w)) AND ending='`+plan.Spared+`'`),
 	}
 
+	deleteSucceeded = deleteGoneIf("quorate_history", "execution_id", `ending='`+plan.EndedDone+`'`)
+
 	eraseHistory           = deleteGone("quorate_history", "execution_id")
 	eraseEarlierChildren   = eraseEarlierBy("parent")
 	eraseEarlierOnBehalfOf = eraseEarlierBy("behalf")
@@ -35,26 +36,6 @@ func eraseEarlierBy(column string) dialects {
 		engine.SQLite:     plan.NewText("erase", `DELETE FROM quorate_history WHERE `+column+` IN ({?})`).Chunked(),
 		engine.PostgreSQL: plan.NewText("erase", `WITH w(id) AS (VALUES {(?)}) DELETE FROM quorate_history WHERE `+column+`=ANY(ARRAY(SELECT w.id FROM w))`),
 	}
-}
-
-var failedJobsAt = plan.NewText("failed earlier jobs", `WITH w(id) AS (VALUES {(?)}) SELECT w.id AS id FROM w`+
-	` WHERE (SELECT 1 FROM quorate_history h WHERE h.execution_id=w.id AND h.ending='`+plan.EndedFailed+`' LIMIT 1)=1`)
-
-// WithFailedJobs returns those of some ids whose deletion would take an earlier job along that has failed.
-func WithFailedJobs(ctx context.Context, db DB, ids []string) (map[string]bool, error) {
-	traits := db.Engine.Traits()
-	found := make(map[string]bool)
-	for some := range slices.Chunk(ids, pageSize) {
-		look := plan.Rows{Text: failedJobsAt, Args: query.Args(engine.Text, some...)}
-		rows, err := db.AllRows(ctx, look.Emit(nil, &traits)...)
-		if err != nil {
-			return nil, fmt.Errorf("look for failed jobs: %w", err)
-		}
-		for _, row := range rows {
-			found[row.Text(0)] = true
-		}
-	}
-	return found, nil
 }
 
 // historyPage is how many earlier jobs one transaction removes.

@@ -21,6 +21,8 @@ type Victim struct {
 	Version        int64
 	// Token is that of its commit, or nil if that is not known.
 	Token *string
+	// SparesFailedJobs lets the earlier jobs of its id stay if they have failed.
+	SparesFailedJobs bool
 
 	moved          int64          // when it finished, for retention
 	events, spawns []engine.Value // numbers of what waits for it, and of children to create
@@ -137,7 +139,7 @@ func remove(ctx context.Context, db DB, victims []*Victim, extent extent) (int, 
 	rows := func(of dialects) plan.Rows { return plan.Rows{Text: of[traits.Dialect]} }
 	executions, events, spawns := rows(deleteExecutions), rows(deleteEvents[extent]), rows(deleteSpawns)
 	received, replies, tokens := rows(deleteReceived), rows(deleteReplies), rows(deleteTokens)
-	marks, unmarks := plan.Rows{Text: markSpared}, rows(unmarkSpared)
+	marks, unmarks, succeeded := plan.Rows{Text: markSpared}, rows(unmarkSpared), rows(deleteSucceeded)
 	var ids []engine.Value
 	victims = slices.SortedFunc(slices.Values(victims), func(v, w *Victim) int { return strings.Compare(v.ID, w.ID) }) // as commits lock them
 	for _, v := range victims {
@@ -150,7 +152,10 @@ func remove(ctx context.Context, db DB, victims []*Victim, extent extent) (int, 
 		if extent == deleting {
 			replies.Args = append(replies.Args, id, id)
 		}
-		if extent == sparing {
+		if v.SparesFailedJobs {
+			succeeded.Args = append(succeeded.Args, id, id)
+		}
+		if extent == sparing || v.SparesFailedJobs {
 			marks.Args, unmarks.Args = append(marks.Args, id), append(unmarks.Args, id)
 		}
 		if v.received {
@@ -164,7 +169,7 @@ func remove(ctx context.Context, db DB, victims []*Victim, extent extent) (int, 
 		}
 	}
 	var stmts []engine.Statement
-	for _, rows := range []*plan.Rows{&marks, &executions, &unmarks} {
+	for _, rows := range []*plan.Rows{&marks, &executions, &unmarks, &succeeded} {
 		stmts = rows.Emit(stmts, &traits)
 	}
 	for _, text := range deleteOwn {

@@ -28,7 +28,11 @@ import (
 )
 
 // Operator acts through one process.
-type Operator struct{ *process.Process }
+type Operator struct {
+	*process.Process
+	// SparesFailedJobs lets a deletion leave the earlier jobs of an id that have failed.
+	SparesFailedJobs bool
+}
 
 // Terminate ends an execution.
 func (o Operator) Terminate(ctx context.Context, id string) error {

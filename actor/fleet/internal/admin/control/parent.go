@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -35,7 +36,7 @@ func (o Operator) FindParent(ctx context.Context, x *store.Execution) error {
 // conflict if the execution has not finished, or an event waits that begins its next run.
 func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) error {
 	x, err := o.Store.Load(ctx, it.ID).Await(ctx)
-	if errors.Is(err, store.ErrNotFound) {
+	if errors.Is(err, store.ErrNotFound) && !o.SparesFailedJobs {
 		if found, err := o.deleteOutlived(ctx, it.ID); found || err != nil {
 			return err
 		}
@@ -76,7 +77,8 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 	if err != nil && !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData) {
 		return err
 	}
-	if err := untilKnown(ctx, func() error { return o.Store.Sync().Delete(ctx, &store.Execution{ID: it.ID, Version: it.Version}) }); err != nil {
+	listed := &store.Execution{ID: it.ID, Version: it.Version}
+	if err := untilKnown(ctx, func() error { return hidden.Of(o.Store.Sync()).Delete(ctx, listed, o.SparesFailedJobs) }); err != nil {
 		return err
 	}
 	// These errors are not wrapped: they must not read as "nothing has happened".

@@ -97,7 +97,7 @@ func (o Operator) DeleteQueued(ctx context.Context, listed store.Summary, q *que
 	err := o.retryConflicts(ctx, func() error { // its owner may mark it as reusable
 		x, err := o.Store.Load(ctx, x.ID).Await(ctx)
 		if err == nil && x.Outcome == record.Deleted { // else a later send has begun the next run
-			err = untilKnown(ctx, func() error { return hidden.Of(o.Store.Sync()).DeleteWith(ctx, x, seqs) })
+			err = untilKnown(ctx, func() error { return hidden.Of(o.Store.Sync()).DeleteWith(ctx, x, seqs, o.SparesFailedJobs) })
 		}
 		if errors.Is(err, store.ErrNotFound) {
 			return nil

@@ -6,12 +6,10 @@ import (
 	"errors"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/hidden"
-	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
@@ -94,21 +92,6 @@ func jobStates(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[s
 	}
 	slices.Sort(ids)
 	return jobrows.StatesAt(ctx, f.Store().Sync(), slices.Compact(ids))
-}
-
-// spareFailedEarlierJobs takes those out of a list whose deletion would take a failed job along, unless q selects those too.
-func (q Executions) spareFailedEarlierJobs(ctx context.Context, f *fleet.Fleet, a fleet.Action, list []store.Summary) ([]store.Summary, error) {
-	selectsFailed := q.Status == nil || slices.Contains(q.Status, store.StatusFailed)
-	if a != fleet.ActionDelete || selectsFailed {
-		return list, nil
-	}
-	ids := make([]string, len(list))
-	for i, it := range list {
-		ids[i] = it.ID
-	}
-	s := f.Store().Sync()
-	spared, err := cleanup.WithFailedJobs(ctx, cleanup.Over(s.Engine(), s.TimeLimit(), func(bool, time.Duration, error) {}), ids)
-	return slices.DeleteFunc(slices.Clone(list), func(it store.Summary) bool { return spared[it.ID] }), err
 }
 
 // spareOtherJobs takes those out of a list at whose id the action would end or remove a job that is not in the selected

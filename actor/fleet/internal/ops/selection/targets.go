@@ -52,9 +52,6 @@ func (q Executions) targetsBeside(ctx context.Context, f *fleet.Fleet, a fleet.A
 		if err != nil {
 			return err
 		}
-		if kept, err = q.spareFailedEarlierJobs(ctx, f, a, kept); err != nil {
-			return err
-		}
 		t.Spared += len(list) - len(kept)
 		return q.addTargets(ctx, f, a, t, kept, limit)
 	}

@@ -35,9 +35,10 @@ func (w *world) playHistory() {
 	}
 	for _, fails := range []bool{true, false} {
 		_, _ = busy.Call(ctx, "delivery/outlived", fails).Await(ctx)
+		_, _ = failing.Call(ctx, "retraction/purged", fails).Await(ctx)
 	}
-	succeeded := store.ListQuery{DefinitionID: "delivery", Status: []store.Status{store.StatusDone}, FinishedBefore: time.Now().Add(time.Hour)}
-	must(a.Store().Sync().Purge(ctx, succeeded, 1)) // it leaves both ids, for their failed jobs
+	succeeded := store.ListQuery{DefinitionID: "retraction", Status: []store.Status{store.StatusDone}, FinishedBefore: time.Now().Add(time.Hour)}
+	must(a.Store().Sync().Purge(ctx, succeeded, 1)) // it leaves the failed job
 	oldJobs := cleanup.OldJobs{Endings: []cleanup.Ending{cleanup.Failed}, Before: time.UnixMicro(2)}
 	must(oldJobs.Exist(ctx, cleanup.Over(w.eng, time.Minute, func(bool, time.Duration, error) {})))
 	for range 101 {

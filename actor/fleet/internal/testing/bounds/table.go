@@ -146,7 +146,6 @@ func lists() []bound {
 		is("read history", 1500, 0, "a page of 20"),
 		is("find earlier job", few, 0, "its key"),
 		is("delete earlier jobs", few, 1, "those of one id"),
-		is("failed earlier jobs", 2000, 0, "a look for each id of a page"),
 		is("definitions of earlier jobs", few, 0, "the next one"),
 		is("mend earlier job", few, 2, "its key"),
 		is("surplus of failed jobs", 300, 0, "the hundred that an id keeps"),

@@ -16,6 +16,9 @@ func (s *Store) reportSurroundings(ctx context.Context) {
 	if len(found.Outsiders) > 0 {
 		s.log.Warn("quorate: some roles have got rights that may not be meant: "+migration.AdviceOnOutsiders, "roles", strings.Join(found.Outsiders, ", "))
 	}
+	for _, role := range found.WithoutHistory {
+		s.log.Warn("quorate: this role lacks a right: " + migration.AdviceOnHistory + role)
+	}
 	if len(found.OtherSchemas) > 0 {
 		s.log.Warn("quorate: other schemas have Quorate's tables too: "+migration.AdviceOnSchemas, "schemas", strings.Join(found.OtherSchemas, ", "))
 	}

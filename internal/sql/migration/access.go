@@ -34,7 +34,21 @@ func grantsOn(names ...string) string {
 const (
 	passesPolicies = `EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE')))`
 	appliesToRole  = `EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END)`
-	isForAllRows   = `pg_get_expr(y.polqual,y.polrelid)='true'`
+	isForAllRows   = `(` + condition + `='true' OR ` + onlyNamesRoles + ` AND ` + namesRole + `)`
+)
+
+// A policy such as USING (current_user='app') opens all rows to the roles that it names. The tables' owner cannot evaluate
+// it as another role, so it is recognised in the form in which the server prints it. Any other condition may hide rows.
+const (
+	condition = `pg_get_expr(y.polqual,y.polrelid)`
+	literal   = `'''(?:[^'']|'''')*'''`
+	// skeleton is the condition with a # for each literal, and without casts, brackets and spaces.
+	skeleton   = `regexp_replace(regexp_replace(` + condition + `,` + literal + `,'#','g'),'::name|::text|[][() ]','','g')`
+	ownName    = `(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)`
+	comparison = `(` + ownName + `=(#|ANYARRAY#(,#)*)|#=` + ownName + `)`
+
+	onlyNamesRoles = skeleton + `~'^` + comparison + `(OR` + comparison + `)*$'`
+	namesRole      = `ARRAY[quote_literal(pg_get_userbyid(g.grantee))] IN (SELECT regexp_matches(` + condition + `,` + literal + `,'g'))`
 )
 
 // isOutsider is about the role of a row g. letsIn tells which of the policies y that apply to it count as a way in.
@@ -96,12 +110,17 @@ type Surroundings struct {
 	Outsiders []string
 	// OtherSchemas have tables of Quorate too, and may be the ones that were meant: they are on the path, or no path was given.
 	OtherSchemas []string
+	// WithoutHistory has the session's own role if that may commit, but lacks a right on quorate_history. An upgrade gives
+	// none where it cannot tell that the role may see all rows.
+	WithoutHistory []string
 }
 
 // What to tell an operator of [Surroundings].
 const (
 	AdviceOnOutsiders = "Quorate's tables keep them out, but they can read all jobs or start any. Unless that is meant, run as the owner:" +
 		" REVOKE ALL ON quorate_jobs,quorate_job_history,quorate_demand FROM the_role; REVOKE ALL ON FUNCTION quorate_send FROM the_role"
+	AdviceOnHistory = "a job that follows a failed one at its id cannot end until the tables' owner has run:" +
+		" GRANT SELECT,INSERT,UPDATE,DELETE ON quorate_history TO "
 	AdviceOnSchemas = "processes that use those tables do not see the work in these." +
 		" Give all processes of a fleet postgres.WithSchema, or a search_path that has their schema, and no other with Quorate's tables"
 )
@@ -110,6 +129,8 @@ var sqlSurroundings = `SELECT 'sender' AS kind,g.role AS name FROM ` + grantsOn(
 	` UNION SELECT 'reader',g.role FROM ` + grantsOn("quorate_jobs", "quorate_job_history", "quorate_inbox", "executions", "quorate_history") + ` WHERE g.privilege='SELECT'` +
 	` UNION SELECT 'outsider',g.role FROM ` + grantsOn("quorate_send", "quorate_jobs", "quorate_job_history") + ` WHERE g.privilege IN ('EXECUTE','SELECT') AND g.as_owner` +
 	` AND ` + isOutsider(isForAllRows) +
+	` UNION SELECT 'without history',quote_ident(current_user) FROM unnest('{SELECT,INSERT}'::text[]) needed` +
+	` WHERE has_table_privilege(to_regclass('executions'),'UPDATE') AND NOT has_table_privilege(to_regclass('` + historyTable + `'),needed)` +
 	` UNION SELECT 'schema',quote_ident(n.nspname) FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace` +
 	` WHERE c.relname='quorate_inbox' AND c.oid<>to_regclass('quorate_inbox')` +
 	` AND (n.nspname=ANY(current_schemas(false)) OR starts_with(current_setting('search_path'),'"$user"')) ORDER BY 1,2`
@@ -127,5 +148,5 @@ func LookAround(ctx context.Context, eng engine.Engine) (Surroundings, error) {
 	for _, row := range query.RowsOf(results...) {
 		names[row.Text(0)] = append(names[row.Text(0)], row.Text(1))
 	}
-	return Surroundings{names["sender"], names["reader"], names["outsider"], names["schema"]}, nil
+	return Surroundings{names["sender"], names["reader"], names["outsider"], names["schema"], names["without history"]}, nil
 }

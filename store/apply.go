@@ -8,6 +8,7 @@ import (
 
 	"github.com/cenkalti/backoff/v4"
 
+	"github.com/quorate/quorate/internal/base/byindex"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/internal/base/replicated"
@@ -218,7 +219,7 @@ func (a *applying) send(p *plan.Plan, isOwn bool) error {
 		defer a.s.endOwnTurn()
 	}
 	a.s.statistics.Wrote(p.MostRows())
-	results, err := a.s.eng.Exec(ctx, stmts)
+	results, err := a.s.eng.Exec(byindex.Mark(ctx), stmts)
 	if err != nil {
 		return err
 	}

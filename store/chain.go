@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/quorate/quorate/internal/base/byindex"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/replicated"
 	"github.com/quorate/quorate/internal/sql/plan"
@@ -127,7 +128,7 @@ func (a *applying) sendRounds(plans []*plan.Plan) error {
 	if n, ok := a.s.eng.(engine.Notifier); ok && slices.ContainsFunc(plans, (*plan.Plan).Sends) {
 		stmts = append(stmts, n.Notification(InboxChannel))
 	}
-	results, err := a.s.eng.Exec(a.ctx, stmts)
+	results, err := a.s.eng.Exec(byindex.Mark(a.ctx), stmts)
 	if err != nil {
 		return err
 	}

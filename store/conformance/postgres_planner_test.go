@@ -1,17 +1,20 @@
 package conformance
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/quorate/quorate/internal/base/byindex"
 	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/internal/testing/pgcluster"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
+	"github.com/quorate/quorate/store/workspace"
 )
 
 // Behind a pooler the engine's statements are planned as on a session of its own, and nobody else's are.
@@ -36,9 +39,26 @@ func TestPostgresPlansAlikeBehindAPooler(t *testing.T) {
 	for name, opts := range map[string][]postgres.Option{"alone": nil, "named": {postgres.WithSessionSettings()}} {
 		eng := openPostgres(t, pooled, opts...)
 		defer eng.Close()
-		check("a query", must(eng.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: settings}}))(j), ofEngine)
-		check("a write", must(eng.Exec(ctx, []engine.Statement{own}))(j), ofEngine)
-		check(fmt.Sprint("a commit, ", name), must(eng.Exec(ctx, []engine.Statement{own, application, own}))(j), ofEngine, ofServer, ofEngine)
+		for ctx, want := range map[context.Context]string{byindex.Mark(ctx): ofEngine, ctx: ofServer} {
+			check("a query", must(eng.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: settings}}))(j), want)
+			check("a write", must(eng.Exec(ctx, []engine.Statement{own}))(j), want)
+			tx := must(eng.(engine.Transactor).Begin(ctx))(j)
+			check("a transaction", must(tx.Exec(ctx, []engine.Statement{own}))(j), want)
+			check("a marked call in it", must(tx.Exec(byindex.Mark(ctx), []engine.Statement{own}))(j), ofEngine)
+			check("the next call", must(tx.Exec(ctx, []engine.Statement{own}))(j), want)
+			tx.Rollback()
+		}
+		check(fmt.Sprint("a commit, ", name), must(eng.Exec(byindex.Mark(ctx), []engine.Statement{own, application, own}))(j), ofEngine, ofServer, ofEngine)
+
+		must(0, eng.Define(ctx, []string{"CREATE TABLE " + name + " AS " + settings}))(j)
+		check("a definition", must(eng.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: "SELECT * FROM " + name}}))(j), ofServer)
+
+		logs := must(workspace.New(ctx, eng))(j)
+		defer logs.Close()
+		must(0, logs.Transact(ctx, workspace.Ref{Tenant: "t", Workspace: "w"}, func(ctx context.Context, tx *workspace.Tx) error {
+			check("a query beside an event log", must(tx.Query(ctx, own))(j), ofServer)
+			return nil
+		}))(j)
 	}
 	bare, _, _ := strings.Cut(pooled, "search_path=")
 	other := must(pgx.Connect(ctx, bare+"default_query_exec_mode=simple_protocol"))(j)

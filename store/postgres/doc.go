@@ -83,6 +83,10 @@
 // The server's probes for a silent client end at a proxy or pooler, which has to probe its own clients. If a pooler loses
 // the server during a write, Exec returns [engine.ErrOutcomeUnknown], and the store repeats the request.
 //
+// A large request may wait for as long as the server is busy with an earlier statement of it. Silence that begins meanwhile
+// is noticed later, since the kernel probes ever more rarely. A pooler's own tcp_user_timeout does end such a wait, so make
+// that longer than the slowest statement.
+//
 // # A synchronous standby that is unreachable
 //
 // If a deadline or an administrator cancels a commit's wait for the standby, the primary shows a commit that a failover
@@ -155,7 +159,7 @@
 // mode, such as PgBouncer, is no obstacle. It is recognised because it refuses or ignores
 // the settings above; use [WithUnpreparedStatements] for one that passes them on. Statements
 // are then sent unprepared, and each transaction sets the connection string's search_path and
-// timeouts, and the planner's settings, for itself. See docs/postgres.md.
+// timeouts for itself. Only Quorate's own statements get the planner's settings there. See docs/postgres.md.
 //
 // Each transaction likewise sets the connection string's role and synchronous_commit. The timeouts are lock_timeout,
 // statement_timeout and idle_in_transaction_session_timeout.

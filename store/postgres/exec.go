@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/byindex"
 	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/internal/base/replicated"
 	"github.com/quorate/quorate/internal/base/retry"
@@ -234,7 +235,7 @@ func (e *Engine) Query(ctx context.Context, _ engine.Consistency, stmts []engine
 				return f
 			}
 		}
-		setup, list := e.readSettings(), stmts
+		setup, list := e.readSettings(byindex.IsMarked(ctx)), stmts
 		if !single {
 			setup, list = slices.Insert(setup, 0, opening), append(slices.Clip(stmts), end)
 		}
@@ -312,7 +313,7 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	} else if isConcurrent(ddl) {
 		return e.defineConcurrently(ctx, ddl[0])
 	}
-	stmts := append(e.writeSettings("0"), lockSchema, engine.Statement{})
+	stmts := append(e.writeSettings("0", false), lockSchema, engine.Statement{})
 	first := len(stmts)
 	for i, sql := range ddl {
 		if strings.TrimSpace(sql) == "" {

@@ -74,17 +74,19 @@ func setLocal(settings map[string]string) []engine.Statement {
 	return []engine.Statement{s}
 }
 
-// readSettings returns what a transaction that only reads has to begin with.
-func (e *Engine) readSettings() []engine.Statement {
+// readSettings returns what a transaction that only reads has to begin with. For byIndex see package byindex.
+func (e *Engine) readSettings(byIndex bool) []engine.Statement {
 	if !e.unprepared.Load() {
 		return nil
 	}
 	settings := maps.Clone(e.pool.servers[0].local)
-	e.addPlannerSettings(settings)
+	if byIndex {
+		e.addPlannerSettings(settings)
+	}
 	return setLocal(settings)
 }
 
-// plannerOffPerTransaction returns those of plannerOff that each transaction turns off, since a pooler shares the session.
+// plannerOffPerTransaction returns those of plannerOff that each of Quorate's own transactions turns off, since a pooler shares the session.
 func (e *Engine) plannerOffPerTransaction() []string {
 	if !e.unprepared.Load() {
 		return nil
@@ -99,16 +101,37 @@ func (e *Engine) addPlannerSettings(settings map[string]string) {
 	}
 }
 
+// switchPlanner returns what comes before a call of an interactive transaction, in which Quorate's statements and the
+// application's take turns.
+func (t *tx) switchPlanner(byIndex bool) []engine.Statement {
+	names := t.e.plannerOffPerTransaction()
+	if byIndex == t.byIndex || len(names) == 0 {
+		return nil
+	}
+	t.byIndex = byIndex
+	value := "NULL"
+	if byIndex {
+		value = "'0'"
+	}
+	var calls []string
+	for _, name := range names {
+		calls = append(calls, "pg_catalog.set_config('"+name+"',"+value+",true)")
+	}
+	return []engine.Statement{{SQL: "SELECT " + strings.Join(calls, ",")}}
+}
+
 // writeSettings returns what a transaction that writes has to begin with. It waits lockMillis for a
 // lock ("0" is without limit), unless the connection string says otherwise.
-func (e *Engine) writeSettings(lockMillis string) []engine.Statement {
+func (e *Engine) writeSettings(lockMillis string, byIndex bool) []engine.Statement {
 	given := e.pool.servers[0].local
 	settings := make(map[string]string)
 	if given["lock_timeout"] == "" {
 		settings["lock_timeout"] = lockMillis
 	}
 	e.addLoginSettings(settings)
-	e.addPlannerSettings(settings)
+	if byIndex {
+		e.addPlannerSettings(settings)
+	}
 	return setLocal(settings)
 }
 

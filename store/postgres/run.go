@@ -97,7 +97,7 @@ func (e *Engine) inquire(c *conn, query engine.Statement) ([]engine.Value, *fail
 
 // inquireAll is inquire for several queries. It returns a result for each, or none.
 func (e *Engine) inquireAll(c *conn, queries []engine.Statement) ([]engine.Result, *failure) {
-	setup := e.readSettings()
+	setup := e.readSettings(true)
 	results, f := e.runAfter(c, setup, queries, engine.NotApplied)
 	switch {
 	case f == nil:

@@ -7,6 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"github.com/quorate/quorate/internal/base/byindex"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -64,7 +65,7 @@ func (e *Engine) runConfirmedBy(runBlock blockRunner, c *conn, first, stmts []en
 	}
 	setup = slices.Concat(first, guard, setup)
 	if pooled {
-		setup = append(append(setup, e.writeSettings(lockTimeout())...), hasStandby)
+		setup = append(append(setup, e.writeSettings(lockTimeout(), byindex.IsMarked(c.caller))...), hasStandby)
 	}
 	all, f := runBlock(c, setup, stmts)
 	if f != nil {
@@ -88,7 +89,7 @@ func (e *Engine) awaitStandby(c *conn, server engine.Result, outcome engine.Outc
 	if server.Len() == 0 {
 		return nil
 	}
-	results, f := e.runAfter(c, e.writeSettings("0"), []engine.Statement{{SQL: sqlBarrier, Args: server.Row(0)}}, outcome)
+	results, f := e.runAfter(c, e.writeSettings("0", false), []engine.Statement{{SQL: sqlBarrier, Args: server.Row(0)}}, outcome)
 	switch {
 	case f != nil:
 		return notConfirmed(outcome, f.err)

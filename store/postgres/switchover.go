@@ -59,7 +59,7 @@ func (e *Engine) mendSequences(c *conn) *failure {
 // runBeforehand runs statements of the engine's own on the server of c's login, before anything of the caller's is sent. An
 // error is a *failure.
 func (e *Engine) runBeforehand(c *conn, stmts ...engine.Statement) ([]engine.Result, error) {
-	setup := append(e.readSettings(), e.sameServer(c)...)
+	setup := append(e.readSettings(true), e.sameServer(c)...)
 	j, f := e.newJob(slices.Concat(setup, stmts), engine.NotApplied)
 	if f != nil {
 		return nil, f

@@ -56,7 +56,7 @@ func (e *Engine) broadcast() {
 	ctx, cancel := context.WithTimeout(context.Background(), broadcastTimeout)
 	defer cancel()
 	_ = e.do(ctx, "notify", 0, func(c *conn) *failure {
-		_, f := e.runAfter(c, e.readSettings(), []engine.Statement{{SQL: notifyPaced}}, engine.NotApplied)
+		_, f := e.runAfter(c, e.readSettings(true), []engine.Statement{{SQL: notifyPaced}}, engine.NotApplied)
 		return f
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/byindex"
 	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -18,6 +19,8 @@ type tx struct {
 
 	mu sync.Mutex // for the engine's Close, and for heartbeats
 	c  *conn      // nil when it is over
+
+	byIndex bool // see switchPlanner
 
 	// See pulse.go.
 	pulse   *time.Timer     // may be nil
@@ -67,7 +70,7 @@ func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 		if f != nil {
 			return f
 		}
-		stmts := slices.Concat([]engine.Statement{beginTx}, guard, e.writeSettings("0"), []engine.Statement{limitIdleness(e.idleLimit)})
+		stmts := slices.Concat([]engine.Statement{beginTx}, guard, e.writeSettings("0", false), []engine.Statement{limitIdleness(e.idleLimit)})
 		results, f := e.runAfter(c, nil, stmts, engine.NotApplied)
 		if f == nil {
 			t.c, needsPulse = c, results[len(stmts)-1].Len() > 0
@@ -125,7 +128,12 @@ func (t *tx) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Resul
 			*t.opening = t.e.lanes.now(*t.opening)
 			list = t.e.frameOpening(stmts, *t.opening)
 		}
-		results, f = list.unframe(t.e.runAfter(c, nil, list.stmts, engine.NotApplied))
+		setup := t.switchPlanner(byindex.IsMarked(ctx))
+		all, f := t.e.runAfter(c, setup, list.stmts, engine.NotApplied)
+		if f == nil {
+			all = all[len(setup):]
+		}
+		results, f = list.unframe(all, f)
 		return f
 	})
 	isFirstTry := t.opening != nil && *t.opening == firstTry

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/quorate/quorate/internal/base/byindex"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/internal/base/replicated"
@@ -139,7 +140,7 @@ func (s *Store) land(ctx context.Context, c *commit) (won bool, err error) {
 	s.statistics.Wrote(len(c.stmts) + c.events)
 	uncertain := false
 	for pause := retry.Pauses(); ; {
-		results, err := s.eng.Exec(ctx, c.stmts)
+		results, err := s.eng.Exec(byindex.Mark(ctx), c.stmts)
 		if err == nil && len(results) == len(c.stmts) {
 			s.announce(c, results)
 			return true, nil
@@ -195,7 +196,7 @@ func (s *Store) settleOnce(ctx context.Context, c *commit) (store.Resolution, er
 		return store.ResolutionUnclear, err
 	}
 	defer tx.Rollback()
-	results, err := tx.Exec(ctx, []engine.Statement{{SQL: sqlLock, Args: args(c.ref.Ref)}, c.ref.ask()})
+	results, err := tx.Exec(byindex.Mark(ctx), []engine.Statement{{SQL: sqlLock, Args: args(c.ref.Ref)}, c.ref.ask()})
 	if err != nil {
 		return store.ResolutionUnclear, err
 	}

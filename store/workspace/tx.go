@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/byindex"
 	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -155,7 +156,7 @@ func (t *Tx) find(ctx context.Context, eventIDs []string) ([]stored, error) {
 }
 
 func (t *Tx) events(ctx context.Context, stmts ...engine.Statement) ([]stored, error) {
-	results, err := t.Query(ctx, stmts...)
+	results, err := t.Query(byindex.Mark(ctx), stmts...)
 	if err != nil {
 		return nil, err
 	}
@@ -179,7 +180,7 @@ func (t *Tx) ownEvents(ctx context.Context, keep func(e *Envelope) bool) ([]Enve
 	}
 	us, known := t.now.Int()
 	if !known {
-		results, err := t.Query(ctx, engine.Statement{SQL: "SELECT ?1 AS now", Args: []engine.Value{t.now}})
+		results, err := t.Query(byindex.Mark(ctx), engine.Statement{SQL: "SELECT ?1 AS now", Args: []engine.Value{t.now}})
 		if err != nil {
 			return nil, err
 		}

@@ -10,6 +10,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/byindex"
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -31,9 +32,9 @@ func Over(eng engine.Engine, limit time.Duration, observe func(writes bool, took
 			defer cancel()
 			began := time.Now()
 			if writes {
-				results, err = eng.Exec(ctx, stmts)
+				results, err = eng.Exec(byindex.Mark(ctx), stmts)
 			} else {
-				results, err = eng.Query(ctx, engine.Linearizable, stmts)
+				results, err = eng.Query(byindex.Mark(ctx), engine.Linearizable, stmts)
 			}
 			if err == nil && len(results) != len(stmts) {
 				err = engine.ErrProtocol

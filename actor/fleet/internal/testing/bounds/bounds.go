@@ -102,6 +102,9 @@ func playOn(t *testing.T, name string, open opener, db Database, cli CLI) (compl
 		noted = keepingStatistics(noted)
 	}
 	eng := outside(t, noted)
+	if name == onPostgres {
+		eng = requiringMarks(t, eng)
+	}
 	defer func() { // also if a scene fails
 		for _, problem := range judge(db.bounds(), name, r.all(), !t.Failed()) {
 			t.Error(problem)

@@ -44,6 +44,9 @@ func Migrate(ctx context.Context, eng engine.Engine) error {
 			return err
 		}
 	}
+	if err := s.rewriteViews(ctx); err != nil {
+		return fmt.Errorf("replace the views: %w", err)
+	}
 	if !s.searches.areComplete() {
 		if err := s.buildSearchIndexes(ctx); err != nil {
 			return fmt.Errorf("build the indexes for lists: %w", err)

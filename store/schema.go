@@ -260,6 +260,7 @@ func (s *Store) ensureSchema(ctx context.Context) error {
 		older := found.version < schemaVersion
 		s.searches = found.searches()
 		s.citus = found.citus
+		s.rewrites = found.rewrites(s.traits.Dialect)
 		repair = repair || isUnrecorded || found.needsRepair()
 		ddl := s.changes(found, older && !defined)
 		switch {
@@ -329,7 +330,7 @@ func (c catalog) lacks(o object) bool {
 func (s *Store) readNames(ctx context.Context) (map[string]bool, error) {
 	objects := sqlSchemaObjects
 	if s.traits.Dialect == engine.PostgreSQL {
-		objects = sqlSchemaObjectsPostgres + sqlMovedFunctions
+		objects = sqlSchemaObjectsPostgres + sqlMovedFunctions + sqlOutdatedPostgres
 	}
 	results, err := s.ask(ctx, engine.Linearizable, []engine.Statement{{SQL: objects}})
 	if err != nil {

@@ -38,6 +38,7 @@ type Store struct {
 	traits     engine.Traits
 	searches   searches    // as of when it was opened
 	citus      citusRisks  // likewise
+	rewrites   []string    // of views: see schema_rewritten.go
 	large      *largeReads // nil where the engine bounds reads itself
 	contention contention
 	updating   turns.Queues[string] // by execution

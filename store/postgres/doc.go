@@ -78,7 +78,8 @@
 // It prefers the host with the latest timeline when it starts, and when a synchronous standby does not confirm a commit. It
 // stays on an old primary that it has never lost and that still commits. Another cluster is accepted unless it holds
 // another store. For that, the first worker gives a store an identity in quorate_migrations. Dumps, "quorate copy" and
-// logical replication of that table take it along.
+// logical replication of that table take it along. Nothing is refused if either store has none, or if a process without
+// a worker was opened before its store got one.
 //
 // The server's probes for a silent client end at a proxy or pooler, which has to probe its own clients. If a pooler loses
 // the server during a write, Exec returns [engine.ErrOutcomeUnknown], and the store repeats the request.

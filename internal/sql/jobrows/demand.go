@@ -46,7 +46,11 @@ func Demand(d engine.Dialect) string {
 	ownOverdue := delayed + ` AND definition_id=d.name AND due<=` + now + ` ORDER BY due DESC LIMIT `
 	events := `SELECT * FROM (` + latest + `) l UNION ALL SELECT * FROM overdue WHERE definition_id=d.name` +
 		` UNION ALL SELECT * FROM (SELECT ` + columns + ownOverdue + `(SELECT count(*)*` + demandWindow + ` FROM crowded)) o`
-	definitions := `SELECT name FROM with_plain WHERE name IS NOT NULL UNION SELECT definition_id FROM overdue` +
+	ofOverdue := `SELECT definition_id FROM overdue`
+	if d == engine.PostgreSQL { // Its planner would expect a definition for each event, and so compile the query: see firstRow.
+		ofOverdue = `SELECT DISTINCT definition_id FROM overdue`
+	}
+	definitions := `SELECT name FROM with_plain WHERE name IS NOT NULL UNION ` + ofOverdue +
 		` UNION SELECT name FROM with_delayed d WHERE (SELECT 1` + ownOverdue + `1)=1`
 
 	// An event in backoff holds up the others of its execution. Only an urgent one, such as a request to cancel, passes it.
@@ -55,7 +59,11 @@ func Demand(d engine.Dialect) string {
 	ready := ` FROM (SELECT 1 FROM (` + events + `) q GROUP BY q.execution_id HAVING ` + isReady + `) r`
 	// Each column counts by itself, so a query pays only for the one that it names.
 	column := func(count, name string) string {
-		return `CASE WHEN ` + isPaused(d, "d.name") + ` THEN 0 ELSE (SELECT ` + count + ready + `) END AS ` + name
+		counted := `(SELECT ` + count + ready + `)`
+		if d == engine.PostgreSQL {
+			counted = firstRow(d, count+` AS v`+ready)
+		}
+		return `CASE WHEN ` + isPaused(d, "d.name") + ` THEN 0 ELSE ` + counted + ` END AS ` + name
 	}
 
 	return createView(d) + DemandName + ` AS WITH RECURSIVE overdue AS (` + overdue + `),with_plain(name) AS (` + withPlain + `),` +

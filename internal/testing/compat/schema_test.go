@@ -86,13 +86,24 @@ func TestCompatSchemaVersions(t *testing.T) {
 				for release, text := range compat.Recorded(t, file) {
 					then := strings.Split(strings.TrimSpace(text), "\n")
 					raised := must(strconv.Atoi(now[0]))(t) > must(strconv.Atoi(then[0]))(t)
-					if changes := diff(then, now); changes != "" && !raised {
+					if changes := diff(withoutViewBodies(then), withoutViewBodies(now)); changes != "" && !raised {
 						t.Errorf("the schema of %s differs from release %s: raise its version above %s\n%s", c.name, release, then[0], changes)
 					}
 				}
 			}
 		})
 	}
+}
+
+// withoutViewBodies keeps only the names of views, which may be rewritten with the same rows: see rewritten_test.go.
+func withoutViewBodies(ddl []string) (lines []string) {
+	for _, line := range ddl {
+		if strings.HasPrefix(line, "CREATE VIEW ") || strings.HasPrefix(line, "CREATE OR REPLACE VIEW ") {
+			line, _, _ = strings.Cut(line, " AS ")
+		}
+		lines = append(lines, line)
+	}
+	return lines
 }
 
 // diff lists the lines that only one side has.

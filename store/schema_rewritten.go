@@ -1,0 +1,56 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// A view may be rewritten within a version of the schema, if it keeps its rows and only gets cheaper. All releases of that
+// version work with either definition. So a store replaces the older one if it can do so at once, and opens in any case.
+
+// outdatedPrefix and a view's name are among the names of the catalog if the view has the definition of release 0.6.
+const outdatedPrefix = "outdated:"
+
+// sqlOutdatedPostgres is a part of the query for the catalog. Only today's definition has that alias, and only an owner can
+// replace a view. It reads the stored rule, since pg_get_viewdef would wait for locks.
+const sqlOutdatedPostgres = ` UNION ALL SELECT '` + outdatedPrefix + `'||c.relname FROM pg_class c JOIN pg_rewrite r ON r.ev_class=c.oid AND r.rulename='_RETURN'` +
+	` WHERE c.oid=to_regclass('` + jobrows.DemandName + `') AND pg_has_role(c.relowner,'USAGE') AND strpos(r.ev_action::text,'no_rows')=0`
+
+// rewriteTimeout is for how long a store that opens waits for those who use a view.
+const rewriteTimeout = time.Second
+
+// rewrites returns the statements that replace the outdated views.
+func (c catalog) rewrites(d engine.Dialect) (ddl []string) {
+	for _, o := range jobObjects(d) {
+		if c.has[outdatedPrefix+o.name] {
+			ddl = append(ddl, replace(d, o)...)
+		}
+	}
+	return ddl
+}
+
+// rewriteViews does nothing where the schema may not be changed.
+func (s *Store) rewriteViews(ctx context.Context) error {
+	if s.mustExist || len(s.rewrites) == 0 {
+		return nil
+	}
+	err := s.eng.Define(ctx, s.rewrites)
+	if err != nil && !errors.Is(err, engine.ErrUnauthorized) && !errors.Is(err, engine.ErrReadOnly) {
+		return err
+	}
+	s.rewrites = nil
+	return nil
+}
+
+// tryToRewriteViews leaves them to [Migrate] or to the next process if that fails.
+func (s *Store) tryToRewriteViews(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, rewriteTimeout)
+	defer cancel()
+	if err := s.rewriteViews(ctx); err != nil {
+		s.log.Info(`quorate: the views keep their slower definitions until the next start, or "quorate migrate"`, "error", err)
+	}
+}

@@ -156,7 +156,10 @@ SELECT d.name AS definition,
     )
       THEN 0
     ELSE (
-      SELECT count(*)
+      SELECT NULL AS v
+      FROM generate_series(1,(SELECT 0 AS n)) no_rows
+      UNION ALL
+      SELECT count(*) AS v
       FROM (
         SELECT 1
         FROM (
@@ -192,6 +195,7 @@ SELECT d.name AS definition,
               (SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE e.id COLLATE "C"=q.execution_id),false
             )
       ) r
+      LIMIT 1
     )
   END AS executions,
   CASE
@@ -203,6 +207,9 @@ SELECT d.name AS definition,
     )
       THEN 0
     ELSE (
+      SELECT NULL AS v
+      FROM generate_series(1,(SELECT 0 AS n)) no_rows
+      UNION ALL
       SELECT greatest(
         count(*)-(
           SELECT CAST(
@@ -227,7 +234,7 @@ SELECT d.name AS definition,
                   AND w.expires+0>(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
               )
           )
-      )
+      ) AS v
       FROM (
         SELECT 1
         FROM (
@@ -263,6 +270,7 @@ SELECT d.name AS definition,
               (SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE e.id COLLATE "C"=q.execution_id),false
             )
       ) r
+      LIMIT 1
     )
   END AS for_workers
 FROM (
@@ -270,7 +278,7 @@ FROM (
   FROM with_plain
   WHERE name IS NOT NULL
   UNION
-  SELECT definition_id
+  SELECT DISTINCT definition_id
   FROM overdue
   UNION
   SELECT name
@@ -2162,7 +2170,11 @@ WHERE (
   pg_function_is_visible(p.oid)
     OR p.oid IN (SELECT tgfoid FROM pg_trigger WHERE tgrelid IN (to_regclass('executions'),to_regclass('quorate_inbox')))
 )
-  AND strpos(p.prosrc,' '||c.relnamespace::regnamespace||'.'||d.name)=0;
+  AND strpos(p.prosrc,' '||c.relnamespace::regnamespace||'.'||d.name)=0
+UNION ALL
+SELECT 'outdated:'||c.relname
+FROM pg_class c JOIN pg_rewrite r ON r.ev_class=c.oid AND r.rulename='_RETURN'
+WHERE c.oid=to_regclass('quorate_demand') AND pg_has_role(c.relowner,'USAGE') AND strpos(r.ev_action::text,'no_rows')=0;
 
 -- SELECT pg_class
 SELECT c.relname::text AS name
@@ -5507,6 +5519,13 @@ WHERE true AND parent_id=ANY(ARRAY(SELECT w.own FROM w WHERE (SELECT 1 FROM exec
 WITH w(own,id) AS (VALUES (?,?))
 DELETE
 FROM quorate_history
+WHERE ending='done'
+  AND execution_id=ANY(ARRAY(SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL));
+
+-- delete
+WITH w(own,id) AS (VALUES (?,?))
+DELETE
+FROM quorate_history
 WHERE true AND execution_id=ANY(ARRAY(SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL));
 
 -- delete
@@ -6387,12 +6406,6 @@ FROM (SELECT expires FROM quorate_replies WHERE expires>=?1 AND expires<?2 ORDER
 -- expired rows
 SELECT count(*) AS n,max(token) AS last
 FROM (SELECT token FROM quorate_sent WHERE token>=?1 AND token<?2 ORDER BY token LIMIT ?3) q;
-
--- failed earlier jobs
-WITH w(id) AS (VALUES (?))
-SELECT w.id AS id
-FROM w
-WHERE (SELECT 1 FROM quorate_history h WHERE h.execution_id=w.id AND h.ending='failed' LIMIT 1)=1;
 
 -- failed events
 SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
@@ -11174,7 +11187,16 @@ WHERE g.privilege IN ('EXECUTE','SELECT')
                   FROM unnest(y.polroles) named
                   WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END
                 )
-                AND pg_get_expr(y.polqual,y.polrelid)='true'
+                AND (
+                  pg_get_expr(y.polqual,y.polrelid)='true'
+                    OR regexp_replace(
+                      regexp_replace(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','#','g'),'::name|::text|[][() ]','',
+                        'g'
+                    )~'^((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER))(OR((CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)=(#|ANYARRAY#(,#)*)|#=(CURRENT_USER|CURRENT_ROLE|SESSION_USER|USER)))*$'
+                      AND ARRAY[quote_literal(pg_get_userbyid(g.grantee))] IN (
+                        SELECT regexp_matches(pg_get_expr(y.polqual,y.polrelid),'''(?:[^'']|'''')*''','g')
+                      )
+                )
             )
         ELSE EXISTS(
           SELECT 1
@@ -11187,6 +11209,10 @@ WHERE g.privilege IN ('EXECUTE','SELECT')
         )
       END
   )
+UNION
+SELECT 'without history',quote_ident(current_user)
+FROM unnest('{SELECT,INSERT}'::text[]) needed
+WHERE has_table_privilege(to_regclass('executions'),'UPDATE') AND NOT has_table_privilege(to_regclass('quorate_history'),needed)
 UNION
 SELECT 'schema',quote_ident(n.nspname)
 FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace

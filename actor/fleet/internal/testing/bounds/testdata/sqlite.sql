@@ -5004,6 +5004,12 @@ WHERE true AND parent_id IN (SELECT w.own FROM w WHERE (SELECT 1 FROM executions
 WITH w(own,id) AS (VALUES (?,?))
 DELETE
 FROM quorate_history
+WHERE ending='done' AND execution_id IN (SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL);
+
+-- delete
+WITH w(own,id) AS (VALUES (?,?))
+DELETE
+FROM quorate_history
 WHERE true AND execution_id IN (SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL);
 
 -- delete
@@ -5783,12 +5789,6 @@ FROM (SELECT expires FROM quorate_replies WHERE expires>=?1 AND expires<?2 ORDER
 -- expired rows
 SELECT count(*) AS n,max(token) AS last
 FROM (SELECT token FROM quorate_sent WHERE token>=?1 AND token<?2 ORDER BY token LIMIT ?3) q;
-
--- failed earlier jobs
-WITH w(id) AS (VALUES (?))
-SELECT w.id AS id
-FROM w
-WHERE (SELECT 1 FROM quorate_history h WHERE h.execution_id=w.id AND h.ending='failed' LIMIT 1)=1;
 
 -- failed events
 SELECT group_concat(seq) AS seqs,definition_id AS definition,error AS error,id AS id

@@ -119,5 +119,5 @@ func (o Operator) DeleteJob(ctx context.Context, x *store.Execution) error {
 	if len(waiting) > 0 {
 		return &store.ConflictError{ID: x.ID, Expected: x.Version, Found: x.Version}
 	}
-	return untilKnown(ctx, func() error { return hidden.Of(o.Store.Sync()).DeleteWith(ctx, x, nil) })
+	return untilKnown(ctx, func() error { return hidden.Of(o.Store.Sync()).DeleteWith(ctx, x, nil, o.SparesFailedJobs) })
 }

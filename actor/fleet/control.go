@@ -14,8 +14,8 @@ import (
 // their contexts cancelled.
 //
 // The definition may handle the request, see [OnCancel]; otherwise the execution is cancelled, and so are its
-// children. Where there is no such execution, nor an event that was sent to create it, the request does nothing. The
-// future resolves when the request is stored. The errors are those of [actor.Store.Send].
+// children. Where there is no such execution, nor an event that was sent to create it, the request does nothing, and
+// the worker logs the id. The future resolves when the request is stored. The errors are those of [actor.Store.Send].
 //
 // A workflow's run that is parked compensates and ends, with these exceptions:
 //

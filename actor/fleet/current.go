@@ -80,7 +80,7 @@ func (m *Method[In, Out]) newSending(ctx context.Context, id string, in In, opts
 	return s, cmp.Or(err, s.checkGivenID())
 }
 
-func (m *Method[In, Out]) prepare(ctx context.Context, id string, in In, opts []SendOption) (sending, error) {
+func (m *Method[In, Out]) prepare(ctx context.Context, id string, in any, opts []SendOption) (sending, error) {
 	data, err := packPayload(in)
 	if err != nil {
 		return sending{}, err
@@ -88,6 +88,7 @@ func (m *Method[In, Out]) prepare(ctx context.Context, id string, in In, opts []
 	to := hidden.Of(m)
 	s, err := to.Fleet.prepare(ctx, to.Definition, id, to.Kind, nil, opts)
 	s.Event.Data = data // as an argument it would move to the heap
+	to.Fleet.process.CheckFields(to.Definition, s.prefix+id, in)
 	if to.IsQuestion() {
 		record.MarkQuestion(&s.Event)
 	}

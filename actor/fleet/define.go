@@ -33,7 +33,7 @@ import (
 //   - A non-nil interface with methods, such as error, is refused in a state, unless an enclosing UnmarshalJSON restores
 //     it. Elsewhere it is encoded as its value.
 //   - A non-zero unexported field is refused in a state, and so is a field whose JSON name another one takes. Elsewhere
-//     they are left out.
+//     they are left out, which the log says once for each definition.
 //   - A value that its own JSON or text methods do not read back is refused in a state. Elsewhere it is encoded by its
 //     method.
 //

@@ -37,6 +37,9 @@ type Receipt = store.Receipt
 // The id tells nothing about the key. Only a hash of the key is stored, for as long as it counts.
 func (m *Method[In, Out]) Enqueue(ctx context.Context, in In, opts ...SendOption) *actor.Future[Receipt] {
 	s, err := m.newEnqueuing(ctx, in, opts)
+	if err == nil {
+		s.noteIfRepeatable(ctx)
+	}
 	return hidden.Of(hidden.Of(m).Fleet.store).Enqueue(ctx, s.try, s.once, s.Send, err)
 }
 

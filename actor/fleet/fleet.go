@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/admin/control"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
 	"github.com/quorate/quorate/actor/fleet/internal/data/permitdb"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/worker"
@@ -217,6 +218,7 @@ func (f *Fleet) send(ctx context.Context, s *sending, err error) *actor.DoneFutu
 	if err != nil {
 		return f.store.RejectSend(ctx, err)
 	}
+	s.noteIfRepeatable(ctx)
 	to := f.store
 	if s.try {
 		to = to.Try()
@@ -225,6 +227,13 @@ func (f *Fleet) send(ctx context.Context, s *sending, err error) *actor.DoneFutu
 		return to.SendOnce(ctx, s.once, s.Send)
 	}
 	return to.Send(ctx, s.Send)
+}
+
+// noteIfRepeatable lets a job, handler or step that sends apart from its commit be warned of its retry.
+func (s *sending) noteIfRepeatable(ctx context.Context) {
+	if s.once == "" && !record.IsUnique(&s.Event) {
+		invoke.NoteSend(ctx, s.DefinitionID)
+	}
 }
 
 // newSending returns an event for an id that the caller has given.
@@ -239,6 +248,7 @@ func (f *Fleet) prepare(ctx context.Context, definition, id, kind string, data a
 	if err = cmp.Or(process.ErrIfReserved(kind), err); err != nil {
 		return sending{}, err
 	}
+	f.process.CheckFields(definition, id, data)
 	s := sending{Send: send}
 	if len(opts) > 0 {
 		changed := s // options move it to the heap

@@ -80,9 +80,11 @@ func Job[In, Out any](f *Fleet, name string, run func(ctx context.Context, in In
 		if err != nil {
 			return out, err
 		}
-		if s.State, err = record.Pack(out); err != nil {
+		result := any(out)
+		if s.State, err = record.Pack(result); err != nil {
 			return out, Permanent(fmt.Errorf("the result: %w", err))
 		}
+		f.process.CheckFields(name, s.ID, result)
 		if s.to.Commit.Execution.ParentID != "" {
 			s.Result(s.State)
 		}

@@ -19,6 +19,20 @@ var (
 	errShadowed   = errors.New("shares its JSON name with another field, so its value would be lost")
 )
 
+// CheckSkipped returns an error that names a field which is set, and which encoding/json leaves out. The value must have been
+// encoded without an error, so that it has no cycle.
+func CheckSkipped(value any) error {
+	if value == nil {
+		return nil
+	}
+	v := reflect.ValueOf(value)
+	t := jsontype.Of(v.Type())
+	if !t.Contains(jsontype.Skips | jsontype.Interface) {
+		return nil
+	}
+	return jsontype.Walk(v, t, jsontype.Skips|jsontype.Interface|jsontype.Unmarshaler, checkSkipped)
+}
+
 // checkSkipped refuses a value in a field that encoding/json leaves out.
 func checkSkipped(v reflect.Value, t *jsontype.Type) error {
 	if t.Is(jsontype.Unmarshaler) {

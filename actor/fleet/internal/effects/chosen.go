@@ -64,6 +64,7 @@ func (s *Step) SpawnTyped(p *process.Process, to Address, in any) {
 		err = &store.InvalidError{Field: "method", Reason: "is not of the kind " + record.StartKind}
 	}
 	if err = fault.Permanent(cmp.Or(err, s.CheckID(to.ID))); err == nil {
+		s.checkFields(in)
 		err = s.SpawnAs(p, to.Definition, to.ID, data)
 	}
 	if err == record.ErrTaken {

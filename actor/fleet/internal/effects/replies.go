@@ -19,6 +19,9 @@ func (s *Step) Reply(value any) error {
 		return nil
 	}
 	r, err := replies.CallReplied.Encode(&s.Event, value)
+	if err == nil {
+		s.checkFields(value)
+	}
 	s.Commit.Replies = []store.Reply{r}
 	return err
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
@@ -32,6 +33,8 @@ type Step struct {
 	HasSQL bool         // Exec was called
 	Err    error        // of a method that cannot return one
 	events int          // that were sent or published
+	// SkippedField names the first field that the code has set in vain, since JSON leaves it out. It is for the log.
+	SkippedField error
 	// chooser is [record.ChosenBy] for a step from [Step.Aside], which has no execution.
 	chooser string
 
@@ -64,6 +67,13 @@ func (s *Step) Check(err error) {
 	}
 	if s.Err == nil {
 		s.Err = err
+	}
+}
+
+// checkFields follows the encoding of a value.
+func (s *Step) checkFields(value any) {
+	if s.SkippedField == nil {
+		s.SkippedField = statejson.CheckSkipped(value)
 	}
 }
 
@@ -127,6 +137,7 @@ func (s *Step) newEvent(kind string, data any) (store.Event, error) {
 			s.Check(fault.Permanent(fmt.Errorf("the data of an event of the kind %q: %w", kind, err)))
 			return e, s.Err
 		}
+		s.checkFields(data)
 	}
 	if span := record.SpanOf(&s.Event); span.Parent != "" {
 		s.Check(record.SetSpan(&e, span))
@@ -215,6 +226,7 @@ func (s *Step) Result(v any) {
 		s.Check(fault.Permanent(fmt.Errorf("the result: %w", err)))
 		return
 	}
+	s.checkFields(v)
 	s.note(asked.Request{Kind: asked.Result, Value: result.Raw()})
 }
 

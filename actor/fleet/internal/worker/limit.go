@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
+	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/store"
 )
 
@@ -81,7 +82,7 @@ func (w *worker) applyLimits(d *Definition, to *sched.Definition, known map[perm
 		limits, _ := lifecycle.ForKind(byKind, e.Event.Kind)
 		for _, l := range limits {
 			if e.Event.Kind != record.CancelKind || l.OfHandler {
-				keys = append(keys, permit.Key{Limit: l.ledgers, Group: w.groupOf(l.Limit, e.ExecutionID)})
+				keys = append(keys, permit.Key{Limit: l.ledgers, Group: w.groupOf(l.Limit, d.Name, e.ExecutionID)})
 			}
 		}
 		if len(keys) == 0 {
@@ -94,9 +95,14 @@ func (w *worker) applyLimits(d *Definition, to *sched.Definition, known map[perm
 	}
 }
 
-func (w *worker) groupOf(l *Limit, id string) (group string) {
+func (w *worker) groupOf(l *Limit, definition, id string) (group string) {
 	if l.By == nil {
 		return ""
+	}
+	// The scheduler's lock is held, so the log is written beside it.
+	const noTenant = "fleet: Limit.By gets a generated id, which names no group; enqueue such work, or its parent, with fleet.Under"
+	if ids.IsUnder(id, "") && w.process.IsNewMistake(definition, noTenant) {
+		go w.process.Log.Warn(noTenant, "definition", definition, "execution", id)
 	}
 	if err := fault.Safely(func() error { group = l.By(id); return nil }); err != nil && w.env.News.IsNews("group/"+l.Definition) {
 		go w.process.Log.Error("fleet: Limit.By panics, so such executions share one group", "definition", l.Definition, "execution", id, "error", err)

@@ -56,8 +56,14 @@ func (o Operator) dropObsolete(ctx context.Context, parked []store.InboxEntry) (
 	if err := o.dropAsDiscarded(ctx, gone); err != nil {
 		return nil, err
 	}
-	o.Log.Warn("fleet: parked events are dropped instead of replayed, since they were cancelled or their runs have ended",
-		"count", len(gone), "definition", gone[0].DefinitionID, "execution", gone[0].ExecutionID)
+	lost := make(map[string][]string)
+	for _, e := range gone {
+		lost[e.DefinitionID] = append(lost[e.DefinitionID], e.ExecutionID)
+	}
+	for definition, ids := range lost {
+		o.Log.With("definition", definition).Warn(
+			"fleet: parked events are dropped instead of replayed, since they were cancelled or their runs have ended", process.NameLost(ids)...)
+	}
 	return kept, nil
 }
 

@@ -35,6 +35,8 @@ func (t *Executor) cancel(request *store.InboxEntry) error {
 		decision, lack = t.def.DecideCancel(c)
 	}
 	switch decision {
+	case lifecycle.CancelNothing:
+		t.reportNothingToCancel(request)
 	case lifecycle.CancelExecution:
 		return t.cancelExecution(s, c)
 	case lifecycle.CancelWaitingChild:

@@ -183,6 +183,7 @@ func (t *Executor) Commit() (stopped, set []string, err error) {
 	}
 	committed, err := t.commitBatch()
 	if err != nil {
+		t.reportUnstoredWork(err)
 		return nil, nil, err
 	}
 	t.reportLostTicks(lostTicks)

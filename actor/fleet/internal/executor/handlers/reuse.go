@@ -2,6 +2,7 @@ package handlers
 
 import (
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
@@ -57,7 +58,7 @@ func (t *Executor) dropIfItCancelsNothing(request *store.InboxEntry) error {
 	if !cancelsNothing {
 		return err
 	}
-	t.task.Env.Drops.Add(t.log, request, true)
+	t.task.Env.Drops.Add(t.log, request, invoke.Withdrawn)
 	return t.dropWaiting([]*store.InboxEntry{request}, nil)
 }
 

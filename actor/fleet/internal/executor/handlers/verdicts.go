@@ -51,7 +51,7 @@ func (t *Executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 		if !record.IsWithdrawn(x, e) {
 			return nil
 		}
-		t.task.Env.Drops.Add(t.log, e, true)
+		t.task.Env.Drops.Add(t.log, e, invoke.Withdrawn)
 		return t.keepWithdrawn(e)
 	case lifecycle.Wait:
 		return nil
@@ -177,7 +177,7 @@ func (t *Executor) stray(x *store.Execution, e *store.InboxEntry) error {
 	case lifecycle.ParkBehindFirst:
 		return fault.Permanent(record.ErrFirstParked)
 	}
-	t.task.Env.Drops.Add(t.log, e, false)
+	t.task.Env.Drops.Add(t.log, e, invoke.Stray)
 	return nil
 }
 

@@ -3,6 +3,7 @@ package invoke
 import (
 	"context"
 	"sync"
+	"sync/atomic"
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -28,6 +29,7 @@ type Code struct {
 	attempt   int
 	source    source // of what it emits
 	ledger    asked.Ledger
+	sentTo    atomic.Pointer[string] // see NoteSend
 
 	// A step's cursors are made when it first uses one.
 	cursorsOnce sync.Once
@@ -95,6 +97,8 @@ func (c *Code) run(around []Middleware, do Func) error {
 		return err
 	}
 	c.warnOfGuesses(s.Settle())
+	t := c.Call.task
+	t.Process.WarnOfSkippedField(t.Scheduled.Definition, t.ID, s.SkippedField)
 	return nil
 }
 
@@ -105,7 +109,7 @@ func (c *Code) call(around []Middleware, do Func) error {
 		c.step = nil
 	}()
 	if len(around) == 0 {
-		return do(c, c.step)
+		return c.watchSends(c, do)
 	}
 	return c.through(c, around, do)
 }

@@ -6,11 +6,27 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/store"
 )
 
-// DropLog counts every event that is dropped: the first one of a definition is logged at once, and
-// those of the following minute in one line.
+// Loss is a way in which an event, or the work that was done for it, comes to nothing. Its value is what the log says.
+type Loss string
+
+// The losses.
+const (
+	Stray           Loss = "fleet: events are dropped whose executions have finished or were never there; WithStraysParked keeps them"
+	Withdrawn       Loss = "fleet: events are removed that were sent before their executions were cancelled"
+	NothingToCancel Loss = "fleet: nothing was cancelled, since the definition has nothing at these ids; " +
+		"check the definition, and give Cancel the id of the receipt once the send has resolved"
+	IgnoredInput Loss = "flow: a start joins the run of its id, and its input is ignored, which is not the run's; " +
+		"if these are two pieces of work, give each its own id"
+	UnstoredWork Loss = "fleet: work that has succeeded runs again, since its execution was changed meanwhile, as by Suspend; " +
+		"Pause lets running work finish, and an idempotency key makes the repetition harmless"
+)
+
+// DropLog counts every loss: the first one of a definition is logged at once, and those of the following minute in
+// one line.
 type DropLog struct {
 	mu      sync.Mutex
 	windows map[dropKey]*dropWindow
@@ -18,15 +34,15 @@ type DropLog struct {
 
 type dropKey struct {
 	definition string
-	cancelled  bool // otherwise they are strays
+	loss       Loss
 }
 
 type dropWindow struct {
-	log      *slog.Logger
-	timer    *time.Timer
-	seen     map[dropped]bool // an event comes again if its removal fails
-	count    int              // not logged yet
-	kind, id string           // of the last one
+	log   *slog.Logger
+	timer *time.Timer
+	seen  map[dropped]bool // an event comes again if its removal fails
+	ids   []string         // of the executions of those that are not logged yet
+	kind  string           // of the last one
 }
 
 // dropped identifies an event. A message that a run has not received has no number any more.
@@ -35,9 +51,9 @@ type dropped struct {
 	execution, event string
 }
 
-// Add counts a stray, or an event that was cancelled with its execution.
-func (d *DropLog) Add(log *slog.Logger, e *store.InboxEntry, cancelled bool) {
-	of := dropKey{e.DefinitionID, cancelled}
+// Add counts the loss of an event.
+func (d *DropLog) Add(log *slog.Logger, e *store.InboxEntry, loss Loss) {
+	of := dropKey{e.DefinitionID, loss}
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	w, open := d.windows[of]
@@ -55,7 +71,8 @@ func (d *DropLog) Add(log *slog.Logger, e *store.InboxEntry, cancelled bool) {
 	}
 	if key := (dropped{e.Seq, e.ExecutionID, e.Event.ID}); !w.seen[key] {
 		w.seen[key] = true
-		w.count, w.kind, w.id = w.count+1, e.Event.Kind, e.ExecutionID
+		w.ids = append(w.ids, e.ExecutionID)
+		w.kind = e.Event.Kind
 	}
 	if !open {
 		w.report(of)
@@ -81,12 +98,13 @@ func (d *DropLog) end(of dropKey) {
 }
 
 func (w *dropWindow) report(of dropKey) {
-	level, text := slog.LevelWarn, "fleet: events are dropped whose executions have finished or were never there; WithStraysParked keeps them"
-	if of.cancelled {
-		level, text = slog.LevelInfo, "fleet: events are removed that were sent before their executions were cancelled"
+	if len(w.ids) == 0 {
+		return
 	}
-	if w.count > 0 {
-		w.log.Log(context.Background(), level, text, "definition", of.definition, "count", w.count, "kind", w.kind, "execution", w.id)
+	level := slog.LevelWarn
+	if of.loss == Withdrawn { // somebody has asked for that
+		level = slog.LevelInfo
 	}
-	w.count = 0
+	w.log.With("definition", of.definition, "kind", w.kind).Log(context.Background(), level, string(of.loss), process.NameLost(w.ids)...)
+	w.ids = nil
 }

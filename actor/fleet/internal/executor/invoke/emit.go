@@ -57,6 +57,7 @@ func Emit[T any](ctx context.Context, value T) error {
 		return fault.Permanent(fmt.Errorf("emit: %w", err))
 	}
 	t := code.Call.task
+	t.Process.CheckFields(t.Scheduled.Definition, t.ID, value)
 	a := &stream.Append{Entry: entry, Entitled: func() bool { return code.Err() == nil && !code.hasReturned() && t.Host.Entitled() }}
 	if err = code.emit(ctx, a); err == nil {
 		if from.Opens {

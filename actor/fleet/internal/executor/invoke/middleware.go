@@ -86,7 +86,7 @@ func (c *Code) innermost(ctx context.Context, do Func) error {
 			return err
 		}
 	}
-	if err := do(ctx, c.step); err != nil {
+	if err := c.watchSends(ctx, do); err != nil {
 		return err
 	}
 	c.mu.Lock()

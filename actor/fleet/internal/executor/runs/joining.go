@@ -2,14 +2,12 @@ package runs
 
 import (
 	"encoding/json"
-	"errors"
 
+	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/store"
 )
-
-var errOtherInput = errors.New("the run was started with another input; if these are two pieces of work, give each its own id")
 
 // warnOfIgnoredInput reports a start that joins a run although its input is not the run's. It is not refused, since a right
 // program may repeat a start with the time in its input.
@@ -28,6 +26,6 @@ func (t *executor) warnOfIgnoredInput(e *store.InboxEntry) {
 	}
 	input := json.RawMessage(record.Unpack(e.Event.Data))
 	if runlog.StartDigest(first[0]) != runlog.InputDigest(input) {
-		t.warn("a start joins the run of its id, and its input is ignored", errOtherInput)
+		t.task.Env.Drops.Add(t.log, e, invoke.IgnoredInput)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
@@ -59,7 +60,7 @@ func (t *runTurn) Stray(message *runlog.Entry) (returned bool) {
 		t.Return(message)
 	} else {
 		event := store.Event{ID: message.Event, Kind: message.Name}
-		task.task.Env.Drops.Add(task.log, &store.InboxEntry{Send: store.Send{DefinitionID: task.def.Name, ExecutionID: task.id, Event: event}}, false)
+		task.task.Env.Drops.Add(task.log, &store.InboxEntry{Send: store.Send{DefinitionID: task.def.Name, ExecutionID: task.id, Event: event}}, invoke.Stray)
 	}
 	return task.def.ParkStrays
 }

@@ -1,8 +1,32 @@
-// Package fleet runs executions: durable records, such as orders, that change by events. It hands each
-// event to the handler of its execution, one at a time and in order, and stores what the handler made
-// of it in one commit.
+// Package fleet runs background jobs that are stored in your database, so that they survive a crash
+// and are retried if they fail.
 //
-//	f, err := fleet.Open(ctx, sqlite.File("orders.db")) // or postgres.Server, client.Cluster
+//	f, err := fleet.Open(ctx, sqlite.File("app.db")) // or postgres.Server, client.Cluster
+//	resize := fleet.Job(f, "resize", func(ctx context.Context, in Image) (Image, error) {
+//		return Image{in.Width / 10, in.Height / 10}, nil
+//	})
+//	go func() { log.Print(f.Run(ctx)) }() // works until ctx ends; any number of processes may do so
+//	receipt, err := resize.Enqueue(ctx, Image{4000, 3000}).Await(ctx)
+//
+// Use a [Job] for one function that runs to its end, package
+// [github.com/quorate/quorate/actor/fleet/flow] for a sequence of steps and waits, and handlers for a
+// record that takes events in any order.
+//
+// # Jobs
+//
+// [Method.Enqueue] returns a future that resolves when the job is stored. [Under] gives the job to a
+// tenant, [Once] avoids duplicates, and [At] delays it. [Method.EnqueueTx] enqueues within your own
+// transaction, and [EnqueueTo] with the end of another job. [Method.Info] tells how a job stands.
+// A process without the function gets its method from [NewMethod].
+//
+// [Periodic] runs a function on a cron schedule, and [Debounce] once sends have paused. Jobs that
+// [Method.Send] sends to one id run one after the other, and [Unique] merges those that wait.
+//
+// # Handlers
+//
+// An execution is a durable record, such as an order, that changes by events. The fleet hands each
+// event to its handler, one at a time and in order. A job is an execution with one event.
+//
 //	orders := fleet.Define[Order](f, "order")
 //	fleet.On(orders, "placed", func(ctx context.Context, s *fleet.Step[Order], placed Order) error {
 //		s.State = placed
@@ -13,13 +37,7 @@
 //		s.Finish("expired")
 //		return nil
 //	})
-//	go func() { log.Print(f.Run(ctx)) }() // handles events until ctx ends; any number of processes may do so
 //	_, err = f.Send(ctx, "order", "o-17", "placed", Order{Item: "teapot"}).Await(ctx)
-//
-// Use handlers for a record that takes events in any order, a [Job] for one function that runs to its
-// end, and package [github.com/quorate/quorate/actor/fleet/flow] for a sequence of steps and waits.
-//
-// # Handlers
 //
 // [Define] names a kind of execution and the type of its state. [On] sets the handler for one kind of
 // event. Register all of them before [Fleet.Run]. A handler gets a [Step]: it changes s.State, and
@@ -45,7 +63,7 @@
 //
 // [Definition.Load] reads a state, and [Definition.Wait] waits until it meets a condition.
 //
-// # Calls and jobs
+// # Calls
 //
 // A call is an event whose sender gets a reply. [OnCall] sets its handler and returns a typed [Method].
 // The handler refuses a call with [Reject].
@@ -53,20 +71,11 @@
 //	reserve := fleet.OnCall(shows, "reserve", reserveSeat)
 //	ticket, err := reserve.Call(ctx, "show/17", seat).Await(ctx)
 //
-// A [Job] is a definition that runs one function and finishes. [Method.Enqueue] starts an independent one.
-// Jobs that [Method.Send] sends to the same id run one after the other.
-//
-//	resize := fleet.Job(f, "resize", resizeImage)
-//	receipt, err := resize.Enqueue(ctx, image).Await(ctx)
-//
-// [Periodic] runs a function on a cron schedule, and [Debounce] once sends have paused. [Unique] lets the sends
-// that wait for a job become one run. A process without the handler gets a method from [NewMethod].
-//
 // # The context
 //
 // Handlers, jobs and the steps of workflows get a context that knows their work. [Current] returns its id, attempt and
 // idempotency key. [Exec], [Label], [Publish] and [SendTo] take effect with its commit. [Carry] lets a value
-// such as a tenant travel with a send, and [WithMiddleware] wraps each attempt.
+// such as a request id travel with a send, and [WithMiddleware] wraps each attempt.
 // [Emit] appends to the execution's stream at once, and [Follow] reads that in any process.
 //
 // # Failures

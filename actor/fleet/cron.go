@@ -36,7 +36,7 @@ func NextTick(expr, zone string, t time.Time) (time.Time, error) {
 //
 // # Missed and failed ticks
 //
-// These rules hold for [Periodic] too.
+// These rules hold for [Periodic] too, unless its ticks are jobs.
 //
 //   - Ticks that are missed, as in an outage, a suspension or a slow handler, become one with the time of the first.
 //   - When a tick succeeds after retries, the ticks that passed meanwhile are skipped.

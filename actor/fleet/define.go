@@ -293,7 +293,11 @@ func OnCancel[S any](d *Definition[S], handle func(ctx context.Context, s *Step[
 
 func (d *Definition[S]) on(kind string, opts []Option, handle func(ctx context.Context, s *Step[S]) error) {
 	mustHaveFunction(d.d.name, handle != nil)
-	o, err := d.d.options.with(ofHandler, opts)
+	level := ofHandler
+	if d.d.periodic {
+		level |= ofPeriodic
+	}
+	o, err := d.d.options.with(level, opts)
 	must(fmt.Sprintf("handler of %s for %q", d.d.name, kind), errors.Join(err, process.ErrIfReserved(kind)))
 	defer d.f.defining(d.d.name)()
 	if d.d.handlers.Handlers[kind] != nil {

@@ -30,9 +30,10 @@ const maxHistory = 10_000
 // Workers of release 0.5 keep no earlier jobs. [Fleet.Run] warns in the log if it finds one beside it.
 //
 // For [Job], which panics if it also has [WithoutRecord]. For [Open] and [New] it is the default of all jobs but those.
+// [Periodic] takes it too.
 func WithHistory(n int) Option {
 	return func(o *options) {
-		o.at(ofFleet|ofDefinition, "WithHistory", n >= 0 && n <= maxHistory)
+		o.at(ofFleet|ofDefinition|ofPeriodic, "WithHistory", n >= 0 && n <= maxHistory)
 		o.history = n
 	}
 }
@@ -42,8 +43,9 @@ func WithHistory(n int) Option {
 // declines. A job is still parked if that handler fails, or if its id belongs to another definition.
 //
 // For [Job], which panics if it also has [WithHalt]. For [Open] and [New] it is the default of all jobs but those.
+// [Periodic] takes it too.
 func WithoutParking() Option {
-	return func(o *options) { o.at(ofFleet|ofDefinition, "WithoutParking", true); o.unparked = true }
+	return func(o *options) { o.at(ofFleet|ofDefinition|ofPeriodic, "WithoutParking", true); o.unparked = true }
 }
 
 // jobOptions are those that only a job has.

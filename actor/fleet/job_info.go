@@ -15,8 +15,8 @@ import (
 
 // JobState is how a job stands: see [Method.Info].
 //
-// A job keeps its state while it is paused or suspended. The functions of [Periodic] and [Debounce] are timers, and have no
-// such state.
+// A job keeps its state while it is paused or suspended. The functions of [Debounce], and by default of [Periodic], are
+// timers, and have no such state.
 type JobState string
 
 // The states of a job.

@@ -154,13 +154,13 @@ func (o *options) addLimit(by func(string) string, l permit.Limit) {
 	case len(o.limits) == sched.MaxLimits:
 		o.wrong = &store.InvalidError{Field: "WithLimit", Reason: fmt.Sprintf("sets more than %d bounds on one handler", sched.MaxLimits)}
 	}
-	o.limits = append(slices.Clip(o.limits), worker.Limit{Limit: l, By: by, OfHandler: o.level == ofHandler})
+	o.limits = append(slices.Clip(o.limits), worker.Limit{Limit: l, By: by, OfHandler: o.level&ofHandler != 0})
 }
 
 // hasLimit reports whether the options have a bound with the same ledgers as l.
 func (o *options) hasLimit(l permit.Limit) bool {
 	return slices.ContainsFunc(o.limits, func(other worker.Limit) bool {
-		samePlace := l.Named || other.OfHandler == (o.level == ofHandler)
+		samePlace := l.Named || other.OfHandler == (o.level&ofHandler != 0)
 		return samePlace && other.Definition == l.Definition && other.Name == l.Name
 	})
 }

@@ -72,7 +72,8 @@ const (
 	ofDefinition
 	ofHandler
 	ofPublisher
-	ofStep // of a workflow
+	ofStep     // of a workflow
+	ofPeriodic // beside ofHandler, since Periodic takes one list for its definition and its function
 )
 
 // at notes that an option was given where it means nothing, or with a value that is wrong.
@@ -137,7 +138,7 @@ func WithConcurrency(handlers int) Option {
 }
 
 // WithPriority sets which executions go first where some have to wait: 0 to 4, 0 by default,
-// and a higher one is more urgent. The others get their share all the same. For [Define].
+// and a higher one is more urgent. The others get their share all the same. For [Define] and [Periodic].
 //
 // An urgent definition passes a backlog of any size. Cancelling a job, or a run that has not begun, needs no worker.
 // Cleanups, which are [OnCancel] and a run's compensations, go before all priorities, for up to every other worker.
@@ -146,7 +147,7 @@ func WithConcurrency(handlers int) Option {
 // share, and the executions of one definition take turns too.
 func WithPriority(p int) Option {
 	return func(o *options) {
-		o.at(ofDefinition|ofPublisher, "WithPriority", p >= 0 && p < sched.Priorities)
+		o.at(ofDefinition|ofPublisher|ofPeriodic, "WithPriority", p >= 0 && p < sched.Priorities)
 		o.priority = p
 	}
 }

@@ -49,7 +49,10 @@ func (s step) Exec(sql string, args ...any) { s.to.Exec(sql, args...) }
 // Each step's deferred foreign keys are checked at its own end. These engines have one writer, so the transactions follow
 // each other, each with its own flush. Other writes wait for no more than those under way.
 func WithOwnTransaction() Option {
-	return func(o *options) { o.at(ofFleet|ofDefinition, "WithOwnTransaction", true); o.ownTransaction = true }
+	return func(o *options) {
+		o.at(ofFleet|ofDefinition|ofPeriodic, "WithOwnTransaction", true)
+		o.ownTransaction = true
+	}
 }
 
 // SendTx is [Fleet.Send] within a transaction of the application on the fleet's database: the event

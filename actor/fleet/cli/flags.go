@@ -87,9 +87,10 @@ func (f *flags) set() *flag.FlagSet {
 		if err != nil || record.NewPriority(n) == 0 {
 			return errors.New("is not a number from 0 to 4")
 		}
-		f.sendOptions = []fleet.SendOption{fleet.Priority(n)}
+		f.sendOptions = append(f.sendOptions, fleet.Priority(n))
 		return nil
 	})
+	f.setEnqueueFlags(s)
 	s.BoolVar(&f.down, "down", false, "return the tables to the format of the previous release")
 	s.StringVar(&f.tool, "tool", "", "add migration files to FOLDER, for this `TOOL`: goose, golang-migrate or atlas")
 	s.StringVar(&f.by, "by", "", "group and count by `error`")

@@ -34,12 +34,13 @@ type helpGroup struct {
 // remove, so that a newcomer need not choose among verbs that sound alike.
 var everydayCommands = []helpGroup{
 	{"Look", []string{"status", "jobs", "list", "show", "parked", "retrying", "serve"}},
-	{"Change", []string{"mend", "cancel", "delete", "send", "pause", "unpause"}},
+	{"Change", []string{"enqueue", "mend", "cancel", "delete", "pause", "unpause"}},
 }
 
 // moreCommands are all the others, which "quorate help more" describes.
 var moreCommands = []helpGroup{
 	{"Look closer", []string{"top", "steps", "versions", "trace", "workers", "schedules", "limits", "audit"}},
+	{"Start", []string{"run-now", "send"}},
 	{"Try again", []string{"restart", "replay", "retry", "retry-step"}},
 	{"Remove", []string{"discard", "purge", "erase"}},
 	{"Hold or end", []string{"suspend", "resume", "terminate"}},

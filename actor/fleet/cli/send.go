@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
+	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/store"
 )
 
@@ -22,7 +23,7 @@ func send(c *call) error {
 	case c.filtered():
 		return sendToSelected(c)
 	case len(c.args) < 3:
-		return usageError(`send needs DEFINITION ID KIND [JSON], or filters and KIND [JSON]: see "quorate help send"`)
+		return usageError(`send needs DEFINITION ID KIND [JSON], or filters and KIND [JSON]: see "quorate help send"; to start a job, use "quorate enqueue"`)
 	}
 	definition, id, kind := c.args[0], c.args[1], c.args[2]
 	if hasStray(kind) {
@@ -35,6 +36,7 @@ func send(c *call) error {
 	if err := c.checkReceiver(definition, id); err != nil {
 		return err
 	}
+	c.warnOfKind(definition, kind)
 	c.progress.show("sending")
 	c.beginChange(c.args[:3], []string{id})
 	if _, err := c.Send(c, definition, id, kind, data, c.sendOptions...).Await(c); err != nil {
@@ -64,7 +66,34 @@ func sendToSelected(c *call) error {
 		return err
 	}
 	kind := c.args[0]
+	c.warnOfKind(c.definition, kind)
 	return c.changeAll(targets, "send "+kind+" to", "", "Sent "+kind, c.query().Sending(c.Fleet, kind, data, c.sendOptions...))
+}
+
+// warnOfKind names an event that no handler is going to take, as far as the database tells. Such an event waits for a newer
+// program, and holds up its id. It is sent all the same, since that program may be on its way.
+func (c *call) warnOfKind(definition, kind string) {
+	if strings.HasPrefix(kind, record.OwnPrefix) {
+		return
+	}
+	// A warning is no reason to fail the send.
+	isPeriodic, _ := c.isPeriodic(definition)
+	posted, _ := cleanup.KindOf(c, c.Store().Sync(), definition)
+	isForSchedule := kind == record.ScheduleKind || kind == record.TimerPrefix+record.PeriodicTimer
+	name := argument(definition)
+	switch {
+	case isPeriodic && isForSchedule, posted.IsJob && kind == fleet.Start:
+		return
+	case isPeriodic:
+		c.note("Warning: a periodic job has no handler for this event, which holds up its schedule. To run it: %s run-now %s", c.self, name)
+	case strings.IndexAny(kind, `{["`) == 0:
+		c.note("Warning: the KIND looks like JSON, and is not sent as data. To start a job: %s enqueue %s JSON", c.self, name)
+	case posted.IsJob:
+		c.note("Warning: a job takes only the kind start, so this event holds up its id. To start one: %s enqueue %s JSON", c.self, name)
+	default:
+		return
+	}
+	c.note(`To take the event back, find its SEQ with "%s show ID", and give that to "%[1]s discard".`, c.self)
 }
 
 // maxInput bounds what is read from standard input. It is above the store's limit for an event, to

@@ -46,6 +46,7 @@ var deeds = append([]deed{
 	{"discard", "Discard", "They are deleted permanently, and never handled.", "Discarded", "event", true},
 	{"pause", "Pause", "No process handles its events, also after a restart, until it is unpaused.", "Paused", "definition", true},
 	{"unpause", "Unpause", "", "Unpaused", "definition", false},
+	{"run-now", "Run", "The job runs once now. Its schedule stays as it is.", "The job is due now", "definition", true},
 	{"set-limit", "Set", "", "The limit changes within seconds", "limit", false},
 	{"reset-limit", "Reset", "", "The setting ends within seconds", "limit", false},
 }, slices.Concat(tickedDeeds, listDeeds)...)
@@ -204,6 +205,8 @@ func (r *request) withoutInputs() url.Values {
 // back returns the view that a button belongs to.
 func (r *request) back(d *deed) url.Values {
 	switch {
+	case d.Do == "run-now":
+		return url.Values{"view": {"schedules"}}
 	case d.thing == "definition":
 		return make(url.Values)
 	case d.thing == "limit":
@@ -221,6 +224,9 @@ func (r *request) back(d *deed) url.Values {
 }
 
 func (r *request) definition(d *deed) (*target, error) {
+	if d.Do == "run-now" {
+		return r.periodicJob(r.Get("definition"))
+	}
 	name, do := r.Get("definition"), r.h.fleet.Unpause
 	if d.Do == "pause" {
 		do = r.h.fleet.Pause

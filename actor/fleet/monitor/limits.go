@@ -33,7 +33,7 @@ func (r *request) limits(w http.ResponseWriter) error {
 	if len(named.Rows) > 0 {
 		names := make(map[string]bool)
 		for _, row := range named.Rows {
-			names[row.Cells[0]] = true
+			names[row.Cells()[0]] = true
 		}
 		t.Named = &namedLimits{table: named, Names: slices.Sorted(maps.Keys(names))}
 	}

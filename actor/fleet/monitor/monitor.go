@@ -222,7 +222,7 @@ func (r *request) answer(w http.ResponseWriter) error {
 	case r.Get("view") == "workers":
 		return r.workers(w)
 	case r.Get("view") == "schedules":
-		return showTable(r, w, oncall.Schedules, "definition")
+		return r.schedules(w)
 	case r.Get("view") == "limits":
 		return r.limits(w)
 	case r.Get("view") == "audit":

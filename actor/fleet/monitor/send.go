@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/store"
 )
@@ -55,6 +56,10 @@ func (r *request) receivers(d *deed) (*target, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &target{What: x.DefinitionID + " " + id, sure: fmt.Sprint(sure, "@", time.Now().UnixMicro()), executions: []string{id},
+	var remarks []string
+	if id == record.PeriodicID(x.DefinitionID) {
+		remarks = []string{"A periodic job has no handler for a message, which holds up its schedule. To run the job, use Run now under Schedules."}
+	}
+	return &target{What: x.DefinitionID + " " + id, Remarks: remarks, sure: fmt.Sprint(sure, "@", time.Now().UnixMicro()), executions: []string{id},
 		do: toAll(selection.Executions{}.Sending(f, kind, data, opts...), []store.Summary{x.Summary})}, nil
 }

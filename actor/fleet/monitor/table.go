@@ -13,23 +13,18 @@ const mostRows = 1000
 type table struct {
 	About, Empty string
 	Headings     []string
-	Rows         []tableRow
+	Rows         []oncall.Row
 	More         bool
 	Definitions  []string
-	Named        *namedLimits // on the page of limits, if there are any
-}
-
-type tableRow struct {
-	Cells     []string
-	Execution string // to which the first cell links
+	Named        *namedLimits  // on the page of limits, if there are any
+	Schedules    []scheduleRow // on their page
 }
 
 func readTable[R oncall.Row](r *request, l oncall.List[R], q oncall.Query) (table, error) {
 	rows, more, err := l.Read(r.Context(), r.h.fleet.Store().Sync(), q)
 	t := table{About: l.About, Empty: l.Empty, Headings: l.Headings, More: more}
 	for _, row := range rows {
-		schedule, _ := oncall.Row(row).(oncall.Schedule)
-		t.Rows = append(t.Rows, tableRow{row.Cells(), schedule.ExecutionID})
+		t.Rows = append(t.Rows, row)
 	}
 	return t, err
 }

@@ -59,6 +59,17 @@ func (q Events) Lasting(ctx context.Context, match func(*store.InboxEntry) bool)
 	return seqs, err
 }
 
+// LastFailed returns the one among those of FindLasting that waits for another attempt, or else the last one that is parked, or
+// nil. It needs the definition.
+func (q Events) LastFailed(ctx context.Context) (*store.InboxEntry, error) {
+	const where = `execution_id=?1 AND ` + lasting + ` AND definition_id||''=?2 AND attempts+parked>0 ORDER BY parked+0,seq+0 DESC LIMIT 1`
+	rows, err := q.entries(ctx, where, engine.Text(q.ID), engine.Text(q.Definition))
+	if len(rows) == 0 {
+		return nil, err
+	}
+	return &rows[0], err
+}
+
 // FindPlainStart returns the oldest start that matches among those that were sent to be handled at once, or nil.
 // Without the store's indexes for jobs it may go through the whole backlog of the definition.
 func (q Events) FindPlainStart(ctx context.Context, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {

@@ -34,7 +34,7 @@ func (t *Executor) keepJob(x *store.Execution, start *store.InboxEntry) {
 // noteAttempt keeps a call of a job's own function for the job's end, and adds it to the definition's sums. One that has put the job
 // off, or that was made to stop, has neither succeeded nor failed.
 func (t *Executor) noteAttempt(e *store.InboxEntry, began time.Time, took time.Duration, err error) {
-	if t.def.Tally == nil || lifecycle.IsExhausted(e) {
+	if t.def.Tally == nil || e.Event.Kind != record.StartKind || lifecycle.IsExhausted(e) {
 		return
 	}
 	t.batch.attempt = record.Attempt{Began: began, Took: took, Process: lease.WorkerName()}

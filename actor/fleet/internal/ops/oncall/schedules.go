@@ -17,7 +17,7 @@ import (
 var Schedules = List[Schedule]{
 	Title: "Schedules", Empty: "There is no schedule.",
 	About:    "Periodic jobs and repeating timers, the next tick first.",
-	Headings: []string{"Execution", "Definition", "Timer", "Schedule", "Next tick", "Last tick"},
+	Headings: []string{"Execution", "Definition", "Timer", "Schedule", "Next tick", "Last tick", "Outcome"},
 	read:     schedules,
 }
 
@@ -28,13 +28,27 @@ type Schedule struct {
 	Next                             time.Time
 	// Last is when the tick before was due, if that is known. It has been handled, parked or discarded.
 	Last time.Time `json:",omitzero"`
+	// Periodic tells that it is a periodic job. Only that has an Outcome, once it has ticked.
+	Periodic  bool        `json:",omitzero"`
+	Outcome   TickOutcome `json:",omitzero"`
+	Suspended bool        `json:",omitzero"`
 }
 
 // Cells implements [Row].
 func (s Schedule) Cells() []string {
-	return []string{s.ExecutionID, s.DefinitionID, s.Timer, strings.TrimSpace(cmp.Or(s.Expr, "unreadable") + " " + s.Zone),
-		words.Stamp(s.Next) + " (" + words.Ago(s.Next) + ")", words.Ago(s.Last)}
+	return []string{s.ExecutionID, s.DefinitionID, s.Timer, s.Expression(), s.NextText(), s.LastText(), s.Outcome.String()}
 }
+
+// Expression returns Expr with its zone.
+func (s Schedule) Expression() string {
+	return strings.TrimSpace(cmp.Or(s.Expr, "unreadable") + " " + s.Zone)
+}
+
+// NextText is Next for people.
+func (s Schedule) NextText() string { return words.Stamp(s.Next) + " (" + words.Ago(s.Next) + ")" }
+
+// LastText is Last for people.
+func (s Schedule) LastText() string { return words.Ago(s.Last) }
 
 func schedules(ctx context.Context, s *store.Store, q Query) (found []Schedule, err error) {
 	const page = 64
@@ -53,9 +67,16 @@ func schedules(ctx context.Context, s *store.Store, q Query) (found []Schedule, 
 		}
 		for i, row := range rows {
 			c := Schedule{ExecutionID: ids[i], DefinitionID: row.DefinitionID, Timer: row.Timer}
-			if c.fill(executions[i], row.Event) {
-				found = append(found, c)
+			if !c.fill(executions[i], row.Event) {
+				continue
 			}
+			if state, isPeriodic := record.PeriodicStateOf(executions[i]); isPeriodic {
+				c.Periodic = true
+				if c.Outcome, err = c.readOutcome(ctx, s, state); err != nil {
+					return nil, err
+				}
+			}
+			found = append(found, c)
 		}
 		if len(rows) < page {
 			break
@@ -78,5 +99,6 @@ func (s *Schedule) fill(x *store.Execution, event string) bool {
 	}
 	stored, _, err := record.ScheduleOf(x, s.Timer)
 	s.Expr, s.Zone, s.Last = stored.Expr, stored.Zone, stored.Last
+	s.Suspended = x.Status == store.StatusSuspended
 	return !x.Status.Finished() && (err != nil || stored.Key == tick.ID)
 }

@@ -114,6 +114,18 @@ func ParseCutoff(text string, now time.Time) (time.Time, error) {
 	return now.Add(-age), nil
 }
 
+// ParseDue reads when something is to happen: after a duration, or at a date.
+func ParseDue(text string, now time.Time) (time.Time, error) {
+	if t, ok := parseDate(text); ok {
+		return t, nil
+	}
+	delay, err := ParseDuration(text)
+	if errors.Is(err, errDuration) {
+		err = fmt.Errorf("%w, nor a date such as 2026-01-31T09:00+01:00", err)
+	}
+	return now.Add(delay), err
+}
+
 // parseDate takes no zone by name but UTC: package time would read an unknown one as UTC too.
 func parseDate(text string) (time.Time, bool) {
 	text = strings.ToUpper(strings.ReplaceAll(text, "/", "-"))

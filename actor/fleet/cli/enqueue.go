@@ -1,0 +1,88 @@
+package cli
+
+import (
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
+	"github.com/quorate/quorate/store"
+)
+
+// setEnqueueFlags adds the flags for the options that only enqueue takes.
+func (f *flags) setEnqueueFlags(s *flag.FlagSet) {
+	withText := func(option func(string) fleet.SendOption) func(string) error {
+		return func(text string) error {
+			if text == "" {
+				return errors.New("it is empty; is a shell variable unset?")
+			}
+			f.sendOptions = append(f.sendOptions, option(text))
+			return nil
+		}
+	}
+	s.Func("under", "begin its id with this `PREFIX`, such as acme/", withText(fleet.Under))
+	s.Func("once", "enqueue nothing if this `KEY` was used within a day", withText(fleet.Once))
+	s.Func("at", "run it after this `TIME` (90m, 2d), or at a date (2026-01-31T09:00, in UTC)", func(text string) error {
+		due, err := selection.ParseDue(text, time.Now())
+		f.sendOptions = append(f.sendOptions, fleet.At(due))
+		return err
+	})
+}
+
+// enqueue starts a job or a run at a new id.
+func enqueue(c *call) error {
+	name := c.args[0]
+	data, err := c.eventData(c.args[1:])
+	if err != nil {
+		return err
+	}
+	if err := c.checkJobName(name); err != nil {
+		return err
+	}
+	job := fleet.NewMethod[json.RawMessage, struct{}](c.Fleet, name, fleet.Start)
+	c.progress.show("enqueuing")
+	c.beginChange(c.args[:1], nil)
+	receipt, err := job.Enqueue(c, json.RawMessage(record.Unpack(data)), c.sendOptions...).Await(c)
+	if err != nil {
+		return err
+	}
+	c.audit.Executions = []string{receipt.ID}
+	if !receipt.Duplicate {
+		c.audit.Changed++
+	}
+	switch {
+	case c.json:
+		return c.print(receipt)
+	case receipt.Duplicate:
+		return c.done("Nothing was enqueued: the key belongs to %s", argument(receipt.ID))
+	}
+	return c.done("Enqueued %s. To see how it stands: %s show %s", name, c.self, argument(receipt.ID))
+}
+
+// checkJobName refuses a definition that takes no jobs, and asks about one that is unknown.
+func (c *call) checkJobName(name string) error {
+	if isPublisher(name) {
+		return usagef("nothing was enqueued: %q is a publisher, and no job", name)
+	}
+	isPeriodic, err := c.isPeriodic(name)
+	if err != nil {
+		return fmt.Errorf("nothing was enqueued: %w", err)
+	}
+	if isPeriodic {
+		return usagef("nothing was enqueued: %q is a periodic job; use %s run-now %s", name, c.self, argument(name))
+	}
+	return c.isKnown(name, "Enqueue")
+}
+
+func (c *call) isPeriodic(definition string) (bool, error) {
+	x, err := c.Store().Sync().Load(c, record.PeriodicID(definition))
+	if errors.Is(err, store.ErrNotFound) {
+		return false, nil
+	}
+	_, isPeriodic := record.PeriodicStateOf(x)
+	return isPeriodic, err
+}

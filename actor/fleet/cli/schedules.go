@@ -1,0 +1,41 @@
+package cli
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/store"
+)
+
+func schedules(c *call) error {
+	rows, err := printList(c, oncall.Schedules)
+	hasPeriodic := slices.ContainsFunc(rows, func(s oncall.Schedule) bool { return s.Periodic })
+	if hasPeriodic && !c.json {
+		c.note("To run a periodic job beside its schedule: %s run-now DEFINITION", c.self)
+	}
+	return err
+}
+
+// runNow gives a periodic job a further tick.
+func runNow(c *call) error {
+	name := c.args[0]
+	plan, err := hidden.Of(c.Fleet).PlanRunNow(c, name)
+	if errors.Is(err, store.ErrNotFound) {
+		c.note(`run-now takes a definition that "%s schedules" lists. For a job that is due later: %[1]s jobs -state scheduled ID -retry`, c.self)
+	}
+	if err != nil {
+		return err
+	}
+	c.beginChange(c.args, []string{record.PeriodicID(name)})
+	if err := plan.Do(c); err != nil {
+		return err
+	}
+	c.audit.Changed++
+	for _, remark := range plan.Remarks() {
+		c.note("%s", remark)
+	}
+	return c.done("%s is due now. To see how it went: %s schedules", name, c.self)
+}

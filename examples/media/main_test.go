@@ -35,7 +35,7 @@ func Example() {
 	// advert: done
 }
 
-const encodingTime = 10 * time.Minute
+const encodingTime = time.Minute
 
 // studio is the service in fake time. A file's content names its video.
 type studio struct {
@@ -99,7 +99,7 @@ func TestPayingCustomerGoesFirstAndTwoRunAtOnce(t *testing.T) {
 		for range 4 {
 			s.upload("free", "free")
 		}
-		f.AdvanceExactly(time.Minute)
+		f.AdvanceExactly(10 * time.Second)
 		paid := s.upload("paid", "paid")
 
 		f.AdvanceExactly(2 * encodingTime)
@@ -122,9 +122,9 @@ func TestCancelTakesSecondsWhetherAVideoRunsOrWaits(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		s := newStudio(t, f)
 		running := s.upload("free", "running")
-		f.AdvanceExactly(time.Minute)
+		f.AdvanceExactly(10 * time.Second)
 		waiting := s.upload("free", "waiting")
-		f.AdvanceExactly(time.Minute)
+		f.AdvanceExactly(10 * time.Second)
 
 		for _, id := range []string{waiting, running} {
 			s.cancel(id)

@@ -243,11 +243,31 @@ func untilKnown(ctx context.Context, do func() error) error {
 // addWake lets a step tell the owner of its execution.
 func (o Operator) addWake(ctx context.Context, s *effects.Step) error {
 	definition := s.Commit.Execution.DefinitionID
-	needed, err := o.needsWake(ctx, definition, s.ID)
+	rule := o.needsWake
+	if isLiveRun(s.Commit.Execution) {
+		rule = alwaysNeeded
+	}
+	needed, err := rule(ctx, definition, s.ID)
 	if needed {
 		s.SendUrgent(definition, s.ID, record.WakeKind)
 	}
 	return err
+}
+
+// isLiveRun reports whether a wake event gives an execution a turn. Nothing else may ever do so, so it is woken even if no
+// worker runs now.
+func isLiveRun(x *store.Execution) bool { return record.IsRun(x) && x.Status == store.StatusRunning }
+
+// needsWakeOrTurn is needsWake for an execution that is not at hand, and may be such a run.
+func (o Operator) needsWakeOrTurn(ctx context.Context, definition, id string) (bool, error) {
+	if needed, err := o.needsWake(ctx, definition, id); needed || err != nil {
+		return needed, err
+	}
+	x, err := o.Store.Load(ctx, id).Await(ctx)
+	if errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrInvalidData) {
+		return false, nil
+	}
+	return err == nil && x.DefinitionID == definition && isLiveRun(x), err
 }
 
 // needsWake reports whether anybody has to hear that an execution has changed. A wake event would stay

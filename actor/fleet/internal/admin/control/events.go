@@ -321,7 +321,7 @@ func (o Operator) SkipTick(ctx context.Context, e *store.InboxEntry) (*effects.S
 // tellOwners wakes the executions that events are for, with data that follows from the numbers of their
 // events.
 func (o Operator) tellOwners(ctx context.Context, events []store.InboxEntry, data func(seqs []int64) record.Wake) error {
-	return o.wakeIf(ctx, o.needsWake, events, data)
+	return o.wakeIf(ctx, o.needsWakeOrTurn, events, data)
 }
 
 // wakeRule reports whether an execution has to be woken.

@@ -210,7 +210,7 @@ func (c *Core) nextAsk(p *pool) (at time.Time, ask bool) {
 	if p.Running > 0 {
 		idleWhileWanted := p.contended && p.gates == 0 && p.held > p.used
 		surplus := p.held > max(p.share, p.used) || idleWhileWanted
-		mayGetMore := waits && !p.short
+		mayGetMore := waits && !p.short && len(p.woken) == 0 // more are of no use until those heads have a worker
 		if !p.unsure && (surplus || mayGetMore) {
 			return c.now, true
 		}

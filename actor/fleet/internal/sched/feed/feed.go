@@ -114,6 +114,8 @@ type Feed struct {
 	cluttered bool
 	// fullPages is how many the live scan has read in a row.
 	fullPages int
+	// caughtUp has the number up to which the last backlog of each definition was read.
+	caughtUp map[string]int64
 
 	top int64 // the highest sequence number that is known to be given out
 	shortcut
@@ -150,6 +152,7 @@ type slot struct {
 func New(c Config, sink Sink) *Feed {
 	return &Feed{
 		Config: c, sink: sink, slots: make(map[int64]*slot), gone: make(map[int64]struct{}), doubted: make(map[execution]struct{}),
+		caughtUp: make(map[string]int64),
 		worked:   make(map[execution]struct{}),
 		shortcut: shortcut{known: make(map[int64]*store.InboxEntry)}, pace: pace{interval: minInterval, settle: minSettle},
 	}

@@ -11,11 +11,14 @@ import (
 type pace struct {
 	listening bool // the database notifies of new events
 	demand    demand
-	notified  time.Time // first, since the last poll
-	heldSince time.Time // see shortcut.held
-	lastPoll  time.Time
-	lastSend  time.Time
-	interval  time.Duration // between polls that nothing asked for
+	// hasNextPage tells that the last page of the live scan was full. It is no demand, which would outlast the pass and
+	// begin another at once, for as long as an open writer keeps a page of rows above the watermark.
+	hasNextPage bool
+	notified    time.Time // first, since the last poll
+	heldSince   time.Time // see shortcut.held
+	lastPoll    time.Time
+	lastSend    time.Time
+	interval    time.Duration // between polls that nothing asked for
 	// settle is the pause between a notification and its poll. It grows while notifications are only
 	// about this process's own events.
 	settle time.Duration
@@ -132,7 +135,9 @@ func (f *Feed) pollDue(now time.Time) time.Time {
 		return since.Add(f.settle)
 	}
 	switch {
-	case f.demand == atOnce, len(f.held) > 0 && !now.Before(f.sendingUntil): // otherwise the gap is probably a batch of its own
+	case f.demand == atOnce, f.hasNextPage:
+		return now
+	case len(f.held) > 0 && !now.Before(f.sendingUntil): // otherwise the gap is probably a batch of its own
 		return now
 	case len(f.held) > 0:
 		return settled(f.heldSince)

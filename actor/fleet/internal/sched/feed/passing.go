@@ -24,6 +24,10 @@ func (f *Feed) passFlood(rows []store.InboxEntry) {
 		return
 	}
 	flooded := commonestDefinition(rows)
+	// Rows above the watermark are read again. Their scan would catch up at once, and bring the live one back to them.
+	if rows[len(rows)-1].Seq <= f.caughtUp[flooded] {
+		return
+	}
 	isMoreUrgent := func(s *slot) bool { return f.Priorities[s.definition] > f.Priorities[flooded] }
 	if !slices.ContainsFunc(f.live.slots, isMoreUrgent) {
 		return

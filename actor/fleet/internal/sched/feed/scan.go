@@ -65,7 +65,8 @@ func (f *Feed) scanRead(now time.Time, s *scan) *Read {
 	if live {
 		r.query.Until = now.Add(f.Horizon)
 		if r.first {
-			r.peek = f.demand <= soon && len(f.held) == 0 && now.Before(f.sendingUntil)
+			isInNoHurry := f.demand <= soon && !f.hasNextPage && len(f.held) == 0
+			r.peek = isInNoHurry && now.Before(f.sendingUntil)
 			f.demand, f.held = none, f.held[:0]
 			f.beginPass(now)
 		}
@@ -137,7 +138,8 @@ func (f *Feed) scanned(now time.Time, r *Read, res *Result) {
 		} else if complete {
 			f.endPass()
 		}
-		f.polled(now, last > r.top, withheld || !complete)
+		f.hasNextPage = !complete
+		f.polled(now, last > r.top, withheld)
 		f.noteLoneCall(rows, r.top)
 		f.prune()
 		f.advance(now)
@@ -149,6 +151,7 @@ func (f *Feed) scanned(now time.Time, r *Read, res *Result) {
 
 // goLive merges a backlog that has caught up into the live scan, which has skipped its new rows.
 func (f *Feed) goLive(now time.Time, b *scan) {
+	f.caughtUp[b.definition] = b.top
 	f.dropKnown()
 	if len(f.live.slots) == 0 {
 		f.live.done = b.done

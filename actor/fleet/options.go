@@ -141,7 +141,8 @@ func WithConcurrency(handlers int) Option {
 // and a higher one is more urgent. The others get their share all the same. For [Define] and [Periodic].
 //
 // An urgent definition passes a backlog of any size. Cancelling a job, or a run that has not begun, needs no worker.
-// Cleanups, which are [OnCancel] and a run's compensations, go before all priorities, for up to every other worker.
+// Cleanups, which are [OnCancel], [OnFailure], [OnJobFailure] and a run's compensations, go before all priorities, for up
+// to every other worker. A workflow's priority does not reach its children, unlike the [Priority] of a run.
 //
 // Each priority gets twice the starts of the one below it. The definitions of one priority take turns and so divide its
 // share, and the executions of one definition take turns too.

@@ -42,6 +42,6 @@
 //     call.
 //   - The parking of an execution's first event is not recorded. After a crash or an outage, a parking can appear
 //     twice or not at all.
-//   - An event that is replayed or delegated loses its due time. A timer then shows no wait, and a delayed event
+//   - An event that is replayed loses its due time. A timer then shows no wait, and a delayed event
 //     counts from its send.
 package monitor

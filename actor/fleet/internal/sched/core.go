@@ -41,16 +41,16 @@
 // The processes share one line if each has up to 16 workers, and handlers take a second or more. The 16 may also be a
 // definition's concurrency, or its limit on running handlers.
 //
-//   - Timers, delayed events other than jobs, and events put off by Again keep their place for their owner's workers. So do
-//     events at a reached rate or group's limit.
+//   - Events at a reached rate or group's limit keep their place for their owner's workers. So do the few whose meaning an
+//     offer would change: see front.go.
 //   - Taking an event costs a worker five round trips, so handlers also have to take 40 times as long as one.
 //   - An idle worker finds an event within a second, or within 5 s after a quiet minute.
-//   - The line rests while over 1,000 events run in it or are on offer. Events that have failed there count until their
-//     next attempt, unless they are jobs.
+//   - The line rests while over 1,000 events run in it or are on offer. Beyond 250, owners take back those that
+//     wait for another attempt.
 //
 // Outside the line, idle processes steal from one whose workers are all busy, half of them for 100 ms. That moves at most
-// some hundred events a second, and never timers, delayed events or retries. Publishers' messages are neither in the line
-// nor stolen.
+// some hundred events a second. A busy process steals only what is more urgent than some of its own queue. Publishers'
+// messages are neither in the line nor stolen.
 //
 // An event that crashes the process is found like this:
 //
@@ -152,33 +152,35 @@ type Action uint8
 // The actions. Note, HandOver, Acquit and Check are chores: they run beside a task's handler, one at a
 // time, and are answered with [Core.ChoreDone].
 const (
-	Read     Action = iota // perform the read, and answer with [Core.ReadDone]
-	Exchange               // ask the ledgers for permits, and answer with [Core.Exchanged]
-	Load                   // begin the prefetch
-	Start                  // run the task
-	Proceed                // let a task go on that has waited for a worker: see [Core.Resume]
-	Refuse                 // tell it that it gets none, and has to end
-	Note                   // write into the event's row that its handler runs for long
-	HandOver               // take the execution's lock and delegate the event
-	Acquit                 // take back the recorded start
-	Check                  // cancel the handler's context if the execution has ended
-	Ring                   // tell a task that watches of a change: see [Core.Watch]
-	Cancel                 // cancel the handler's context
-	Abandon                // wait no longer for the task, and release its lock
-	Release                // release the slot
-	Rollback               // report that the inbox is read again
-	Overflow               // report that a definition has as many mailboxes as it may
+	Read           Action = iota // perform the read, and answer with [Core.ReadDone]
+	Exchange                     // ask the ledgers for permits, and answer with [Core.Exchanged]
+	Load                         // begin the prefetch
+	ReadPriorities               // read those of some runs, and answer with [Core.PrioritiesRead]
+	Start                        // run the task
+	Proceed                      // let a task go on that has waited for a worker: see [Core.Resume]
+	Refuse                       // tell it that it gets none, and has to end
+	Note                         // write into the event's row that its handler runs for long
+	HandOver                     // take the execution's lock and delegate the event
+	Acquit                       // take back the recorded start
+	Check                        // cancel the handler's context if the execution has ended
+	Ring                         // tell a task that watches of a change: see [Core.Watch]
+	Cancel                       // cancel the handler's context
+	Abandon                      // wait no longer for the task, and release its lock
+	Release                      // release the slot
+	Rollback                     // report that the inbox is read again
+	Overflow                     // report that a definition has as many mailboxes as it may
 )
 
 // Effect is something that the driver has to do.
 type Effect struct {
-	Action   Action
-	Read     *feed.Read
-	Asks     []permit.Ask
-	Prefetch *Prefetch
-	Task     *Task
-	Slot     *Slot
-	Text     string // of a report
+	Action     Action
+	Read       *feed.Read
+	Asks       []permit.Ask
+	Prefetch   *Prefetch
+	Executions []string
+	Task       *Task
+	Slot       *Slot
+	Text       string // of a report
 }
 
 // Core is the scheduler of one process. It is not safe for concurrent use.
@@ -194,6 +196,7 @@ type Core struct {
 	deadlines deadlines[*mailbox]
 	polls     polls
 	errands   errands
+	heirs     heirs
 	line      line
 	limits
 	fairness
@@ -274,6 +277,9 @@ func (c *Core) Flush() (effects []Effect, wake time.Time) {
 	read, wake := c.feed.Next(c.now)
 	if read != nil {
 		c.emit(Effect{Action: Read, Read: read})
+	}
+	if at := c.readPriorities(); !at.IsZero() && at.Before(wake) {
+		wake = at
 	}
 	c.planOffers()
 	if !c.offerAt.IsZero() && c.offerAt.Before(wake) {

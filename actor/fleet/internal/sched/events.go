@@ -110,6 +110,9 @@ func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
 	b.delegated, b.staysWithOwner = e.Passed, m.slot.def.staysWithOwner(e)
 	b.runsElsewhere = e.Passed && c.isVouchedFor(e)
 	b.priority = record.PriorityOf(&e.Event)
+	b.tellsPriority = b.priority != 0 || e.Name != "" || e.Event.Kind == inboxrow.StartKind
+	b.cleansUp = isCleanup(e)
+	b.hasDueTime = m.slot.def.goesByDueTime(e)
 	// A row that was tried is read before each attempt anyway: somebody may have discarded it.
 	// One that was sent for later may go with a cancelled execution, and would then seem to create a new one.
 	b.readAhead = e.At.After(c.now)

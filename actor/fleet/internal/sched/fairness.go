@@ -93,9 +93,14 @@ func (c *Core) pick() *mailbox {
 	if c.commits >= c.cfg.Commits {
 		return nil
 	}
-	best, bestAt := -1, 0
+	best, bestAt, rivals := -1, 0, 0
 	for level := Priorities - 1; level >= 0; level-- {
-		if at := c.nextAt(level); at >= 0 && (best < 0 || c.wait[level] < c.wait[best]) {
+		at := c.nextAt(level)
+		if at < 0 {
+			continue
+		}
+		rivals++
+		if best < 0 || c.wait[level] < c.wait[best] {
 			best, bestAt = level, at
 		}
 	}
@@ -105,12 +110,21 @@ func (c *Core) pick() *mailbox {
 	if best < 0 {
 		return nil
 	}
+	// A start that passes nobody must not use up the turns by which a full definition divides its own workers.
+	if rivals == 1 && c.hasFullQueue() {
+		return c.takeTurn(best, bestAt)
+	}
 	passed := c.wait[best]
 	for level := range c.wait {
 		c.wait[level] = max(0, c.wait[level]-passed) // a priority that rests saves no turns
 	}
 	c.wait[best] = stride(best)
 	return c.takeTurn(best, bestAt)
+}
+
+// hasFullQueue reports whether mailboxes wait at the concurrency of their definition.
+func (c *Core) hasFullQueue() bool {
+	return slices.ContainsFunc(c.turns[:], func(turns []*definition) bool { return slices.ContainsFunc(turns, (*definition).isFull) })
 }
 
 // nextAt returns where the first definition of a level is that can start a mailbox, or -1.

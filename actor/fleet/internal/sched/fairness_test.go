@@ -295,3 +295,22 @@ func TestAWrongClockLetsNoTimerOvertakeInABacklog(t *testing.T) {
 		return task.Execution == "a"
 	})
 }
+
+func TestStartsBesideAFullDefinitionLeaveItsSharesAlone(t *testing.T) {
+	for _, beside := range []int{0, 2, 4} {
+		r := newRig(t, 1000, Definition{Name: "order", Workers: 1}, other)
+		r.ready("order", 0, 40)
+		r.ready("order", 4, 40)
+		var tasks []*Task
+		for range 34 {
+			task := r.flush()[0]
+			tasks = append(tasks, task)
+			r.ready("other", beside, 20)
+			r.flush()
+			r.Finish(task, &Result{Gone: []int64{task.Events[0].Seq}})
+		}
+		if n := share(tasks, "order", 4); n != 32 {
+			t.Errorf("beside work of priority %d, priority 4 had %d of 34 starts, want 32", beside, n)
+		}
+	}
+}

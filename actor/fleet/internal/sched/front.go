@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
@@ -18,24 +19,40 @@ const (
 	// maxFronts is how many fronts of one queue may be on offer, as when older events have come before the first.
 	// Each further queue adds one, up to the number of priorities.
 	maxFronts = 4
+	// topUpsPerRun is how often at least, while a typical handler runs, an owner with a backlog looks what is left of its front.
+	topUpsPerRun = 3
 	// turnSlack is how much older than its mailbox's place an offer may seem to others.
 	turnSlack = 100 * time.Millisecond
 )
 
-// staysWithOwner reports whether an offer would spoil what a row says. A worker of release 0.5 does not see the due time
-// of a delegated event, which decides the timeouts of workflows. For a job's start that costs at most one more run of a
-// unique one. And operators would take an event for failed that its handler has only put off.
+// staysWithOwner reports whether an offer would change what an event means. A delegated timer does not give way to the
+// event that replaces it. A delegated row is no longer stored as urgent, which only replays and what ends or retries a run
+// can do without.
 func (d *definition) staysWithOwner(e *store.InboxEntry) bool {
-	isPutOff := e.Attempts == 0 && !e.RetryAt.IsZero()
-	startsJob := d.Job && e.Name == ""
-	return isPutOff || !e.At.IsZero() && !startsJob
+	if !e.At.Equal(inboxrow.UrgentAt) || e.Replayed {
+		return e.Name != "" && record.IsReplaceable(&e.Event)
+	}
+	ends := e.Event.Kind == record.CancelKind && record.WithdrawnCall(&e.Event) == ""
+	endsOrRetries := ends || e.Event.Kind == record.RetryKind
+	return !d.Workflow || !endsOrRetries
 }
+
+// goesByDueTime reports whether that decides how an event is handled, as with the timeouts of workflows. A job's start
+// without it costs at most one more run of a unique job.
+func (d *definition) goesByDueTime(e *store.InboxEntry) bool {
+	startsJob := d.Job && e.Name == ""
+	return e.At.After(inboxrow.DelegatedAt) && !startsJob
+}
+
+// OfferTimers tells that all workers of a definition see the due time of a delegated event. Those of release 0.5 do not.
+func (c *Core) OfferTimers(definition string) { c.definitions[definition].offersTimers = true }
 
 // mayBeOffered reports whether the first event of a waiting mailbox can run elsewhere, and is not delegated yet.
 func (m *mailbox) mayBeOffered(head *item) bool {
-	isOrdinary := head.Class >= inboxrow.Started && head.Value.crashes == 0 && m.ending != Closing
-	mayRun := m.hold.reason != Suspended && m.hold.reason != Delegated
-	return isOrdinary && mayRun && !head.Value.delegated && !head.Value.staysWithOwner
+	b := &head.Value
+	isHeld := m.hold.seq == head.Seq && (m.hold.reason == Suspended || m.hold.reason == Delegated)
+	stays := b.staysWithOwner || b.hasDueTime && !m.slot.def.offersTimers
+	return b.crashes == 0 && !b.delegated && !isHeld && !stays
 }
 
 // offerFronts tops up the offers of all definitions in the line.
@@ -57,6 +74,8 @@ func (c *Core) offerFronts() {
 		c.offerAll(d, chosen)
 		if len(chosen) > 0 && hasMore { // idle workers would take them at once, and then need more
 			c.feed.SweepDelegatedAt(c.now.Add(c.lookInterval(d)))
+		} else if hasMore { // larger processes may use up the front long before a handler returns here
+			c.feed.SweepDelegated(c.typicalRun(d) / topUpsPerRun)
 		}
 	}
 	c.line.stirred = false
@@ -93,7 +112,7 @@ func (c *Core) frontOf(d *definition, queue iter.Seq[*mailbox]) (front []*mailbo
 // which is reached, or at a group's limit.
 func (c *Core) queues(d *definition) iter.Seq[iter.Seq[*mailbox]] {
 	return func(yield func(iter.Seq[*mailbox]) bool) {
-		for level := Priorities - 1; level >= 0; level-- {
+		for level := closingLevel; level >= 0; level-- {
 			l := &d.ready[level]
 			l.sort()
 			if l.free.len > 0 && !yield(l.free.all) {

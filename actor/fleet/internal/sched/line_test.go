@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
@@ -112,24 +113,39 @@ func TestWorkerDoesNotWaitLongForALook(t *testing.T) {
 
 func TestWhatStaysWithItsOwner(t *testing.T) {
 	now := time.Unix(2e9, 0)
+	urgent := func(kind string) func(*store.InboxEntry) {
+		return func(e *store.InboxEntry) { e.At, e.Event.Kind = inboxrow.UrgentAt, kind }
+	}
+	timer := func(e *store.InboxEntry) { e.At, e.Name = now, "tick" }
+	debounce := func(e *store.InboxEntry) {
+		timer(e)
+		_ = e.Event.Meta.Set(inboxrow.Replaceable, true)
+	}
 	for name, c := range map[string]struct {
-		change func(*store.InboxEntry)
-		stays  bool
+		change                   func(*store.InboxEntry)
+		always, besideOldWorkers bool
 	}{
-		"plain":          {func(*store.InboxEntry) {}, false},
-		"retry":          {func(e *store.InboxEntry) { e.Attempts, e.RetryAt = 1, now }, false},
-		"put off":        {func(e *store.InboxEntry) { e.RetryAt = now }, true},
-		"delayed":        {func(e *store.InboxEntry) { e.At = now.Add(time.Second) }, true},
-		"delayed job":    {func(e *store.InboxEntry) { e.At = now.Add(time.Second) }, false},
-		"timer of a job": {func(e *store.InboxEntry) { e.At, e.Name = now, "tick" }, true},
-		"timer":          {func(e *store.InboxEntry) { e.At, e.Name = now, "tick" }, true},
-		"urgent":         {func(e *store.InboxEntry) { e.At = inboxrow.UrgentAt }, true},
+		"plain":           {change: func(*store.InboxEntry) {}},
+		"retry":           {change: func(e *store.InboxEntry) { e.Attempts, e.RetryAt = 1, now }},
+		"put off":         {change: func(e *store.InboxEntry) { e.RetryAt = now }},
+		"replay":          {change: func(e *store.InboxEntry) { e.At, e.Replayed = inboxrow.UrgentAt, true }},
+		"delayed":         {change: func(e *store.InboxEntry) { e.At = now.Add(time.Second) }, besideOldWorkers: true},
+		"delayed job":     {change: func(e *store.InboxEntry) { e.At = now.Add(time.Second) }},
+		"timer of a job":  {change: timer, besideOldWorkers: true},
+		"timer":           {change: timer, besideOldWorkers: true},
+		"debounce":        {change: debounce, always: true, besideOldWorkers: true},
+		"cancel":          {change: urgent(record.CancelKind), always: true},
+		"cancel of a run": {change: urgent(record.CancelKind)},
+		"wake of a run":   {change: urgent(record.WakeKind), always: true},
 	} {
 		e := event(1, "order", "a")
-		e.Event.CreatedTime = now
-		d := &definition{Definition: Definition{Job: strings.HasSuffix(name, "job")}}
-		if c.change(&e); d.staysWithOwner(&e) != c.stays {
-			t.Errorf("%s: it stays: %t", name, !c.stays)
+		c.change(&e)
+		d := &definition{Definition: Definition{Job: strings.HasSuffix(name, "job"), Workflow: strings.HasSuffix(name, "run")}}
+		if got := d.staysWithOwner(&e); got != c.always {
+			t.Errorf("%s: it stays: %t, want %t", name, got, c.always)
+		}
+		if got := d.goesByDueTime(&e); got != c.besideOldWorkers {
+			t.Errorf("%s: it goes by its due time: %t, want %t", name, got, c.besideOldWorkers)
 		}
 	}
 }

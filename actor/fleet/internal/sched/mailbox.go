@@ -33,10 +33,11 @@ const (
 
 // mailbox holds the events of one execution.
 type mailbox struct {
-	id     string
-	slot   *Slot
-	state  state
-	events queue
+	id        string
+	slot      *Slot
+	state     state
+	inherited inheritance
+	events    queue
 	// generation grows when others may have changed rows. Bodies of an earlier one are stale.
 	generation uint32
 	// shared tells that another process may run a handler of the execution, so tasks take its lock.
@@ -71,6 +72,9 @@ type body struct {
 	crashes                   uint8
 	priority                  record.Priority
 	readAhead                 bool // it came before it was due
+	tellsPriority             bool // it has its run's priority, if there is one, or one of its own
+	cleansUp                  bool // it goes before all priorities
+	hasDueTime                bool // on which its handling depends
 	delegated, staysWithOwner bool
 	runsElsewhere             bool // it is delegated, and a note vouched for its handler when its row was last read
 }
@@ -166,6 +170,7 @@ func (c *Core) review(m *mailbox) {
 	default:
 		c.enter(m, ready)
 	}
+	c.noteHeir(m, head)
 }
 
 // enter is the one place where a mailbox changes its state, and with it lists and counters.

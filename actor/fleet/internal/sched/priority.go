@@ -27,7 +27,10 @@ func (m *mailbox) sentLevel(head *item) int {
 		m.latest = nil
 		return level
 	}
-	level = head.Value.priority.Or(level)
+	if head.Value.tellsPriority {
+		m.inherited = inheritance{} // it may start another run
+	}
+	level = head.Value.priority.Or(m.inherited.priority.Or(level))
 	for higher := Priorities - 1; m.latest != nil && higher > level; higher-- {
 		if seq := m.latest[higher]; seq > 0 && m.events.Has(seq) {
 			return higher
@@ -40,7 +43,7 @@ func (m *mailbox) sentLevel(head *item) int {
 // takePriority takes a mailbox out of its queue if it belongs in that of another priority. head may be nil.
 func (c *Core) takePriority(m *mailbox, head *item) {
 	level := m.sentLevel(head)
-	if m.ending == Closing {
+	if m.ending == Closing || head != nil && head.Value.cleansUp {
 		level = closingLevel
 	}
 	raise := int8(level - m.slot.def.Priority)

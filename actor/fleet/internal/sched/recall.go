@@ -5,8 +5,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A job that has failed in the line stays delegated, and each look reads its row. So that an outage of what the jobs call
-// does not end the line, owners take such rows back once they are many. One is offered again when it is at the front.
+// An offer that has failed or was put off stays delegated, and each look reads its row. So that an outage of what handlers
+// call does not end the line, owners take such rows back once they are many. One is offered again when it is at the front.
 
 // maxRecalls bounds the errands that may be under way when another recall begins. The next look brings the rest again.
 const maxRecalls = 32
@@ -14,10 +14,10 @@ const maxRecalls = 32
 // recall begins that for a delegated row that has just been read, if it is such a one.
 func (c *Core) recall(m *mailbox, e *store.InboxEntry) {
 	d, head := m.slot.def, m.events.Head()
-	hasFailed := head != nil && head.Seq == e.Seq && head.Class == inboxrow.Started && e.Attempts > 0 && !c.isTaken(e)
-	mayRunHere := d.Job && !m.slot.guest && d.Knows(e.Event.Kind) && m.hold.reason != Delegated
+	awaitsRetry := head != nil && head.Seq == e.Seq && head.Class == inboxrow.Started && !e.RetryAt.IsZero() && !c.isTaken(e)
+	mayRunHere := !m.slot.guest && d.Knows(e.Event.Kind) && m.hold.reason != Delegated
 	isWorthIt := c.feed.Delegated() > c.cfg.RecallAbove && c.errands.underWay < maxRecalls
-	if !hasFailed || !mayRunHere || !isWorthIt || m.task != nil || m.slot.state != owned {
+	if !awaitsRetry || !mayRunHere || !isWorthIt || m.task != nil || m.slot.state != owned {
 		return
 	}
 	isOfferedSinceFailure := head.NotBefore == m.offeredFor

@@ -5,15 +5,18 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
-	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 
 // Work stealing. An owner whose workers are all busy with slow handlers delegates a few events from the
 // end of its queue, and processes with an idle worker take them. The owner offers more only as these are
-// taken, so a fleet that is busy everywhere pays for few. Only plain events are offered. Where workers are few and
+// taken, so a fleet that is busy everywhere pays for few. Where workers are few and
 // handlers take seconds, the line takes the place of this: see line.go.
+//
+// A busy process takes an offer that is more urgent than some of its own queue. Otherwise urgent work would wait for the
+// few workers of a small process, while a large one, which is not in the line, works off its ordinary backlog.
 //
 // The owner offers as many events as it has slots, at least two, and tops them up five times a second. A process
 // that has just finished a slow handler looks for offers at once. A stolen event takes six more writes.
@@ -28,8 +31,9 @@ const (
 
 // offering is a definition's part in it.
 type offering struct {
-	offers      []*mailbox // that may not be taken yet
-	startedThen int64      // its tasks at the last round of offers
+	offers       []*mailbox // that may not be taken yet
+	startedThen  int64      // its tasks at the last round of offers
+	offersTimers bool
 }
 
 // hasPeers reports whether other processes may run the definition's handlers.
@@ -100,10 +104,16 @@ func (t *Task) isSlow(now time.Time) bool { return !t.began.IsZero() && now.Sub(
 func (c *Core) offer(d *definition) {
 	d.pruneOffers()
 	soon := int(d.started - d.startedThen) // as many get a worker here before the next round
+	var ahead [closingLevel + 1]int        // the open offers of each level or above, since lower ones must not keep it out
+	for _, m := range d.offers {
+		for level := range m.level() + 1 {
+			ahead[level]++
+		}
+	}
 	var chosen []*mailbox
 	for m := range d.lastWaiting(min(d.count[ready]+d.count[queued]-soon, offerSearch)) {
-		isPlain := !m.slot.guest && m.events.Head().Class == inboxrow.Plain
-		if isPlain && m.hold.reason == NoReason && len(d.offers)+len(chosen) < max(2, d.slots) {
+		hasRoom := ahead[m.level()]+len(chosen) < max(2, d.slots)
+		if hasRoom && !m.slot.guest && m.mayBeOffered(m.events.Head()) {
 			chosen = append(chosen, m)
 		}
 	}
@@ -157,7 +167,7 @@ func (d *definition) lastWaiting(n int) iter.Seq[*mailbox] {
 			}
 			return m == nil
 		}
-		for level := Priorities - 1; level >= 0 && all(&d.ready[level].free) && all(&d.ready[level].soon); level-- {
+		for level := closingLevel; level >= 0 && all(&d.ready[level].free) && all(&d.ready[level].soon); level-- {
 			for head := d.ready[level].gated.last; head != nil; head = head.prev {
 				reached := slices.ContainsFunc(head.gate.pools, func(p *pool) bool { return p.short })
 				if !reached && !(all(&head.gate.queue) && one(head)) {
@@ -178,7 +188,27 @@ func (c *Core) isIdle(d *definition) bool {
 // takes reports whether this process competes for a delegated event of another one's slot. An offer
 // whose start is recorded has a thief, and if that dies the owner takes over.
 func (c *Core) takes(d *definition, e *store.InboxEntry) bool {
-	return !feed.IsOffer(e) || e.Crashes == 0 && c.isIdle(d)
+	if !feed.IsOffer(e) {
+		return true
+	}
+	return e.Crashes == 0 && (c.isIdle(d) || c.passesQueue(d, e))
+}
+
+// passesQueue reports whether an event is more urgent than some that wait for the same workers here.
+func (c *Core) passesQueue(d *definition, e *store.InboxEntry) bool {
+	level := record.PriorityOf(&e.Event).Or(d.Priority)
+	if isCleanup(e) {
+		level = closingLevel
+	}
+	for lower, turns := range c.turns[:level] {
+		for _, other := range turns {
+			sharesWorkers := other == d || !d.isFull() && !other.isFull()
+			if sharesWorkers && other.ready[lower].len() > 0 {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // lookForOffers follows the end of a task that suggests that others may have too much to do.

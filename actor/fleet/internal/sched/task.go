@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Task is a batch of one execution's events. Its exported fields never change, but for HasSQL. Its worker calls
-// [Core.Begin] before the first handler, [Core.Returned] after the last, and always [Core.Finish].
+// Task is a batch of one execution's events. Its exported fields never change, unless their comments say so.
+// Its worker calls [Core.Begin] before the first handler, [Core.Returned] after the last, and always [Core.Finish].
 type Task struct {
 	Definition, Execution string
 	Slot                  *Slot
@@ -30,6 +30,8 @@ type Task struct {
 	Recall bool
 	// Errand tells that the task has no worker, and must run no code of the application.
 	Errand bool
+	// Crowded tells an errand that such code would have to wait for a worker or a permit. [Core.Begin] sets it.
+	Crowded bool
 	// Closing tells that the last task has found the execution so.
 	Closing bool
 	// Guest tells that another process owns the execution, and Shared that handlers need its lock.
@@ -44,6 +46,9 @@ type Task struct {
 	// HasSQL tells that the commit writes the application's tables. The next holder of a permit may read those, so
 	// the task keeps its permits until it ends. Its worker sets this before [Core.Returned].
 	HasSQL bool
+	// FallsBack tells that the event goes to OnFailure once its failure is stored. The task keeps its worker and permits for
+	// that, or the next event would have taken them by then. It is set like HasSQL.
+	FallsBack bool
 
 	mailbox  *mailbox
 	outdated bool // the mailbox was emptied meanwhile
@@ -212,6 +217,7 @@ func (c *Core) Begin(t *Task) bool {
 		return false
 	}
 	if t.mailbox.state == errand {
+		t.Crowded = c.isCrowded(t.mailbox)
 		return true
 	}
 	t.began, t.noteAt = c.now, c.now.Add(longRun)
@@ -229,7 +235,7 @@ func (c *Core) Returned(t *Task, calls int) {
 	if t.right != revoked && t.mailbox.state == running && calls > 0 {
 		c.noteRun(t)
 	}
-	if t.HasSQL && t.right != revoked {
+	if (t.HasSQL || t.FallsBack) && t.right != revoked {
 		c.giveBackStarts(t, calls)
 	} else {
 		c.giveBack(t, calls)
@@ -241,7 +247,11 @@ func (c *Core) Returned(t *Task, calls int) {
 		if t.mailbox.state == running {
 			t.Slot.def.turnover.add(c.now, cmp.Or(t.stepping, t.began))
 		}
-		c.enter(t.mailbox, committing)
+		if t.FallsBack && t.mailbox.state == running {
+			c.enter(t.mailbox, preparing)
+		} else {
+			c.enter(t.mailbox, committing)
+		}
 		c.supervise(t)
 	}
 }
@@ -297,6 +307,9 @@ func (c *Core) Finish(t *Task, res *Result) {
 	}
 	m.setHold(c.now, reason, held)
 	c.end(t)
+	if t.FallsBack && m.state == ready && m.level() == closingLevel && c.hasWorker(m.slot.def) {
+		c.start(m)
+	}
 	c.lookForOffers(t)
 }
 

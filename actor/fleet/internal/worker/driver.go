@@ -146,6 +146,9 @@ func (w *worker) perform(e sched.Effect) {
 		// If the store is full, this fails at once, and the task loads for itself.
 		loading := w.unblocking.Load(w.env.Stopping, e.Prefetch.Execution)
 		e.Prefetch.Await = func() (*store.Execution, error) { return loading.Await(w.env.Stopping) }
+	case sched.ReadPriorities:
+		ids := e.Executions
+		w.tasks.Go(func() { w.readPriorities(w.env.Stopping, ids) })
 	case sched.Start:
 		t := newTask(w, e.Task, w.tenures[e.Task.Slot].lease)
 		t.permits, w.active[e.Task] = w.permits, t

@@ -192,3 +192,116 @@ func TestCleanupGoesFirstForAWorker(t *testing.T) {
 		})
 	}
 }
+
+func TestCancelStopsChildrenThatHoldAllWorkers(t *testing.T) {
+	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
+		var starts, refunds atomic.Int64
+		f := open(t, eng, fleet.WithConcurrency(2), fleet.WithGrace(time.Millisecond))
+		encode := fleet.Job(f, "encode", encoding(&starts))
+		part := flow.Define(f, "part", func(r *flow.Run, _ none) (none, error) {
+			return flow.Spawn(r, "encode", encode, none{}).Await()
+		})
+		video := flow.Define(f, "d", func(r *flow.Run, _ none) ([]none, error) {
+			r.Undo("refund", func(context.Context, string) error { refunds.Add(1); return nil })
+			return flow.All(flow.Spawn(r, "first", part, none{}), flow.Spawn(r, "second", part, none{}))
+		})
+		run(t, f)
+		harness.SendJob(t, video, "a", none{})
+		until(t, "both workers are held", func() bool { return starts.Load() == 2 })
+		cancel(t, f, "a")
+		time.Sleep(3 * time.Second)
+		if !isCancelled(t, f, "a") || refunds.Load() != 1 {
+			t.Errorf("cancelled: %t, with %d refunds; want true and 1", isCancelled(t, f, "a"), refunds.Load())
+		}
+	})
+}
+
+func TestChildOfACancelledRunIsAskedOnce(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		var asked atomic.Int64
+		f := open(t, eng, fleet.WithConcurrency(1))
+		busy := fleet.Job(f, "busy", hold)
+		stubborn := fleet.Define[none](f, "child")
+		fleet.On(stubborn, fleet.Start, func(context.Context, *step, none) error { return nil })
+		fleet.OnCancel(stubborn, func(context.Context, *step) error { asked.Add(1); return nil })
+		child := fleet.NewMethod[none, none](f, "child", fleet.Start)
+		parent := flow.Define(f, "d", func(r *flow.Run, _ none) (none, error) { return flow.Spawn(r, "child", child, none{}).Await() })
+		run(t, f)
+		harness.SendJob(t, parent, "a", none{})
+		time.Sleep(3 * time.Second)
+		for range 2 {
+			harness.SendJob(t, busy, "busy", 2*time.Second)
+			time.Sleep(time.Second)
+			cancel(t, f, "a")
+			time.Sleep(2 * time.Second)
+		}
+		if n := asked.Load(); n != 1 {
+			t.Errorf("it was asked %d times, want once", n)
+		}
+		must(t, f.Terminate(t.Context(), "a"))
+		time.Sleep(time.Second)
+		if n := asked.Load(); n != 2 {
+			t.Errorf("with Terminate it was asked %d times, want twice", n)
+		}
+	})
+}
+
+func TestOnJobFailureRunsNext(t *testing.T) {
+	for name, scarce := range map[string]fleet.Option{
+		"workers": fleet.WithConcurrency(1),
+		"permits": fleet.WithLimit(fleet.Limit{Running: 1}),
+	} {
+		t.Run(name, func(t *testing.T) {
+			harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
+				var starts, startsAtFailure atomic.Int64
+				f := open(t, eng)
+				job := fleet.Job(f, "d", func(context.Context, none) (none, error) {
+					isFirst := starts.Add(1) == 1
+					time.Sleep(time.Second)
+					if isFirst {
+						return none{}, fleet.Permanent(errDown)
+					}
+					return none{}, nil
+				}, scarce)
+				fleet.OnJobFailure(job, func(context.Context, none, fleet.Failure) error {
+					startsAtFailure.Store(starts.Load())
+					return nil
+				})
+				harness.Flood(t, f, "d", "%d", fleet.Start, 11, none{})
+				run(t, f)
+				until(t, "OnJobFailure runs", func() bool { return startsAtFailure.Load() > 0 })
+				if n := startsAtFailure.Load(); n != 1 {
+					t.Errorf("it has run after %d jobs, want 1", n)
+				}
+			})
+		})
+	}
+}
+
+// The compensation's second attempt is a turn of its own.
+func TestCompensationOfAFailedRunPassesABacklog(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		var refunds atomic.Int64
+		f := open(t, eng, fleet.WithConcurrency(1))
+		w := flow.Define(f, "d", func(r *flow.Run, _ none) (none, error) {
+			if r.ID() != "fails" {
+				return takeASecond(r)
+			}
+			r.Undo("refund", func(context.Context, string) error {
+				if refunds.Add(1) == 1 {
+					return errDown
+				}
+				return nil
+			})
+			return none{}, errDown
+		}, retryAfter(2*time.Second))
+		run(t, f)
+		harness.SendJob(t, w, "fails", none{})
+		until(t, "the first attempt", func() bool { return refunds.Load() == 1 })
+		harness.Flood(t, f, "d", "%d", fleet.Start, 30, none{})
+		time.Sleep(5 * time.Second)
+		if n := refunds.Load(); n != 2 {
+			t.Errorf("the refund has had %d attempts, want 2", n)
+		}
+	})
+}

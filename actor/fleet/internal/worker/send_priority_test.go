@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -208,4 +209,68 @@ func TestPriorityOutOfRangeIsRefused(t *testing.T) {
 			t.Errorf("%d events were sent", n)
 		}
 	})
+}
+
+func takeASecond(r *flow.Run) (none, error) {
+	return flow.Do(r, "work", func(ctx context.Context, _ string) (none, error) { return hold(ctx, time.Second) })
+}
+
+func TestRunKeepsItsPriorityWhateverWakesIt(t *testing.T) {
+	const approval = flow.Message[none]("approval")
+	for bound, scarce := range map[string]fleet.Option{
+		"workers": fleet.WithConcurrency(1),
+		"permits": fleet.WithLimit(fleet.Limit{Running: 1}),
+	} {
+		for _, cause := range []string{"message", "mend", "restart", "resume"} {
+			t.Run(bound+"/"+cause, func(t *testing.T) {
+				harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
+					var isUp, isDone atomic.Bool
+					ctx, f := t.Context(), open(t, eng)
+					w := flow.Define(f, "d", func(r *flow.Run, _ none) (none, error) {
+						if r.ID() != "urgent" {
+							return takeASecond(r)
+						}
+						if cause == "message" {
+							if _, err := flow.Receive(r, approval, time.Hour); err != nil {
+								return none{}, err
+							}
+						}
+						return flow.Do(r, "pay", func(context.Context, string) (none, error) {
+							switch {
+							case isUp.Load():
+								isDone.Store(true)
+								return none{}, nil
+							case cause == "resume":
+								return none{}, errDown
+							}
+							return none{}, fleet.Permanent(errDown)
+						})
+					}, scarce, retryAfter(time.Hour))
+					run(t, f)
+					harness.Send(t, ctx, w, "urgent", none{}, fleet.Priority(4))
+					time.Sleep(2 * time.Second)
+					harness.Flood(t, f, "d", "%d", fleet.Start, 30, none{})
+					time.Sleep(time.Second)
+					isUp.Store(true)
+					switch cause {
+					case "message":
+						_, err := flow.Send(ctx, w, "urgent", approval, none{}).Await(ctx)
+						must(t, err)
+					case "mend":
+						mend(t, f, "urgent")
+					case "restart":
+						x, err := f.Store().Load(ctx, "urgent").Await(ctx)
+						must(t, err)
+						must(t, f.Do(ctx, fleet.ActionRestart, store.Summary{ID: x.ID, DefinitionID: "d", Version: x.Version}))
+					case "resume":
+						must(t, f.Resume(ctx, "urgent"))
+					}
+					time.Sleep(2500 * time.Millisecond)
+					if !isDone.Load() {
+						t.Error("the run still waits behind the backlog")
+					}
+				})
+			})
+		}
+	}
 }

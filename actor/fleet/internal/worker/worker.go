@@ -148,6 +148,7 @@ func slotOf(definition string, number int) int64 {
 // the grace.
 func (w *worker) serve(ctx context.Context, d *Definition, slots *coordination.Slots) error {
 	w.input(func(c *sched.Core) { c.Open(d.Name) })
+	w.tasks.Go(func() { w.awaitUpgrade(ctx, d.Name) })
 	d.servedBy.Store(w)
 	defer d.servedBy.Store(nil)
 	stop := sync.OnceFunc(func() { w.input(func(c *sched.Core) { c.Stop(d.Name) }) })

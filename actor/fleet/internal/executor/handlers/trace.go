@@ -94,8 +94,8 @@ func tracedEvent(e *store.InboxEntry, payload bool) timeline.Event {
 	if e.Attempts > 0 {
 		traced.Error = tracedError(failure)
 	}
-	// A replay or a delegation overwrites the due time, and a timer was created long before that.
-	lost := (e.Replayed || e.Passed) && strings.HasPrefix(e.Event.Kind, record.TimerPrefix)
+	// A replay, or a delegation by release 0.5, overwrites the due time, and a timer was created long before that.
+	lost := !e.At.After(inboxrow.DelegatedAt) && strings.HasPrefix(e.Event.Kind, record.TimerPrefix)
 	if due := time.UnixMicro(feed.RowOf(e).Since); !lost && due.After(inboxrow.DelegatedAt) && due.Before(record.LastDue) {
 		traced.Due = due.UTC()
 	}

@@ -77,7 +77,7 @@ func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry,
 		c.shown.Handler = handler
 		c.shown.Within = under.Span.Parent
 		c.shown.WithinTracestate = under.Span.State
-		c.shown.First = e.Attempts == 0 && (e.RetryAt.IsZero() || e.Passed) // or it waited for a process that knows its kind
+		c.shown.First = e.Attempts == 0 && e.RetryAt.IsZero()
 		if since := time.UnixMicro(feed.RowOf(e).Since); c.shown.First && since.After(inboxrow.DelegatedAt) {
 			c.shown.Waited = max(0, c.Began.Sub(since))
 		}

@@ -85,6 +85,7 @@ type executor struct {
 	asked    map[*runlog.Entry]turn.Effects // by steps, with their outcomes
 	blamed   bool                           // what they have asked for may be why a commit was refused
 	others   []int64                        // the events beside its own that a turn's last commit takes
+	closing  bool                           // the last turn has left a cleanup for later ones
 	parking  error                          // why the run is parked for such a refusal
 
 	dispensable omission // in the latest commit of a turn, until that is stored
@@ -106,6 +107,14 @@ func (t *executor) Parking(e *store.InboxEntry, f attempt.Failure) error {
 
 func (t *executor) Handle(events []*store.InboxEntry) attempt.Outcome {
 	out := t.handlers.Handle(events)
+	if out.NeedsWorker && t.task.Scheduled.Crowded {
+		if err := t.cancelChildrenEarly(events[0]); err != nil {
+			return attempt.Outcome{Err: err}
+		}
+	}
+	if t.closing {
+		out.Ending = sched.Closing
+	}
 	if out.Err != nil && out.Handled == 0 && !fault.IsUnreachable(out.Err) {
 		out.Err = t.keepOutcomes(out.Err)
 	}

@@ -111,6 +111,7 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 
 func (t *runTurn) Suspend(h runlog.Header, changed []*runlog.Entry) error {
 	s := t.step
+	t.executor.closing = isClosing(h) && !s.Commit.Execution.Status.Finished()
 	switch {
 	case h.Wake == 0 && t.hadTimer:
 		s.Stop(record.RunTimer)
@@ -163,12 +164,6 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 	s.Check(t.releaseNextRun())
 	h.Wake = 0
 	return cmp.Or(fault.Permanent(err), t.Suspend(h, changed))
-}
-
-func (t *runTurn) CancelChildren() {
-	for _, row := range t.step.AllRunning() {
-		t.step.CancelChild(row)
-	}
 }
 
 func (t *runTurn) EndedChildren(open int) (ends []turn.ChildEnd, err error) {

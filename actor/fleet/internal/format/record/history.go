@@ -74,6 +74,9 @@ func (n Number) Of(x *store.Execution) int64 { return get[int64](x.History, stri
 // Set sets the number.
 func (n Number) Set(x *store.Execution, value int64) { _ = x.History.Set(string(n), value) }
 
+// Delete removes the number.
+func (n Number) Delete(x *store.Execution) { x.History.Delete(string(n)) }
+
 // Withdraw notes that the events up to a number were cancelled with the execution.
 func Withdraw(x *store.Execution, upTo int64) {
 	WithdrawnUpTo.Set(x, max(upTo, WithdrawnUpTo.Of(x)))

@@ -121,6 +121,10 @@ func (a *Attempt) Run() {
 	}
 	a.ran = true
 	out := a.Executor.Handle(a.events)
+	if out.Err != nil {
+		failed := a.events[out.Handled]
+		a.Task.FallsBack = a.Executor.Explain(failed, out.Err).exhausts(failed)
+	}
 	a.Host.Returned()
 	if out.Handled > 0 && !a.commit(a.events[:out.Handled]) {
 		return

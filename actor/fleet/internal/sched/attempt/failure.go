@@ -79,14 +79,14 @@ func (f Failure) Next(e store.InboxEntry, now time.Time, random float64) store.I
 	case Declined:
 		e.Parked, e.ExhaustedAfter, e.ExhaustedBy = true, 0, ""
 	default:
-		last := f.IsLast(&e)
+		last, exhausts := f.IsLast(&e), f.exhausts(&e)
 		if e.ExhaustedAfter == 0 { // from then on the failures are those of the fallback
 			e.MaxAttempts = f.MaxAttempts
 			e.EarlierErrors = earlierErrors(&e, before)
 		}
 		e.Attempts++
 		switch {
-		case last && f.HasFallback && e.ExhaustedAfter == 0:
+		case exhausts:
 			e.ExhaustedAfter, e.ExhaustedBy = e.Attempts, f.Reason
 		case last:
 			e.Parked = true
@@ -109,6 +109,11 @@ func earlierErrors(e *store.InboxEntry, before string) string {
 func (f Failure) IsLast(e *store.InboxEntry) bool {
 	attempt := e.Attempts - e.ExhaustedAfter + 1
 	return f.Kind == Permanent || f.Kind == Retry && attempt >= f.MaxAttempts
+}
+
+// exhausts reports whether the failure hands such an event to its fallback.
+func (f Failure) exhausts(e *store.InboxEntry) bool {
+	return f.IsLast(e) && f.HasFallback && e.ExhaustedAfter == 0
 }
 
 // backoffAfter returns the wait after an attempt. What a schedule says gets no jitter, since a server may have asked

@@ -9,7 +9,9 @@
 // The processes have tiny limits, and run the real package permit too. The faults are lost responses, late numbers,
 // crashes, stalls, clock skew, rollbacks, old programs and operators' commands. Order, overlap, timers, backoff and
 // counters are checked at each step, and progress once the faults stop. One seed in sixteen gives few workers slow jobs,
-// with crashes and cancels, and checks that none begins while a more urgent or much older one waits.
+// with crashes and cancels, and checks that none begins while a more urgent or much older one waits. Another
+// fills one of several unequal machines, and checks that no timer or retry waits beside an idle worker. All seeds bound
+// the requests that bring no progress.
 //
 // Models cannot judge the driver, the executors or a commit's SQL. So make simulate also runs TestJobsInAStorm of
 // package jobstest: whole fleets in fake time on each engine, under kills, lost responses and repeated requests.

@@ -140,12 +140,8 @@ func (p *process) couldRun(r *row) bool {
 	isEnding := w.db.executions[r.ExecutionID].status.Finished() || slices.ContainsFunc(w.db.rows, func(other row) bool {
 		return other.ExecutionID == r.ExecutionID && other.Event.Kind == inboxrow.CancelKind
 	})
-	if r.Event.Kind != "old" || r.Parked || hasBegun || isEnding || w.clock().Sub(waitsSince(&r.InboxEntry)) < longWait {
-		return false
-	}
-	isOwn := func(t *tenure) bool { return slots[t.index].id == r.slot }
-	isJob := w.prioritizes && r.DefinitionID == "order"
-	return !r.delayed || isJob || slices.ContainsFunc(p.tenures, isOwn)
+	hasWaited := w.clock().Sub(waitsSince(&r.InboxEntry)) >= longWait
+	return r.Event.Kind == "old" && !r.Parked && !hasBegun && !isEnding && hasWaited
 }
 
 func isUrgent(e *store.InboxEntry) bool {

@@ -24,6 +24,7 @@ type process struct {
 	tenures []*tenure
 	tasks   []*task
 	holder  *holder
+	waste
 
 	dead, stopping        bool
 	frozenUntil, cutUntil time.Duration
@@ -51,10 +52,12 @@ type tenure struct {
 func (w *world) start(old bool) {
 	w.started++
 	p := &process{w: w, name: fmt.Sprint("p", w.started), old: old, skew: w.upTo(2*w.skew+1) - w.skew}
+	p.workers = w.config.Workers
 	p.core = sched.New(w.config, []sched.Definition{{Name: "order", Job: w.prioritizes, Knows: p.knows, Needs: w.needs, Grouped: w.isGrouped()}, {Name: "child", Priority: 1, Workers: 1, Knows: p.knows, Needs: w.needs, Grouped: w.isGrouped()}})
 	w.processes = append(w.processes, p)
 	w.log("%s starts, old: %t", p.name, old)
 	p.input(func() { p.core.Open("order"); p.core.Open("child"); p.core.Notified(w.notifies) })
+	p.input(func() { p.core.OfferTimers("order"); p.core.OfferTimers("child") })
 	p.balance()
 }
 
@@ -213,6 +216,7 @@ var errUnavailable = errors.New("unavailable")
 // request stores rows if apply succeeds. With concurrent transactions they get their numbers earlier.
 func (c connection) request(rows []row, apply func(*database) error) (err error) {
 	w := c.p.w
+	c.p.checkRequest()
 	troubled := func() bool { return c.p.cutUntil > w.now || w.stormy && w.lossy && w.oneIn(40) }
 	if troubled() {
 		c.th.sleep(w.latency())

@@ -339,6 +339,7 @@ func (t *task) call(e *store.InboxEntry) error {
 		w.seen["stolen"]++
 	}
 	t.calls++
+	w.progressAt = w.now
 	t.running, w.running = e, append(w.running, t)
 	var outage error
 	if s.memo {
@@ -351,6 +352,7 @@ func (t *task) call(e *store.InboxEntry) error {
 		}
 	}
 	t.running, w.running = nil, slices.DeleteFunc(w.running, func(other *task) bool { return other == t })
+	w.progressAt, s.returnedAt = w.now, w.now
 	switch {
 	case outage != nil:
 		return outage
@@ -427,6 +429,7 @@ func (t *task) Commit() (stops, set []string, err error) {
 	})
 	if err == nil {
 		t.state = t.next
+		t.w.progressAt = t.w.now
 	}
 	return t.stops, set, err
 }

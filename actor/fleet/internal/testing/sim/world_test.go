@@ -41,6 +41,7 @@ type world struct {
 	limits
 	line               line
 	stormy, rolledBack bool
+	progressAt         time.Duration // when an event last came or went, or a handler began or returned
 	running            []*task
 	excused            map[string]bool
 	seen               map[string]int // what has happened, so that the test can tell that it did
@@ -53,6 +54,7 @@ type script struct {
 	stops, hangs, kills  bool
 	sendsTo              string
 	fallback             fallback
+	returnedAt           time.Duration
 	job
 }
 
@@ -86,6 +88,9 @@ func idsIn(slot int, prefix string, n int) (ids []string) {
 func simulate(seed uint64, seen map[string]int, trace *strings.Builder) string {
 	if seed%lineSeeds == lineSeeds-1 {
 		return simulateLine(seed, seen, trace)
+	}
+	if seed%unequalSeeds == 3 {
+		return simulateUnequal(seed, seen, trace)
 	}
 	w := &world{
 		loop: loop{rand: rand.New(rand.NewPCG(seed, 0)), trace: trace}, db: newDatabase(), stormy: true, jobs: seed%4 == 2, prioritizes: seed%7 < 3,
@@ -207,6 +212,7 @@ func (w *world) transact(rows []row, lasts time.Duration, apply func(*database) 
 				d.number(rows)
 			}
 			d.insert(rows, w.step)
+			w.progressAt = w.now
 			for i := range rows {
 				w.log("accepted #%d %s for %s, due %s", rows[i].Seq, rows[i].Event.Kind, rows[i].ExecutionID, max(0, rows[i].At.Sub(epoch)))
 			}

@@ -20,9 +20,8 @@ import (
 // An entry begins when the run comes to its step, a message arrives, or a compensation starts. Its attempts leave out those
 // that a crash or shutdown has interrupted.
 //
-// "quorate show" and the web UI shorten long values, but -json does not. monitor.WithData gets each value, even a child's
-// result, with the run's definition. In the web UI more than ten children share one row, and so do the waits for the first
-// of them.
+// "quorate show" and the web UI shorten long values, but -json does not. In the web UI more than ten children share one row,
+// and so do the waits for the first of them.
 type Journal struct {
 	// Version is the one that flow.WithVersion has given the run, or 0.
 	Version int `json:",omitempty"`

@@ -172,6 +172,9 @@ func (r *request) execution(w http.ResponseWriter) error {
 			return err
 		}
 	}
+	if err := r.hideResults(v); err != nil {
+		return err
+	}
 	if r.CanChange() {
 		if v.Actions, err = selection.Offered(r.Context(), r.h.fleet, id, in); err != nil {
 			return err

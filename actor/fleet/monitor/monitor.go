@@ -38,6 +38,8 @@ type Handler struct {
 	census  *recent[joblist.Census]
 	traffic traffic
 	pacer   pacer
+
+	hidesData bool // it has WithData
 }
 
 // Option sets up a [Handler]. A nil Option is skipped.
@@ -62,6 +64,7 @@ func WithAccess(access func(*http.Request) Access) Option {
 // published, definition is "publisher:" with its target. Ids, errors and outcomes are always shown,
 // and labels can be searched for. To be shown, an execution's labels pass through show as one object.
 // The values of a workflow's steps and of a stream pass through it one by one, and need not be objects.
+// On the page of a parent or a caller, a result passes through it twice: under its own definition, and then under that page's.
 // A search finds of an input only what show returns, and calls it for each row that it reads.
 // By default all is shown.
 //
@@ -85,6 +88,7 @@ func New(f *fleet.Fleet, opts ...Option) (*Handler, error) {
 	if h.access == nil {
 		h.access = readOnLoopback
 	}
+	h.hidesData = h.data != nil
 	if h.data == nil {
 		h.data = func(_ *http.Request, _, data string) string { return data }
 	}

@@ -14,9 +14,12 @@ import (
 
 // This file brings replies to the runs of workflows, which get them as events, and tells them of calls that get none.
 
+// EventID returns the id of the event that replies to a call.
+func EventID(callID string) string { return callID + "-reply" }
+
 // ToRun returns the event that brings a run its reply.
 func ToRun(run record.CallingRun, r store.Reply) store.Send {
-	e := store.Event{ID: r.CallID + "-reply", Data: r.Data, CreatedTime: time.Now().UTC()}
+	e := store.Event{ID: EventID(r.CallID), Data: r.Data, CreatedTime: time.Now().UTC()}
 	record.MarkReply(&e, r.CallID)
 	record.SetPriority(&e, run.Priority)
 	return store.Send{DefinitionID: run.Definition, ExecutionID: run.ID, Event: e}

@@ -195,6 +195,9 @@ func (t *Executor) completeEnd(e *store.InboxEntry) error {
 		return err
 	}
 	s := t.StepFor(e)
+	if err := t.removeCancelledAhead(s); err != nil {
+		return err
+	}
 	if record.WakeIn(e).Outside {
 		s.Ended()
 	} else if effects.HasChildrenToCancel(s.Commit.Execution) {

@@ -189,6 +189,13 @@ func (r *Rules) IsCancelledCall(cancelled *store.Execution, e *store.InboxEntry,
 	return isDelayedCall && (!r.Reuse || record.IsWithdrawn(cancelled, e))
 }
 
+// IsCancelledAhead reports whether an event is a job or a run that was cancelled before its time, and for which nobody waits.
+func IsCancelledAhead(x *store.Execution, e *store.InboxEntry, now time.Time) bool {
+	isScheduled := e.Event.Kind == record.StartKind && !e.Parked && e.At.After(now)
+	isAwaited := record.IsCall(&e.Event) || record.StartsChild(e)
+	return isScheduled && !isAwaited && record.IsWithdrawn(x, e)
+}
+
 // InterruptsJob reports whether an event is a request to cancel the job that runs. job is nil before the handler begins.
 func InterruptsJob(e, job *store.InboxEntry) bool {
 	if !IsCancelRequest(e) {

@@ -42,7 +42,7 @@ type Status struct {
 	// FailingSteps are up to 20, those that hang first. The runs of the others count among Retrying.
 	FailingSteps *FailingSteps `json:",omitempty"`
 	// EndedLately counts the latest 200 executions that were done or failed within an hour, FailedLately the failed ones.
-	// Those that ended before one that retention has removed do not count.
+	// Those that ended before one that retention has removed do not count. Each job counts, however many share an id.
 	EndedLately, FailedLately int `json:",omitempty"`
 	// Jobs is nil unless the definition is a [Job]. A process that lacks it knows that once a worker has run with it.
 	Jobs *JobCounts `json:",omitempty"`

@@ -72,7 +72,7 @@ func NewSuccesses() *Successes {
 	return &Successes{added: make(chan struct{}, 1), unposted: make(map[string][]time.Time)}
 }
 
-// Add notes that a job has succeeded without a record.
+// Add notes that a job has succeeded without a record, or that the next job at its id has replaced the record.
 func (s *Successes) Add(definition string, at time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

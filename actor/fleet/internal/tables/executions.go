@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -54,13 +55,16 @@ type EndedSince struct {
 	Time       time.Time
 }
 
-// LatestEndings returns up to limit for each selection, in one request.
+// LatestEndings returns up to limit for each selection, in one request. Of the earlier jobs of an id it has those that
+// have failed. The others need not be kept, so workers report them: see cleanup.Successes.
 func (t Executions) LatestEndings(ctx context.Context, selections []EndedSince, limit int) ([][]Ending, error) {
 	var latest []string
 	for _, list := range []string{"DONE", "DONE+", "FAILED", "FAILED+"} {
 		latest = append(latest, `SELECT * FROM (SELECT quorate_list,quorate_moved FROM executions WHERE definition_id=?1 AND quorate_list='`+list+
 			`' AND quorate_moved>?2 ORDER BY quorate_moved DESC LIMIT ?3) p`)
 	}
+	latest = append(latest, `SELECT * FROM (SELECT 'FAILED' AS quorate_list,finished AS quorate_moved FROM quorate_history`+
+		` WHERE definition_id=?1 AND ending='`+plan.EndedFailed+`' AND finished>?2 AND finished>0 ORDER BY finished DESC LIMIT ?3) p`)
 	sql := `SELECT quorate_list AS list,quorate_moved AS moved FROM (` + strings.Join(latest, ` UNION ALL `) + ` ORDER BY quorate_moved DESC LIMIT ?3) q`
 	stmts := make([]engine.Statement, len(selections))
 	for i, s := range selections {

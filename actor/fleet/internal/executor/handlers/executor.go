@@ -187,6 +187,9 @@ func (t *Executor) Commit() (stopped, set []string, err error) {
 		return nil, nil, err
 	}
 	t.reportLostTicks(lostTicks)
+	if t.batch.restarted {
+		t.countReplacedSuccess()
+	}
 	*t.State = *committed.Execution()                                 // steps work on copies, so it is the task's alone
 	if t.def.Job && len(t.batch.commit.Takes) > len(t.batch.events) { // see takeDuplicate
 		t.host.Taken(slices.DeleteFunc(t.batch.commit.Takes, t.batch.hasTaken))

@@ -1,12 +1,14 @@
 package handlers
 
 import (
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/store"
 )
 
@@ -19,6 +21,17 @@ const failedJobsKept = 100
 func (t *Executor) keepReplaced(c *store.Commit) {
 	if t.def.Job {
 		hidden.Of(t.store.Sync()).KeepEarlierJob(c, record.EarlierJob(t.State, t.def.History))
+	}
+}
+
+// countReplacedSuccess follows that commit. An id keeps its failed jobs, so without the successes between them a few
+// failures would seem to be all that has ended. A job that can only be parked is spared the report.
+func (t *Executor) countReplacedSuccess() {
+	replaced := t.State
+	isRecentSuccess := replaced.Status == store.StatusDone && time.Since(replaced.FinishedAt) < cleanup.Lately
+	mayEndAsFailed := t.def.OnFailure != nil || slices.ContainsFunc(t.batch.events, t.isNeverParked)
+	if t.def.Job && isRecentSuccess && mayEndAsFailed {
+		t.process.Successes.Add(t.def.Name, replaced.FinishedAt)
 	}
 }
 

@@ -53,8 +53,11 @@ type JobInfo struct {
 	NextAttempt time.Time `json:",omitzero"`
 	// Error is that of the last attempt that has failed, even if a later one has succeeded.
 	Error string `json:",omitempty"`
-	// EarlierErrors are the first lines of up to four errors before that one, the latest last. A mend keeps them.
+	// EarlierErrors are the first lines of up to four errors before that one, the latest last. The very first error
+	// is among them, and repeated ones make room first. A mend keeps them.
 	EarlierErrors []string `json:",omitempty"`
+	// Stack is that of the panic by which it has ended as failed. In other states, a stack follows the first line of Error.
+	Stack string `json:",omitempty"`
 	// SentAt is when it was sent, and FinishedAt when it has ended.
 	SentAt, FinishedAt time.Time `json:",omitzero"`
 	// Input is what it was sent. After an end other than a failure, it is nil if it had over 64 KiB or the job has [WithoutRecord].

@@ -149,7 +149,7 @@ func (c *call) canMend(g store.FailedGroup, latest []store.InboxEntry) (bool, er
 func (c *call) printLongError(entries []store.InboxEntry) {
 	for _, e := range entries {
 		if text := strings.TrimSpace(inboxrow.Readable(e.Error)); strings.Contains(text, "\n") {
-			fmt.Fprintf(c.out, "\nThe error of event %d\n  %s\n", e.Seq, strings.NewReplacer("\r\n", "\n  ", "\n", "\n  ").Replace(text))
+			fmt.Fprintf(c.out, "\nThe error of event %d\n  %s\n", e.Seq, indented(text))
 			return
 		}
 	}

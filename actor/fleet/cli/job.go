@@ -13,6 +13,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
+// errorWidth is how much of a job's error fits into a line of show.
+const errorWidth = 200
+
 // showJob prints the attempts and the input of a job. job may be nil.
 func (c *call) showJob(id string, job *fleet.JobInfo) {
 	if job == nil {
@@ -37,11 +40,12 @@ func (c *call) showJob(id string, job *fleet.JobInfo) {
 		fmt.Fprintln(c.out)
 	}
 	if job.Error != "" {
-		fmt.Fprintf(c.out, "  last error: %s\n", errorLine(job.Error, 200))
+		fmt.Fprintf(c.out, "  last error: %s\n", errorLine(job.Error, errorWidth))
 	}
 	for _, earlier := range slices.Backward(job.EarlierErrors) {
-		fmt.Fprintf(c.out, "  before:     %s\n", errorLine(earlier, 200))
+		fmt.Fprintf(c.out, "  before:     %s\n", errorLine(earlier, errorWidth))
 	}
+	c.showWholeError(job)
 	if job.Input == nil {
 		return
 	}
@@ -50,6 +54,22 @@ func (c *call) showJob(id string, job *fleet.JobInfo) {
 	if cut {
 		fmt.Fprintf(c.out, "  … and more: %s show -json %s\n", c.self, argument(id))
 	}
+}
+
+// showWholeError prints an error that needs more than a line. Until a job has ended, one of several lines is printed with
+// its event instead.
+func (c *call) showWholeError(job *fleet.JobInfo) {
+	text := strings.TrimSpace(job.Error + "\n" + job.Stack)
+	hasLines := strings.Contains(text, "\n")
+	fitsInLine := !hasLines && len(text) <= errorWidth
+	isWithEvent := hasLines && job.FinishedAt.IsZero()
+	if !fitsInLine && !isWithEvent {
+		fmt.Fprintf(c.out, "\nThe last error\n  %s\n", indented(text))
+	}
+}
+
+func indented(text string) string {
+	return strings.NewReplacer("\r\n", "\n  ", "\n", "\n  ").Replace(text)
 }
 
 // newJobTable returns the table of status for the definitions that are jobs.

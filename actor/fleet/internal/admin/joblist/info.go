@@ -18,6 +18,7 @@ type Info[S ~string] struct {
 	NextAttempt            time.Time
 	Error                  string
 	EarlierErrors          []string
+	Stack                  string
 	SentAt, FinishedAt     time.Time
 	Input, Result          json.RawMessage
 	BeganAt                time.Time
@@ -34,6 +35,7 @@ func Convert[To, From ~string](info Info[From]) Info[To] {
 		NextAttempt:   info.NextAttempt,
 		Error:         info.Error,
 		EarlierErrors: info.EarlierErrors,
+		Stack:         info.Stack,
 		SentAt:        info.SentAt,
 		FinishedAt:    info.FinishedAt,
 		Input:         info.Input,
@@ -67,6 +69,7 @@ func InfoOf[S ~string](x *store.Execution, start *store.InboxEntry) Info[S] {
 	info.BeganAt, info.Took, info.Process = job.LastAttempt()
 	if state == jobrows.Failed {
 		info.Key = job.Key
+		info.Stack = job.Stack
 	}
 	info.Error = x.Error
 	if last := len(job.Errors) - 1; last >= 0 {

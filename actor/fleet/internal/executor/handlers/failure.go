@@ -19,6 +19,9 @@ func (t *Executor) Explain(e *store.InboxEntry, err error) attempt.Failure {
 	switch {
 	case errors.Is(err, ErrDeclined):
 		f.Kind, f.Err, f.Text = attempt.Declined, errors.New(e.ExhaustedBy), e.ExhaustedBy
+		if stack := lifecycle.StackOf(e); stack != "" {
+			f.Text += "\n" + stack
+		}
 	case lifecycle.IsExhausted(e) && (f.Kind == attempt.Retry || f.Kind == attempt.Permanent):
 		f.Text = "OnFailure: " + f.Text + "\nThe event had failed with: " + e.ExhaustedBy
 	case (t.def.OnFailure != nil || t.isNeverParked(e)) && t.reachesHandler(e, err):

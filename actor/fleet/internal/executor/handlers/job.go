@@ -1,9 +1,12 @@
 package handlers
 
 import (
+	"cmp"
+	"errors"
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
@@ -25,6 +28,7 @@ func (t *Executor) keepJob(x *store.Execution, start *store.InboxEntry) {
 	if end.Last.Began.IsZero() {
 		end.Last = t.def.failedAttempts.last(start.Seq, end.Attempts)
 	}
+	end.Stack = cmp.Or(end.Stack, end.Last.Stack)
 	// The other half is left for the rest of the execution's JSON, and for what the job writes with its end.
 	room := hidden.Of(t.store.Sync()).MaxState() / 2
 	record.MarkReusable(x) // as every job is; afterwards that would copy the record
@@ -40,6 +44,9 @@ func (t *Executor) noteAttempt(e *store.InboxEntry, began time.Time, took time.D
 	t.batch.attempt = record.Attempt{Began: began, Took: took, Process: lease.WorkerName()}
 	if err != nil {
 		t.def.failedAttempts.put(e.Seq, e.Attempts+1, t.batch.attempt)
+	}
+	if panicked, ok := errors.AsType[*actor.PanicError](err); ok { // A later task finds the stack in the event's row.
+		t.batch.attempt.Stack = string(panicked.Stack)
 	}
 	isUndecided := err != nil && (fault.IsAgain(err) || t.task.Cancelled())
 	if !isUndecided {

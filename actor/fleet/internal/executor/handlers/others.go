@@ -57,7 +57,7 @@ func (t *Executor) failGivenUpJob(e *store.InboxEntry, v lifecycle.Verdict, err 
 		s.Check(err)
 		s.Commit.Replies = append(s.Commit.Replies, reply)
 	}
-	if panicked, ok := errors.AsType[*actor.PanicError](err); ok { // a parked event would have kept the stack
+	if panicked, ok := errors.AsType[*actor.PanicError](err); ok {
 		t.log.Error("fleet: the last attempt of a job has panicked", "definition", t.def.Name, "execution", t.id, "stack", string(panicked.Stack))
 	}
 	t.batch.failed = true

@@ -34,6 +34,8 @@ type Job struct {
 	Attempts int   `json:"attempts"`
 	// Errors are those of the latest attempts that failed, the last one last.
 	Errors []string `json:"errors"`
+	// Stack is that of the panic by which it has failed, or "".
+	Stack string `json:"stack"`
 	// Input is the data of the start, or nil if that was not kept.
 	Input *store.Object `json:"input"`
 	// Began, in milliseconds since 1970, Took, in microseconds, and By are the [Attempt], if that is known.
@@ -58,6 +60,7 @@ type Attempt struct {
 	Began   time.Time
 	Took    time.Duration
 	Process string
+	Stack   string // if it has panicked
 }
 
 // LastAttempt returns the fields of the [Attempt], or zero values.
@@ -74,6 +77,7 @@ type JobEnd struct {
 	Attempts int
 	// Errors are those of the latest attempts that failed, the last one last.
 	Errors       []string
+	Stack        string
 	Last         Attempt // zero if it is not known
 	WithoutInput bool
 	// WithKey lets a job that has not failed keep the key of its start.
@@ -97,6 +101,10 @@ func KeepJob(x *store.Execution, end JobEnd, room int) {
 	}
 	hasFailed := x.Status == store.StatusFailed
 	wantsInput := !end.WithoutInput && (hasFailed || len(end.Start.Data.Raw()) <= maxJobInput)
+	if end.Stack != "" && keep(end.addTo(x.History, wantsInput, hasFailed)) {
+		return
+	}
+	end.Stack = "" // A retry needs the input, so the stack goes first.
 	if !keep(end.addTo(x.History, wantsInput, hasFailed)) {
 		keep(end.addTo(x.History, false, false))
 	}
@@ -132,6 +140,10 @@ func (end JobEnd) addTo(history store.Object, withInput, toMend bool) string {
 			text = append(text, ',')
 		}
 		text[len(text)-1] = ']'
+	}
+	if end.Stack != "" {
+		text = append(text, `,"stack":`...)
+		text = jsontext.AppendQuoted(text, errortext.Storable(end.Stack, errortext.MaxText))
 	}
 	if withInput {
 		text = append(text, `,"input":`...)

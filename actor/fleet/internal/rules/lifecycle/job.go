@@ -2,6 +2,7 @@ package lifecycle
 
 import (
 	"cmp"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -95,6 +96,16 @@ func FailuresOf(start *store.InboxEntry) (attempts int, lastError string) {
 	return start.Attempts, lastError
 }
 
+// StackOf returns the stack of the panic after which an event was given up, or "". Its row has the error twice: with the
+// stack for operators, and without it for OnFailure.
+func StackOf(e *store.InboxEntry) string {
+	whole, _ := inboxrow.SplitNote(e.Error)
+	if stack, found := strings.CutPrefix(whole, e.ExhaustedBy+"\n"); found && IsExhausted(e) {
+		return stack
+	}
+	return ""
+}
+
 // AttemptsLeft returns how many attempts a job still has after a failure. It is 0 if that is not known.
 func AttemptsLeft(start *store.InboxEntry) int {
 	if start.Parked || IsExhausted(start) {
@@ -130,7 +141,7 @@ func EndOfJob(x *store.Execution, start *store.InboxEntry) record.JobEnd {
 	if x.Status == store.StatusFailed {
 		lastError = x.Error
 	}
-	end := record.JobEnd{Start: &start.Event, Attempts: attempts, Errors: inboxrow.EarlierErrors(earlier)}
+	end := record.JobEnd{Start: &start.Event, Attempts: attempts, Errors: inboxrow.EarlierErrors(earlier), Stack: StackOf(start)}
 	if lastError != "" {
 		end.Errors = append(end.Errors, lastError)
 	}

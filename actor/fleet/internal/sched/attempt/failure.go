@@ -100,7 +100,7 @@ func (f Failure) Next(e store.InboxEntry, now time.Time, random float64) store.I
 // earlierErrors returns those of an event that fails again. before is the error that its row has had so far.
 func earlierErrors(e *store.InboxEntry, before string) string {
 	if e.Attempts == 0 { // the text is not that of a failure
-		return e.EarlierErrors
+		return strings.Join(inboxrow.EarlierErrors(e.EarlierErrors), "\n") // a replay may have added one too many
 	}
 	return inboxrow.AddEarlierError(e.EarlierErrors, before)
 }

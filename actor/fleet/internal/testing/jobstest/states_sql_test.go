@@ -158,7 +158,7 @@ func TestSQLAndCountsAndListsSayWhatInfoSays(t *testing.T) {
 		}
 		until(t, "seven failures", func() bool { return count(t, operator, "quorate_inbox WHERE attempts=7") == 1 })
 		info := want("retrying/1", fleet.JobRetrying)
-		if info.AttemptsLeft != 3 || fmt.Sprint(info.EarlierErrors) != "[error 3 error 4 error 5 error 6]" {
+		if info.AttemptsLeft != 3 || fmt.Sprint(info.EarlierErrors) != "[error 1 error 4 error 5 error 6]" {
 			t.Errorf("after seven of ten attempts: %+v", info)
 		}
 		info = want("late/1", fleet.JobDone)

@@ -35,7 +35,7 @@ const actionRetryStep = fleet.ActionRetryStep
 
 var commands = []command{
 	{name: "status", does: "backlog, failures and processes, by definition", flags: "late", run: status,
-		more: "Jobs are counted by their state, all else by events and executions.\nLATE is how long the oldest due event has waited. DUE events could be handled now,\nRETRYING events and steps wait for another attempt, PARKED ones for you, DELAYED ones for their time.\nCounting stops at a thousand: a plus says that there may be more."},
+		more: "Jobs are counted by their state, all else by events and executions.\nLATE is how long the oldest due event has waited. DUE events could be handled now,\nRETRYING events and steps wait for another attempt, PARKED ones for you, DELAYED ones for their time.\nJobs are counted to 100,000; all else, and all with -json, to 1,000. A plus says that\nthere may be more."},
 	{name: "top", does: "status, refreshed until you press q", run: top,
 		more: "The rate of events sent includes timers and messages.\nIf the output is not a terminal, it prints once."},
 	{name: "jobs", args: "[WORDS...]", does: "list jobs and runs; add -retry, -cancel or -delete to act on them", max: many, run: jobs,

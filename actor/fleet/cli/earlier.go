@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -13,7 +12,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/cleanup"
-	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
@@ -62,21 +60,6 @@ func (c *call) showEarlier(id string, earlier earlierJobs, mustWait bool) {
 		}
 		fmt.Fprintf(c.out, "  → %s%s mend -job %s %s\n", when, c.self, quote(earlier.jobs[i].Key), argument(id))
 	}
-}
-
-// addEarlierFailures lets the counts of failed jobs include those that later jobs have followed at their ids.
-func addEarlierFailures(ctx context.Context, f *fleet.Fleet, all []fleet.Status) error {
-	if !slices.ContainsFunc(all, func(s fleet.Status) bool { return s.Jobs != nil }) {
-		return nil
-	}
-	census, err := joblist.Count(ctx, f.Store().Sync(), "")
-	for i, s := range all {
-		failed := census[s.DefinitionID][jobrows.Failed]
-		if s.Jobs != nil && failed.N > s.Failed.N {
-			all[i].Failed, all[i].Jobs.Failed = failed, failed
-		}
-	}
-	return err
 }
 
 // hintEarlierFailures keeps a filter for failed jobs from reading as if it had found them all. It finds only an id's last job.

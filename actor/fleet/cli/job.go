@@ -77,8 +77,8 @@ func newJobTable() *table {
 	return newTable("", "JOBS", " LATE", " SCHEDULED", " QUEUED", " RUNNING", " RETRYING", " PARKED", " DONE", " FAILED", " CANCELLED", "RUN BY")
 }
 
-func jobCells(s *fleet.Status) (cells []string) {
-	for _, c := range oncall.JobCounts(s) {
+func jobCells(counts *fleet.JobCounts) (cells []string) {
+	for _, c := range oncall.JobCounts(&fleet.Status{Jobs: counts}) {
 		cells = append(cells, words.Count(c.Count))
 	}
 	return cells

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
@@ -39,10 +40,11 @@ func status(c *call) error {
 		if err != nil {
 			return err
 		}
-		if err := addEarlierFailures(c, c.Fleet, all); err != nil {
+		jobs, err := countJobs(c, c.Fleet, new(joblist.ExactCounts))
+		if err != nil {
 			return err
 		}
-		printStatus(c.out, c.self, all, resting, tolerated)
+		printStatus(c.out, c.self, all, jobs, resting, tolerated)
 	}
 	if wantsAlarm && isLate {
 		return errAlarm
@@ -50,7 +52,7 @@ func status(c *call) error {
 	return nil
 }
 
-func printStatus(out io.Writer, self string, all []fleet.Status, resting store.Count, late time.Duration) {
+func printStatus(out io.Writer, self string, all []fleet.Status, counted counted, resting store.Count, late time.Duration) {
 	if len(all) == 0 {
 		fmt.Fprintln(out, "There is nothing yet: no execution, no event, and no process that runs a fleet.")
 		return
@@ -62,7 +64,7 @@ func printStatus(out io.Writer, self string, all []fleet.Status, resting store.C
 	jobs := newJobTable()
 	var notes [4]table // the most urgent first
 	harmless := 0      // of them
-	for _, s := range all {
+	for _, s := range oncall.Recount(all, counted.census) {
 		runBy := "nobody"
 		switch {
 		case s.Paused:
@@ -80,9 +82,12 @@ func printStatus(out io.Writer, self string, all []fleet.Status, resting store.C
 			lateness = words.Short(s.Late())
 		}
 		name := line(s.DefinitionID, 30)
-		if s.Jobs != nil {
-			jobs.add(slices.Concat([]string{name, lateness}, jobCells(&s), []string{runBy})...)
-		} else {
+		// Only the table of jobs tells how deep the queue of a workflow is, or that of a job which no worker has announced.
+		if s.Jobs != nil || counted.isLong(s.DefinitionID) {
+			cells := jobCells(cmp.Or(s.Jobs, oncall.ByState(counted.census[s.DefinitionID])))
+			jobs.add(slices.Concat([]string{name, lateness}, cells, []string{runBy})...)
+		}
+		if s.Jobs == nil {
 			t.add(name, lateness, words.Count(s.Due), words.Count(s.Retrying), words.Count(s.Parked), words.Count(s.Delayed), words.Count(s.Running), words.Count(s.Failed), runBy)
 		}
 
@@ -152,6 +157,7 @@ func printStatus(out io.Writer, self string, all []fleet.Status, resting store.C
 			fmt.Fprintln(out)
 		}
 	}
+	counted.printDoubts(out)
 	var first, remarks table
 	for _, f := range oncall.Cleanup(all) {
 		to := &remarks

@@ -454,13 +454,13 @@ func TestLongOutput(t *testing.T) {
 	all[39].Processes, all[39].Due.N = 0, 1
 	all[38].DueSince, all[38].DueExecution = time.Now().Add(-150*time.Second), "o 7"
 	out.Reset()
-	printStatus(&out, "quorate", all, store.Count{}, time.Minute)
+	printStatus(&out, "quorate", all, counted{}, store.Count{}, time.Minute)
 	if _, notes, _ := strings.Cut(out.String(), "\n\n"); !strings.HasPrefix(notes, "d48  the oldest due event has waited for 2m30s  quorate show 'o 7'\nd49  events are due") || !strings.HasSuffix(notes, "… and 22 less urgent ones\n") {
 		t.Error(notes)
 	}
 
 	out.Reset()
-	printStatus(&out, "quorate", []fleet.Status{{Backlog: store.Backlog{DefinitionID: "d", DueSince: time.Now().Add(-3 * time.Second)}, Processes: 1, Slots: store.Slots}}, store.Count{}, time.Minute)
+	printStatus(&out, "quorate", []fleet.Status{{Backlog: store.Backlog{DefinitionID: "d", DueSince: time.Now().Add(-3 * time.Second)}, Processes: 1, Slots: store.Slots}}, counted{}, store.Count{}, time.Minute)
 	if !strings.HasSuffix(out.String(), "\nNothing has failed, and nothing is late by more than 1m00s.\n") {
 		t.Error(out.String())
 	}
@@ -508,7 +508,7 @@ func TestStatusAdvisesRoomForAFullDatabase(t *testing.T) {
 	full := fleet.Status{Backlog: store.Backlog{DefinitionID: "d"}}
 	full.Full = true
 	var out strings.Builder
-	printStatus(&out, "quorate", []fleet.Status{full}, store.Count{}, time.Minute)
+	printStatus(&out, "quorate", []fleet.Status{full}, counted{}, store.Count{}, time.Minute)
 	if !strings.Contains(out.String(), "refuses writes  make room on its disk") {
 		t.Error(out.String())
 	}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
@@ -20,8 +21,9 @@ import (
 // package actor/telemetry has for the same figures.
 type metrics struct {
 	look func(context.Context) ([]fleet.Status, int64, error)
-	// lookAtDemand may be nil.
+	// lookAtDemand and countJobs may be nil.
 	lookAtDemand func(context.Context) (map[string]int64, error)
+	countJobs    func(context.Context) (counted, error)
 
 	mu     sync.Mutex
 	next   time.Time // no look before
@@ -31,6 +33,8 @@ type metrics struct {
 
 	demand    map[string]int64
 	demandErr error
+	jobs      counted
+	jobsErr   error
 }
 
 // metricsInterval is for how long a look at the database serves all who ask.
@@ -43,6 +47,8 @@ func newMetrics(f *fleet.Fleet) *metrics {
 		return all, n, errors.Join(err, err2)
 	}}
 	m.lookAtDemand = func(ctx context.Context) (map[string]int64, error) { return tables.Demand(ctx, f.Store().Sync()) }
+	var exact joblist.ExactCounts
+	m.countJobs = func(ctx context.Context) (counted, error) { return countJobs(ctx, f, &exact) }
 	return m
 }
 
@@ -62,6 +68,9 @@ func (m *metrics) recent(r *http.Request) []byte {
 		m.all, m.events, m.err = m.look(ctx)
 		if m.err == nil && m.lookAtDemand != nil {
 			m.demand, m.demandErr = m.lookAtDemand(ctx)
+		}
+		if m.err == nil && m.countJobs != nil {
+			m.jobs, m.jobsErr = m.countJobs(ctx)
 		}
 		m.next = time.Now().Add(metricsInterval)
 	}
@@ -124,6 +133,7 @@ func (m *metrics) text() []byte {
 	}
 	steps("quorate_step_runs", "Runs whose step is retrying or hung. Each error is counted to 1000.", func(g oncall.StepGauge) float64 { return float64(g.Runs) })
 	steps("quorate_step_failing_seconds", "For how long the first of these runs has been at the step.", func(g oncall.StepGauge) float64 { return g.Longest.Seconds() })
+	m.writeExactCounts(&out)
 	m.writeDemand(&out)
 	gauge("quorate_stranded_runs", "Runs that wait for other code.", func(s *fleet.Status) float64 { return float64(s.Stranded.Runs.N) })
 	gauge("quorate_processes", "Processes that run the definition.", func(s *fleet.Status) float64 { return float64(s.Processes) })

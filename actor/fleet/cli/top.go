@@ -12,6 +12,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/store"
 )
@@ -42,8 +43,9 @@ func top(c *call) error {
 		defer fmt.Fprint(out, "\x1b[?25h\x1b[?1049l")
 	}
 	var last, shown look
+	var exact joblist.ExactCounts
 	for next := time.NewTicker(topInterval); ; {
-		now, err := c.look(ctx)
+		now, err := c.look(ctx, &exact)
 		switch {
 		case ctx.Err() != nil:
 			return nil
@@ -78,23 +80,24 @@ type look struct {
 	all  []fleet.Status
 	sent int64 // events that were ever accepted
 
+	jobs    counted
 	resting store.Count
 }
 
-func (c *call) look(ctx context.Context) (l look, err error) {
+func (c *call) look(ctx context.Context, exact *joblist.ExactCounts) (l look, err error) {
 	ctx, cancel := context.WithTimeout(ctx, 5*topInterval)
 	defer cancel()
 	if l.all, err = c.Status(ctx); err != nil {
 		return l, err
 	}
-	if err := addEarlierFailures(ctx, c.Fleet, l.all); err != nil {
-		return l, err
-	}
 	if l.resting, err = oncall.CountResting(ctx, c.Fleet); err != nil {
 		return l, err
 	}
-	l.sent, err = c.Store().Sync().Accepted(ctx)
+	if l.sent, err = c.Store().Sync().Accepted(ctx); err != nil {
+		return l, err
+	}
 	l.at = time.Now()
+	l.jobs, err = countJobs(ctx, c.Fleet, exact)
 	return l, err
 }
 
@@ -132,7 +135,7 @@ func printTop(w io.Writer, self string, last, now look, err error) {
 		fmt.Fprintln(w, "The database is unreachable, so this is old:", line(err.Error(), 200))
 	}
 	fmt.Fprintln(w)
-	printStatus(w, self, now.all, now.resting, time.Minute)
+	printStatus(w, self, now.all, now.jobs, now.resting, time.Minute)
 }
 
 // screen is a terminal on which each picture takes the place of the one before.

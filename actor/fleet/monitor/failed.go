@@ -9,26 +9,28 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
-// mostFailed is how many failed jobs and runs the overview reads for their errors. Each is read whole.
-const mostFailed = 200
+// comparedBytes is how much of two errors tells whether they are alike. Only their beginnings are read, and not equally far.
+const comparedBytes = 150
 
 // failed returns what has ended with an error, the most frequent first: jobs and runs by definition, and then the
 // executions that are left. The index of errors knows neither definitions nor the earlier jobs of an id.
 func (h *Handler) failed(ctx context.Context, census joblist.Census, indexed []store.ErrorCount) (groups []failing, err error) {
-	var page joblist.Page
+	var latest []tables.Failure
 	if census.Sum()[jobrows.Failed].N > 0 {
-		if page, err = joblist.Read(ctx, h.fleet.Store().Sync(), joblist.Query{States: []jobrows.State{jobrows.Failed}, Limit: mostFailed}); err != nil {
+		if latest, err = joblist.LatestFailures(ctx, h.fleet.Store().Sync(), lookedAt); err != nil {
 			return nil, err
 		}
 	}
 	at := make(map[[2]string]int)
 	listed := make(map[string]int) // executions, by their error in the index
-	for _, row := range page.Rows {
+	for _, row := range latest {
+		row.Error = beginningOf(row.Error)
 		key := [2]string{row.Definition, errortext.Kind(row.Error)}
 		i, isKnown := at[key]
 		if !isKnown {
@@ -36,10 +38,7 @@ func (h *Handler) failed(ctx context.Context, census joblist.Census, indexed []s
 			groups = append(groups, failedLike(row))
 		}
 		groups[i].N++
-		groups[i].More = page.Next != ""
-		if !row.IsEarlier() {
-			listed[store.ErrorGroup(row.Error)]++
-		}
+		listed[row.Group]++
 	}
 	slices.SortStableFunc(groups, func(a, b failing) int { return b.N - a.N })
 	for _, g := range indexed {
@@ -54,8 +53,21 @@ func (h *Handler) failed(ctx context.Context, census joblist.Census, indexed []s
 	return groups, nil
 }
 
-func failedLike(row joblist.Row) failing {
-	group := failing{Kind: "failed", DefinitionID: row.Definition, Error: errortext.FirstLine(row.Error), Thing: "execution"} // unless it is known to be a job
+// beginningOf returns the first line of an error, and ends a long one between two words.
+func beginningOf(failure string) string {
+	line := errortext.FirstLine(failure)
+	if len(line) <= comparedBytes {
+		return line
+	}
+	line = strings.ToValidUTF8(line[:comparedBytes], "")
+	if end := strings.LastIndexByte(line, ' '); end > 0 {
+		return line[:end]
+	}
+	return line
+}
+
+func failedLike(row tables.Failure) failing {
+	group := failing{Kind: "failed", DefinitionID: row.Definition, Error: row.Error, Thing: "execution"} // unless it is known to be a job
 	if row.IsRun {
 		group.Thing = "run"
 	}

@@ -36,7 +36,7 @@ func jobsAmong(all []fleet.Status) (names []string) {
 }
 
 func (r *request) throughput(w http.ResponseWriter) error {
-	o, err := r.h.recent.get(r.Context(), keptFor, r.h.look)
+	o, err := r.recounted()
 	if err != nil {
 		return err
 	}

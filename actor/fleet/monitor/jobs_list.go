@@ -1,7 +1,6 @@
 package monitor
 
 import (
-	"context"
 	"encoding/json"
 	"errors"
 	"html/template"
@@ -51,12 +50,6 @@ type tab struct {
 
 type jobItem struct{ joblist.Row }
 
-func (h *Handler) countJobs(ctx context.Context) (joblist.Census, error) {
-	return h.census.get(ctx, keptFor, func(ctx context.Context) (joblist.Census, error) {
-		return joblist.Count(ctx, h.fleet.Store().Sync(), "")
-	})
-}
-
 // search answers the box of each page with the list. If that has nothing but one id, it goes there.
 func (r *request) search(w http.ResponseWriter) error {
 	text := r.Get("search")
@@ -99,7 +92,7 @@ func (r *request) listJobs(w http.ResponseWriter) error {
 	if err != nil {
 		return err
 	}
-	census, err := r.h.countJobs(r.Context())
+	census, err := r.countJobs()
 	if err != nil {
 		return err
 	}

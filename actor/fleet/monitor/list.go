@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 
@@ -127,11 +128,10 @@ func (r *request) events(w http.ResponseWriter) error {
 		seqs, l.Next = seqs[:pageSize], strconv.FormatInt(seqs[pageSize-1], 10)
 	}
 	if len(seqs) > 0 {
-		l.Items, err = r.h.fleet.Store().Inbox(r.Context(), store.InboxQuery{Parked: !l.Retrying, Seqs: seqs, Limit: pageSize}).Await(r.Context())
+		l.Items, err = tables.Inbox{Store: r.h.fleet.Store().Sync()}.Outlines(r.Context(), seqs, !l.Retrying)
 		if err != nil {
 			return err
 		}
-		slices.Reverse(l.Items)
 	}
 	if l.Definitions, err = r.definitions(); err != nil {
 		return err

@@ -17,6 +17,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
@@ -36,6 +37,7 @@ type Handler struct {
 	fleet   *fleet.Fleet
 	recent  *recent[*overview]
 	census  *recent[joblist.Census]
+	exact   joblist.ExactCounts
 	traffic traffic
 	pacer   pacer
 
@@ -131,6 +133,9 @@ type request struct {
 	Did   string // what was done just now
 	Note  string // a hint about the filters
 	Body  any
+
+	// age is that of the figures on the page, and ageOfCounts that of the counts above a thousand.
+	age, ageOfCounts time.Duration
 }
 
 // CanChange reports whether there are buttons.

@@ -8,8 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
@@ -48,6 +46,8 @@ type overview struct {
 	Headline      string
 	Calm          bool
 	Failed        store.Count // executions, however long ago
+
+	census joblist.Census
 }
 
 // failing is what fails with one error.
@@ -57,6 +57,7 @@ type failing struct {
 	Error        string
 	Thing        string // job, run, event or execution
 	store.Count
+	HasAnyError bool // it stands for all of its definition and kind
 }
 
 // stuck is something that does not move, and why.
@@ -77,45 +78,61 @@ type standingRow struct {
 var tabledStates = []fleet.JobState{fleet.JobScheduled, fleet.JobQueued, fleet.JobRunning, fleet.JobRetrying, fleet.JobParked, fleet.JobFailed, fleet.JobDone}
 
 func (r *request) overview(w http.ResponseWriter) error {
-	o, err := r.h.recent.get(r.Context(), keptFor, r.h.look)
+	o, err := r.recounted()
 	if err != nil {
 		return err
 	}
-	shown := *o
-	shown.Traffic = r.h.traffic.view()
-	r.Title, r.Page, r.Body = "Overview", "overview", shown
+	o.arrangeErrors()
+	o.sumUp(o.census)
+	o.sortOutJobs(o.census)
+	o.Traffic = r.h.traffic.view()
+	r.Title, r.Page, r.Body = "Overview", "overview", o
 	return r.show(w, http.StatusOK, "overview.html")
 }
 
-// look reads what the first view shows, all of it by indexes, and none of it further than
-// lookedAt.
-func (h *Handler) look(ctx context.Context) (*overview, error) {
+// recounted returns a copy of a recent look, with exact counts.
+func (r *request) recounted() (overview, error) {
+	shared, err := r.h.recent.getFor(r, r.h.look)
+	if err != nil {
+		return overview{}, err
+	}
+	o := *shared
+	o.census = r.refine(o.census)
+	o.Status = oncall.Recount(o.Status, o.census)
+	return o, nil
+}
+
+// look reads what the first view shows, all of it by indexes, and none of it further than lookedAt. It sends one request
+// at a time, so the database has worked no longer than the look has taken.
+func (h *Handler) look(ctx context.Context) (_ *overview, err error) {
 	o := new(overview)
 	st := h.fleet.Store().Sync()
-	var parked, retrying []failing
-	var indexed []store.ErrorCount
-	var suspended store.Page
-	var census joblist.Census
-	g, beside := errgroup.WithContext(ctx)
-	g.Go(func() (err error) { o.Status, err = h.fleet.Status(beside); return err })
-	g.Go(func() (err error) { census, err = h.countJobs(beside); return err })
-	g.Go(func() (err error) { parked, err = h.failing(beside, "parked", store.FailedQuery{}); return err })
-	g.Go(func() (err error) { indexed, err = st.Errors(beside, store.ListQuery{}); return err }) // without filters it is cheap
-	g.Go(func() (err error) {
-		suspended, err = h.fleet.List(beside, store.ListQuery{Status: []store.Status{store.StatusSuspended}, Limit: 5})
-		return err
-	})
-	g.Go(func() (err error) {
-		o.Resting, err = oncall.CountResting(beside, h.fleet)
-		return err
-	})
-	if err := g.Wait(); err != nil {
+	if o.Status, err = h.fleet.Status(ctx); err != nil {
 		return nil, err
 	}
-	failed, err := h.failed(ctx, census, indexed)
+	if o.census, err = joblist.Count(ctx, st, ""); err != nil {
+		return nil, err
+	}
+	if o.Resting, err = oncall.CountResting(ctx, h.fleet); err != nil {
+		return nil, err
+	}
+	suspended, err := h.fleet.List(ctx, store.ListQuery{Status: []store.Status{store.StatusSuspended}, Limit: 5})
 	if err != nil {
 		return nil, err
 	}
+	parked, err := h.failing(ctx, "parked", store.FailedQuery{})
+	if err != nil {
+		return nil, err
+	}
+	indexed, err := st.Errors(ctx, store.ListQuery{}) // without filters it is cheap
+	if err != nil {
+		return nil, err
+	}
+	failed, err := h.failed(ctx, o.census, indexed)
+	if err != nil {
+		return nil, err
+	}
+	var retrying []failing
 	for _, s := range o.Status {
 		o.Steps = append(o.Steps, s.FailingSteps.All()[:min(len(s.FailingSteps.All()), mostFailingSteps)]...)
 		if s.Retrying.N > 0 {
@@ -128,14 +145,10 @@ func (h *Handler) look(ctx context.Context) (*overview, error) {
 	}
 	slices.SortStableFunc(retrying, func(a, b failing) int { return b.N - a.N })
 	o.Failing = slices.Concat(parked, failed, retrying)
-	o.MoreFailing = max(0, len(o.Failing)-mostErrors)
-	o.Failing = o.Failing[:len(o.Failing)-o.MoreFailing]
 	o.findStuck(suspended)
 	o.Cleanup = oncall.Cleanup(o.Status)
-	o.sumUp(census)
 	// By the minute, so that rows seldom change places.
 	slices.SortStableFunc(o.Status, func(a, b fleet.Status) int { return cmp.Compare(b.Late()/time.Minute, a.Late()/time.Minute) })
-	o.sortOutJobs(census)
 	return o, o.readLastHour(ctx, st)
 }
 
@@ -184,7 +197,13 @@ func (h *Handler) failing(ctx context.Context, kind string, q store.FailedQuery)
 	q.Limit = lookedAt
 	groups, more, err := h.fleet.Store().Sync().FailedEvents(ctx, q)
 	for _, g := range groups {
-		out = append(out, failing{kind, g.DefinitionID, selection.ErrorFilter(g), "event", store.Count{N: len(g.Seqs), More: more}})
+		out = append(out, failing{
+			Kind:         kind,
+			DefinitionID: g.DefinitionID,
+			Error:        selection.ErrorFilter(g),
+			Thing:        "event",
+			Count:        store.Count{N: len(g.Seqs), More: more},
+		})
 	}
 	return out, err
 }
@@ -223,10 +242,7 @@ func (o *overview) sumUp(census joblist.Census) {
 	often := false
 	for _, s := range o.Status {
 		plus(&parked, s.Parked)
-		plus(&retrying, s.Retrying)
-		if withEarlierJobs := census[s.DefinitionID][jobrows.Failed]; withEarlierJobs.N > s.Failed.N {
-			s.Failed = withEarlierJobs
-		}
+		plus(&retrying, joblist.Closer(s.Retrying, census[s.DefinitionID][jobrows.Retrying]))
 		plus(&o.Failed, s.Failed)
 		often = often || s.OftenFails()
 		for _, step := range s.FailingSteps.All() {

@@ -51,19 +51,19 @@ func IsOpenStart(d engine.Dialect) string {
 }
 
 // CountStarts returns the statements that count those rows of a definition, and what adds up their results.
-func CountStarts(d engine.Dialect, now time.Time, definition string, hasDelayed bool) (stmts []engine.Statement, sum func([]engine.Result) Counts) {
+func CountStarts(d engine.Dialect, now time.Time, definition string, hasDelayed bool, most int) (stmts []engine.Statement, sum func([]engine.Result) Counts) {
 	sources := sourcesOfCounts(hasDelayed)
 	for _, from := range sources {
 		b := newStatement(d, now)
-		rows := b.rows(from, Place{Definition: definition}, MostCounted+1, true)
+		rows := b.rows(from, Place{Definition: definition}, most+1, true)
 		state := `CASE WHEN r.state IS NULL THEN NULL WHEN (SELECT ` + IsOpenStart(d) + ` FROM quorate_inbox q WHERE q.seq=r.seq)=1 THEN r.state END`
-		sql := `SELECT s.state AS state,count(*) AS n FROM (SELECT ` + state + ` AS state FROM (` + rows + `) r LIMIT ` + strconv.Itoa(MostCounted+1) + `) s GROUP BY s.state`
+		sql := `SELECT s.state AS state,count(*) AS n FROM (SELECT ` + state + ` AS state FROM (` + rows + `) r LIMIT ` + strconv.Itoa(most+1) + `) s GROUP BY s.state`
 		stmts = append(stmts, engine.Statement{Name: "count starts", SQL: sql, Args: b.args})
 	}
 	return stmts, func(results []engine.Result) Counts {
 		counts := make(Counts)
 		for i, from := range sources {
-			counts.add(from, query.RowsOf(results[i]))
+			counts.add(from, query.RowsOf(results[i]), most)
 		}
 		return counts
 	}

@@ -9,8 +9,11 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// MostCounted is where counting stops.
-const MostCounted = 1000
+// MostCounted is where a quick count stops, and MostCountedExactly where any does.
+const (
+	MostCounted        = 1000
+	MostCountedExactly = 100_000
+)
 
 // Count converts to store.Count.
 type Count struct {
@@ -43,7 +46,7 @@ func CountOpen(ctx context.Context, s query.Store, definitions []string, hasDela
 	for ofOne := range slices.Chunk(results, len(sources)) {
 		counts := make(Counts)
 		for i, from := range sources {
-			counts.add(from, query.RowsOf(ofOne[i]))
+			counts.add(from, query.RowsOf(ofOne[i]), MostCounted)
 		}
 		all = append(all, counts)
 	}
@@ -51,17 +54,17 @@ func CountOpen(ctx context.Context, s query.Store, definitions []string, hasDela
 }
 
 // add adds what was found in a source: rows of a state and its number.
-func (c Counts) add(from source, groups []query.Row) {
+func (c Counts) add(from source, groups []query.Row, most int) {
 	read := 0
 	for _, group := range groups {
 		state, n := State(group.Text(0)), int(group.Int(1))
 		read += n
 		if state.IsOpen() {
 			sum := c[state].N + n
-			c[state] = Count{N: min(sum, MostCounted), More: c[state].More || sum > MostCounted}
+			c[state] = Count{N: min(sum, most), More: c[state].More || sum > most}
 		}
 	}
-	if read > MostCounted {
+	if read > most {
 		for _, state := range from.usual {
 			c[state] = Count{N: c[state].N, More: true}
 		}

@@ -19,8 +19,8 @@ type source struct {
 	index, stage string
 	// byTime tells that the index has the events of all definitions together, in the order in which they fell due.
 	byTime bool
-	// upToNow tells that the index has each definition's events in that order. It serves only counts.
-	upToNow bool
+	// due is set if the index has each definition's events in that order. It compares their times to now, and serves only counts.
+	due string
 	// owns selects the rows q of the range that count for it.
 	owns string
 	// usual are the states that its rows have. rare are those that a crash or the words of an error can lead to.
@@ -41,12 +41,15 @@ var sources = []source{
 }
 
 // sourcesOfCounts are [sources] for counting the jobs of one definition. A count reads only so many rows of each, so with
-// the index of [Delayed] none has the events of other definitions.
+// the index of [Delayed] none has the events of other definitions, and the scheduled jobs do not lie among the parked ones.
 func sourcesOfCounts(hasDelayed bool) []source {
 	all := slices.Clone(sources)
 	for i, s := range all {
-		if s.byTime && hasDelayed {
-			all[i] = source{index: Delayed, upToNow: true, owns: isUntouched, usual: s.usual}
+		switch {
+		case hasDelayed && s.byTime:
+			all[i] = source{index: Delayed, due: "<=", owns: isUntouched, usual: s.usual}
+		case hasDelayed && s.index == inboxrow.SQLAside:
+			all[i] = source{index: Delayed, due: ">", owns: isUntouched, usual: s.usual}
 		}
 	}
 	return all
@@ -115,8 +118,8 @@ func (b *statement) rows(s source, behind Place, n int, latestFirst bool) string
 
 // within returns the condition and the order by which the source's index, and no other, serves a query.
 func (b *statement) within(s source, behind Place, latestFirst bool) (where string, order []string) {
-	if s.upToNow {
-		return s.index + ` AND definition_id=` + b.bindText(behind.Definition) + ` AND due<=` + b.now, []string{"q.definition_id", "q.due"}
+	if s.due != "" {
+		return s.index + ` AND definition_id=` + b.bindText(behind.Definition) + ` AND due` + s.due + b.now, []string{"q.definition_id", "q.due"}
 	}
 	beyond, upTo := ">", "<="
 	if latestFirst {

@@ -218,23 +218,28 @@ func lookUpExecution(d engine.Dialect) string {
 }
 
 // Count counts the starts of some definitions, and their jobs and runs on some shelves and among those that have ended, in one
-// request. It counts runs that retry a step as running.
-func (t Jobs) Count(ctx context.Context, definitions []string, shelves []Shelf, ended []Ended) (map[string]jobrows.Counts, error) {
+// request. It counts runs that retry a step as running. In each range of an index it stops after most rows.
+func (t Jobs) Count(ctx context.Context, definitions []string, shelves []Shelf, ended []Ended, most int) (map[string]jobrows.Counts, error) {
 	d, now := t.dialect(), clock.Now(t.Store.Engine())
 	var stmts []engine.Statement
 	for _, s := range shelves {
-		stmts = append(stmts, s.count(d))
+		stmts = append(stmts, s.count(d, most))
 	}
 	for _, e := range ended {
-		stmts = append(stmts, e.count(d))
+		stmts = append(stmts, e.count(d, most))
 	}
 	sums := make([]func([]engine.Result) jobrows.Counts, len(definitions))
 	ends := []int{len(stmts)}
 	for i, name := range definitions {
 		var own []engine.Statement
-		own, sums[i] = jobrows.CountStarts(d, now, name, hidden.Of(t.Store).CanSearchByDefinition())
+		own, sums[i] = jobrows.CountStarts(d, now, name, hidden.Of(t.Store).CanSearchByDefinition(), most)
 		stmts = append(stmts, own...)
 		ends = append(ends, len(stmts))
+	}
+	if most > jobrows.MostCounted { // Bounds and metrics go by the name.
+		for i := range stmts {
+			stmts[i].Name = "count jobs exactly"
+		}
 	}
 	results, err := query.All(ctx, t.Store, stmts...)
 	if err != nil {
@@ -245,10 +250,10 @@ func (t Jobs) Count(ctx context.Context, definitions []string, shelves []Shelf, 
 		counts[name] = sums[i](results[ends[i]:ends[i+1]])
 	}
 	for i, s := range shelves {
-		addGroups(counts[s.Definition], s.States(), query.RowsOf(results[i]))
+		addGroups(counts[s.Definition], s.States(), query.RowsOf(results[i]), most)
 	}
 	for i, e := range ended {
-		addGroups(counts[e.Definition], e.States(), query.RowsOf(results[len(shelves)+i]))
+		addGroups(counts[e.Definition], e.States(), query.RowsOf(results[len(shelves)+i]), most)
 	}
 	return counts, nil
 }
@@ -257,7 +262,7 @@ func (t Jobs) Count(ctx context.Context, definitions []string, shelves []Shelf, 
 const Suspended jobrows.State = "suspended"
 
 // count returns the statement for rows of a state and its number. Only for runs that have not ended does it read more than an index.
-func (s Shelf) count(d engine.Dialect) engine.Statement {
+func (s Shelf) count(d engine.Dialect, most int) engine.Statement {
 	state := `lower(rtrim(e.quorate_list,'+'))`
 	if !s.Status.Finished() {
 		state = `CASE WHEN e.quorate_list IN ('RUNNING','RUNNING+') AND ` + facts.SQLIsCurrent(d, "e") + ` THEN 'running'` +
@@ -268,7 +273,7 @@ func (s Shelf) count(d engine.Dialect) engine.Statement {
 		Name: "count on a shelf",
 		SQL: `SELECT s.state AS state,count(*) AS n FROM (SELECT ` + state + ` AS state FROM executions e` + query.NoSortOn(d) +
 			` WHERE e.definition_id=substr(?,2) AND e.quorate_list=? ORDER BY e.quorate_moved DESC LIMIT ?) s GROUP BY s.state`,
-		Args: []engine.Value{query.Bound(s.Definition), engine.Text(s.list), engine.Int(jobrows.MostCounted + 1)},
+		Args: []engine.Value{query.Bound(s.Definition), engine.Text(s.list), engine.Int(int64(most) + 1)},
 	}
 }
 
@@ -284,7 +289,7 @@ func (s Shelf) States() []jobrows.State {
 }
 
 // addGroups adds rows of a state and its number. states are those that the rows beyond the bound may have.
-func addGroups(counts jobrows.Counts, states []jobrows.State, groups []query.Row) {
+func addGroups(counts jobrows.Counts, states []jobrows.State, groups []query.Row, most int) {
 	read := 0
 	found := make(map[jobrows.State]int)
 	for _, group := range groups {
@@ -293,6 +298,6 @@ func addGroups(counts jobrows.Counts, states []jobrows.State, groups []query.Row
 	}
 	for _, state := range states {
 		sum := counts[state]
-		counts[state] = jobrows.Count{N: sum.N + min(found[state], jobrows.MostCounted), More: sum.More || read > jobrows.MostCounted}
+		counts[state] = jobrows.Count{N: sum.N + min(found[state], most), More: sum.More || read > most}
 	}
 }

@@ -58,12 +58,15 @@ func (e Ended) Range() JobRange {
 	}
 }
 
-func (e Ended) count(d engine.Dialect) engine.Statement {
+func (e Ended) count(d engine.Dialect, most int) engine.Statement {
 	state := `CASE WHEN ` + query.Instr(d) + `(h.data,'"CANCELLED"')=0 THEN h.ending ELSE lower(` + facts.SQLText(d, "h.data", "status") + `) END`
+	if e.ending == plan.EndedFailed { // The index tells enough, and these rows may have large inputs.
+		state = `h.ending`
+	}
 	return engine.Statement{
 		Name: "count earlier jobs",
 		SQL:  `SELECT s.state AS state,count(*) AS n FROM (SELECT ` + state + ` AS state` + ofEnding(d) + ` ORDER BY h.finished DESC LIMIT ?3) s GROUP BY s.state`,
-		Args: []engine.Value{query.Bound(e.Definition), engine.Text(e.ending), engine.Int(jobrows.MostCounted + 1)},
+		Args: []engine.Value{query.Bound(e.Definition), engine.Text(e.ending), engine.Int(int64(most) + 1)},
 	}
 }
 

@@ -104,23 +104,23 @@ func Count(ctx context.Context, s *store.Store, definition string) (Census, erro
 	if err := (Query{Definition: definition}).Check(); err != nil {
 		return nil, err
 	}
-	census, err := count(ctx, tables.Jobs{Store: s}, definition)
+	census, err := count(ctx, tables.Jobs{Store: s}, definition, jobrows.MostCounted)
 	if err != nil {
 		return nil, fmt.Errorf("count jobs: %w", err)
 	}
 	return census, nil
 }
 
-func count(ctx context.Context, t tables.Jobs, definition string) (Census, error) {
+func count(ctx context.Context, t tables.Jobs, definition string, most int) (Census, error) {
 	c, err := readCatalog(ctx, t, definition)
 	if err != nil {
 		return nil, err
 	}
-	counted, err := t.Count(ctx, c.definitions, c.shelves, c.ended)
+	counted, err := t.Count(ctx, c.definitions, c.shelves, c.ended, most)
 	if err != nil {
 		return nil, err
 	}
-	runs, more, err := c.retryingRuns(ctx, t.Store)
+	runs, more, err := c.retryingRunsUpTo(ctx, t.Store, most)
 	if err != nil {
 		return nil, err
 	}

@@ -16,13 +16,17 @@ import (
 
 // retryingRuns returns their definitions by their ids, and whether there may be more.
 func (c catalog) retryingRuns(ctx context.Context, s *store.Store) (runs map[string]string, more bool, _ error) {
+	return c.retryingRunsUpTo(ctx, s, jobrows.MostCounted)
+}
+
+func (c catalog) retryingRunsUpTo(ctx context.Context, s *store.Store, most int) (runs map[string]string, more bool, _ error) {
 	var withRuns []string
 	for _, shelf := range c.shelves {
 		if shelf.Status == store.StatusRunning && !slices.Contains(withRuns, shelf.Definition) {
 			withRuns = append(withRuns, shelf.Definition)
 		}
 	}
-	heldUp, more, err := standing.HeldUp(ctx, s, withRuns, jobrows.MostCounted)
+	heldUp, more, err := standing.HeldUp(ctx, s, withRuns, most)
 	if err != nil {
 		return nil, false, err
 	}
@@ -33,7 +37,7 @@ func (c catalog) retryingRuns(ctx context.Context, s *store.Store) (runs map[str
 		}
 	}
 	for _, name := range withRuns {
-		ids, hasOthers, err := idsWithFailedEvents(ctx, s, name)
+		ids, hasOthers, err := idsWithFailedEvents(ctx, s, name, most)
 		if err != nil {
 			return nil, false, err
 		}
@@ -50,9 +54,9 @@ func (c catalog) retryingRuns(ctx context.Context, s *store.Store) (runs map[str
 }
 
 // idsWithFailedEvents returns those of a definition whose events are tried again. It looks at the first that are due.
-func idsWithFailedEvents(ctx context.Context, s *store.Store, definition string) (ids []string, more bool, _ error) {
+func idsWithFailedEvents(ctx context.Context, s *store.Store, definition string, most int) (ids []string, more bool, _ error) {
 	const perRequest = 100
-	groups, more, err := s.FailedEvents(ctx, store.FailedQuery{Retrying: true, DefinitionID: definition, Limit: jobrows.MostCounted})
+	groups, more, err := s.FailedEvents(ctx, store.FailedQuery{Retrying: true, DefinitionID: definition, Limit: most})
 	if err != nil {
 		return nil, false, err
 	}

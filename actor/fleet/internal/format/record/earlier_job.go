@@ -3,6 +3,8 @@ package record
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"encoding/json"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/internal/json/jsontext"
@@ -72,4 +74,18 @@ func ReadEarlierJob(definition, id string, finished time.Time, data string) (*st
 		return nil, store.ErrInvalidData
 	}
 	return x, nil
+}
+
+// ErrorOfEarlierJob returns as much of a failed job's error as the beginning of its row's data has. The input comes later.
+func ErrorOfEarlierJob(beginning string) string {
+	const longestEscape = len(`\u0000`)
+	_, quoted, _ := strings.Cut(beginning, `"error":`)
+	for cut := range min(longestEscape, len(quoted)) {
+		var failure string
+		closed := quoted[:len(quoted)-cut] + `"`
+		if json.NewDecoder(strings.NewReader(closed)).Decode(&failure) == nil {
+			return failure
+		}
+	}
+	return ""
 }

@@ -2,9 +2,11 @@ package record
 
 import (
 	"encoding/json"
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/store"
 )
 
@@ -65,6 +67,27 @@ func FuzzReadEarlierJob(f *testing.F) {
 		endsAlike := again.Status == x.Status && again.Error == x.Error && again.Context.Raw() == x.Context.Raw()
 		if !endsAlike || jobAgain.Key != job.Key || jobAgain.Attempts != job.Attempts {
 			t.Errorf("%s has become %s", text, row.Data)
+		}
+	})
+}
+
+// FuzzErrorOfEarlierJob cuts the row of a failed job anywhere.
+func FuzzErrorOfEarlierJob(f *testing.F) {
+	f.Add("no \"route\"\n\x01 für \\")
+	f.Fuzz(func(t *testing.T, failure string) {
+		ErrorOfEarlierJob(failure)
+		x := New("job", "j")
+		End(x, store.StatusFailed, Failed, errortext.Storable(failure, 100))
+		KeepJob(x, JobEnd{Start: &store.Event{ID: "k"}}, 1<<30)
+		data, got := RowOfJob(x, 0).Data, ""
+		for end := range data {
+			before := got
+			if got = ErrorOfEarlierJob(data[:end]); !strings.HasPrefix(x.Error, got) || len(got) < len(before) {
+				t.Fatalf("%s gives %q, want a beginning of %q with at least %q", data[:end], got, x.Error, before)
+			}
+		}
+		if got != x.Error {
+			t.Errorf("the whole row gives %q, want %q", got, x.Error)
 		}
 	})
 }

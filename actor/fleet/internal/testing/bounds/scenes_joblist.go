@@ -35,6 +35,9 @@ func listOfJobs() []bound {
 		is("make due", few, 4, "its keys"),
 		is("delete earlier job", few, 1, "its key"),
 		is("count starts", 25_000, 0, "counts to 1,000, with a few looks for the execution of each"),
+		is("count jobs exactly", 2_500_000, 0, "counts to 100,000, and only as often as its cost allows"),
+		is("outlines of events", few, 0, "its keys"),
+		is("errors of jobs", 8000, 0, "the latest 1,000, each with its labels"),
 		is("count on a shelf", 6000, 0, "counts to 1,000"),
 	}
 }

@@ -1,0 +1,60 @@
+package monitor
+
+import (
+	"slices"
+
+	"github.com/quorate/quorate/store"
+)
+
+// The groups of errors come from samples, and the overview has room for few. Neither may hide that a definition fails.
+
+// arrangeErrors chooses the groups to show. Each definition gets a row before any gets a second.
+func (o *overview) arrangeErrors() {
+	o.Failing = slices.Clone(o.Failing) // other viewers share it
+	for _, s := range o.Status {
+		o.squareWith(s.DefinitionID, "parked", s.Parked)
+		o.squareWith(s.DefinitionID, "failed", s.Failed)
+		if s.Jobs != nil { // A workflow's count includes its steps.
+			o.squareWith(s.DefinitionID, "retrying", s.Jobs.Retrying)
+		}
+	}
+	type subject struct{ definition, kind string }
+	var ofDefinitions, ofKinds, others []failing
+	hasRow := make(map[subject]bool)
+	for _, f := range o.Failing {
+		definition, kind := subject{f.DefinitionID, ""}, subject{f.DefinitionID, f.Kind}
+		switch {
+		case !hasRow[definition]:
+			ofDefinitions = append(ofDefinitions, f)
+		case !hasRow[kind]:
+			ofKinds = append(ofKinds, f)
+		default:
+			others = append(others, f)
+		}
+		hasRow[definition] = true
+		hasRow[kind] = true
+	}
+	shown := min(len(o.Failing), max(mostErrors, len(ofDefinitions)))
+	o.MoreFailing = len(o.Failing) - shown
+	o.Failing = slices.Concat(ofDefinitions, ofKinds, others)[:shown]
+}
+
+// squareWith compares a definition's groups of one kind with their total. If the sample has missed some, the groups
+// say that there may be more. If it has missed all, a row without an error stands for them.
+func (o *overview) squareWith(definition, kind string, total store.Count) {
+	var own []*failing
+	sampled := 0
+	for i, f := range o.Failing {
+		if f.DefinitionID == definition && f.Kind == kind {
+			own = append(own, &o.Failing[i])
+			sampled += f.N
+		}
+	}
+	for _, f := range own {
+		f.More = total.More || sampled < total.N
+	}
+	// The failed executions of handlers are listed by their errors alone.
+	if sampled == 0 && total.N > 0 && kind != "failed" {
+		o.Failing = append(o.Failing, failing{Kind: kind, DefinitionID: definition, Thing: "event", Count: total, HasAnyError: true})
+	}
+}

@@ -169,7 +169,7 @@ func (f *Fleet) do(ctx context.Context, a Action, it store.Summary, q *queued.Ex
 		return f.control.DeleteQueued(ctx, it, q)
 	case q == nil:
 	case a == ActionCancel:
-		return f.control.CancelQueued(ctx, q)
+		return f.cancelQueued(ctx, q)
 	case a == ActionTerminate:
 		return f.control.ChangeQueued(ctx, q, lifecycle.Terminate)
 	case a == ActionSuspend:
@@ -191,6 +191,14 @@ func (f *Fleet) do(ctx context.Context, a Action, it store.Summary, q *queued.Ex
 		return f.control.Delete(ctx, it, false)
 	}
 	return &store.InvalidError{Field: "Action", Reason: "is not one of the actions"}
+}
+
+func (f *Fleet) cancelQueued(ctx context.Context, q *queued.Execution) error {
+	if err := f.control.CancelQueued(ctx, q); err != nil {
+		return err
+	}
+	_ = f.control.CancelIfPaused(ctx, q.First.DefinitionID, q.First.ExecutionID) // after an error, the request still holds
+	return nil
 }
 
 // DoAll does something to many executions, and returns how many were changed. Those that have

@@ -11,7 +11,7 @@ import (
 
 // Cancel asks an execution to end. The request goes before the execution's other events, but waits until a running
 // handler has returned; [Fleet.Terminate] does not wait. A running [Job], and the running steps of a workflow, have
-// their contexts cancelled.
+// their contexts cancelled. A job is cancelled during a [Fleet.Pause] too, within seconds.
 //
 // The definition may handle the request, see [OnCancel]; otherwise the execution is cancelled, and so are its
 // children. Where there is no such execution, nor an event that was sent to create it, the request does nothing, and

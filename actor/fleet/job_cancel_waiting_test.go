@@ -2,11 +2,14 @@ package fleet_test
 
 import (
 	"context"
+	"strconv"
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -44,5 +47,51 @@ func TestCancelledJobsDoNotWaitForTheirDay(t *testing.T) {
 		harness.Until(t, "retention has removed them", func() bool {
 			return harness.Count(t, f, "quorate_job_history WHERE id='kept'") == 0
 		})
+	})
+}
+
+func TestAPauseDoesNotHoldACancellation(t *testing.T) {
+	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
+		ctx := t.Context()
+		worker, operator := harness.Open(t, eng), harness.Open(t, eng)
+		ran := make(chan string, 10)
+		job := fleet.Job(worker, "mail", func(_ context.Context, in string) (int, error) {
+			ran <- in
+			return 0, nil
+		}, fleet.WithRetention(time.Second, 0))
+		harness.Run(t, worker)
+		time.Sleep(3 * time.Second)
+		harness.Must(t, operator.Pause(ctx, "mail"))
+		time.Sleep(6 * time.Second)
+		await := func(sent *actor.DoneFuture) {
+			_, err := sent.Await(ctx)
+			harness.Must(t, err)
+		}
+		wants := func(id string, state fleet.JobState, input string) {
+			t.Helper()
+			if info, err := job.Info(ctx, id); info.State != state || string(info.Input) != strconv.Quote(input) {
+				t.Errorf("%s is %s with %s (%v), want %s with %q", id, info.State, info.Input, err, state, input)
+			}
+		}
+		await(operator.Cancel(ctx, "mail", "asked")) // It finds nothing.
+		for _, id := range []string{"listed", "asked", "sent again"} {
+			await(job.Send(ctx, id, "first"))
+			await(job.Send(ctx, id, "second"))
+		}
+
+		harness.Must(t, operator.Do(ctx, fleet.ActionCancel, store.Summary{ID: "listed", DefinitionID: "mail", Status: fleet.StatusQueued}))
+		wants("listed", fleet.JobCancelled, "first")
+		await(operator.Cancel(ctx, "mail", "asked"))
+		await(operator.Cancel(ctx, "mail", "sent again"))
+		await(job.Send(ctx, "sent again", "third"))
+		time.Sleep(6 * time.Second)
+		wants("asked", fleet.JobCancelled, "first")
+		wants("sent again", fleet.JobQueued, "third")
+
+		harness.Must(t, operator.Unpause(ctx, "mail"))
+		harness.Until(t, "retention has removed them", func() bool { return harness.Count(t, operator, "quorate_jobs") == 0 })
+		if n := len(ran); n != 1 || <-ran != "third" {
+			t.Errorf("%d jobs have run, want only the one that was sent after the cancellation", n)
+		}
 	})
 }

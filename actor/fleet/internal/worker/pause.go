@@ -20,8 +20,7 @@ var errPaused = errors.New("fleet: the definition is paused")
 func (w *worker) serveUnlessPaused(ctx context.Context, serve func(context.Context, *Definition)) {
 	var serving sync.WaitGroup
 	defer serving.Wait()
-	stops := make(map[string]context.CancelCauseFunc) // of the definitions that are not paused
-	ended := make(map[string]chan struct{})           // of the last call for each
+	stints := make(map[string]stint) // the latest of each definition
 	for wait := time.Duration(0); retry.Sleep(ctx, wait); {
 		paused, err := w.process.Paused(ctx)
 		if err != nil {
@@ -33,24 +32,50 @@ func (w *worker) serveUnlessPaused(ctx context.Context, serve func(context.Conte
 		}
 		wait = pauseInterval
 		for name, d := range w.definitions {
-			switch stop, isPaused := stops[name], slices.Contains(paused, name); {
-			case isPaused && stop != nil:
-				stop(errPaused)
-				delete(stops, name)
-			case !isPaused && stop == nil:
-				running, stop := context.WithCancelCause(ctx)
-				before, done := ended[name], make(chan struct{})
-				stops[name], ended[name] = stop, done
-				serving.Go(func() {
-					defer close(done)
-					if before != nil {
-						<-before // its handlers have their grace
-					}
-					if running.Err() == nil {
-						serve(running, d)
-					}
-				})
+			isPaused := slices.Contains(paused, name)
+			before, hasBegun := stints[name]
+			if hasBegun && before.isPaused == isPaused {
+				continue
 			}
+			if hasBegun {
+				before.stop(errPaused)
+			}
+			running, stop := context.WithCancelCause(ctx)
+			ended := make(chan struct{})
+			stints[name] = stint{isPaused, stop, ended}
+			serving.Go(func() {
+				defer close(ended)
+				if hasBegun {
+					<-before.ended // its handlers have their grace
+				}
+				switch {
+				case running.Err() != nil:
+				case !isPaused:
+					serve(running, d)
+				case d.Job:
+					w.cancelWhilePaused(running, name)
+				}
+			})
+		}
+	}
+}
+
+// stint is a time during which a definition is either served or paused.
+type stint struct {
+	isPaused bool
+	stop     context.CancelCauseFunc
+	ended    chan struct{}
+}
+
+// cancelWhilePaused carries out the requests to cancel jobs of a definition, until ctx ends.
+func (w *worker) cancelWhilePaused(ctx context.Context, definition string) {
+	// Each look overlaps the one before, since on PostgreSQL a lower number may be committed later.
+	var from, reached int64
+	for retry.Sleep(ctx, pauseInterval) {
+		upTo, err := w.env.Control.CancelPaused(ctx, definition, from)
+		from, reached = min(reached, upTo), upTo
+		if err != nil && ctx.Err() == nil && w.env.News.IsNews("paused jobs") {
+			w.process.Log.Warn("fleet: paused jobs may not show as cancelled until the pause ends", "definition", definition, "error", err)
 		}
 	}
 }

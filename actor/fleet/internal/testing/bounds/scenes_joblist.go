@@ -6,8 +6,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/control"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
@@ -37,6 +39,7 @@ func listOfJobs() []bound {
 		is("count starts", 25_000, 0, "counts to 1,000, with a few looks for the execution of each"),
 		is("count jobs exactly", 2_500_000, 0, "counts to 100,000, and only as often as its cost allows"),
 		is("outlines of events", few, 0, "its keys"),
+		is("requests to cancel", 2500, 0, "up to 250 urgent events"),
 		is("errors of jobs", 8000, 0, "the latest 1,000, each with its labels"),
 		is("count on a shelf", 6000, 0, "counts to 1,000"),
 	}
@@ -45,6 +48,7 @@ func listOfJobs() []bound {
 // playListOfJobs reads that list in each state, and searches it by each index and by none.
 func (w *world) playListOfJobs(f *fleet.Fleet, ui http.Handler) {
 	w.scene("list of jobs")
+	must(control.Operator{Process: hidden.Of(f).Process()}.CancelPaused(w.ctx, "post", 0))
 	for _, view := range []string{"?view=list", "?view=list&definition=post&state=parked", "?search=post/done/700", "?id=post/done/700"} {
 		w.browse(ui, view)
 	}

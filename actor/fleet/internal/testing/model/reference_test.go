@@ -48,6 +48,10 @@ func (w *world) moves(x *execution) (moves []move) {
 	if i := slices.IndexFunc(x.events, func(e event) bool { return e.replayed && e.withdrawn && e.place == ready && !x.startsChild(e) }); i >= 0 {
 		moves = append(moves, move{func(_ *world, x *execution) { x.take(x.events[i], "discarded") }, true})
 	}
+	// A pause does not hold a request to cancel a job.
+	if i := slices.IndexFunc(x.events, func(e event) bool { return e.kind == cancelRequest }); i >= 0 && r.shape == job && w.up && !w.live(x) {
+		moves = append(moves, move{func(w *world, x *execution) { w.cancel(x, &x.events[i]) }, true})
+	}
 	if !w.live(x) {
 		return moves
 	}
@@ -57,6 +61,11 @@ func (w *world) moves(x *execution) (moves []move) {
 	for i, e := range x.events { // the callers of a cancelled execution need not wait until their calls are due
 		if x.status == cancelled && e.kind == sent && e.verb == call && e.place == later && (e.withdrawn || !r.reuse) {
 			moves = append(moves, move{func(_ *world, x *execution) { x.join(&x.events[i]); x.events[i].turn = 0 }, true})
+		}
+	}
+	for _, e := range x.events { // nor does a cancelled job stay until then
+		if r.shape == job && x.finished() && e.place == later && e.withdrawn && e.verb != call {
+			moves = append(moves, move{func(_ *world, x *execution) { x.take(e, "discarded") }, true})
 		}
 	}
 	for i, e := range x.events { // nor need a parent wait for the replay of a child that was cancelled with the id

@@ -1,0 +1,130 @@
+package control
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
+	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/store"
+)
+
+// A paused definition has no owner, so a request to cancel would wait for the end of the pause, and its job would show as
+// queued. Cancelling a job runs none of the application's code. So whoever comes first stores what the owner would have:
+// the operator who has asked, or a worker that has the definition. The owner removes the withdrawn events later.
+
+// CancelIfPaused carries out the request to cancel that waits at an id, if that is of a paused job.
+func (o Operator) CancelIfPaused(ctx context.Context, definition, id string) error {
+	paused, err := o.Paused(ctx)
+	if !slices.Contains(paused, definition) {
+		return err
+	}
+	_, err = o.cancelWithoutOwner(ctx, definition, []string{id})
+	return err
+}
+
+// CancelPaused does that for the requests behind a number. It returns the number up to which it has dealt with them.
+func (o Operator) CancelPaused(ctx context.Context, definition string, after int64) (int64, error) {
+	for {
+		ids, last, err := tables.Inbox{Store: o.Store.Sync()}.AskedToCancel(ctx, definition, after)
+		if err != nil || last == after {
+			return after, err
+		}
+		if hasOwner, err := o.cancelWithoutOwner(ctx, definition, ids); hasOwner || err != nil {
+			return after, err
+		}
+		after = last
+	}
+}
+
+// cancelWithoutOwner does nothing while a worker has yet to stop, since a job that still succeeds has to count as done.
+func (o Operator) cancelWithoutOwner(ctx context.Context, definition string, ids []string) (hasOwner bool, _ error) {
+	if len(ids) == 0 {
+		return false, nil
+	}
+	kind, err := o.kindOf(ctx, definition)
+	if !kind.IsJob {
+		return false, err
+	}
+	if hasOwner, err := o.HasWorkers(ctx, definition); hasOwner || err != nil {
+		return hasOwner, err
+	}
+	var g errgroup.Group
+	g.SetLimit(32) // they share transactions
+	for _, id := range slices.Compact(slices.Sorted(slices.Values(ids))) {
+		g.Go(func() error { return o.carryOutCancels(ctx, o.EventsOf(definition, id), kind) })
+	}
+	return false, g.Wait()
+}
+
+// carryOutCancels takes the requests at one id in their order.
+func (o Operator) carryOutCancels(ctx context.Context, events lookup.Events, kind cleanup.Kind) error {
+	for tried := int64(0); ; {
+		request, err := events.FindLasting(ctx, lifecycle.IsCancelRequest)
+		if request == nil || request.Seq == tried { // It was left to the owner.
+			return err
+		}
+		tried = request.Seq
+		err = o.retryConflicts(ctx, func() error { return o.carryOutCancel(ctx, events, kind, request) })
+		if err != nil && !errors.Is(err, store.ErrGone) && !errors.Is(err, store.ErrInvalidData) {
+			return err
+		}
+	}
+}
+
+// carryOutCancel leaves to the owner what concerns OnJobFailure, or only one of the jobs at an id.
+func (o Operator) carryOutCancel(ctx context.Context, events lookup.Events, kind cleanup.Kind, request *store.InboxEntry) error {
+	if record.IsSigned(&request.Event) {
+		return nil
+	}
+	stored, err := o.loadOrNil(ctx, events.ID)
+	if err != nil || stored != nil && stored.DefinitionID != events.Definition {
+		return err
+	}
+	if failed, err := events.FindLasting(ctx, lifecycle.AwaitsOnFailure); failed != nil || err != nil {
+		return err
+	}
+	start, err := coveredStart(ctx, events, stored, request)
+	switch {
+	case err != nil:
+		return err
+	case start == nil && (stored == nil || stored.Status.Finished()): // It would stand in the way of a later request.
+		return o.DropFor(ctx, cmp.Or(stored, record.New(events.Definition, events.ID)), []*store.InboxEntry{request}, nil)
+	case start == nil || lifecycle.AwaitsOnFailure(start):
+		return nil
+	}
+	x := (&queued.Execution{Stored: stored, First: start}).Next()
+	s := effects.New(ctx, o.Store.Sync(), x)
+	record.Begin(x)
+	s.Abort(record.Cancelled, true)
+	o.keepJob(x, kind, start)
+	o.keepReplaced(ctx, s, stored)
+	s.Ended()
+	s.Check(o.WithdrawBefore(ctx, x, request))
+	s.WakeAfterCancel(request.Seq)
+	s.Commit.Take(request)
+	return o.commitStep(ctx, s)
+}
+
+// coveredStart returns the first job that a request cancels, or nil. stored may be nil.
+func coveredStart(ctx context.Context, events lookup.Events, stored *store.Execution, request *store.InboxEntry) (*store.InboxEntry, error) {
+	x := cmp.Or(stored, record.New(events.Definition, events.ID))
+	c := &lifecycle.Cancellation{Request: request, Stored: x, Execution: x}
+	var rules lifecycle.Rules // none of them bears on a start
+	isCovered := func(e *store.InboxEntry) bool {
+		return e.Event.Kind == record.StartKind && rules.IsCoveredCreator(c, record.SnapshotOf(&request.Event), e)
+	}
+	if start, err := events.FindPlainStart(ctx, isCovered); start != nil || err != nil {
+		return start, err
+	}
+	return events.FindLasting(ctx, isCovered)
+}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -53,7 +54,8 @@ func TestReleaseWithoutVersionsLeavesSuchRunsAlone(t *testing.T) {
 		must(flow.Send(ctx, runs, "told", factor, 10).Await(ctx))(t)
 		must(f.Cancel(ctx, "product", "cancelled").Await(ctx))(t)
 		compat.Await(t, "2 true", func() string {
-			stranded := must(f.Status(ctx))(t)[0].Stranded
+			all := must(f.Status(ctx))(t)
+			stranded := all[slices.IndexFunc(all, func(s fleet.Status) bool { return s.DefinitionID == "product" })].Stranded
 			return fmt.Sprint(stranded.Runs.N, strings.Contains(stranded.Reason, "release 0.6"))
 		})
 

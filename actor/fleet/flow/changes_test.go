@@ -276,7 +276,7 @@ func TestLoopOverAMapWithTheKeysInTheNames(t *testing.T) {
 		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
 			for range 3 {
 				for who := range map[string]bool{"a": true, "b": true, "c": true, "d": true, "e": true} {
-					_, _ = flow.Do(r, "pay/"+who, s.do)
+					_, _ = flow.Do(r, "pay/"+who, s.do) //quoratevet:ignore this workflow has no version
 				}
 				_ = flow.Sleep(r, "nap", time.Second)
 			}

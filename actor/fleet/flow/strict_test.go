@@ -181,7 +181,7 @@ func TestFleettestFindsAFunctionWithAVersionThatIsNotDeterministic(t *testing.T)
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		var calls atomic.Int32
 		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
-			return flow.Do(r, fmt.Sprint(calls.Add(1)), new(service).do)
+			return flow.Do(r, fmt.Sprint(calls.Add(1)), new(service).do) //quoratevet:ignore the mistake under test
 		}, flow.WithVersion(1))
 		startRun(t, w, "x", "")
 		f.Wait()
@@ -205,7 +205,7 @@ func TestWorkerInventsNoValueForARunWithAVersion(t *testing.T) {
 					w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
 						neverEnds := func() error {
 							_, err := flow.Do(r, "never", later)
-							if !cancelled.Load() || !errors.Is(err, flow.ErrCancelled) {
+							if !cancelled.Load() || !errors.Is(err, flow.ErrCancelled) { //quoratevet:ignore it only watches
 								invented.Store(true)
 							}
 							return err
@@ -218,9 +218,9 @@ func TestWorkerInventsNoValueForARunWithAVersion(t *testing.T) {
 						case "question":
 							_, _ = flow.Answer(r, question, 0, func(string) (string, error) { return "", nil })
 						case "input":
-							flow.Spawn(r, "child", job, fmt.Sprint(replays.Add(1)))
+							flow.Spawn(r, "child", job, fmt.Sprint(replays.Add(1))) //quoratevet:ignore it stands for the time
 						case "panic":
-							defer neverEnds()
+							defer neverEnds() //quoratevet:ignore the mistake under test
 							panic("no such plan")
 						}
 						return "", neverEnds()

@@ -19,7 +19,8 @@ func TestReports(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, result := range analysistest.Run(t, root, New(), "./client/quoratevet/analyzer/testdata/wrong", "./client/quoratevet/analyzer/testdata/right") {
+	const cases = "./client/quoratevet/analyzer/testdata/"
+	for _, result := range analysistest.Run(t, root, New(), cases+"wrong", cases+"right", cases+"versions") {
 		if result.Action.Package.IllTyped {
 			t.Errorf("%s does not compile: %v", result.Action.Package, result.Action.Package.Errors)
 		}

@@ -25,11 +25,26 @@ func (c *checker) checkLoop(at cursor) {
 	}
 	for _, n := range c.namesIn(l.body) {
 		counts := func(v *types.Var) bool { return v == l.index || c.carriesOver(l, v) }
-		if (!slices.ContainsFunc(n.from, l.isItem) || slices.ContainsFunc(n.from, counts)) && !c.isForOneItem(l, n.at) {
+		switch {
+		case c.isForOneItem(l, n.at):
+		case c.usesVersions():
+			c.report(n.at.Node(), "the step %s comes in the order of a map, and a run with a version stops if a replay has another order: "+
+				"range over slices.Sorted(maps.Keys(m))", n.name)
+		case !slices.ContainsFunc(n.from, l.isItem), slices.ContainsFunc(n.from, counts):
 			c.report(n.at.Node(), "the step %s is numbered in the order of a map, so a replay takes one key's step for another's: "+
 				"range over slices.Sorted(maps.Keys(m)), or make the name from the key", n.name)
 		}
 	}
+}
+
+// usesVersions reports whether the package gives a workflow a version.
+func (c *checker) usesVersions() bool {
+	for _, object := range c.info.Uses {
+		if f, ok := object.(*types.Func); ok && f.FullName() == flowPath+".WithVersion" {
+			return true
+		}
+	}
+	return false
 }
 
 func (l loop) isItem(v *types.Var) bool { return slices.Contains(l.items, v) }

@@ -68,7 +68,7 @@ func init() {
 func (f *function) race(o operation) error {
 	// The loser or winner of a race cannot be mended.
 	work := flow.Go(f.r, o.name, func(ctx context.Context, _ string) (string, error) {
-		return f.perform(ctx, task{Name: o.name, Actions: []action{{Verb: write, Name: o.name}}})
+		return f.perform(ctx, task{Name: o.name, Actions: []action{{Verb: write, Name: o.name}}}) //quoratevet:ignore it changes only the world outside
 	})
 	timeout := flow.After(f.r, o.name+" timeout", patience)
 	if _, err := flow.First(f.r, o.name+" first", work, timeout); err != nil {

@@ -3,6 +3,7 @@ package tables
 import (
 	"context"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/clock"
@@ -31,8 +32,9 @@ func (b IDBounds) Has(id string) bool { return id >= b.From && (b.Below == "" ||
 // IDIndex makes the statement for the n candidates with the greatest ids within bounds.
 type IDIndex func(within IDBounds, n int) engine.Statement
 
-// byID returns the index of a query that ends in its conditions. args are their numbered parameters.
-func byID(sql, column string, args ...engine.Value) IDIndex {
+// byID returns the index of a query that ends in its conditions. args are their numbered parameters, and order ends with the id.
+func byID(sql string, order []string, args ...engine.Value) IDIndex {
+	column := order[len(order)-1]
 	return func(within IDBounds, n int) engine.Statement {
 		s := engine.Statement{Name: "ids of jobs", SQL: sql, Args: append([]engine.Value{}, args...)}
 		bind := func(v engine.Value) string {
@@ -43,9 +45,17 @@ func byID(sql, column string, args ...engine.Value) IDIndex {
 		if within.Below != "" {
 			s.SQL += ` AND ` + column + `<substr(` + bind(query.Bound(within.Below)) + `,2)`
 		}
-		s.SQL += ` ORDER BY ` + column + ` DESC LIMIT ` + bind(engine.Int(int64(n)))
+		s.SQL += ` ORDER BY ` + strings.Join(order, " DESC,") + ` DESC LIMIT ` + bind(engine.Int(int64(n)))
 		return s
 	}
+}
+
+// isFirst compares the first column of an index with the first parameter, and keeps it in the order: see [query.NoSort].
+func isFirst(d engine.Dialect, column string) string {
+	if d == engine.PostgreSQL {
+		return column + `=ANY(ARRAY[substr(?1,2)])`
+	}
+	return column + `=substr(?1,2)`
 }
 
 // StartsByID returns the index of all starts.
@@ -55,7 +65,7 @@ func (t Jobs) StartsByID() IDIndex {
 		state, args := jobrows.StateAt(d, clock.Now(t.Store.Engine()))
 		sql := `SELECT q.execution_id AS id,q.definition_id AS definition,` + state + ` AS state` +
 			` FROM quorate_inbox q` + query.NoSortOn(d) + ` WHERE ` + jobrows.Starts(d)
-		return byID(sql, "q.execution_id", args...)(within, n)
+		return byID(sql, []string{"q.execution_id"}, args...)(within, n)
 	}
 }
 
@@ -63,7 +73,7 @@ func (t Jobs) StartsByID() IDIndex {
 func (t Jobs) ParkedByID(definition string) IDIndex {
 	sql := `SELECT execution_id AS id FROM quorate_inbox` + query.NoSortOn(t.dialect()) +
 		` WHERE ` + jobrows.ParkedOfDefinition + ` AND definition_id=substr(?1,2)`
-	return byID(sql, "execution_id", query.Bound(definition))
+	return byID(sql, []string{"execution_id"}, query.Bound(definition))
 }
 
 // ShelvesOf returns all that a definition can have, also those that are empty now.
@@ -80,21 +90,22 @@ func ShelvesOf(definition string) (shelves []Shelf) {
 func (t Jobs) ShelfByID(s Shelf) IDIndex {
 	d := t.dialect()
 	sql := `SELECT id AS id,'' AS definition,'' AS state,quorate_moved AS moved FROM executions` + query.NoSortOn(d) +
-		` WHERE definition_id=substr(?1,2) AND quorate_list=?2`
-	return byID(sql, query.InByteOrder(d, "id"), query.Bound(s.Definition), engine.Text(s.list))
+		` WHERE ` + isFirst(d, "definition_id") + ` AND quorate_list=?2`
+	return byID(sql, []string{"definition_id", query.InByteOrder(d, "id")}, query.Bound(s.Definition), engine.Text(s.list))
 }
 
 // EarlierJobsByID returns the index of all earlier jobs.
 func (t Jobs) EarlierJobsByID() IDIndex {
 	sql := `SELECT execution_id AS id,definition_id AS definition,ending AS state,finished AS moved` +
 		` FROM quorate_history` + query.NoSortOn(t.dialect()) + ` WHERE true`
-	return byID(sql, "execution_id")
+	return byID(sql, []string{"execution_id"})
 }
 
 // LabelledByID returns the index of the ids that have a label.
 func (t Jobs) LabelledByID(label store.Label) IDIndex {
-	sql := `SELECT execution_id AS id FROM quorate_labels` + query.NoSortOn(t.dialect()) + ` WHERE name=substr(?1,2) AND value=substr(?2,2)`
-	return byID(sql, "execution_id", query.Bound(label.Name), query.Bound(label.Value))
+	sql := `SELECT execution_id AS id FROM quorate_labels` + query.NoSortOn(t.dialect()) +
+		` WHERE ` + isFirst(t.dialect(), "name") + ` AND value=substr(?2,2)`
+	return byID(sql, []string{"name", "execution_id"}, query.Bound(label.Name), query.Bound(label.Value))
 }
 
 // MostProbed is how many rows an [IDProbe] reads.

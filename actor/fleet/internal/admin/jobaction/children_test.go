@@ -18,7 +18,7 @@ import (
 )
 
 // defineParent defines a workflow with a child for each part of its input. It returns at the first error.
-func (r *rig) defineParent(name, separator string, child *fleet.Method[string, string]) *fleet.Method[string, string] {
+func (r *rig) defineParent(name, separator string, child *fleet.Method[string, string], opts ...fleet.Option) *fleet.Method[string, string] {
 	return flow.Define(r.worker, name, func(run *flow.Run, in string) (all string, _ error) {
 		var children []*flow.Future[string]
 		for part := range strings.SplitSeq(in, separator) {
@@ -40,7 +40,7 @@ func (r *rig) defineParent(name, separator string, child *fleet.Method[string, s
 			all += result
 		}
 		return all, nil
-	})
+	}, opts...)
 }
 
 func (r *rig) wantResult(workflow *fleet.Method[string, string], id, want string) {
@@ -91,7 +91,7 @@ func TestRunGoesOnThroughGenerations(t *testing.T) {
 				}
 				return result, err
 			})
-			top := r.defineParent("top", ";", r.defineParent("middle", ",", steps))
+			top := r.defineParent("top", ";", r.defineParent("middle", ",", steps, flow.WithVersion(1)))
 			r.send(top, "top", "a;b,fail c")
 			r.run()
 			r.isMended.Store(true)

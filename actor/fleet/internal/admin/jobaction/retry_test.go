@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
@@ -125,5 +126,31 @@ func TestRateHoldsWithinAnIDAndAnInterruptionIsRecorded(t *testing.T) {
 		r.done.Want(t, sent...)
 		r.wantRows(`trace WHERE entry LIKE '%"ann"%"changed":4,%deadline%' AND entry NOT LIKE '%secret%'`, 1)
 		r.wantRows(`trace WHERE entry LIKE '%"program"%"changed":6%'`, 1)
+	})
+}
+
+// The jobs of this id take several reads, and are too many for the shortcut to a state's few rows.
+func TestCrowdedIDIsListedAndChangedWhole(t *testing.T) {
+	const crowd = 1100
+	onEachEngine(t, func(t *testing.T, r *rig) {
+		var sends []*actor.DoneFuture
+		for i := range crowd {
+			sends = append(sends, r.mail.Send(t.Context(), "m", fmt.Sprint(i), tomorrow()))
+		}
+		_, err := actor.AwaitAll(t.Context(), sends...)
+		harness.Must(t, err)
+		r.send(r.mail, "a", "a", tomorrow())
+		r.send(r.mail, "z", "z", tomorrow())
+		r.retry(in(fleet.JobScheduled), crowd+2)
+
+		jobs := r.list(fleet.JobQuery{States: []fleet.JobState{fleet.JobQueued}, Limit: 700})
+		if len(jobs) != crowd+2 {
+			t.Fatalf("%d jobs are queued, want %d", len(jobs), crowd+2)
+		}
+		for i := range crowd {
+			if got, want := string(jobs[crowd-i].Input), fmt.Sprintf(`"%d"`, i); got != want {
+				t.Fatalf("job %d has the input %s, want %s", i, got, want)
+			}
+		}
 	})
 }

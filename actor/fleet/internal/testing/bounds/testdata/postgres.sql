@@ -5315,13 +5315,20 @@ RETURNING id;
 
 -- defer
 WITH w(
-  seq,id,fingerprint,attempts,crashes,retry_at,parked,error,exhausted_after,exhausted_by,max_attempts,earlier_errors
-) AS (VALUES (?,?,?,?,?,?,?,?,?,?,?,?))
+  seq,id,fingerprint,attempts,crashes,retry_at,parked,error,exhausted_after,exhausted_by,max_attempts,earlier_errors,noted
+) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),
+    unnest(?),unnest(?)
+)
 UPDATE quorate_inbox
 SET attempts=w.attempts,crashes=w.crashes,retry_at=w.retry_at,error=w.error,parked=CASE WHEN w.parked=1 THEN 1 ELSE 0 END,
   exhausted_after=w.exhausted_after,exhausted_by=w.exhausted_by,max_attempts=w.max_attempts,earlier_errors=w.earlier_errors,
-  was_due=CASE WHEN w.parked=2 AND due>2 THEN due ELSE was_due END,slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,
-  due=CASE WHEN w.parked=2 THEN 2 ELSE due END
+  was_due=CASE
+    WHEN w.parked=2 THEN CASE WHEN due>2 THEN due WHEN due=2 THEN was_due ELSE 0 END
+    WHEN w.parked=1 OR w.attempts>quorate_inbox.attempts OR w.retry_at>quorate_inbox.retry_at THEN w.noted
+    ELSE was_due
+  END,
+  slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,due=CASE WHEN w.parked=2 THEN 2 ELSE due END
 FROM w
 WHERE quorate_inbox.seq=ANY(ARRAY[w.seq])
   AND w.id IN ('',execution_id)
@@ -5330,15 +5337,18 @@ WHERE quorate_inbox.seq=ANY(ARRAY[w.seq])
   AND quorate_inbox.attempts<=w.attempts;
 
 -- defer
-WITH w(seq,id,fingerprint,attempts,crashes,retry_at,parked,error,exhausted_after,exhausted_by,max_attempts,earlier_errors) AS (
-  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),
-    unnest(?)
-)
+WITH w(
+  seq,id,fingerprint,attempts,crashes,retry_at,parked,error,exhausted_after,exhausted_by,max_attempts,earlier_errors,noted
+) AS (VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?))
 UPDATE quorate_inbox
 SET attempts=w.attempts,crashes=w.crashes,retry_at=w.retry_at,error=w.error,parked=CASE WHEN w.parked=1 THEN 1 ELSE 0 END,
   exhausted_after=w.exhausted_after,exhausted_by=w.exhausted_by,max_attempts=w.max_attempts,earlier_errors=w.earlier_errors,
-  was_due=CASE WHEN w.parked=2 AND due>2 THEN due ELSE was_due END,slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,
-  due=CASE WHEN w.parked=2 THEN 2 ELSE due END
+  was_due=CASE
+    WHEN w.parked=2 THEN CASE WHEN due>2 THEN due WHEN due=2 THEN was_due ELSE 0 END
+    WHEN w.parked=1 OR w.attempts>quorate_inbox.attempts OR w.retry_at>quorate_inbox.retry_at THEN w.noted
+    ELSE was_due
+  END,
+  slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,due=CASE WHEN w.parked=2 THEN 2 ELSE due END
 FROM w
 WHERE quorate_inbox.seq=ANY(ARRAY[w.seq])
   AND w.id IN ('',execution_id)
@@ -5576,6 +5586,9 @@ WITH w(own,id) AS (VALUES (?,?))
 DELETE
 FROM trace
 WHERE true AND execution_id=ANY(ARRAY(SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL));
+
+-- delete earlier job
+DELETE FROM quorate_history WHERE execution_id=substr(?,2) AND ending=? AND place=? AND finished+0=?;
 
 -- delete earlier jobs
 DELETE FROM quorate_history WHERE execution_id=?1 AND (SELECT 1 FROM executions e WHERE e.id=?2 LIMIT 1) IS NULL;
@@ -6828,6 +6841,180 @@ WHERE l.name='.error'
   AND coalesce(substring(e.quorate_summary FROM '^.(?:""|null), *"([^"]*)"'),'') LIKE '%;v='||e.version
 ORDER BY l.value
 LIMIT ?;
+
+-- ids of children
+SELECT execution_id AS id
+FROM quorate_labels CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE name='.parent' AND value BETWEEN substr(?1,2) AND substr(?1,2)
+ORDER BY value,execution_id;
+
+-- ids of children
+SELECT execution_id AS id FROM quorate_history WHERE parent=substr(?1,2);
+
+-- ids of few jobs
+SELECT (SELECT i.execution_id FROM quorate_inbox i WHERE i.seq=l.seq) AS id
+FROM (
+  SELECT q.seq AS seq
+  FROM quorate_inbox q CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE due=0 AND parked=0 AND (definition_id,seq)<(substr(?2,2),?1) AND definition_id>=substr(?2,2)
+  ORDER BY definition_id DESC,q.seq DESC
+  LIMIT ?3
+) l;
+
+-- ids of few jobs
+SELECT (SELECT i.execution_id FROM quorate_inbox i WHERE i.seq=l.seq) AS id
+FROM (
+  SELECT q.seq AS seq
+  FROM quorate_inbox q CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?2,2)
+    AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(2,?1)
+    AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=2
+  ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+    q.seq DESC
+  LIMIT ?3
+) l;
+
+-- ids of few jobs
+SELECT (SELECT i.execution_id FROM quorate_inbox i WHERE i.seq=l.seq) AS id
+FROM (
+  SELECT q.seq AS seq
+  FROM quorate_inbox q CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?2,2)
+    AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(3,?1)
+    AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=3
+  ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+    q.seq DESC
+  LIMIT ?3
+) l;
+
+-- ids of few jobs
+SELECT (SELECT i.execution_id FROM quorate_inbox i WHERE i.seq=l.seq) AS id
+FROM (
+  SELECT q.seq AS seq
+  FROM quorate_inbox q CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE name IS NULL AND due+parked>0 AND (definition_id,seq)<(substr(?2,2),?1) AND definition_id>=substr(?2,2)
+  ORDER BY definition_id DESC,q.seq DESC
+  LIMIT ?3
+) l;
+
+-- ids of few jobs
+SELECT h.execution_id AS id
+FROM quorate_history h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE h.definition_id=substr(?1,2) AND h.ending=?2 AND h.finished>0 AND h.finished>=?3
+ORDER BY h.finished DESC
+LIMIT ?4;
+
+-- ids of few jobs
+SELECT id AS id
+FROM executions CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE definition_id=substr(?,2) AND quorate_list=? AND quorate_moved>=?
+ORDER BY quorate_moved DESC
+LIMIT ?;
+
+-- ids of jobs
+SELECT execution_id AS id
+FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE parked-0=1
+  AND definition_id IS NOT NULL
+  AND definition_id=substr(?1,2)
+  AND execution_id>=substr(?2,2)
+  AND execution_id<substr(?3,2)
+ORDER BY execution_id DESC
+LIMIT ?4;
+
+-- ids of jobs
+SELECT execution_id AS id
+FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE parked-0=1 AND definition_id IS NOT NULL AND definition_id=substr(?1,2) AND execution_id>=substr(?2,2)
+ORDER BY execution_id DESC
+LIMIT ?3;
+
+-- ids of jobs
+SELECT execution_id AS id
+FROM quorate_labels CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE name=substr(?1,2) AND value=substr(?2,2) AND execution_id>=substr(?3,2)
+ORDER BY execution_id DESC
+LIMIT ?4;
+
+-- ids of jobs
+SELECT execution_id AS id,definition_id AS definition,ending AS state,finished AS moved
+FROM quorate_history CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE true AND execution_id>=substr(?1,2)
+ORDER BY execution_id DESC
+LIMIT ?2;
+
+-- ids of jobs
+SELECT execution_id AS id,definition_id AS definition,ending AS state,finished AS moved
+FROM quorate_history CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE true AND execution_id>=substr(?1,2) AND execution_id<substr(?2,2)
+ORDER BY execution_id DESC
+LIMIT ?3;
+
+-- ids of jobs
+SELECT id AS id,'' AS definition,'' AS state,quorate_moved AS moved
+FROM executions CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE definition_id=substr(?1,2) AND quorate_list=?2 AND id COLLATE "C">=substr(?3,2)
+ORDER BY id COLLATE "C" DESC
+LIMIT ?4;
+
+-- ids of jobs
+SELECT id AS id,'' AS definition,'' AS state,quorate_moved AS moved
+FROM executions CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE definition_id=substr(?1,2) AND quorate_list=?2 AND id COLLATE "C">=substr(?3,2) AND id COLLATE "C"<substr(?4,2)
+ORDER BY id COLLATE "C" DESC
+LIMIT ?5;
+
+-- ids of jobs
+SELECT q.execution_id AS id,q.definition_id AS definition,
+  CASE
+    WHEN q.parked=1 THEN 'parked'
+    WHEN (
+      CASE
+        WHEN strpos(q.error,'running since ')>0
+          THEN substring(
+            q.error
+            FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+          )
+      END IS NOT NULL
+        AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+    )
+      THEN 'running'
+    WHEN q.attempts>0 THEN 'retrying'
+    WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+    ELSE 'queued'
+  END AS state
+FROM quorate_inbox q CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE name IS NULL AND strpos(event,'"start"')>0 AND q.execution_id>=substr(?3,2)
+ORDER BY q.execution_id DESC
+LIMIT ?4;
+
+-- ids of jobs
+SELECT q.execution_id AS id,q.definition_id AS definition,
+  CASE
+    WHEN q.parked=1 THEN 'parked'
+    WHEN (
+      CASE
+        WHEN strpos(q.error,'running since ')>0
+          THEN substring(
+            q.error
+            FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+          )
+      END IS NOT NULL
+        AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+    )
+      THEN 'running'
+    WHEN q.attempts>0 THEN 'retrying'
+    WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+    ELSE 'queued'
+  END AS state
+FROM quorate_inbox q CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE name IS NULL AND strpos(event,'"start"')>0 AND q.execution_id>=substr(?3,2) AND q.execution_id<substr(?4,2)
+ORDER BY q.execution_id DESC
+LIMIT ?5;
 
 -- inbox
 SELECT e.*
@@ -8351,6 +8538,35 @@ WHERE true
 ON CONFLICT(execution_id,place) DO UPDATE
 SET data=excluded.data;
 
+-- keys at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
+SELECT e.quorate_moved AS moved,e.id AS id
+FROM v
+  CROSS JOIN LATERAL (SELECT * FROM executions e WHERE e.id COLLATE "C"=v.x AND 1125899906842624 BETWEEN v.lo AND v.hi OFFSET 0) e;
+
+-- keys at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
+SELECT h.finished AS finished,h.execution_id AS id,h.place AS place
+FROM v
+  CROSS JOIN k
+  CROSS JOIN LATERAL (
+    SELECT * FROM quorate_history h WHERE h.execution_id=v.x AND h.ending=k.z AND h.place BETWEEN v.lo AND v.hi OFFSET 0
+  ) h;
+
+-- keys at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
+SELECT q.seq AS seq
+FROM v
+  CROSS JOIN LATERAL (
+    SELECT *
+    FROM quorate_inbox q
+    WHERE name IS NULL
+      AND strpos(event,'"start"')>0
+      AND q.execution_id=v.x
+      AND q.seq-0 BETWEEN v.lo-1125899906842624
+      AND v.hi-1125899906842624 OFFSET 0
+  ) q;
+
 -- keys of events
 WITH w(id,a,b) AS (VALUES (?,?,?))
 SELECT s.token AS token,w.id AS id
@@ -9192,6 +9408,45 @@ WITH w(seq) AS (VALUES (?)) SELECT count((SELECT 1 FROM quorate_inbox i WHERE i.
 WITH w(id) AS (VALUES (?))
 SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.quorate_before AS before,e.quorate_created AS created
 FROM w JOIN executions e ON e.id=ANY(ARRAY[w.id]);
+
+-- make due
+WITH moved AS (
+  DELETE
+  FROM quorate_inbox
+  WHERE seq IN (?)
+    AND due-0>?
+    AND parked+attempts+crashes=0
+    AND NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+            THEN quorate_inbox.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+              AND NOT (
+                quorate_inbox.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
+        END
+        FROM executions w
+        WHERE w.id=quorate_inbox.execution_id
+      ),
+        false
+    )
+  RETURNING *
+)
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,replayed,arrived,event,checkpoints)
+SELECT definition_id,execution_id,slot,CASE WHEN slot<0 THEN 1 ELSE CAST(? AS BIGINT) END,
+  CASE WHEN slot<0 THEN 1 ELSE replayed END,arrived,event,checkpoints
+FROM moved
+ORDER BY due+0,seq;
 
 -- mark event
 WITH w(seq,id,fingerprint) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
@@ -10390,6 +10645,224 @@ SELECT value AS value FROM quorate_cache WHERE space='~retention' AND key=?;
 -- retention notices
 SELECT key AS key,value AS value FROM quorate_cache WHERE space='~retention' AND expires+0>?;
 
+-- rows at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'))
+SELECT CASE
+  WHEN name IS NULL
+    AND strpos(event,'"start"')>0
+    AND CASE
+      WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+      WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      ELSE false
+    END
+    AND NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+    AND NOT coalesce(
+      (
+        SELECT CASE
+          WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+            THEN NOT (
+              CASE
+                WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                  THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                ELSE false
+              END
+                OR CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                  ELSE false
+                END
+            )
+          ELSE CASE
+            WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+        END
+        FROM executions x
+        WHERE x.id=q.execution_id
+      ),
+        false
+    )
+    THEN 1
+  ELSE 0
+END AS is_open,
+  q.parked AS is_parked,
+  (
+    SELECT CAST(json_object_agg(l.name,l.value) AS TEXT)
+    FROM quorate_labels l
+    WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
+  ) AS labels,
+  q.was_due AS tried,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors,was_due AS was_due
+FROM v
+  CROSS JOIN LATERAL (
+    SELECT *
+    FROM quorate_inbox q
+    WHERE name IS NULL
+      AND strpos(event,'"start"')>0
+      AND q.execution_id=v.x
+      AND q.seq-0 BETWEEN v.lo-1125899906842624
+      AND v.hi-1125899906842624 OFFSET 0
+  ) q;
+
+-- rows at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'))
+SELECT e.id AS id,e.definition_id AS definition,e.quorate_list AS list,e.version AS version,e.quorate_moved AS moved,
+  e.data AS data,(SELECT j.data FROM quorate_journal j WHERE j.execution_id=v.x AND j.place=0) AS entry,
+  (
+    SELECT CAST(json_object_agg(l.name,l.value) AS TEXT) FROM quorate_labels l WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
+  ) AS labels
+FROM v
+  CROSS JOIN LATERAL (SELECT * FROM executions e WHERE e.id COLLATE "C"=v.x AND 1125899906842624 BETWEEN v.lo AND v.hi OFFSET 0) e;
+
+-- rows at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'))
+SELECT h.finished AS finished,h.execution_id AS id,h.place AS place,h.definition_id AS definition,h.ending AS ending,
+  h.data AS data,
+  (
+    SELECT CAST(json_object_agg(l.name,l.value) AS TEXT) FROM quorate_labels l WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
+  ) AS labels,
+  h.parent AS parent
+FROM v
+  CROSS JOIN k
+  CROSS JOIN LATERAL (
+    SELECT * FROM quorate_history h WHERE h.execution_id=v.x AND h.ending=k.z AND h.place BETWEEN v.lo AND v.hi OFFSET 0
+  ) h;
+
+-- rows at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
+SELECT CASE
+  WHEN name IS NULL
+    AND strpos(event,'"start"')>0
+    AND CASE
+      WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+      WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      ELSE false
+    END
+    AND NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+    AND NOT coalesce(
+      (
+        SELECT CASE
+          WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+            THEN NOT (
+              CASE
+                WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                  THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                ELSE false
+              END
+                OR CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                  ELSE false
+                END
+            )
+          ELSE CASE
+            WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+        END
+        FROM executions x
+        WHERE x.id=q.execution_id
+      ),
+        false
+    )
+    THEN 1
+  ELSE 0
+END AS is_open,
+  q.parked AS is_parked,
+  (
+    SELECT CAST(json_object_agg(l.name,l.value) AS TEXT)
+    FROM quorate_labels l
+    WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
+  ) AS labels,
+  q.was_due AS tried,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors,was_due AS was_due
+FROM v
+  CROSS JOIN LATERAL (
+    SELECT *
+    FROM quorate_inbox q
+    WHERE name IS NULL
+      AND strpos(event,'"start"')>0
+      AND q.execution_id=v.x
+      AND q.seq-0 BETWEEN v.lo-1125899906842624
+      AND v.hi-1125899906842624 OFFSET 0
+  ) q;
+
+-- rows at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
+SELECT e.id AS id,e.definition_id AS definition,e.quorate_list AS list,e.version AS version,e.quorate_moved AS moved,
+  e.data AS data,(SELECT j.data FROM quorate_journal j WHERE j.execution_id=v.x AND j.place=0) AS entry,
+  (
+    SELECT CAST(json_object_agg(l.name,l.value) AS TEXT) FROM quorate_labels l WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
+  ) AS labels
+FROM v
+  CROSS JOIN LATERAL (SELECT * FROM executions e WHERE e.id COLLATE "C"=v.x AND 1125899906842624 BETWEEN v.lo AND v.hi OFFSET 0) e;
+
+-- rows at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
+SELECT h.finished AS finished,h.execution_id AS id,h.place AS place,h.definition_id AS definition,h.ending AS ending,
+  h.data AS data,
+  (
+    SELECT CAST(json_object_agg(l.name,l.value) AS TEXT) FROM quorate_labels l WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
+  ) AS labels,
+  h.parent AS parent
+FROM v
+  CROSS JOIN k
+  CROSS JOIN LATERAL (
+    SELECT * FROM quorate_history h WHERE h.execution_id=v.x AND h.ending=k.z AND h.place BETWEEN v.lo AND v.hi OFFSET 0
+  ) h;
+
 -- rows of jobs
 WITH v(x) AS (VALUES (CAST(? AS BIGINT)))
 SELECT CASE
@@ -10460,7 +10933,7 @@ END AS is_open,
     FROM quorate_labels l
     WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
   ) AS labels,
-  seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  q.was_due AS tried,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
@@ -10481,7 +10954,8 @@ SELECT h.finished AS finished,h.execution_id AS id,h.place AS place,h.definition
   h.data AS data,
   (
     SELECT CAST(json_object_agg(l.name,l.value) AS TEXT) FROM quorate_labels l WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
-  ) AS labels
+  ) AS labels,
+  h.parent AS parent
 FROM v
   CROSS JOIN k
   CROSS JOIN LATERAL (SELECT * FROM quorate_history h WHERE h.execution_id=v.x AND h.ending=k.z AND h.place=v.y OFFSET 0) h;
@@ -10960,6 +11434,88 @@ SELECT d.x AS definition,k.y AS list,
   ) AS sort
 FROM d CROSS JOIN k
 WHERE d.x<>'';
+
+-- sizes at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'))
+SELECT s.id AS id,s.place AS place,s.size AS size
+FROM (
+  SELECT v.x AS id,1125899906842624+q.seq AS place,octet_length(CAST(q.event AS TEXT)) AS size
+  FROM v
+    CROSS JOIN LATERAL (
+      SELECT *
+      FROM quorate_inbox q
+      WHERE name IS NULL
+        AND strpos(event,'"start"')>0
+        AND q.execution_id=v.x
+        AND q.seq-0 BETWEEN v.lo-1125899906842624
+        AND v.hi-1125899906842624
+      ORDER BY q.seq-0 DESC
+      LIMIT 1001
+    ) q
+  UNION ALL
+  SELECT v.x,1125899906842624,
+    octet_length(CAST(e.data AS TEXT))+coalesce(
+      (SELECT octet_length(CAST(j.data AS TEXT)) FROM quorate_journal j WHERE j.execution_id=v.x AND j.place=0),0
+    )
+  FROM v
+    CROSS JOIN LATERAL (
+      SELECT * FROM executions e WHERE e.id COLLATE "C"=v.x AND 1125899906842624 BETWEEN v.lo AND v.hi OFFSET 0
+    ) e
+  UNION ALL
+  SELECT v.x,h.place,octet_length(CAST(h.data AS TEXT))
+  FROM v
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT *
+      FROM quorate_history h
+      WHERE h.execution_id=v.x AND h.ending=k.z AND h.place BETWEEN v.lo AND v.hi
+      ORDER BY h.place DESC
+      LIMIT 1001
+    ) h
+) s
+ORDER BY s.id COLLATE "C" DESC,s.place DESC
+LIMIT 1001;
+
+-- sizes at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
+SELECT s.id AS id,s.place AS place,s.size AS size
+FROM (
+  SELECT v.x AS id,1125899906842624+q.seq AS place,octet_length(CAST(q.event AS TEXT)) AS size
+  FROM v
+    CROSS JOIN LATERAL (
+      SELECT *
+      FROM quorate_inbox q
+      WHERE name IS NULL
+        AND strpos(event,'"start"')>0
+        AND q.execution_id=v.x
+        AND q.seq-0 BETWEEN v.lo-1125899906842624
+        AND v.hi-1125899906842624
+      ORDER BY q.seq-0 DESC
+      LIMIT 1001
+    ) q
+  UNION ALL
+  SELECT v.x,1125899906842624,
+    octet_length(CAST(e.data AS TEXT))+coalesce(
+      (SELECT octet_length(CAST(j.data AS TEXT)) FROM quorate_journal j WHERE j.execution_id=v.x AND j.place=0),0
+    )
+  FROM v
+    CROSS JOIN LATERAL (
+      SELECT * FROM executions e WHERE e.id COLLATE "C"=v.x AND 1125899906842624 BETWEEN v.lo AND v.hi OFFSET 0
+    ) e
+  UNION ALL
+  SELECT v.x,h.place,octet_length(CAST(h.data AS TEXT))
+  FROM v
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT *
+      FROM quorate_history h
+      WHERE h.execution_id=v.x AND h.ending=k.z AND h.place BETWEEN v.lo AND v.hi
+      ORDER BY h.place DESC
+      LIMIT 1001
+    ) h
+) s
+ORDER BY s.id COLLATE "C" DESC,s.place DESC
+LIMIT 1001;
 
 -- sizes of jobs
 WITH v(x) AS (VALUES (CAST(? AS BIGINT)))

@@ -4805,13 +4805,17 @@ SELECT file AS file FROM pragma_database_list WHERE name='main';
 
 -- defer
 WITH w(
-  seq,id,fingerprint,attempts,crashes,retry_at,parked,error,exhausted_after,exhausted_by,max_attempts,earlier_errors
-) AS (VALUES (?,?,?,?,?,?,?,?,?,?,?,?))
+  seq,id,fingerprint,attempts,crashes,retry_at,parked,error,exhausted_after,exhausted_by,max_attempts,earlier_errors,noted
+) AS (VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?))
 UPDATE quorate_inbox
 SET attempts=w.attempts,crashes=w.crashes,retry_at=w.retry_at,error=w.error,parked=CASE WHEN w.parked=1 THEN 1 ELSE 0 END,
   exhausted_after=w.exhausted_after,exhausted_by=w.exhausted_by,max_attempts=w.max_attempts,earlier_errors=w.earlier_errors,
-  was_due=CASE WHEN w.parked=2 AND due>2 THEN due ELSE was_due END,slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,
-  due=CASE WHEN w.parked=2 THEN 2 ELSE due END
+  was_due=CASE
+    WHEN w.parked=2 THEN CASE WHEN due>2 THEN due WHEN due=2 THEN was_due ELSE 0 END
+    WHEN w.parked=1 OR w.attempts>quorate_inbox.attempts OR w.retry_at>quorate_inbox.retry_at THEN w.noted
+    ELSE was_due
+  END,
+  slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,due=CASE WHEN w.parked=2 THEN 2 ELSE due END
 FROM w
 WHERE quorate_inbox.seq=w.seq
   AND w.id IN ('',CAST(execution_id AS TEXT))
@@ -5060,6 +5064,9 @@ WITH w(own,id) AS (VALUES (?,?))
 DELETE
 FROM trace
 WHERE true AND execution_id IN (SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL);
+
+-- delete earlier job
+DELETE FROM quorate_history WHERE execution_id=substr(?,2) AND ending=? AND place=? AND finished+0=?;
 
 -- delete earlier jobs
 DELETE FROM quorate_history WHERE execution_id=?1 AND (SELECT 1 FROM executions e WHERE e.id=?2 LIMIT 1) IS NULL;
@@ -6225,6 +6232,182 @@ WHERE e.id=l.execution_id
   AND coalesce(CASE WHEN json_valid(e.quorate_summary) THEN json_extract(e.quorate_summary,'$[1]') END,'') LIKE '%;v='||e.version
 ORDER BY l.value
 LIMIT ?;
+
+-- ids of children
+SELECT execution_id AS id
+FROM quorate_labels
+WHERE name='.parent' AND value BETWEEN substr(?1,2) AND substr(?1,2)
+ORDER BY value,execution_id;
+
+-- ids of children
+SELECT execution_id AS id FROM quorate_history WHERE parent=substr(?1,2);
+
+-- ids of few jobs
+SELECT (SELECT i.execution_id FROM quorate_inbox i WHERE i.seq=l.seq) AS id
+FROM (
+  SELECT q.seq AS seq
+  FROM quorate_inbox q
+  WHERE due=0 AND parked=0 AND definition_id=substr(?2,2) AND seq<?1
+  ORDER BY q.definition_id DESC,q.seq DESC
+  LIMIT ?3
+) l;
+
+-- ids of few jobs
+SELECT (SELECT i.execution_id FROM quorate_inbox i WHERE i.seq=l.seq) AS id
+FROM (
+  SELECT q.seq AS seq
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?2,2)
+    AND seq<?1
+    AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=2
+  ORDER BY q.definition_id DESC,q.seq DESC
+  LIMIT ?3
+) l;
+
+-- ids of few jobs
+SELECT (SELECT i.execution_id FROM quorate_inbox i WHERE i.seq=l.seq) AS id
+FROM (
+  SELECT q.seq AS seq
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?2,2)
+    AND seq<?1
+    AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=3
+  ORDER BY q.definition_id DESC,q.seq DESC
+  LIMIT ?3
+) l;
+
+-- ids of few jobs
+SELECT (SELECT i.execution_id FROM quorate_inbox i WHERE i.seq=l.seq) AS id
+FROM (
+  SELECT q.seq AS seq
+  FROM quorate_inbox q
+  WHERE name IS NULL AND due+parked>0 AND definition_id=substr(?2,2) AND seq<?1
+  ORDER BY q.definition_id DESC,q.seq DESC
+  LIMIT ?3
+) l;
+
+-- ids of few jobs
+SELECT h.execution_id AS id
+FROM quorate_history h
+WHERE h.definition_id=substr(?1,2) AND h.ending=?2 AND h.finished>0 AND h.finished>=?3
+ORDER BY h.finished DESC
+LIMIT ?4;
+
+-- ids of few jobs
+SELECT id AS id
+FROM executions
+WHERE definition_id=substr(?,2) AND quorate_list=? AND quorate_moved>=?
+ORDER BY quorate_moved DESC
+LIMIT ?;
+
+-- ids of jobs
+SELECT execution_id AS id
+FROM quorate_inbox
+WHERE parked-0=1
+  AND definition_id IS NOT NULL
+  AND definition_id=substr(?1,2)
+  AND execution_id>=substr(?2,2)
+  AND execution_id<substr(?3,2)
+ORDER BY execution_id DESC
+LIMIT ?4;
+
+-- ids of jobs
+SELECT execution_id AS id
+FROM quorate_inbox
+WHERE parked-0=1 AND definition_id IS NOT NULL AND definition_id=substr(?1,2) AND execution_id>=substr(?2,2)
+ORDER BY execution_id DESC
+LIMIT ?3;
+
+-- ids of jobs
+SELECT execution_id AS id
+FROM quorate_labels
+WHERE name=substr(?1,2) AND value=substr(?2,2) AND execution_id>=substr(?3,2)
+ORDER BY execution_id DESC
+LIMIT ?4;
+
+-- ids of jobs
+SELECT execution_id AS id,definition_id AS definition,ending AS state,finished AS moved
+FROM quorate_history
+WHERE true AND execution_id>=substr(?1,2)
+ORDER BY execution_id DESC
+LIMIT ?2;
+
+-- ids of jobs
+SELECT execution_id AS id,definition_id AS definition,ending AS state,finished AS moved
+FROM quorate_history
+WHERE true AND execution_id>=substr(?1,2) AND execution_id<substr(?2,2)
+ORDER BY execution_id DESC
+LIMIT ?3;
+
+-- ids of jobs
+SELECT id AS id,'' AS definition,'' AS state,quorate_moved AS moved
+FROM executions
+WHERE definition_id=substr(?1,2) AND quorate_list=?2 AND id>=substr(?3,2)
+ORDER BY id DESC
+LIMIT ?4;
+
+-- ids of jobs
+SELECT id AS id,'' AS definition,'' AS state,quorate_moved AS moved
+FROM executions
+WHERE definition_id=substr(?1,2) AND quorate_list=?2 AND id>=substr(?3,2) AND id<substr(?4,2)
+ORDER BY id DESC
+LIMIT ?5;
+
+-- ids of jobs
+SELECT q.execution_id AS id,q.definition_id AS definition,
+  CASE
+    WHEN q.parked=1 THEN 'parked'
+    WHEN (
+      CASE
+        WHEN instr(q.error,'running since ')>0
+          THEN (
+            SELECT l
+            FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+            WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+              AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+          )
+      END IS NOT NULL
+        AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+    )
+      THEN 'running'
+    WHEN q.attempts>0 THEN 'retrying'
+    WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+    ELSE 'queued'
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL AND instr(event,'"start"')>0 AND q.execution_id>=substr(?3,2)
+ORDER BY q.execution_id DESC
+LIMIT ?4;
+
+-- ids of jobs
+SELECT q.execution_id AS id,q.definition_id AS definition,
+  CASE
+    WHEN q.parked=1 THEN 'parked'
+    WHEN (
+      CASE
+        WHEN instr(q.error,'running since ')>0
+          THEN (
+            SELECT l
+            FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+            WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+              AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+          )
+      END IS NOT NULL
+        AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+    )
+      THEN 'running'
+    WHEN q.attempts>0 THEN 'retrying'
+    WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+    ELSE 'queued'
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL AND instr(event,'"start"')>0 AND q.execution_id>=substr(?3,2) AND q.execution_id<substr(?4,2)
+ORDER BY q.execution_id DESC
+LIMIT ?5;
 
 -- inbox (rqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
@@ -7927,6 +8110,28 @@ WHERE NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id)
 ON CONFLICT(execution_id,place) DO UPDATE
 SET data=excluded.data;
 
+-- keys at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
+SELECT e.quorate_moved AS moved,e.id AS id
+FROM v CROSS JOIN executions e
+WHERE e.id=v.x AND 1125899906842624 BETWEEN v.lo AND v.hi;
+
+-- keys at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
+SELECT h.finished AS finished,h.execution_id AS id,h.place AS place
+FROM v CROSS JOIN k CROSS JOIN quorate_history h
+WHERE h.execution_id=v.x AND h.ending=k.z AND h.place BETWEEN v.lo AND v.hi;
+
+-- keys at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
+SELECT q.seq AS seq
+FROM v CROSS JOIN quorate_inbox q
+WHERE name IS NULL
+  AND instr(event,'"start"')>0
+  AND q.execution_id=v.x
+  AND q.seq BETWEEN v.lo-1125899906842624
+  AND v.hi-1125899906842624;
+
 -- keys of events
 WITH w(id,a,b) AS (VALUES (?,?,?))
 SELECT s.token AS token,w.id AS id
@@ -8664,6 +8869,71 @@ FROM w
 WHERE NOT EXISTS(SELECT 1 FROM quorate_inbox i WHERE i.seq=w.seq AND i.execution_id=w.id AND instr(i.event,w.fingerprint)>0)
 ON CONFLICT(id) DO NOTHING
 RETURNING id;
+
+-- make due
+DELETE
+FROM quorate_inbox
+WHERE seq IN (?)
+  AND due-0>?
+  AND parked+attempts+crashes=0
+  AND NOT coalesce(
+    (
+      SELECT CASE
+        WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+          THEN quorate_inbox.seq<=CASE
+            WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+          END
+            AND NOT (
+              quorate_inbox.exhausted_after>0
+                AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                AND CASE
+                  WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+            )
+      END
+      FROM executions w
+      WHERE w.id=quorate_inbox.execution_id
+    ),
+      false
+  );
+
+-- make due
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,replayed,arrived,event,checkpoints)
+SELECT definition_id,execution_id,slot,CASE WHEN slot<0 THEN 1 ELSE CAST(? AS BIGINT) END,
+  CASE WHEN slot<0 THEN 1 ELSE replayed END,arrived,event,checkpoints
+FROM quorate_inbox
+WHERE seq IN (?)
+  AND due-0>?
+  AND parked+attempts+crashes=0
+  AND NOT coalesce(
+    (
+      SELECT CASE
+        WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+          THEN quorate_inbox.seq<=CASE
+            WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+          END
+            AND NOT (
+              quorate_inbox.exhausted_after>0
+                AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                AND CASE
+                  WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+            )
+      END
+      FROM executions w
+      WHERE w.id=quorate_inbox.execution_id
+    ),
+      false
+  )
+ORDER BY due+0,seq;
 
 -- mark event
 WITH w(seq,id,fingerprint) AS (VALUES (?,?,?))
@@ -9675,6 +9945,238 @@ SELECT value AS value FROM quorate_cache WHERE space='~retention' AND key=?;
 -- retention notices
 SELECT key AS key,value AS value FROM quorate_cache WHERE space='~retention' AND expires+0>?;
 
+-- rows at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'))
+SELECT CASE
+  WHEN name IS NULL
+    AND instr(event,'"start"')>0
+    AND CASE
+      WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+      WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+        THEN coalesce(
+          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+        )
+      ELSE false
+    END
+    AND NOT coalesce(
+      (
+        SELECT CASE
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+            THEN q.seq<=CASE
+              WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+            END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+    AND NOT coalesce(
+      (
+        SELECT CASE
+          WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+            THEN NOT (
+              CASE
+                WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                  THEN CASE
+                    WHEN json_valid(CAST(x.data AS TEXT)) THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                  END IS NOT NULL
+                ELSE false
+              END
+                OR CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+            )
+          ELSE CASE
+            WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+              THEN CASE
+                WHEN json_valid(CAST(x.data AS TEXT)) THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+              END IS NOT NULL
+            ELSE false
+          END
+        END
+        FROM executions x
+        WHERE x.id=q.execution_id
+      ),
+        false
+    )
+    THEN 1
+  ELSE 0
+END AS is_open,
+  q.parked AS is_parked,
+  (
+    SELECT json_group_object(CAST(l.name AS TEXT),CAST(l.value AS TEXT))
+    FROM quorate_labels l
+    WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
+  ) AS labels,
+  q.was_due AS tried,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors,was_due AS was_due
+FROM v CROSS JOIN quorate_inbox q
+WHERE name IS NULL
+  AND instr(event,'"start"')>0
+  AND q.execution_id=v.x
+  AND q.seq BETWEEN v.lo-1125899906842624
+  AND v.hi-1125899906842624;
+
+-- rows at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'))
+SELECT e.id AS id,e.definition_id AS definition,e.quorate_list AS list,e.version AS version,e.quorate_moved AS moved,
+  e.data AS data,(SELECT j.data FROM quorate_journal j WHERE j.execution_id=v.x AND j.place=0) AS entry,
+  (
+    SELECT json_group_object(CAST(l.name AS TEXT),CAST(l.value AS TEXT))
+    FROM quorate_labels l
+    WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
+  ) AS labels
+FROM v CROSS JOIN executions e
+WHERE e.id=v.x AND 1125899906842624 BETWEEN v.lo AND v.hi;
+
+-- rows at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'))
+SELECT h.finished AS finished,h.execution_id AS id,h.place AS place,h.definition_id AS definition,h.ending AS ending,
+  h.data AS data,
+  (
+    SELECT json_group_object(CAST(l.name AS TEXT),CAST(l.value AS TEXT))
+    FROM quorate_labels l
+    WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
+  ) AS labels,
+  h.parent AS parent
+FROM v CROSS JOIN k CROSS JOIN quorate_history h
+WHERE h.execution_id=v.x AND h.ending=k.z AND h.place BETWEEN v.lo AND v.hi;
+
+-- rows at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
+SELECT CASE
+  WHEN name IS NULL
+    AND instr(event,'"start"')>0
+    AND CASE
+      WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+      WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+        THEN coalesce(
+          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+        )
+      ELSE false
+    END
+    AND NOT coalesce(
+      (
+        SELECT CASE
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+            THEN q.seq<=CASE
+              WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+            END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+    AND NOT coalesce(
+      (
+        SELECT CASE
+          WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+            THEN NOT (
+              CASE
+                WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                  THEN CASE
+                    WHEN json_valid(CAST(x.data AS TEXT)) THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                  END IS NOT NULL
+                ELSE false
+              END
+                OR CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+            )
+          ELSE CASE
+            WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+              THEN CASE
+                WHEN json_valid(CAST(x.data AS TEXT)) THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+              END IS NOT NULL
+            ELSE false
+          END
+        END
+        FROM executions x
+        WHERE x.id=q.execution_id
+      ),
+        false
+    )
+    THEN 1
+  ELSE 0
+END AS is_open,
+  q.parked AS is_parked,
+  (
+    SELECT json_group_object(CAST(l.name AS TEXT),CAST(l.value AS TEXT))
+    FROM quorate_labels l
+    WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
+  ) AS labels,
+  q.was_due AS tried,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors,was_due AS was_due
+FROM v CROSS JOIN quorate_inbox q
+WHERE name IS NULL
+  AND instr(event,'"start"')>0
+  AND q.execution_id=v.x
+  AND q.seq BETWEEN v.lo-1125899906842624
+  AND v.hi-1125899906842624;
+
+-- rows at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
+SELECT e.id AS id,e.definition_id AS definition,e.quorate_list AS list,e.version AS version,e.quorate_moved AS moved,
+  e.data AS data,(SELECT j.data FROM quorate_journal j WHERE j.execution_id=v.x AND j.place=0) AS entry,
+  (
+    SELECT json_group_object(CAST(l.name AS TEXT),CAST(l.value AS TEXT))
+    FROM quorate_labels l
+    WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
+  ) AS labels
+FROM v CROSS JOIN executions e
+WHERE e.id=v.x AND 1125899906842624 BETWEEN v.lo AND v.hi;
+
+-- rows at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
+SELECT h.finished AS finished,h.execution_id AS id,h.place AS place,h.definition_id AS definition,h.ending AS ending,
+  h.data AS data,
+  (
+    SELECT json_group_object(CAST(l.name AS TEXT),CAST(l.value AS TEXT))
+    FROM quorate_labels l
+    WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
+  ) AS labels,
+  h.parent AS parent
+FROM v CROSS JOIN k CROSS JOIN quorate_history h
+WHERE h.execution_id=v.x AND h.ending=k.z AND h.place BETWEEN v.lo AND v.hi;
+
 -- rows of jobs
 WITH v(x) AS (VALUES (CAST(? AS BIGINT)))
 SELECT CASE
@@ -9755,7 +10257,7 @@ END AS is_open,
     FROM quorate_labels l
     WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
   ) AS labels,
-  seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  q.was_due AS tried,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
@@ -9782,7 +10284,8 @@ SELECT h.finished AS finished,h.execution_id AS id,h.place AS place,h.definition
     SELECT json_group_object(CAST(l.name AS TEXT),CAST(l.value AS TEXT))
     FROM quorate_labels l
     WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
-  ) AS labels
+  ) AS labels,
+  h.parent AS parent
 FROM v CROSS JOIN k CROSS JOIN quorate_history h
 WHERE h.execution_id=v.x AND h.ending=k.z AND h.place=v.y;
 
@@ -9984,6 +10487,82 @@ SELECT d.x AS definition,k.y AS list,
   ) AS sort
 FROM d CROSS JOIN k
 WHERE d.x<>'';
+
+-- sizes at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'))
+SELECT s.id AS id,s.place AS place,s.size AS size
+FROM (
+  SELECT v.x AS id,1125899906842624+q.seq AS place,length(CAST(q.event AS BLOB)) AS size
+  FROM v CROSS JOIN quorate_inbox q
+  WHERE q.rowid IN (
+    SELECT q.rowid
+    FROM quorate_inbox q
+    WHERE name IS NULL
+      AND instr(event,'"start"')>0
+      AND q.execution_id=v.x
+      AND q.seq BETWEEN v.lo-1125899906842624
+      AND v.hi-1125899906842624
+    ORDER BY q.seq DESC
+    LIMIT 1001
+  )
+  UNION ALL
+  SELECT v.x,1125899906842624,
+    length(CAST(e.data AS BLOB))+coalesce(
+      (SELECT length(CAST(j.data AS BLOB)) FROM quorate_journal j WHERE j.execution_id=v.x AND j.place=0),0
+    )
+  FROM v CROSS JOIN executions e
+  WHERE e.id=v.x AND 1125899906842624 BETWEEN v.lo AND v.hi
+  UNION ALL
+  SELECT v.x,h.place,length(CAST(h.data AS BLOB))
+  FROM v CROSS JOIN k CROSS JOIN quorate_history h
+  WHERE h.rowid IN (
+    SELECT h.rowid
+    FROM quorate_history h
+    WHERE h.execution_id=v.x AND h.ending=k.z AND h.place BETWEEN v.lo AND v.hi
+    ORDER BY h.place DESC
+    LIMIT 1001
+  )
+) s
+ORDER BY s.id DESC,s.place DESC
+LIMIT 1001;
+
+-- sizes at ids
+WITH v(x,lo,hi) AS (VALUES (substr(?,2),CAST(? AS BIGINT),CAST(? AS BIGINT))),k(z) AS (VALUES ('failed'),('done'))
+SELECT s.id AS id,s.place AS place,s.size AS size
+FROM (
+  SELECT v.x AS id,1125899906842624+q.seq AS place,length(CAST(q.event AS BLOB)) AS size
+  FROM v CROSS JOIN quorate_inbox q
+  WHERE q.rowid IN (
+    SELECT q.rowid
+    FROM quorate_inbox q
+    WHERE name IS NULL
+      AND instr(event,'"start"')>0
+      AND q.execution_id=v.x
+      AND q.seq BETWEEN v.lo-1125899906842624
+      AND v.hi-1125899906842624
+    ORDER BY q.seq DESC
+    LIMIT 1001
+  )
+  UNION ALL
+  SELECT v.x,1125899906842624,
+    length(CAST(e.data AS BLOB))+coalesce(
+      (SELECT length(CAST(j.data AS BLOB)) FROM quorate_journal j WHERE j.execution_id=v.x AND j.place=0),0
+    )
+  FROM v CROSS JOIN executions e
+  WHERE e.id=v.x AND 1125899906842624 BETWEEN v.lo AND v.hi
+  UNION ALL
+  SELECT v.x,h.place,length(CAST(h.data AS BLOB))
+  FROM v CROSS JOIN k CROSS JOIN quorate_history h
+  WHERE h.rowid IN (
+    SELECT h.rowid
+    FROM quorate_history h
+    WHERE h.execution_id=v.x AND h.ending=k.z AND h.place BETWEEN v.lo AND v.hi
+    ORDER BY h.place DESC
+    LIMIT 1001
+  )
+) s
+ORDER BY s.id DESC,s.place DESC
+LIMIT 1001;
 
 -- sizes of jobs
 WITH v(x) AS (VALUES (CAST(? AS BIGINT)))

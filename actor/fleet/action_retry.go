@@ -77,7 +77,7 @@ func (r *storedRun) whyFinal() string {
 	case r.x.ParentID != "":
 		return fmt.Sprintf("its parent was told of its end after step %q failed", failed.Name)
 	case len(r.header.Reopens) > 0:
-		return fmt.Sprintf(`step %q is a child, which only Fleet.RetryJobs, "quorate jobs -retry" and the list of jobs retry`, failed.Name)
+		return fmt.Sprintf(`step %q is a child, which only Fleet.RetryJobs, "quorate jobs -retry" and the web UI retry`, failed.Name)
 	case failed.Kind != runlog.Step:
 		return fmt.Sprintf("step %q is a %s, which cannot run again", failed.Name, failed.Kind)
 	default:

@@ -53,6 +53,7 @@ type one struct {
 	Hidden, Cut  bool
 	ShownCut     bool
 	Actions      []fleet.Action
+	Retry        *rowButton
 
 	isSurelyJob bool // and not a workflow that has yet to begin
 }
@@ -147,6 +148,9 @@ func (r *request) execution(w http.ResponseWriter) error {
 	}
 	v.Carried = r.visible(in.Definition.DefinitionID, record.ValuesFor(in.Execution, in.Waiting))
 	v.Stream = r.stream(in.Definition.DefinitionID, in.Stream)
+	if v.Retry, err = r.retryButton(v); err != nil {
+		return err
+	}
 	if err := r.readJob(v); err != nil {
 		return err
 	}

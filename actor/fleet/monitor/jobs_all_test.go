@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/monitor"
 )
 
@@ -25,11 +26,32 @@ func TestButtonsAppearWhereTheyWork(t *testing.T) {
 		lacks(t, p.get("?view=list&state=done"), "Retry all", "Cancel all", ">Run now")
 		wants(t, p.get("?view=list&q=a/"), "Retry all", "Cancel all", "Delete all", ">Run now")
 		wants(t, p.get("?view=list&state=scheduled"), "Run all now")
-		wants(t, p.question("do=retry-list&prefix=a/"), "Retry 1 job?", "(a/later): it has not failed", "(a/done): it is done")
+		wants(t, p.question("do=retry-list&prefix=a/"), "Retry 1 job?", "a/later: it has not failed", "a/done: it is done")
 
 		wants(t, p.post("do=run-jobs"+p.ticks("state=scheduled")), "n=1")
 		p.f.Advance(2 * time.Second)
-		wants(t, p.get(p.post("do=cancel-list&prefix=a/"+confirmed())), "1 changed, finished", "Left out: 2 jobs (a/later, a/done): it has ended")
+		wants(t, p.get(p.post("do=cancel-list&prefix=a/"+confirmed())), "1 changed, finished", "Left out 2 jobs like a/later: it has ended")
+	})
+}
+
+func TestPageOfAnIDOffersWhatOnlyAListRetries(t *testing.T) {
+	atPost(t, func(t *testing.T, p post) {
+		flow.Define(p.f.Fleet, "parent", func(r *flow.Run, l letter) (string, error) {
+			return flow.Spawn(r, "child", fleet.NewMethod[letter, string](p.f.Fleet, "hook", fleet.Start), l).Await()
+		})
+		p.send("parent", "run", "bad")
+		p.send("mail", "later", "bob", fleet.At(time.Now().Add(time.Hour)))
+		p.broken.Store(false)
+		button := regexp.MustCompile(`name="job" value="([^"]*)"><button name="do" value="([^"]*)">([^<]*)`)
+		for id, label := range map[string]string{"run": "Retry", "later": "Run now"} {
+			found := button.FindStringSubmatch(p.get("?id=" + id))
+			if found == nil || found[3] != label {
+				t.Fatalf("the page of %s has the button %q, want %s", id, found, label)
+			}
+			p.post(url.Values{"id": {id}, "job": {found[1]}, "do": {found[2]}}.Encode())
+		}
+		p.f.Advance(2 * time.Second)
+		wants(t, p.get("?view=list"), "<span>done</span> <b>3</b>")
 	})
 }
 

@@ -1,6 +1,7 @@
 package monitor
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
@@ -139,4 +141,34 @@ func (r *request) tickedJobs(d *deed) (*target, error) {
 		return outcome.Changed, err
 	}
 	return t, nil
+}
+
+// rowButton is the button of a row in the list, for the page of its id.
+type rowButton struct {
+	*deed
+	Tick tick
+}
+
+// retryButton returns the one for a scheduled job, or for a run that has failed by a child. A mend takes neither. It is nil for all else.
+func (r *request) retryButton(v *one) (*rowButton, error) {
+	q, d := joblist.Query{IDs: []string{v.ID}, Definition: v.Definition.DefinitionID, Limit: 1}, deedOf("retry-jobs")
+	switch {
+	case !r.CanChange():
+		return nil, nil
+	case v.Job != nil && v.Job.State == fleet.JobScheduled:
+		d = deedOf("run-jobs")
+		q.States = []jobrows.State{jobrows.Scheduled}
+		q.Only = func(row *joblist.Row) bool {
+			return row.NextAttempt.Equal(v.Job.NextAttempt) && bytes.Equal(row.Input, v.Job.Input)
+		}
+	case v.Journal != nil && v.Standing.Status == store.StatusFailed:
+		q.Only = func(row *joblist.Row) bool { return row.HasFailedByChild && row.NoRetry == "" }
+	default:
+		return nil, nil
+	}
+	page, err := joblist.ReadByID(r.Context(), r.h.fleet.Store().Sync(), q)
+	if len(page.Rows) == 0 {
+		return nil, err
+	}
+	return &rowButton{d, tickOf(page.Rows[0])}, nil
 }

@@ -101,6 +101,25 @@ func TestRunGoesOnThroughGenerations(t *testing.T) {
 	}
 }
 
+func TestRetriedChildrenKeepTheirTenant(t *testing.T) {
+	onEachEngine(t, func(t *testing.T, r *rig) {
+		child := fleet.Job(r.worker, "child", func(ctx context.Context, in string) (string, error) {
+			if _, err := fleet.EnqueueTo(ctx, r.mail, "after "+in); err != nil {
+				return "", err
+			}
+			return r.work(ctx, in)
+		}, fleet.WithoutParking())
+		_, err := r.defineParent("parent", ",", child).Enqueue(t.Context(), "fail,block", fleet.Under("acme/")).Await(t.Context())
+		harness.Must(t, err)
+		r.run()
+		r.isMended.Store(true)
+		r.retry(fleet.JobQuery{Definition: "parent"}, 1)
+		if got := r.list(fleet.JobQuery{Definition: "mail", Prefix: "acme/"}); len(got) != 2 {
+			t.Errorf("the tenant has %d mails, want 2", len(got))
+		}
+	})
+}
+
 func TestRunStaysFailedIfItHasActedOnTheFailure(t *testing.T) {
 	onEachEngine(t, func(t *testing.T, r *rig) {
 		parent := flow.Define(r.worker, "parent", func(run *flow.Run, in string) (string, error) {

@@ -2,12 +2,10 @@ package jobaction
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/sql/jobrows"
-	"github.com/quorate/quorate/store"
 )
 
 // These bound an outcome, however many jobs it is about.
@@ -45,13 +43,12 @@ func (o Outcome) CountLeftOut() (n int) {
 
 // Remarks returns a sentence for each reason.
 func (o Outcome) Remarks() (remarks []string) {
-	const mostNamed = 3
 	for _, l := range o.LeftOut {
-		named := strings.Join(l.IDs[:min(len(l.IDs), mostNamed)], ", ")
-		if len(l.IDs) > mostNamed {
-			named += ", …"
+		which := l.IDs[0]
+		if l.Count > 1 {
+			which = words.Thousands(l.Count) + " jobs like " + which
 		}
-		remarks = append(remarks, "Left out: "+words.Number(store.Count{N: l.Count}, "job")+" ("+named+"): "+l.Reason+".")
+		remarks = append(remarks, "Left out "+which+": "+l.Reason+".")
 	}
 	return remarks
 }

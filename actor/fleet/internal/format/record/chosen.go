@@ -99,6 +99,7 @@ func RequeuedChild(x *store.Execution) *store.Execution {
 	next := Requeued(x)
 	parent, _ := ParentOf(x)
 	SetParent(next, parent)
+	KeepPrefix(next, PrefixOf(x))
 	SetSpawnValues(next, SpawnValues(x))
 	if behalf := get[string](x.History, BehalfKey); behalf != "" {
 		_ = next.History.Set(BehalfKey, behalf)

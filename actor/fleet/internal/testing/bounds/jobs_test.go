@@ -17,17 +17,20 @@ import (
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
 )
 
 var manyJobs = flag.Int("jobs", 0, "the larger number of jobs for the tests of pages and retries")
 
-// onMeteredFleets runs a test with a fleet whose rows are counted. add stores so many jobs of a definition in each of some states.
+// onMeteredFleets runs a test with a fleet whose rows are counted. add stores so many jobs of a tenant in each of some states.
 func onMeteredFleets(t *testing.T, test func(t *testing.T, r *record, f *fleet.Fleet, add func(tenant string, n int, states ...string))) {
 	for name, open := range map[string]func(testing.TB, *record) engine.Engine{onSQLite: openSQLite, onPostgres: openPostgres} {
 		t.Run(name, func(t *testing.T) {
 			r := newRecord()
 			eng := open(t, r)
+			locks := must(coordination.New(t.Context(), eng)) // a worker would have made their tables
+			harness.Must(t, locks.Close(t.Context()))
 			test(t, r, harness.Open(t, eng), func(tenant string, n int, states ...string) {
 				r.begin("")
 				defer r.begin("jobs")

@@ -42,25 +42,25 @@ func (r *Retrier) isAwaited(ctx context.Context, x *store.Execution) (bool, erro
 	if isAwaited, err := r.isAwaited(ctx, parent); err != nil || !isAwaited && parent.ParentID != "" {
 		return false, err
 	}
-	run, err := r.ReadRun(ctx, parent)
+	_, entries, err := r.readReopened(ctx, parent, h)
 	if err != nil {
 		return false, err
 	}
-	for _, e := range run.at(h.Reopens) {
+	for _, e := range entries {
 		children[e.Child] = true
 	}
 	return children[x.ID], nil
 }
 
-// at returns the entries at some places, or nil if one of them cannot be read.
-func (run *Run) at(places []int) (entries []*runlog.Entry) {
-	for _, place := range places {
-		if place < 0 || place >= len(run.Entries) {
-			return nil
+// readReopened returns a run's journal as it is stored, which that of a [Run] is not, and the entries that a retry reopens.
+func (r *Retrier) readReopened(ctx context.Context, x *store.Execution, h runlog.Header) (journal, reopened []*runlog.Entry, _ error) {
+	journal, err := runlog.Read(ctx, r.Store.Sync(), x, h.Entries)
+	for _, e := range journal {
+		if _, found := slices.BinarySearch(h.Reopens, e.Place); found {
+			reopened = append(reopened, e)
 		}
-		entries = append(entries, run.Entries[place])
 	}
-	return entries
+	return journal, reopened, err
 }
 
 // reopening is the plan for one run, in the making.
@@ -74,7 +74,10 @@ type reopening struct {
 // reopen returns the plan for a run that has failed by a child, or for such a child that has failed by a step.
 func (r *Retrier) reopen(ctx context.Context, failed *store.Execution, run *Run) Plan {
 	h, _, _ := runlog.HeaderOf(failed)
-	entries := run.at(h.Reopens)
+	journal, entries, err := r.readReopened(ctx, failed, h)
+	if err != nil {
+		return Plan{Err: err}
+	}
 	if entries == nil && h.RetryWithParent == "" {
 		return notRetried(failed.ID, run.NoRetry)
 	}
@@ -85,7 +88,7 @@ func (r *Retrier) reopen(ctx context.Context, failed *store.Execution, run *Run)
 	s.TakeBackFailure(failed)
 	s.SendUrgent(x.DefinitionID, x.ID, record.RetryKind)
 	record.Reopen(x)
-	if err := o.reopenEntries(ctx, run, entries); err != nil {
+	if err := o.reopenEntries(ctx, journal, entries); err != nil {
 		return Plan{Err: err}
 	}
 	if entries == nil {
@@ -106,7 +109,7 @@ func (r *Retrier) reopen(ctx context.Context, failed *store.Execution, run *Run)
 	}}
 }
 
-func (o *reopening) reopenEntries(ctx context.Context, run *Run, entries []*runlog.Entry) error {
+func (o *reopening) reopenEntries(ctx context.Context, journal, entries []*runlog.Entry) error {
 	var children []*runlog.Entry
 	for _, e := range entries {
 		if e.Kind == runlog.Child && e.State == runlog.Failed {
@@ -127,7 +130,7 @@ func (o *reopening) reopenEntries(ctx context.Context, run *Run, entries []*runl
 	for _, row := range all {
 		rows[row.ID] = row
 	}
-	for _, e := range run.Entries {
+	for _, e := range journal {
 		places[e.Child] = e.Place
 	}
 	for i, load := range process.LoadAll(ctx, o.Store, children, func(e *runlog.Entry) string { return e.Child }) {

@@ -328,7 +328,7 @@ func (c catalog) lacks(o object) bool {
 
 // readNames returns those of the objects that are there.
 func (s *Store) readNames(ctx context.Context) (map[string]bool, error) {
-	objects := sqlSchemaObjects
+	objects := sqlSchemaObjects + sqlOutdatedSQLite
 	if s.traits.Dialect == engine.PostgreSQL {
 		objects = sqlSchemaObjectsPostgres + sqlMovedFunctions + sqlOutdatedPostgres
 	}

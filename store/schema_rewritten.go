@@ -20,6 +20,9 @@ const outdatedPrefix = "outdated:"
 const sqlOutdatedPostgres = ` UNION ALL SELECT '` + outdatedPrefix + `'||c.relname FROM pg_class c JOIN pg_rewrite r ON r.ev_class=c.oid AND r.rulename='_RETURN'` +
 	` WHERE c.oid=to_regclass('` + jobrows.DemandName + `') AND pg_has_role(c.relowner,'USAGE') AND strpos(r.ev_action::text,'no_rows')=0`
 
+// sqlOutdatedSQLite is the same for SQLite. Today's definitions have no quotes in that path.
+const sqlOutdatedSQLite = ` UNION ALL SELECT '` + outdatedPrefix + `'||name FROM sqlite_master WHERE type='view' AND instr(sql,'$."context"')>0`
+
 // rewriteTimeout is for how long a store that opens waits for those who use a view.
 const rewriteTimeout = time.Second
 

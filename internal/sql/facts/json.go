@@ -15,7 +15,7 @@ import (
 func SQLText(d engine.Dialect, column string, path ...string) string {
 	text := `CAST(` + column + ` AS TEXT)`
 	if d == engine.SQLite {
-		return `CASE WHEN json_valid(` + text + `) THEN json_extract(` + text + `,` + SQLitePath(path) + `) END`
+		return `CASE WHEN json_valid(` + text + `) THEN json_extract(` + text + `,` + sqlitePath(path) + `) END`
 	}
 	for _, key := range path {
 		text = `quorate_json(` + text + `,'` + key + `')`
@@ -41,5 +41,5 @@ func mentions(d engine.Dialect, column, word string) string {
 	return query.Instr(d) + `(CAST(` + column + ` AS TEXT),'"` + word + `"')>0`
 }
 
-// SQLitePath returns the argument by which SQLite's functions take a path.
-func SQLitePath(keys []string) string { return `'$."` + strings.Join(keys, `"."`) + `"'` }
+// sqlitePath returns the argument by which SQLite's functions take a path.
+func sqlitePath(keys []string) string { return `'$."` + strings.Join(keys, `"."`) + `"'` }

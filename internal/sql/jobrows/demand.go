@@ -25,6 +25,9 @@ const demandWindow = "50000"
 // Demand returns the statement that creates the view. It has a row for each definition that has due events, with the
 // number of executions on which a worker could work now, with and without those that wait at a limit.
 func Demand(d engine.Dialect) string {
+	if d == engine.SQLite {
+		return demandOnSQLite()
+	}
 	const (
 		columns = `definition_id,execution_id,due,retry_at`
 		plain   = ` FROM quorate_inbox WHERE ` + inboxrow.SQLPlain
@@ -40,57 +43,43 @@ func Demand(d engine.Dialect) string {
 		withDelayed = `SELECT (SELECT definition_id` + delayed + first + `) FROM crowded` +
 			` UNION ALL SELECT (SELECT definition_id` + delayed + ` AND definition_id>p.name` + first + `) FROM with_delayed p WHERE p.name IS NOT NULL`
 	)
-	now := `(SELECT CAST(` + nowMillis(d) + ` AS BIGINT))`
+	now := `(SELECT CAST(` + nowMillis + ` AS BIGINT))`
 	overdue := `SELECT ` + columns + ` FROM quorate_inbox WHERE due>0 AND parked=0 AND due<=` + now + ` ORDER BY due DESC,seq DESC LIMIT ` + demandWindow
-	latest := `SELECT ` + columns + plain + ` AND ` + plan.BehindInDefinition(d, "d.name", "0") + ` ORDER BY definition_id DESC,seq DESC LIMIT ` + demandWindow
+	latest := `SELECT ` + columns + plain + ` AND ` + plan.BehindInDefinition(pg, "d.name", "0") + ` ORDER BY definition_id DESC,seq DESC LIMIT ` + demandWindow
 	ownOverdue := delayed + ` AND definition_id=d.name AND due<=` + now + ` ORDER BY due DESC LIMIT `
 	events := `SELECT * FROM (` + latest + `) l UNION ALL SELECT * FROM overdue WHERE definition_id=d.name` +
 		` UNION ALL SELECT * FROM (SELECT ` + columns + ownOverdue + `(SELECT count(*)*` + demandWindow + ` FROM crowded)) o`
-	ofOverdue := `SELECT definition_id FROM overdue`
-	if d == engine.PostgreSQL { // Its planner would expect a definition for each event, and so compile the query: see firstRow.
-		ofOverdue = `SELECT DISTINCT definition_id FROM overdue`
-	}
-	definitions := `SELECT name FROM with_plain WHERE name IS NOT NULL UNION ` + ofOverdue +
+	// Without DISTINCT the planner would expect a definition for each event, and so compile the query: see firstRow.
+	definitions := `SELECT name FROM with_plain WHERE name IS NOT NULL UNION SELECT DISTINCT definition_id FROM overdue` +
 		` UNION SELECT name FROM with_delayed d WHERE (SELECT 1` + ownOverdue + `1)=1`
 
 	// An event in backoff holds up the others of its execution. Only an urgent one, such as a request to cancel, passes it.
-	isSuspended := `coalesce((SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE ` + query.InByteOrder(d, "e.id") + `=q.execution_id),false)`
+	isSuspended := `coalesce((SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE ` + query.InByteOrder(pg, "e.id") + `=q.execution_id),false)`
 	isReady := `min(CASE WHEN q.due=1 THEN q.retry_at END)<=` + now + ` OR max(q.retry_at)<=` + now + ` AND NOT ` + isSuspended
 	ready := ` FROM (SELECT 1 FROM (` + events + `) q GROUP BY q.execution_id HAVING ` + isReady + `) r`
 	// Each column counts by itself, so a query pays only for the one that it names.
 	column := func(count, name string) string {
-		counted := `(SELECT ` + count + ready + `)`
-		if d == engine.PostgreSQL {
-			counted = firstRow(d, count+` AS v`+ready)
-		}
-		return `CASE WHEN ` + isPaused(d, "d.name") + ` THEN 0 ELSE ` + counted + ` END AS ` + name
+		return `CASE WHEN ` + isPaused("d.name") + ` THEN 0 ELSE ` + firstRow(count+` AS v`+ready) + ` END AS ` + name
 	}
 
-	return createView(d) + DemandName + ` AS WITH RECURSIVE overdue AS (` + overdue + `),with_plain(name) AS (` + withPlain + `),` +
+	return createView + DemandName + ` AS WITH RECURSIVE overdue AS (` + overdue + `),with_plain(name) AS (` + withPlain + `),` +
 		`crowded AS (` + crowded + `),with_delayed(name) AS (` + withDelayed + `)` +
-		` SELECT d.name AS definition,` + column(`count(*)`, "executions") + `,` + column(countForWorkers(d, now), ForWorkers) + ` FROM (` + definitions + `) d`
+		` SELECT d.name AS definition,` + column(`count(*)`, "executions") + `,` + column(countForWorkers(now), ForWorkers) + ` FROM (` + definitions + `) d`
 }
 
 // countForWorkers takes from a count of executions those that workers have reported to wait at a limit. The view stops
 // counting, so that alone could leave out some which have or lack a worker.
-func countForWorkers(d engine.Dialect, now string) string {
+func countForWorkers(now string) string {
 	reported := func(field string) string {
-		return `(SELECT CAST(coalesce(sum(` + facts.SQLNumber(d, "w.data", field) + `),0) AS BIGINT) FROM quorate_replies w` +
+		return `(SELECT CAST(coalesce(sum(` + facts.SQLNumber(pg, "w.data", field) + `),0) AS BIGINT) FROM quorate_replies w` +
 			` WHERE w.execution_id='` + WaitsPrefix + `'||d.name AND w.expires+0>` + now + `)`
 	}
-	greatest, least := "max", "min"
-	if d == engine.PostgreSQL {
-		greatest, least = "greatest", "least"
-	}
-	return greatest + `(count(*)-` + reported("at_limits") + `,` + least + `(count(*),` + reported("active") + `))`
+	return `greatest(count(*)-` + reported("at_limits") + `,least(count(*),` + reported("active") + `))`
 }
 
 // isPaused looks for a definition in the fleet's settings: see record.SettingsID.
-func isPaused(d engine.Dialect, definition string) string {
+func isPaused(definition string) string {
 	const isSettings = `s.id='quorate/fleet'`
-	paused := facts.SQLText(d, "s.data", "context", "paused")
-	if d == engine.PostgreSQL {
-		return `EXISTS(SELECT 1 FROM executions s WHERE ` + isSettings + ` AND CAST(` + paused + ` AS jsonb)@>to_jsonb(` + definition + `))`
-	}
-	return `EXISTS(SELECT 1 FROM executions s,json_each(` + paused + `) j WHERE ` + isSettings + ` AND j.value=` + definition + `)`
+	paused := facts.SQLText(pg, "s.data", "context", "paused")
+	return `EXISTS(SELECT 1 FROM executions s WHERE ` + isSettings + ` AND CAST(` + paused + ` AS jsonb)@>to_jsonb(` + definition + `))`
 }

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-
-	"github.com/quorate/quorate/store/engine"
 )
 
 // Each half of the view reads its table in a part for each state. There the state is a constant, so a database leaves out the
@@ -36,13 +34,13 @@ var valueColumns = []string{"input", "result", "error", "attempts", "attempts_le
 func (h half) value(column string) string { return cmp.Or(h.values[column], "NULL") }
 
 // inParts selects id, definition_id, state and is_in beside some columns.
-func (h half) inParts(d engine.Dialect, columns []string) string {
+func (h half) inParts(columns []string) string {
 	var selects []string
 	for _, p := range h.parts {
 		own := []string{
-			asText(d, h.id) + ` AS id`,
-			asText(d, "definition_id") + ` AS definition_id`,
-			collated(d, `CAST('`+string(p.state)+`' AS TEXT)`) + ` AS state`,
+			asText(h.id) + ` AS id`,
+			asText("definition_id") + ` AS definition_id`,
+			collated(`CAST('`+string(p.state)+`' AS TEXT)`) + ` AS state`,
 			p.condition + ` AS is_in`,
 		}
 		selects = append(selects, `SELECT `+strings.Join(append(own, columns...), ",")+` FROM `+h.table+` `+h.name)
@@ -51,30 +49,13 @@ func (h half) inParts(d engine.Dialect, columns []string) string {
 }
 
 // asText gives a column the same type in all parts, also if others have made its table.
-func asText(d engine.Dialect, column string) string {
-	if d == engine.PostgreSQL {
-		return collated(d, `CAST(`+column+` AS TEXT)`)
-	}
-	return column
+func asText(column string) string {
+	return collated(`CAST(` + column + ` AS TEXT)`)
 }
 
-// selectOnSQLite has each half make its own values. SQLite takes no UNION ALL apart on the right of a LEFT JOIN, and no
-// join either, so no view over two tables can spare that query the reading of all rows.
-func selectOnSQLite(waiting, stored half) string {
-	of := func(h half) string {
-		columns := []string{h.name + `.id AS id`, h.name + `.definition_id AS definition`, h.name + `.state AS state`}
-		for _, column := range valueColumns {
-			columns = append(columns, h.value(column)+` AS `+column)
-		}
-		parts := h.inParts(engine.SQLite, slices.Concat(h.texts, h.numbers))
-		return `SELECT ` + strings.Join(columns, ",") + `,` + h.name + `.is_in AND ` + h.isShown + ` AS is_shown FROM (` + parts + `) ` + h.name
-	}
-	return `SELECT id,definition,state,` + strings.Join(valueColumns, ",") + ` FROM (` + of(waiting) + ` UNION ALL ` + of(stored) + `) halves WHERE is_shown`
-}
-
-// selectOnPostgres makes the values once, from the rows of all parts. Whatever is within a half, or in the view's WHERE, the
+// selectBoth makes the values once, from the rows of all parts. Whatever is within a half, or in the view's WHERE, the
 // planner copies into each part, and evaluates before a join has chosen its rows. So isShown is in a subquery of its own.
-func selectOnPostgres(waiting, stored half) string {
+func selectBoth(waiting, stored half) string {
 	either := func(ofWaiting, ofStored string) string {
 		return `CASE WHEN ` + waiting.name + `.seq IS NOT NULL THEN ` + ofWaiting + ` ELSE ` + ofStored + ` END`
 	}
@@ -82,12 +63,12 @@ func selectOnPostgres(waiting, stored half) string {
 	for _, column := range valueColumns {
 		columns = append(columns, either(waiting.value(column), stored.value(column))+` AS `+column)
 	}
-	parts := waiting.inParts(engine.PostgreSQL, slices.Concat(waiting.typed(), stored.nulls())) +
-		` UNION ALL ` + stored.inParts(engine.PostgreSQL, slices.Concat(waiting.nulls(), stored.typed()))
+	parts := waiting.inParts(slices.Concat(waiting.typed(), stored.nulls())) +
+		` UNION ALL ` + stored.inParts(slices.Concat(waiting.nulls(), stored.typed()))
 	// Each half knows the same row under its own name.
 	return `SELECT ` + strings.Join(columns, ",") + ` FROM (` + parts + `) ` + waiting.name +
 		` CROSS JOIN LATERAL (SELECT ` + waiting.name + `.*) ` + stored.name +
-		` CROSS JOIN LATERAL ` + firstRow(engine.PostgreSQL, `1 AS v WHERE `+either(waiting.isShown, stored.isShown)) + ` shown WHERE ` + waiting.name + `.is_in`
+		` CROSS JOIN LATERAL ` + firstRow(`1 AS v WHERE `+either(waiting.isShown, stored.isShown)) + ` shown WHERE ` + waiting.name + `.is_in`
 }
 
 // firstRow returns a subquery for the first row of a SELECT, which is given without that word and has one column v.
@@ -95,11 +76,8 @@ func selectOnPostgres(waiting, stored half) string {
 // PostgreSQL charges each row for all subqueries, and by that sum it decides to compile and optimize a query, which takes
 // seconds for this view. So an empty series goes first, which it takes for a thousand rows. It then expects to need a
 // thousandth of the whole, and compiles only for so many jobs that reading them takes longer.
-func firstRow(d engine.Dialect, selection string) string {
-	if d == engine.PostgreSQL {
-		return `(SELECT NULL AS v FROM generate_series(1,(SELECT 0 AS n)) no_rows UNION ALL SELECT ` + selection + ` LIMIT 1)`
-	}
-	return `(SELECT ` + selection + ` LIMIT 1)`
+func firstRow(selection string) string {
+	return `(SELECT NULL AS v FROM generate_series(1,(SELECT 0 AS n)) no_rows UNION ALL SELECT ` + selection + ` LIMIT 1)`
 }
 
 // typed returns the half's columns for its own parts, and nulls those for the parts of the other.
@@ -108,7 +86,7 @@ func (h half) nulls() []string { return h.cast(func(string) string { return "NUL
 
 func (h half) cast(value func(column string) string) (columns []string) {
 	for _, column := range h.texts {
-		columns = append(columns, asText(engine.PostgreSQL, value(column))+` AS `+column)
+		columns = append(columns, asText(value(column))+` AS `+column)
 	}
 	for _, column := range h.numbers {
 		columns = append(columns, `CAST(`+value(column)+` AS BIGINT) AS `+column)

@@ -20,8 +20,8 @@ func isFailedTurn(d engine.Dialect, state string) string {
 }
 
 // ofFailedTurn is a value of that row for a run e, or null if it has none.
-func ofFailedTurn(d engine.Dialect, state, value string) string {
-	return firstRow(d, value+` AS v FROM quorate_inbox q WHERE q.execution_id=e.id AND q.definition_id||''=e.definition_id AND `+isFailedTurn(d, state))
+func ofFailedTurn(state, value string) string {
+	return firstRow(value + ` AS v FROM quorate_inbox q WHERE q.execution_id=e.id AND q.definition_id||''=e.definition_id AND ` + isFailedTurn(pg, state))
 }
 
 // FailedTurn is the event of a run that waits for another attempt.

@@ -495,264 +495,147 @@ END;
 CREATE UNIQUE INDEX IF NOT EXISTS quorate_ws_events_id ON quorate_ws_events(tenant_id,workspace_id,event_id);
 
 -- schema
-CREATE VIEW IF NOT EXISTS quorate_demand AS WITH RECURSIVE overdue AS (
-  SELECT definition_id,execution_id,due,retry_at
-  FROM quorate_inbox
-  WHERE due>0 AND parked=0 AND due<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))
-  ORDER BY due DESC,seq DESC
-  LIMIT 50000
+CREATE VIEW IF NOT EXISTS quorate_demand AS WITH RECURSIVE clock AS(
+  SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT)
 ),
-  with_plain(name) AS (
-    SELECT (SELECT definition_id FROM quorate_inbox WHERE due=0 AND parked=0 ORDER BY definition_id LIMIT 1)
-    UNION ALL
-    SELECT (
-      SELECT definition_id FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>p.name ORDER BY definition_id LIMIT 1
-    )
-    FROM with_plain p
-    WHERE p.name IS NOT NULL
+  overdue AS(
+    SELECT definition_id,execution_id,due,retry_at
+    FROM quorate_inbox
+    WHERE due>0 AND parked=0 AND due<=(SELECT*FROM clock)
+    ORDER BY due DESC,seq DESC
+    LIMIT 50000
   ),
-  crowded AS (SELECT 1 AS yes FROM overdue LIMIT 1 OFFSET 50000-1),
-  with_delayed(name) AS (
-    SELECT (SELECT definition_id FROM quorate_inbox WHERE name IS NULL AND due*(1-parked)>0 ORDER BY definition_id LIMIT 1)
+  with_plain(name)AS(
+    SELECT(SELECT min(definition_id)FROM quorate_inbox WHERE due=0 AND parked=0)
+    UNION ALL
+    SELECT(SELECT min(definition_id)FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>p.name)
+    FROM with_plain p
+    WHERE name NOTNULL
+  ),
+  crowded AS(SELECT 1 FROM overdue LIMIT 1 OFFSET 50000-1),
+  with_delayed(name)AS(
+    SELECT(SELECT min(definition_id)FROM quorate_inbox WHERE name IS NULL AND due*(1-parked)>0)
     FROM crowded
     UNION ALL
-    SELECT (
-      SELECT definition_id
-      FROM quorate_inbox
-      WHERE name IS NULL AND due*(1-parked)>0 AND definition_id>p.name
-      ORDER BY definition_id
-      LIMIT 1
-    )
+    SELECT(SELECT min(definition_id)FROM quorate_inbox WHERE name IS NULL AND due*(1-parked)>0 AND definition_id>p.name)
     FROM with_delayed p
-    WHERE p.name IS NOT NULL
+    WHERE name NOTNULL
   )
-SELECT d.name AS definition,
-  CASE
-    WHEN EXISTS(
-      SELECT 1
-      FROM executions s,
-        json_each(CASE WHEN json_valid(CAST(s.data AS TEXT)) THEN json_extract(CAST(s.data AS TEXT),'$."context"."paused"') END) j
-      WHERE s.id='quorate/fleet' AND j.value=d.name
-    )
-      THEN 0
-    ELSE (
-      SELECT count(*)
-      FROM (
-        SELECT 1
-        FROM (
-          SELECT *
-          FROM (
-            SELECT definition_id,execution_id,due,retry_at
-            FROM quorate_inbox
-            WHERE due=0 AND parked=0 AND definition_id=d.name AND seq>0
-            ORDER BY definition_id DESC,seq DESC
-            LIMIT 50000
-          ) l
-          UNION ALL
-          SELECT *
-          FROM overdue
-          WHERE definition_id=d.name
-          UNION ALL
-          SELECT *
-          FROM (
-            SELECT definition_id,execution_id,due,retry_at
-            FROM quorate_inbox
-            WHERE name IS NULL
-              AND due*(1-parked)>0
-              AND definition_id=d.name
-              AND due<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))
-            ORDER BY due DESC
-            LIMIT (SELECT count(*)*50000 FROM crowded)
-          ) o
-        ) q
-        GROUP BY q.execution_id
-        HAVING min(CASE WHEN q.due=1 THEN q.retry_at END)<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))
-          OR max(q.retry_at)<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))
-            AND NOT coalesce(
-              (SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE e.id=q.execution_id),false
-            )
-      ) r
-    )
-  END AS executions,
-  CASE
-    WHEN EXISTS(
-      SELECT 1
-      FROM executions s,
-        json_each(CASE WHEN json_valid(CAST(s.data AS TEXT)) THEN json_extract(CAST(s.data AS TEXT),'$."context"."paused"') END) j
-      WHERE s.id='quorate/fleet' AND j.value=d.name
-    )
-      THEN 0
-    ELSE (
-      SELECT max(
-        count(*)-(
-          SELECT CAST(
-            coalesce(
-              sum(CASE WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."at_limits"') END),0
-            ) AS BIGINT
-          )
-          FROM quorate_replies w
-          WHERE w.execution_id='quorate/waits/'||d.name
-            AND w.expires+0>(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))
-        ),
-          min(
-            count(*),
-              (
-                SELECT CAST(
-                  coalesce(
-                    sum(CASE WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."active"') END),0
-                  ) AS BIGINT
-                )
-                FROM quorate_replies w
-                WHERE w.execution_id='quorate/waits/'||d.name
-                  AND w.expires+0>(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))
-              )
-          )
+SELECT definition,executions,
+  (
+    SELECT max(n-at_limits,min(n,active))
+    FROM(SELECT executions n),
+      (
+        SELECT CAST(total(json_extract(j,'$.at_limits'))AS BIGINT)at_limits,CAST(total(json_extract(j,'$.active'))AS BIGINT)active
+        FROM(
+          SELECT CASE WHEN json_valid(CAST(data AS TEXT))THEN CAST(data AS TEXT)END j
+          FROM quorate_replies
+          WHERE execution_id='quorate/waits/'||definition AND expires+0>(SELECT*FROM clock)
+        )
       )
-      FROM (
+  )for_workers
+FROM(
+  SELECT name definition,
+    CASE
+      WHEN EXISTS(
         SELECT 1
-        FROM (
-          SELECT *
-          FROM (
-            SELECT definition_id,execution_id,due,retry_at
-            FROM quorate_inbox
-            WHERE due=0 AND parked=0 AND definition_id=d.name AND seq>0
-            ORDER BY definition_id DESC,seq DESC
-            LIMIT 50000
-          ) l
-          UNION ALL
-          SELECT *
-          FROM overdue
-          WHERE definition_id=d.name
-          UNION ALL
-          SELECT *
-          FROM (
-            SELECT definition_id,execution_id,due,retry_at
-            FROM quorate_inbox
-            WHERE name IS NULL
-              AND due*(1-parked)>0
-              AND definition_id=d.name
-              AND due<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))
-            ORDER BY due DESC
-            LIMIT (SELECT count(*)*50000 FROM crowded)
-          ) o
-        ) q
-        GROUP BY q.execution_id
-        HAVING min(CASE WHEN q.due=1 THEN q.retry_at END)<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))
-          OR max(q.retry_at)<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))
-            AND NOT coalesce(
-              (SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE e.id=q.execution_id),false
+        FROM executions s,
+          json_each(json_extract(CASE WHEN json_valid(CAST(data AS TEXT))THEN CAST(data AS TEXT)END,'$.context.paused'))p
+        WHERE s.id='quorate/fleet' AND p.value=d.name
+      )
+        THEN 0
+      ELSE(
+        SELECT count(*)
+        FROM(
+          SELECT 1
+          FROM(
+            SELECT*
+            FROM(
+              SELECT execution_id,due,retry_at
+              FROM quorate_inbox
+              WHERE due=0 AND parked=0 AND definition_id=d.name AND seq>0
+              ORDER BY definition_id DESC,seq DESC
+              LIMIT 50000
             )
-      ) r
+            UNION ALL
+            SELECT execution_id,due,retry_at
+            FROM overdue
+            WHERE definition_id=d.name
+            UNION ALL
+            SELECT*
+            FROM(
+              SELECT execution_id,due,retry_at
+              FROM quorate_inbox
+              WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=d.name AND due<=(SELECT*FROM clock)
+              ORDER BY due DESC
+              LIMIT(SELECT count(*)*50000 FROM crowded)
+            )
+          )q
+          GROUP BY execution_id
+          HAVING min(CASE due WHEN 1 THEN retry_at END)<=(SELECT*FROM clock)
+            OR max(retry_at)<=(SELECT*FROM clock)
+              AND(SELECT quorate_list IN('SUSPENDED','SUSPENDED+')FROM executions WHERE id=q.execution_id)IS NOT 1
+        )
+      )
+    END executions
+  FROM(
+    SELECT name
+    FROM with_plain
+    WHERE name NOTNULL
+    UNION
+    SELECT definition_id
+    FROM overdue
+    UNION
+    SELECT name
+    FROM with_delayed d
+    WHERE(
+      SELECT 1
+      FROM quorate_inbox
+      WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=d.name AND due<=(SELECT*FROM clock)
+      ORDER BY due DESC
     )
-  END AS for_workers
-FROM (
-  SELECT name
-  FROM with_plain
-  WHERE name IS NOT NULL
-  UNION
-  SELECT definition_id
-  FROM overdue
-  UNION
-  SELECT name
-  FROM with_delayed d
-  WHERE (
-    SELECT 1
-    FROM quorate_inbox
-    WHERE name IS NULL
-      AND due*(1-parked)>0
-      AND definition_id=d.name
-      AND due<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))
-    ORDER BY due DESC
-    LIMIT 1
-  )=1
-) d;
+  )d
+);
 
 -- schema
 CREATE VIEW IF NOT EXISTS quorate_job_history AS
-SELECT j.id AS id,j.definition AS definition,j.place AS place,
-  lower(CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."status"') END) AS state,
+SELECT id,definition,place,lower(json_extract(j,'$.status'))state,
   (
     SELECT CASE
-      WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
-        THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1)
-      ELSE o
+      WHEN instr(p,'[{"$value":')=1 AND json_remove(p,'$[0].$value')='[{},null]' THEN substr(p,12,length(p)-18)
+      ELSE substr(p,2,length(p)-7)
     END
-    FROM (
+    FROM(
       SELECT CASE
-        WHEN NOT json_valid(CAST(j.data AS TEXT)) THEN NULL
-        WHEN json_type(CAST(j.data AS TEXT),'$."history"."quorate_job"."input"') IS NOT NULL
-          THEN substr(
-            json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."input"','$[0]'),2,
-              length(json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."input"','$[0]'))-length('[,null]')
-          )
-      END AS o
+        WHEN json_type(j,'$.history.quorate_job.input')NOTNULL THEN json_extract(j,'$.history.quorate_job.input','$[0]')
+      END p
     )
-  ) AS input,
+  )input,
   CASE
-    WHEN CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."status"') END='DONE'
-      THEN (
+    json_extract(j,'$.status')
+    WHEN 'DONE'
+      THEN(
         SELECT CASE
-          WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
-            THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1)
-          ELSE o
+          WHEN instr(p,'[{"$value":')=1 AND json_remove(p,'$[0].$value')='[{},null]' THEN substr(p,12,length(p)-18)
+          ELSE substr(p,2,length(p)-7)
         END
-        FROM (
-          SELECT CASE
-            WHEN NOT json_valid(CAST(j.data AS TEXT)) THEN NULL
-            WHEN json_type(CAST(j.data AS TEXT),'$."context"') IS NOT NULL
-              THEN substr(
-                json_extract(CAST(j.data AS TEXT),'$."context"','$[0]'),2,
-                  length(json_extract(CAST(j.data AS TEXT),'$."context"','$[0]'))-length('[,null]')
-              )
-          END AS o
-        )
+        FROM(SELECT CASE WHEN json_type(j,'$.context')NOTNULL THEN json_extract(j,'$.context','$[0]')END p)
       )
-  END AS result,
-  coalesce(
-    nullif(CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."error"') END,''),
-      json_extract(
-        CASE
-          WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."errors"')
-        END,
-          '$[#-1]'
-      )
-  ) AS error,
-  CASE
-    WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."attempts"')
-  END AS attempts,
-  strftime (
-    '%Y-%m-%dT%H:%M:%fZ',
-      (
-        CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."sent"') END
-      )/1e3,
-      'unixepoch'
-  ) AS sent_at,
-  strftime (
-    '%Y-%m-%dT%H:%M:%fZ',
-      (
-        CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."began"') END
-      )/1e3,
-      'unixepoch'
-  ) AS began_at,
-  (
-    CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."took"') END
-  )/1e6 AS seconds,
-  CASE
-    WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."by"')
-  END AS process,
-  strftime ('%Y-%m-%dT%H:%M:%fZ',(nullif(j.finished,0))/1e6,'unixepoch') AS finished_at,
-  CASE
-    WHEN CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."status"') END='FAILED'
-      THEN CASE
-        WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."key"')
-      END
-  END AS job_key
-FROM (
-  SELECT h.execution_id AS id,h.definition_id AS definition,h.place AS place,h.finished AS finished,h.data AS data,
-    h.ending<>'spared' AS is_shown
-  FROM quorate_history h
+  END result,
+  ifnull(nullif(json_extract(j,'$.error'),''),json_extract(j,'$.history.quorate_job.errors[#-1]'))error,
+  json_extract(j,'$.history.quorate_job.attempts')attempts,
+  strftime ('%Y-%m-%dT%H:%M:%fZ',json_extract(j,'$.history.quorate_job.sent')/1e3,'unixepoch')sent_at,
+  strftime ('%Y-%m-%dT%H:%M:%fZ',json_extract(j,'$.history.quorate_job.began')/1e3,'unixepoch')began_at,
+  json_extract(j,'$.history.quorate_job.took')/1e6 seconds,json_extract(j,'$.history.quorate_job.by')process,
+  strftime ('%Y-%m-%dT%H:%M:%fZ',nullif(finished,0)/1e6,'unixepoch')finished_at,
+  CASE json_extract(j,'$.status')WHEN 'FAILED' THEN json_extract(j,'$.history.quorate_job.key')END job_key
+FROM(
+  SELECT execution_id id,definition_id definition,place,finished,
+    CASE WHEN json_valid(CAST(data AS TEXT))THEN CAST(data AS TEXT)END j
+  FROM quorate_history
+  WHERE ending<>'spared'
   UNION ALL
-  SELECT e.id,e.definition_id,
+  SELECT id,definition_id,
     max(
       coalesce(
         (SELECT m.place FROM quorate_history m WHERE m.execution_id=e.id AND m.ending='done' ORDER BY m.place DESC LIMIT 1),0
@@ -761,806 +644,252 @@ FROM (
           (SELECT m.place FROM quorate_history m WHERE m.execution_id=e.id AND m.ending='failed' ORDER BY m.place DESC LIMIT 1),0
         )
     )+1,
-    e.quorate_moved,CAST(e.data AS TEXT),
-    rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-      AND CASE
-        WHEN instr(CAST(e.data AS TEXT),'"quorate_job"')>0
-          THEN CASE
-            WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"')
-          END IS NOT NULL
-        ELSE false
-      END
+    quorate_moved,CASE WHEN json_valid(CAST(data AS TEXT))THEN CAST(data AS TEXT)END
   FROM executions e
-) j
-WHERE j.is_shown;
+  WHERE rtrim(quorate_list,'+')IN('DONE','FAILED','CANCELLED')
+    AND instr(data,'"quorate_job"')
+    AND json_extract(CASE WHEN json_valid(CAST(data AS TEXT))THEN CAST(data AS TEXT)END,'$.history.quorate_job')NOTNULL
+);
 
 -- schema
-CREATE VIEW IF NOT EXISTS quorate_jobs AS WITH quorate_clock AS (
-  SELECT (strftime ('%J','n'||'ow')-2440587.5)*86400000 AS millis,',until='||strftime ('%Y-%m-%dT%H:%M:%SZ','n'||'ow') AS until
+CREATE VIEW IF NOT EXISTS quorate_jobs AS WITH quorate_clock AS(
+  SELECT(strftime ('%J','n'||'ow')-2440587.5)*86400000 millis,',until='||strftime ('%Y-%m-%dT%H:%M:%SZ','n'||'ow')until
 )
-SELECT id,definition,state,input,result,error,attempts,attempts_left,sent_at,next_attempt_at,finished_at
-FROM (
-  SELECT q.id AS id,q.definition_id AS definition,q.state AS state,
-    (
-      SELECT CASE
-        WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
-          THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1)
-        ELSE o
-      END
-      FROM (
-        SELECT CASE
-          WHEN NOT json_valid(CAST(q.event AS TEXT)) THEN NULL
-          WHEN json_type(CAST(q.event AS TEXT),'$."data"') IS NOT NULL
-            THEN substr(
-              json_extract(CAST(q.event AS TEXT),'$."data"','$[0]'),2,
-                length(json_extract(CAST(q.event AS TEXT),'$."data"','$[0]'))-length('[,null]')
-            )
-        END AS o
-      )
-    ) AS input,
-    NULL AS result,
+SELECT id,definition,CAST(state AS TEXT)state,
+  (
+    SELECT CASE
+      WHEN instr(p,'[{"$value":')=1 AND json_remove(p,'$[0].$value')='[{},null]' THEN substr(p,12,length(p)-18)
+      ELSE substr(p,2,length(p)-7)
+    END
+    FROM(SELECT input p)
+  )input,
+  (
+    SELECT CASE
+      WHEN instr(p,'[{"$value":')=1 AND json_remove(p,'$[0].$value')='[{},null]' THEN substr(p,12,length(p)-18)
+      ELSE substr(p,2,length(p)-7)
+    END
+    FROM(SELECT result p)
+  )result,
+  error,attempts,attempts_left,sent_at,next_attempt_at,finished_at
+FROM(
+  SELECT execution_id id,definition_id definition,state,
+    CASE WHEN json_type(j,'$.data')NOTNULL THEN json_extract(j,'$.data','$[0]')END input,NULL result,
     CASE
-      WHEN q.exhausted_after>0 THEN q.exhausted_by
-      WHEN q.attempts+q.parked>0
-        THEN nullif(
-          substr(
-            substr(
-              char(10)||q.error,1,
-                length(q.error)-coalesce(
-                  length(
-                    CASE
-                      WHEN instr(q.error,'running since ')>0
-                        THEN (
-                          SELECT l
-                          FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                          WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                            AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                        )
-                    END
-                  ),
-                    -1
-                )
-            ),
-              2
-          ),
-            ''
-        )
-    END AS error,
-    CASE WHEN q.exhausted_after>0 THEN q.exhausted_after ELSE q.attempts END AS attempts,
+      WHEN exhausted_after>0 THEN exhausted_by
+      WHEN attempts+parked>0 THEN nullif(substr(error||'',1,length(error)-ifnull(length(note)+1,0)),'')
+    END error,
+    CASE WHEN exhausted_after>0 THEN exhausted_after ELSE attempts END attempts,
+    CASE WHEN exhausted_after>0 OR parked=1 THEN 0 WHEN max_attempts>attempts THEN max_attempts-attempts END attempts_left,
     CASE
-      WHEN q.exhausted_after>0 OR q.parked=1 THEN 0 WHEN q.max_attempts>q.attempts THEN q.max_attempts-q.attempts
-    END AS attempts_left,
+      WHEN slot<0 AND arrived>0 THEN strftime ('%Y-%m-%dT%H:%M:%fZ',arrived/1e3,'unixepoch')
+      ELSE strftime ('%Y-%m-%dT%H:%M:%fZ',json_extract(j,'$.created_time'))
+    END sent_at,
     CASE
-      WHEN q.slot<0 AND q.arrived>0 THEN strftime ('%Y-%m-%dT%H:%M:%fZ',(q.arrived)/1e3,'unixepoch')
-      ELSE strftime (
-        '%Y-%m-%dT%H:%M:%fZ',
-          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"') END
-      )
-    END AS sent_at,
-    CASE
-      WHEN q.state IN ('scheduled','retrying')
-        THEN strftime ('%Y-%m-%dT%H:%M:%fZ',(CASE WHEN q.retry_at>0 THEN q.retry_at WHEN q.due>2 THEN q.due END)/1e3,'unixepoch')
-    END AS next_attempt_at,
-    NULL AS finished_at,
-    q.is_in
-      AND CASE
-        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-          THEN coalesce(
-            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+      WHEN state IN('scheduled','retrying')
+        THEN strftime ('%Y-%m-%dT%H:%M:%fZ',CASE WHEN retry_at>0 THEN retry_at WHEN due>2 THEN due END/1e3,'unixepoch')
+    END next_attempt_at,
+    NULL finished_at
+  FROM(
+    SELECT CASE WHEN json_valid(CAST(event AS TEXT))THEN CAST(event AS TEXT)END j,
+      CASE
+        WHEN instr(error,'running since ')>0
+          THEN(
+            SELECT l
+            FROM(SELECT substr(error,length(rtrim(error,replace(error,char(10),'')))+1)AS l)
+            WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+              AND NOT(l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
           )
-        ELSE false
-      END
-      AND NOT coalesce(
-        (
-          SELECT CASE
-            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-              THEN q.seq<=CASE
-                WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-              END
-                AND NOT (
-                  q.exhausted_after>0
-                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                    AND CASE
-                      WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                        THEN CASE
-                          WHEN json_valid(CAST(w.data AS TEXT))
-                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                        END IS NOT NULL
-                      ELSE false
-                    END
-                )
-          END
-          FROM executions w
-          WHERE w.id=q.execution_id
-        ),
-          false
-      )
-      AND NOT coalesce(
-        (
-          SELECT CASE
-            WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-              THEN NOT (
-                CASE
-                  WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                    THEN CASE
-                      WHEN json_valid(CAST(x.data AS TEXT))
-                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
-                    END IS NOT NULL
-                  ELSE false
-                END
-                  OR CASE
-                    WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                      THEN CASE
-                        WHEN json_valid(CAST(x.data AS TEXT))
-                          THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
-                      END IS NOT NULL
-                    ELSE false
-                  END
-              )
-            ELSE CASE
-              WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                THEN CASE
-                  WHEN json_valid(CAST(x.data AS TEXT)) THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
-                END IS NOT NULL
-              ELSE false
-            END
-          END
-          FROM executions x
-          WHERE x.id=q.execution_id
-        ),
-          false
-      ) AS is_shown
-  FROM (
-    SELECT execution_id AS id,definition_id AS definition_id,CAST('parked' AS TEXT) AS state,
-      parked-0=1 AND name IS NULL AND instr(event,'"start"')>0 AS is_in,execution_id,event,error,exhausted_by,seq,slot,due,
-      attempts,retry_at,parked,arrived,exhausted_after,max_attempts
-    FROM quorate_inbox q
-    UNION ALL
-    SELECT execution_id AS id,definition_id AS definition_id,CAST('scheduled' AS TEXT) AS state,
-      CASE
-        WHEN q.parked=1 THEN 'parked'
-        WHEN (
-          CASE
-            WHEN instr(q.error,'running since ')>0
-              THEN (
-                SELECT l
-                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-              )
-          END IS NOT NULL
-            AND NOT (
-              substr(q.error,length(q.error)-26)>=',until='
-                AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock)
-            )
-        )
-          THEN 'running'
-        WHEN q.attempts>0 THEN 'retrying'
-        WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled'
-        ELSE 'queued'
-      END='scheduled'
-        AND name IS NULL
-        AND instr(event,'"start"')>0 AS is_in,
-      execution_id,event,error,exhausted_by,seq,slot,due,attempts,retry_at,parked,arrived,exhausted_after,max_attempts
-    FROM quorate_inbox q
-    UNION ALL
-    SELECT execution_id AS id,definition_id AS definition_id,CAST('queued' AS TEXT) AS state,
-      CASE
-        WHEN q.parked=1 THEN 'parked'
-        WHEN (
-          CASE
-            WHEN instr(q.error,'running since ')>0
-              THEN (
-                SELECT l
-                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-              )
-          END IS NOT NULL
-            AND NOT (
-              substr(q.error,length(q.error)-26)>=',until='
-                AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock)
-            )
-        )
-          THEN 'running'
-        WHEN q.attempts>0 THEN 'retrying'
-        WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled'
-        ELSE 'queued'
-      END='queued'
-        AND name IS NULL
-        AND instr(event,'"start"')>0 AS is_in,
-      execution_id,event,error,exhausted_by,seq,slot,due,attempts,retry_at,parked,arrived,exhausted_after,max_attempts
-    FROM quorate_inbox q
-    UNION ALL
-    SELECT execution_id AS id,definition_id AS definition_id,CAST('running' AS TEXT) AS state,
-      CASE
-        WHEN q.parked=1 THEN 'parked'
-        WHEN (
-          CASE
-            WHEN instr(q.error,'running since ')>0
-              THEN (
-                SELECT l
-                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-              )
-          END IS NOT NULL
-            AND NOT (
-              substr(q.error,length(q.error)-26)>=',until='
-                AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock)
-            )
-        )
-          THEN 'running'
-        WHEN q.attempts>0 THEN 'retrying'
-        WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled'
-        ELSE 'queued'
-      END='running'
-        AND name IS NULL
-        AND instr(event,'"start"')>0 AS is_in,
-      execution_id,event,error,exhausted_by,seq,slot,due,attempts,retry_at,parked,arrived,exhausted_after,max_attempts
-    FROM quorate_inbox q
-    UNION ALL
-    SELECT execution_id AS id,definition_id AS definition_id,CAST('retrying' AS TEXT) AS state,
-      CASE
-        WHEN q.parked=1 THEN 'parked'
-        WHEN (
-          CASE
-            WHEN instr(q.error,'running since ')>0
-              THEN (
-                SELECT l
-                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-              )
-          END IS NOT NULL
-            AND NOT (
-              substr(q.error,length(q.error)-26)>=',until='
-                AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock)
-            )
-        )
-          THEN 'running'
-        WHEN q.attempts>0 THEN 'retrying'
-        WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled'
-        ELSE 'queued'
-      END='retrying'
-        AND name IS NULL
-        AND instr(event,'"start"')>0 AS is_in,
-      execution_id,event,error,exhausted_by,seq,slot,due,attempts,retry_at,parked,arrived,exhausted_after,max_attempts
-    FROM quorate_inbox q
-  ) q
-  UNION ALL
-  SELECT e.id AS id,e.definition_id AS definition,e.state AS state,
-    CASE
+      END note,
+      *
+    FROM(
+      SELECT 'parked' state,*
+      FROM quorate_inbox
+      WHERE parked-0=1
+      UNION ALL
+      SELECT 'scheduled',*
+      FROM quorate_inbox
+      UNION ALL
+      SELECT 'queued',*
+      FROM quorate_inbox
+      UNION ALL
+      SELECT 'running',*
+      FROM quorate_inbox
+      UNION ALL
+      SELECT 'retrying',*
+      FROM quorate_inbox
+    )
+  )q
+  WHERE name IS NULL
+    AND instr(event,'"start"')>0
+    AND CASE
+      state
       WHEN CASE
-        WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
-          THEN CASE
-            WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
-          END IS NOT NULL
-        ELSE false
+        WHEN parked=1 THEN 'parked'
+        WHEN note NOTNULL AND(substr(q.error,-27)<',until=' OR substr(q.error,-27)>=(SELECT until FROM quorate_clock))
+          THEN 'running'
+        WHEN attempts>0 THEN 'retrying'
+        WHEN max(due,retry_at)>(SELECT millis FROM quorate_clock)THEN 'scheduled'
+        ELSE 'queued'
       END
-        THEN coalesce(
-          (
-            SELECT CASE
-              WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
-                THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1)
-              ELSE o
-            END
-            FROM (
-              SELECT CASE
-                WHEN NOT json_valid(CAST(e.data AS TEXT)) THEN NULL
-                WHEN json_type(CAST(e.data AS TEXT),'$."history"."quorate_journal"."0"."value"') IS NOT NULL
-                  THEN substr(
-                    json_extract(CAST(e.data AS TEXT),'$."history"."quorate_journal"."0"."value"','$[0]'),2,
-                      length(
-                        json_extract(CAST(e.data AS TEXT),'$."history"."quorate_journal"."0"."value"','$[0]')
-                      )-length('[,null]')
-                  )
-              END AS o
-            )
-          ),
-            (
-              SELECT (
-                SELECT CASE
-                  WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
-                    THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1)
-                  ELSE o
-                END
-                FROM (
-                  SELECT CASE
-                    WHEN NOT json_valid(CAST(j.data AS TEXT)) THEN NULL
-                    WHEN json_type(CAST(j.data AS TEXT),'$."value"') IS NOT NULL
-                      THEN substr(
-                        json_extract(CAST(j.data AS TEXT),'$."value"','$[0]'),2,
-                          length(json_extract(CAST(j.data AS TEXT),'$."value"','$[0]'))-length('[,null]')
-                      )
-                  END AS o
-                )
-              )
-              FROM quorate_journal j
-              WHERE j.execution_id=e.id AND j.place=0
-            )
-        )
-      ELSE (
-        SELECT CASE
-          WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
-            THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1)
-          ELSE o
+        THEN CASE
+          WHEN slot>=0 AND instr(event,',"kind":"start",')BETWEEN 1 AND instr(substr(event,2,200),'{')THEN 1
+          ELSE json_extract(j,'$.kind')='start'
         END
-        FROM (
-          SELECT CASE
-            WHEN NOT json_valid(CAST(e.data AS TEXT)) THEN NULL
-            WHEN json_type(CAST(e.data AS TEXT),'$."history"."quorate_job"."input"') IS NOT NULL
-              THEN substr(
-                json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."input"','$[0]'),2,
-                  length(json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."input"','$[0]'))-length('[,null]')
-              )
-          END AS o
-        )
-      )
-    END AS input,
+    END
+    AND NOT EXISTS(
+      SELECT 1
+      FROM(
+        SELECT CASE WHEN json_valid(CAST(data AS TEXT))THEN CAST(data AS TEXT)END j,
+          rtrim(quorate_list,'+')IN('DONE','FAILED','CANCELLED')ended
+        FROM executions
+        WHERE id=q.execution_id
+      )e
+      WHERE seq<=json_extract(e.j,'$.history.withdrawn_up_to')
+        AND(exhausted_after<1 OR e.ended OR json_extract(e.j,'$.history.last_failure')ISNULL)
+        OR CASE
+          WHEN ended
+            THEN NOT ifnull(json_extract(e.j,'$.history.quorate_reusable'),json_extract(e.j,'$.history.withdrawn_up_to'))NOTNULL
+          ELSE json_extract(j,'$.history.quorate_workflow')NOTNULL
+        END
+    )
+  UNION ALL
+  SELECT id,definition_id,state,
     CASE
-      WHEN e.state='done'
-        THEN (
-          SELECT CASE
-            WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
-              THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1)
-            ELSE o
-          END
-          FROM (
-            SELECT CASE
-              WHEN NOT json_valid(CAST(e.data AS TEXT)) THEN NULL
-              WHEN json_type(CAST(e.data AS TEXT),'$."context"') IS NOT NULL
-                THEN substr(
-                  json_extract(CAST(e.data AS TEXT),'$."context"','$[0]'),2,
-                    length(json_extract(CAST(e.data AS TEXT),'$."context"','$[0]'))-length('[,null]')
-                )
-            END AS o
-          )
-        )
-    END AS result,
-    coalesce(
-      nullif(CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."error"') END,''),
-        json_extract(
+      WHEN is_run
+        THEN ifnull(
           CASE
-            WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."errors"')
+            WHEN json_type(j,'$.history.quorate_journal."0".value')NOTNULL
+              THEN json_extract(j,'$.history.quorate_journal."0".value','$[0]')
           END,
-            '$[#-1]'
-        ),
-        CASE
-          WHEN e.state='retrying'
-            THEN (
-              SELECT nullif(
-                substr(
-                  substr(
-                    char(10)||q.error,1,
-                      length(q.error)-coalesce(
-                        length(
-                          CASE
-                            WHEN instr(q.error,'running since ')>0
-                              THEN (
-                                SELECT l
-                                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                              )
-                          END
-                        ),
-                          -1
-                      )
-                  ),
-                    2
-                ),
-                  ''
-              ) AS v
-              FROM quorate_inbox q
-              WHERE q.execution_id=e.id
-                AND q.definition_id||''=e.definition_id
-                AND retry_at>0
-                AND parked=0
-                AND CASE
-                  WHEN q.parked=1 THEN 'parked'
-                  WHEN (
-                    CASE
-                      WHEN instr(q.error,'running since ')>0
-                        THEN (
-                          SELECT l
-                          FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                          WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                            AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                        )
-                    END IS NOT NULL
-                      AND NOT (
-                        substr(q.error,length(q.error)-26)>=',until='
-                          AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock)
-                      )
-                  )
-                    THEN 'running'
-                  WHEN q.attempts>0 THEN 'retrying'
-                  WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled'
-                  ELSE 'queued'
-                END='retrying'
-                AND NOT coalesce(
-                  (
-                    SELECT CASE
-                      WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                        THEN q.seq<=CASE
-                          WHEN json_valid(CAST(w.data AS TEXT))
-                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                        END
-                          AND NOT (
-                            q.exhausted_after>0
-                              AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                              AND CASE
-                                WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                                  THEN CASE
-                                    WHEN json_valid(CAST(w.data AS TEXT))
-                                      THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                                  END IS NOT NULL
-                                ELSE false
-                              END
-                          )
-                    END
-                    FROM executions w
-                    WHERE w.id=q.execution_id
-                  ),
-                    false
-                )
-              LIMIT 1
-            )
-        END
-    ) AS error,
-    CASE
-      WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."attempts"')
-    END AS attempts,
-    NULL AS attempts_left,
-    coalesce(
-      strftime (
-        '%Y-%m-%dT%H:%M:%fZ',
-          (
-            CASE
-              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."sent"')
-            END
-          )/1e3,
-          'unixepoch'
-      ),
-        strftime (
-          '%Y-%m-%dT%H:%M:%fZ',
-            (CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."created_at"') END)/1,
-            'unixepoch'
-        )
-    ) AS sent_at,
-    NULL AS next_attempt_at,
-    CASE
-      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-        THEN strftime ('%Y-%m-%dT%H:%M:%fZ',(nullif(e.quorate_moved,0))/1e6,'unixepoch')
-    END AS finished_at,
-    e.is_in
-      AND CASE
-        WHEN e.state IN ('done','failed','cancelled')
-          THEN (
             (
-              CASE
-                WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0
-                  THEN CASE
-                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"')
-                  END IS NOT NULL
-                ELSE false
-              END
-                OR rtrim(e.quorate_list,'+')='CANCELLED'
-                  AND coalesce(
-                    CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."context"') END='{}',
-                      false
-                  )
+              SELECT CASE WHEN json_type(j,'$.value')NOTNULL THEN json_extract(j,'$.value','$[0]')END
+              FROM(
+                SELECT CASE WHEN json_valid(CAST(data AS TEXT))THEN CAST(data AS TEXT)END j
+                FROM quorate_journal
+                WHERE execution_id=e.id AND place=0
+              )
             )
-              OR CASE
-                WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
-                  THEN CASE
-                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
-                  END IS NOT NULL
-                ELSE false
-              END
-          )
-            AND NOT EXISTS(
-              SELECT 1
-              FROM quorate_inbox q
-              WHERE q.execution_id=e.id
-                AND q.definition_id||''=e.definition_id
-                AND name IS NULL
-                AND instr(event,'"start"')>0
-                AND CASE
-                  WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123))
-                    THEN true
-                  WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-                    THEN coalesce(
-                      CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',
-                        false
-                    )
-                  ELSE false
-                END
-                AND NOT coalesce(
-                  (
-                    SELECT CASE
-                      WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                        THEN q.seq<=CASE
-                          WHEN json_valid(CAST(w.data AS TEXT))
-                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                        END
-                          AND NOT (
-                            q.exhausted_after>0
-                              AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                              AND CASE
-                                WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                                  THEN CASE
-                                    WHEN json_valid(CAST(w.data AS TEXT))
-                                      THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                                  END IS NOT NULL
-                                ELSE false
-                              END
-                          )
-                    END
-                    FROM executions w
-                    WHERE w.id=q.execution_id
-                  ),
-                    false
-                )
-                AND NOT coalesce(
-                  (
-                    SELECT CASE
-                      WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        THEN NOT (
-                          CASE
-                            WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                              THEN CASE
-                                WHEN json_valid(CAST(x.data AS TEXT))
-                                  THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
-                              END IS NOT NULL
-                            ELSE false
-                          END
-                            OR CASE
-                              WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                                THEN CASE
-                                  WHEN json_valid(CAST(x.data AS TEXT))
-                                    THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
-                                END IS NOT NULL
-                              ELSE false
-                            END
-                        )
-                      ELSE CASE
-                        WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(x.data AS TEXT))
-                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                    END
-                    FROM executions x
-                    WHERE x.id=q.execution_id
-                  ),
-                    false
-                )
-                AND CASE
-                  WHEN q.parked=0
-                    OR q.seq>=CASE
-                      WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."parked_from"')
-                    END
-                    THEN true
-                  ELSE CASE
-                    WHEN q.slot<0 AND q.arrived>0 THEN q.arrived/1e3
-                    ELSE round(
-                      (
-                        strftime (
-                          '%s',
-                            CASE
-                              WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"')
-                            END
-                        )-CAST(
-                          substr(
-                            CASE
-                              WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"')
-                            END,
-                              18
-                          ) AS REAL
-                        )
-                      )/60
-                    )*60+CAST(
-                      substr(
-                        CASE
-                          WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"')
-                        END,
-                          18
-                      ) AS REAL
-                    )
-                  END>=CASE
-                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."created_at"')
-                  END+0.000002
-                END
-              LIMIT 1 OFFSET 0
-            )
-        ELSE CASE
-          WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
-            THEN CASE
-              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
-            END IS NOT NULL
-          ELSE false
-        END
-      END AS is_shown
-  FROM (
-    SELECT id AS id,definition_id AS definition_id,CAST('done' AS TEXT) AS state,
-      e.quorate_list>='DONE' AND e.quorate_list<='DONE+' AS is_in,quorate_list,data,quorate_moved
-    FROM executions e
-    UNION ALL
-    SELECT id AS id,definition_id AS definition_id,CAST('failed' AS TEXT) AS state,
-      e.quorate_list>='FAILED' AND e.quorate_list<='FAILED+' AS is_in,quorate_list,data,quorate_moved
-    FROM executions e
-    UNION ALL
-    SELECT id AS id,definition_id AS definition_id,CAST('cancelled' AS TEXT) AS state,
-      e.quorate_list>='CANCELLED' AND e.quorate_list<='CANCELLED+' AS is_in,quorate_list,data,quorate_moved
-    FROM executions e
-    UNION ALL
-    SELECT id AS id,definition_id AS definition_id,CAST('parked' AS TEXT) AS state,
-      e.quorate_list>='SUSPENDED'
-        AND e.quorate_list<='SUSPENDED+'
-        AND CASE
-          WHEN instr(CAST(e.data AS TEXT),'"halted_by"')>0
-            THEN CASE
-              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."halted_by"')
-            END IS NOT NULL
-          ELSE false
-        END AS is_in,
-      quorate_list,data,quorate_moved
-    FROM executions e
-    UNION ALL
-    SELECT id AS id,definition_id AS definition_id,CAST('suspended' AS TEXT) AS state,
-      e.quorate_list>='SUSPENDED'
-        AND e.quorate_list<='SUSPENDED+'
-        AND NOT CASE
-          WHEN instr(CAST(e.data AS TEXT),'"halted_by"')>0
-            THEN CASE
-              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."halted_by"')
-            END IS NOT NULL
-          ELSE false
-        END AS is_in,
-      quorate_list,data,quorate_moved
-    FROM executions e
-    UNION ALL
-    SELECT id AS id,definition_id AS definition_id,CAST('retrying' AS TEXT) AS state,
-      e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
-        AND (
-          coalesce(
-            CASE WHEN json_valid(e.quorate_summary) THEN json_extract(e.quorate_summary,'$[1]') END,''
-          ) LIKE '%;is=retrying;%;v='||e.version
-            OR (
-              SELECT 1 AS v
-              FROM quorate_inbox q
-              WHERE q.execution_id=e.id
-                AND q.definition_id||''=e.definition_id
-                AND retry_at>0
-                AND parked=0
-                AND CASE
-                  WHEN q.parked=1 THEN 'parked'
-                  WHEN (
-                    CASE
-                      WHEN instr(q.error,'running since ')>0
-                        THEN (
-                          SELECT l
-                          FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                          WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                            AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                        )
-                    END IS NOT NULL
-                      AND NOT (
-                        substr(q.error,length(q.error)-26)>=',until='
-                          AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock)
-                      )
-                  )
-                    THEN 'running'
-                  WHEN q.attempts>0 THEN 'retrying'
-                  WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled'
-                  ELSE 'queued'
-                END='retrying'
-                AND NOT coalesce(
-                  (
-                    SELECT CASE
-                      WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                        THEN q.seq<=CASE
-                          WHEN json_valid(CAST(w.data AS TEXT))
-                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                        END
-                          AND NOT (
-                            q.exhausted_after>0
-                              AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                              AND CASE
-                                WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                                  THEN CASE
-                                    WHEN json_valid(CAST(w.data AS TEXT))
-                                      THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                                  END IS NOT NULL
-                                ELSE false
-                              END
-                          )
-                    END
-                    FROM executions w
-                    WHERE w.id=q.execution_id
-                  ),
-                    false
-                )
-              LIMIT 1
-            ) IS NOT NULL
-        ) AS is_in,
-      quorate_list,data,quorate_moved
-    FROM executions e
-    UNION ALL
-    SELECT id AS id,definition_id AS definition_id,CAST('running' AS TEXT) AS state,
-      e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
-        AND NOT (
-          coalesce(
-            CASE WHEN json_valid(e.quorate_summary) THEN json_extract(e.quorate_summary,'$[1]') END,''
-          ) LIKE '%;is=retrying;%;v='||e.version
-            OR (
-              SELECT 1 AS v
-              FROM quorate_inbox q
-              WHERE q.execution_id=e.id
-                AND q.definition_id||''=e.definition_id
-                AND retry_at>0
-                AND parked=0
-                AND CASE
-                  WHEN q.parked=1 THEN 'parked'
-                  WHEN (
-                    CASE
-                      WHEN instr(q.error,'running since ')>0
-                        THEN (
-                          SELECT l
-                          FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                          WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                            AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                        )
-                    END IS NOT NULL
-                      AND NOT (
-                        substr(q.error,length(q.error)-26)>=',until='
-                          AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock)
-                      )
-                  )
-                    THEN 'running'
-                  WHEN q.attempts>0 THEN 'retrying'
-                  WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled'
-                  ELSE 'queued'
-                END='retrying'
-                AND NOT coalesce(
-                  (
-                    SELECT CASE
-                      WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                        THEN q.seq<=CASE
-                          WHEN json_valid(CAST(w.data AS TEXT))
-                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                        END
-                          AND NOT (
-                            q.exhausted_after>0
-                              AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                              AND CASE
-                                WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                                  THEN CASE
-                                    WHEN json_valid(CAST(w.data AS TEXT))
-                                      THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                                  END IS NOT NULL
-                                ELSE false
-                              END
-                          )
-                    END
-                    FROM executions w
-                    WHERE w.id=q.execution_id
-                  ),
-                    false
-                )
-              LIMIT 1
-            ) IS NOT NULL
-        ) AS is_in,
-      quorate_list,data,quorate_moved
-    FROM executions e
-  ) e
-) halves
-WHERE is_shown;
+        )
+      ELSE CASE
+        WHEN json_type(j,'$.history.quorate_job.input')NOTNULL THEN json_extract(j,'$.history.quorate_job.input','$[0]')
+      END
+    END,
+    CASE state WHEN 'done' THEN CASE WHEN json_type(j,'$.context')NOTNULL THEN json_extract(j,'$.context','$[0]')END END,
+    coalesce(
+      nullif(json_extract(j,'$.error'),''),json_extract(j,'$.history.quorate_job.errors[#-1]'),
+        CASE state WHEN 'retrying' THEN nullif(turn_error,'')END
+    ),
+    json_extract(j,'$.history.quorate_job.attempts'),NULL,
+    ifnull(
+      strftime ('%Y-%m-%dT%H:%M:%fZ',json_extract(j,'$.history.quorate_job.sent')/1e3,'unixepoch'),
+        strftime ('%Y-%m-%dT%H:%M:%fZ',json_extract(j,'$.created_at')/1,'unixepoch')
+    ),
+    NULL,CASE WHEN ended THEN strftime ('%Y-%m-%dT%H:%M:%fZ',nullif(quorate_moved,0)/1e6,'unixepoch')END
+  FROM(
+    SELECT CASE WHEN instr(data,'"quorate_workflow"')THEN json_extract(j,'$.history.quorate_workflow')END NOTNULL is_run,
+      (
+        SELECT ifnull(substr(error||'',1,length(error)-ifnull(length(note)+1,0)),'')
+        FROM(
+          SELECT CASE
+            WHEN instr(error,'running since ')>0
+              THEN(
+                SELECT l
+                FROM(SELECT substr(error,length(rtrim(error,replace(error,char(10),'')))+1)AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT(l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END note,
+            *
+          FROM quorate_inbox
+        )q
+        WHERE execution_id=e.id
+          AND definition_id||''=e.definition_id
+          AND retry_at>0
+          AND parked=0
+          AND attempts>0
+          AND NOT(note NOTNULL AND(substr(q.error,-27)<',until=' OR substr(q.error,-27)>=(SELECT until FROM quorate_clock)))
+          AND(
+            seq<=json_extract(e.j,'$.history.withdrawn_up_to')
+              AND(exhausted_after<1 OR e.ended OR json_extract(e.j,'$.history.last_failure')ISNULL)
+          )IS NOT 1
+      )turn_error,
+      *
+    FROM(
+      SELECT CASE WHEN json_valid(CAST(data AS TEXT))THEN CAST(data AS TEXT)END j,state IN('done','failed','cancelled')ended,*
+      FROM(
+        SELECT 'done' state,*
+        FROM executions
+        WHERE quorate_list BETWEEN 'DONE' AND 'DONE+'
+        UNION ALL
+        SELECT 'failed',*
+        FROM executions
+        WHERE quorate_list BETWEEN 'FAILED' AND 'FAILED+'
+        UNION ALL
+        SELECT 'cancelled',*
+        FROM executions
+        WHERE quorate_list BETWEEN 'CANCELLED' AND 'CANCELLED+'
+        UNION ALL
+        SELECT 'parked',*
+        FROM executions
+        WHERE quorate_list BETWEEN 'SUSPENDED' AND 'SUSPENDED+'
+        UNION ALL
+        SELECT 'suspended',*
+        FROM executions
+        WHERE quorate_list BETWEEN 'SUSPENDED' AND 'SUSPENDED+'
+        UNION ALL
+        SELECT 'retrying',*
+        FROM executions
+        WHERE quorate_list IN('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
+        UNION ALL
+        SELECT 'running',*
+        FROM executions
+        WHERE quorate_list IN('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
+      )
+    )e
+  )e
+  WHERE CASE
+    WHEN NOT ended
+      THEN CASE
+        WHEN is_run
+          THEN state=CASE
+            WHEN state IN('parked','suspended')
+              THEN CASE WHEN json_extract(j,'$.history.halted_by')ISNULL THEN 'suspended' ELSE 'parked' END
+            WHEN json_valid(quorate_summary)AND json_extract(quorate_summary,'$[1]')LIKE '%;is=retrying;%;v='||version
+              OR turn_error NOTNULL
+              THEN 'retrying'
+            ELSE 'running'
+          END
+      END
+    WHEN instr(data,'"quorate_reusable"')AND json_extract(j,'$.history.quorate_reusable')NOTNULL
+      OR state='cancelled' AND json_extract(j,'$.context')='{}'
+      OR is_run
+      THEN NOT EXISTS(
+        SELECT 1
+        FROM(
+          SELECT json_extract(j,'$.created_time')sent,*
+          FROM(SELECT CASE WHEN json_valid(CAST(event AS TEXT))THEN CAST(event AS TEXT)END j,*FROM quorate_inbox)
+        )q
+        WHERE execution_id=e.id
+          AND definition_id||''=e.definition_id
+          AND name IS NULL
+          AND instr(event,'"start"')>0
+          AND CASE
+            WHEN slot>=0 AND instr(event,',"kind":"start",')BETWEEN 1 AND instr(substr(event,2,200),'{')THEN 1
+            ELSE json_extract(j,'$.kind')='start'
+          END
+          AND(seq<=json_extract(e.j,'$.history.withdrawn_up_to'))IS NOT 1
+          AND CASE
+            WHEN NOT ifnull(json_extract(e.j,'$.history.quorate_reusable'),json_extract(e.j,'$.history.withdrawn_up_to'))NOTNULL
+              THEN 0
+            WHEN parked=0 OR seq>=json_extract(e.j,'$.history.parked_from')THEN 1
+            ELSE json_extract(e.j,'$.created_at')+0.000002<=CASE
+              WHEN slot<0 AND arrived>0 THEN arrived/1e3
+              ELSE round((strftime ('%s',sent)-substr(sent,18))/60.0)*60+substr(sent,18)
+            END
+          END
+      )
+  END
+);
 
 -- schema (sqlite)
 CREATE TRIGGER IF NOT EXISTS quorate_inbox_stamped AFTER INSERT ON quorate_inbox WHEN (new.slot<0 AND new.due<>1) BEGIN
@@ -2498,7 +1827,11 @@ WHERE type<>'trigger' OR name LIKE 'quorate%'
 UNION ALL
 SELECT lower(m.name||'.'||p.name)
 FROM sqlite_master m JOIN pragma_table_xinfo(m.name) p
-WHERE m.type='table' AND lower(m.name) IN ('executions','outbox','processed_events','timers','spawns','trace','quorate_inbox');
+WHERE m.type='table' AND lower(m.name) IN ('executions','outbox','processed_events','timers','spawns','trace','quorate_inbox')
+UNION ALL
+SELECT 'outdated:'||name
+FROM sqlite_master
+WHERE type='view' AND instr(sql,'$."context"')>0;
 
 -- SELECT sqlite_master
 SELECT name AS name FROM sqlite_master WHERE name IN ('sqlite_stat1','sqlite_stat4');

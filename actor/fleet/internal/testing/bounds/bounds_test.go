@@ -64,7 +64,7 @@ func TestJudge(t *testing.T) {
 
 // A statement that no scene sends would go unnoticed. If it has a name, it is found here.
 func TestEachNamedStatementHasABound(t *testing.T) {
-	const root = "../../.."
+	const root = "../../../../.."
 	notProduct := []string{"bench", "examples", "storetest", "compat", "testdata"}
 	found := 0
 	err := filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {

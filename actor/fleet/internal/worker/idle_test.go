@@ -141,9 +141,13 @@ func TestDueWorkGoesFromAFullMachineToAnIdleOne(t *testing.T) {
 		"mended run":   {stepThatReturns(fleet.Permanent(errDown)), mend},
 		"cleanup":      {runThatSleeps(time.Hour), cancel},
 	} {
+		onEngines := inMemory
+		if name == "sleep" { // All cases send the same statements.
+			onEngines = harness.Untroubled
+		}
 		for _, workers := range []int{2, 17} {
 			t.Run(fmt.Sprint(name, "/", workers), func(t *testing.T) {
-				harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
+				onEngines(t, func(t *testing.T, eng engine.Engine) {
 					if done := work.besideAFullMachine(t, eng, workers); done != spread {
 						t.Errorf("%d are done, want %d", done, spread)
 					}

@@ -223,7 +223,7 @@ func TestRunKeepsItsPriorityWhateverWakesIt(t *testing.T) {
 	} {
 		for _, cause := range []string{"message", "mend", "restart", "resume"} {
 			t.Run(bound+"/"+cause, func(t *testing.T) {
-				harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
+				inMemory(t, func(t *testing.T, eng engine.Engine) {
 					var isUp, isDone atomic.Bool
 					ctx, f := t.Context(), open(t, eng)
 					w := flow.Define(f, "d", func(r *flow.Run, _ none) (none, error) {

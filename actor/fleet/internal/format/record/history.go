@@ -125,6 +125,15 @@ func RunHeader[H any](x *store.Execution) (h H, err error) {
 // SetRunHeader makes an execution a run.
 func SetRunHeader[H any](x *store.Execution, h H) error { return x.History.Set(runHeader, h) }
 
+// SetRunVersion sets [RunVersion].
+func SetRunVersion(x *store.Execution, version int) {
+	if version == 0 {
+		x.History.Delete(string(RunVersion))
+	} else {
+		RunVersion.Set(x, int64(version))
+	}
+}
+
 // RunBuffer returns the entries of a journal that are kept in its execution.
 func RunBuffer(x *store.Execution) (store.Object, error) {
 	if !x.History.Has(runBuffer) {

@@ -18,7 +18,7 @@ func Write(s *store.Store, c *store.Commit, h Header, changed []*Entry, needs *s
 		return err
 	}
 	if len(changed) > 0 && changed[0].Kind == Input { // only a new journal can have another version
-		setVersion(c.Execution, h.Version)
+		record.SetRunVersion(c.Execution, h.Version)
 	}
 	record.Stand(c.Execution, h.Position)
 	if slices.ContainsFunc(changed, needsVersion6) {

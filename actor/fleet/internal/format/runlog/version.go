@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
-	"github.com/quorate/quorate/store"
 )
 
 // Release 0.6 shares the database and knows no versions, so it would take any run through whatever code it has. But it
@@ -45,12 +44,4 @@ func WithoutFence(entries []*Entry) []*Entry {
 		e.Place = place
 	}
 	return entries
-}
-
-func setVersion(x *store.Execution, version int) {
-	if version == 0 {
-		x.History.Delete(string(record.RunVersion))
-	} else {
-		record.RunVersion.Set(x, int64(version))
-	}
 }

@@ -17,6 +17,7 @@
 // [Method.Enqueue] returns a future that resolves when the job is stored. [Under] gives the job to a
 // tenant, [Once] avoids duplicates, and [At] delays it. [Method.EnqueueTx] enqueues within your own
 // transaction, and [EnqueueTo] with the end of another job. [Method.Info] tells how a job stands.
+// [Fleet.Jobs] lists jobs, and [Fleet.RetryJobs] and [Fleet.CancelJobs] act on such a list.
 // A process without the function gets its method from [NewMethod].
 //
 // [Periodic] runs a function on a cron schedule, and [Debounce] once sends have paused. Jobs that

@@ -3764,72 +3764,21 @@ FROM (
 ) s
 GROUP BY s.state;
 
+-- count earlier jobs
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT h.ending AS state
+  FROM quorate_history h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE h.definition_id=substr(?1,2) AND h.ending=?2 AND h.finished>0
+  ORDER BY h.finished DESC
+  LIMIT ?3
+) s
+GROUP BY s.state;
+
 -- count events
 SELECT pg_sequence_last_value(s::regclass) AS n
 FROM pg_get_serial_sequence('quorate_inbox','seq') s
 WHERE has_sequence_privilege(s,'USAGE,SELECT');
-
--- count jobs
-SELECT r.state AS state,count(*) AS n
-FROM (
-  SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-    CASE
-      WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
-      WHEN (q.due IN (1,2) OR q.parked=1)
-        AND NOT CASE
-          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-          ELSE false
-        END
-        THEN NULL
-      WHEN NOT coalesce(
-        (
-          SELECT CASE
-            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-              THEN q.seq<=CAST(
-                substring(
-                  quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                ) AS bigint
-              )
-                AND NOT (
-                  q.exhausted_after>0
-                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                    AND CASE
-                      WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                        THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                      ELSE false
-                    END
-                )
-          END
-          FROM executions w
-          WHERE w.id=q.execution_id
-        ),
-          false
-      )
-        THEN CASE
-          WHEN q.parked=1 THEN 'parked'
-          WHEN (
-            CASE
-              WHEN strpos(q.error,'running since ')>0
-                THEN substring(
-                  q.error
-                  FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                )
-            END IS NOT NULL
-              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-          )
-            THEN 'running'
-          WHEN q.attempts>0 THEN 'retrying'
-          WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-          ELSE 'queued'
-        END
-    END AS state
-  FROM quorate_inbox q
-  WHERE name IS NULL AND due+parked>0 AND (definition_id,seq)<(substr(?4,2),?3) AND definition_id>=substr(?4,2)
-  ORDER BY definition_id DESC,q.seq DESC
-  LIMIT 1001
-) r
-GROUP BY r.state;
 
 -- count jobs
 SELECT r.state AS state,count(*) AS n
@@ -3950,6 +3899,68 @@ FROM (
     END AS state
   FROM quorate_inbox q
   WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due<=?1
+  ORDER BY q.definition_id DESC,q.due DESC
+  LIMIT 1001
+) r
+GROUP BY r.state;
+
+-- count jobs
+SELECT r.state AS state,count(*) AS n
+FROM (
+  SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+    CASE
+      WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
+      WHEN (q.due IN (1,2) OR q.parked=1)
+        AND NOT CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+        THEN NULL
+      WHEN NOT coalesce(
+        (
+          SELECT CASE
+            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN q.seq<=CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                      ELSE false
+                    END
+                )
+          END
+          FROM executions w
+          WHERE w.id=q.execution_id
+        ),
+          false
+      )
+        THEN CASE
+          WHEN q.parked=1 THEN 'parked'
+          WHEN (
+            CASE
+              WHEN strpos(q.error,'running since ')>0
+                THEN substring(
+                  q.error
+                  FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                )
+            END IS NOT NULL
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          )
+            THEN 'running'
+          WHEN q.attempts>0 THEN 'retrying'
+          WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+          ELSE 'queued'
+        END
+    END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due>?1
   ORDER BY q.definition_id DESC,q.due DESC
   LIMIT 1001
 ) r
@@ -4223,7 +4234,7 @@ FROM (
 ) r
 GROUP BY r.state;
 
--- count on a shelf
+-- count jobs exactly
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
@@ -4252,18 +4263,7 @@ FROM (
 ) s
 GROUP BY s.state;
 
--- count on a shelf
-SELECT s.state AS state,count(*) AS n
-FROM (
-  SELECT lower(rtrim(e.quorate_list,'+')) AS state
-  FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-  WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
-  ORDER BY e.quorate_moved DESC
-  LIMIT ?
-) s
-GROUP BY s.state;
-
--- count starts
+-- count jobs exactly
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
@@ -4339,7 +4339,7 @@ FROM (
   FROM (
     SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
       CASE
-        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
+        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
         WHEN (q.due IN (1,2) OR q.parked=1)
           AND NOT CASE
             WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
@@ -4390,11 +4390,916 @@ FROM (
           END
       END AS state
     FROM quorate_inbox q
-    WHERE name IS NULL AND due+parked>0 AND (definition_id,seq)<(substr(?4,2),?3) AND definition_id>=substr(?4,2)
+    WHERE due=0 AND parked=0 AND (definition_id,seq)<(substr(?4,2),?3) AND definition_id>=substr(?4,2)
     ORDER BY definition_id DESC,q.seq DESC
-    LIMIT 1001
+    LIMIT 100001
   ) r
-  LIMIT 1001
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND strpos(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                THEN q.seq<=CAST(
+                  substring(
+                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                  ) AS bigint
+                )
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN (
+              CASE
+                WHEN strpos(q.error,'running since ')>0
+                  THEN substring(
+                    q.error
+                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due<=?1
+    ORDER BY q.definition_id DESC,q.due DESC
+    LIMIT 100001
+  ) r
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND strpos(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                THEN q.seq<=CAST(
+                  substring(
+                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                  ) AS bigint
+                )
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN (
+              CASE
+                WHEN strpos(q.error,'running since ')>0
+                  THEN substring(
+                    q.error
+                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due>?1
+    ORDER BY q.definition_id DESC,q.due DESC
+    LIMIT 100001
+  ) r
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND strpos(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (true) THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                THEN q.seq<=CAST(
+                  substring(
+                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                  ) AS bigint
+                )
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN (
+              CASE
+                WHEN strpos(q.error,'running since ')>0
+                  THEN substring(
+                    q.error
+                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL
+      AND (attempts+retry_at+parked>0 OR error<>'')
+      AND definition_id=substr(?4,2)
+      AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(1,?3)
+      AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=1
+    ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+      q.seq DESC
+    LIMIT 100001
+  ) r
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND strpos(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (true) THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                THEN q.seq<=CAST(
+                  substring(
+                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                  ) AS bigint
+                )
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN (
+              CASE
+                WHEN strpos(q.error,'running since ')>0
+                  THEN substring(
+                    q.error
+                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL
+      AND (attempts+retry_at+parked>0 OR error<>'')
+      AND definition_id=substr(?4,2)
+      AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(2,?3)
+      AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=2
+    ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+      q.seq DESC
+    LIMIT 100001
+  ) r
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND strpos(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (true) THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                THEN q.seq<=CAST(
+                  substring(
+                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                  ) AS bigint
+                )
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN (
+              CASE
+                WHEN strpos(q.error,'running since ')>0
+                  THEN substring(
+                    q.error
+                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL
+      AND (attempts+retry_at+parked>0 OR error<>'')
+      AND definition_id=substr(?4,2)
+      AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(3,?3)
+      AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=3
+    ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+      q.seq DESC
+    LIMIT 100001
+  ) r
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND strpos(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (true) THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                THEN q.seq<=CAST(
+                  substring(
+                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                  ) AS bigint
+                )
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN (
+              CASE
+                WHEN strpos(q.error,'running since ')>0
+                  THEN substring(
+                    q.error
+                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL
+      AND (attempts+retry_at+parked>0 OR error<>'')
+      AND definition_id=substr(?4,2)
+      AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(4,?3)
+      AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=4
+    ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+      q.seq DESC
+    LIMIT 100001
+  ) r
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN strpos(h.data,'"CANCELLED"')=0 THEN h.ending ELSE lower(quorate_json(CAST(h.data AS TEXT),'status'))
+  END AS state
+  FROM quorate_history h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE h.definition_id=substr(?1,2) AND h.ending=?2 AND h.finished>0
+  ORDER BY h.finished DESC
+  LIMIT ?3
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT h.ending AS state
+  FROM quorate_history h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE h.definition_id=substr(?1,2) AND h.ending=?2 AND h.finished>0
+  ORDER BY h.finished DESC
+  LIMIT ?3
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT lower(rtrim(e.quorate_list,'+')) AS state
+  FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
+  ORDER BY e.quorate_moved DESC
+  LIMIT ?
+) s
+GROUP BY s.state;
+
+-- count on a shelf
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN e.quorate_list IN ('RUNNING','RUNNING+')
+      AND coalesce(substring(e.quorate_summary FROM '^.(?:""|null), *"([^"]*)"'),'') LIKE '%;v='||e.version
+      THEN 'running'
+    WHEN NOT CASE
+      WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+        THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+      ELSE false
+    END
+      THEN ''
+    WHEN e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+      AND CASE
+        WHEN strpos(CAST(e.data AS TEXT),'"halted_by"')>0
+          THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'halted_by') IS NOT NULL
+        ELSE false
+      END
+      THEN 'parked'
+    ELSE lower(rtrim(e.quorate_list,'+'))
+  END AS state
+  FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
+  ORDER BY e.quorate_moved DESC
+  LIMIT ?
+) s
+GROUP BY s.state;
+
+-- count on a shelf
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT lower(rtrim(e.quorate_list,'+')) AS state
+  FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
+  ORDER BY e.quorate_moved DESC
+  LIMIT ?
 ) s
 GROUP BY s.state;
 
@@ -4661,6 +5566,141 @@ FROM (
       END AS state
     FROM quorate_inbox q
     WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due<=?1
+    ORDER BY q.definition_id DESC,q.due DESC
+    LIMIT 1001
+  ) r
+  LIMIT 1001
+) s
+GROUP BY s.state;
+
+-- count starts
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND strpos(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                THEN q.seq<=CAST(
+                  substring(
+                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                  ) AS bigint
+                )
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN (
+              CASE
+                WHEN strpos(q.error,'running since ')>0
+                  THEN substring(
+                    q.error
+                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due>?1
     ORDER BY q.definition_id DESC,q.due DESC
     LIMIT 1001
   ) r
@@ -6237,6 +7277,36 @@ FROM g
 WHERE g.error IS NOT NULL
 LIMIT ?;
 
+-- errors of jobs
+SELECT e.quorate_summary AS summary,
+  (SELECT l.value FROM quorate_labels l WHERE l.execution_id=e.id COLLATE "C" AND l.name||''='.error') AS error,
+  (
+    SELECT CASE
+      WHEN CASE
+        WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+          THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+        ELSE false
+      END
+        THEN 1
+      ELSE 0
+    END
+    FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE e.definition_id=substr(?1,2) AND e.quorate_list=?2
+    ORDER BY e.quorate_moved DESC
+    LIMIT 1
+  ) AS is_run
+FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE e.definition_id=substr(?1,2) AND e.quorate_list=?2
+ORDER BY e.quorate_moved DESC
+LIMIT ?3;
+
+-- errors of jobs
+SELECT substr(h.data,1,400) AS beginning
+FROM quorate_history h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE h.definition_id=substr(?1,2) AND h.ending=?2 AND h.finished>0
+ORDER BY h.finished DESC
+LIMIT ?3;
+
 -- events of many
 SELECT q.definition_id AS definition,q.execution_id AS id,q.seq AS seq,q.parked AS parked
 FROM (
@@ -6680,6 +7750,16 @@ SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS i
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
+WHERE execution_id=?1 AND (name IS NOT NULL OR due>0 OR parked=1) AND definition_id||''=?2 AND attempts+parked>0
+ORDER BY parked+0,seq+0 DESC
+LIMIT 1;
+
+-- find event
+SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors,was_due AS was_due
+FROM quorate_inbox
 WHERE execution_id=?1 AND due=0 AND parked=0 AND (definition_id,seq)>(?4,?2) AND definition_id<=?4
 ORDER BY definition_id,seq
 LIMIT ?3;
@@ -6936,8 +8016,8 @@ LIMIT ?3;
 -- ids of jobs
 SELECT execution_id AS id
 FROM quorate_labels CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-WHERE name=substr(?1,2) AND value=substr(?2,2) AND execution_id>=substr(?3,2)
-ORDER BY execution_id DESC
+WHERE name=ANY(ARRAY[substr(?1,2)]) AND value=substr(?2,2) AND execution_id>=substr(?3,2)
+ORDER BY name DESC,execution_id DESC
 LIMIT ?4;
 
 -- ids of jobs
@@ -6957,15 +8037,15 @@ LIMIT ?3;
 -- ids of jobs
 SELECT id AS id,'' AS definition,'' AS state,quorate_moved AS moved
 FROM executions CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-WHERE definition_id=substr(?1,2) AND quorate_list=?2 AND id COLLATE "C">=substr(?3,2)
-ORDER BY id COLLATE "C" DESC
+WHERE definition_id=ANY(ARRAY[substr(?1,2)]) AND quorate_list=?2 AND id COLLATE "C">=substr(?3,2)
+ORDER BY definition_id DESC,id COLLATE "C" DESC
 LIMIT ?4;
 
 -- ids of jobs
 SELECT id AS id,'' AS definition,'' AS state,quorate_moved AS moved
 FROM executions CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-WHERE definition_id=substr(?1,2) AND quorate_list=?2 AND id COLLATE "C">=substr(?3,2) AND id COLLATE "C"<substr(?4,2)
-ORDER BY id COLLATE "C" DESC
+WHERE definition_id=ANY(ARRAY[substr(?1,2)]) AND quorate_list=?2 AND id COLLATE "C">=substr(?3,2) AND id COLLATE "C"<substr(?4,2)
+ORDER BY definition_id DESC,id COLLATE "C" DESC
 LIMIT ?5;
 
 -- ids of jobs
@@ -8725,6 +9805,15 @@ FROM (
     ORDER BY quorate_moved DESC
     LIMIT ?3
   ) p
+  UNION ALL
+  SELECT *
+  FROM (
+    SELECT 'FAILED' AS quorate_list,finished AS quorate_moved
+    FROM quorate_history
+    WHERE definition_id=?1 AND ending='failed' AND finished>?2 AND finished>0
+    ORDER BY finished DESC
+    LIMIT ?3
+  ) p
   ORDER BY quorate_moved DESC
   LIMIT ?3
 ) q;
@@ -9781,6 +10870,23 @@ WHERE name>='~fleet/' AND name<'~fleet0' AND deadline_us>?1 AND kind='r';
 -- on call
 SELECT name,value FROM quorate_labels WHERE execution_id=?;
 
+-- outlines of events
+WITH v(x) AS (VALUES (CAST(? AS BIGINT)))
+SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
+  CASE
+    WHEN octet_length(CAST(event AS TEXT))<2000 THEN event
+    ELSE CAST(
+      json_build_object(
+        'id',quorate_json(CAST(event AS TEXT),'id'),'kind',quorate_json(CAST(event AS TEXT),'kind'),'created_time',
+          quorate_json(CAST(event AS TEXT),'created_time')
+      ) AS TEXT
+    )
+  END AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors,was_due AS was_due
+FROM v CROSS JOIN LATERAL (SELECT * FROM quorate_inbox q WHERE q.seq=v.x OFFSET 0) q;
+
 -- overdue events
 SELECT q.definition_id AS definition,count(*) AS n,sum(CASE WHEN q.retry_at>?1 THEN 1 ELSE 0 END) AS held,
   sum(CASE WHEN q.retry_at>?1 AND q.attempts>0 THEN 1 ELSE 0 END) AS retrying,
@@ -10507,7 +11613,7 @@ INSERT INTO quorate_inbox(
 SELECT definition_id,execution_id,slot,1,1,CAST(? AS BIGINT),event,checkpoints,exhausted_after,exhausted_after,exhausted_by,
   CASE
     WHEN exhausted_after=0 AND error<>''
-      THEN right(coalesce(earlier_errors||chr(10),'')||left(split_part(error,chr(10),1),500),2016)
+      THEN right(coalesce(earlier_errors||chr(10),'')||left(split_part(error,chr(10),1),500),2520)
     ELSE earlier_errors
   END
 FROM w
@@ -10629,6 +11735,24 @@ INSERT INTO quorate_replies(execution_id,call_id,expires,data) VALUES(?1,?2,CAST
 
 -- reported waits
 SELECT data AS data FROM quorate_replies WHERE execution_id=?1 AND expires+0>CAST(?2 AS BIGINT)/1000 LIMIT ?3;
+
+-- requests to cancel
+SELECT q.seq AS seq,
+  CASE
+    WHEN q.definition_id=substr(?1,2)
+      AND CASE
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"fleet:cancel",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123))
+          THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"fleet:cancel"')>0
+          THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='fleet:cancel',false)
+        ELSE false
+      END
+      THEN q.execution_id
+  END AS id
+FROM quorate_inbox q CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE due>0 AND parked=0 AND (due,seq)>(?2,?3) AND due<=?2
+ORDER BY q.due,q.seq
+LIMIT 250;
 
 -- retention notice
 INSERT INTO quorate_cache(space,key,value,expires,until,took,version,written)

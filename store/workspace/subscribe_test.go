@@ -196,6 +196,7 @@ func TestEL07_NoWakeUpIsLostAndIdlingIsCheap(t *testing.T) {
 				}
 			}
 		}
+		<-time.After(10 * time.Second) // So many appends are followed by one look for statistics.
 		synctest.Wait()
 		polls, queries := s.Stats().Polls, eng.queries.Load()
 		<-time.After(60 * time.Second)

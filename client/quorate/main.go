@@ -40,6 +40,11 @@
 // purge remove an id's earlier jobs with it. purge also takes earlier jobs by their own ends, unless it filters by more
 // than definition and status.
 //
+// In three cases a change selects less than list shows. mend leaves out jobs that have ended as failed, unless a filter names
+// that status. With -state running, retrying, parked or failed, a change takes only runs, unless it has -definition or
+// -any-definition. With -error, -contains or -label it leaves out jobs that wait or are parked, unless it has -waiting; mend
+// finds those by their error anyway. If one of several ids is wrong, nothing changes; only erase goes on with the others.
+//
 // -contains has no index, so add -since or -definition in a large fleet.
 //
 // # Output
@@ -71,7 +76,8 @@
 // # Metrics
 //
 // The figures of serve are at most five seconds old. Package actor/telemetry explains them. Only serve has quorate_up,
-// quorate_events_sent_total, quorate_demand and quorate_worker_demand.
+// quorate_events_sent_total, quorate_demand, quorate_worker_demand and quorate_jobs_exact. The last counts to 100,000.
+// Its values above 1,000 are renewed after 125 times as long as counting them took.
 //
 // Its /ready succeeds while the database can be read. So it works for a role that may only read and on a read-only server,
 // where a fleet is not ready.

@@ -34,7 +34,7 @@ const (
 const actionRetryStep = fleet.ActionRetryStep
 
 var commands = []command{
-	{name: "status", does: "backlog, failures and processes, by definition", flags: "late", run: status,
+	{name: "status", does: "the depth of each queue, its failures and its workers", flags: "late", run: status,
 		more: "Jobs are counted by their state, all else by events and executions.\nLATE is how long the oldest due event has waited. DUE events could be handled now,\nRETRYING events and steps wait for another attempt, PARKED ones for you, DELAYED ones for their time.\nJobs are counted to 100,000; all else, and all with -json, to 1,000. A plus says that\nthere may be more."},
 	{name: "top", does: "status, refreshed until you press q", run: top,
 		more: "The rate of events sent includes timers and messages.\nIf the output is not a terminal, it prints once."},
@@ -68,8 +68,8 @@ var commands = []command{
 	{name: "restart", args: "[ID...]", does: "begin failed runs of workflows anew, with their input", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionRestart, "Restarted"),
 		more: "They may have been compensated. All steps run again, with new idempotency keys."},
 	{name: "replay", args: "[SEQ...]", does: "retry parked events, or skip the backoff of retrying ones", flags: eventFilters + " all rate retrying yes", max: many, writes: true, run: replay},
-	{name: "retry", args: "[ID...|SEQ...]", does: "the same as mend with ids, and otherwise as replay", flags: eventFilters + " all job rate retrying yes", max: many, writes: true, run: retry,
-		more: "A number always means an event. For an id that is a number, use mend."},
+	{name: "retry", args: "[ID...|SEQ...]", does: "try jobs and runs again now, by their ids", flags: eventFilters + " all job rate retrying yes", max: many, writes: true, run: retry,
+		more: "For many at once, use: quorate jobs -state parked,failed -retry\nWith ids it does what mend does. With numbers or filters it does what replay does, which\nleaves out jobs that have ended as failed. For an id that is a number, use mend."},
 	{name: "retry-step", args: "[ID...]", does: "continue the runs of workflows from the step that failed", flags: changeFilters + " rate yes", max: many, writes: true, run: each(actionRetryStep, "To be retried"),
 		more: "The step may be in backoff, or have parked or failed its run. Steps that have\nsucceeded do not run again. A run that was compensated cannot be retried."},
 	{name: "discard", args: "[SEQ...]", does: "delete parked events, or any waiting event by its sequence number", flags: eventFilters + " all rate retrying yes", max: many, writes: true, run: discard},
@@ -123,11 +123,29 @@ func commandNames() []string {
 
 // synonyms are what other tools call the commands. They are suggested, never run.
 var synonyms = map[string]string{"ls": "list", "get": "show", "describe": "show", "inspect": "show", "history": "show", "timeline": "show",
-	"rm": "delete", "remove": "delete", "kill": "terminate", "signal": "send", "dlq": "parked", "ui": "serve"}
+	"rm": "delete", "remove": "delete", "kill": "terminate", "signal": "send", "dlq": "parked", "ui": "serve",
+	"queue": "status", "queues": "status", "cron": "schedules", "periodic": "schedules"}
+
+// recipes answer the guesses for which the name of a command would not be enough.
+var recipes = map[string][]string{
+	"run": {
+		"to start a job: quorate enqueue NAME JSON",
+		"to run a scheduled job now: quorate jobs -id ID -retry",
+		"to run a periodic job now: quorate run-now NAME",
+	},
+	"dead":   {"quorate jobs -state parked,failed"},
+	"failed": {"quorate jobs -state parked,failed"},
+}
+
+// flagSynonyms are what other tools call the flags.
+var flagSynonyms = map[string]string{"kind": "definition", "queue": "definition", "type": "definition", "tenant": "prefix"}
 
 func findCommand(name string) (*command, error) {
 	if i := slices.IndexFunc(commands, func(k command) bool { return k.name == name }); i >= 0 {
 		return &commands[i], nil
+	}
+	if lines := recipes[name]; lines != nil {
+		return nil, usagef("there is no command %q\n  → %s", name, strings.Join(lines, "\n  → "))
 	}
 	return nil, usagef(`there is no command %q%s: see "quorate help"`, withoutPassword(name), words.DidYouMean(cmp.Or(synonyms[name], name), commandNames()))
 }

@@ -198,6 +198,12 @@ func (c *call) eachFailed(done string, do func(context.Context, ...int64) error)
 	case len(seqs) == 0:
 		return c.noneChanged("No such event is parked.")
 	}
+	scheduled := 0
+	if len(c.args) > 0 && c.name != "discard" {
+		if scheduled, err = c.nameScheduled(seqs); err != nil {
+			return err
+		}
+	}
 	ids, err := oncall.Receivers(c, c.Store().Sync(), seqs)
 	if err != nil {
 		return err
@@ -205,11 +211,14 @@ func (c *call) eachFailed(done string, do func(context.Context, ...int64) error)
 	c.cutsExecutions = len(seqs) > mostNamed
 	c.beginBulkChange(c.args, ids)
 	n, err := selection.OnEvents(do).All(c, seqs, c.rate, c.progressOf(len(seqs)))
-	c.audit.Changed = n
+	c.audit.Changed = max(0, n-scheduled)
 	if err != nil {
 		return fmt.Errorf("after %d of %d events: %w", n, len(seqs), err)
 	}
-	return c.done("%s: %s", done, number(n, "event"))
+	if scheduled == len(seqs) {
+		return c.done("Nothing was retried.")
+	}
+	return c.done("%s: %s", done, number(c.audit.Changed, "event"))
 }
 
 // namedEvents returns the sequence numbers in the arguments, if all of these events exist.

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -127,7 +128,7 @@ func (f *flags) parse(args []string) (rest []string, err error) {
 		case known == nil:
 			var names []string
 			set.VisitAll(func(f *flag.Flag) { names = append(names, "-"+f.Name) })
-			return nil, usagef(`there is no flag -%s%s: see "quorate help"; put -- before an id that starts with a dash`, withoutPassword(name), words.DidYouMean("-"+name, names))
+			return nil, usagef(`there is no flag -%s%s: see "quorate help"; put -- before an id that starts with a dash`, withoutPassword(name), words.DidYouMean("-"+cmp.Or(flagSynonyms[name], name), names))
 		default:
 			bare := !hasValue && isSwitch(known)
 			if bare {

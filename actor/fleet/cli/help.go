@@ -17,6 +17,11 @@ keeps a password out of the process list.
 `
 
 const helpEnd = `
+For example:
+  quorate jobs -state parked,failed -since 30m -retry
+  quorate jobs -prefix acme/ -cancel
+
+"quorate help more" lists the other commands, such as run-now, erase and migrate.
 "quorate help COMMAND" explains its flags. -json prints one JSON object per line.
 A change that selects by filters shows the count and asks first; -yes confirms.
 
@@ -33,15 +38,15 @@ type helpGroup struct {
 // everydayCommands are what "quorate help" describes. They have one way to try again and one to
 // remove, so that a newcomer need not choose among verbs that sound alike.
 var everydayCommands = []helpGroup{
-	{"Look", []string{"status", "jobs", "list", "show", "parked", "retrying", "serve"}},
-	{"Change", []string{"enqueue", "mend", "cancel", "delete", "pause", "unpause"}},
+	{"Look", []string{"status", "jobs", "show", "schedules", "serve"}},
+	{"Change", []string{"enqueue", "retry", "cancel", "delete", "pause", "unpause"}},
 }
 
 // moreCommands are all the others, which "quorate help more" describes.
 var moreCommands = []helpGroup{
-	{"Look closer", []string{"top", "steps", "versions", "trace", "workers", "schedules", "limits", "audit"}},
+	{"Look closer", []string{"top", "list", "parked", "retrying", "steps", "versions", "trace", "workers", "limits", "audit"}},
 	{"Start", []string{"run-now", "send"}},
-	{"Try again", []string{"restart", "replay", "retry", "retry-step"}},
+	{"Try again", []string{"mend", "restart", "replay", "retry-step"}},
 	{"Remove", []string{"discard", "purge", "erase"}},
 	{"Hold or end", []string{"suspend", "resume", "terminate"}},
 	{"Set limits", []string{"set-limit", "reset-limit"}},
@@ -66,15 +71,11 @@ func printHelp(out io.Writer, args []string) error {
 	return nil
 }
 
-// printOverview describes the everyday commands, and only names the others.
+// printOverview describes the everyday commands.
 func printOverview(out io.Writer) error {
 	fmt.Fprint(out, help)
 	if err := printGroups(out, everydayCommands); err != nil {
 		return err
-	}
-	fmt.Fprint(out, "\nMore, which \"quorate help more\" describes:\n")
-	for _, group := range moreCommands {
-		printHelpRow(out, strings.ToLower(group.title), strings.Join(group.names, ", "))
 	}
 	fmt.Fprint(out, helpEnd)
 	return nil

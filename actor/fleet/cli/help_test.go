@@ -13,10 +13,6 @@ func TestHelpDescribesEachCommandOnce(t *testing.T) {
 		if n := strings.Count(overview+more, " "+k.does+"\n"); n != 1 {
 			t.Errorf("the help describes %s %d times", k.name, n)
 		}
-		words := strings.Fields(strings.ReplaceAll(overview, ",", ""))
-		if !slices.Contains(words, k.name) {
-			t.Errorf("the overview does not name %s", k.name)
-		}
 	}
 }
 
@@ -28,7 +24,17 @@ func TestHelpTeachesOneWayToRetryAndOneToRemove(t *testing.T) {
 			described = append(described, name)
 		}
 	}
-	if want := []string{"mend", "delete"}; !slices.Equal(described, want) {
+	if want := []string{"retry", "delete"}; !slices.Equal(described, want) {
 		t.Errorf("the overview describes %v, want %v", described, want)
 	}
+}
+
+func TestGuessesGetAHint(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.cli("run mail", "quorate enqueue")
+		s.cli("queues", `"status"`)
+		s.cli("cron", `"schedules"`)
+		s.cli("dead", "quorate jobs -state parked,failed")
+		s.cli("jobs -kind mail", `"-definition"`)
+	})
 }

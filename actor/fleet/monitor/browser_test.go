@@ -86,6 +86,7 @@ func TestBrowser(t *testing.T) {
 	}
 	b.await("4 parked")
 
+	b.click("More")
 	b.click("Executions")
 	b.js(`document.querySelector("[name=label]").value = "customer=ann"`)
 	b.js(`document.querySelector("[name=status]").value = "running"`)
@@ -96,7 +97,8 @@ func TestBrowser(t *testing.T) {
 	b.accessible("executions")
 
 	broken.Store(false)
-	b.click("Failures")
+	b.click("More")
+	b.click("Events")
 	b.accessible("failures")
 	b.click("Retry")
 	if text := b.text(); !strings.Contains(text, "Retry 4 events?") {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -55,9 +56,7 @@ func CountStarts(d engine.Dialect, now time.Time, definition string, hasDelayed 
 	sources := sourcesOfCounts(hasDelayed)
 	for _, from := range sources {
 		b := newStatement(d, now)
-		rows := b.rows(from, Place{Definition: definition}, most+1, true)
-		state := `CASE WHEN r.state IS NULL THEN NULL WHEN (SELECT ` + IsOpenStart(d) + ` FROM quorate_inbox q WHERE q.seq=r.seq)=1 THEN r.state END`
-		sql := `SELECT s.state AS state,count(*) AS n FROM (SELECT ` + state + ` AS state FROM (` + rows + `) r LIMIT ` + strconv.Itoa(most+1) + `) s GROUP BY s.state`
+		sql := b.countStarts(from, definition, most+1)
 		stmts = append(stmts, engine.Statement{Name: "count starts", SQL: sql, Args: b.args})
 	}
 	return stmts, func(results []engine.Result) Counts {
@@ -67,4 +66,18 @@ func CountStarts(d engine.Dialect, now time.Time, definition string, hasDelayed 
 		}
 		return counts
 	}
+}
+
+// countStarts returns the query that groups n rows of a source by state. Most starts have no execution at their id, and one
+// look for that spares them the rest of the test.
+func (b *statement) countStarts(from source, definition string, n int) string {
+	d := b.dialect
+	where, order := b.within(from, Place{Definition: definition}, true)
+	besideExecution := firstRow(d, isOpen(d)+` AS v FROM executions o WHERE o.id=q.execution_id`)
+	state := `CASE WHEN NOT (` + b.countsFor(from, definition) + `) THEN NULL` +
+		` WHEN coalesce(` + besideExecution + `,` + facts.SQLIsStart(d, "q") + `) THEN ` + stateOf(d, b.now, b.until) + ` END`
+	rows := `SELECT ` + state + ` AS state FROM quorate_inbox q` +
+		` WHERE ` + where +
+		` ORDER BY ` + strings.Join(order, " DESC,") + ` DESC LIMIT ` + strconv.Itoa(n)
+	return `SELECT s.state AS state,count(*) AS n FROM (` + rows + `) s GROUP BY s.state`
 }

@@ -104,16 +104,22 @@ func (b *statement) rows(s source, behind Place, n int, latestFirst bool) string
 	if latestFirst {
 		direction = " DESC"
 	}
-	counts := strings.ReplaceAll(s.owns, "{now}", b.now)
-	if s.byTime && behind.Definition != "" {
-		counts += ` AND q.definition_id=` + b.bindText(behind.Definition)
-	}
+	counts := b.countsFor(s, behind.Definition)
 	// An event may be large, and only these rows of a job's definition can be anything but a start.
 	mayBeOther := `q.due IN (1,2) OR q.parked=1`
 	state := `CASE WHEN NOT (` + counts + `) THEN NULL WHEN (` + mayBeOther + `) AND NOT ` + facts.SQLIsStart(d, "q") + ` THEN NULL` +
 		` WHEN NOT ` + facts.SQLIsWithdrawn(d, "q") + ` THEN ` + stateOf(d, b.now, b.until) + ` END`
 	return `SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,` + state + ` AS state` +
 		` FROM quorate_inbox q WHERE ` + where + ` ORDER BY ` + strings.Join(order, direction+",") + direction + ` LIMIT ` + strconv.Itoa(n)
+}
+
+// countsFor selects the rows q of a source that count for it, and for a definition unless that is "".
+func (b *statement) countsFor(s source, definition string) string {
+	counts := strings.ReplaceAll(s.owns, "{now}", b.now)
+	if s.byTime && definition != "" {
+		counts += ` AND q.definition_id=` + b.bindText(definition)
+	}
+	return counts
 }
 
 // within returns the condition and the order by which the source's index, and no other, serves a query.

@@ -263,16 +263,18 @@ const Suspended jobrows.State = "suspended"
 
 // count returns the statement for rows of a state and its number. Only for runs that have not ended does it read more than an index.
 func (s Shelf) count(d engine.Dialect, most int) engine.Statement {
-	state := `lower(rtrim(e.quorate_list,'+'))`
+	latest := ` FROM executions e` + query.NoSortOn(d) + ` WHERE e.definition_id=substr(?1,2) AND e.quorate_list=?2 ORDER BY e.quorate_moved DESC LIMIT ?3`
+	sql := `SELECT lower(rtrim(?2,'+')) AS state,count(*) AS n FROM (SELECT 1 AS one` + latest + `) s`
 	if !s.Status.Finished() {
-		state = `CASE WHEN e.quorate_list IN ('RUNNING','RUNNING+') AND ` + facts.SQLIsCurrent(d, "e") + ` THEN 'running'` +
+		state := `CASE WHEN e.quorate_list IN ('RUNNING','RUNNING+') AND ` + facts.SQLIsCurrent(d, "e") + ` THEN 'running'` +
 			` WHEN NOT ` + facts.SQLIsRun(d, "e") + ` THEN ''` +
-			` WHEN e.quorate_list IN ('SUSPENDED','SUSPENDED+') AND ` + facts.SQLIsHalted(d, "e") + ` THEN 'parked' ELSE ` + state + ` END`
+			` WHEN e.quorate_list IN ('SUSPENDED','SUSPENDED+') AND ` + facts.SQLIsHalted(d, "e") + ` THEN 'parked'` +
+			` ELSE lower(rtrim(e.quorate_list,'+')) END`
+		sql = `SELECT s.state AS state,count(*) AS n FROM (SELECT ` + state + ` AS state` + latest + `) s GROUP BY s.state`
 	}
 	return engine.Statement{
 		Name: "count on a shelf",
-		SQL: `SELECT s.state AS state,count(*) AS n FROM (SELECT ` + state + ` AS state FROM executions e` + query.NoSortOn(d) +
-			` WHERE e.definition_id=substr(?,2) AND e.quorate_list=? ORDER BY e.quorate_moved DESC LIMIT ?) s GROUP BY s.state`,
+		SQL:  sql,
 		Args: []engine.Value{query.Bound(s.Definition), engine.Text(s.list), engine.Int(int64(most) + 1)},
 	}
 }

@@ -32,7 +32,6 @@ if (saidOnce.some(name => address.searchParams.has(name))) {
 
 document.documentElement.classList.add("scripted");
 document.querySelector(".top [aria-current]")?.scrollIntoView({ block: "nearest", inline: "center" });
-document.querySelector(".tabs [aria-current]")?.scrollIntoView({ block: "nearest", inline: "center" });
 
 // A link to an earlier job unfolds it.
 document.getElementById(location.hash.slice(1))?.querySelector("th > details")?.setAttribute("open", "");

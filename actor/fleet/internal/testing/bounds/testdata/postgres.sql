@@ -4235,6 +4235,743 @@ FROM (
 GROUP BY r.state;
 
 -- count jobs exactly
+SELECT lower(rtrim(?2,'+')) AS state,count(*) AS n
+FROM (
+  SELECT 1 AS one
+  FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE e.definition_id=substr(?1,2) AND e.quorate_list=?2
+  ORDER BY e.quorate_moved DESC
+  LIMIT ?3
+) s;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT NULL AS v
+        FROM generate_series(1,(SELECT 0 AS n)) no_rows
+        UNION ALL
+        SELECT CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE due=0 AND parked=0 AND (definition_id,seq)<(substr(?4,2),?3) AND definition_id>=substr(?4,2)
+  ORDER BY definition_id DESC,q.seq DESC
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
+    WHEN coalesce(
+      (
+        SELECT NULL AS v
+        FROM generate_series(1,(SELECT 0 AS n)) no_rows
+        UNION ALL
+        SELECT CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due<=?1
+  ORDER BY q.definition_id DESC,q.due DESC
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
+    WHEN coalesce(
+      (
+        SELECT NULL AS v
+        FROM generate_series(1,(SELECT 0 AS n)) no_rows
+        UNION ALL
+        SELECT CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due>?1
+  ORDER BY q.definition_id DESC,q.due DESC
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN NOT (true) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT NULL AS v
+        FROM generate_series(1,(SELECT 0 AS n)) no_rows
+        UNION ALL
+        SELECT CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(1,?3)
+    AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=1
+  ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+    q.seq DESC
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN NOT (true) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT NULL AS v
+        FROM generate_series(1,(SELECT 0 AS n)) no_rows
+        UNION ALL
+        SELECT CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(2,?3)
+    AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=2
+  ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+    q.seq DESC
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN NOT (true) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT NULL AS v
+        FROM generate_series(1,(SELECT 0 AS n)) no_rows
+        UNION ALL
+        SELECT CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(3,?3)
+    AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=3
+  ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+    q.seq DESC
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN NOT (true) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT NULL AS v
+        FROM generate_series(1,(SELECT 0 AS n)) no_rows
+        UNION ALL
+        SELECT CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(4,?3)
+    AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=4
+  ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+    q.seq DESC
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
@@ -4257,974 +4994,9 @@ FROM (
     ELSE lower(rtrim(e.quorate_list,'+'))
   END AS state
   FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-  WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
+  WHERE e.definition_id=substr(?1,2) AND e.quorate_list=?2
   ORDER BY e.quorate_moved DESC
-  LIMIT ?
-) s
-GROUP BY s.state;
-
--- count jobs exactly
-SELECT s.state AS state,count(*) AS n
-FROM (
-  SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND strpos(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                  THEN q.seq<=CAST(
-                    substring(
-                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                    ) AS bigint
-                  )
-                    AND NOT (
-                      q.exhausted_after>0
-                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        AND CASE
-                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                          ELSE false
-                        END
-                    )
-              END
-              FROM executions w
-              WHERE w.id=q.execution_id
-            ),
-              false
-          )
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                  THEN NOT (
-                    CASE
-                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                      ELSE false
-                    END
-                      OR CASE
-                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-                ELSE CASE
-                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-                  ELSE false
-                END
-              END
-              FROM executions x
-              WHERE x.id=q.execution_id
-            ),
-              false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CAST(
-                  substring(
-                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                  ) AS bigint
-                )
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN strpos(q.error,'running since ')>0
-                  THEN substring(
-                    q.error
-                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE due=0 AND parked=0 AND (definition_id,seq)<(substr(?4,2),?3) AND definition_id>=substr(?4,2)
-    ORDER BY definition_id DESC,q.seq DESC
-    LIMIT 100001
-  ) r
-  LIMIT 100001
-) s
-GROUP BY s.state;
-
--- count jobs exactly
-SELECT s.state AS state,count(*) AS n
-FROM (
-  SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND strpos(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                  THEN q.seq<=CAST(
-                    substring(
-                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                    ) AS bigint
-                  )
-                    AND NOT (
-                      q.exhausted_after>0
-                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        AND CASE
-                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                          ELSE false
-                        END
-                    )
-              END
-              FROM executions w
-              WHERE w.id=q.execution_id
-            ),
-              false
-          )
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                  THEN NOT (
-                    CASE
-                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                      ELSE false
-                    END
-                      OR CASE
-                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-                ELSE CASE
-                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-                  ELSE false
-                END
-              END
-              FROM executions x
-              WHERE x.id=q.execution_id
-            ),
-              false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CAST(
-                  substring(
-                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                  ) AS bigint
-                )
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN strpos(q.error,'running since ')>0
-                  THEN substring(
-                    q.error
-                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due<=?1
-    ORDER BY q.definition_id DESC,q.due DESC
-    LIMIT 100001
-  ) r
-  LIMIT 100001
-) s
-GROUP BY s.state;
-
--- count jobs exactly
-SELECT s.state AS state,count(*) AS n
-FROM (
-  SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND strpos(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                  THEN q.seq<=CAST(
-                    substring(
-                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                    ) AS bigint
-                  )
-                    AND NOT (
-                      q.exhausted_after>0
-                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        AND CASE
-                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                          ELSE false
-                        END
-                    )
-              END
-              FROM executions w
-              WHERE w.id=q.execution_id
-            ),
-              false
-          )
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                  THEN NOT (
-                    CASE
-                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                      ELSE false
-                    END
-                      OR CASE
-                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-                ELSE CASE
-                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-                  ELSE false
-                END
-              END
-              FROM executions x
-              WHERE x.id=q.execution_id
-            ),
-              false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CAST(
-                  substring(
-                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                  ) AS bigint
-                )
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN strpos(q.error,'running since ')>0
-                  THEN substring(
-                    q.error
-                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due>?1
-    ORDER BY q.definition_id DESC,q.due DESC
-    LIMIT 100001
-  ) r
-  LIMIT 100001
-) s
-GROUP BY s.state;
-
--- count jobs exactly
-SELECT s.state AS state,count(*) AS n
-FROM (
-  SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND strpos(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                  THEN q.seq<=CAST(
-                    substring(
-                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                    ) AS bigint
-                  )
-                    AND NOT (
-                      q.exhausted_after>0
-                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        AND CASE
-                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                          ELSE false
-                        END
-                    )
-              END
-              FROM executions w
-              WHERE w.id=q.execution_id
-            ),
-              false
-          )
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                  THEN NOT (
-                    CASE
-                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                      ELSE false
-                    END
-                      OR CASE
-                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-                ELSE CASE
-                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-                  ELSE false
-                END
-              END
-              FROM executions x
-              WHERE x.id=q.execution_id
-            ),
-              false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (true) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CAST(
-                  substring(
-                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                  ) AS bigint
-                )
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN strpos(q.error,'running since ')>0
-                  THEN substring(
-                    q.error
-                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL
-      AND (attempts+retry_at+parked>0 OR error<>'')
-      AND definition_id=substr(?4,2)
-      AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(1,?3)
-      AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=1
-    ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
-      q.seq DESC
-    LIMIT 100001
-  ) r
-  LIMIT 100001
-) s
-GROUP BY s.state;
-
--- count jobs exactly
-SELECT s.state AS state,count(*) AS n
-FROM (
-  SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND strpos(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                  THEN q.seq<=CAST(
-                    substring(
-                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                    ) AS bigint
-                  )
-                    AND NOT (
-                      q.exhausted_after>0
-                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        AND CASE
-                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                          ELSE false
-                        END
-                    )
-              END
-              FROM executions w
-              WHERE w.id=q.execution_id
-            ),
-              false
-          )
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                  THEN NOT (
-                    CASE
-                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                      ELSE false
-                    END
-                      OR CASE
-                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-                ELSE CASE
-                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-                  ELSE false
-                END
-              END
-              FROM executions x
-              WHERE x.id=q.execution_id
-            ),
-              false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (true) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CAST(
-                  substring(
-                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                  ) AS bigint
-                )
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN strpos(q.error,'running since ')>0
-                  THEN substring(
-                    q.error
-                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL
-      AND (attempts+retry_at+parked>0 OR error<>'')
-      AND definition_id=substr(?4,2)
-      AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(2,?3)
-      AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=2
-    ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
-      q.seq DESC
-    LIMIT 100001
-  ) r
-  LIMIT 100001
-) s
-GROUP BY s.state;
-
--- count jobs exactly
-SELECT s.state AS state,count(*) AS n
-FROM (
-  SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND strpos(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                  THEN q.seq<=CAST(
-                    substring(
-                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                    ) AS bigint
-                  )
-                    AND NOT (
-                      q.exhausted_after>0
-                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        AND CASE
-                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                          ELSE false
-                        END
-                    )
-              END
-              FROM executions w
-              WHERE w.id=q.execution_id
-            ),
-              false
-          )
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                  THEN NOT (
-                    CASE
-                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                      ELSE false
-                    END
-                      OR CASE
-                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-                ELSE CASE
-                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-                  ELSE false
-                END
-              END
-              FROM executions x
-              WHERE x.id=q.execution_id
-            ),
-              false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (true) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CAST(
-                  substring(
-                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                  ) AS bigint
-                )
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN strpos(q.error,'running since ')>0
-                  THEN substring(
-                    q.error
-                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL
-      AND (attempts+retry_at+parked>0 OR error<>'')
-      AND definition_id=substr(?4,2)
-      AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(3,?3)
-      AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=3
-    ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
-      q.seq DESC
-    LIMIT 100001
-  ) r
-  LIMIT 100001
-) s
-GROUP BY s.state;
-
--- count jobs exactly
-SELECT s.state AS state,count(*) AS n
-FROM (
-  SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND strpos(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                  THEN q.seq<=CAST(
-                    substring(
-                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                    ) AS bigint
-                  )
-                    AND NOT (
-                      q.exhausted_after>0
-                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        AND CASE
-                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                          ELSE false
-                        END
-                    )
-              END
-              FROM executions w
-              WHERE w.id=q.execution_id
-            ),
-              false
-          )
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                  THEN NOT (
-                    CASE
-                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                      ELSE false
-                    END
-                      OR CASE
-                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-                ELSE CASE
-                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-                  ELSE false
-                END
-              END
-              FROM executions x
-              WHERE x.id=q.execution_id
-            ),
-              false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (true) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CAST(
-                  substring(
-                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                  ) AS bigint
-                )
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN strpos(q.error,'running since ')>0
-                  THEN substring(
-                    q.error
-                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL
-      AND (attempts+retry_at+parked>0 OR error<>'')
-      AND definition_id=substr(?4,2)
-      AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(4,?3)
-      AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=4
-    ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
-      q.seq DESC
-    LIMIT 100001
-  ) r
-  LIMIT 100001
+  LIMIT ?3
 ) s
 GROUP BY s.state;
 
@@ -5252,16 +5024,15 @@ FROM (
 ) s
 GROUP BY s.state;
 
--- count jobs exactly
-SELECT s.state AS state,count(*) AS n
+-- count on a shelf
+SELECT lower(rtrim(?2,'+')) AS state,count(*) AS n
 FROM (
-  SELECT lower(rtrim(e.quorate_list,'+')) AS state
+  SELECT 1 AS one
   FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-  WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
+  WHERE e.definition_id=substr(?1,2) AND e.quorate_list=?2
   ORDER BY e.quorate_moved DESC
-  LIMIT ?
-) s
-GROUP BY s.state;
+  LIMIT ?3
+) s;
 
 -- count on a shelf
 SELECT s.state AS state,count(*) AS n
@@ -5286,20 +5057,9 @@ FROM (
     ELSE lower(rtrim(e.quorate_list,'+'))
   END AS state
   FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-  WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
+  WHERE e.definition_id=substr(?1,2) AND e.quorate_list=?2
   ORDER BY e.quorate_moved DESC
-  LIMIT ?
-) s
-GROUP BY s.state;
-
--- count on a shelf
-SELECT s.state AS state,count(*) AS n
-FROM (
-  SELECT lower(rtrim(e.quorate_list,'+')) AS state
-  FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-  WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
-  ORDER BY e.quorate_moved DESC
-  LIMIT ?
+  LIMIT ?3
 ) s
 GROUP BY s.state;
 
@@ -5307,16 +5067,17 @@ GROUP BY s.state;
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND strpos(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT NULL AS v
+        FROM generate_series(1,(SELECT 0 AS n)) no_rows
+        UNION ALL
+        SELECT CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
           AND NOT coalesce(
             (
               SELECT CASE
@@ -5367,73 +5128,38 @@ FROM (
               WHERE x.id=q.execution_id
             ),
               false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CAST(
-                  substring(
-                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                  ) AS bigint
-                )
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
         )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN strpos(q.error,'running since ')>0
-                  THEN substring(
-                    q.error
-                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE due=0 AND parked=0 AND (definition_id,seq)<(substr(?4,2),?3) AND definition_id>=substr(?4,2)
-    ORDER BY definition_id DESC,q.seq DESC
-    LIMIT 1001
-  ) r
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE due=0 AND parked=0 AND (definition_id,seq)<(substr(?4,2),?3) AND definition_id>=substr(?4,2)
+  ORDER BY definition_id DESC,q.seq DESC
   LIMIT 1001
 ) s
 GROUP BY s.state;
@@ -5442,16 +5168,17 @@ GROUP BY s.state;
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND strpos(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
+    WHEN coalesce(
+      (
+        SELECT NULL AS v
+        FROM generate_series(1,(SELECT 0 AS n)) no_rows
+        UNION ALL
+        SELECT CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
           AND NOT coalesce(
             (
               SELECT CASE
@@ -5502,73 +5229,38 @@ FROM (
               WHERE x.id=q.execution_id
             ),
               false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CAST(
-                  substring(
-                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                  ) AS bigint
-                )
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
         )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN strpos(q.error,'running since ')>0
-                  THEN substring(
-                    q.error
-                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due<=?1
-    ORDER BY q.definition_id DESC,q.due DESC
-    LIMIT 1001
-  ) r
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due<=?1
+  ORDER BY q.definition_id DESC,q.due DESC
   LIMIT 1001
 ) s
 GROUP BY s.state;
@@ -5577,16 +5269,17 @@ GROUP BY s.state;
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND strpos(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
+    WHEN coalesce(
+      (
+        SELECT NULL AS v
+        FROM generate_series(1,(SELECT 0 AS n)) no_rows
+        UNION ALL
+        SELECT CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
           AND NOT coalesce(
             (
               SELECT CASE
@@ -5637,73 +5330,38 @@ FROM (
               WHERE x.id=q.execution_id
             ),
               false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CAST(
-                  substring(
-                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                  ) AS bigint
-                )
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
         )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN strpos(q.error,'running since ')>0
-                  THEN substring(
-                    q.error
-                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due>?1
-    ORDER BY q.definition_id DESC,q.due DESC
-    LIMIT 1001
-  ) r
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due>?1
+  ORDER BY q.definition_id DESC,q.due DESC
   LIMIT 1001
 ) s
 GROUP BY s.state;
@@ -5712,16 +5370,17 @@ GROUP BY s.state;
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND strpos(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
+    WHEN NOT (true) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT NULL AS v
+        FROM generate_series(1,(SELECT 0 AS n)) no_rows
+        UNION ALL
+        SELECT CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
           AND NOT coalesce(
             (
               SELECT CASE
@@ -5772,78 +5431,43 @@ FROM (
               WHERE x.id=q.execution_id
             ),
               false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (true) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CAST(
-                  substring(
-                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                  ) AS bigint
-                )
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
         )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN strpos(q.error,'running since ')>0
-                  THEN substring(
-                    q.error
-                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL
-      AND (attempts+retry_at+parked>0 OR error<>'')
-      AND definition_id=substr(?4,2)
-      AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(1,?3)
-      AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=1
-    ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
-      q.seq DESC
-    LIMIT 1001
-  ) r
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(1,?3)
+    AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=1
+  ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+    q.seq DESC
   LIMIT 1001
 ) s
 GROUP BY s.state;
@@ -5852,16 +5476,17 @@ GROUP BY s.state;
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND strpos(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
+    WHEN NOT (true) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT NULL AS v
+        FROM generate_series(1,(SELECT 0 AS n)) no_rows
+        UNION ALL
+        SELECT CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
           AND NOT coalesce(
             (
               SELECT CASE
@@ -5912,78 +5537,43 @@ FROM (
               WHERE x.id=q.execution_id
             ),
               false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (true) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CAST(
-                  substring(
-                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                  ) AS bigint
-                )
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
         )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN strpos(q.error,'running since ')>0
-                  THEN substring(
-                    q.error
-                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL
-      AND (attempts+retry_at+parked>0 OR error<>'')
-      AND definition_id=substr(?4,2)
-      AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(2,?3)
-      AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=2
-    ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
-      q.seq DESC
-    LIMIT 1001
-  ) r
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(2,?3)
+    AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=2
+  ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+    q.seq DESC
   LIMIT 1001
 ) s
 GROUP BY s.state;
@@ -5992,16 +5582,17 @@ GROUP BY s.state;
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND strpos(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
+    WHEN NOT (true) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT NULL AS v
+        FROM generate_series(1,(SELECT 0 AS n)) no_rows
+        UNION ALL
+        SELECT CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
           AND NOT coalesce(
             (
               SELECT CASE
@@ -6052,78 +5643,43 @@ FROM (
               WHERE x.id=q.execution_id
             ),
               false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (true) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CAST(
-                  substring(
-                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                  ) AS bigint
-                )
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
         )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN strpos(q.error,'running since ')>0
-                  THEN substring(
-                    q.error
-                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL
-      AND (attempts+retry_at+parked>0 OR error<>'')
-      AND definition_id=substr(?4,2)
-      AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(3,?3)
-      AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=3
-    ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
-      q.seq DESC
-    LIMIT 1001
-  ) r
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(3,?3)
+    AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=3
+  ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+    q.seq DESC
   LIMIT 1001
 ) s
 GROUP BY s.state;
@@ -6132,16 +5688,17 @@ GROUP BY s.state;
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND strpos(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
+    WHEN NOT (true) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT NULL AS v
+        FROM generate_series(1,(SELECT 0 AS n)) no_rows
+        UNION ALL
+        SELECT CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
           AND NOT coalesce(
             (
               SELECT CASE
@@ -6192,78 +5749,43 @@ FROM (
               WHERE x.id=q.execution_id
             ),
               false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (true) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CAST(
-                  substring(
-                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                  ) AS bigint
-                )
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
         )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN strpos(q.error,'running since ')>0
-                  THEN substring(
-                    q.error
-                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL
-      AND (attempts+retry_at+parked>0 OR error<>'')
-      AND definition_id=substr(?4,2)
-      AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(4,?3)
-      AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=4
-    ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
-      q.seq DESC
-    LIMIT 1001
-  ) r
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(4,?3)
+    AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=4
+  ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+    q.seq DESC
   LIMIT 1001
 ) s
 GROUP BY s.state;

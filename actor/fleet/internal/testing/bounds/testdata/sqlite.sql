@@ -2988,6 +2988,844 @@ FROM (
 GROUP BY r.state;
 
 -- count jobs exactly
+SELECT lower(rtrim(?2,'+')) AS state,count(*) AS n
+FROM (
+  SELECT 1 AS one
+  FROM executions e
+  WHERE e.definition_id=substr(?1,2) AND e.quorate_list=?2
+  ORDER BY e.quorate_moved DESC
+  LIMIT ?3
+) s;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CASE
+                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                  END
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN CASE
+                              WHEN json_valid(CAST(w.data AS TEXT))
+                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                            END IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(x.data AS TEXT))
+                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(x.data AS TEXT))
+                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE due=0 AND parked=0 AND definition_id=substr(?4,2) AND seq<?3
+  ORDER BY q.definition_id DESC,q.seq DESC
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
+    WHEN coalesce(
+      (
+        SELECT CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CASE
+                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                  END
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN CASE
+                              WHEN json_valid(CAST(w.data AS TEXT))
+                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                            END IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(x.data AS TEXT))
+                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(x.data AS TEXT))
+                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due<=?1
+  ORDER BY q.definition_id DESC,q.due DESC
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
+    WHEN coalesce(
+      (
+        SELECT CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CASE
+                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                  END
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN CASE
+                              WHEN json_valid(CAST(w.data AS TEXT))
+                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                            END IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(x.data AS TEXT))
+                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(x.data AS TEXT))
+                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due>?1
+  ORDER BY q.definition_id DESC,q.due DESC
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN NOT (true) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CASE
+                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                  END
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN CASE
+                              WHEN json_valid(CAST(w.data AS TEXT))
+                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                            END IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(x.data AS TEXT))
+                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(x.data AS TEXT))
+                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND seq<?3
+    AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=1
+  ORDER BY q.definition_id DESC,q.seq DESC
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN NOT (true) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CASE
+                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                  END
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN CASE
+                              WHEN json_valid(CAST(w.data AS TEXT))
+                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                            END IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(x.data AS TEXT))
+                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(x.data AS TEXT))
+                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND seq<?3
+    AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=2
+  ORDER BY q.definition_id DESC,q.seq DESC
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN NOT (true) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CASE
+                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                  END
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN CASE
+                              WHEN json_valid(CAST(w.data AS TEXT))
+                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                            END IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(x.data AS TEXT))
+                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(x.data AS TEXT))
+                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND seq<?3
+    AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=3
+  ORDER BY q.definition_id DESC,q.seq DESC
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN NOT (true) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CASE
+                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                  END
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN CASE
+                              WHEN json_valid(CAST(w.data AS TEXT))
+                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                            END IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(x.data AS TEXT))
+                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(x.data AS TEXT))
+                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND seq<?3
+    AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=4
+  ORDER BY q.definition_id DESC,q.seq DESC
+  LIMIT 100001
+) s
+GROUP BY s.state;
+
+-- count jobs exactly
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
@@ -3016,9 +3854,9 @@ FROM (
     ELSE lower(rtrim(e.quorate_list,'+'))
   END AS state
   FROM executions e
-  WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
+  WHERE e.definition_id=substr(?1,2) AND e.quorate_list=?2
   ORDER BY e.quorate_moved DESC
-  LIMIT ?
+  LIMIT ?3
 ) s
 GROUP BY s.state;
 
@@ -3039,1100 +3877,6 @@ GROUP BY s.state;
 -- count jobs exactly
 SELECT s.state AS state,count(*) AS n
 FROM (
-  SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND instr(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                  THEN q.seq<=CASE
-                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                  END
-                    AND NOT (
-                      q.exhausted_after>0
-                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        AND CASE
-                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                            THEN CASE
-                              WHEN json_valid(CAST(w.data AS TEXT))
-                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                            END IS NOT NULL
-                          ELSE false
-                        END
-                    )
-              END
-              FROM executions w
-              WHERE w.id=q.execution_id
-            ),
-              false
-          )
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                  THEN NOT (
-                    CASE
-                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                        THEN CASE
-                          WHEN json_valid(CAST(x.data AS TEXT))
-                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
-                        END IS NOT NULL
-                      ELSE false
-                    END
-                      OR CASE
-                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(x.data AS TEXT))
-                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-                ELSE CASE
-                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                    THEN CASE
-                      WHEN json_valid(CAST(x.data AS TEXT))
-                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
-                    END IS NOT NULL
-                  ELSE false
-                END
-              END
-              FROM executions x
-              WHERE x.id=q.execution_id
-            ),
-              false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CASE
-                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                END
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(w.data AS TEXT))
-                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN instr(q.error,'running since ')>0
-                  THEN (
-                    SELECT l
-                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE due=0 AND parked=0 AND definition_id=substr(?4,2) AND seq<?3
-    ORDER BY q.definition_id DESC,q.seq DESC
-    LIMIT 100001
-  ) r
-  LIMIT 100001
-) s
-GROUP BY s.state;
-
--- count jobs exactly
-SELECT s.state AS state,count(*) AS n
-FROM (
-  SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND instr(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                  THEN q.seq<=CASE
-                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                  END
-                    AND NOT (
-                      q.exhausted_after>0
-                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        AND CASE
-                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                            THEN CASE
-                              WHEN json_valid(CAST(w.data AS TEXT))
-                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                            END IS NOT NULL
-                          ELSE false
-                        END
-                    )
-              END
-              FROM executions w
-              WHERE w.id=q.execution_id
-            ),
-              false
-          )
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                  THEN NOT (
-                    CASE
-                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                        THEN CASE
-                          WHEN json_valid(CAST(x.data AS TEXT))
-                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
-                        END IS NOT NULL
-                      ELSE false
-                    END
-                      OR CASE
-                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(x.data AS TEXT))
-                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-                ELSE CASE
-                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                    THEN CASE
-                      WHEN json_valid(CAST(x.data AS TEXT))
-                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
-                    END IS NOT NULL
-                  ELSE false
-                END
-              END
-              FROM executions x
-              WHERE x.id=q.execution_id
-            ),
-              false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CASE
-                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                END
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(w.data AS TEXT))
-                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN instr(q.error,'running since ')>0
-                  THEN (
-                    SELECT l
-                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due<=?1
-    ORDER BY q.definition_id DESC,q.due DESC
-    LIMIT 100001
-  ) r
-  LIMIT 100001
-) s
-GROUP BY s.state;
-
--- count jobs exactly
-SELECT s.state AS state,count(*) AS n
-FROM (
-  SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND instr(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                  THEN q.seq<=CASE
-                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                  END
-                    AND NOT (
-                      q.exhausted_after>0
-                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        AND CASE
-                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                            THEN CASE
-                              WHEN json_valid(CAST(w.data AS TEXT))
-                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                            END IS NOT NULL
-                          ELSE false
-                        END
-                    )
-              END
-              FROM executions w
-              WHERE w.id=q.execution_id
-            ),
-              false
-          )
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                  THEN NOT (
-                    CASE
-                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                        THEN CASE
-                          WHEN json_valid(CAST(x.data AS TEXT))
-                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
-                        END IS NOT NULL
-                      ELSE false
-                    END
-                      OR CASE
-                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(x.data AS TEXT))
-                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-                ELSE CASE
-                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                    THEN CASE
-                      WHEN json_valid(CAST(x.data AS TEXT))
-                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
-                    END IS NOT NULL
-                  ELSE false
-                END
-              END
-              FROM executions x
-              WHERE x.id=q.execution_id
-            ),
-              false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CASE
-                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                END
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(w.data AS TEXT))
-                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN instr(q.error,'running since ')>0
-                  THEN (
-                    SELECT l
-                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due>?1
-    ORDER BY q.definition_id DESC,q.due DESC
-    LIMIT 100001
-  ) r
-  LIMIT 100001
-) s
-GROUP BY s.state;
-
--- count jobs exactly
-SELECT s.state AS state,count(*) AS n
-FROM (
-  SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND instr(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                  THEN q.seq<=CASE
-                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                  END
-                    AND NOT (
-                      q.exhausted_after>0
-                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        AND CASE
-                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                            THEN CASE
-                              WHEN json_valid(CAST(w.data AS TEXT))
-                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                            END IS NOT NULL
-                          ELSE false
-                        END
-                    )
-              END
-              FROM executions w
-              WHERE w.id=q.execution_id
-            ),
-              false
-          )
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                  THEN NOT (
-                    CASE
-                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                        THEN CASE
-                          WHEN json_valid(CAST(x.data AS TEXT))
-                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
-                        END IS NOT NULL
-                      ELSE false
-                    END
-                      OR CASE
-                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(x.data AS TEXT))
-                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-                ELSE CASE
-                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                    THEN CASE
-                      WHEN json_valid(CAST(x.data AS TEXT))
-                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
-                    END IS NOT NULL
-                  ELSE false
-                END
-              END
-              FROM executions x
-              WHERE x.id=q.execution_id
-            ),
-              false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (true) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CASE
-                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                END
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(w.data AS TEXT))
-                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN instr(q.error,'running since ')>0
-                  THEN (
-                    SELECT l
-                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL
-      AND (attempts+retry_at+parked>0 OR error<>'')
-      AND definition_id=substr(?4,2)
-      AND seq<?3
-      AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=1
-    ORDER BY q.definition_id DESC,q.seq DESC
-    LIMIT 100001
-  ) r
-  LIMIT 100001
-) s
-GROUP BY s.state;
-
--- count jobs exactly
-SELECT s.state AS state,count(*) AS n
-FROM (
-  SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND instr(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                  THEN q.seq<=CASE
-                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                  END
-                    AND NOT (
-                      q.exhausted_after>0
-                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        AND CASE
-                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                            THEN CASE
-                              WHEN json_valid(CAST(w.data AS TEXT))
-                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                            END IS NOT NULL
-                          ELSE false
-                        END
-                    )
-              END
-              FROM executions w
-              WHERE w.id=q.execution_id
-            ),
-              false
-          )
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                  THEN NOT (
-                    CASE
-                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                        THEN CASE
-                          WHEN json_valid(CAST(x.data AS TEXT))
-                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
-                        END IS NOT NULL
-                      ELSE false
-                    END
-                      OR CASE
-                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(x.data AS TEXT))
-                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-                ELSE CASE
-                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                    THEN CASE
-                      WHEN json_valid(CAST(x.data AS TEXT))
-                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
-                    END IS NOT NULL
-                  ELSE false
-                END
-              END
-              FROM executions x
-              WHERE x.id=q.execution_id
-            ),
-              false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (true) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CASE
-                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                END
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(w.data AS TEXT))
-                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN instr(q.error,'running since ')>0
-                  THEN (
-                    SELECT l
-                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL
-      AND (attempts+retry_at+parked>0 OR error<>'')
-      AND definition_id=substr(?4,2)
-      AND seq<?3
-      AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=2
-    ORDER BY q.definition_id DESC,q.seq DESC
-    LIMIT 100001
-  ) r
-  LIMIT 100001
-) s
-GROUP BY s.state;
-
--- count jobs exactly
-SELECT s.state AS state,count(*) AS n
-FROM (
-  SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND instr(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                  THEN q.seq<=CASE
-                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                  END
-                    AND NOT (
-                      q.exhausted_after>0
-                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        AND CASE
-                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                            THEN CASE
-                              WHEN json_valid(CAST(w.data AS TEXT))
-                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                            END IS NOT NULL
-                          ELSE false
-                        END
-                    )
-              END
-              FROM executions w
-              WHERE w.id=q.execution_id
-            ),
-              false
-          )
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                  THEN NOT (
-                    CASE
-                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                        THEN CASE
-                          WHEN json_valid(CAST(x.data AS TEXT))
-                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
-                        END IS NOT NULL
-                      ELSE false
-                    END
-                      OR CASE
-                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(x.data AS TEXT))
-                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-                ELSE CASE
-                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                    THEN CASE
-                      WHEN json_valid(CAST(x.data AS TEXT))
-                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
-                    END IS NOT NULL
-                  ELSE false
-                END
-              END
-              FROM executions x
-              WHERE x.id=q.execution_id
-            ),
-              false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (true) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CASE
-                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                END
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(w.data AS TEXT))
-                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN instr(q.error,'running since ')>0
-                  THEN (
-                    SELECT l
-                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL
-      AND (attempts+retry_at+parked>0 OR error<>'')
-      AND definition_id=substr(?4,2)
-      AND seq<?3
-      AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=3
-    ORDER BY q.definition_id DESC,q.seq DESC
-    LIMIT 100001
-  ) r
-  LIMIT 100001
-) s
-GROUP BY s.state;
-
--- count jobs exactly
-SELECT s.state AS state,count(*) AS n
-FROM (
-  SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND instr(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                  THEN q.seq<=CASE
-                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                  END
-                    AND NOT (
-                      q.exhausted_after>0
-                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        AND CASE
-                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                            THEN CASE
-                              WHEN json_valid(CAST(w.data AS TEXT))
-                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                            END IS NOT NULL
-                          ELSE false
-                        END
-                    )
-              END
-              FROM executions w
-              WHERE w.id=q.execution_id
-            ),
-              false
-          )
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                  THEN NOT (
-                    CASE
-                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                        THEN CASE
-                          WHEN json_valid(CAST(x.data AS TEXT))
-                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
-                        END IS NOT NULL
-                      ELSE false
-                    END
-                      OR CASE
-                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(x.data AS TEXT))
-                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-                ELSE CASE
-                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                    THEN CASE
-                      WHEN json_valid(CAST(x.data AS TEXT))
-                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
-                    END IS NOT NULL
-                  ELSE false
-                END
-              END
-              FROM executions x
-              WHERE x.id=q.execution_id
-            ),
-              false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (true) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CASE
-                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                END
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(w.data AS TEXT))
-                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN instr(q.error,'running since ')>0
-                  THEN (
-                    SELECT l
-                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL
-      AND (attempts+retry_at+parked>0 OR error<>'')
-      AND definition_id=substr(?4,2)
-      AND seq<?3
-      AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=4
-    ORDER BY q.definition_id DESC,q.seq DESC
-    LIMIT 100001
-  ) r
-  LIMIT 100001
-) s
-GROUP BY s.state;
-
--- count jobs exactly
-SELECT s.state AS state,count(*) AS n
-FROM (
   SELECT h.ending AS state
   FROM quorate_history h
   WHERE h.definition_id=substr(?1,2) AND h.ending=?2 AND h.finished>0
@@ -4141,16 +3885,15 @@ FROM (
 ) s
 GROUP BY s.state;
 
--- count jobs exactly
-SELECT s.state AS state,count(*) AS n
+-- count on a shelf
+SELECT lower(rtrim(?2,'+')) AS state,count(*) AS n
 FROM (
-  SELECT lower(rtrim(e.quorate_list,'+')) AS state
+  SELECT 1 AS one
   FROM executions e
-  WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
+  WHERE e.definition_id=substr(?1,2) AND e.quorate_list=?2
   ORDER BY e.quorate_moved DESC
-  LIMIT ?
-) s
-GROUP BY s.state;
+  LIMIT ?3
+) s;
 
 -- count on a shelf
 SELECT s.state AS state,count(*) AS n
@@ -4181,20 +3924,9 @@ FROM (
     ELSE lower(rtrim(e.quorate_list,'+'))
   END AS state
   FROM executions e
-  WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
+  WHERE e.definition_id=substr(?1,2) AND e.quorate_list=?2
   ORDER BY e.quorate_moved DESC
-  LIMIT ?
-) s
-GROUP BY s.state;
-
--- count on a shelf
-SELECT s.state AS state,count(*) AS n
-FROM (
-  SELECT lower(rtrim(e.quorate_list,'+')) AS state
-  FROM executions e
-  WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
-  ORDER BY e.quorate_moved DESC
-  LIMIT ?
+  LIMIT ?3
 ) s
 GROUP BY s.state;
 
@@ -4202,19 +3934,17 @@ GROUP BY s.state;
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND instr(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
           AND NOT coalesce(
             (
               SELECT CASE
@@ -4275,79 +4005,43 @@ FROM (
               WHERE x.id=q.execution_id
             ),
               false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CASE
-                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                END
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(w.data AS TEXT))
-                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN instr(q.error,'running since ')>0
-                  THEN (
-                    SELECT l
-                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
             )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE due=0 AND parked=0 AND definition_id=substr(?4,2) AND seq<?3
-    ORDER BY q.definition_id DESC,q.seq DESC
-    LIMIT 1001
-  ) r
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE due=0 AND parked=0 AND definition_id=substr(?4,2) AND seq<?3
+  ORDER BY q.definition_id DESC,q.seq DESC
   LIMIT 1001
 ) s
 GROUP BY s.state;
@@ -4356,19 +4050,17 @@ GROUP BY s.state;
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND instr(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
+    WHEN coalesce(
+      (
+        SELECT CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
           AND NOT coalesce(
             (
               SELECT CASE
@@ -4429,79 +4121,43 @@ FROM (
               WHERE x.id=q.execution_id
             ),
               false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CASE
-                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                END
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(w.data AS TEXT))
-                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN instr(q.error,'running since ')>0
-                  THEN (
-                    SELECT l
-                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
             )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due<=?1
-    ORDER BY q.definition_id DESC,q.due DESC
-    LIMIT 1001
-  ) r
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due<=?1
+  ORDER BY q.definition_id DESC,q.due DESC
   LIMIT 1001
 ) s
 GROUP BY s.state;
@@ -4510,19 +4166,17 @@ GROUP BY s.state;
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND instr(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
+    WHEN coalesce(
+      (
+        SELECT CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
           AND NOT coalesce(
             (
               SELECT CASE
@@ -4583,79 +4237,43 @@ FROM (
               WHERE x.id=q.execution_id
             ),
               false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CASE
-                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                END
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(w.data AS TEXT))
-                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN instr(q.error,'running since ')>0
-                  THEN (
-                    SELECT l
-                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
             )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due>?1
-    ORDER BY q.definition_id DESC,q.due DESC
-    LIMIT 1001
-  ) r
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due>?1
+  ORDER BY q.definition_id DESC,q.due DESC
   LIMIT 1001
 ) s
 GROUP BY s.state;
@@ -4664,19 +4282,17 @@ GROUP BY s.state;
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND instr(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
+    WHEN NOT (true) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
           AND NOT coalesce(
             (
               SELECT CASE
@@ -4737,83 +4353,47 @@ FROM (
               WHERE x.id=q.execution_id
             ),
               false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (true) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CASE
-                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                END
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(w.data AS TEXT))
-                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN instr(q.error,'running since ')>0
-                  THEN (
-                    SELECT l
-                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
             )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL
-      AND (attempts+retry_at+parked>0 OR error<>'')
-      AND definition_id=substr(?4,2)
-      AND seq<?3
-      AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=1
-    ORDER BY q.definition_id DESC,q.seq DESC
-    LIMIT 1001
-  ) r
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND seq<?3
+    AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=1
+  ORDER BY q.definition_id DESC,q.seq DESC
   LIMIT 1001
 ) s
 GROUP BY s.state;
@@ -4822,19 +4402,17 @@ GROUP BY s.state;
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND instr(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
+    WHEN NOT (true) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
           AND NOT coalesce(
             (
               SELECT CASE
@@ -4895,83 +4473,47 @@ FROM (
               WHERE x.id=q.execution_id
             ),
               false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (true) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CASE
-                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                END
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(w.data AS TEXT))
-                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN instr(q.error,'running since ')>0
-                  THEN (
-                    SELECT l
-                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
             )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL
-      AND (attempts+retry_at+parked>0 OR error<>'')
-      AND definition_id=substr(?4,2)
-      AND seq<?3
-      AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=2
-    ORDER BY q.definition_id DESC,q.seq DESC
-    LIMIT 1001
-  ) r
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND seq<?3
+    AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=2
+  ORDER BY q.definition_id DESC,q.seq DESC
   LIMIT 1001
 ) s
 GROUP BY s.state;
@@ -4980,19 +4522,17 @@ GROUP BY s.state;
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND instr(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
+    WHEN NOT (true) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
           AND NOT coalesce(
             (
               SELECT CASE
@@ -5053,83 +4593,47 @@ FROM (
               WHERE x.id=q.execution_id
             ),
               false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (true) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CASE
-                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                END
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(w.data AS TEXT))
-                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN instr(q.error,'running since ')>0
-                  THEN (
-                    SELECT l
-                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
             )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL
-      AND (attempts+retry_at+parked>0 OR error<>'')
-      AND definition_id=substr(?4,2)
-      AND seq<?3
-      AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=3
-    ORDER BY q.definition_id DESC,q.seq DESC
-    LIMIT 1001
-  ) r
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND seq<?3
+    AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=3
+  ORDER BY q.definition_id DESC,q.seq DESC
   LIMIT 1001
 ) s
 GROUP BY s.state;
@@ -5138,19 +4642,17 @@ GROUP BY s.state;
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND instr(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
+    WHEN NOT (true) THEN NULL
+    WHEN coalesce(
+      (
+        SELECT CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
           AND NOT coalesce(
             (
               SELECT CASE
@@ -5211,83 +4713,47 @@ FROM (
               WHERE x.id=q.execution_id
             ),
               false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (true) THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CASE
-                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                END
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(w.data AS TEXT))
-                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN instr(q.error,'running since ')>0
-                  THEN (
-                    SELECT l
-                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          ) AS v
+        FROM executions o
+        WHERE o.id=q.execution_id
+        LIMIT 1
+      ),
+        CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
             )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE name IS NULL
-      AND (attempts+retry_at+parked>0 OR error<>'')
-      AND definition_id=substr(?4,2)
-      AND seq<?3
-      AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=4
-    ORDER BY q.definition_id DESC,q.seq DESC
-    LIMIT 1001
-  ) r
+          ELSE false
+        END
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND seq<?3
+    AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=4
+  ORDER BY q.definition_id DESC,q.seq DESC
   LIMIT 1001
 ) s
 GROUP BY s.state;

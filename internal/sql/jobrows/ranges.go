@@ -73,7 +73,11 @@ func CountStarts(d engine.Dialect, now time.Time, definition string, hasDelayed 
 func (b *statement) countStarts(from source, definition string, n int) string {
 	d := b.dialect
 	where, order := b.within(from, Place{Definition: definition}, true)
-	besideExecution := firstRow(d, isOpen(d)+` AS v FROM executions o WHERE o.id=q.execution_id`)
+	selection := isOpen(d) + ` AS v FROM executions o WHERE o.id=q.execution_id`
+	besideExecution := `(SELECT ` + selection + ` LIMIT 1)`
+	if d == engine.PostgreSQL {
+		besideExecution = firstRow(selection)
+	}
 	state := `CASE WHEN NOT (` + b.countsFor(from, definition) + `) THEN NULL` +
 		` WHEN coalesce(` + besideExecution + `,` + facts.SQLIsStart(d, "q") + `) THEN ` + stateOf(d, b.now, b.until) + ` END`
 	rows := `SELECT ` + state + ` AS state FROM quorate_inbox q` +

@@ -17,7 +17,8 @@ func TestManualRestart(t *testing.T) {
 		trip := flow.Define(f.Fleet, "trip", func(r *flow.Run, city string) (string, error) {
 			return flow.Do(r, "book", func(context.Context, string) (string, error) { return city, failure })
 		})
-		f.Send("trip", "trip/17", fleet.Start, "Oslo")
+		_, err := trip.Send(ctx, "trip/17", "Oslo").Await(ctx)
+		must(t, err)
 		f.Wait()
 		failure = nil
 

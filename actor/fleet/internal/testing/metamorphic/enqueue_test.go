@@ -29,7 +29,7 @@ func init() {
 			t.check(err)
 		},
 	}
-	signs = append(signs, "row keyed job of enqueue", "row committed job of enqueue")
+	featureSigns = append(featureSigns, "row keyed job of enqueue", "row committed job of enqueue")
 }
 
 func enqueuedOn(f *fleet.Fleet) *fleet.Method[task, string] {

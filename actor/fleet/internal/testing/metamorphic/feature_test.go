@@ -31,6 +31,9 @@ type feature struct {
 // features is filled by the init functions of their files.
 var features = make(map[kind]feature)
 
+// featureSigns are what those files want the usual seeds to bring about.
+var featureSigns []string
+
 func (g *generator) addFeatures(sensitive bool) {
 	for _, k := range slices.Sorted(maps.Keys(features)) {
 		if features[k].sensitive == sensitive {

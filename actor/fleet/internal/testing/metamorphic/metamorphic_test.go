@@ -35,7 +35,7 @@ func TestSeeds(t *testing.T) {
 		if *firstSeed != 1 || *seedCount != 0 || t.Failed() {
 			return
 		}
-		for _, sign := range signs {
+		for _, sign := range slices.Concat(signs, featureSigns) {
 			if !strings.Contains(seen, sign) {
 				t.Errorf("too little was done: %q was never seen", sign)
 			}

@@ -157,6 +157,9 @@ func refuse(why error) error { return fleet.Permanent(fmt.Errorf("%w: %w", recor
 // deliver applies the turn's event to the journal. After a crash the same event comes again, and must then change
 // nothing.
 func (m *machine) deliver(e turn.Event) error {
+	if err := m.goOnWithChildren(); err != nil {
+		return err
+	}
 	ends, err := m.turn.Children.EndedChildren(len(m.log.children))
 	if err != nil {
 		return err
@@ -197,7 +200,6 @@ func (m *machine) deliver(e turn.Event) error {
 		if step := m.log.named[m.header.RetryFrom]; step != nil {
 			return m.retry(step)
 		}
-		return m.goOnWithChildren()
 	}
 	return nil
 }

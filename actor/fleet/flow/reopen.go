@@ -38,7 +38,7 @@ func (r *Run) mayRepeatChild(o *operation) bool {
 	return hasFailed && isLastSeen && !o.raced && !o.Withdrawn
 }
 
-// goOnWithChildren follows the commit by which an operator has reopened those entries.
+// goOnWithChildren is for the first turn after an operator has reopened those entries. The end of a child may bring that.
 func (m *machine) goOnWithChildren() error {
 	if m.header.Reopens == nil {
 		return nil

@@ -71,7 +71,9 @@ func TestRunGoesOnWithItsFailedChildren(t *testing.T) {
 				parent := r.defineParent("parent", ",", r.hook)
 				r.send(parent, "p", input)
 				r.run()
-				r.retry(fleet.JobQuery{ID: "p"}, 1)
+				if name == "alone" { // a second failure may cancel the children that the other cases need as failed
+					r.retry(fleet.JobQuery{ID: "p"}, 1)
+				}
 				r.wantJobs(fleet.JobQuery{ID: "p"}, "p failed")
 				testkit.WantErr(t, r.operator.Do(t.Context(), fleet.ActionMend, store.Summary{ID: "p"}), store.ErrConflict)
 				r.isMended.Store(true)

@@ -86,15 +86,16 @@ func (r *Retrier) reopen(ctx context.Context, failed *store.Execution, run *Run)
 	s := o.step
 	s.Priority = record.CarriedBy(failed).Priority
 	s.TakeBackFailure(failed)
-	s.SendUrgent(x.DefinitionID, x.ID, record.RetryKind)
 	record.Reopen(x)
 	if err := o.reopenEntries(ctx, journal, entries); err != nil {
 		return Plan{Err: err}
 	}
 	if entries == nil {
 		h.RetryFrom, h.RetryWithParent = h.RetryWithParent, "" // the worker does the rest, as for a mend
+		s.SendUrgent(x.DefinitionID, x.ID, record.RetryKind)
 	} else {
 		h.ForgetFailure()
+		s.SendUrgent(x.DefinitionID, x.ID, record.ResumeKind) // it does nothing to a run that has failed again by then
 	}
 	h.Stamp = ""
 	h.Position = record.Position{Step: record.PositionIn(failed).Step, State: record.StepRunning, Since: time.Now()}

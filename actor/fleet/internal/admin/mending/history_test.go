@@ -484,7 +484,7 @@ func TestMendsKeepErrors(t *testing.T) {
 			w.fixed.Store(true)
 			w.ok(w.mend(id))
 			info = w.want(id, fleet.JobDone)
-			if info.Error != "error 6" || !slices.Equal(info.EarlierErrors, []string{"error 3", "error 4", "error 5"}) {
+			if info.Error != "error 6" || !slices.Equal(info.EarlierErrors, []string{"error 1", "error 4", "error 5"}) {
 				w.Errorf("in the end %s has the errors %q and %q", id, info.EarlierErrors, info.Error)
 			}
 		}

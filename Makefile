@@ -24,13 +24,15 @@ VET_SHIPPED = vet -gcflags='all=-N -l -dwarf=false' ./actor/... ./batcher/... ./
 # It mostly waits for servers, so it starts first instead of running alone in the end.
 SLOWEST = ./store/conformance
 
-# These runs last a fixed time, and fail if too little has happened in it. So they get the machine to themselves.
-ALONE = ^TestLongerRuns$$
+# One lasts a fixed time, and fails if too little has happened in it. The other would count the requests that a busy
+# server makes it repeat. So they get the machine to themselves.
+ALONE = ^Test(LongerRuns|Cost)$$
 
 # The race detector triples what a test costs. So test-race takes the fleet, the store and the engines, without the
-# suites that repeat their tests with generated programs or on other engines. make test races everything.
+# operators' tools and the suites that repeat their tests with generated programs or on other engines.
+# make test races everything.
 CONCURRENT = ./actor/... ./batcher ./client ./store ./store/coordination ./store/postgres ./store/sqlite ./store/workspace
-RACED = $(shell $(GO) list $(CONCURRENT) | grep -Ev '/(sim|model|metamorphic|jobs)$$')
+RACED = $(shell $(GO) list $(CONCURRENT) | grep -Ev '/(sim|model|metamorphic|cli|commands|bounds|transfer|mending)$$')
 OTHER_ENGINES = /^(postgres|rqlitetest)$$|//^(postgres|rqlitetest)$$
 
 .DEFAULT_GOAL := help
@@ -73,7 +75,7 @@ test-postgres: ## The same with a private PostgreSQL (needs Debian's postgresql,
 .PHONY: test-long
 test-long: ## Run go test ./... with each test at its full size
 	QUORATE_LONG=1 $(GO) test -timeout 40m -skip '$(ALONE)' $(SLOWEST) ./...
-	QUORATE_LONG=1 $(GO) test -run '$(ALONE)' ./bench/chaosfleet
+	QUORATE_LONG=1 $(GO) test -p 1 -run '$(ALONE)' ./bench/chaosfleet ./bench/cost
 
 .PHONY: test-race
 test-race: ## Run the tests of the fleet, the store and the engines with the race detector; a test that repeats itself for each engine runs on SQLite
@@ -140,9 +142,9 @@ line: ## Slow jobs in four processes beside River and an ideal queue, or with AR
 against: ## Measure quick jobs with the commit RELEASE and with this tree in turn, near and at 20 ms (needs QUORATE_POSTGRES_URL; ARGS=flags of peers)
 	GO=$(GO) bench/peers/against.sh "$(RELEASE)" $(ARGS)
 
-.PHONY: bulk
-bulk: ## Tell how much jobs in bulk have lost since the commit RELEASE: by Send, by Enqueue and with a history (needs QUORATE_POSTGRES_URL)
-	GO=$(GO) bench/peers/bulk.sh "$(RELEASE)" $(ARGS)
+.PHONY: cost
+cost: ## Count what a job, a step and a commit allocate, and fail above 2 % more than with the newest release (QUORATE_POSTGRES_URL adds that; ARGS=-instructions needs valgrind)
+	QUORATE_LONG=1 $(GO) test ./bench/cost -count 1 -timeout 0 -v -run '^TestCost$$' $(ARGS)
 
 .PHONY: nodes
 nodes: ## Measure what a fleet costs three nodes of rqlite, with the commit RELEASE and with this tree in turn (needs rqlited; ARGS=flags of nodes)

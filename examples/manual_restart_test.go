@@ -16,7 +16,7 @@ func TestManualRestart(t *testing.T) {
 		ctx, failure := t.Context(), fleet.Permanent(errors.New("no rooms"))
 		trip := flow.Define(f.Fleet, "trip", func(r *flow.Run, city string) (string, error) {
 			return flow.Do(r, "book", func(context.Context, string) (string, error) { return city, failure })
-		})
+		}, flow.WithVersion(1))
 		_, err := trip.Send(ctx, "trip/17", "Oslo").Await(ctx)
 		must(t, err)
 		f.Wait()

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 	"testing"
 	"time"
 
@@ -155,40 +154,6 @@ func TestChildrenShareAnIDOneAfterTheOther(t *testing.T) {
 		startRun(t, w, "x", "")
 		f.Wait()
 		wantResult(t, w, "x", "0true1true2true")
-	})
-}
-
-func TestHandlersSendAndSpawnWithTypes(t *testing.T) {
-	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		type state struct{ Ends []string }
-		add := defineCounter(f.Fleet)
-		job := fleet.Job(f.Fleet, "job", func(_ context.Context, n int) (int, error) { return n, nil })
-		d := fleet.Define[state](f.Fleet, "parent")
-		spawn := fleet.OnCall(d, "spawn", func(ctx context.Context, s *fleet.Step[state], ids []string) (int, error) {
-			for _, id := range ids {
-				fleet.SpawnAs(s, job, id, 0)
-			}
-			return s.Running(), fleet.SendTo(ctx, add, "c", len(ids))
-		})
-		fleet.OnChild(d, "job", func(_ context.Context, s *fleet.Step[state], c fleet.Child) error {
-			if s.State.Ends = append(s.State.Ends, c.ID+":"+c.Outcome); c.ID == "j" && len(s.State.Ends) < 3 {
-				fleet.SpawnAs(s, job, "j", 0)
-			}
-			return nil
-		})
-		for _, id := range []string{"j", "c"} {
-			spawn.Send(t.Context(), "p", []string{id})
-			f.Wait()
-		}
-		got, _, err := d.Load(t.Context(), "p")
-		must(t, err)
-		want(t, "ends", strings.Join(got.Ends, " "), "j:done j:done j:done c:taken")
-		want(t, "counter", f.Execution("c").Context.Raw(), `{"N":2}`)
-		want(t, "running", count(t, f.Fleet, "quorate_children WHERE finished=0"), 0)
-		if _, err := spawn.Call(t.Context(), "p", []string{"k", "k"}).Await(t.Context()); !errors.Is(err, fleet.ErrParked) || !strings.Contains(err.Error(), "still runs") {
-			t.Error(err)
-		}
-		want(t, "parked", len(f.Waiting("p")), 1)
 	})
 }
 

@@ -84,6 +84,13 @@ func flagExamples() map[string][]string {
 		"-by":             {"-by error"},
 		"-newest":         {"-newest"},
 		"-named":          {"-named"},
+		"-id":             {"-id job/parked/1"},
+		"-retry":          {"-retry -state parked,failed"},
+		"-cancel":         {"-cancel -prefix job/"},
+		"-delete":         {"-delete -state done"},
+		"-under":          {"-under acme/"},
+		"-once":           {"-once key"},
+		"-at":             {"-at 2100-01-01"},
 	}
 	for _, status := range selection.StatusNames {
 		examples["-status"] = append(examples["-status"], "-status "+status)
@@ -114,6 +121,7 @@ func argumentExamples(w work) map[string][]string {
 		"DEFINITION ID KIND [JSON]": sends,
 		"NAME NUMBERS...":           {"limit-1 running=5", "nothing running=5"},
 		"NAME":                      {"limit-1", "nothing"},
+		"NAME [JSON]":               {"job-1 {}", "nothing"},
 		"FILE":                      {"other.db"},
 		"[SOURCE] TARGET":           {"other.db"},
 		"ENGINE":                    {"sqlite"},

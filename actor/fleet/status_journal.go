@@ -205,6 +205,12 @@ func (r *storedRun) prospects(waiting []store.InboxEntry) string {
 	if r == nil {
 		return ""
 	}
+	for _, e := range waiting {
+		if lifecycle.IsStrandedRetry(&e) {
+			why := sentence("Its retry waits for other code", record.CodeAwaited(e.Error))
+			return fmt.Sprintf(" %s To give the retry up, discard event %d.", why, e.Seq)
+		}
+	}
 	switch from, refusal := r.retryFrom(); {
 	case len(r.header.Reopens) > 0 && r.x.ParentID == "":
 		return ` It can be retried with its failed children: by "quorate jobs -id ID -retry", or in the web UI.`

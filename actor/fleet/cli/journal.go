@@ -9,6 +9,8 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/runview"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/store"
 )
 
 // suggest prints the command that lets an execution go on, if it needs one.
@@ -18,6 +20,9 @@ func (c *call) suggest(id string, in *fleet.Inspection) error {
 	if in.Definition.Paused && hasWork {
 		fmt.Fprintf(c.out, "  → %s unpause %s\n", c.self, argument(in.Definition.DefinitionID))
 		return nil
+	}
+	if slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return lifecycle.IsStrandedRetry(&e) }) {
+		return nil // another mend would wait as well
 	}
 	offered, err := selection.Offered(c, c.Fleet, id, in)
 	for _, a := range []fleet.Action{fleet.ActionMend, fleet.ActionRestart, fleet.ActionResume} {

@@ -1,7 +1,10 @@
 package cli
 
 import (
+	"context"
+	"errors"
 	"net/http"
+	"strconv"
 	"testing"
 	"time"
 
@@ -51,5 +54,38 @@ func TestVersionsAndStrandedRunsShow(t *testing.T) {
 		deploy("nap", flow.WithVersion(1, 0))
 		w.says("status", "!other code")
 		w.says("versions", "No run of a workflow is under way")
+	})
+}
+
+// A failed run cannot be terminated, so the usual way out of a wait for code is closed to it.
+func TestRetryOfDeletedVersionShowsTheWayOut(t *testing.T) {
+	harness.Engines{Calm: true}.Everywhere(t, func(t *testing.T, eng engine.Engine) {
+		w := &watch{T: t, Fleet: harness.Open(t, eng), db: harness.Borrowed(eng)}
+		deploy := func(version int, failure error) (stop func()) {
+			f := harness.Open(t, eng)
+			flow.Define(f, "order", func(r *flow.Run, _ numbered) (int, error) {
+				return flow.Do(r, "charge", func(context.Context, string) (int, error) { return 0, failure })
+			}, flow.WithVersion(version))
+			stop = harness.Run(t, f)
+			time.Sleep(10 * time.Second)
+			return stop
+		}
+		w.begin("order", "order/", 1)
+		stop := deploy(1, fleet.Permanent(errors.New("declined")))
+		stop()
+		w.says("mend order/0", "To be retried")
+		w.says("show order/0", "waits for a process to take it", "!discard")
+		deploy(2, nil)
+
+		in, err := w.Inspect(t.Context(), "order/0")
+		w.ok(err)
+		request := strconv.FormatInt(in.Waiting[0].Seq, 10)
+		w.says("show order/0", "Its retry waits for other code: version 1 is not served", "discard event "+request, "!quorate mend")
+		w.says("restart order/0 -yes", "its retry waits for other code; discard event "+request)
+
+		w.says("discard -yes "+request, "Removed: 1 event")
+		w.says("restart order/0 -yes", "Restarted")
+		time.Sleep(10 * time.Second)
+		w.says("show order/0", "order/0: done", "Workflow steps, version 2")
 	})
 }

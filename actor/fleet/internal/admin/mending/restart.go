@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/store"
 )
@@ -15,6 +16,7 @@ import (
 // id is new, and so are the idempotency keys, which follow from it. Before that, the ids are freed that the failed try has used.
 func Restart(m Mender, ctx context.Context, s *Subject) Plan {
 	refuse := func(why string) Plan { return Plan{Err: refusal{s.ID, "restarted", why}} }
+	stranded := s.find(lifecycle.IsStrandedRetry)
 	switch x := s.x; {
 	case x == nil && s.Status != record.StatusQueued:
 		return Plan{Err: &store.NotFoundError{ID: s.ID}}
@@ -26,6 +28,8 @@ func Restart(m Mender, ctx context.Context, s *Subject) Plan {
 		return refuse("its parent was told of its end, and would not get its result; restart " + x.ParentID)
 	case len(s.run.Entries) == 0:
 		return refuse("its input is unreadable")
+	case stranded != nil:
+		return refuse(fmt.Sprintf("its retry waits for other code; discard event %d first", stranded.Seq))
 	case s.awaits(record.StartKind), s.awaits(record.RetryKind), s.awaits(record.CancelKind):
 		return refuse("a request to start, retry or cancel it waits for a process to take it")
 	case s.Version == 0:

@@ -184,3 +184,8 @@ func IsCancelRequest(e *store.InboxEntry) bool {
 
 // IsRetryRequest reports whether an event is going to let a failed run go on.
 func IsRetryRequest(e *store.InboxEntry) bool { return e.Event.Kind == record.RetryKind && !e.Parked }
+
+// IsStrandedRetry reports whether an event is a request to retry a run, and waits for code that fits the run.
+func IsStrandedRetry(e *store.InboxEntry) bool {
+	return IsRetryRequest(e) && record.CodeAwaited(e.Error) != ""
+}

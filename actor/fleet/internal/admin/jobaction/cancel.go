@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
@@ -63,7 +64,7 @@ func (w *work) planCancellation(p *plan, d control.Definition) {
 	case hasAll && !d.IsJob && !d.HasWorkers && isUnbegun: // nobody would hear a request
 		p.add(func(ctx context.Context) error { return w.endUnbegun(ctx, p) }, p.Selected...)
 	case hasAll && (!d.IsJob || slices.ContainsFunc(p.Selected, mayRun)):
-		p.add(func(ctx context.Context) error { return w.askToEnd(ctx, d, p.Selected) }, p.Selected...)
+		p.add(func(ctx context.Context) error { return w.askToEnd(ctx, d, p) }, p.Selected...)
 	case d.IsJob && !othersMayRun && !othersAreHeld:
 		// The job that holds up the others goes last, or those would begin meanwhile.
 		rest := slices.DeleteFunc(slices.Clone(p.Selected), holdsUpOthers)
@@ -86,13 +87,37 @@ func isDue(job joblist.Row) bool {
 }
 
 // askToEnd cancels all that waits or runs at an id.
-func (w *work) askToEnd(ctx context.Context, d control.Definition, jobs []joblist.Row) error {
+func (w *work) askToEnd(ctx context.Context, d control.Definition, p *plan) error {
+	jobs := p.Selected
 	first := jobs[max(0, slices.IndexFunc(jobs, isDue))]
 	start := &store.InboxEntry{Seq: first.Seq, Send: store.Send{DefinitionID: first.Definition, ExecutionID: first.ID}}
-	if err := w.Mender.CancelQueued(ctx, &queued.Execution{First: start}); err != nil || !d.IsJob {
+	if err := w.Mender.CancelQueued(ctx, &queued.Execution{First: start}); err != nil {
 		return err
 	}
+	if !d.IsJob {
+		return w.discardHaltingStart(ctx, p.stored)
+	}
 	return w.Mender.Discard(ctx, seqsOf(startsIn(jobs, jobrows.Parked))...) // no worker comes to these
+}
+
+// discardHaltingStart is for a run that was parked in its first turn, and has been asked to end. Its start would outlast it, and
+// keep the alarm for parked events on. x may be nil.
+func (w *work) discardHaltingStart(ctx context.Context, x *store.Execution) error {
+	if x == nil || record.PhaseOf(x) != record.Halted {
+		return nil
+	}
+	if h, _, err := runlog.HeaderOf(x); err != nil || h.Failure != nil {
+		return nil // a run that is unreadable, or compensates for a failure, stays parked
+	}
+	seqs, err := w.Mender.EventsOf(x.DefinitionID, x.ID).Lasting(ctx, func(e *store.InboxEntry) bool {
+		// A discard would answer a caller or a parent before the run has compensated.
+		isAwaited := record.IsCall(&e.Event) || record.StartsChild(e)
+		return e.Parked && e.Event.Kind == record.StartKind && record.IsHaltedBy(x, e) && !isAwaited
+	})
+	if err != nil {
+		return err
+	}
+	return w.Mender.Discard(ctx, seqs...)
 }
 
 func (w *work) endAtOnce(ctx context.Context, d control.Definition, job joblist.Row) error {

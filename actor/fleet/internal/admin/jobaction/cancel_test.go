@@ -2,6 +2,7 @@ package jobaction_test
 
 import (
 	"context"
+	"errors"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -82,6 +83,36 @@ func TestCancelEndsParkedRunsAndTellsParents(t *testing.T) {
 		r.cancel(in(fleet.JobParked), 3)
 		settle()
 		r.wantJobs(fleet.JobQuery{}, "child cancelled", "parent failed", "run cancelled", "unbegun cancelled")
+		left, err := r.operator.Parked(t.Context(), 0, 10)
+		harness.Must(t, err)
+		for _, e := range left {
+			t.Errorf("the event %q of %s is still parked", e.Event.Kind, e.ExecutionID)
+		}
+	})
+}
+
+func TestCancelOfAParkedRunLosesNoCompensation(t *testing.T) {
+	onEachEngine(t, func(t *testing.T, r *rig) {
+		trip := flow.Define(r.worker, "trip", func(run *flow.Run, undo string) (string, error) {
+			run.Undo("refund", func(ctx context.Context, _ string) error {
+				_, err := r.work(ctx, undo)
+				return err
+			})
+			if undo == "fail" {
+				return "", errors.New("sold out")
+			}
+			return flow.Do(run, "book", func(ctx context.Context, _ string) (string, error) { return r.work(ctx, "retry") }, fleet.WithHalt(), fleet.WithMaxAttempts(1))
+		})
+		r.send(trip, "booking", "refund")
+		r.send(trip, "compensating", "fail")
+		r.run()
+		r.cancel(in(fleet.JobParked), 2)
+		settle()
+		r.wantJobs(fleet.JobQuery{}, "booking cancelled", "compensating parked")
+		r.wantRows("quorate_inbox WHERE parked<>0", 1)
+		if got := r.done.All(); len(got) != 1 {
+			t.Errorf("%q have succeeded, want one refund", got)
+		}
 	})
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 )
 
 // listedJob is a job or a run as jobs prints it in JSON.
@@ -147,7 +148,11 @@ func jobRow(row *joblist.Row) []string {
 	if row.Attempts > 0 {
 		attempts = fmt.Sprint(row.Attempts)
 	}
-	return []string{line(row.ID, idWidth), line(row.Definition, 30), string(row.State), attempts, words.Ago(row.At), inputCell(new(infoOf(row))), errorLine(row.Error, 60)}
+	when := row.At
+	if row.State == jobrows.Scheduled {
+		when = row.NextAttempt
+	}
+	return []string{line(row.ID, idWidth), line(row.Definition, 30), string(row.State), attempts, words.Ago(when), inputCell(new(infoOf(row))), errorLine(row.Error, 60)}
 }
 
 // inputCell returns the beginning of a job's input.

@@ -28,3 +28,14 @@ func TestRetryDoesNotClaimAScheduledJob(t *testing.T) {
 		s.cli("retry 1 2", "To be handled again: 1 event", "event 1 is not due")
 	})
 }
+
+func TestScheduledJobTellsItsTimeAndHowToRunNow(t *testing.T) {
+	inShop(t, func(s *shop) {
+		_, err := s.fleet.Send(s.Context(), "mail", "ann", fleet.Start, nil, fleet.At(time.Now().Add(9*time.Hour))).Await(s.Context())
+		s.must(err)
+		s.cli("jobs", `scheduled +- +in \dh`)
+		s.cli("retry ann", "cannot be mended", "quorate jobs -state scheduled -id ann -retry")
+		s.cli("jobs -state scheduled -id ann -retry", "To run now: 1 job")
+		s.cli("retry ann", "cannot be mended", "!-state scheduled")
+	})
+}

@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
@@ -15,6 +16,12 @@ func schedules(c *call) error {
 	hasPeriodic := slices.ContainsFunc(rows, func(s oncall.Schedule) bool { return s.Periodic })
 	if hasPeriodic && !c.json {
 		c.note("To run a periodic job beside its schedule: %s run-now DEFINITION", c.self)
+	}
+	for _, s := range rows {
+		hasFailed := s.Outcome.State == jobrows.Parked || s.Outcome.State == jobrows.Failed
+		if hasFailed && !c.json {
+			c.note("To repeat the tick that has failed: %s retry %s", c.self, quote(s.Outcome.ExecutionID))
+		}
 	}
 	return err
 }

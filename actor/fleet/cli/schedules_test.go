@@ -42,7 +42,7 @@ func TestSchedulesShowFailuresAndRunNow(t *testing.T) {
 		s.matches("the markup", page, []string{"!<i>"})
 
 		s.down.Store(false)
-		s.submit(s.browse("do=run-now&definition=invoices", `Run invoices\?`), "", "is due now", "periodic/invoices")
+		s.submit(s.browse("do=run-now&definition=invoices", `Run invoices\?`, "stays parked"), "", "is due now", "periodic/invoices")
 		time.Sleep(5 * time.Second)
 		s.cli("schedules", "2000-01-02 00:01:00.*done", "!no route")
 		s.cli("audit", `CLI\) +run-now invoices +1 changed`, `web UI\) +run-now invoices`)
@@ -50,6 +50,24 @@ func TestSchedulesShowFailuresAndRunNow(t *testing.T) {
 			s.Errorf("it has succeeded %d times, want once", n)
 		}
 	})
+}
+
+func TestSchedulesTellHowToRepeatAFailedTick(t *testing.T) {
+	for id, opts := range map[string][]fleet.Option{"periodic/invoices": nil, "periodic/invoices:ticks": {fleet.WithoutParking()}} {
+		inShop(t, func(s *shop) {
+			s.nightly(opts...)
+			s.down.Store(true)
+			time.Sleep(time.Minute)
+			s.cli("run-now invoices", "!stays parked") // uses up the second attempt
+			time.Sleep(5 * time.Second)
+			s.cli("schedules", "quorate retry "+id+"\n")
+
+			s.down.Store(false)
+			s.cli("retry " + id)
+			time.Sleep(5 * time.Second)
+			s.cli("schedules", "done", "!quorate retry")
+		})
+	}
 }
 
 func TestRunNowIsRefused(t *testing.T) {

@@ -13,6 +13,8 @@ import (
 type RunNow struct {
 	// retries tells that a tick waits for another attempt. A further one would wait behind it, so that one is tried instead.
 	retries bool
+	// hasParked tells that an earlier tick is parked, which a further one does not repeat.
+	hasParked bool
 	// hasWorkers tells that a process runs the job.
 	hasWorkers bool
 
@@ -46,6 +48,7 @@ func (o Operator) PlanRunNow(ctx context.Context, definition string) (RunNow, er
 		return RunNow{}, err
 	}
 	plan.retries = failed != nil && !failed.Parked
+	plan.hasParked = failed != nil && failed.Parked
 	plan.hasWorkers, err = o.HasWorkers(ctx, definition)
 	return plan, err
 }
@@ -67,6 +70,9 @@ func (r RunNow) Do(ctx context.Context) error {
 func (r RunNow) Remarks() (remarks []string) {
 	if r.retries {
 		remarks = append(remarks, "A tick waits for another attempt. That one is tried again now, and none is added.")
+	}
+	if r.hasParked {
+		remarks = append(remarks, fmt.Sprintf("An earlier tick stays parked. To repeat that one with its own time, retry %q.", r.workID))
 	}
 	if !r.hasWorkers {
 		remarks = append(remarks, "No process runs this job, so the tick waits for one.")

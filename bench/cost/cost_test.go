@@ -1,6 +1,7 @@
 package cost
 
 import (
+	"bytes"
 	"flag"
 	"fmt"
 	"maps"
@@ -20,7 +21,7 @@ var countsInstructions = flag.Bool("instructions", false, "also count instructio
 // allowedGrowth is how much more than the release this tree may allocate.
 const allowedGrowth = 1.02
 
-// usage is what the measured rounds of a load took.
+// usage is what a round of a load takes, as medians: now and then a round has a poll more or less, or repeats a request.
 type usage struct{ allocations, bytes, instructions float64 }
 
 func TestCost(t *testing.T) {
@@ -30,7 +31,7 @@ func TestCost(t *testing.T) {
 	for _, engine := range []string{compat.SQLite, compat.Postgres} {
 		for _, load := range slices.Sorted(maps.Keys(loads)) {
 			t.Run(engine+"/"+load, func(t *testing.T) {
-				was, is := leastOfThree(t, earlier, engine, load), leastOfThree(t, later, engine, load)
+				was, is := measure(t, earlier, engine, load), measure(t, later, engine, load)
 				report(t, "allocations", was.allocations, is.allocations)
 				report(t, "bytes", was.bytes, is.bytes)
 				if *countsInstructions {
@@ -45,7 +46,7 @@ func TestCost(t *testing.T) {
 }
 
 func report(t *testing.T, what string, was, is float64) {
-	fmt.Fprintf(t.Output(), "%-12s %10.1f → %10.1f  %.3f\n", what, was/measuredUnits, is/measuredUnits, is/was)
+	fmt.Fprintf(t.Output(), "%-12s %10.1f → %10.1f  %.3f\n", what, was/roundSize, is/roundSize, is/was)
 }
 
 // build compiles this folder's tests within a release.
@@ -60,17 +61,7 @@ func build(t *testing.T, release string) (program string) {
 	return program
 }
 
-// leastOfThree leaves out the runs in which a request was repeated, as after a timeout of a busy PostgreSQL.
-func leastOfThree(t *testing.T, program, engine, load string) usage {
-	least := measure(t, program, engine, load)
-	for range 2 {
-		u := measure(t, program, engine, load)
-		least = usage{min(least.allocations, u.allocations), min(least.bytes, u.bytes), min(least.instructions, u.instructions)}
-	}
-	return least
-}
-
-func measure(t *testing.T, program, engine, load string) (u usage) {
+func measure(t *testing.T, program, engine, load string) usage {
 	args := []string{program, "-test.run=^TestLoad$", "-load", load, "-db", compat.NewDatabase(t, engine).Address}
 	counts := filepath.Join(t.TempDir(), "counts")
 	if *countsInstructions {
@@ -87,17 +78,32 @@ func measure(t *testing.T, program, engine, load string) (u usage) {
 	if err != nil {
 		t.Fatalf("%v\n%s%s", err, out, &log)
 	}
-	_, err = fmt.Sscan(string(out), &u.allocations, &u.bytes)
-	check(t, err)
-
-	if *countsInstructions {
-		betweenReadings, err := os.ReadFile(counts + ".2")
+	printed := bytes.NewReader(out)
+	var allocations, allocated, instructions [rounds]float64
+	for i := range rounds {
+		_, err := fmt.Fscan(printed, &allocations[i], &allocated[i])
 		check(t, err)
-		_, total, _ := strings.Cut(string(betweenReadings), "\ntotals:")
-		_, err = fmt.Sscan(total, &u.instructions)
-		check(t, err)
+		if *countsInstructions {
+			// The files count from 1, and the first has the set-up.
+			instructions[i] = totalIn(t, fmt.Sprint(counts, ".", i+2))
+		}
 	}
-	return u
+	return usage{median(allocations), median(allocated), median(instructions)}
+}
+
+// totalIn returns the number of instructions in a file of valgrind's.
+func totalIn(t *testing.T, file string) (total float64) {
+	text, err := os.ReadFile(file)
+	check(t, err)
+	_, rest, _ := strings.Cut(string(text), "\ntotals:")
+	_, err = fmt.Sscan(rest, &total)
+	check(t, err)
+	return total
+}
+
+func median(values [rounds]float64) float64 {
+	slices.Sort(values[:])
+	return values[rounds/2]
 }
 
 func check(t *testing.T, err error) {

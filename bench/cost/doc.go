@@ -2,7 +2,7 @@
 //
 // Timing cannot resolve a few percent, so it counts: allocations, their bytes and, with -instructions, the instructions of the
 // Go process under valgrind. Those include SQLite's, and leave out PostgreSQL, the kernel and the collector. The loads run in
-// fake time on one thread, so their batches are the same on any machine.
+// fake time on one thread, so their batches do not depend on the machine's speed.
 //
 //	make cost ARGS=-instructions
 //

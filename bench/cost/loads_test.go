@@ -20,10 +20,8 @@ import (
 )
 
 const (
-	roundSize      = 500 // jobs, steps or commits at a time
-	warmUpRounds   = 2
-	measuredRounds = 8
-	measuredUnits  = measuredRounds * roundSize
+	roundSize = 500 // jobs, steps or commits at a time
+	rounds    = 31
 )
 
 var (
@@ -34,7 +32,7 @@ var (
 // A load returns a function that does one round, and fails unless all of it is stored.
 var loads = map[string]func(*testing.T, *network) (round func()){"job": jobs, "step": steps, "commit": commits}
 
-// TestLoad is the process that TestCost measures. It prints its allocations and their bytes.
+// TestLoad is the process that TestCost measures. It prints the allocations of each round, and their bytes.
 func TestLoad(t *testing.T) {
 	if *loadName == "" {
 		t.Skip("for TestCost")
@@ -47,15 +45,13 @@ func TestLoad(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
 		time.Sleep(time.Until(now))
 		round := loads[*loadName](t, &network{source: source, listeners: make(map[*steady]func())})
-		for range warmUpRounds {
-			round()
-		}
 		before := takeReading()
-		for range measuredRounds {
+		for range rounds {
 			round()
+			after := takeReading()
+			fmt.Println(after.Mallocs-before.Mallocs, after.TotalAlloc-before.TotalAlloc)
+			before = after
 		}
-		after := takeReading()
-		fmt.Println(after.Mallocs-before.Mallocs, after.TotalAlloc-before.TotalAlloc)
 	})
 }
 

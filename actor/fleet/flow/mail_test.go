@@ -71,7 +71,7 @@ func TestUnreadMessagesAreStrays(t *testing.T) {
 					t.Errorf("%s: parked are %s", end, got)
 				}
 			}, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
-			if n := strings.Count(log.String(), "count=1 kind=note"); opt == nil && n != 2 {
+			if n := strings.Count(log.String(), "kind=note count=1"); opt == nil && n != 2 {
 				t.Errorf("%s: the log:\n%s", end, &log)
 			}
 		}

@@ -98,7 +98,7 @@ func TestCancelRemovesAndLogsOnlyWhatWasCommitted(t *testing.T) {
 	stop := harness.Run(t, f)
 	untilNone(t, f, "quorate_inbox")
 	stop()
-	removals := strings.Count(log.String(), `were cancelled" definition=report count=1`)
+	removals := strings.Count(log.String(), `were cancelled" definition=report kind=start count=1`)
 	if removals != 1 || fmt.Sprint(r.runs()) != "[late]" {
 		t.Errorf("%q ran, and the log has: %s", r.runs(), log.String())
 	}

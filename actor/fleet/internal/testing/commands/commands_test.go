@@ -147,10 +147,10 @@ func compare(l line, was, is outcome) (differences []compat.Difference) {
 	return differences
 }
 
-// besideRecords leaves out the changes of what is kept about a job and about earlier errors. A difference in those
+// besideRecords leaves out the changes of what is kept about a job and about earlier attempts. A difference in those
 // alone has a name of its own, so that accepting it hides no other.
 func besideRecords(changes []change) []change {
-	records := []string{"quorate_inbox.earlier_errors", "executions.data.history.quorate_job", "executions.data.history.quorate_reusable"}
+	records := []string{"quorate_inbox.earlier_errors", "quorate_inbox.was_due", "executions.data.history.quorate_job", "executions.data.history.quorate_reusable"}
 	return slices.DeleteFunc(slices.Clone(changes), func(c change) bool {
 		return slices.ContainsFunc(records, func(place string) bool { return strings.HasPrefix(c.place, place) })
 	})

@@ -4786,7 +4786,8 @@ UPDATE quorate_inbox
 SET attempts=w.attempts,crashes=w.crashes,retry_at=w.retry_at,error=w.error,parked=CASE WHEN w.parked=1 THEN 1 ELSE 0 END,
   exhausted_after=w.exhausted_after,exhausted_by=w.exhausted_by,max_attempts=w.max_attempts,earlier_errors=w.earlier_errors,
   was_due=CASE
-    WHEN w.parked=2 THEN CASE WHEN due>2 THEN due WHEN due=2 THEN was_due ELSE 0 END
+    WHEN due=2 AND w.parked<>1 THEN was_due
+    WHEN w.parked=2 THEN CASE WHEN due>2 THEN due ELSE 0 END
     WHEN w.parked=1 OR w.attempts>quorate_inbox.attempts OR w.retry_at>quorate_inbox.retry_at THEN w.noted
     ELSE was_due
   END,

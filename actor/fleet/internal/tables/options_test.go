@@ -73,7 +73,8 @@ func TestRetentionRemovesNoJobThatHasNotEnded(t *testing.T) {
 		time.Sleep(3 * time.Minute)
 		all["done"] = ""
 		all["failed"] = ""
-		w.want(all) // the cancelled job stays until it would have been due
+		all["cancelled"] = ""
+		w.want(all)
 	}, fleet.WithRetention(time.Second, time.Second))
 }
 

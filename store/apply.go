@@ -218,11 +218,11 @@ func (a *applying) send(p *plan.Plan, isOwn bool) error {
 		}
 		defer a.s.endOwnTurn()
 	}
-	a.s.statistics.Wrote(p.MostRows())
 	results, err := a.s.eng.Exec(byindex.Mark(ctx), stmts)
 	if err != nil {
 		return err
 	}
+	a.s.statistics.Wrote(p.MostRows())
 	if len(results) != len(stmts) || !p.Read(results[:len(p.Statements)]) {
 		return &engine.Error{Op: "exec", Outcome: engine.Applied, Reason: engine.ErrProtocol, Err: errors.New("the results do not tell which commits were won")}
 	}

@@ -86,7 +86,7 @@ func TestReuseStartsAfresh(t *testing.T) {
 		})
 		busy := fleet.OnCall(d, "busy", func(_ context.Context, s *fleet.Step[harness.Till], n int) (int, error) {
 			s.After("ring", time.Hour)
-			s.Spawn("child", harness.Till{n})
+			s.Spawn("child", harness.Till{Sum: n})
 			return len(s.Children()), nil
 		})
 		fleet.OnTimer(d, "ring", func(_ context.Context, s *fleet.Step[harness.Till]) error { s.State.Sum += 1000; return nil })

@@ -123,7 +123,7 @@ func (s *tenants) runWorker() {
 	fleet.Job(f, "idle", work)
 	fleet.Job(f, "hook", work, fleet.WithoutParking(), fleet.WithHistory(50))
 	flow.Define(f, "signup", func(r *flow.Run, input string) (int, error) {
-		if strings.HasPrefix(input, "parked") && !s.isMended.Load() {
+		if strings.HasPrefix(input, "parked") && !s.isMended.Load() { //quoratevet:ignore it stands for a deployment
 			return flow.Do(r, "work", func(context.Context, string) (int, error) { return 0, errors.New("busy") }, fleet.WithHalt(), fleet.WithMaxAttempts(1))
 		}
 		return flow.Do(r, "work", func(ctx context.Context, _ string) (int, error) { return work(ctx, input) })

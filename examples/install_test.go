@@ -148,7 +148,8 @@ func TestInstallAsTheReadmeSays(t *testing.T) {
 }
 
 // In the tutorial, a go block is saved under the file name that precedes it, and a sh block is run. A console block
-// is one command with parts of its output, which "…" separates. A text block is such output of the service.
+// is one command with parts of its output, which "…" separates. A text block is such output of the service. A diff block
+// changes the workflow.
 func TestInstallAndFollowTheTutorial(t *testing.T) {
 	if _, err := exec.LookPath("curl"); err != nil {
 		t.Skip("no curl on PATH")
@@ -169,6 +170,8 @@ func TestInstallAndFollowTheTutorial(t *testing.T) {
 				t.Fatalf("no file name for:\n%s", text)
 			}
 			write(t, u.dir, name[1], text)
+		case "diff":
+			u.patch("refund.go", text)
 		case "sh":
 			u.run(text)
 		case "text":
@@ -194,6 +197,25 @@ func TestInstallAndFollowTheTutorial(t *testing.T) {
 	if checked < 10 {
 		t.Errorf("checked only %d outputs", checked)
 	}
+}
+
+// patch changes a file by a diff that has one hunk and no header.
+func (u *newcomer) patch(name, diff string) {
+	u.t.Helper()
+	var before, after string
+	for line := range strings.Lines(diff) {
+		if line[0] != '+' {
+			before += line[1:]
+		}
+		if line[0] != '-' {
+			after += line[1:]
+		}
+	}
+	text := u.run("cat " + name)
+	if n := strings.Count(text, before); n != 1 {
+		u.t.Fatalf("%s has %d places for this change:\n%s", name, n, diff)
+	}
+	write(u.t, u.dir, name, strings.Replace(text, before, after, 1))
 }
 
 // freeAddress returns an address on which nothing listens, since the tutorial's own may be taken.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"log"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
@@ -133,14 +134,27 @@ func TestManualStreamInABrowser(t *testing.T) {
 			return struct{}{}, fleet.Emit(ctx, "exporting "+table)
 		})
 		allow := func(*http.Request, string) bool { return true }
-		route := fleethttp.Follow("/exports/{n}/stream", "export/{n}", f)
+		route := fleethttp.Follow("/streams/{tenant}/{job}", "{tenant}/{job}", f)
 		handler := fleethttp.New(fleethttp.Config{Authorize: allow}, route)
-		_, err := export.Send(ctx, "export/1", "orders").Await(ctx)
+		receipt, err := export.Enqueue(ctx, "orders", fleet.Under("acme/")).Await(ctx)
 		must(t, err)
 		test.Wait()
 
+		var shown string
+		show := func(text string) { shown += text }
+		for entry, err := range fleet.Follow[string](ctx, f, receipt.ID, "") {
+			if err != nil {
+				log.Print(err)
+				break
+			}
+			show(entry.Data)
+		}
+		if shown != "exporting orders" {
+			t.Errorf("the stream has %q", shown)
+		}
+
 		response := httptest.NewRecorder()
-		handler.ServeHTTP(response, httptest.NewRequestWithContext(ctx, "GET", "/exports/1/stream", nil))
+		handler.ServeHTTP(response, httptest.NewRequestWithContext(ctx, "GET", "/streams/"+receipt.ID, nil))
 		if events := response.Body.String(); !strings.Contains(events, "exporting orders") || !strings.Contains(events, "event: end") {
 			t.Errorf("the response is %d: %s", response.Code, events)
 		}

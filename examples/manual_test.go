@@ -54,23 +54,22 @@ func TestManualFailures(t *testing.T) {
 		keys[key]++
 		return results[keys[key]-1]
 	}
-	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		orders := fleet.Define[Order](f.Fleet, "order")
-		fleet.On(orders, "charge", func(ctx context.Context, s *fleet.Step[Order], p Payment) error {
-			switch err := charge(ctx, s.Key(), p.Cents); {
+	fleettest.Run(t, func(t *testing.T, test *fleettest.Fleet) {
+		f, ctx := test.Fleet, t.Context()
+		charges := fleet.Job(f, "charge", func(ctx context.Context, cents int) (struct{}, error) {
+			err := charge(ctx, fleet.Current(ctx).Key, cents)
+			switch {
 			case errors.Is(err, errDeclined):
-				return fleet.Permanent(err)
+				err = fleet.Permanent(err)
 			case errors.Is(err, errRateLimited):
-				return fleet.Again(time.Minute)
-			case err != nil:
-				return err
+				err = fleet.Again(time.Minute)
 			}
-			s.State.Paid += p.Cents
-			return nil
+			return struct{}{}, err
 		}, fleet.WithMaxAttempts(10), fleet.WithTimeout(30*time.Second))
-		f.Send("order", "o-17", "charge", Payment{500})
-		f.Advance(2 * time.Minute)
-		if w := f.Waiting("o-17"); len(w) != 1 || !w[0].Parked || w[0].Attempts != 2 || len(keys) != 1 {
+		receipt, err := charges.Enqueue(ctx, 500).Await(ctx)
+		must(t, err)
+		test.Advance(2 * time.Minute)
+		if w := test.Waiting(receipt.ID); len(w) != 1 || !w[0].Parked || w[0].Attempts != 2 || len(keys) != 1 {
 			t.Errorf("waiting: %v; keys: %v", w, keys)
 		}
 	})

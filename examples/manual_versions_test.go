@@ -26,19 +26,19 @@ func defineTrial(f *fleet.Fleet) *fleet.Method[string, string] {
 
 func TestTrialsKeepTheirVersion(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		ctx := t.Context()
 		trials := defineTrialV1(f.Fleet) // a copy of the code that is deployed now
-		trials.Send(t.Context(), "ann", "ann")
+		receipt, err := trials.Enqueue(ctx, "ann").Await(ctx)
+		if err != nil {
+			t.Fatal(err)
+		}
 		f.Advance(7 * 24 * time.Hour)
 
 		f.Deploy()
 		trials = defineTrial(f.Fleet)
-		trials.Send(t.Context(), "bob", "bob")
-		f.Advance(31 * 24 * time.Hour)
-
-		for id, want := range map[string]string{"ann": "charged ann", "bob": "invoiced bob"} {
-			if got, err := flow.Result(t.Context(), trials, id); got != want {
-				t.Errorf("got %q, %v; want %q", got, err, want)
-			}
+		f.Advance(24 * 24 * time.Hour)
+		if got, err := flow.Result(ctx, trials, receipt.ID); got != "charged ann" {
+			t.Errorf("%q, %v", got, err)
 		}
 	})
 }

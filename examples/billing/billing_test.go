@@ -89,7 +89,7 @@ func TestEachMonthIsChargedUntilTheCustomerCancels(t *testing.T) {
 		f.Advance(70 * day)
 
 		wantInvoices(t, s, ann, "Jan 31: payment-1 on Jan 31", "Feb 29: payment-2 on Feb 29", "Mar 31: payment-3 on Mar 31")
-		if left := f.Waiting(Renewal{Customer: ann}.id()); len(left) != 0 {
+		if left := openRenewals(t, f, ann); len(left) != 0 {
 			t.Errorf("still waiting: %v", left)
 		}
 	})
@@ -134,7 +134,7 @@ func TestASubscriptionThatIsRolledBackSendsNoJob(t *testing.T) {
 		must(t, err)
 		must(t, errors.Join(s.subscribe(t.Context(), tx, ann, 900), tx.Rollback(t.Context())))
 
-		if sent := f.Waiting(Renewal{Customer: ann}.id()); len(sent) != 0 {
+		if sent := openRenewals(t, f, ann); len(sent) != 0 {
 			t.Errorf("sent: %v", sent)
 		}
 	})
@@ -160,4 +160,12 @@ func TestTheProgramChargesANewCustomer(t *testing.T) {
 	if cause := context.Cause(ctx); !errors.Is(cause, errCharged) {
 		t.Errorf("the program has ended with %v, because of %v", err, cause)
 	}
+}
+
+// openRenewals returns the renewals of a customer that are not done.
+func openRenewals(t *testing.T, f *fleettest.Fleet, customer int64) []fleet.ListedJob {
+	t.Helper()
+	page, err := f.Jobs(t.Context(), fleet.JobQuery{Prefix: prefixOf(customer)})
+	must(t, err)
+	return slices.DeleteFunc(page.Jobs, func(job fleet.ListedJob) bool { return job.State == fleet.JobDone })
 }

@@ -18,8 +18,8 @@ type Renewal struct {
 	Month    int
 }
 
-// id is the same for all renewals of a customer, so they run in order.
-func (r Renewal) id() string { return fmt.Sprint("subscription/", r.Customer) }
+// prefixOf begins the ids of all renewals of a customer.
+func prefixOf(customer int64) string { return fmt.Sprintf("customer/%d/", customer) }
 
 // defineRenewals gives a renewal 25 attempts, with pauses of 1, 4, 9 minutes and so on: over three days in all.
 // After a longer outage it is parked until somebody mends it.
@@ -35,7 +35,8 @@ func (s *Service) subscribe(ctx context.Context, tx pgx.Tx, customer int64, cent
 		return err
 	}
 	first := Renewal{Customer: customer}
-	return s.renewals.SendTx(ctx, postgres.Pgx(tx), first.id(), first)
+	_, err = s.renewals.EnqueueTx(ctx, postgres.Pgx(tx), first, fleet.Under(prefixOf(customer)))
+	return err
 }
 
 // Cancel ends a subscription. The renewal that waits finds that out, and sends no other.
@@ -69,7 +70,8 @@ func (s *Service) renew(ctx context.Context, r Renewal) (none struct{}, _ error)
 		return none, err
 	}
 	next := Renewal{Customer: r.Customer, Month: r.Month + 1}
-	return none, fleet.SendTo(ctx, s.renewals, next.id(), next, fleet.At(month.ends))
+	_, err = fleet.EnqueueTo(ctx, s.renewals, next, fleet.At(month.ends))
+	return none, err
 }
 
 // month is one month of a subscription, at its present price.

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"path"
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -23,20 +24,13 @@ func defineMail(f *fleet.Fleet, send Mailer) *MailJob {
 			return struct{}{}, fleet.Permanent(fmt.Errorf("%q is no address", m.To))
 		}
 		return struct{}{}, send(ctx, fleet.Current(ctx).Key, m)
-	})
+	}, fleet.WithLimit(fleet.Limit{Running: 5, By: path.Dir}))
 }
 
 // Payment is what the webhook brings, at times more than once.
-type Payment struct {
-	Number, Customer string
-	Premium          bool
-}
+type Payment struct{ Tenant, Number, Customer string }
 
 func thank(ctx context.Context, mail *MailJob, p Payment) (fleet.Receipt, error) {
-	priority := 0
-	if p.Premium {
-		priority = 3
-	}
 	thanks := Mail{p.Customer, "thank you"}
-	return mail.Enqueue(ctx, thanks, fleet.Once(p.Number), fleet.Priority(priority)).Await(ctx)
+	return mail.Enqueue(ctx, thanks, fleet.Under(p.Tenant+"/"), fleet.Once(p.Number)).Await(ctx)
 }

@@ -20,7 +20,7 @@ import (
 
 const day = 24 * time.Hour
 
-var options = []fleet.Option{fleet.WithMaxAttempts(1000), fleet.WithoutParking(), fleet.WithRetention(30*day, 90*day), fleet.WithHistory(100)}
+var options = []fleet.Option{fleet.WithMaxAttempts(1000), fleet.WithoutParking(), fleet.WithRetention(30*day, 90*day)}
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -32,16 +32,20 @@ func main() {
 	defer f.Close(context.Background())
 
 	mail := defineMail(f, printMail)
+	defineReports(f, mail)
 	refunds, decide := defineRefund(f, mail, printMail, printRefund)
 
 	post("/payments", func(ctx context.Context, p Payment) (fleet.Receipt, error) {
 		return thank(ctx, mail, p)
 	})
 	post("/refunds", func(ctx context.Context, r Refund) (fleet.Receipt, error) {
-		return refunds.Enqueue(ctx, r).Await(ctx)
+		return refunds.Enqueue(ctx, r, fleet.Under(r.Tenant+"/"), fleet.Once(r.Number)).Await(ctx)
 	})
 	post("/decisions", func(ctx context.Context, d Decision) (string, error) {
 		return decide.Call(ctx, d.ID, d).Await(ctx)
+	})
+	post("/retries", func(ctx context.Context, tenant string) (fleet.JobsChanged, error) {
+		return f.RetryJobs(ctx, fleet.JobQuery{Prefix: tenant + "/", States: []fleet.JobState{fleet.JobParked, fleet.JobFailed}})
 	})
 	listener, err := net.Listen("tcp", "127.0.0.1:8081")
 	if err != nil {
@@ -56,7 +60,7 @@ func main() {
 	}
 }
 
-// post serves a function as JSON over HTTP. A real service would check who is calling.
+// post serves a function as JSON over HTTP.
 func post[In, Out any](path string, serve func(context.Context, In) (Out, error)) {
 	http.HandleFunc("POST "+path, func(w http.ResponseWriter, r *http.Request) {
 		var in In

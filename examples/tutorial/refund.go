@@ -12,8 +12,8 @@ import (
 
 // Refund is the input of the workflow.
 type Refund struct {
-	Customer string
-	Cents    int
+	Tenant, Number, Customer string
+	Cents                    int
 }
 
 // Decision is the manager's answer.

@@ -28,7 +28,7 @@ func TestEachEndOfARefund(t *testing.T) {
 					return nil
 				}
 				refunds, decide := defineRefund(f.Fleet, defineMail(f.Fleet, printMail), printMail, pay)
-				receipt, err := refunds.Enqueue(ctx, Refund{c.customer, 1900}).Await(ctx)
+				receipt, err := refunds.Enqueue(ctx, Refund{"acme", "ref-1", c.customer, 1900}, fleet.Under("acme/")).Await(ctx)
 				if err != nil {
 					t.Fatal(err)
 				}

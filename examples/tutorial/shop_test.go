@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 )
@@ -21,7 +22,7 @@ func TestOneMailAfterAnOutage(t *testing.T) {
 			return nil
 		})
 		for range 2 {
-			if _, err := thank(t.Context(), mail, Payment{Number: "pay-1", Customer: "ann@example.com"}); err != nil {
+			if _, err := thank(t.Context(), mail, Payment{"acme", "pay-1", "ann@example.com"}); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -36,7 +37,7 @@ func TestRefundExpires(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx := t.Context()
 		refunds, _ := defineRefund(f.Fleet, defineMail(f.Fleet, printMail), printMail, printRefund)
-		receipt, err := refunds.Enqueue(ctx, Refund{"ann@example.com", 1900}).Await(ctx)
+		receipt, err := refunds.Enqueue(ctx, Refund{"acme", "ref-1", "ann@example.com", 1900}, fleet.Under("acme/")).Await(ctx)
 		if err != nil {
 			t.Fatal(err)
 		}

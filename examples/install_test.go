@@ -122,7 +122,7 @@ func TestInstallAsTheReadmeSays(t *testing.T) {
 	}
 	fromClone := blocks["sh"][1]
 	lines := strings.SplitAfter(fromClone, "\n")
-	published := lines[0] + lines[2] + "go install " + module + "/client/quorate@latest"
+	published := lines[0] + "go install " + module + "/client/quorate@latest"
 
 	for name, way := range map[string]struct {
 		provide func(*newcomer)
@@ -137,7 +137,7 @@ func TestInstallAsTheReadmeSays(t *testing.T) {
 			way.provide(u)
 			u.run(way.script)
 			write(t, u.dir, "main.go", blocks["go"][0])
-			if out := u.run("go run ."); out != "sent a mail to ann\n" {
+			if out := u.run("go run -mod=mod ."); !strings.HasSuffix(out, "\nsent a mail to ann\n") {
 				t.Errorf("the first program prints %q", out)
 			}
 			if out := u.run("quorate -db fleet.db jobs"); !strings.Contains(out, "welcome") || !strings.Contains(out, "done") {

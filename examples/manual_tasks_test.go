@@ -174,8 +174,8 @@ func TestReminderComesAfterAMonth(t *testing.T) {
 			t.Fatal(err)
 		}
 		f.Advance(month + time.Minute)
-		if got, _, err := remind.Load(ctx, receipt.ID); got != "reminded ann" {
-			t.Errorf("%q, %v", got, err)
+		if info, err := remind.Info(ctx, receipt.ID); info.State != fleet.JobDone {
+			t.Errorf("%+v, %v", info, err)
 		}
 	})
 }

@@ -84,17 +84,19 @@ func (im *Importer) Cancel(ctx context.Context, id string) error {
 	return err
 }
 
-// Report returns the batches whose last try has failed, each with its error.
-func (im *Importer) Report(ctx context.Context, id string) ([]store.Summary, error) {
-	failed, _, err := im.f.Find(ctx, store.ListQuery{ParentID: id, Status: []store.Status{store.StatusFailed}}, 10_000)
-	return failed, err
+// failedBatches selects the batches of an import whose last try has failed.
+func failedBatches(id string) fleet.JobQuery {
+	return fleet.JobQuery{Parent: id, States: []fleet.JobState{fleet.JobFailed}}
 }
 
-// Retry runs the failed batches again, also after the import has ended, and returns their number.
+// Report returns the first page of those, each with its error.
+func (im *Importer) Report(ctx context.Context, id string) ([]fleet.ListedJob, error) {
+	page, err := im.f.Jobs(ctx, failedBatches(id))
+	return page.Jobs, err
+}
+
+// Retry runs all failed batches again, also after the import has ended, and returns their number.
 func (im *Importer) Retry(ctx context.Context, id string) (int, error) {
-	failed, err := im.Report(ctx, id)
-	if err != nil {
-		return 0, err
-	}
-	return im.f.DoAll(ctx, fleet.ActionMend, failed)
+	done, err := im.f.RetryJobs(ctx, failedBatches(id))
+	return done.Count, err
 }

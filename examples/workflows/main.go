@@ -33,7 +33,11 @@ func run(ctx context.Context) (err error) {
 	go func() { stop(f.Run(ctx)) }()
 
 	for _, city := range []string{"Rome", "Venice"} {
-		bookings, err := trips.Call(ctx, "trip/"+city, city).Await(ctx)
+		receipt, err := trips.Enqueue(ctx, city).Await(ctx)
+		if err != nil {
+			return err
+		}
+		bookings, err := flow.Result(ctx, trips, receipt.ID)
 		switch {
 		case errors.Is(err, errNoCars):
 			fmt.Println("no trip to", city)
@@ -44,21 +48,26 @@ func run(ctx context.Context) (err error) {
 		}
 	}
 
-	if _, err := expenses.Send(ctx, "expense/7", 4200).Await(ctx); err != nil {
+	receipt, err := expenses.Enqueue(ctx, 4200).Await(ctx)
+	if err != nil {
 		return err
 	}
-	reply, err := decide.Call(ctx, "expense/7", decision{Cents: 4200, Approved: true}).Await(ctx)
+	reply, err := decide.Call(ctx, receipt.ID, decision{Cents: 4200, Approved: true}).Await(ctx)
 	if err != nil {
 		return err
 	}
 	fmt.Println(reply)
-	receipt, err := flow.Result(ctx, expenses, "expense/7")
+	outcome, err := flow.Result(ctx, expenses, receipt.ID)
 	if err != nil {
 		return err
 	}
-	fmt.Println(receipt)
+	fmt.Println(outcome)
 
-	answer, err := research.Call(ctx, "agent/1", "What is new?").Await(ctx)
+	receipt, err = research.Enqueue(ctx, "What is new?").Await(ctx)
+	if err != nil {
+		return err
+	}
+	answer, err := flow.Result(ctx, research, receipt.ID)
 	fmt.Println(answer)
 	return err
 }

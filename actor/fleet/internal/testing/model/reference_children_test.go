@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Children: docs/children.md.
+// Children: docs/handlers.md.
 
 // nameOfChild is what a parent remembers of a child that runs. Others may have had the same id.
 func nameOfChild(id string, start int) string { return id + "/" + name(start) + " " }

@@ -45,7 +45,7 @@ func (w *world) enter(x *execution, e *event) {
 	}
 }
 
-// land stores what the code of an event has asked for through its context: docs/context.md.
+// land stores what the code of an event has asked for through its context: docs/jobs.md.
 func (w *world) land(x *execution, e *event) {
 	if e.landed || e.n == 0 {
 		return

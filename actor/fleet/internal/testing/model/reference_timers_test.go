@@ -2,7 +2,7 @@ package model
 
 import "slices"
 
-// Timers: docs/timers.md and docs/schedules.md.
+// Timers: docs/handlers.md and docs/schedules.md.
 
 func (x *execution) stopTimer() {
 	x.events = slices.DeleteFunc(x.events, func(e event) bool {

@@ -49,7 +49,7 @@ var deeds = append([]deed{
 	{"run-now", "Run", "The job runs once now. Its schedule stays as it is.", "The job is due now", "definition", true},
 	{"set-limit", "Set", "", "The limit changes within seconds", "limit", false},
 	{"reset-limit", "Reset", "", "The setting ends within seconds", "limit", false},
-}, slices.Concat(tickedDeeds, listDeeds)...)
+}, slices.Concat(tickedDeeds, tickedIDDeeds, listDeeds)...)
 
 func deedOf(name string) *deed {
 	if i := slices.IndexFunc(deeds, func(d deed) bool { return d.Do == name }); i >= 0 {
@@ -61,7 +61,7 @@ func deedOf(name string) *deed {
 // Final reports whether nobody can undo it.
 func (d deed) Final() bool {
 	switch d.Do {
-	case "terminate", "delete", "delete-jobs", "delete-list", "discard", "restart":
+	case "terminate", "delete", "delete-jobs", "delete-rows", "delete-list", "discard", "restart":
 		return true
 	}
 	return false

@@ -35,11 +35,11 @@ func TestJobsThatHaveOutlivedTheLastOneAreDeleted(t *testing.T) {
 		}
 
 		p.outlived("one", 1)
-		p.post("do=delete-jobs&sure=yes" + p.ticks("state=failed"))
+		p.post("do=delete-rows&sure=yes" + p.ticks("state=failed"))
 		wantGone("one")
 
 		p.outlived("two", 2)
-		wants(t, p.question("do=delete-jobs"+p.ticks("state=failed")), "Delete 2 jobs?")
+		wants(t, p.question("do=delete-rows"+p.ticks("state=failed")), "Delete 2 jobs?")
 		wants(t, p.get("?id=two"), "no longer kept", `name="do" value="delete"`)
 		_, sure, _ := strings.Cut(p.question("do=delete&id=two"), `name="sure" value="`)
 		sure, _, _ = strings.Cut(sure, `"`)
@@ -66,7 +66,7 @@ func TestAFailedJobIsRetriedHoweverManyHaveFollowedIt(t *testing.T) {
 		}
 		p.f.Advance(5 * time.Second)
 		p.broken.Store(false)
-		wants(t, p.post("do=retry-jobs"+p.ticks("state=failed")), "n=1")
+		wants(t, p.post("do=retry-rows"+p.ticks("state=failed")), "n=1")
 		p.f.Advance(2 * time.Second)
 		wants(t, p.get("?view=list&state=failed"), "No job or run is failed")
 	})
@@ -78,7 +78,7 @@ func TestTickedFailuresOfAnIDAreRetriedTogether(t *testing.T) {
 		p.send("hook", "acme", "bad-2") // It has to wait for the end of the first.
 		p.send("hook", "globex", "bad-3")
 		p.broken.Store(false)
-		wants(t, p.post("do=retry-jobs"+p.ticks("state=failed")), "n=3")
+		wants(t, p.post("do=retry-rows"+p.ticks("state=failed")), "n=3")
 		p.f.Advance(2 * time.Second)
 		if len(p.delivered) != 3 {
 			t.Errorf("%d were delivered", len(p.delivered))

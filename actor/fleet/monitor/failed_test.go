@@ -90,7 +90,7 @@ func TestPageSaysWhatHelpsAJobAtTheIDOfAnotherDefinition(t *testing.T) {
 		lacks(t, page, `value="replay"`, `value="mend"`)
 
 		p.post("do=delete&id=taken&sure=yes")
-		p.post("do=retry-jobs" + p.ticks("state=parked"))
+		p.post("do=retry-rows" + p.ticks("state=parked"))
 		p.f.Advance(2 * time.Second)
 		wants(t, p.get("?id=taken"), "sent to ben")
 	})

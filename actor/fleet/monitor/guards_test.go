@@ -83,7 +83,7 @@ func TestMarkupStaysTextOnEachPage(t *testing.T) {
 		p.fill()
 		check := func(page string) { lacks(t, page, "<u>") }
 		p.crawl(check)
-		for _, page := range []string{p.get("?view=list&q=" + url.QueryEscape(markup)), p.question("do=delete-jobs" + p.ticks(""))} {
+		for _, page := range []string{p.get("?view=list&q=" + url.QueryEscape(markup)), p.question("do=delete-rows" + p.ticks(""))} {
 			wants(t, page, html.EscapeString(markup))
 			check(page)
 		}
@@ -113,7 +113,7 @@ func TestReaderChangesNothing(t *testing.T) {
 		isReader.Store(true)
 		before := p.get("?view=list")
 		p.crawl(func(page string) { lacks(t, page, `method="post"`, `type="checkbox"`) })
-		for _, do := range []string{"retry-jobs", "cancel-jobs", "delete-jobs"} {
+		for _, do := range []string{"retry-rows", "cancel-rows", "delete-rows", "retry-jobs", "cancel-jobs", "delete-jobs"} {
 			p.ask(form("/", "sure=yes&do="+do+ticks), http.StatusForbidden)
 			p.get("?sure=yes&do=" + do + ticks)
 		}

@@ -30,12 +30,12 @@ var listDeeds = []deed{
 // jobVerbs are what those do, and the buttons for ticked rows.
 var jobVerbs = map[string]jobaction.Verb{
 	"retry-list":  jobaction.Retry,
-	"retry-jobs":  jobaction.Retry,
-	"run-jobs":    jobaction.Retry,
+	"retry-rows":  jobaction.Retry,
+	"run-rows":    jobaction.Retry,
 	"cancel-list": jobaction.Cancel,
-	"cancel-jobs": jobaction.Cancel,
+	"cancel-rows": jobaction.Cancel,
 	"delete-list": jobaction.Delete,
-	"delete-jobs": jobaction.Delete,
+	"delete-rows": jobaction.Delete,
 }
 
 const (

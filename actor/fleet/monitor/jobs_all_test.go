@@ -28,7 +28,7 @@ func TestButtonsAppearWhereTheyWork(t *testing.T) {
 		wants(t, p.get("?view=list&state=scheduled"), "Run all now")
 		wants(t, p.question("do=retry-list&prefix=a/"), "Retry 1 job?", "a/later: it has not failed", "a/done: it is done")
 
-		wants(t, p.post("do=run-jobs"+p.ticks("state=scheduled")), "n=1")
+		wants(t, p.post("do=run-rows"+p.ticks("state=scheduled")), "n=1")
 		p.f.Advance(2 * time.Second)
 		wants(t, p.get(p.post("do=cancel-list&prefix=a/"+confirmed())), "1 changed, finished", "Left out 2 jobs like a/later: it has ended")
 	})
@@ -80,7 +80,7 @@ func TestChangesOfListsAreGuarded(t *testing.T) {
 	atPost(t, func(t *testing.T, p post) {
 		p.fill()
 		before := p.get("?view=list")
-		for _, do := range []string{"retry-list", "cancel-list", "delete-list", "run-jobs" + p.ticks("")} {
+		for _, do := range []string{"retry-list", "cancel-list", "delete-list", "run-rows" + p.ticks("")} {
 			fields := "state=parked&do=" + do + confirmed()
 			fromElsewhere := form("/", fields)
 			fromElsewhere.Header.Set("Sec-Fetch-Site", "cross-site")

@@ -113,27 +113,27 @@ func TestTicksReachNoOtherJob(t *testing.T) {
 		p.send("mail", "alone", "later", fleet.At(time.Now().Add(time.Hour)))
 		p.broken.Store(false)
 
-		wants(t, p.post("do=retry-jobs&state=parked"+p.ticks("q=bad-1")), "n=1", "state=parked", "view=list")
+		wants(t, p.post("do=retry-rows&state=parked"+p.ticks("q=bad-1")), "n=1", "state=parked", "view=list")
 		p.f.Advance(2 * time.Second)
 		if to := <-p.delivered; to != "bad-1" || len(p.delivered) > 0 {
 			t.Errorf("%s was delivered, and %d more", to, len(p.delivered))
 		}
 
 		done := p.ticks("state=done")
-		wants(t, p.question("do=delete-jobs"+done), "applies to none", "another job at its id")
-		wants(t, p.post("do=delete-jobs&sure=yes"+done), "n=0", "left=1")
-		wants(t, p.question("do=retry-jobs"+p.ticks("state=scheduled")), "it has not failed")
+		wants(t, p.question("do=delete-rows"+done), "applies to none", "another job at its id")
+		wants(t, p.post("do=delete-rows&sure=yes"+done), "n=0", "left=1")
+		wants(t, p.question("do=retry-rows"+p.ticks("state=scheduled")), "it has not failed")
 
-		wants(t, p.question("do=cancel-jobs"+p.ticks("state=scheduled")), "Cancel 1 job?")
-		p.post("do=cancel-jobs&sure=yes" + p.ticks("state=scheduled"))
-		p.post("do=delete-jobs&sure=yes" + p.ticks("state=parked"))
+		wants(t, p.question("do=cancel-rows"+p.ticks("state=scheduled")), "Cancel 1 job?")
+		p.post("do=cancel-rows&sure=yes" + p.ticks("state=scheduled"))
+		p.post("do=delete-rows&sure=yes" + p.ticks("state=parked"))
 		p.f.Advance(2 * time.Second)
 		wants(t, p.get("?view=list"), "<span>all</span> <b>2</b>", "<span>cancelled</span> <b>1</b>", "<span>done</span> <b>1</b>")
 
 		// The row that was ticked has given way to another job.
 		p.send("mail", "shared", "next")
-		wants(t, p.post("do=delete-jobs&sure=yes"+done), "n=0")
-		for _, bad := range []string{"do=cancel-jobs&sure=yes&state=done", "do=retry-jobs&job=x", "do=delete-jobs&status=done" + done, "do=delete" + done} {
+		wants(t, p.post("do=delete-rows&sure=yes"+done), "n=0")
+		for _, bad := range []string{"do=cancel-rows&sure=yes&state=done", "do=retry-rows&job=x", "do=delete-rows&status=done" + done, "do=delete" + done} {
 			p.ask(form("/", bad), http.StatusBadRequest)
 		}
 	})
@@ -148,16 +148,16 @@ func TestEarlierJobsAreShownAndRetried(t *testing.T) {
 		wants(t, p.get("?view=list&state=failed"), "bad-invoice", "<span>failed</span> <b>1</b>")
 		_, anchor, _ := strings.Cut(linkWith(t, p.get("?view=list&state=failed"), "?id=acme#"), "#")
 		wants(t, p.get("?id=acme"), `<tr id="`+anchor+`">`)
-		wants(t, p.question("do=delete-jobs"+p.ticks("state=done")), "earlier jobs of its id")
-		wants(t, p.question("do=delete-jobs"+p.ticks("state=failed")), "Delete 1 job?")
+		wants(t, p.question("do=delete-rows"+p.ticks("state=done")), "earlier jobs of its id")
+		wants(t, p.question("do=delete-rows"+p.ticks("state=failed")), "Delete 1 job?")
 
 		p.broken.Store(false)
 		failed := p.ticks("state=failed")
-		p.post("do=retry-jobs" + failed)
+		p.post("do=retry-rows" + failed)
 		p.f.Advance(2 * time.Second)
 		if to := <-p.delivered; to != "bad-invoice" {
 			t.Errorf("%s was delivered", to)
 		}
-		wants(t, p.question("do=retry-jobs"+failed), "has been retried or removed")
+		wants(t, p.question("do=retry-rows"+failed), "has been retried or removed")
 	})
 }

@@ -51,7 +51,7 @@ func TestNewcomer(t *testing.T) {
 	b.await("Paused")
 	b.shows("3 ticked")
 	b.accessible("ticked rows")
-	b.follow("[value=retry-jobs]:is(button)")
+	b.follow("[value=retry-rows]:is(button)")
 	b.shows("To be retried: 3 jobs.")
 	b.await("No job or run is parked.")
 

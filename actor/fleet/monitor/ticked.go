@@ -70,14 +70,22 @@ func parseTick(text string) (t tick, ok bool) {
 // tickedDeeds are the buttons for ticked rows. Their names are their own, so a form without a tick cannot be taken for one
 // that selects all executions.
 var tickedDeeds = []deed{
-	{"retry-jobs", "Retry", "", "To be retried", "job", false},
-	{"run-jobs", "Run now", "", "To run now", "job", false},
-	{"cancel-jobs", "Cancel", meaningOfCancel, "Asked to end", "job", true},
-	{"delete-jobs", "Delete", meaningOfDelete, "Deleted", "job", true},
+	{"retry-rows", "Retry", "", "To be retried", "job", false},
+	{"run-rows", "Run now", "", "To run now", "job", false},
+	{"cancel-rows", "Cancel", meaningOfCancel, "Asked to end", "job", true},
+	{"delete-rows", "Delete", meaningOfDelete, "Deleted", "job", true},
 }
 
-// tickedActions are what the audit log calls those.
-var tickedActions = map[string]fleet.Action{"retry-jobs": fleet.ActionMend, "run-jobs": fleet.ActionMend, "cancel-jobs": fleet.ActionCancel, "delete-jobs": fleet.ActionDelete}
+// tickedActions are what the audit log calls those, and what [tickedIDDeeds] do to an id.
+var tickedActions = map[string]fleet.Action{
+	"retry-rows":  fleet.ActionMend,
+	"retry-jobs":  fleet.ActionMend,
+	"run-rows":    fleet.ActionMend,
+	"cancel-rows": fleet.ActionCancel,
+	"cancel-jobs": fleet.ActionCancel,
+	"delete-rows": fleet.ActionDelete,
+	"delete-jobs": fleet.ActionDelete,
+}
 
 // checkTickedForm allows the fields that name the view to return to.
 func (r *request) checkTickedForm() error {
@@ -97,6 +105,9 @@ func (r *request) checkTickedForm() error {
 }
 
 func (r *request) tickedJobs(d *deed) (*target, error) {
+	if slices.Contains(tickedIDDeeds, *d) {
+		return r.tickedIDs(d)
+	}
 	var ticks []tick
 	var q joblist.Query
 	for _, text := range slices.Compact(slices.Sorted(slices.Values(r.values["job"]))) {
@@ -114,7 +125,7 @@ func (r *request) tickedJobs(d *deed) (*target, error) {
 		return slices.ContainsFunc(ticks, isIts)
 	}
 	action := hidden.Of(r.h.fleet).OnJobs(jobVerbs[d.Do], q)
-	action.RunsScheduled = d.Do == "run-jobs" // who ticks a whole page and presses Retry does not mean those
+	action.RunsScheduled = d.Do == "run-rows" // who ticks a whole page and presses Retry does not mean those
 	preview, err := action.Preview(r.Context(), math.MaxInt)
 	if err != nil {
 		return nil, err
@@ -151,12 +162,12 @@ type rowButton struct {
 
 // retryButton returns the one for a scheduled job, or for a run that has failed by a child. A mend takes neither. It is nil for all else.
 func (r *request) retryButton(v *one) (*rowButton, error) {
-	q, d := joblist.Query{IDs: []string{v.ID}, Definition: v.Definition.DefinitionID, Limit: 1}, deedOf("retry-jobs")
+	q, d := joblist.Query{IDs: []string{v.ID}, Definition: v.Definition.DefinitionID, Limit: 1}, deedOf("retry-rows")
 	switch {
 	case !r.CanChange():
 		return nil, nil
 	case v.Job != nil && v.Job.State == fleet.JobScheduled:
-		d = deedOf("run-jobs")
+		d = deedOf("run-rows")
 		q.States = []jobrows.State{jobrows.Scheduled}
 		q.Only = func(row *joblist.Row) bool {
 			return row.NextAttempt.Equal(v.Job.NextAttempt) && bytes.Equal(row.Input, v.Job.Input)

@@ -340,7 +340,11 @@ func (s *Store) PrepareDefer(e InboxEntry) (*Write, error) {
 	d := plan.Deferral{InboxRow: e.row(), Attempts: e.Attempts, Crashes: e.Crashes, Parked: e.Parked, Passed: e.Passed, Error: storable(e.Error)}
 	d.ExhaustedAfter, d.ExhaustedBy = e.ExhaustedAfter, storable(e.ExhaustedBy)
 	d.MaxAttempts, d.EarlierErrors = e.MaxAttempts, storable(e.EarlierErrors)
-	d.Noted = clock.Now(s.eng).UnixMilli()
+	// If release 0.6 delegates the event, it takes this time for the due time. That would let a message which came in time lose
+	// to a timeout. A start has no such deadline, and a parked event is never delegated.
+	if e.Parked || e.Event.Kind == inboxrow.StartKind {
+		d.Noted = clock.Now(s.eng).UnixMilli()
+	}
 	if !e.RetryAt.IsZero() {
 		d.RetryAt = max(1, millis(e.RetryAt))
 	}

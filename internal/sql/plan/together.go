@@ -110,7 +110,7 @@ const trimTrace = `WITH w(id,keep) AS (VALUES {(?,?)}) DELETE FROM trace WHERE (
 	` FROM w CROSS JOIN trace t WHERE t.execution_id=w.id AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep)`
 
 // wasDue is the value of that column after a deferral w. An event that is delegated keeps its due time there. Any other event has
-// when its last attempt ended, which is when it was last due.
+// when its last attempt ended, if the deferral notes that.
 const wasDue = `CASE WHEN due=2 AND w.parked<>1 THEN was_due WHEN w.parked=2 THEN CASE WHEN due>2 THEN due ELSE 0 END` +
 	` WHEN w.parked=1 OR w.attempts>quorate_inbox.attempts OR w.retry_at>quorate_inbox.retry_at THEN w.noted ELSE was_due END`
 

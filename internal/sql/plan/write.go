@@ -160,7 +160,7 @@ type Deferral struct {
 	Attempts int
 	Crashes  int
 	RetryAt  int64 // in milliseconds since 1970
-	Noted    int64 // the present time, likewise
+	Noted    int64 // the present time, likewise, or 0 if the row is not to keep it
 	Parked   bool
 	Passed   bool // all processes get it
 	Error    string

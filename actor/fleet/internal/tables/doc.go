@@ -12,7 +12,8 @@
 //   - quorate_inbox: an event that waits. due is a time, or 0 for an ordinary event, 1 for an urgent one and 2 for a
 //     delegated one, whose time is then in was_due. A timer has a name. arrived is 0 unless another service has inserted
 //     the event or it was replayed. A failure sets attempts, retry_at, max_attempts and earlier_errors. exhausted_after and
-//     exhausted_by are set once the event has gone to OnFailure. Unless the event waits delegated, was_due tells when its last attempt ended.
+//     exhausted_by are set once the event has gone to OnFailure. For a parked event, and a start that is not delegated,
+//     was_due tells when the last attempt ended.
 //   - quorate_replies: a reply to a call, until it expires. Under quorate/waits/ it is a worker's report of why events
 //     wait.
 //   - quorate_checkpoints: a checkpoint of the event whose column checkpoints equals its scope. stored_at is in

@@ -31,15 +31,19 @@ func onMeteredFleets(t *testing.T, test func(t *testing.T, r *record, f *fleet.F
 			eng := open(t, r)
 			locks := must(coordination.New(t.Context(), eng)) // a worker would have made their tables
 			harness.Must(t, locks.Close(t.Context()))
-			test(t, r, harness.Open(t, eng), func(tenant string, n int, states ...string) {
-				r.begin("")
-				defer r.begin("jobs")
-				const part = 10_000
-				for from := 1; from <= n; from += part {
-					must(eng.Exec(t.Context(), jobsOfTenant(tenant, from, min(n, from+part-1), states)))
-				}
-			})
+			test(t, r, harness.Open(t, eng), adderOfJobs(t, r, eng))
 		})
+	}
+}
+
+func adderOfJobs(t testing.TB, r *record, eng engine.Engine) func(tenant string, n int, states ...string) {
+	return func(tenant string, n int, states ...string) {
+		r.begin("")
+		defer r.begin("jobs")
+		const part = 10_000
+		for from := 1; from <= n; from += part {
+			must(eng.Exec(t.Context(), jobsOfTenant(tenant, from, min(n, from+part-1), states)))
+		}
 	}
 }
 
@@ -57,6 +61,13 @@ func jobsOfTenant(tenant string, from, to int, states []string) (stmts []engine.
 
 func TestPageOfATenantIsFlatInTheNumberOfJobs(t *testing.T) {
 	large := cmp.Or(*manyJobs, 5000)
+	onMeteredFleets(t, func(t *testing.T, r *record, f *fleet.Fleet, add func(string, int, ...string)) {
+		wantFlatPages(t, r, f, add, large)
+	})
+}
+
+// wantFlatPages adds a large number of jobs, and compares what tenants' pages read beside those and beside a hundredth.
+func wantFlatPages(t testing.TB, r *record, f *fleet.Fleet, add func(string, int, ...string), large int) {
 	small := max(500, large/100)
 	states := []string{"scheduled", "queued", "parked", "done", "failed"}
 	queries := []fleet.JobQuery{
@@ -65,28 +76,26 @@ func TestPageOfATenantIsFlatInTheNumberOfJobs(t *testing.T) {
 		{Prefix: "big/"},
 		{Prefix: "big/", States: []fleet.JobState{fleet.JobParked, fleet.JobFailed}},
 	}
-	onMeteredFleets(t, func(t *testing.T, r *record, f *fleet.Fleet, add func(string, int, ...string)) {
-		read := func() (rows []int) {
-			for _, q := range queries {
-				before := r.total()
-				if got, want := len(must(f.Jobs(t.Context(), q)).Jobs), map[string]int{"tiny/": 5, "big/": 50}[q.Prefix]; got != want {
-					t.Errorf("%+v lists %d jobs, want %d", q, got, want)
-				}
-				rows = append(rows, r.total()-before)
+	read := func() (rows []int) {
+		for _, q := range queries {
+			before := r.total()
+			if got, want := len(must(f.Jobs(t.Context(), q)).Jobs), map[string]int{"tiny/": 5, "big/": 50}[q.Prefix]; got != want {
+				t.Errorf("%+v lists %d jobs, want %d", q, got, want)
 			}
-			return rows
+			rows = append(rows, r.total()-before)
 		}
-		add("tiny/", 1, states...)
-		add("big/a/", small/len(states), states...)
-		before := read()
-		add("big/b/", (large-small)/len(states), states...)
-		for i, after := range read() {
-			t.Logf("query %d reads %d rows beside %d jobs, and %d beside %d", i, before[i], small, after, large)
-			if before[i] == 0 || after > 2*before[i] {
-				t.Errorf("%+v is not flat", queries[i])
-			}
+		return rows
+	}
+	add("tiny/", 1, states...)
+	add("big/a/", small/len(states), states...)
+	before := read()
+	add("big/b/", (large-small)/len(states), states...)
+	for i, after := range read() {
+		t.Logf("query %d reads %d rows beside %d jobs, and %d beside %d", i, before[i], small, after, large)
+		if before[i] == 0 || after > 2*before[i] {
+			t.Errorf("%+v is not flat", queries[i])
 		}
-	})
+	}
 }
 
 func TestRetryTakesLinearWorkAndBoundedMemory(t *testing.T) {

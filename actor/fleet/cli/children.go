@@ -5,16 +5,14 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/fanout"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 )
 
 // showChildren prints how many children have each status, and a few of them.
-func (c *call) showChildren(id string, in *fleet.Inspection) error {
-	family, err := fanout.Read(c, c.Fleet, id, in)
-	if err != nil || len(family.Rows) == 0 {
-		return err
+func (c *call) showChildren(id string, family fanout.Summary) {
+	if len(family.Rows) == 0 {
+		return
 	}
 	fmt.Fprintln(c.out, "\nChildren:", family.Line())
 	if family.Partial {
@@ -24,7 +22,6 @@ func (c *call) showChildren(id string, in *fleet.Inspection) error {
 	if family.More {
 		fmt.Fprintf(c.out, "  … and more: %s list -parent %s\n", c.self, quote(id))
 	}
-	return nil
 }
 
 // tree returns a table of children, each with its own ones under it.
@@ -35,7 +32,7 @@ func tree(rows []fanout.Row) *table {
 		if r.Depth > 0 {
 			branch = strings.Repeat("  ", r.Depth-1) + "└ "
 		}
-		t.add(branch+line(r.ID, idWidth), line(r.DefinitionID, 30), r.Standing.String(), words.Ago(r.MovedAt), errorLine(cmp.Or(r.Error, r.Outcome), 80))
+		t.add(branch+line(r.ID, idWidth), line(r.DefinitionID, 30), r.State(), words.Ago(r.MovedAt), errorLine(cmp.Or(r.Error, r.Outcome), 80))
 	}
 	return t
 }

@@ -68,7 +68,7 @@ var commands = []command{
 	{name: "restart", args: "[ID...]", does: "begin failed runs of workflows anew, with their input", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionRestart, "Restarted"),
 		more: "They may have been compensated. All steps run again, with new idempotency keys."},
 	{name: "replay", args: "[SEQ...]", does: "retry parked events, or skip the backoff of retrying ones", flags: eventFilters + " all rate retrying yes", max: many, writes: true, run: replay},
-	{name: "retry", args: "[ID...|SEQ...]", does: "try jobs and runs again now, by their ids", flags: eventFilters + " all job rate retrying yes", max: many, writes: true, run: retry,
+	{name: "retry", args: "[ID...|SEQ...]", does: "try jobs and runs again after a failure, by their ids", flags: eventFilters + " all job rate retrying yes", max: many, writes: true, run: retry,
 		more: "For many at once, use: quorate jobs -state parked,failed -retry\nWith ids it does what mend does. With numbers or filters it does what replay does, which\nleaves out jobs that have ended as failed. For an id that is a number, use mend."},
 	{name: "retry-step", args: "[ID...]", does: "continue the runs of workflows from the step that failed", flags: changeFilters + " rate yes", max: many, writes: true, run: each(actionRetryStep, "To be retried"),
 		more: "The step may be in backoff, or have parked or failed its run. Steps that have\nsucceeded do not run again. A run that was compensated cannot be retried."},

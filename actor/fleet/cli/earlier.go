@@ -58,7 +58,7 @@ func (c *call) showEarlier(id string, earlier earlierJobs, mustWait bool) {
 		if mustWait && i == 0 {
 			when = "once the job above has ended: "
 		}
-		fmt.Fprintf(c.out, "  → %s%s mend -job %s %s\n", when, c.self, quote(earlier.jobs[i].Key), argument(id))
+		fmt.Fprintf(c.out, "  → %s%s retry -job %s %s\n", when, c.self, quote(earlier.jobs[i].Key), argument(id))
 	}
 }
 

@@ -52,7 +52,7 @@ func TestShowSaysWhenAFailedJobCanBeMended(t *testing.T) {
 		s.mail("ann", "invoice")
 		stop()
 		s.mail("ann", "receipt")
-		advice := regexp.MustCompile(`mend -job \w+ ann`).FindString(s.cli("show ann", "→ once the job above has ended: quorate mend -job"))
+		advice := regexp.MustCompile(`retry -job \w+ ann`).FindString(s.cli("show ann", "→ once the job above has ended: quorate retry -job"))
 		s.cli(advice, "try again when")
 		s.cli("pause mail")
 		s.cli("show ann", "→ quorate "+advice)

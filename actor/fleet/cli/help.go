@@ -20,6 +20,7 @@ const helpEnd = `
 For example:
   quorate jobs -state parked,failed -since 30m -retry
   quorate jobs -prefix acme/ -cancel
+  quorate jobs -id ID -retry    # also runs a scheduled job now
 
 "quorate help more" lists the other commands, such as run-now, erase and migrate.
 "quorate help COMMAND" explains its flags. -json prints one JSON object per line.

@@ -175,7 +175,7 @@ func TestAJobHasOneStateEverywhere(t *testing.T) {
 	s.wants(s.get(s.page, "/?id=photo/done"), "(hidden)")
 
 	s.fixed.Store(true)
-	s.wants(do(t, s.db, "", 0, "show", "photo/failed"), "mend photo/failed")
+	s.wants(do(t, s.db, "", 0, "show", "photo/failed"), "jobs -state failed -id photo/failed -retry")
 	do(t, s.db, "", 0, "mend", "-status", "failed", "-yes")
 	s.await("photo/failed", fleet.JobDone)
 

@@ -2,37 +2,13 @@ package cli
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/fanout"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/runview"
-	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
-	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
-	"github.com/quorate/quorate/store"
 )
-
-// suggest prints the command that lets an execution go on, if it needs one.
-func (c *call) suggest(id string, in *fleet.Inspection) error {
-	x := in.Execution
-	hasWork := x == nil || !x.Status.Finished() || in.Restarts()
-	if in.Definition.Paused && hasWork {
-		fmt.Fprintf(c.out, "  → %s unpause %s\n", c.self, argument(in.Definition.DefinitionID))
-		return nil
-	}
-	if slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return lifecycle.IsStrandedRetry(&e) }) {
-		return nil // another mend would wait as well
-	}
-	offered, err := selection.Offered(c, c.Fleet, id, in)
-	for _, a := range []fleet.Action{fleet.ActionMend, fleet.ActionRestart, fleet.ActionResume} {
-		if slices.Contains(offered, a) {
-			fmt.Fprintf(c.out, "  → %s %s %s\n", c.self, a, argument(id))
-			break
-		}
-	}
-	return err
-}
 
 // limitJournal applies -limit to the journal of an inspection.
 func (c *call) limitJournal(in *fleet.Inspection) (err error) {
@@ -42,7 +18,7 @@ func (c *call) limitJournal(in *fleet.Inspection) (err error) {
 	return err
 }
 
-func (c *call) printJournal(j *fleet.Journal) {
+func (c *call) printJournal(j *fleet.Journal, family fanout.Summary) {
 	if j == nil {
 		return
 	}
@@ -56,6 +32,7 @@ func (c *call) printJournal(j *fleet.Journal) {
 	}
 	chart := runview.New(j)
 	rows := chart.Rows
+	family.MarkSteps(rows)
 	t := newTable("  ", " #", "TIME (UTC)", "STEP", "KIND", "STATE", " TOOK", " TRIES", "░ WAIT █ WORK")
 	for _, r := range rows {
 		t.add(fmt.Sprint(r.Index), r.Began.Format("2006-01-02 15:04:05"), line(r.Title(), 30), r.Kind, r.State, r.Took, r.Tries(), stepBar(r))

@@ -37,7 +37,7 @@ func TestWorkflowStepsAndRetry(t *testing.T) {
 		code int
 		want string
 	}{
-		{"show t", 0, `(?s)→ quorate mend t.*hotel +step +done.*= 4711.*pay +step +failed.*×.*last error: declined�\n +0 ─+ 1ms\n`},
+		{"show t", 0, `(?s)→ quorate jobs -state failed -id t -retry.*hotel +step +done.*= 4711.*pay +step +failed.*×.*last error: declined�\n +0 ─+ 1ms\n`},
 		{"show t -limit 1", 0, `2 steps left out.*\n.*\n.* pay `},
 		{"show t -json -limit 2", 0, `(?s)steps are left out.*"Attempts":1,"Value":4711.*"Omitted":1,"RetryFrom":"pay"`},
 		{"replay t", exitUsage, `quorate mend t`},

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/fanout"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/timeline"
@@ -376,7 +377,11 @@ func show(c *call) error {
 	}
 	c.explainClash(id, in)
 	c.showJob(id, in.Job)
-	c.printJournal(in.Journal)
+	family, err := fanout.Read(c, c.Fleet, id, in)
+	if err != nil {
+		return err
+	}
+	c.printJournal(in.Journal, family)
 	if len(in.Waiting) > 0 {
 		mended, err := c.mendedEvents(id, in)
 		if err != nil {
@@ -410,9 +415,7 @@ func show(c *call) error {
 	}
 	c.showCheckpoints(in)
 	c.showStream(in)
-	if err := c.showChildren(id, in); err != nil {
-		return err
-	}
+	c.showChildren(id, family)
 	c.showEarlier(id, earlier, mustWaitForLaterJob(in))
 	c.printHistory(id, h)
 	c.printPairs("Labels", h.labels)
@@ -448,6 +451,8 @@ func (c *call) cureOf(e *store.InboxEntry, in *fleet.Inspection, mended []int64)
 		return "not at this id"
 	case isUseless || comesTooLate:
 		return fmt.Sprint(c.self, " discard ", e.Seq)
+	case isMended && isJobOrRun(in):
+		return "after a retry"
 	case isMended:
 		return "after a mend"
 	}

@@ -45,7 +45,7 @@ func TestFiltersCountAndMendOnlyWhatIsStuck(t *testing.T) {
 		s.browse("?view=executions", "All of them: Retry Restart Cancel", "!Send a message")
 		s.browse("?id=gift/1", "gift/1 Cancel Terminate Suspend Send a message")
 		s.browse("?id=other/1", "other/1 Retry Cancel")
-		s.cli("show acme/r1", "→ quorate mend acme/r1")
+		s.cli("show acme/r1", "→ quorate jobs -state parked -id acme/r1 -retry")
 		for filters, want := range map[string]string{"": "9", "prefix=acme/": "7", "status=queued": "2", "status=suspended": "3", "label=a=b": "0",
 			"when=idle+1h": "0", "error=CHF&match=contains": "3", "error=refused&match=contains&status=queued": "2", "definition=invoice": "2"} {
 			s.browse("do=mend&"+filters, `Retry `+want+` executions\?`)
@@ -73,7 +73,7 @@ func TestHintsNameMendWhereItWorks(t *testing.T) {
 		s.start("reminder", "globex/", 1)
 		s.down.Store(false)
 
-		s.cli("show acme/0", "→ quorate mend acme/0", `parked +1 +after a mend`)
+		s.cli("show acme/0", "→ quorate jobs -state parked -id acme/0 -retry", `parked +1 +after a retry`)
 		s.cli("parked -by error", "again: quorate mend -definition invoice -error 'payments: connection refused'\n")
 		s.cli("retrying -by error", "again: quorate mend -definition reminder -error 'payments: connection refused'\n")
 		s.cli("parked -by error -execution acme/0", "again: quorate replay .* -execution acme/0\n")

@@ -130,7 +130,7 @@ func TestShowListsEarlierJobsAndMendTakesOne(t *testing.T) {
 		s.cli("retry -job nothing", "-job needs one id")
 
 		fixed.Store(true)
-		_, advice, _ := strings.Cut(shown, "→ quorate mend -job ")
+		_, advice, _ := strings.Cut(shown, "→ quorate retry -job ")
 		advice, _, _ = strings.Cut(advice, "\n")
 		s.cli("retry -job "+advice, "To be retried")
 		time.Sleep(2 * time.Second)
@@ -157,6 +157,7 @@ func TestShowSaysWhatHelpsAJobAtTheIDOfAnotherDefinition(t *testing.T) {
 		s.cli("parked -by error -definition thumb", "will not help. See: quorate show done")
 		shown := s.cli("show done", "is for thumb, and is parked because this id belongs to mail", "not at this id")
 		s.lacks(shown, "quorate mend")
+		s.lacks(shown, "-retry")
 		_, advice, _ := strings.Cut(shown, "give up the record of mail: ")
 		advice, _, _ = strings.Cut(advice, "\n")
 		for command := range strings.SplitSeq(advice, " && ") {

@@ -49,7 +49,7 @@ func (c *call) nameScheduledJobs() {
 	q := joblist.Query{States: []jobrows.State{jobrows.Scheduled}, IDs: c.args, Limit: 1}
 	page, _ := joblist.Read(c, c.Store().Sync(), q) // a hint is not worth a further error
 	for _, row := range page.Rows {
-		c.note("To run a scheduled job now: %s jobs -state scheduled -id %s -retry", c.self, quote(row.ID))
+		c.note("To run a scheduled job now: %s", c.retryCommand(row.ID, jobrows.Scheduled))
 	}
 }
 
@@ -103,7 +103,7 @@ func (c *call) nameScheduled(seqs []int64) (n int, _ error) {
 			n++
 			c.note("Left out: event %d is not due until %s.", e.Seq, words.Stamp(e.At))
 			if e.Event.Kind == fleet.Start {
-				c.note("  → to run it now: %s jobs -state scheduled -id %s -retry", c.self, quote(e.ExecutionID))
+				c.note("  → to run it now: %s", c.retryCommand(e.ExecutionID, jobrows.Scheduled))
 			}
 		}
 	}

@@ -80,7 +80,7 @@ func TestRetryOfDeletedVersionShowsTheWayOut(t *testing.T) {
 		in, err := w.Inspect(t.Context(), "order/0")
 		w.ok(err)
 		request := strconv.FormatInt(in.Waiting[0].Seq, 10)
-		w.says("show order/0", "Its retry waits for other code: version 1 is not served", "discard event "+request, "!quorate mend")
+		w.says("show order/0", "Its retry waits for other code: version 1 is not served", "discard event "+request, "!quorate mend", "! -retry")
 		w.says("restart order/0 -yes", "its retry waits for other code; discard event "+request)
 
 		w.says("discard -yes "+request, "Removed: 1 event")

@@ -28,5 +28,6 @@ func (r *request) readChart(v *one) error {
 	}
 	v.Chart = runview.Fold(whole, v.Journal)
 	v.Chart.ShortenWaits()
+	v.Family.MarkSteps(v.Chart.Rows)
 	return nil
 }

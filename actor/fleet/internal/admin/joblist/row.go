@@ -121,6 +121,12 @@ func (row *Row) describeRun(x *store.Execution, firstEntry string) {
 	}
 }
 
+// StateOfRun returns the state in which a run is listed.
+func StateOfRun(x *store.Execution) jobrows.State {
+	row, _ := rowOf(&tables.JobRow{Execution: x})
+	return row.State
+}
+
 // inputOfRun returns nil if the journal is broken, which the run's own page reports.
 func inputOfRun(x *store.Execution, firstEntry string) json.RawMessage {
 	var buffered json.RawMessage

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/runview"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/store"
@@ -31,17 +33,21 @@ type Summary struct {
 	Rows []Row
 	// More tells that some children have no row.
 	More bool
+
+	// troubles has the [Row.Trouble] of each counted child that has one, by its id.
+	troubles map[string]string
 }
 
-// Count is how many children have a status.
+// Count is how many children have a status, and the same [Row.Trouble].
 type Count struct {
-	Status store.Status
+	Status  store.Status
+	Trouble string
 	store.Count
 }
 
 // String returns the count, as in "98 cancelled" or "5,000+ done".
 func (c Count) String() string {
-	return words.Count(c.Count) + " " + selection.Standing{Status: c.Status}.String()
+	return words.Count(c.Count) + " " + cmp.Or(c.Trouble, selection.Standing{Status: c.Status}.String())
 }
 
 // Row is a child, or at a depth above 0 a descendant of one.
@@ -49,6 +55,26 @@ type Row struct {
 	store.Summary
 	Standing selection.Standing
 	Depth    int
+}
+
+// Trouble returns "parked" or "retrying" where the status would hide that, and otherwise "".
+func (r Row) Trouble() string {
+	if r.Standing.Phase == "" {
+		return ""
+	}
+	return r.Standing.State()
+}
+
+// State returns what the child is called.
+func (r Row) State() string { return cmp.Or(r.Trouble(), r.Standing.String()) }
+
+// MarkSteps gives the parent's steps the troubles of their children. Its journal knows only that those have not ended.
+func (s Summary) MarkSteps(steps []runview.Row) {
+	for i, step := range steps {
+		if step.Kind == string(runlog.Child) && step.State == string(runlog.Running) {
+			steps[i].State = cmp.Or(s.troubles[step.Child], step.State)
+		}
+	}
 }
 
 // Line returns the counts, as in "101 done, 98 cancelled, 1 running".
@@ -90,21 +116,28 @@ func read(ctx context.Context, f *fleet.Fleet, id string, in *fleet.Inspection, 
 	}
 	slices.SortStableFunc(children, byUrgency)
 	shown := children[:min(len(children), mostShown)]
+	troubles := make(map[string]string)
+	for _, child := range children {
+		if trouble := child.Trouble(); trouble != "" {
+			troubles[child.ID] = trouble
+		}
+	}
 	return Summary{
-		Counts:  count(children, partial),
-		Partial: partial,
-		Rows:    withDescendants(shown, in.Children),
-		More:    partial || len(shown) < len(children),
+		Counts:   count(children, partial),
+		Partial:  partial,
+		Rows:     withDescendants(shown, in.Children),
+		More:     partial || len(shown) < len(children),
+		troubles: troubles,
 	}, nil
 }
 
 // count keeps the order of the children between statuses that are equally frequent.
 func count(children []Row, partial bool) (counts []Count) {
 	for _, child := range children {
-		i := slices.IndexFunc(counts, func(c Count) bool { return c.Status == child.Status })
+		i := slices.IndexFunc(counts, func(c Count) bool { return c.Status == child.Status && c.Trouble == child.Trouble() })
 		if i < 0 {
 			i = len(counts)
-			counts = append(counts, Count{child.Status, store.Count{More: partial}})
+			counts = append(counts, Count{child.Status, child.Trouble(), store.Count{More: partial}})
 		}
 		counts[i].N++
 	}

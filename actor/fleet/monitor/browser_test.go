@@ -127,6 +127,7 @@ func TestBrowser(t *testing.T) {
 		t.Error("on a phone the overview is too wide, or has no button to pause")
 	}
 	for view, want := range map[string]string{"Workers": "100%", "Schedules": "no schedule", "Limits": "No limit", "Audit": "cancel order calm"} {
+		b.click("More")
 		b.click(view)
 		if text := b.text(); !strings.Contains(text, want) || b.js(`document.documentElement.scrollWidth <= 320`) != true {
 			t.Errorf("on a phone %s is too wide, or lacks %q:\n%s", view, want, text)

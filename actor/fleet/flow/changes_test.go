@@ -186,16 +186,13 @@ var codeChanges = map[string][][3]string{
 	},
 }
 
-// documentedChanges returns the rows of the manual's tables, and the items of the list in the doc comment of Check.
+// documentedChanges returns the items of the list in the doc comment of Check.
 func documentedChanges(t *testing.T) (changes []string) {
-	for file, bullet := range map[string]string{"../../../docs/workflow-changes.md": "| ", "check.go": "//   - "} {
-		text, err := os.ReadFile(file)
-		must(t, err)
-		for line := range strings.Lines(string(text)) {
-			change, found := strings.CutPrefix(line, bullet)
-			if found && !strings.HasPrefix(change, "change |") {
-				changes = append(changes, plainWords(change))
-			}
+	text, err := os.ReadFile("check.go")
+	must(t, err)
+	for line := range strings.Lines(string(text)) {
+		if change, found := strings.CutPrefix(line, "//   - "); found {
+			changes = append(changes, plainWords(change))
 		}
 	}
 	return changes
@@ -211,7 +208,7 @@ func TestCodeChanges(t *testing.T) {
 	}
 	for row, cases := range codeChanges {
 		if !slices.ContainsFunc(documented, func(change string) bool { return strings.HasPrefix(change, plainWords(row)) }) {
-			t.Errorf("neither the manual nor Check tells of the change %q", row)
+			t.Errorf("Check does not tell of the change %q", row)
 		}
 		for _, c := range cases {
 			t.Run(row, func(t *testing.T) {

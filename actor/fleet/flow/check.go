@@ -40,12 +40,21 @@ type Finding struct {
 //
 // Their steps are matched by name, and a replay may skip stored ones. This is what a change does to such runs in flight:
 //
-//   - Add a step or a wait: they execute it, even if they have passed that line.
+//   - Edit a step's body or options: they keep the results that they have.
+//   - Change a duration: waits that have begun keep their deadlines.
+//   - Add or remove a field of a value: they go on, and an added field is zero.
+//   - Add a step: they execute it, even if they have passed that line.
+//   - Add a sleep, receive or child: they wait for it, even if they have passed that line.
+//   - Add a marker ([Run.Changed]): they stay on the old branch if they have passed that line.
+//   - Delete a marker and its old branch: they go on if they took the new one. The others wait for code that has the marker,
+//     but only if they have stored a step of the old branch.
 //   - Remove or reorder steps with distinct names: they go on. One that stands in a removed wait does so only at its next
 //     event, or after [fleet.Fleet.Resume].
 //   - Rename or replace a step: they execute both.
 //   - Add or remove a use of a name that several steps share: those get each other's results.
-//   - Rename a field of a stored value, change a name's kind or result type, or remove an Undo that is needed: they are parked.
+//   - Rename a field of a stored value: they are parked.
+//   - Change a name's kind or result type: runs that have stored a step of that name are parked.
+//   - Remove an Undo: runs that have registered it are parked if they must compensate.
 //   - Move a step between two receives of one message: they go on. They may be parked if you also move a step out from
 //     between the receives, or add a step above the first receive.
 //   - Move a repeated name past other steps: a run is parked if another step now stands between two uses of the name.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/quorate/quorate/internal/base/congestion"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/sql/migration"
@@ -51,6 +52,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 	s.ownTurns = make(chan struct{}, max(1, s.traits.Writers/2))
 	if nature.IsReplicated(s.traits) {
 		s.large = newLargeReads(maxReadBytes)
+		s.loads = congestion.NewWindow()
 	}
 	if err := s.ensureSchema(ctx); err != nil {
 		return nil, fmt.Errorf("open store on %s: %w", s.traits.Name, err)

@@ -153,7 +153,23 @@ func (s *Store) LoadMany(ctx context.Context, ids ...string) ([]*Execution, erro
 	return out, errors.Join(invalid...)
 }
 
-func (s *Store) fetch(ctx context.Context, r *Read) (err error) {
+// fetch sends a read of one execution. A node of rqlite keeps two connections to its file, and parses the whole schema
+// for each further one. So it answers many reads sooner if they come a few at a time. Other reads may be slow by
+// their nature, and stay out of the window.
+func (s *Store) fetch(ctx context.Context, r *Read) error {
+	if s.loads == nil {
+		return s.fetchNow(ctx, r)
+	}
+	return s.limited(ctx, func(ctx context.Context) (err error) {
+		s.loads.Do(ctx, func() (answered bool) {
+			err = s.fetchNow(ctx, r)
+			return err == nil || errors.Is(err, ErrNotFound)
+		})
+		return err
+	})
+}
+
+func (s *Store) fetchNow(ctx context.Context, r *Read) (err error) {
 	s.Fetch(ctx, []*Read{r}, func(_ int, e error) { err = e })
 	return err
 }

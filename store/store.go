@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/congestion"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/option"
 	"github.com/quorate/quorate/internal/base/turns"
@@ -30,16 +31,20 @@ import (
 // the request left returns an error that matches [ErrOutcomeUnknown]; every
 // other error of a write means that nothing was applied. Reads are linearizable:
 // a read sees every commit that any caller had acknowledged before it began.
+//
+// On rqlite, reads of one execution wait in the store while more of them at once would only slow the node down. At least
+// four are under way. If all of them hang, the limit doubles about every 50 ms. The wait counts towards the time limit.
 type Store struct {
 	inside
 	options
 	eng        engine.Engine
 	owned      bool // Open opened eng
 	traits     engine.Traits
-	searches   searches    // as of when it was opened
-	citus      citusRisks  // likewise
-	rewrites   []string    // of views: see schema_rewritten.go
-	large      *largeReads // nil where the engine bounds reads itself
+	searches   searches           // as of when it was opened
+	citus      citusRisks         // likewise
+	rewrites   []string           // see schema_rewritten.go
+	large      *largeReads        // nil where the engine bounds reads itself
+	loads      *congestion.Window // likewise
 	contention contention
 	updating   turns.Queues[string] // by execution
 	versions   versions

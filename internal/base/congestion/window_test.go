@@ -1,0 +1,141 @@
+package congestion
+
+import (
+	"context"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/faketime"
+)
+
+// crowd sends n requests by 256 callers, and returns how long that took. A request is told how many are under way.
+// With a nil window nothing limits them.
+func crowd(w *Window, n int, takes func(underWay int) time.Duration) time.Duration {
+	var mu sync.Mutex
+	var underWay, sent atomic.Int64
+	request := func() bool {
+		defer underWay.Add(-1)
+		mu.Lock()
+		d := takes(int(underWay.Add(1)))
+		mu.Unlock()
+		time.Sleep(d)
+		return true
+	}
+	began := time.Now()
+	var callers sync.WaitGroup
+	for range 256 {
+		callers.Go(func() {
+			for sent.Add(1) <= int64(n) {
+				if w == nil {
+					request()
+				} else {
+					w.Do(context.Background(), request)
+				}
+			}
+		})
+	}
+	callers.Wait()
+	return time.Since(began)
+}
+
+// narrowed returns a window that has met a near server with one core.
+func narrowed(t *testing.T) *Window {
+	w := NewWindow()
+	var seen []int
+	crowd(w, 1000, func(underWay int) time.Duration {
+		seen = append(seen, underWay)
+		return time.Duration(underWay) * 200 * time.Microsecond
+	})
+	if most := slices.Max(seen[600:]); most > 5*narrowest {
+		t.Fatalf("a swamped server still gets %d requests at once", most)
+	}
+	return w
+}
+
+// distant is a server that has room for all, with seeded jitter and a few stragglers.
+func distant(rtt time.Duration) func(int) time.Duration {
+	random := rand.New(rand.NewPCG(1, 2))
+	return func(int) time.Duration {
+		if random.IntN(20) == 0 {
+			return 3 * rtt
+		}
+		return rtt + time.Duration(random.Int64N(int64(rtt/2)))
+	}
+}
+
+func expectFullThroughput(t *testing.T, w *Window, rtt time.Duration) {
+	t.Helper()
+	with, without := crowd(w, 3000, distant(rtt)), crowd(nil, 3000, distant(rtt))
+	if with > without+without/100 {
+		t.Errorf("at %v the requests took %v, and %v without a window", rtt, with, without)
+	}
+}
+
+func TestADistantServerLosesNoThroughput(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		expectFullThroughput(t, NewWindow(), time.Millisecond)
+		expectFullThroughput(t, NewWindow(), 20*time.Millisecond)
+	})
+}
+
+func TestTheLimitEndsWhenTheServerMovesAway(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		w := narrowed(t)
+		if took := crowd(w, 3000, distant(20*time.Millisecond)); took > 3*time.Second {
+			t.Errorf("it took %v to adapt", took)
+		}
+		expectFullThroughput(t, w, 20*time.Millisecond)
+	})
+}
+
+// hang begins n requests that last until the test ends.
+func hang(t *testing.T, w *Window, n int) {
+	for range n {
+		go w.Do(t.Context(), func() bool {
+			<-t.Context().Done()
+			return false
+		})
+	}
+	synctest.Wait()
+}
+
+func TestARequestPassesThoseThatHang(t *testing.T) {
+	for hanging, longest := range map[int]time.Duration{3: 0, 7: 2 * patience, 1000: 7 * patience} {
+		faketime.Test(t, func(t *testing.T) {
+			w := narrowed(t)
+			w.limit = narrowest
+			hang(t, w, hanging)
+			began := time.Now()
+			w.Do(t.Context(), func() bool { return true })
+			if waited := time.Since(began); waited > longest {
+				t.Errorf("behind %d requests it waited %v, want at most %v", hanging, waited, longest)
+			}
+		})
+	}
+}
+
+func TestImpatientCallersLeaveInTimeAndAreNotStarved(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		const timeout = patience / 5
+		w := narrowed(t)
+		hanging := w.limit
+		hang(t, w, hanging)
+		tries := 0
+		for served := false; !served && tries < 100; tries++ {
+			ctx, cancel := context.WithTimeout(t.Context(), timeout)
+			w.Do(ctx, func() bool {
+				served = ctx.Err() == nil
+				return served
+			})
+			cancel()
+		}
+		if tries != 6 || w.underWay != hanging {
+			t.Errorf("it took %d tries, and %d requests count as under way; want 6 and %d", tries, w.underWay, hanging)
+		}
+	})
+}

@@ -63,6 +63,9 @@ func (d *dataset) execution() *store.Execution {
 	return e
 }
 
+// perRequest is how many executions are created with one request.
+func (d *dataset) perRequest() int { return max(1, min(512, 1<<20/d.state)) }
+
 // emit returns an event for an execution.
 func (d *dataset) emit(target string) store.Emit {
 	return store.Emit{Target: target, Event: store.Event{ID: store.NewID(), Kind: "charge", CreatedTime: farAhead, Data: d.event}}

@@ -56,6 +56,7 @@ type config struct {
 	db          string
 	durability  string
 	tuneNodes   bool
+	limitReads  bool
 	modes       []string
 	ops         []*op
 	shapes      []*shape.Shape
@@ -71,6 +72,7 @@ type config struct {
 	inFlight    int
 	maxBatch    int
 	json        bool
+	best        bool
 	html, svg   string
 	cpuprofile  string
 	memprofile  string
@@ -80,12 +82,22 @@ type config struct {
 func (cfg *config) window() time.Duration { return cfg.duration / time.Duration(cfg.rounds) }
 
 func (cfg *config) database() database.Options {
-	return database.Options{Engine: cfg.engine, URL: cfg.url, Path: cfg.db, Unsynced: cfg.durability == "normal", Tuned: cfg.tuneNodes}
+	return database.Options{
+		Engine:     cfg.engine,
+		URL:        cfg.url,
+		Path:       cfg.db,
+		Unsynced:   cfg.durability == "normal",
+		Tuned:      cfg.tuneNodes,
+		LimitReads: cfg.limitReads,
+	}
 }
 
 // selects reports whether -mode asks for m. By default sync is left out, so that the ratios
 // refer to sync-pool, the stronger baseline. So is channel, which is another way into actor.
 func (cfg *config) selects(m *mode) bool {
+	if m == bareMode { // it starts a second cluster
+		return slices.Contains(cfg.modes, m.Name)
+	}
 	if len(cfg.modes) == 0 {
 		return m.Name != "sync" && m.Name != "channel" && !slices.Contains(limitModes, m)
 	}
@@ -126,7 +138,8 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 	fs.StringVar(&cfg.db, "db", "", "sqlite: `path` of the database, or :memory: (default a temporary file)")
 	fs.StringVar(&cfg.durability, "durability", "full", "sqlite: `level` of durability, full or normal")
 	fs.BoolVar(&cfg.tuneNodes, "tune-nodes", false, "rqlite: give the nodes more memory by client.WithNodeTuning, for all modes")
-	modeList := fs.String("mode", "", "comma-separated `modes` of those below, or all (default all but sync, channel and limit-…)")
+	fs.BoolVar(&cfg.limitReads, "limit-reads", false, "rqlite: start the nodes with -db-max-ro-conns 4, if they have that flag")
+	modeList := fs.String("mode", "", "comma-separated `modes` of those below, or all (default all but sync, channel and limit-…); bare runs only if it is named")
 	opList := fs.String("op", "commit,load", "comma-separated `operations` of those below")
 	callerList := fs.String("callers", "1,16,256", "comma-separated `numbers` of concurrent callers")
 	rttList := fs.String("rtt", "0", "postgres, rqlite: comma-separated `times`, such as 0,2ms,20ms, to add to each round trip to the database")
@@ -140,6 +153,7 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 	fs.IntVar(&cfg.inFlight, "in-flight", 0, "`number` of requests that actor and raw-batch have under way at once (default the engine's choice)")
 	fs.IntVar(&cfg.maxBatch, "max-batch", 0, "largest `number` of operations in a request of the asynchronous store (default its own choice)")
 	fs.BoolVar(&cfg.json, "json", false, "print one JSON object per line instead of a table")
+	fs.BoolVar(&cfg.best, "best", false, "end with a table of each mode at the number of callers that suits it best")
 	fs.StringVar(&cfg.html, "html", "", "also write a page with charts to this `file`")
 	fs.StringVar(&cfg.svg, "svg", "", "also write a bar chart of operations per second by -rtt to this `file`")
 	fs.StringVar(&cfg.cpuprofile, "cpuprofile", "", "write a CPU profile to this `file`")
@@ -201,6 +215,7 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 	cfg.ids = cmp.Or(cfg.ids, max(4096, 4*most))
 	given := make(map[string]bool)
 	fs.Visit(func(f *flag.Flag) { given[f.Name] = true })
+	startsNodes := cfg.engine == "rqlite" && cfg.url == ""
 	switch {
 	case fs.NArg() > 0:
 		return nil, fmt.Errorf("unexpected argument %q", fs.Arg(0))
@@ -216,6 +231,10 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 		return nil, errors.New("-db and -durability need -engine sqlite")
 	case cfg.tuneNodes && cfg.engine != "rqlite":
 		return nil, errors.New("-tune-nodes needs -engine rqlite")
+	case (cfg.limitReads || cfg.selects(bareMode)) && !startsNodes:
+		return nil, errors.New("-limit-reads and -mode bare start nodes: they need -engine rqlite without -url")
+	case cfg.best && (cfg.json || len(cfg.shapes) > 0):
+		return nil, errors.New("-best goes neither with -json nor with shapes")
 	case slices.Max(cfg.rtts) > 0 && cfg.engine != "postgres" && cfg.engine != "rqlite":
 		return nil, errors.New("-rtt needs a server: -engine postgres or rqlite")
 	case len(cfg.rtts) > 1 && cfg.html != "":

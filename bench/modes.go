@@ -36,9 +36,10 @@ type environment struct {
 // modes lists all modes, in the order in which reports show them. The first one that takes
 // part is what the others are compared with.
 var modes = append([]*mode{
+	bareMode,
 	{"sync", "the synchronous store with the engine's default number of connections",
 		func(_ *config, o *op) bool { return o.events == 0 }, openSync},
-	{"sync-pool", "the synchronous store with a connection for each caller: the honest baseline",
+	{"sync-pool", "the synchronous store with a connection for each caller",
 		func(_ *config, o *op) bool { return o.events == 0 }, openPool},
 	{"queued", "rqlite's queued writes with wait; the server tells nobody whether a compare-and-swap was won",
 		func(cfg *config, o *op) bool {

@@ -89,6 +89,10 @@ func (r *report) add(c *contest) error {
 	if n := len(r.groups); n == 1 || r.groups[n-2][0].Op != c.op.name || r.groups[n-2][0].RTT != lines[0].RTT {
 		fmt.Fprintf(r.out, "%s: %s\n", heading(c.op.name, lines[0].RTT), c.op.about)
 	}
+	return r.table(lines)
+}
+
+func (r *report) table(lines []*line) error {
 	table := tabwriter.NewWriter(r.out, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprintf(table, "%-9s\t%s\t\n", columns[0], strings.Join(columns[1:], "\t"))
 	for _, l := range lines {
@@ -115,7 +119,7 @@ func (r *report) finish() error {
 		}
 		list(r.out, notes)
 	}
-	return errors.Join(writeFile(r.cfg.html, r.page), writeFile(r.cfg.svg, r.bars))
+	return errors.Join(r.showBest(), writeFile(r.cfg.html, r.page), writeFile(r.cfg.svg, r.bars))
 }
 
 // writeFile creates a file, unless path is empty.

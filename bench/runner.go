@@ -49,7 +49,7 @@ func (c *contest) run(ctx context.Context, env *environment, progress func(text 
 func (c *contest) round(ctx context.Context, env *environment, r *result) error {
 	runtime.GC() // no mode starts with the garbage of another
 	requests := r.target.requests()
-	entries, err := env.logEntries(ctx)
+	entries, err := env.logEntries(ctx, r.target)
 	if err != nil {
 		return err
 	}
@@ -57,17 +57,21 @@ func (c *contest) round(ctx context.Context, env *environment, r *result) error 
 	if err != nil {
 		return err
 	}
-	now, err := env.logEntries(ctx)
+	now, err := env.logEntries(ctx, r.target)
 	r.add(one, r.target.requests()-requests, now-entries)
 	return err
 }
 
-// logEntries returns how many entries the Raft log has had so far; zero where there is none.
-func (env *environment) logEntries(ctx context.Context) (int64, error) {
+// logEntries returns how many entries a target's Raft log has had so far; zero where there is none.
+func (env *environment) logEntries(ctx context.Context, t target) (int64, error) {
 	if env.cfg.engine != "rqlite" {
 		return 0, nil
 	}
-	l, err := leader(ctx, env.backend.Where)
+	nodes := env.backend.Where
+	if bare, ok := t.(*bareTarget); ok {
+		nodes = bare.cluster.Where
+	}
+	l, err := leader(ctx, nodes)
 	return l.logEntries, err
 }
 

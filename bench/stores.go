@@ -101,7 +101,7 @@ func populate(ctx context.Context, st *store.Store, data *dataset, n int) ([]*st
 		execs[i] = writes[i].Next()
 	}
 	var errs []error
-	for batch := range slices.Chunk(writes, max(1, min(512, 1<<20/data.state))) {
+	for batch := range slices.Chunk(writes, data.perRequest()) {
 		st.Apply(ctx, batch, func(_ int, err error) { errs = append(errs, err) })
 	}
 	return execs, errors.Join(errs...)

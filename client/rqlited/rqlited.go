@@ -52,6 +52,17 @@ func Find() (path string, ok bool) {
 	return path, true
 }
 
+// ReadLimitArgs returns the [Options.ExtraArgs] that keep a node to four reads at once, as docs/rqlite.md advises. It
+// returns none if the binary's help does not list that flag, since an older rqlited would refuse to start.
+func ReadLimitArgs(ctx context.Context, binary string) []string {
+	const flag = "-db-max-ro-conns"
+	help, _ := exec.CommandContext(ctx, binary, "-h").CombinedOutput() // Start reports a binary that does not run
+	if !slices.Contains(strings.Fields(string(help)), flag) {
+		return nil
+	}
+	return []string{flag, "4"}
+}
+
 // TB is the part of testing.TB that [Require] uses.
 type TB interface {
 	Helper()

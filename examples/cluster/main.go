@@ -41,7 +41,11 @@ func main() {
 func run(ctx context.Context, in io.Reader, out io.Writer) error {
 	starting, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
-	c, err := rqlited.Start(starting, rqlited.Options{})
+	binary, found := rqlited.Find()
+	if !found {
+		return rqlited.ErrNotFound
+	}
+	c, err := rqlited.Start(starting, rqlited.Options{Binary: binary, ExtraArgs: rqlited.ReadLimitArgs(starting, binary)})
 	if err != nil {
 		return err
 	}

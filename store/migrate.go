@@ -44,8 +44,8 @@ func Migrate(ctx context.Context, eng engine.Engine) error {
 			return err
 		}
 	}
-	if err := s.rewriteViews(ctx); err != nil {
-		return fmt.Errorf("replace the views: %w", err)
+	if err := s.rewriteOutdated(ctx); err != nil {
+		return fmt.Errorf("replace views and triggers: %w", err)
 	}
 	if !s.searches.areComplete() {
 		if err := s.buildSearchIndexes(ctx); err != nil {

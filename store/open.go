@@ -60,7 +60,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 	if !s.searches.areComplete() {
 		s.log.Warn(`quorate: indexes are missing until "quorate migrate" has built them, and this process has started again`, "meanwhile", s.searches.consequence())
 	}
-	s.tryToRewriteViews(ctx)
+	s.tryToRewriteOutdated(ctx)
 	s.citus.report(s.log)
 	s.reportSurroundings(ctx)
 	if !s.mustExist {

@@ -9,10 +9,11 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A view may be rewritten within a version of the schema, if it keeps its rows and only gets cheaper. All releases of that
-// version work with either definition. So a store replaces the older one if it can do so at once, and opens in any case.
+// A view or trigger may be rewritten within a version of the schema, if it keeps its results and only gets cheaper. All
+// releases of that version work with either definition. So a store replaces the older one if it can do so at once, and
+// opens in any case. That is one transaction, so no write misses a trigger.
 
-// outdatedPrefix and a view's name are among the names of the catalog if the view has the definition of release 0.6.
+// outdatedPrefix and an object's name are among the names of the catalog if it has the definition of release 0.6.
 const outdatedPrefix = "outdated:"
 
 // sqlOutdatedPostgres is a part of the query for the catalog. Only today's definition has that alias, and only an owner can
@@ -20,15 +21,16 @@ const outdatedPrefix = "outdated:"
 const sqlOutdatedPostgres = ` UNION ALL SELECT '` + outdatedPrefix + `'||c.relname FROM pg_class c JOIN pg_rewrite r ON r.ev_class=c.oid AND r.rulename='_RETURN'` +
 	` WHERE c.oid=to_regclass('` + jobrows.DemandName + `') AND pg_has_role(c.relowner,'USAGE') AND strpos(r.ev_action::text,'no_rows')=0`
 
-// sqlOutdatedSQLite is the same for SQLite. Today's definitions have no quotes in that path.
-const sqlOutdatedSQLite = ` UNION ALL SELECT '` + outdatedPrefix + `'||name FROM sqlite_master WHERE type='view' AND instr(sql,'$."context"')>0`
+// sqlOutdatedSQLite is the same for SQLite. Today's views have no quotes in that path, and today's trigger lacks that alias.
+const sqlOutdatedSQLite = ` UNION ALL SELECT '` + outdatedPrefix + `'||name FROM sqlite_master WHERE type='view' AND instr(sql,'$."context"')>0` +
+	` OR name='quorate_others_updated' AND instr(sql,'d.moved')>0`
 
 // rewriteTimeout is for how long a store that opens waits for those who use a view.
 const rewriteTimeout = time.Second
 
-// rewrites returns the statements that replace the outdated views.
+// rewrites returns the statements that replace the outdated objects.
 func (c catalog) rewrites(d engine.Dialect) (ddl []string) {
-	for _, o := range jobObjects(d) {
+	for _, o := range schemaOf(d) {
 		if c.has[outdatedPrefix+o.name] {
 			ddl = append(ddl, replace(d, o)...)
 		}
@@ -36,8 +38,8 @@ func (c catalog) rewrites(d engine.Dialect) (ddl []string) {
 	return ddl
 }
 
-// rewriteViews does nothing where the schema may not be changed.
-func (s *Store) rewriteViews(ctx context.Context) error {
+// rewriteOutdated does nothing where the schema may not be changed.
+func (s *Store) rewriteOutdated(ctx context.Context) error {
 	if s.mustExist || len(s.rewrites) == 0 {
 		return nil
 	}
@@ -49,11 +51,11 @@ func (s *Store) rewriteViews(ctx context.Context) error {
 	return nil
 }
 
-// tryToRewriteViews leaves them to [Migrate] or to the next process if that fails.
-func (s *Store) tryToRewriteViews(ctx context.Context) {
+// tryToRewriteOutdated leaves them to [Migrate] or to the next process if that fails.
+func (s *Store) tryToRewriteOutdated(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, rewriteTimeout)
 	defer cancel()
-	if err := s.rewriteViews(ctx); err != nil {
-		s.log.Info(`quorate: the views keep their slower definitions until the next start, or "quorate migrate"`, "error", err)
+	if err := s.rewriteOutdated(ctx); err != nil {
+		s.log.Info(`quorate: views and triggers keep their slower definitions until the next start, or "quorate migrate"`, "error", err)
 	}
 }

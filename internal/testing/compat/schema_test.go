@@ -86,7 +86,7 @@ func TestCompatSchemaVersions(t *testing.T) {
 				for release, text := range compat.Recorded(t, file) {
 					then := strings.Split(strings.TrimSpace(text), "\n")
 					raised := must(strconv.Atoi(now[0]))(t) > must(strconv.Atoi(then[0]))(t)
-					if changes := diff(withoutViewBodies(then), withoutViewBodies(now)); changes != "" && !raised {
+					if changes := diff(withoutRewritten(then), withoutRewritten(now)); changes != "" && !raised {
 						t.Errorf("the schema of %s differs from release %s: raise its version above %s\n%s", c.name, release, then[0], changes)
 					}
 				}
@@ -95,11 +95,15 @@ func TestCompatSchemaVersions(t *testing.T) {
 	}
 }
 
-// withoutViewBodies keeps only the names of views, which may be rewritten with the same rows: see rewritten_test.go.
-func withoutViewBodies(ddl []string) (lines []string) {
+// withoutRewritten drops the bodies of views and of one trigger, which are rewritten with the same results: see
+// rewritten_test.go and trigger_test.go.
+func withoutRewritten(ddl []string) (lines []string) {
 	for _, line := range ddl {
 		if strings.HasPrefix(line, "CREATE VIEW ") || strings.HasPrefix(line, "CREATE OR REPLACE VIEW ") {
 			line, _, _ = strings.Cut(line, " AS ")
+		}
+		if strings.HasPrefix(line, "CREATE TRIGGER IF NOT EXISTS quorate_others_updated ") {
+			line, _, _ = strings.Cut(line, " BEGIN ")
 		}
 		lines = append(lines, line)
 	}

@@ -21,7 +21,7 @@ const (
 	// sampleSize is from how many answers the quickest time is taken anew.
 	sampleSize = 128
 
-	// patience is for how long no request may find room, beyond the time of a prompt answer, until the limit doubles.
+	// patience is for how long there may be no progress, beyond the time of a prompt answer, until the limit doubles.
 	patience = 50 * time.Millisecond
 )
 
@@ -32,7 +32,7 @@ type Window struct {
 	underWay int
 	quickest time.Duration   // 0 before the first answer
 	sample   []time.Duration // see remeasure
-	lastSent time.Time       // when a request last found room
+	progress time.Time       // when a request last found room, or was answered
 	waiting  list.List       // of chan struct{}, which is closed when its request may go
 	stall    *time.Timer     // runs only while requests wait
 }
@@ -62,7 +62,7 @@ func (w *Window) enter(ctx context.Context) {
 	isFirst := w.waiting.Len() == 0
 	if isFirst && w.hasRoom() {
 		w.underWay++
-		w.lastSent = time.Now()
+		w.progress = time.Now()
 		return
 	}
 	turn := make(chan struct{})
@@ -100,6 +100,7 @@ func (w *Window) leave() {
 func (w *Window) learn(took time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	w.progress = time.Now()
 	if w.quickest == 0 || took < w.quickest {
 		w.quickest = took
 	}
@@ -127,7 +128,7 @@ func (w *Window) remeasure(took time.Duration) {
 func (w *Window) admit() {
 	for w.waiting.Len() > 0 && w.hasRoom() {
 		w.letGo(w.waiting.Front())
-		w.lastSent = time.Now()
+		w.progress = time.Now()
 	}
 	w.watchForStall()
 }
@@ -138,7 +139,7 @@ func (w *Window) watchForStall() {
 		w.stall.Stop()
 	}
 	if w.waiting.Len() > 0 {
-		w.stall = time.AfterFunc(w.prompt()+patience-time.Since(w.lastSent), w.widen)
+		w.stall = time.AfterFunc(w.prompt()+patience-time.Since(w.progress), w.widen)
 	}
 }
 

@@ -139,3 +139,17 @@ func TestImpatientCallersLeaveInTimeAndAreNotStarved(t *testing.T) {
 		}
 	})
 }
+
+// While the limit falls no request finds room, and that must not be taken for a stall.
+func TestTheLimitFallsWhileAnswersCome(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		var seen []int
+		crowd(NewWindow(), 400, func(underWay int) time.Duration {
+			seen = append(seen, underWay)
+			return time.Duration(underWay) * 2 * time.Millisecond
+		})
+		if most := slices.Max(seen[300:]); most > 5*narrowest {
+			t.Errorf("a swamped server still gets %d requests at once", most)
+		}
+	})
+}

@@ -33,6 +33,9 @@ func foreignDocument(random *rand.Rand) string {
 	if random.IntN(12) == 0 {
 		return oneOf(``, `{"status":"DONE"`, `null`, `[1]`, `"DONE"`, `{status:"DONE"}`)
 	}
+	if random.IntN(6) == 0 {
+		return `{"status":"DONE"}` // which keeps the time of an execution that has finished before
+	}
 	var fields []string
 	add := func(name string, usual ...string) {
 		value := oneOf(usual...)

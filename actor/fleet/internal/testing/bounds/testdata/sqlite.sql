@@ -423,46 +423,44 @@ END;
 -- schema
 CREATE TRIGGER IF NOT EXISTS quorate_others_updated AFTER UPDATE ON executions WHEN new.quorate_listed<>new.version BEGIN
 UPDATE executions
-SET (quorate_listed,quorate_created,quorate_moved,quorate_list,quorate_summary)=(
-  SELECT new.version,
-    CASE
-      WHEN new.quorate_created=0 AND d.created BETWEEN 0 AND 1e11 THEN CAST(d.created*1000000 AS INTEGER) ELSE new.quorate_created
+SET quorate_listed=version,
+  (quorate_created,quorate_moved,quorate_list,quorate_summary)=(
+    SELECT CASE
+      WHEN quorate_created=0 AND created BETWEEN 0 AND 1e11 THEN CAST(created*1000000 AS INTEGER) ELSE quorate_created
     END,
-    CASE
-      WHEN new.quorate_listed<0 AND new.quorate_moved>0 THEN new.quorate_moved
-      WHEN d.moved BETWEEN 0 AND 1e11 THEN CAST(d.moved*1000000 AS INTEGER)
-      WHEN d.moved IS NULL AND d.status IN ('DONE','CANCELLED','FAILED') AND d.status=rtrim(new.quorate_list,'+')
-        THEN new.quorate_moved
-      ELSE 0
-    END,
-    CASE
-      WHEN d.status IN ('PENDING','RUNNING','DONE','CANCELLED','SUSPENDED','CANCELLING','FAILED') THEN d.status ELSE ''
-    END||CASE WHEN d.parent<>'' THEN '+' ELSE '' END,
-    json_array(json_extract(d.j,'$.outcome'),json_extract(d.j,'$.active_path'),d.parent,substr(json_extract(d.j,'$.error'),1,200))
-  FROM (
-    SELECT j,json_extract(j,'$.status') AS status,json_extract(j,'$.parent_id') AS parent,
-      json_extract(j,'$.created_at') AS created,
-      nullif(
-        json_extract(
-          j,CASE WHEN json_extract(j,'$.status') IN ('DONE','CANCELLED','FAILED') THEN '$.finished_at' ELSE '$.updated_at' END
-        ),
-          1
-      ) AS moved
-    FROM (SELECT CASE WHEN json_valid(new.data) THEN new.data ELSE '{}' END AS j)
-    LIMIT 1 OFFSET 0
-  ) d
-)
+      CASE
+        WHEN new.quorate_listed<0 AND quorate_moved>0 THEN quorate_moved
+        WHEN moved BETWEEN 0 AND 1e11 THEN CAST(moved*1000000 AS INTEGER)
+        WHEN moved IS NULL AND status IN ('DONE','CANCELLED','FAILED') AND status=rtrim(quorate_list,'+') THEN quorate_moved
+        ELSE 0
+      END,
+      CASE
+        WHEN status IN ('PENDING','RUNNING','DONE','CANCELLED','SUSPENDED','CANCELLING','FAILED') THEN status ELSE ''
+      END||CASE WHEN parent<>'' THEN '+' ELSE '' END,
+      json_array(json_extract(j,'$.outcome'),json_extract(j,'$.active_path'),parent,substr(json_extract(j,'$.error'),1,200))
+    FROM (
+      SELECT j,json_extract(j,'$.status') AS status,json_extract(j,'$.parent_id') AS parent,
+        json_extract(j,'$.created_at') AS created,
+        nullif(
+          json_extract(
+            j,CASE WHEN json_extract(j,'$.status') IN ('DONE','CANCELLED','FAILED') THEN '$.finished_at' ELSE '$.updated_at' END
+          ),
+            1
+        ) AS moved
+      FROM (SELECT CASE WHEN json_valid(data) THEN data END AS j)
+      LIMIT 1 OFFSET 0
+    )
+  )
 WHERE id=new.id;
 DELETE FROM quorate_labels WHERE execution_id=new.id AND name IN ('.parent','.error');
 INSERT INTO quorate_labels(execution_id,name,value)
-SELECT e.id,n.name,
-  CASE
-    WHEN n.path<>'' THEN json_extract(e.quorate_summary,n.path)
-    WHEN new.commit_token<>'' AND new.quorate_listed>0 AND e.quorate_list<>new.quorate_list THEN new.version
-  END AS label
-FROM executions e,
-  (SELECT '.parent' AS name,'$[2]' AS path UNION ALL SELECT '.error','$[3]' UNION ALL SELECT '.changed:'||new.definition_id,'') n
-WHERE e.id=new.id AND label<>''
+SELECT e.id,CASE s.key WHEN 2 THEN '.parent' WHEN 3 THEN '.error' ELSE '.changed:'||definition_id END,
+  CASE WHEN s.key THEN s.value ELSE version END
+FROM executions e CROSS JOIN json_each(quorate_summary) s
+WHERE e.id=new.id
+  AND CASE
+    WHEN s.key THEN s.key>1 AND s.value<>'' ELSE commit_token<>'' AND new.quorate_listed>0 AND quorate_list<>new.quorate_list
+  END
 ON CONFLICT(execution_id,name) DO UPDATE
 SET value=excluded.value;
 END;
@@ -1831,7 +1829,7 @@ WHERE m.type='table' AND lower(m.name) IN ('executions','outbox','processed_even
 UNION ALL
 SELECT 'outdated:'||name
 FROM sqlite_master
-WHERE type='view' AND instr(sql,'$."context"')>0;
+WHERE type='view' AND instr(sql,'$."context"')>0 OR name='quorate_others_updated' AND instr(sql,'d.moved')>0;
 
 -- SELECT sqlite_master
 SELECT name AS name FROM sqlite_master WHERE name IN ('sqlite_stat1','sqlite_stat4');

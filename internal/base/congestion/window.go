@@ -18,6 +18,10 @@ const (
 	narrowest = 4
 	widest    = 256
 
+	// A server that never answers sooner than far gets no limit. Its late answers may be the network's doing, and each
+	// request that is held back would lose a long round trip.
+	far = 10 * time.Millisecond
+
 	// sampleSize is from how many answers the quickest time is taken anew.
 	sampleSize = 128
 
@@ -107,7 +111,7 @@ func (w *Window) learn(took time.Duration) {
 	if w.underWay <= narrowest {
 		w.remeasure(took)
 	}
-	if took <= w.prompt() {
+	if took <= w.prompt() || w.quickest >= far {
 		w.limit = min(w.limit+1, widest)
 	} else {
 		w.limit = max(w.limit-1, narrowest)

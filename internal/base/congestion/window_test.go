@@ -153,3 +153,13 @@ func TestTheLimitFallsWhileAnswersCome(t *testing.T) {
 		}
 	})
 }
+
+func TestLateAnswersFromAfarSetNoLimit(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		w := NewWindow()
+		crowd(w, 1, func(int) time.Duration { return 20 * time.Millisecond })
+		if took := crowd(w, 4*256, func(int) time.Duration { return 50 * time.Millisecond }); took != 200*time.Millisecond {
+			t.Errorf("four rounds of 50 ms took %v", took)
+		}
+	})
+}

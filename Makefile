@@ -32,7 +32,7 @@ ALONE = ^Test(LongerRuns|Cost)$$
 # operators' tools and the suites that repeat their tests with generated programs or on other engines.
 # make test races everything.
 CONCURRENT = ./actor/... ./batcher ./client ./store ./store/coordination ./store/postgres ./store/sqlite ./store/workspace
-RACED = $(shell $(GO) list $(CONCURRENT) | grep -Ev '/(sim|model|metamorphic|cli|commands|bounds|transfer|mending)$$')
+RACED = $(shell $(GO) list $(CONCURRENT) | grep -Ev '/(sim|model|metamorphic|cli|commands|bounds|transfer)$$')
 OTHER_ENGINES = /^(postgres|rqlitetest)$$|//^(postgres|rqlitetest)$$
 
 .DEFAULT_GOAL := help

@@ -1,6 +1,7 @@
 package testkit
 
 import (
+	"flag"
 	"os"
 	"testing"
 )
@@ -13,6 +14,16 @@ func LongOnly(t testing.TB) {
 	t.Helper()
 	if !Long() {
 		t.Skip("a long test: set QUORATE_LONG=1")
+	}
+}
+
+// Slow keeps a test out of a plain "go test ./...", which has to end within minutes. Unlike a test with [LongOnly], it
+// also runs under the race detector, and if -run selects it.
+func Slow(t testing.TB) {
+	t.Helper()
+	isSelected := flag.Lookup("test.run").Value.String() != ""
+	if !Long() && !hasRaceDetector && !isSelected {
+		t.Skip("a slow test: select it with -run, or set QUORATE_LONG=1")
 	}
 }
 

@@ -61,7 +61,7 @@ test: ## Run go test ./... in every module, with the race detector if there is a
 		echo "note: QUORATE_POSTGRES_URL is not set, so tests on PostgreSQL are skipped; make test-postgres starts a server for them"; fi
 	@race=-race; if [ "$$($(GO) env CGO_ENABLED)" != 1 ]; then \
 		race=; echo "note: no C compiler, so the tests run without the race detector"; fi; \
-	set -x; $(GO) test $$race -timeout 30m $${race:+$(PLAIN_SQLITE)} $(SLOWEST) ./...
+	set -x; $(GO) test $$race -run . -timeout 30m $${race:+$(PLAIN_SQLITE)} $(SLOWEST) ./...
 	@$(MAKE) --no-print-directory test-nested
 
 .PHONY: test-nested
@@ -100,7 +100,7 @@ vet-platforms: ## Vet the library and the CLI for macOS and Windows
 .PHONY: compat
 compat: ## Compare the API, commands and schema with those of all releases, upgrade their databases, and compare behaviour with the newest; QUORATE_COMPARE=1d8a329..9717ccf chooses another pair
 	GO=$(GO) .ci/api
-	$(GO) test ./internal/testing/compat ./examples/order
+	$(GO) test -run . ./internal/testing/compat ./examples/order
 	$(GO) test -run '^TestCompat' ./internal/sql/schemafiles ./actor/fleet/cli ./bench/...
 	QUORATE_LONG=1 $(GO) test -count 1 -timeout 20m -run '^TestCompat(Behaviour|Newest)' ./actor/fleet/internal/testing/metamorphic ./actor/fleet/internal/testing/commands ./internal/testing/compat
 
@@ -189,4 +189,4 @@ fuzz: ## Fuzz every decoder, FUZZTIME (default 10s) each
 
 .PHONY: cover
 cover: ## Show the coverage of each package
-	$(GO) test -cover ./...
+	$(GO) test -run . -cover ./...

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -193,6 +194,7 @@ func TestUseAfterClose(t *testing.T) {
 
 // Every future resolves, and what it says is true, while Close comes in between.
 func TestCloseRacesWithCallers(t *testing.T) {
+	testkit.Slow(t)
 	for range 30 {
 		f := newFake(t)
 		f.traits.Writers, f.traits.Readers = 2, 2
@@ -333,6 +335,7 @@ func TestShutdownOrder(t *testing.T) {
 
 // Stores come and go, used or not, in the middle of work or not.
 func TestManyStores(t *testing.T) {
+	testkit.Slow(t)
 	faketime.Test(t, func(t *testing.T) {
 		for i := range 50 {
 			f := newFake(t)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -548,6 +549,7 @@ func TestOptions(t *testing.T) {
 // An engine that gives up at the time limit with a definite answer is believed:
 // nothing was sent, so nothing is unknown.
 func TestDefiniteRefusalAtTheTimeLimit(t *testing.T) {
+	testkit.Slow(t)
 	for range 20 {
 		faketime.Test(t, func(t *testing.T) {
 			f := newFake(t)

@@ -18,6 +18,7 @@ import (
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -511,6 +512,7 @@ func TestChildrenReportToOneParent(t *testing.T) {
 
 // Ten thousand goroutines on one execution all end, and hold up nobody else.
 func TestCrowdOnOneExecution(t *testing.T) {
+	testkit.Slow(t)
 	crowd := 10_000
 	if raceEnabled {
 		crowd = 1000

@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -130,6 +131,7 @@ func TestSilentConnectionsAreDropped(t *testing.T) {
 
 // CL-13: connections that the server closed while they were idle are not used.
 func TestIdleConnectionsClosedByTheServerDoNoHarm(t *testing.T) {
+	testkit.Slow(t)
 	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, e *client.Engine) {
 		for range 500 {
 			if _, err := e.Exec(t.Context(), count("a")); err != nil {

@@ -235,6 +235,7 @@ func openNode(t *testing.T, url string, opts ...client.Option) *client.Engine {
 }
 
 func TestGeneratedSQLOnSimulatedCluster(t *testing.T) {
+	testkit.Slow(t)
 	var list []generated
 	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, e *client.Engine) {
 		if err := e.Define(t.Context(), generatedSchema); err != nil {

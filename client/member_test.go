@@ -94,6 +94,7 @@ func checkTunnel(t *testing.T, dial dialFunc, ours, theirs *client.Engine) {
 
 // The two clusters have the same names and addresses, and logs of nearly the same length.
 func TestAdvertisedAddressOfAnotherCluster(t *testing.T) {
+	testkit.Slow(t)
 	for _, shape := range []struct{ nodes, through int }{{1, 0}, {3, 0}, {3, 1}} {
 		for ahead := -2; ahead <= 4; ahead++ {
 			t.Run(fmt.Sprint(shape, ahead), func(t *testing.T) {

@@ -146,6 +146,7 @@ func TestConfiguredNodesOnly(t *testing.T) {
 // The largest answers, of the shapes that take the most memory for their size, cost a known
 // multiple of what WithMaxResponse allows.
 func TestMemoryOfAnAnswerIsBounded(t *testing.T) {
+	testkit.Slow(t)
 	const limit = 4 << 20
 	for name, shape := range map[string][3]string{
 		"rows":    {`{"results":[{"columns":["a"],"types":["integer"],"values":[`, `[1],`, `]}]}`},

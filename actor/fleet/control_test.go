@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -360,6 +361,7 @@ func TestCancelOfWhatIsNotThereWhileAReadFails(t *testing.T) {
 // An event that is put off for an hour is not tried before, whatever else comes, and also if there was no
 // room for it in memory.
 func TestCancelDoesNotHurryWhatWaits(t *testing.T) {
+	testkit.Slow(t)
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
 		f := fleetOn(t, eng)
 		var tried atomic.Int64

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -78,6 +79,7 @@ func program(handle func(ctx context.Context, s *fleet.Step[order]) error, kinds
 // Of several processes that know an event's kind, while its owner does not, one calls the handler. What
 // the owner knows waits for that.
 func TestGuestsTakeTurns(t *testing.T) {
+	testkit.Slow(t)
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
 		var calls alone
 		handle := func(_ context.Context, s *fleet.Step[order]) error {
@@ -107,6 +109,7 @@ func sendAll(t *testing.T, eng engine.Engine, executions int, kinds ...string) {
 // A handler that fails in the owner's place has its pauses and attempts, however many processes know
 // its kind.
 func TestGuestsShareAttempts(t *testing.T) {
+	testkit.Slow(t)
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
 		var tried tries
 		handle := func(_ context.Context, s *fleet.Step[order]) error { tried.add(s.ID); return errors.New("not now") }
@@ -131,6 +134,7 @@ func deployed(t *testing.T, eng engine.Engine, old, next func(*fleet.Fleet)) (st
 
 // While a handler runs in the owner's place, no other one does, whatever becomes of the execution.
 func TestOwnerWaitsForAGuest(t *testing.T) {
+	testkit.Slow(t)
 	for what, then := range map[string]func(t *testing.T, f *fleet.Fleet, stopOld func()) (calls int){
 		"replaced": func(_ *testing.T, _ *fleet.Fleet, stopOld func()) int {
 			stopOld()
@@ -412,6 +416,7 @@ func TestGuestBesideAPausedPublisher(t *testing.T) {
 
 // A program that no longer handles the ends of children, which an earlier one has spawned, goes on.
 func TestOnChildWasRemoved(t *testing.T) {
+	testkit.Slow(t)
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
 		var handled tries
 		define := func(cares bool) func(*fleet.Fleet) {

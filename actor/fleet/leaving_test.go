@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -223,6 +224,7 @@ func TestUnpauseBesideDeafHandler(t *testing.T) {
 
 // A handler that takes long does not hold up others for long when another process joins.
 func TestLongHandlerWhenAnotherProcessJoins(t *testing.T) {
+	testkit.Slow(t)
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
 		var handled atomic.Int64
 		define := handling(func(ctx context.Context, s *fleet.Step[order]) error {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -150,6 +151,7 @@ func TestResumeDuringAnOutage(t *testing.T) {
 
 // Nothing comes between two attempts, also behind a backlog that does not fit into memory.
 func TestNothingBetweenAttemptsWhenMemoryIsFull(t *testing.T) {
+	testkit.Slow(t)
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
 		var handled notes
 		define := charged(&handled, 1, fleet.WithRetryPause(time.Minute))

@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -18,6 +19,7 @@ import (
 
 // However many executions have events that wait, a process holds those that are next.
 func TestBacklogStaysInTheDatabase(t *testing.T) {
+	testkit.Slow(t)
 	faketime.Test(t, func(t *testing.T) {
 		eng, err := sqlite.Open(":memory:")
 		must(t, err)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -63,6 +64,7 @@ func (n noLoads) Query(ctx context.Context, level engine.Consistency, stmts []en
 // An execution is suspended for an event that fails. The event is parked, even if the database is away
 // between the two.
 func TestHaltIsCutShort(t *testing.T) {
+	testkit.Slow(t)
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
 		link := &wire.Wire{Engine: eng}
 		f := fleetOn(t, link)

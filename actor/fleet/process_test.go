@@ -11,6 +11,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/storetest/childprocess"
 )
@@ -45,6 +46,7 @@ func defineCounted(f *fleet.Fleet, handled func()) {
 // Processes that handle events are killed in the midst of it. What they had begun goes on in
 // others, and each event takes effect once and in order.
 func TestKilledProcesses(t *testing.T) {
+	testkit.Slow(t)
 	live(t, func(t *testing.T, at string) {
 		const executions, kills = 10, 2
 		f := open(t, database(at))

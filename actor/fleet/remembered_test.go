@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -83,6 +84,7 @@ func TestResumedWithoutTelling(t *testing.T) {
 
 // An execution that is resumed goes on, also if another process than its owner handles its event.
 func TestResumeForAGuest(t *testing.T) {
+	testkit.Slow(t)
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
 		var mended atomic.Bool
 		var tried, handled atomic.Int64

@@ -98,6 +98,7 @@ func cartProgram[Item any](edit func(*Item), retired ...string) func(*fleet.Flee
 }
 
 func TestEventWaitsForAProgramThatKnowsTheState(t *testing.T) {
+	testkit.Slow(t)
 	type oldItem struct{ Qty int }
 	type newItem struct {
 		Qty  float64

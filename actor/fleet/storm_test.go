@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -88,6 +89,7 @@ func mishap() error {
 // Whatever processes, people and the database do, each event takes effect once and in order, and so do
 // the events and messages that it causes.
 func TestStorm(t *testing.T) {
+	testkit.Slow(t)
 	const executions, events = 8, 60
 	want := make([]int, events)
 	for i := range want {
@@ -186,6 +188,7 @@ func TestStorm(t *testing.T) {
 
 // Whatever is cancelled, suspended or ended, and whoever dies: all of a family come to an end.
 func TestFamiliesInAStorm(t *testing.T) {
+	testkit.Slow(t)
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
 		storm := startStorm(t, eng, func(f *fleet.Fleet) {
 			for level, name := range []string{"a", "b", "c"} {

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/client/rqlitetest"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // short is a run for tests: eight seconds of fake time.
@@ -74,6 +75,7 @@ func (s *saboteur) lanes() []lane {
 
 // The whole machinery has to notice when a store or database misbehaves.
 func TestChaosCatchesSabotage(t *testing.T) {
+	testkit.Slow(t)
 	for _, sabotage := range []struct {
 		name, sql string
 		kinds     []string // each must be reported

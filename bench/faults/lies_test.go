@@ -18,6 +18,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/monitor"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
@@ -105,6 +106,7 @@ func (l *liar) value() engine.Value {
 // Whatever a database answers, nothing above its engine panics or hangs, and all goes on when it
 // tells the truth again.
 func TestLyingDatabase(t *testing.T) {
+	testkit.Slow(t)
 	for _, layer := range []struct {
 		name  string
 		times int

@@ -24,6 +24,7 @@ import (
 // OP-06: whole stacks come and go: never used, used, closed in the middle of work,
 // closed twice, closed from the bottom up. Nothing of them is left.
 func TestStacksComeAndGo(t *testing.T) {
+	testkit.Slow(t)
 	for name, open := range map[string]func(t *testing.T, c *rqlitetest.Cluster) (engine.Engine, error){
 		"rqlite": func(t *testing.T, c *rqlitetest.Cluster) (engine.Engine, error) {
 			return client.Open(t.Context(), c.URLs(), client.WithDialContext(c.DialContext))
@@ -158,6 +159,7 @@ func TestDrainOverACluster(t *testing.T) {
 
 // OP-11: what is normal under contention is counted, not logged.
 func TestNormalEventsAreNotLogged(t *testing.T) {
+	testkit.Slow(t)
 	onEach(t, func(t *testing.T, w *world) {
 		w.create(t, "a")
 		before := w.log.String()

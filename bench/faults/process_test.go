@@ -19,6 +19,7 @@ import (
 	_ "github.com/ncruces/go-sqlite3/driver" // an own connection to the file
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -369,6 +370,7 @@ func TestTwoProcessesWithAThousandCommitsEach(t *testing.T) {
 // with the tables of other services, and one of a newer release, which is refused
 // and not touched.
 func TestManyProcessesOpen(t *testing.T) {
+	testkit.Slow(t)
 	procs := make([]*process, 6)
 	for i := range procs {
 		procs[i] = spawn(t, "open")
@@ -444,6 +446,7 @@ func prepareFile(t *testing.T, path, kind string) []byte {
 // that belongs to a commit is there or nothing, every acknowledged commit is there,
 // and the next process goes on by itself.
 func TestKilledInTheMiddle(t *testing.T) {
+	testkit.Slow(t)
 	path := tempDB(t)
 	w := openFile(t, path, nil)
 	acked := make(map[string]int64)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -189,6 +190,7 @@ func TestFiltersHaveNoWildcards(t *testing.T) {
 // ST-17: shrinking a large ring costs one statement, whatever its size, and is
 // nobody else's business.
 func TestLargeRingShrinks(t *testing.T) {
+	testkit.Slow(t)
 	const steps = 20_000
 	onEach(t, func(t *testing.T, w *world) {
 		w.create(t, "x", "y")

@@ -11,6 +11,7 @@ import (
 	"testing/synctest"
 
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -165,6 +166,7 @@ func setVersion(t *testing.T, result map[string]json.RawMessage, value string) {
 // CL-07: values are stored as they are and null as null, in every one of many
 // equal commits, and no value becomes a part of a statement's text.
 func TestParametersAreNeverText(t *testing.T) {
+	testkit.Slow(t)
 	const odd = "o:x?1@a$b';\n'); DELETE FROM executions;--\"`\\"
 	onEach(t, func(t *testing.T, w *world) {
 		const n = 200

@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -157,6 +158,7 @@ func TestSpawnOfWhatExists(t *testing.T) {
 // AC-09: messages meet an execution that keeps finishing and starting again under
 // the same id. Each takes effect once, and none resets a run that has finished.
 func TestMessagesMeetTheEndOfARun(t *testing.T) {
+	testkit.Slow(t)
 	onEach(t, func(t *testing.T, w *world) {
 		w.create(t, "a")
 		const messages = 200

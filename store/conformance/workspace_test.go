@@ -22,6 +22,7 @@ func TestWorkspaceSQLiteMemory(t *testing.T) {
 }
 
 func TestWorkspaceSQLiteFile(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	storetest.RunWorkspace(t, storetest.Harness{Open: inFile})
 }

@@ -10,6 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -47,6 +48,7 @@ func (f *fixture) gets(c *Cache, key, want string, load func(context.Context) ([
 }
 
 func TestCO10_SlowLoadNeverOverwritesANewerFact(t *testing.T) {
+	testkit.Slow(t)
 	newer := map[string]struct {
 		fact func(f *fixture, c *Cache) error
 		want string // in the cache, when all is over

@@ -166,6 +166,7 @@ func fencedWrite(ctx context.Context, eng engine.Engine, token int64) (bool, err
 // TestProcessesOpenANewFileTogether has four processes open a file that is not
 // there yet, at the same moment, and use a lock in it, again and again.
 func TestProcessesOpenANewFileTogether(t *testing.T) {
+	testkit.Slow(t)
 	rounds := testkit.Size(20, 200)
 	procs := make([]*childprocess.Process, 4)
 	for i := range procs {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -54,6 +55,7 @@ func work(ctx context.Context, held context.Context) {
 // a lock is held once, a release says the truth or that nobody knows it, and after
 // the trouble everything is free.
 func TestLocksOverATroubledCluster(t *testing.T) {
+	testkit.Slow(t)
 	for _, noSharedClock := range []bool{false, true} {
 		t.Run(fmt.Sprint("noSharedClock=", noSharedClock), func(t *testing.T) {
 			onCluster(t, func(t *testing.T, c *rqlitetest.Cluster, open func() *Provider) {

@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func TestKeptAliveUntilReleased(t *testing.T) {
@@ -68,6 +69,7 @@ func TestRenewalsSurviveErrorsUntilTheLeaseEnds(t *testing.T) {
 
 // 1,000 locks that were taken at different times are renewed by one request a tick.
 func TestManyRenewalsAreOneRequest(t *testing.T) {
+	testkit.Slow(t)
 	faketime.Test(t, func(t *testing.T) {
 		cluster := rqlitetest.Start(t, rqlitetest.InMemoryNetwork())
 		eng, err := client.Open(t.Context(), cluster.URLs(), client.WithDialContext(cluster.DialContext))

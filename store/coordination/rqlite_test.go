@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/client/rqlitetest"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -55,6 +56,7 @@ func trouble(ctx context.Context, c *rqlitetest.Cluster) {
 }
 
 func TestElectionOverATroubledCluster(t *testing.T) {
+	testkit.Slow(t)
 	onCluster(t, func(t *testing.T, c *rqlitetest.Cluster, open func() *Provider) {
 		ctx, cancel := context.WithCancel(t.Context())
 		var all sync.WaitGroup
@@ -111,6 +113,7 @@ func TestElectionOverATroubledCluster(t *testing.T) {
 }
 
 func TestClaimsOverATroubledCluster(t *testing.T) {
+	testkit.Slow(t)
 	onCluster(t, func(t *testing.T, c *rqlitetest.Cluster, open func() *Provider) {
 		ctx, cancel := context.WithCancel(t.Context())
 		var all sync.WaitGroup
@@ -157,6 +160,7 @@ func TestClaimsOverATroubledCluster(t *testing.T) {
 }
 
 func TestLimiterAndCacheOverATroubledCluster(t *testing.T) {
+	testkit.Slow(t)
 	onCluster(t, func(t *testing.T, c *rqlitetest.Cluster, open func() *Provider) {
 		ctx, cancel := context.WithCancel(t.Context())
 		var all sync.WaitGroup

@@ -7,6 +7,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // owners notes who works in which slot, and that it is never two.
@@ -92,6 +94,7 @@ func (f *fixture) take(o *owners, who string, p *Provider, n int) (stop func() e
 }
 
 func TestSlotsAreSharedEvenlyAsProcessesComeAndGo(t *testing.T) {
+	testkit.Slow(t)
 	inBubble(t, func(f *fixture) {
 		o := newOwners(t)
 		same := func(o *options) { o.noSharedClock = f.p.noSharedClock }

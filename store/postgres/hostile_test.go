@@ -17,6 +17,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -129,6 +130,7 @@ func TestAPanicBesideTheCallsCostsAConnection(t *testing.T) {
 
 // The password is hidden in whatever a server, or the driver, says: as it is and encoded.
 func TestNoErrorQuotesThePassword(t *testing.T) {
+	testkit.Slow(t)
 	const password = `se"cr<et/42`
 	forms := []string{password, url.QueryEscape(password), strings.ToLower(url.QueryEscape(password)), fmt.Sprintf("%q", password), base64.StdEncoding.EncodeToString([]byte("user:" + password))}
 	said := strings.Join(forms, " ") + "\n\x1b[31mforged line" + strings.Repeat(" long", 1<<18)

@@ -10,12 +10,14 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
 // TestBackupIsOneMomentOfALiveDatabase copies a database while amounts move between its
 // rows.
 func TestBackupIsOneMomentOfALiveDatabase(t *testing.T) {
+	testkit.Slow(t)
 	onEach(t, func(t *testing.T, e *Engine) {
 		filler := strings.Repeat("x", 100_000)
 		for i := range 200 { // more than one step

@@ -26,6 +26,7 @@ func walSize(t *testing.T, path string) int64 {
 // TestLogStaysBounded writes far more than the log may hold, without a pause, and
 // reads beside it.
 func TestLogStaysBounded(t *testing.T) {
+	testkit.Slow(t)
 	path := tempDB(t)
 	e := openKV(t, path, WithDurability(Normal))
 	ctx, cancel := context.WithCancel(context.Background())
@@ -69,6 +70,7 @@ func TestLogStaysBounded(t *testing.T) {
 // shrinking. Commits go on, a warning is logged once, and the log starts again when
 // the reader has gone.
 func TestLogHeldByAnother(t *testing.T) {
+	testkit.Slow(t)
 	path := tempDB(t)
 	var log testkit.Buffer
 	e := openKV(t, path, WithDurability(Normal), WithLogger(slog.New(slog.NewTextHandler(&log, nil))))

@@ -171,6 +171,7 @@ func TestTooLarge(t *testing.T) {
 }
 
 func TestLargeDocument(t *testing.T) {
+	testkit.Slow(t)
 	onEach(t, func(t *testing.T, e *Engine) {
 		big := strings.Repeat("payload ", 4<<20) // 32 MiB
 		for range 3 {

@@ -11,6 +11,7 @@ import (
 )
 
 func TestTemporaryFilesOnSmallAndReadOnlyMounts(t *testing.T) {
+	testkit.Slow(t)
 	testkit.WithOwnMounts(t, func() {
 		data, small, roomy := t.TempDir(), t.TempDir(), t.TempDir()
 		testkit.Mount(t, "tmpfs", data, "tmpfs", 0, "")

@@ -4,6 +4,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // withoutTempFolder takes the system's temporary folder away.
@@ -22,6 +24,7 @@ func fillKV(t *testing.T, e *Engine) {
 const sortKV = "SELECT sum(length(v) > 100000 AND n > 0) FROM (SELECT v, row_number() OVER (ORDER BY v DESC) AS n FROM kv)"
 
 func TestNeedsNoTemporaryFolder(t *testing.T) {
+	testkit.Slow(t)
 	path, backup := tempDB(t), tempDB(t)
 	withoutTempFolder(t)
 	e := openKV(t, path)

@@ -15,6 +15,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/sql/appsql"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -166,6 +167,7 @@ func waitFor(e *Engine, n int) {
 // Among calls that share a transaction, one has a statement without an end, and another
 // does not want to wait for it.
 func TestCallsThatShareATransactionLeaveAlone(t *testing.T) {
+	testkit.Slow(t)
 	onEach(t, func(t *testing.T, e *Engine) {
 		first := begin(t, e)
 		type outcome struct {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/workspace"
 )
@@ -57,6 +58,7 @@ func consume(ctx context.Context, s *workspace.Store, consumer string, limit int
 
 // TestEL08_AConsumerGetsOnHoweverBusyThePublisherIs has one publisher append without a pause.
 func TestEL08_AConsumerGetsOnHoweverBusyThePublisherIs(t *testing.T) {
+	testkit.Slow(t)
 	for what, c := range map[string]struct {
 		limit     int
 		work      time.Duration

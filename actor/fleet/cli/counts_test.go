@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -35,6 +36,7 @@ func (s *shop) waiting(definition string, n int, due time.Duration, failure stri
 }
 
 func TestCountsGoBeyondAThousand(t *testing.T) {
+	testkit.Slow(t)
 	inShop(t, func(s *shop) {
 		stop := s.deploy(mailing)
 		stop()

@@ -19,6 +19,7 @@ import (
 // For each trouble, the CLI and the web UI say that something is wrong, what, since when and for whom. One
 // command or button then mends all, and nothing alarms any more.
 func TestDrill(t *testing.T) {
+	testkit.Slow(t)
 	n := testkit.Size(24, 5000)
 	all, counted := words.Thousands(n), `(24|[\d,]+\+|5,000)`
 	const alarm, calm = "!All is well|Nothing is stuck", "All is well"

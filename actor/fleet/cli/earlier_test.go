@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/testing/compat"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // mailWithoutInvoices has a job that ends as failed for an invoice.
@@ -154,6 +155,7 @@ func TestMigrateDownNamesEarlierJobs(t *testing.T) {
 }
 
 func TestCopyTakesEarlierJobs(t *testing.T) {
+	testkit.Slow(t)
 	source := withEarlierJobs(t, compat.SQLite)
 	compat.EachEngine(t, func(t *testing.T, name string) {
 		target := compat.NewDatabase(t, name)

@@ -9,11 +9,13 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
 
 func TestStreamsOfACopyAreShownAndErased(t *testing.T) {
+	testkit.Slow(t)
 	db, copied := filepath.Join(t.TempDir(), "fleet.db"), filepath.Join(t.TempDir(), "copy.db")
 	source := func(ctx context.Context) (engine.Engine, error) {
 		eng, err := sqlite.File(db)(ctx)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -24,6 +25,7 @@ func TestEraseNamesIDsThatMatchNothing(t *testing.T) {
 }
 
 func TestInvisibleCharactersAreNoSuccess(t *testing.T) {
+	testkit.Slow(t)
 	o := sqliteOperator(t)
 	o.save("order", "c/1", store.StatusRunning, "")
 	o.expect(0, "paused", "pause", "order")
@@ -43,6 +45,7 @@ func TestInvisibleCharactersAreNoSuccess(t *testing.T) {
 }
 
 func TestErasureLeavesNoAddressInTheAuditLog(t *testing.T) {
+	testkit.Slow(t)
 	operateEverywhere(t, func(o operator) {
 		o.fail("order", "c/alice", "no mailbox for alice")
 		o.fail("order", "d/bob", "declined")

@@ -323,6 +323,7 @@ func (s *tenants) wouldTakeOthersAlong(q fleet.JobQuery, input string) bool {
 }
 
 func TestAllWaysListAndChangeTheSameJobs(t *testing.T) {
+	testkit.Slow(t)
 	for seed := range uint64(testkit.Size(3, 9)) {
 		verb, way := []string{"retry", "cancel", "delete"}[seed%3], []string{"go", "web", "cli"}[(seed+seed/3)%3]
 		t.Run(fmt.Sprint(seed, " ", verb, " ", way), func(t *testing.T) {

@@ -197,6 +197,7 @@ func pageOfJobs(t *testing.T, db string) string {
 }
 
 func TestOperatorsSetNamedLimits(t *testing.T) {
+	testkit.Slow(t)
 	s := newStudio(t)
 	go s.f.Run(t.Context())
 	_, err := s.resize.Send(t.Context(), "acme/1", "running").Await(t.Context())

@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -107,6 +108,7 @@ func (d *depot) hasShipped(want ...string) {
 const failedJobLeftOut = `Left out, since a job that has ended as failed .*: 1 job\. To mend those, name their ids or select `
 
 func TestAFilteredMendOf04LeavesFailedJobs(t *testing.T) {
+	testkit.Slow(t)
 	for filter, want := range map[string][]string{
 		"-definition ship":                       {"parked", "retrying"},
 		"-all":                                   {"parked", "retrying"},
@@ -125,6 +127,7 @@ func TestAFilteredMendOf04LeavesFailedJobs(t *testing.T) {
 }
 
 func TestAMendOf05TakesFailedJobsThatItNames(t *testing.T) {
+	testkit.Slow(t)
 	for _, target := range []string{"failed/job", "-status failed", "-definition ship -status done,failed", "-definition ship -state failed", "-state failed -any-definition"} {
 		t.Run(target, func(t *testing.T) {
 			inDepot(t, func(d *depot) {
@@ -145,6 +148,7 @@ func TestTheWebUIMendsFailedJobsOnlyIfTheFilterNamesThem(t *testing.T) {
 }
 
 func TestAFilteredMendReplaysAParkedJobBesideAFailedOne(t *testing.T) {
+	testkit.Slow(t)
 	for filter, want := range map[string][]string{
 		"-prefix parked/job":                {"parked"},
 		"-prefix parked/job -status queued": {"parked"},
@@ -195,6 +199,7 @@ func (d *depot) changedBy(command string, want ...string) string {
 }
 
 func TestAChangeByStateOf04TakesOnlyRuns(t *testing.T) {
+	testkit.Slow(t)
 	for _, c := range []struct{ command, changed, leftOut string }{
 		{"delete -state parked", "", "1 execution"},
 		{"delete -state failed", "failed/run", "2 executions"},
@@ -219,6 +224,7 @@ func TestAChangeByStateOf04TakesOnlyRuns(t *testing.T) {
 }
 
 func TestAChangeByStateOf05TakesJobsAndHandlers(t *testing.T) {
+	testkit.Slow(t)
 	for command, want := range map[string]string{
 		"delete -state parked -definition ship":      "parked/job",
 		"delete -state failed -definition cart":      "failed/cart",

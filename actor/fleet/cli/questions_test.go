@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -111,6 +112,7 @@ func TestASecondClickSendsNothing(t *testing.T) {
 }
 
 func TestASlowChangeSparesWhatHasLeftItsFilter(t *testing.T) {
+	testkit.Slow(t)
 	for _, rate := range []string{"6/m", "2/m"} { // at the second, the run is back at the step for its next approval
 		inShop(t, func(s *shop) {
 			s.instalments()

@@ -4,9 +4,12 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func TestQueuedExecutions(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	db := aFleet(t)
 	for _, id := range []string{"acme/1", "acme/2", "acme/3", "zeta/1"} {

@@ -4,10 +4,13 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // No worker runs, so none tells whether the id can be reused.
 func TestSendAfterTerminateOrCancel(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	db := aFleet(t)
 	for _, c := range []struct {

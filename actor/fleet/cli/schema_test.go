@@ -52,6 +52,7 @@ func TestSchemaCommandAddsMigrationFiles(t *testing.T) {
 }
 
 func TestMigrateCommand(t *testing.T) {
+	testkit.Slow(t)
 	expectOutput(t, "", "migrate", 2, "QUORATE_DB")
 	compat.EachEngine(t, func(t *testing.T, name string) {
 		db := compat.NewDatabase(t, name)

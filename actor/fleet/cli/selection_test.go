@@ -155,6 +155,7 @@ func TestNoFilterIsDropped(t *testing.T) {
 }
 
 func TestErrorFilter(t *testing.T) {
+	testkit.Slow(t)
 	operateEverywhere(t, func(o operator) {
 		long := strings.Repeat("wrapped: ", 60)
 		for i, text := range []string{"c1: status 402", "c2: status 402", "c3: status 503", long + "declined", long + "timeout", "two\nlines 1", "two\nlines 2"} {

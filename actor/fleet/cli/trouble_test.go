@@ -121,6 +121,7 @@ func stepOf(err func() error) func(context.Context, string) (int, error) {
 }
 
 func TestAnOutageUnderStepsShows(t *testing.T) {
+	testkit.Slow(t)
 	n := testkit.Size(120, 5000)
 	var mended atomic.Bool
 	onWatch(t, func(f *fleet.Fleet) {
@@ -242,6 +243,7 @@ func TestABacklogNamesItsLimit(t *testing.T) {
 }
 
 func TestAHealthyFleetDoesNotAlarm(t *testing.T) {
+	testkit.Slow(t)
 	onWatch(t, func(f *fleet.Fleet) {
 		fleet.Job(f, "export", func(ctx context.Context, _ numbered) (n int, err error) {
 			for ; n < 20 && err == nil; n++ {

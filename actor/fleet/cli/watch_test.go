@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // workflow deploys one with the name "order".
@@ -70,6 +71,7 @@ func TestAShortRetentionOfFailuresDoesNotHideThem(t *testing.T) {
 }
 
 func TestFiltersFindLongStepsAndErrors(t *testing.T) {
+	testkit.Slow(t)
 	const short = "payments: connection refused"
 	for step, text := range map[string]string{
 		"pay":                        short,

@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/sqlite"
 )
 
@@ -214,6 +215,7 @@ func TestNoTimePassesBySending(t *testing.T) {
 
 // Advance lets handlers take their time, and a long time in which nothing happens is short.
 func TestSlowHandlersAndLongTimes(t *testing.T) {
+	testkit.Slow(t)
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		began := time.Now()
 		orders := fleet.Define[order](f.Fleet, "order")
@@ -288,6 +290,7 @@ func TestRunOnAFile(t *testing.T) {
 }
 
 func TestAdvanceWhileAJobSleeps(t *testing.T) {
+	testkit.Slow(t)
 	for name, c := range map[string]struct {
 		sleeps  time.Duration
 		advance func(*fleettest.Fleet, time.Duration)
@@ -324,6 +327,7 @@ func TestAdvanceWhileAJobSleeps(t *testing.T) {
 }
 
 func TestWaitTimesEachHandlerAndNotTheBacklog(t *testing.T) {
+	testkit.Slow(t)
 	const jobs = 10
 	for name, scarce := range map[string]fleet.Option{
 		"overlapping at a rate": fleet.WithLimit(fleet.Limit{Rate: 1, Per: 14 * time.Second}),

@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // on runs a test whose only handler is for the event "go".
@@ -166,6 +167,7 @@ var wrong = map[string]struct {
 }
 
 func TestWrongTestsEndWithAClearMessage(t *testing.T) {
+	testkit.Slow(t)
 	if name := os.Getenv("FLEETTEST_WRONG"); name != "" {
 		wrong[name].test(t)
 		return

@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -32,6 +33,7 @@ func flaky(d time.Duration, failing ...int32) func(context.Context, string) (str
 }
 
 func TestCallsWaitForABusyRun(t *testing.T) {
+	testkit.Slow(t)
 	const callers = 10
 	for name, c := range map[string]struct {
 		takes     time.Duration
@@ -115,6 +117,7 @@ func TestCallsWaitForABusyRun(t *testing.T) {
 
 // Whatever ends a backoff early, the call that has waited is decided then.
 func TestCallsThatWaitHoldNothingUp(t *testing.T) {
+	testkit.Slow(t)
 	for name, reply := range map[string]string{
 		"message": "8", "message, then a step beside": "8", "child": "8", "deadline": "8", "resume": "8", "restart": "8",
 		"cancel": "too_late", "terminate": "too_late", "another wait": "too_early",
@@ -229,6 +232,7 @@ func TestCallThatHasWaitedIsRejectedOrParked(t *testing.T) {
 }
 
 func TestCallsAreAnsweredOnceAcrossACrash(t *testing.T) {
+	testkit.Slow(t)
 	for point, died := int32(1), true; died; point++ {
 		inMemory(t, func(t *testing.T, eng engine.Engine) {
 			outside := open(t, eng)
@@ -319,6 +323,7 @@ func TestCallDuringACompensationIsTooLate(t *testing.T) {
 }
 
 func TestCallAfterItsAnswerDuringABackoff(t *testing.T) {
+	testkit.Slow(t)
 	type receipt struct{ State string }
 	for shape, reply := range map[string]string{
 		"timed out":                      "too_late",

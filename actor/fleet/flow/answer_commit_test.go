@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -80,6 +81,7 @@ func TestNoReplyWhoseSQLIsRefused(t *testing.T) {
 
 // After each commit, either all that follows from the answer is stored or nothing is.
 func TestReplyIsStoredWithAllThatFollows(t *testing.T) {
+	testkit.Slow(t)
 	for _, before := range []string{"waits", "step", "beside"} {
 		for _, next := range []string{"step", "shared step", "message", "end"} {
 			t.Run(before+", then "+next, func(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -32,6 +33,7 @@ func deployConfirm(t *testing.T, eng engine.Engine, isNew bool) (f *fleet.Fleet,
 }
 
 func TestQuestionWaitsForCodeThatHasIt(t *testing.T) {
+	testkit.Slow(t)
 	for _, caller := range []string{"Question", "NewMethod beside Question", "a method with a reply", "a run", "a run with NewMethod", "a run that expects a reply"} {
 		for _, old := range []string{"stops", "stays"} {
 			t.Run(caller+", the old process "+old, func(t *testing.T) {

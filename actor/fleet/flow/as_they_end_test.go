@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -62,6 +63,7 @@ func wantEndsShown(t *testing.T, w *textFlow, want string) {
 }
 
 func TestAsTheyEndYieldsEachIndexOnce(t *testing.T) {
+	testkit.Slow(t)
 	type naps = fleet.Method[int, int]
 	for name, c := range map[string]struct {
 		code func(r *flow.Run, nap *naps) string
@@ -271,6 +273,7 @@ func TestAsTheyEndParksARunWhoseWinnerIsGone(t *testing.T) {
 
 // The child that ends first is the last of the list, beyond those that a wait looks at.
 func TestAsTheyEndTakesOneEntryForEachChild(t *testing.T) {
+	testkit.Slow(t)
 	const n = 60
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var minutes []int

@@ -8,11 +8,13 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
 func TestCancelCompensatesAParkedRun(t *testing.T) {
+	testkit.Slow(t)
 	for _, c := range []struct {
 		reason  string
 		cancels int

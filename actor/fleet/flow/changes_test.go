@@ -240,6 +240,7 @@ func TestCodeChanges(t *testing.T) {
 
 // One build takes another path after a wait, as with a flag or the order of a map.
 func TestReplayThatDiffersInOneBuild(t *testing.T) {
+	testkit.Slow(t)
 	for _, c := range [][3]string{
 		{"stripe w", "adyen w", `parked: step "stripe"`},
 		{"@p=1 @p=2 w", "@p=2 @p=1 w", `parked: child "p"`},
@@ -373,6 +374,7 @@ func TestErrorOfAStepKeepsItsTypeAndMatches(t *testing.T) {
 }
 
 func TestLongRunIsNotReplayedAtEachWait(t *testing.T) {
+	testkit.Slow(t)
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var rounds atomic.Int32
 		f := open(t, eng)

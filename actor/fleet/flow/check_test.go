@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -29,6 +30,7 @@ func wantFinding[In any](t *testing.T, w *fleet.Method[In, string], text string)
 }
 
 func TestCheckLooksBeyondTheWait(t *testing.T) {
+	testkit.Slow(t)
 	for _, c := range []struct{ before, after, text string }{
 		{"&a a w", "a w", `"a#undo" from Run.Finally`},
 		{"~a a w", "a w", `"a#undo"`},

@@ -47,6 +47,7 @@ func editedScript(random *rand.Rand) (before, after []string) {
 
 // Both versions come and go, beside messages and an operator. In the end the new one stays.
 func TestEditedCodeSideBySide(t *testing.T) {
+	testkit.Slow(t)
 	for seed := range uint64(max(*flowSeeds, testkit.Size(12, 60))) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {

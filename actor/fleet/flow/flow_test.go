@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -463,6 +464,7 @@ func TestFlowKeepsMessagesThatItCannotTake(t *testing.T) {
 }
 
 func TestFlowMistakesParkUntilTheyAreFixed(t *testing.T) {
+	testkit.Slow(t)
 	var s service
 	var counter atomic.Int32
 	for want, wrong := range map[string]func(r *flow.Run){

@@ -15,6 +15,7 @@ import (
 )
 
 func TestLogNamesEachRunThatLeavesItsPath(t *testing.T) {
+	testkit.Slow(t)
 	const warning = "leaves the path of its journal"
 	for name, c := range map[string]struct {
 		after string

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -41,6 +42,7 @@ func receiving(n int) func(*flow.Run, string) (string, error) {
 }
 
 func TestUnreadMessagesAreStrays(t *testing.T) {
+	testkit.Slow(t)
 	for _, end := range []string{"done", "failed", "cancelled", "terminated"} {
 		for _, opt := range []fleet.Option{nil, fleet.WithStraysParked()} {
 			var log strings.Builder
@@ -127,6 +129,7 @@ func TestMessageThatDoesNotDecodeIsParked(t *testing.T) {
 }
 
 func TestProducerFarAheadKeepsItsOrder(t *testing.T) {
+	testkit.Slow(t)
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		const ahead = 1005
 		f, w, _ := deploy(t, eng, func(r *flow.Run, in string) (string, error) {

@@ -70,6 +70,7 @@ func TestMarkerBesideOtherEdits(t *testing.T) {
 
 // A dry run has to invent the result of the added step, and so may not come to the marker.
 func TestAddedStepDecidesTheWayToAMarker(t *testing.T) {
+	testkit.Slow(t)
 	for _, c := range []struct {
 		name                string
 		verdict, needed     string
@@ -147,6 +148,7 @@ func TestAddedStepDecidesTheWayToAMarker(t *testing.T) {
 
 // Two versions differ by safe edits anywhere, and by a marker anywhere above its branch. Either may get each event.
 func TestMarkerInAnyPosition(t *testing.T) {
+	testkit.Slow(t)
 	for seed := range uint64(max(*flowSeeds, testkit.Size(10, 100))) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {

@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -21,6 +22,7 @@ func retryRun(t *testing.T, f *fleet.Fleet, id string) {
 
 // Whatever a deployment has put before an Undo makes the function return without registering it.
 func TestFlowReachesUndosBehindAddedSteps(t *testing.T) {
+	testkit.Slow(t)
 	for added, want := range map[string]string{
 		"check that fails":        "added a#undo",
 		"check that is cancelled": "added a#undo",
@@ -250,6 +252,7 @@ func TestFlowUndoBehindAnAddedStepSeesLaterResults(t *testing.T) {
 
 // The function returns before it has set the variable that an Undo above the added step reads.
 func TestFlowReportsAnUndoThatMissesStoredResults(t *testing.T) {
+	testkit.Slow(t)
 	for _, c := range []struct{ after, logged string }{
 		{"~a !b a w", "compensation=a#undo step=a"},
 		{"~a ~b !b a w", "compensation=a#undo step=a"},

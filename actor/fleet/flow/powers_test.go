@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -113,6 +114,7 @@ func TestRunShowsLabelsWritesAndPublishesOnce(t *testing.T) {
 }
 
 func TestRunIsParkedByWhatItCannotStore(t *testing.T) {
+	testkit.Slow(t)
 	type secret struct{ text string }
 	for text, wrong := range map[string]func(r *flow.Run){
 		"what the run shows": func(r *flow.Run) { r.Show(secret{"lost"}) },
@@ -258,6 +260,7 @@ func TestMiddlewareAndValuesReachStepsChildrenAndCalls(t *testing.T) {
 
 // A process dies before or after each of its writes, and another one finishes the run.
 func TestPowersTakeEffectOnceWhereverAProcessDies(t *testing.T) {
+	testkit.Slow(t)
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		outside := open(t, eng)
 		createLedger(t, outside, "")

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -20,6 +21,7 @@ import (
 // Each name is a job for one id, in the order of sending. Those that begin with "child" and "sibling" have a parent each,
 // and the parent of the first is cancelled.
 func TestCancelOfAChildJobConcernsNoOtherJobOfItsID(t *testing.T) {
+	testkit.Slow(t)
 	for jobs, done := range map[string]string{
 		"before waiting child after":   "before waiting after",
 		"sibling child after":          "sibling after",

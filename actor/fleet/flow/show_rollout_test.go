@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -31,6 +32,7 @@ func showsItsSteps(steps ...string) func(*flow.Run, string) (string, error) {
 }
 
 func TestADeploymentDoesNotTakeTheStatusBack(t *testing.T) {
+	testkit.Slow(t)
 	for name, c := range map[string]struct {
 		steps []string
 		want  []string // in the middle of each minute

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // worded returns a function that does one thing for each word. A word without a colon is a step.
@@ -57,6 +58,7 @@ func defineWorded(f *fleettest.Fleet, s *service, words string, opts ...fleet.Op
 }
 
 func TestForgottenNumberStoresNothingAndARollbackHeals(t *testing.T) {
+	testkit.Slow(t)
 	for name, c := range map[string]struct{ before, after, reason string }{
 		"a renamed step":          {"charge wait:note ship", "pay wait:note ship", `the step "charge", and this code comes to the step "pay" first; restore`},
 		"a renamed message":       {"charge wait:note", "charge wait:paid", `comes to the receive "paid" first`},

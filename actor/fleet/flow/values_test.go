@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -20,6 +21,7 @@ func withMaxState(bytes int) fleet.Option {
 }
 
 func TestFlowKeepsAnOutcomeWhoseCommitIsRefused(t *testing.T) {
+	testkit.Slow(t)
 	values := map[string]string{"deep": strings.Repeat("[", 999) + strings.Repeat("]", 999), "large": `"` + strings.Repeat(bulky, 20) + `"`}
 	for name, value := range values {
 		for _, use := range []string{"result", "child", "child and step"} {

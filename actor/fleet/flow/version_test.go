@@ -181,6 +181,7 @@ func TestVersionTakesNoCommitAndNoPlaceInTheJournal(t *testing.T) {
 }
 
 func TestRunsThatWaitForCodeCostNextToNothing(t *testing.T) {
+	testkit.Slow(t)
 	runs := testkit.Size(100, 2000)
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		code := func(r *flow.Run, in string) (string, error) {

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/monitor"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // markup is in each id, input, error, label and step of [post.fill]. Inputs, results and labels also have "secret".
@@ -79,6 +80,7 @@ func (p post) crawl(see func(page string)) {
 }
 
 func TestMarkupStaysTextOnEachPage(t *testing.T) {
+	testkit.Slow(t)
 	atPost(t, func(t *testing.T, p post) {
 		p.fill()
 		check := func(page string) { lacks(t, page, "<u>") }
@@ -91,6 +93,7 @@ func TestMarkupStaysTextOnEachPage(t *testing.T) {
 }
 
 func TestHiddenDataIsOnNoPage(t *testing.T) {
+	testkit.Slow(t)
 	hide := monitor.WithData(func(*http.Request, string, string) string { return "" })
 	atPost(t, func(t *testing.T, p post) {
 		p.fill()
@@ -100,6 +103,7 @@ func TestHiddenDataIsOnNoPage(t *testing.T) {
 }
 
 func TestReaderChangesNothing(t *testing.T) {
+	testkit.Slow(t)
 	var isReader atomic.Bool
 	access := monitor.WithAccess(func(*http.Request) monitor.Access {
 		if isReader.Load() {

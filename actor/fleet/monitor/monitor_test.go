@@ -21,6 +21,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/monitor"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -312,6 +313,7 @@ func TestOverview(t *testing.T) {
 
 // All executions and events are on exactly one page.
 func TestPages(t *testing.T) {
+	testkit.Slow(t)
 	on(t, func(t *testing.T, f *fleettest.Fleet, v *visitor, _ *atomic.Bool) {
 		for i := range 120 {
 			f.Fleet.Send(t.Context(), "order", fmt.Sprint("o-", i), "placed", order{})

@@ -28,6 +28,7 @@ func TestReports(t *testing.T) {
 }
 
 func TestOnlyTheCheckImportsTheTools(t *testing.T) {
+	testkit.Slow(t)
 	out, err := exec.CommandContext(t.Context(), "go", "list", "-f", `{{.ImportPath}} {{join .Deps " "}}`, module+"/...").Output()
 	if err != nil {
 		t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 	"time"
 	_ "time/tzdata"
 
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -189,6 +190,7 @@ func TestCronRefuses(t *testing.T) {
 // TestCronAgreesWithAClockOnTheWall compares the ticks with what somebody would note
 // who watches a clock on the wall, minute by minute.
 func TestCronAgreesWithAClockOnTheWall(t *testing.T) {
+	testkit.Slow(t)
 	weeks := []struct {
 		zone string
 		from time.Time

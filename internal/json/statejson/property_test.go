@@ -273,6 +273,7 @@ func (p *program) step(t *testing.T, text string, before, after reflect.Value) (
 // An old and a new program take turns on one state. After each step both read what the handler
 // left, with every field that the old one lacks in its right place, or the old one has declined.
 func TestStoredStateIsWhatTheHandlerLeft(t *testing.T) {
+	testkit.Slow(t)
 	seeds := 100
 	if testkit.Long() {
 		seeds = 1000

@@ -9,6 +9,7 @@ import (
 
 	"github.com/ncruces/go-sqlite3"
 
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -50,6 +51,7 @@ func TestTexts(t *testing.T) {
 
 // What passes has the effect that the text itself has in SQLite, and is refused if that is.
 func TestTextsMeanWhatTheyMeanToSQLite(t *testing.T) {
+	testkit.Slow(t)
 	db, err := sqlite3.Open(":memory:")
 	if err == nil {
 		defer db.Close()

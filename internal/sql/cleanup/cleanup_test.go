@@ -187,6 +187,7 @@ func (d *database) look(definitions ...string) cleanup.Report {
 const day = 24 * time.Hour
 
 func TestExpiredRowsGoInSmallTransactionsOfTheirOwn(t *testing.T) {
+	testkit.Slow(t)
 	onEachEngine(t, func(t *testing.T, d *database) {
 		const expired = 12_000
 		d.oldKeys(expired, 5*day)
@@ -261,6 +262,7 @@ func TestSendersCleanUpAfterThemselves(t *testing.T) {
 }
 
 func TestRetentionLooksAtItsOwnBacklogOnce(t *testing.T) {
+	testkit.Slow(t)
 	onEachEngine(t, func(t *testing.T, d *database) {
 		const finished, backlog = 1600, 6000
 		old := time.Now().Add(-2 * time.Hour)
@@ -289,6 +291,7 @@ func TestRetentionLooksAtItsOwnBacklogOnce(t *testing.T) {
 }
 
 func TestRetentionTakesMoreOnlyToKeepUp(t *testing.T) {
+	testkit.Slow(t)
 	for name, c := range map[string]struct {
 		apart       time.Duration
 		least, most float64

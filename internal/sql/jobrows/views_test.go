@@ -61,6 +61,7 @@ func TestTheSchemaIsShort(t *testing.T) {
 }
 
 func TestTheViewsHaveTheRowsOfRelease06(t *testing.T) {
+	testkit.Slow(t)
 	compat.EachEngine(t, func(t *testing.T, name string) {
 		eng := openWithTables(t, compat.NewDatabase(t, name))
 		d := eng.Traits().Dialect

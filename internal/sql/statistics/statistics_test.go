@@ -20,6 +20,7 @@ import (
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/internal/sql/sqllex"
 	"github.com/quorate/quorate/internal/sql/statistics"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
@@ -130,6 +131,7 @@ func plans(t *testing.T, eng engine.Engine, stmts []engine.Statement) (all []str
 }
 
 func TestNoPlanDependsOnStatistics(t *testing.T) {
+	testkit.Slow(t)
 	for name, open := range map[string]func(*testing.T) engine.Engine{"sqlite": openSQLite, "rqlite": openRqlite} {
 		t.Run(name, func(t *testing.T) {
 			eng, stmts := open(t), explained(t)

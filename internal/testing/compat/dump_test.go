@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/testing/compat"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -65,6 +66,7 @@ func TestADumpOfTheSchemaAloneServesARoleWithoutDDLRights(t *testing.T) {
 }
 
 func TestADumpOfAnotherSchemaIsNotCurrent(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	compat.EachEngine(t, func(t *testing.T, name string) {
 		ctx := t.Context()

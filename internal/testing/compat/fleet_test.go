@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/testing/compat"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -165,6 +166,7 @@ func TestRecordFleet(t *testing.T) {
 }
 
 func TestFleetOfAReleaseRunsToTheEnd(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	compat.EachFixture(t, "fleet", func(t *testing.T, f compat.Fixture) {
 		finishFleet(t, f.Restore(t))

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/sql/jobtally"
 	"github.com/quorate/quorate/internal/testing/compat"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -198,6 +199,7 @@ func sumsOf(t *testing.T, s *store.Store) string {
 }
 
 func TestJobsOfAReleaseLookTheSame(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	compat.EachFixture(t, "jobs", func(t *testing.T, f compat.Fixture) {
 		ctx, db := t.Context(), restore(t, f)
@@ -221,6 +223,7 @@ func TestJobsOfAReleaseLookTheSame(t *testing.T) {
 }
 
 func TestJobsOfAReleaseGoOn(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	compat.EachFixture(t, "jobs", func(t *testing.T, f compat.Fixture) {
 		ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)

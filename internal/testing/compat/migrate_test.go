@@ -220,6 +220,7 @@ func TestSchemaSQLEqualsMigrate(t *testing.T) {
 }
 
 func TestLongLogIsMigratedInPages(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	compat.EachEngine(t, func(t *testing.T, name string) {
 		db := restore(t, firstFixture(t, name))

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/testing/compat"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -120,6 +121,7 @@ func TestReceiptOfAReleaseStillCounts(t *testing.T) {
 }
 
 func TestPrioritiesEarlierJobsAndMarkersOfAReleaseHold(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	compat.EachFixture(t, "receipts", func(t *testing.T, f compat.Fixture) {
 		ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)

@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/testing/compat"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -179,6 +180,7 @@ type behind time.Duration
 func (d behind) TimeOfDay() time.Time { return time.Now().Add(-time.Duration(d)) }
 
 func TestKeysAndRepliesOfAReleaseStayValid(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	compat.EachFixture(t, "runs", func(t *testing.T, f compat.Fixture) {
 		ctx, db := t.Context(), restore(t, f)
@@ -201,6 +203,7 @@ func TestKeysAndRepliesOfAReleaseStayValid(t *testing.T) {
 }
 
 func TestRunsOfAReleaseGoOn(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	compat.EachFixture(t, "runs", func(t *testing.T, f compat.Fixture) {
 		ctx := t.Context()

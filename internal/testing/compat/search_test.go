@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/testing/compat"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
@@ -48,6 +49,7 @@ func expectSearchIndexes(t *testing.T, eng engine.Engine, want string) {
 }
 
 func TestUpgradeIndexesOnlyASmallInbox(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	compat.EachEngine(t, func(t *testing.T, name string) {
 		small := restore(t, libraryFixture(t, beforeSearches, name)).Open(t)

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/internal/testing/compat"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -196,6 +197,7 @@ func TestRecordShop(t *testing.T) {
 }
 
 func TestShopOfAReleaseGoesOn(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	compat.EachFixture(t, "shop", func(t *testing.T, f compat.Fixture) {
 		ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -106,6 +107,7 @@ func TestCronMissedTicksBecomeOne(t *testing.T) {
 }
 
 func TestCronTickChangesItsSchedule(t *testing.T) {
+	testkit.Slow(t)
 	type step = *fleet.Step[cronState]
 	for name, c := range map[string]struct {
 		do    func(step)

@@ -20,6 +20,7 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -75,6 +76,7 @@ func (s creditStore) expect(want int64, format string, args ...any) {
 }
 
 func TestExecInCommits(t *testing.T) {
+	testkit.Slow(t)
 	all := func(t *testing.T, source engine.Source) {
 		eng := harness.OpenEngine(t, source)
 		t.Run("refused", func(t *testing.T) { execRefused(t, newCreditStore(t, eng)) })

@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/erasure"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -48,6 +49,7 @@ func TestLongQueueIsErasedFromItsEnd(t *testing.T) {
 }
 
 func TestErasureReadsInProportionToWhatItRemoves(t *testing.T) {
+	testkit.Slow(t)
 	const (
 		n      = 2000
 		stored = `INSERT INTO executions(id,definition_id,version,quorate_listed,quorate_list,data) SELECT '%s'||i,'d',1,1,'DONE','{}' FROM g`

@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -87,6 +88,7 @@ func (f *forgetting) wantAllGone(t *testing.T) {
 }
 
 func TestErasureThatCoversItsCallerTakesAll(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	for _, caller := range []string{"job", "step", "compensation", "child", "chosen child", "publisher"} {
 		t.Run(caller, func(t *testing.T) {
@@ -106,6 +108,7 @@ func TestErasureThatCoversItsCallerTakesAll(t *testing.T) {
 }
 
 func TestDirectCallThatErasesItselfLeavesNothing(t *testing.T) {
+	testkit.Slow(t)
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		f := newForgetting(t, eng)
 		direct := fleet.NewMethod[string, none](f.Fleet, "direct", fleet.Start)
@@ -117,6 +120,7 @@ func TestDirectCallThatErasesItselfLeavesNothing(t *testing.T) {
 }
 
 func TestCallersThatEraseEachOtherTakeAll(t *testing.T) {
+	testkit.Slow(t)
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		f := newForgetting(t, eng)
 		f.start(t, "step", "c7/forget/1")
@@ -126,6 +130,7 @@ func TestCallersThatEraseEachOtherTakeAll(t *testing.T) {
 }
 
 func TestCallerStaysToRepeatAnErasureThatFails(t *testing.T) {
+	testkit.Slow(t)
 	for _, caller := range []string{"step", "publisher"} {
 		harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 			f := newForgetting(t, eng)

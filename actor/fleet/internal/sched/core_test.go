@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -198,6 +199,7 @@ func TestOwnEventsNeedNoReading(t *testing.T) {
 }
 
 func TestLongMailboxIsReadAgain(t *testing.T) {
+	testkit.Slow(t)
 	const events = 300_000
 	r := newRig(t, 0, order)
 	for range 2 {
@@ -253,6 +255,7 @@ func TestEventsWithoutABody(t *testing.T) {
 }
 
 func TestManyInBackoff(t *testing.T) {
+	testkit.Slow(t)
 	r := newRig(t, 1, order)
 	for seq := range int64(r.cfg.Active + 10) {
 		e := event(seq+1, "order", fmt.Sprint(seq))
@@ -283,6 +286,7 @@ func TestBackoffsAreTheirOwn(t *testing.T) {
 
 // Behind 100,000 events of one group, another group's first event gets one of the next two permits.
 func TestGroupsTakeTurns(t *testing.T) {
+	testkit.Slow(t)
 	each, total := &permit.Limit{Definition: "order", Running: 10}, &permit.Limit{Definition: "order", Running: 1}
 	r := newRig(t, 10, Definition{Name: "order", Grouped: true, Needs: func(e *store.InboxEntry) *Needs {
 		return &Needs{Keys: []permit.Key{{Limit: each, Group: e.ExecutionID[:1]}, {Limit: total}}}

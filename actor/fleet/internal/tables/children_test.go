@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -46,6 +47,7 @@ func (w *world) start(parent *fleet.Method[[]string, []string], inputs ...string
 }
 
 func TestChildrenHaveTheStatesOfOtherJobs(t *testing.T) {
+	testkit.Slow(t)
 	try(t, func(w *world) {
 		parent := w.defineParent(false)
 		w.run()

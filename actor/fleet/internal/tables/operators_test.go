@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -60,6 +61,7 @@ func TestARequestToCancelIsNoJob(t *testing.T) {
 }
 
 func TestSuspendedJobsHaveOneStateEverywhere(t *testing.T) {
+	testkit.Slow(t)
 	for _, id := range []string{"scheduled", "parked"} {
 		t.Run(id, func(t *testing.T) {
 			try(t, func(w *world) {
@@ -93,6 +95,7 @@ func TestMendedJobsWaitAndThenAreDone(t *testing.T) {
 }
 
 func TestAChangeByStateTouchesOnlyThatState(t *testing.T) {
+	testkit.Slow(t)
 	for _, c := range []struct {
 		action        fleet.Action
 		state, result string

@@ -8,11 +8,13 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
 func TestMoreProcessesThanSlots(t *testing.T) {
+	testkit.Slow(t)
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		const events = 1000
 		var calls [store.Slots + 4]atomic.Int64

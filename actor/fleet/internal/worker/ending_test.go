@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -83,6 +84,7 @@ func TestCancellingWhatWaitsNeedsNoWorker(t *testing.T) {
 
 // A process reads 5,000 jobs of a backlog, and more only as it works them off. The first that wait are on offer.
 func TestCancelTakesSecondsAnywhereInABacklog(t *testing.T) {
+	testkit.Slow(t)
 	const backlog = 14_000
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		ctx, client := t.Context(), open(t, eng)
@@ -153,6 +155,7 @@ func TestRefundDoesNotWaitForTheBacklogOfAChild(t *testing.T) {
 
 // The cleanup takes two turns: one cancels the child, and the other compensates once that has ended.
 func TestCleanupGoesFirstForAWorker(t *testing.T) {
+	testkit.Slow(t)
 	limit := fleet.WithLimit(fleet.Limit{Running: 1})
 	for name, c := range map[string]struct {
 		bound  fleet.Option

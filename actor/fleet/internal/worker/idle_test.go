@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/sql/lease"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -131,6 +132,7 @@ func (w laterWork) besideAFullMachine(t *testing.T, eng engine.Engine, workers i
 }
 
 func TestDueWorkGoesFromAFullMachineToAnIdleOne(t *testing.T) {
+	testkit.Slow(t)
 	for name, work := range map[string]laterWork{
 		"tick":         {define: ticking},
 		"again":        {define: jobThatReturns(fleet.Again(dueAfter))},
@@ -177,6 +179,7 @@ func TestTimersStayWithTheirOwnerBesideRelease05(t *testing.T) {
 }
 
 func TestUrgentJobsDoNotWaitForTheSmallerMachine(t *testing.T) {
+	testkit.Slow(t)
 	const takes, urgent = 10 * time.Second, 30
 	for _, machines := range [][2]int{{2, 16}, {2, 17}, {2, 32}} {
 		t.Run(fmt.Sprint(machines), func(t *testing.T) {

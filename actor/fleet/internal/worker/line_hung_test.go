@@ -9,12 +9,14 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
 // In the line most code runs outside its execution's owner, which is the process that gets an operator's request.
 func TestHungCodeOfTheLineCanBeMended(t *testing.T) {
+	testkit.Slow(t)
 	for _, kind := range []string{"job", "workflow"} {
 		t.Run(kind, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -216,6 +217,7 @@ func takeASecond(r *flow.Run) (none, error) {
 }
 
 func TestRunKeepsItsPriorityWhateverWakesIt(t *testing.T) {
+	testkit.Slow(t)
 	const approval = flow.Message[none]("approval")
 	for bound, scarce := range map[string]fleet.Option{
 		"workers": fleet.WithConcurrency(1),

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -99,6 +100,7 @@ func TestOverloadKeepsDueTimes(t *testing.T) {
 
 // Each offered event costs writes.
 func TestFewEventsAreOfferedInVain(t *testing.T) {
+	testkit.Slow(t)
 	for name, c := range map[string]struct {
 		processes int
 		takes     time.Duration

@@ -19,6 +19,7 @@ import (
 )
 
 func TestOnlyAWaitForAWorkerCountsAsOne(t *testing.T) {
+	testkit.Slow(t)
 	rate := fleet.WithLimit(fleet.Limit{Rate: 1, Per: time.Minute, By: func(id string) string { return id[:1] }})
 	for name, c := range map[string]struct {
 		options           []fleet.Option

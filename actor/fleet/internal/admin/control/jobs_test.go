@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -36,6 +37,7 @@ func TestDeletedDelayedJobFreesItsKey(t *testing.T) {
 }
 
 func TestStoppedUniqueJobStandsForNoLaterOne(t *testing.T) {
+	testkit.Slow(t)
 	for _, delay := range []time.Duration{time.Minute, 2 * time.Hour} {
 		t.Run(delay.String(), func(t *testing.T) {
 			eachStop(t, anyWay, func(t *testing.T, f *fleettest.Fleet, stop func(string, string)) {

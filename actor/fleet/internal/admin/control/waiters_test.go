@@ -12,10 +12,12 @@ import (
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
 func TestResultOfAStoppedDelayedRunComesAtOnce(t *testing.T) {
+	testkit.Slow(t)
 	for name, opts := range map[string][]fleet.Option{"single": nil, "reused": {fleet.WithReuse()}} {
 		t.Run(name, func(t *testing.T) {
 			eachStop(t, anyWay, func(t *testing.T, f *fleettest.Fleet, stop func(string, string)) {
@@ -32,6 +34,7 @@ func TestResultOfAStoppedDelayedRunComesAtOnce(t *testing.T) {
 }
 
 func TestParentsHearOfParkedChildrenAtAStoppedID(t *testing.T) {
+	testkit.Slow(t)
 	for name, c := range map[string]struct {
 		before  string
 		parents int
@@ -68,6 +71,7 @@ func TestParentsHearOfParkedChildrenAtAStoppedID(t *testing.T) {
 }
 
 func TestParkedChildOfAStoppedParentIsNotReplayed(t *testing.T) {
+	testkit.Slow(t)
 	for _, chosen := range []bool{false, true} {
 		t.Run(fmt.Sprint("chosen=", chosen), func(t *testing.T) {
 			eachStop(t, []string{"cancel", "terminate", "erase"}, func(t *testing.T, f *fleettest.Fleet, stop func(string, string)) {
@@ -97,6 +101,7 @@ func TestParkedChildOfAStoppedParentIsNotReplayed(t *testing.T) {
 }
 
 func TestCallerOfAStoppedJobBehindALimitHearsOfIt(t *testing.T) {
+	testkit.Slow(t)
 	eachStop(t, anyWay, func(t *testing.T, f *fleettest.Fleet, stop func(string, string)) {
 		var ran notes
 		job := fleet.Job(f.Fleet, "mail", func(_ context.Context, to string) (none, error) { ran.add(to); return none{}, nil },

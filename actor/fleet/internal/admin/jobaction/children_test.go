@@ -56,6 +56,7 @@ func (r *rig) wantResult(workflow *fleet.Method[string, string], id, want string
 }
 
 func TestRunGoesOnWithItsFailedChildren(t *testing.T) {
+	testkit.Slow(t)
 	const input, result = "ok,fail a,@fail b,block c,@block d", "<ok><fail a><fail b><block c><block d>"
 	for name, retry := range map[string]func(*rig){
 		"alone":             func(r *rig) { r.retry(fleet.JobQuery{ID: "p"}, 1) },

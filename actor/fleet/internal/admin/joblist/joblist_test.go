@@ -258,6 +258,7 @@ func TestSearchStopsAndGoesOn(t *testing.T) {
 }
 
 func TestLargeInputsAreReadInParts(t *testing.T) {
+	testkit.Slow(t)
 	inShop(t, func(t *testing.T, s shop) {
 		var ids []string
 		for i := range 7 {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -133,6 +134,7 @@ func TestLongPauseIsNotCutShort(t *testing.T) {
 }
 
 func TestLongPauseEndsWithItsJob(t *testing.T) {
+	testkit.Slow(t)
 	for name, end := range map[string]func(w *world){
 		"cancel":    func(w *world) { w.cancel("a") },
 		"terminate": func(w *world) { w.ok(w.op.Terminate(w.ctx, "a")) },

@@ -11,11 +11,13 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
 func TestKeyStaysHoweverTheJobWasSent(t *testing.T) {
+	testkit.Slow(t)
 	insert := func(event string) func(w *world) {
 		return func(w *world) {
 			_, err := w.eng.Exec(w.ctx, []engine.Statement{{SQL: `INSERT INTO quorate_inbox(definition_id,execution_id,event) VALUES('j','c','` + event + `')`}})

@@ -12,9 +12,11 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleethttp"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func TestInfoAfterCancelAndTerminate(t *testing.T) {
+	testkit.Slow(t)
 	for _, how := range []string{"cancel", "terminate"} {
 		for _, in := range []string{"later", "retry", "park", "slow"} {
 			for _, reused := range []string{"fresh", "reused"} {

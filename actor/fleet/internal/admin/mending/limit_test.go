@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func (w *world) fill(group string, n int) {
@@ -134,6 +135,7 @@ func TestSettingOutlastsWeeksAndErasure(t *testing.T) {
 }
 
 func TestTwoProcessesWithDifferentNumbers(t *testing.T) {
+	testkit.Slow(t)
 	t.Run("rate", func(t *testing.T) {
 		try(t, func(w *world) {
 			w.fill("g", 160)

@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -169,6 +170,7 @@ func TestManyOperatorsMendOnce(t *testing.T) {
 }
 
 func TestMendAfterAnEarlierCancel(t *testing.T) {
+	testkit.Slow(t)
 	for name, before := range map[string]func(w *world){
 		"of an earlier job": func(w *world) { w.send("a", "x", after(time.Hour)); w.cancel("a"); w.send("a", "fail") },
 		"after the failure": func(w *world) { w.send("a", "fail"); w.cancel("a") },
@@ -209,6 +211,7 @@ func TestMendDoesNotReviveACancelledJob(t *testing.T) {
 }
 
 func TestActionsOnAMendedJobThatWaits(t *testing.T) {
+	testkit.Slow(t)
 	for name, act := range map[string]func(w *world){
 		"cancel":    func(w *world) { w.cancel("a") },
 		"terminate": func(w *world) { w.ok(w.op.Terminate(w.ctx, "a")) },
@@ -369,6 +372,7 @@ func (w *world) parents() (spawn func(id, in string), heard func() string) {
 }
 
 func TestMendedChild(t *testing.T) {
+	testkit.Slow(t)
 	type spawner = func(id, in string)
 	for name, c := range map[string]struct {
 		then func(w *world, spawn spawner)

@@ -17,6 +17,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -207,6 +208,7 @@ func TestListsShowWhatHasNotBegun(t *testing.T) {
 
 // A tenant's jobs wait in the memory of a worker, behind a limit.
 func TestActionsSelectWhatHasNotBegun(t *testing.T) {
+	testkit.Slow(t)
 	const n = 20
 	for action, left := range map[fleet.Action]store.Status{
 		fleet.ActionCancel: store.StatusCancelled, fleet.ActionTerminate: store.StatusCancelled, fleet.ActionSuspend: store.StatusSuspended, fleet.ActionDelete: "",
@@ -302,6 +304,7 @@ func TestParentHearsOfDeletedQueuedChild(t *testing.T) {
 
 // The ids fall as the numbers of their events rise, and the lowest have only events that begin nothing.
 func TestLongBacklog(t *testing.T) {
+	testkit.Slow(t)
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		ctx, f := t.Context(), harness.Open(t, eng)
 		fill := func(n int, prefix, kind string, due int64) {

@@ -115,6 +115,7 @@ func TestDefinitionsShareANamedLimitThatChangesAtRunTime(t *testing.T) {
 }
 
 func TestANamedRateChangesWithinSeconds(t *testing.T) {
+	testkit.Slow(t)
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		ctx, l, f := t.Context(), newLoad(0), open(t, eng)
 		for _, f := range []*fleet.Fleet{f, open(t, eng)} {
@@ -289,6 +290,7 @@ func TestALimitThatCountsApartDuringADeploymentIsLogged(t *testing.T) {
 }
 
 func TestADefinitionThatLeavesASharedLimitIsLogged(t *testing.T) {
+	testkit.Slow(t)
 	for name, api := range map[string]fleet.Limit{
 		"running": {Name: "api", Running: 2},
 		"grouped": {Name: "api", Running: 2, By: path.Dir},

@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -52,6 +53,7 @@ func tenMinutesMore(attempt int, err error) time.Duration {
 }
 
 func TestBackoffSetsThePausesOfJobsStepsAndPublishers(t *testing.T) {
+	testkit.Slow(t)
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		opts := []fleet.Option{fleet.WithBackoff(tenMinutesMore), fleet.WithMaxAttempts(4)}
 		var job, called, step, publisher outage

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -32,6 +33,7 @@ func parkedSeqs(t *testing.T, f *fleet.Fleet) (seqs []int64) {
 }
 
 func TestCancelledJobStaysCancelledThroughReplay(t *testing.T) {
+	testkit.Slow(t)
 	for _, how := range []string{"cancel", "terminate"} {
 		for _, between := range []string{"nothing", "workers down", "another run", "retention", "the store replays"} {
 			t.Run(how+"/"+between, func(t *testing.T) {
@@ -107,6 +109,7 @@ func TestJobThatWasSentAfterCancelCanBeReplayed(t *testing.T) {
 }
 
 func TestCorrectedJobSurvivesRemovalOfItsTerminatedRun(t *testing.T) {
+	testkit.Slow(t)
 	for _, how := range []string{"retention", "purge", "DoAll"} {
 		t.Run(how, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {

@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -88,6 +89,7 @@ func TestUniqueWaitsOnceBesideOneThatRuns(t *testing.T) {
 }
 
 func TestUniqueLosesNothing(t *testing.T) {
+	testkit.Slow(t)
 	// Each case begins while the job runs for the first of three sends.
 	for name, c := range map[string]struct {
 		first int
@@ -132,6 +134,7 @@ func TestUniqueLosesNothing(t *testing.T) {
 }
 
 func TestUniqueWithDelayAndOnce(t *testing.T) {
+	testkit.Slow(t)
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx, j := t.Context(), newUniqueJob(t, f.Fleet)
 		again := harness.PlainJob(f.Fleet, "again", func(ctx context.Context, n int) error {

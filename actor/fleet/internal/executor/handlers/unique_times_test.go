@@ -8,9 +8,11 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func TestUniqueKeepsSendsForOtherTimes(t *testing.T) {
+	testkit.Slow(t)
 	const day = 24 * time.Hour
 	type send struct{ after, delay time.Duration } // after the send before it
 	for name, c := range map[string]struct {

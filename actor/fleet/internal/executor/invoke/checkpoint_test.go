@@ -207,6 +207,7 @@ func TestCheckpointRows(t *testing.T) {
 }
 
 func TestCheckpointMistakes(t *testing.T) {
+	testkit.Slow(t)
 	testkit.WantErr(t, memoOf(t.Context(), "m", 1), store.ErrInvalid)
 	cases := map[string]func(context.Context) error{
 		"used twice":   func(ctx context.Context) error { return errors.Join(memoOf(ctx, "m", 1), memoOf(ctx, "m", 1)) },

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // inJobAndStep runs a program as a job and as a workflow's step. Its attempts fail at the places that cuts chooses.
@@ -40,6 +41,7 @@ func inJobAndStep(t *testing.T, cuts func(nth int) bool, program func(context.Co
 }
 
 func TestRequestsBesideACursorAreRightOrReported(t *testing.T) {
+	testkit.Slow(t)
 	// The first page of this program is empty, as that of a loop behind a heading may be. So it may get a needless warning.
 	const nextPage = "the cursor names the page that comes next"
 	// A loop has two places in each page, of which the second is behind its cursor.

@@ -494,6 +494,7 @@ func TestKeptRequestsWaitForSuccess(t *testing.T) {
 }
 
 func TestKeptStatementsKeepTheirArguments(t *testing.T) {
+	testkit.Slow(t)
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		blob := "BLOB"
 		if f.Store().Sync().Traits().Dialect == engine.PostgreSQL {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // desk answers calls after a fragile step, until there has been none for 10 seconds, and returns their inputs.
@@ -40,6 +41,7 @@ func (w *world) callEach(ask *workflow, inputs string, gap time.Duration) {
 }
 
 func TestHeldCallsKeepOrder(t *testing.T) {
+	testkit.Slow(t)
 	for _, disturbance := range []string{"none", "mend", "deployment", "second process", "suspension", "pause"} {
 		t.Run(disturbance, func(t *testing.T) {
 			try(t, func(w *world) {
@@ -248,6 +250,7 @@ func TestCallDuringFinallyBeforeNextRound(t *testing.T) {
 }
 
 func TestBurstOfHeldCallsKeepsOrder(t *testing.T) {
+	testkit.Slow(t)
 	for _, mend := range []bool{false, true} {
 		t.Run(map[bool]string{false: "backoff ends", true: "mend"}[mend], func(t *testing.T) {
 			try(t, func(w *world) {

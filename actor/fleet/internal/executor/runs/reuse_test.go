@@ -7,10 +7,12 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // A run is replaced: Cancel, then a start with another input, and a message for the new run.
 func TestStartAfterCancelBeginsNewRun(t *testing.T) {
+	testkit.Slow(t)
 	for _, ending := range []string{"quick", "slow compensation", "compensation is retried", "child"} {
 		t.Run(ending, func(t *testing.T) {
 			try(t, func(w *world) {
@@ -90,6 +92,7 @@ func TestFailureOfNextRunSparesChildOfEarlierRun(t *testing.T) {
 }
 
 func TestCancelledJobStaysCancelled(t *testing.T) {
+	testkit.Slow(t)
 	retention := fleet.WithRetention(10*sec, 10*sec)
 	for name, opts := range map[string][]fleet.Option{"plain": nil, "retention": {retention}, "no record": {fleet.WithoutRecord()}, "both": {retention, fleet.WithoutRecord()}} {
 		t.Run(name, func(t *testing.T) {
@@ -219,6 +222,7 @@ func TestDeadlineOfRemovedRunSparesNextRun(t *testing.T) {
 
 // The job has not begun when it is cancelled, since its definition is paused or has no worker.
 func TestCancelledJobDoesNotRunWhenWorkResumes(t *testing.T) {
+	testkit.Slow(t)
 	for _, hold := range []string{"pause", "no worker"} {
 		for _, kind := range []string{"send", "child", "child at an id", "call"} {
 			t.Run(hold+"/"+kind, func(t *testing.T) {

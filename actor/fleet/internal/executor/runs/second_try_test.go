@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -97,11 +98,13 @@ func TestRestartReportsGrandchildOfEarlierRound(t *testing.T) {
 }
 
 func TestRestartReportsGrandchildAfterRetention(t *testing.T) {
+	testkit.Slow(t)
 	t.Run("call", func(t *testing.T) { family(t, true, false, fleet.WithRetention(time.Minute, time.Hour)) })
 	t.Run("spawn", func(t *testing.T) { family(t, false, false, fleet.WithRetention(time.Minute, time.Hour)) })
 }
 
 func TestRestartWithoutWorkerKeepsOrderOfMessages(t *testing.T) {
+	testkit.Slow(t)
 	for _, kind := range []string{"plain", "delayed", "reuse", "continued", "parked strays"} {
 		t.Run(kind, func(t *testing.T) {
 			try(t, func(w *world) {

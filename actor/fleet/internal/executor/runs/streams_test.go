@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func say(r *flow.Run, text string) (string, error) {
@@ -14,6 +15,7 @@ func say(r *flow.Run, text string) (string, error) {
 }
 
 func TestFallbackReplacesFailedStep(t *testing.T) {
+	testkit.Slow(t)
 	steps := map[string]func(ctx context.Context) error{
 		"only the first attempt emits": func(ctx context.Context) error {
 			if fleet.Current(ctx).Attempt == 1 {

@@ -18,6 +18,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/report/standing"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -107,6 +108,7 @@ func TestANoteLapses(t *testing.T) {
 }
 
 func TestTimersOfOneDefinitionHideNoOthers(t *testing.T) {
+	testkit.Slow(t)
 	harness.Fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		flow.Define(f.Fleet, "trip", func(r *flow.Run, _ struct{}) (int, error) { return 0, flow.Sleep(r, "rest", 1000*time.Hour) })
 		f.Send("trip", "t", fleet.Start, nil)

@@ -17,6 +17,7 @@ import (
 )
 
 func TestThroughABalancer(t *testing.T) {
+	testkit.Slow(t)
 	c := rqlitetest.Start(t, rqlitetest.Nodes(3), rqlitetest.LogLimit(0))
 	leader, err := c.WaitLeader(t.Context())
 	must(t, err)

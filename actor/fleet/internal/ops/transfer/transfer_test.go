@@ -200,6 +200,7 @@ func (m *mortal) Define(ctx context.Context, ddl []string) error {
 
 // Each run gets one write further than the one before.
 func TestResumesAfterAnyWrite(t *testing.T) {
+	testkit.Slow(t)
 	source, target := small(t), newEngine(t, compat.SQLite)
 	must(t, store.Migrate(t.Context(), target))
 	for writes := 1; ; writes++ {
@@ -238,6 +239,7 @@ func TestChangesDuringTheCopy(t *testing.T) {
 }
 
 func TestValuesThatWouldChange(t *testing.T) {
+	testkit.Slow(t)
 	for _, c := range []struct{ from, to, values, want string }{
 		{compat.SQLite, compat.SQLite, `'x',1,CAST(x'e9' AS TEXT)`, "UTF-8"},
 		{compat.Rqlite, compat.SQLite, `'x',1,CAST(x'e9' AS TEXT)`, "UTF-8"},

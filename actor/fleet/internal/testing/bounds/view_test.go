@@ -6,12 +6,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
 // Fewer jobs match than the limit allows, so it saves no work. Statistics are missing, or from the beginning, or fresh.
 func TestLooksAtTheViewAreFlatInTheNumberOfJobs(t *testing.T) {
+	testkit.Slow(t)
 	const view = `SELECT id AS id,state AS state,error AS error FROM quorate_jobs WHERE `
 	looks := map[string]int{
 		`definition='mail' AND state IN ('parked','failed') LIMIT 20`:                       10,

@@ -30,6 +30,7 @@ var signs = []string{
 }
 
 func TestSeeds(t *testing.T) {
+	testkit.Slow(t)
 	t.Run("sqlite", func(t *testing.T) {
 		seen := judgeSeeds(t, sqlite.File(":memory:", sqlite.WithReaders(1)), testkit.Size[uint64](12, 100), judge)
 		if *firstSeed != 1 || *seedCount != 0 || t.Failed() {

@@ -28,14 +28,17 @@ const (
 )
 
 func TestVersionChangesNoResult(t *testing.T) {
+	testkit.Slow(t)
 	judgeEverywhere(t, judgeUnchanged, cancelledLine, string(failsHard), string(crash), string(deployment), "row race")
 }
 
 func TestEditWithARaisedNumber(t *testing.T) {
+	testkit.Slow(t)
 	judgeEverywhere(t, judgeRaised, metWaitForCode, metOldEnd, metNewEnd, string(crash))
 }
 
 func TestEditWithAForgottenNumber(t *testing.T) {
+	testkit.Slow(t)
 	judgeEverywhere(t, judgeForgotten, metWaitForCode, metOldEnd, metNewEnd, string(crash))
 }
 

@@ -59,6 +59,7 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // TestSeeds plays the scripts of seeds. A seed does not fix the order of goroutines; the model allows each.
 func TestSeeds(t *testing.T) {
+	testkit.Slow(t)
 	onDatabase(t, func(t *testing.T, db *database) {
 		first, n := *from, *seeds
 		if *only != 0 {

@@ -45,6 +45,7 @@ type enqueuers struct {
 // TestReceipts plays scripts in which callers of several processes share a few keys, while answers are lost, processes crash,
 // days pass and jobs are removed.
 func TestReceipts(t *testing.T) {
+	testkit.Slow(t)
 	seedCount := testkit.Size[uint64](2, 20)
 	seen := make(map[string]int)
 	for seed := range seedCount {

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -107,6 +108,7 @@ func TestNoGlanceUsesUpARateLimit(t *testing.T) {
 }
 
 func TestAWrongGlanceOnlyDelaysAJob(t *testing.T) {
+	testkit.Slow(t)
 	number := func(n int64) wire.Request {
 		return func() ([]engine.Result, error) {
 			return []engine.Result{{Columns: []string{"last"}, Values: []engine.Value{engine.Int(n)}}}, nil

@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -61,6 +62,7 @@ func (s *severable) Query(ctx context.Context, level engine.Consistency, stmts [
 
 // A job that was loaded ahead needs no request to begin, so nothing else would stop it.
 func TestAProcessThatIsCutOffSoonBeginsNoMoreJobs(t *testing.T) {
+	testkit.Slow(t)
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		const jobs = 400
 		link := &severable{Engine: farAway(eng)}

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -175,6 +176,7 @@ const heardWithin = 50*time.Millisecond + 3*roundTrip
 
 // A process that reads a backlog has much loaded ahead, and does not poll for new events.
 func TestJobsOfABacklogDoNotBeginOnceTheyAreTerminated(t *testing.T) {
+	testkit.Slow(t)
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		worker, other := harness.Open(t, farAway(eng), fleet.WithConcurrency(2)), harness.Open(t, eng)
 		d := newDiary()

@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -77,6 +78,7 @@ const quick = 100 * time.Microsecond
 
 // With four workers that each waited for the commits, this would take 375 round trips.
 func TestTheCommitBeforeAStepHoldsNoWorker(t *testing.T) {
+	testkit.Slow(t)
 	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
 		f := harness.Open(t, farAway(eng), fleet.WithConcurrency(4))
 		s := defineStepper(f)

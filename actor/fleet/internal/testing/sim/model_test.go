@@ -17,6 +17,7 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
@@ -26,6 +27,7 @@ import (
 
 // The model of the inbox answers as real engines do after the same operations.
 func TestModel(t *testing.T) {
+	testkit.Slow(t)
 	t.Run("sqlite", func(t *testing.T) { compare(t, sqlite.File(":memory:")) })
 	t.Run("rqlitetest", func(t *testing.T) { compare(t, client.Cluster(rqlitetest.Start(t).URLs())) })
 	t.Run("postgres", func(t *testing.T) { compare(t, postgres.Server(postgrestest.Schema(t))) })

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"go.uber.org/goleak"
+
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -70,6 +72,7 @@ func TestRareCases(t *testing.T) {
 }
 
 func TestSeedGivesTheSameTrace(t *testing.T) {
+	testkit.Slow(t)
 	last := ""
 	for seed := range uint64(30) {
 		first, _ := traceOf(seed)

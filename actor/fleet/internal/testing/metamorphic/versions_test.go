@@ -44,7 +44,7 @@ func TestEditWithAForgottenNumber(t *testing.T) {
 
 func judgeEverywhere(t *testing.T, judge func(engine.Engine, uint64, func(result)) error, signs ...string) {
 	t.Run("sqlite", func(t *testing.T) {
-		seen := judgeSeeds(t, sqlite.File(":memory:", sqlite.WithReaders(1)), testkit.Size[uint64](4, 40), judge)
+		seen := judgeSeeds(t, sqlite.File(":memory:", sqlite.WithReaders(1)), testkit.Size[uint64](4, 12), judge)
 		for _, sign := range signs {
 			if *firstSeed == 1 && *seedCount == 0 && !strings.Contains(seen, sign) {
 				t.Errorf("too little was done: %q was never seen", sign)

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/testing/compat"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
@@ -131,9 +132,12 @@ func TestDatabasesOfReleases(t *testing.T) {
 	compat.EachFixture(t, "library", func(t *testing.T, f compat.Fixture) {
 		testkit.LongOnly(t)
 		source, target := f.Restore(t).Open(t), newEngine(t, compat.SQLite)
-		_, err := run(t, source, target)
-		testkit.WantErr(t, err, store.ErrSchema)
-		must(t, store.Migrate(t.Context(), source))
+		hasTodaysSchema := f.Release == compat.Newest && compat.Newest != migration.Previous
+		if !hasTodaysSchema {
+			_, err := run(t, source, target)
+			testkit.WantErr(t, err, store.ErrSchema)
+			must(t, store.Migrate(t.Context(), source))
+		}
 		report, err := run(t, source, target)
 		if err != nil || report.Rows["executions"] == 0 || report.Rows["quorate_ws_documents"] == 0 {
 			t.Errorf("%+v, %v", report, err)

@@ -4,6 +4,7 @@ package fanout
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
@@ -38,16 +39,39 @@ type Summary struct {
 	troubles map[string]string
 }
 
-// Count is how many children have a status, and the same [Row.Trouble].
+// Count is how many children have a status.
 type Count struct {
-	Status  store.Status
-	Trouble string
+	Status store.Status
 	store.Count
+
+	// troubles counts them by their [Row.Trouble]. Those get no Count of their own, since each leads to a list by status.
+	troubles map[string]int
 }
 
-// String returns the count, as in "98 cancelled" or "5,000+ done".
+// Trouble returns the [Row.Trouble] that all of them have, or "".
+func (c Count) Trouble() string {
+	for trouble, n := range c.troubles {
+		if n == c.N {
+			return trouble
+		}
+	}
+	return ""
+}
+
+// String returns the count, as in "5,000+ done", "2 parked" or "9 queued (2 parked)".
 func (c Count) String() string {
-	return words.Count(c.Count) + " " + cmp.Or(c.Trouble, selection.Standing{Status: c.Status}.String())
+	if trouble := c.Trouble(); trouble != "" {
+		return words.Count(c.Count) + " " + trouble
+	}
+	text := words.Count(c.Count) + " " + selection.Standing{Status: c.Status}.String()
+	var parts []string
+	for _, trouble := range slices.Sorted(maps.Keys(c.troubles)) {
+		parts = append(parts, words.Count(store.Count{N: c.troubles[trouble], More: c.More})+" "+trouble)
+	}
+	if len(parts) == 0 {
+		return text
+	}
+	return text + " (" + strings.Join(parts, ", ") + ")"
 }
 
 // Row is a child, or at a depth above 0 a descendant of one.
@@ -134,12 +158,15 @@ func read(ctx context.Context, f *fleet.Fleet, id string, in *fleet.Inspection, 
 // count keeps the order of the children between statuses that are equally frequent.
 func count(children []Row, partial bool) (counts []Count) {
 	for _, child := range children {
-		i := slices.IndexFunc(counts, func(c Count) bool { return c.Status == child.Status && c.Trouble == child.Trouble() })
+		i := slices.IndexFunc(counts, func(c Count) bool { return c.Status == child.Status })
 		if i < 0 {
 			i = len(counts)
-			counts = append(counts, Count{child.Status, child.Trouble(), store.Count{More: partial}})
+			counts = append(counts, Count{child.Status, store.Count{More: partial}, make(map[string]int)})
 		}
 		counts[i].N++
+		if trouble := child.Trouble(); trouble != "" {
+			counts[i].troubles[trouble]++
+		}
 	}
 	slices.SortStableFunc(counts, func(a, b Count) int { return b.N - a.N })
 	return counts

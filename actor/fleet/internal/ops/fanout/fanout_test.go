@@ -73,7 +73,7 @@ func TestChildrenThatNeedAttentionComeFirst(t *testing.T) {
 					}
 				}
 				s := summaryOf(t, f, "parent", mostCounted)
-				if want := fmt.Sprint(done, " done, 1 parked, 1 retrying, 1 failed, 1 queued"); s.Line() != want || s.Remark() != "" {
+				if want := fmt.Sprint(done, " done, 3 queued (1 parked, 1 retrying), 1 failed"); s.Line() != want || s.Remark() != "" {
 					t.Errorf("the summary is %q %q, want %q", s.Line(), s.Remark(), want)
 				}
 				if len(s.Rows) != mostShown || !s.More {

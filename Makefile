@@ -24,9 +24,9 @@ VET_SHIPPED = vet -gcflags='all=-N -l -dwarf=false' ./actor/... ./batcher/... ./
 # It mostly waits for servers, so it starts first instead of running alone in the end.
 SLOWEST = ./store/conformance
 
-# One lasts a fixed time, and fails if too little has happened in it. The other would count the requests that a busy
-# server makes it repeat. So they get the machine to themselves.
-ALONE = ^Test(LongerRuns|Cost)$$
+# The runs under chaos last a fixed time, and fail if too little has happened in it. TestCost would count the requests
+# that a busy server makes it repeat. So they get the machine to themselves.
+ALONE = ^Test(LongerRuns|WeatherThroughARelay|Cost)$$
 
 # The race detector triples what a test costs. So test-race takes the fleet, the store and the engines, without the
 # operators' tools and the suites that repeat their tests with generated programs or on other engines.
@@ -61,7 +61,7 @@ test: ## Run go test ./... in every module, with the race detector if there is a
 		echo "note: QUORATE_POSTGRES_URL is not set, so tests on PostgreSQL are skipped; make test-postgres starts a server for them"; fi
 	@race=-race; if [ "$$($(GO) env CGO_ENABLED)" != 1 ]; then \
 		race=; echo "note: no C compiler, so the tests run without the race detector"; fi; \
-	set -x; $(GO) test $$race -run . -timeout 30m $${race:+$(PLAIN_SQLITE)} $(SLOWEST) ./...
+	set -x; $(GO) test $$race -timeout 30m $${race:+$(PLAIN_SQLITE)} -run . $(SLOWEST) ./...
 	@$(MAKE) --no-print-directory test-nested
 
 .PHONY: test-nested

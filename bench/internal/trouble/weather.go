@@ -73,16 +73,29 @@ func (w *Workers) bringWeather(ctx context.Context) error {
 		if hasStruck {
 			w.Report.Fault(w.Progress, kind.Fault(), nil)
 		}
+		w.countLateTear()
 	}
 	return nil
+}
+
+// countLateTear is for a tear that has met no commit in its own turn. It stays planned, and strikes in a later one.
+func (w *Workers) countLateTear() {
+	select {
+	case err := <-w.tear:
+		if err == nil {
+			w.Report.Fault(w.Progress, Torn.Fault(), nil)
+		}
+	default:
+	}
 }
 
 func (w *Workers) strike(ctx context.Context, kind Weather, rng *rand.Rand) (hasStruck bool, _ error) {
 	s := w.Database.servers
 	switch {
 	case kind == Torn:
+		w.tear = s.relays[0].Tear(w.TearAt)
 		select {
-		case err := <-s.relays[0].Tear(w.TearAt):
+		case err := <-w.tear:
 			return err == nil, nil // its process may have been killed just then
 		case <-time.After(3 * w.Lease):
 			return false, nil

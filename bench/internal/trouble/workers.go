@@ -31,6 +31,7 @@ type Workers struct {
 
 	list  []*place
 	lives atomic.Int64
+	tear  <-chan error // tells when the latest tear has struck
 }
 
 // place is where one worker after the other runs.

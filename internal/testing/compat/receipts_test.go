@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/testing/compat"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
@@ -139,8 +140,14 @@ func TestPrioritiesEarlierJobsAndMarkersOfAReleaseHold(t *testing.T) {
 		check(t, d.MendJob(ctx, "shelf", failed.Key))
 		compat.Await(t, `done "monday", done "wednesday", done "tuesday"`, d.historyOfCounts)
 
+		// The order of three quick jobs would not show it, since one may begin before the worker has read the others.
+		eng := d.Store().Sync().Engine()
+		dialect := eng.Traits().Dialect
+		priority := "CASE WHEN " + inboxrow.SQLPrioritized(dialect) + " THEN " + inboxrow.SQLPriority(dialect) + " ELSE '0' END"
+		priorities := compat.Texts(t, eng, "SELECT "+priority+" AS p FROM quorate_inbox WHERE definition_id='parcel' ORDER BY seq")
+		expect(t, "the priorities", "0 0 4", strings.Join(priorities, " "))
+
 		check(t, d.Unpause(ctx, "parcel"))
 		d.awaitEffects("keyed", "plain", "urgent")
-		expect(t, "the first to run", "urgent", d.effects[0])
 	})
 }

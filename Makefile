@@ -32,7 +32,7 @@ ALONE = ^Test(LongerRuns|WeatherThroughARelay|Cost)$$
 # operators' tools and the suites that repeat their tests with generated programs or on other engines.
 # make test races everything.
 CONCURRENT = ./actor/... ./batcher ./client ./store ./store/coordination ./store/postgres ./store/sqlite ./store/workspace
-RACED = $(shell $(GO) list $(CONCURRENT) | grep -Ev '/(sim|model|metamorphic|cli|commands|bounds|transfer)$$')
+RACED = $(shell $(GO) list $(CONCURRENT) | grep -Ev '/(sim|model|metamorphic|cli|commands|bounds|ops/.*)$$')
 OTHER_ENGINES = /^(postgres|rqlitetest)$$|//^(postgres|rqlitetest)$$
 
 .DEFAULT_GOAL := help

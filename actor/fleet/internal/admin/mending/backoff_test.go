@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
@@ -55,10 +56,10 @@ type retryAfter struct{ d time.Duration }
 func (retryAfter) Error() string { return "429" }
 
 func TestBackoffGetsAttemptAndError(t *testing.T) {
-	var seen []string
+	var seen harness.Lines
 	backoff := fleet.WithBackoff(func(n int, err error) time.Duration {
 		_, typed := errors.AsType[retryAfter](err)
-		seen = append(seen, fmt.Sprint(n, typed, errors.Is(err, fleet.ErrTimeout)))
+		seen.Add(fmt.Sprint(n, typed, errors.Is(err, fleet.ErrTimeout)))
 		return sec
 	})
 	try(t, func(w *world) {
@@ -79,7 +80,7 @@ func TestBackoffGetsAttemptAndError(t *testing.T) {
 		w.run()
 		w.send("a", "x")
 		time.Sleep(10 * sec)
-		if got := fmt.Sprint(seen); got != "[1 true false 2 false true 3 false false]" {
+		if got := fmt.Sprint(seen.All()); got != "[1 true false 2 false true 3 false false]" {
 			w.Errorf("the function saw %s", got)
 		}
 		if info := w.want("a", fleet.JobDone); info.Attempts != 4 {

@@ -1,7 +1,6 @@
 package mending_test
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -20,6 +19,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -203,7 +203,7 @@ func TestIDKeepsAHundredFailedJobs(t *testing.T) {
 	}{"without a retention": {0, 100}, "with one": {time.Hour, 103}} {
 		t.Run(name, func(t *testing.T) {
 			harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
-				var log bytes.Buffer
+				var log testkit.Buffer
 				ctx, f := t.Context(), harness.Open(t, eng, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
 				job := fleet.Job(f, "j", func(context.Context, int) (int, error) { return 0, fleet.Permanent(errDown) }, fleet.WithoutParking(), fleet.WithRetention(0, c.retention))
 				stop := harness.Run(t, f)
@@ -420,7 +420,7 @@ func TestTheInputOfATerminatedJobGoesByErasureAndRetention(t *testing.T) {
 
 func TestRunWarnsOfAWorkerThatKeepsNoEarlierJobs(t *testing.T) {
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
-		var log bytes.Buffer
+		var log testkit.Buffer
 		f := harness.Open(t, eng, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
 		echo := func(_ context.Context, n int) (int, error) { return n, nil }
 		fleet.Job(f, "plain", echo)

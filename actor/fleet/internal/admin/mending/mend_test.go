@@ -161,9 +161,10 @@ func TestManyOperatorsMendOnce(t *testing.T) {
 		w.fixed.Store(true)
 		var g sync.WaitGroup
 		for range 8 {
-			g.Go(func() { _ = w.mend("a") })
+			g.Go(func() { _ = w.op.Do(w.ctx, fleet.ActionMend, store.Summary{DefinitionID: "j", ID: "a"}) })
 		}
 		g.Wait()
+		settle()
 		w.send("a", "fail", fleet.Once("k"))
 		w.wantRuns("fail", "fail")
 	})

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -89,7 +90,12 @@ func (w *world) ran() []string { w.mu.Lock(); defer w.mu.Unlock(); return slices
 func (w *world) run()          { w.stop = harness.Run(w.T, w.f); settle() }
 func (w *world) restart()      { w.stop(); w.define(); w.run() }
 func (w *world) ok(err error)  { w.Helper(); must(w.T, err) }
-func settle()                  { time.Sleep(3 * sec) }
+
+// settle lets the workers act. Only the wait tells the race detector that what they did comes first.
+func settle() {
+	time.Sleep(3 * sec)
+	synctest.Wait()
+}
 
 func (w *world) send(id, in string, opts ...fleet.SendOption) {
 	w.Helper()

@@ -1,6 +1,7 @@
 // Quoratevet finds code that makes the replay of a workflow differ from its first run.
 //
-//	go get -tool github.com/quorate/quorate/client/quoratevet
+//	go mod edit -tool github.com/quorate/quorate/client/quoratevet
+//	go mod tidy
 //	go tool quoratevet ./...
 //	go vet -vettool="$(go tool -n quoratevet)" ./...
 //

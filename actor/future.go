@@ -128,13 +128,36 @@ func (f *Future[T]) resolve(value T, err error, unseen *round) bool {
 		f.mu.Unlock()
 		return false
 	}
+	followed, _ := f.op.(*followedOperation)
 	f.isDone, f.value, f.err, f.unseen, f.op = true, value, err, unseen, nil
 	done := f.done
 	f.mu.Unlock()
 	if done != nil {
 		close(done)
 	}
+	if followed != nil {
+		followed.then()
+	}
 	return true
+}
+
+// followedOperation carries the function of [Future.after], so that other futures need no room for one.
+type followedOperation struct {
+	operation
+	then func()
+}
+
+// after calls then as soon as the future is resolved. A future takes only one such function.
+func (f *Future[T]) after(then func()) {
+	f.mu.Lock()
+	isDone := f.isDone
+	if !isDone {
+		f.op = &followedOperation{f.op, then}
+	}
+	f.mu.Unlock()
+	if isDone {
+		then()
+	}
 }
 
 // Failed returns a future that has failed with err, for functions that return futures and

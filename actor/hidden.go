@@ -17,3 +17,6 @@ func (b bridge) Write(ctx context.Context, op string, w *store.Write) error {
 	_, err := b.s.done(ctx, op, w, nil).Await(ctx)
 	return err
 }
+
+// After is [Future.after]. The function may run under the store's locks, so it must neither block nor use the store.
+func (bridge) After(commit *CommitFuture, then func()) { commit.after(then) }

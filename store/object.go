@@ -116,8 +116,15 @@ func (o Object) Get(key string, v any) (found bool, err error) {
 
 // Has reports whether the object has the key.
 func (o Object) Has(key string) bool {
-	_, ok := o.find(key)
-	return ok
+	if !o.mayHave(key) {
+		return false
+	}
+	for m := (member{}); m.next(o.raw); {
+		if m.is(o.raw, key) {
+			return true
+		}
+	}
+	return false
 }
 
 // Set encodes v as JSON and makes it the value of key: in place if the key is
@@ -236,9 +243,7 @@ func (o *Object) UnmarshalJSON(data []byte) error {
 
 // find returns the last member of that key.
 func (o Object) find(key string) (found member, ok bool) {
-	// Most keys that are asked for are missing, and a search of the text is much faster than a walk through its members.
-	mayBeThere := strings.Contains(o.raw, key) || strings.Contains(o.raw, `\`)
-	if !mayBeThere {
+	if !o.mayHave(key) {
 		return member{}, false
 	}
 	for m := (member{}); m.next(o.raw); {
@@ -247,6 +252,14 @@ func (o Object) find(key string) (found member, ok bool) {
 		}
 	}
 	return found, ok
+}
+
+// mayHave rules most missing keys out. A search of the text is much faster than a walk through its members.
+func (o Object) mayHave(key string) bool {
+	if len(o.raw) <= len(key) {
+		return false
+	}
+	return strings.Contains(o.raw, key) || strings.IndexByte(o.raw, '\\') >= 0
 }
 
 // A member is a position in the compact text of an object: the offset of a key's

@@ -88,7 +88,7 @@ func Job[In, Out any](f *Fleet, name string, run func(ctx context.Context, in In
 		if s.to.Commit.Execution.ParentID != "" {
 			s.Result(s.State)
 		}
-		s.Finish(record.Done)
+		s.to.EndJob()
 		return out, nil
 	})
 	m.job = d

@@ -13,6 +13,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/quorate/quorate/internal/base/scrub"
+	"github.com/quorate/quorate/internal/sql/rowbuffer"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -41,6 +42,7 @@ type conn struct {
 	statements  statements
 	args        arguments
 	out         sendBuffer
+	rows        rowbuffer.Buffer
 	compression compression
 	session     sessionState
 	baseTypes   map[uint32]uint32 // of the types that parameters have had: see baseType

@@ -260,6 +260,7 @@ func (c *conn) take(rows *pgconn.ResultReader, columns []string, res *engine.Res
 		columns = columnNames(fields)
 	}
 	res.Columns = columns
+	defer func() { res.Values = c.rows.Take() }()
 	var bad error
 	for rows.NextRow() {
 		values := rows.Values()
@@ -276,7 +277,7 @@ func (c *conn) take(rows *pgconn.ResultReader, columns []string, res *engine.Res
 				bad = unexpected("column %d holds no value of type %d", k, fields[k].DataTypeOID) // err quotes it, however long it is
 				break
 			}
-			res.Values = append(res.Values, v)
+			c.rows.Add(v)
 		}
 	}
 	tag, err := rows.Close()

@@ -15,6 +15,7 @@ import (
 	"github.com/ncruces/go-sqlite3"
 	"github.com/ncruces/go-sqlite3/vfs"
 
+	"github.com/quorate/quorate/internal/sql/rowbuffer"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -23,6 +24,7 @@ type conn struct {
 	e     *Engine
 	db    *sqlite3.Conn
 	stmts statements
+	rows  rowbuffer.Buffer
 	files []descriptor // none in memory
 	vfs   string       // name of its own file system; none in memory
 

@@ -27,7 +27,6 @@ type prepared struct {
 	columns  []string
 	params   int
 	weight   int
-	rows     int // of the last run, and likely of the next
 	readOnly bool
 	notifies bool // see Engine.Notification
 	slow     bool // see runApplication
@@ -164,9 +163,6 @@ func (p *prepared) run(c *conn, args []engine.Value, res *engine.Result) error {
 	return nil
 }
 
-// rowsHintLimit bounds the memory that is set aside for rows before they come.
-const rowsHintLimit = 1024
-
 // collect runs a statement that has columns. The names are shared by all results of the
 // statement; nobody may change them.
 func (p *prepared) collect(c *conn, res *engine.Result) error {
@@ -175,24 +171,20 @@ func (p *prepared) collect(c *conn, res *engine.Result) error {
 		// The schema had changed, and with it what * stands for.
 		p.nameColumns()
 	}
-	n, rows := len(p.columns), 0
+	n := len(p.columns)
 	res.Columns = p.columns[:n:n]
-	if more {
-		res.Values = make([]engine.Value, 0, n*max(1, min(p.rows, rowsHintLimit)))
-	}
+	defer func() { res.Values = c.rows.Take() }()
 	var tooLarge error
 	for ; more && tooLarge == nil; more = p.stmt.Step() {
-		rows++
 		for i := range n {
 			v, ok := column(p.stmt, i, &c.call)
 			if !ok {
 				tooLarge = &errResponse{c.e.opts.maxResponse}
 				break
 			}
-			res.Values = append(res.Values, v)
+			c.rows.Add(v)
 		}
 	}
-	p.rows = rows
 	err := p.stmt.Err() // before Reset, which forgets an interrupt
 	resetErr := p.stmt.Reset()
 	if err == nil {

@@ -11,7 +11,7 @@ import (
 
 // arrayBytes bounds the values of one statement. The server copies an array several times, and for a
 // large one gets new pages from the kernel each time.
-const arrayBytes = 64 << 10
+const arrayBytes = 256 << 10
 
 // withArrays returns a text that binds arrays where the engine can, if its rows are a WITH query.
 func (t Text) withArrays() *Text {

@@ -141,8 +141,7 @@ var interleaved = form{
 
 func (p *Plan) emitInterleaved() {
 	var expected strings.Builder
-	sorted := slices.Clone(p.commits)
-	slices.SortFunc(sorted, func(v, w *Write) int { return strings.Compare(v.ID, w.ID) })
+	sorted := p.sortedCommits()
 	for _, w := range sorted {
 		id, token, summary, data := engine.Text(w.ID), engine.Text(w.Token), engine.Text(w.Summary), engine.Text(w.Data)
 		definition, list := engine.Text(w.Definition), engine.Text(w.List)

@@ -86,7 +86,7 @@ func (p *Plan) addTakes() {
 	}
 	slices.SortFunc(rows, func(a, b taken) int { return cmp.Compare(a.Seq, b.Seq) })
 	for _, row := range rows {
-		p.add(take, nil, engine.Int(row.Seq), engine.Text(row.by.ID), engine.Text(row.Fingerprint))
+		p.add(take, row.by, engine.Int(row.Seq), engine.Text(row.by.ID), engine.Text(row.Fingerprint))
 	}
 }
 

@@ -205,10 +205,9 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 	case &interleaved:
 		p.emitInterleaved()
 	case &apart:
-		p.addDecisions()
+		p.addDecisions(p.commits)
 		p.emitApart()
 	default:
-		p.addDecisions()
 		p.emitTogether()
 	}
 	p.emitApplication()
@@ -340,10 +339,17 @@ func (p *Plan) addBeside(w *Write, keep int) {
 	}
 }
 
+// sortedCommits returns the commits in the order of their ids.
+func (p *Plan) sortedCommits() []*Write {
+	sorted := slices.Clone(p.commits)
+	slices.SortFunc(sorted, func(v, w *Write) int { return strings.Compare(v.ID, w.ID) })
+	return sorted
+}
+
 // addDecisions adds the rows of the executions themselves.
-func (p *Plan) addDecisions() {
+func (p *Plan) addDecisions(commits []*Write) {
 	var expected strings.Builder
-	for _, w := range p.commits {
+	for _, w := range commits {
 		id, token, summary, data := engine.Text(w.ID), engine.Text(w.Token), engine.Text(w.Summary), engine.Text(w.Data)
 		switch {
 		case w.Base == 0:

@@ -130,7 +130,11 @@ const rowCheck = `INSERT INTO quorate_lost(id) SELECT NULL WHERE changes()<>?1`
 // emitTogether cuts the rows into statements, those that decide first.
 func (p *Plan) emitTogether() {
 	if Undoable(p.writes, p.traits) {
+		// Within a statement, SQLite does not search an index for a key that follows its last one.
+		p.addDecisions(p.sortedCommits())
 		p.states[create].Text = createInChunks
+	} else {
+		p.addDecisions(p.commits)
 	}
 	n := p.size()
 	if !p.traits.Counts && (p.others != nil || p.traits.RowsPerStatement > 1) {

@@ -237,6 +237,12 @@ func (s *Step) End(status store.Status, outcome, reason string) {
 	s.note(asked.Request{Kind: asked.End, Status: status, Value: outcome, Reason: reason})
 }
 
+// EndJob is End for a job whose function has succeeded. No checkpoint lets an attempt skip that, so the ledger need not know.
+func (s *Step) EndJob() {
+	s.CatchUp()
+	record.End(s.Commit.Execution, store.StatusDone, record.Done, "")
+}
+
 // Abort cancels the execution without a handler. first tells that it has had none.
 func (s *Step) Abort(outcome string, first bool) {
 	if first {

@@ -129,6 +129,9 @@ func (c *Core) hasFullQueue() bool {
 
 // nextAt returns where the first definition of a level is that can start a mailbox, or -1.
 func (c *Core) nextAt(level int) int {
+	if len(c.turns[level]) == 0 {
+		return -1
+	}
 	c.turns[level] = slices.DeleteFunc(c.turns[level], func(d *definition) bool { return d.ready[level].len() == 0 })
 	return slices.IndexFunc(c.turns[level], c.mayStart)
 }

@@ -3,10 +3,8 @@ package worker
 import (
 	"cmp"
 	"context"
-	"runtime"
 	"runtime/pprof"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/permitdb"
@@ -21,7 +19,7 @@ import (
 
 // driver gives the scheduler's core a lock, a clock and goroutines. It decides nothing.
 type driver struct {
-	coreMu  sync.Mutex // taken by input alone
+	coreMu  sync.Mutex
 	core    *sched.Core
 	timer   *time.Timer     // nil when the driver has stopped
 	alarm   time.Time       // of the timer
@@ -33,12 +31,14 @@ type driver struct {
 	sentMu  sync.Mutex
 	unheard [][]store.InboxEntry // sent by this process; the core hears of them before any other input
 
+	endedMu sync.Mutex
+	ended   []*task // of which the core has not heard yet
+
 	working sync.WaitGroup // counts the active tasks
 	reads   chan *feed.Read
 	asks    chan []permit.Ask
 	endAsks context.CancelFunc
-	hands   chan *task
-	spare   atomic.Int64 // goroutines that wait for hands
+	crew    *crew
 
 	slotsMoved chan struct{} // wakes the listener
 }
@@ -70,7 +70,7 @@ func (w *worker) startDriver(ctx context.Context) {
 	w.driver = driver{
 		asks: make(chan []permit.Ask, 1), endAsks: endAsks, slotsMoved: make(chan struct{}, 1),
 		core: sched.New(cfg, definitions), tenures: make(map[*sched.Slot]tenure), active: make(map[*sched.Task]*task),
-		reads: make(chan *feed.Read, 1), hands: make(chan *task),
+		reads: make(chan *feed.Read, 1), crew: &crew{gate: &w.coreMu},
 		timer: time.AfterFunc(time.Hour, func() { w.input(func(*sched.Core) {}) }),
 	}
 	w.tasks.Go(func() { w.read(ctx) })
@@ -89,13 +89,17 @@ func (w *worker) stopDriver() {
 		w.timer = nil
 	})
 	w.endAsks()
-	close(w.hands)
+	w.crew.stop()
 }
 
 // input tells the core something, and starts what follows from it.
 func (w *worker) input(tell func(*sched.Core)) {
 	w.coreMu.Lock()
 	defer w.coreMu.Unlock()
+	w.inputLocked(tell)
+}
+
+func (w *worker) inputLocked(tell func(*sched.Core)) {
 	now := time.Now()
 	w.core.Tick(now)
 	w.sentMu.Lock()
@@ -153,11 +157,7 @@ func (w *worker) perform(e sched.Effect) {
 		t := newTask(w, e.Task, w.tenures[e.Task.Slot].lease)
 		t.permits, w.active[e.Task] = w.permits, t
 		w.working.Add(1)
-		select {
-		case w.hands <- t:
-		default:
-			go w.work(t)
-		}
+		w.crew.run(t.run)
 	case sched.Proceed, sched.Refuse:
 		t.resumed <- e.Action == sched.Proceed
 	case sched.Note, sched.HandOver, sched.Acquit, sched.Check:
@@ -171,7 +171,7 @@ func (w *worker) perform(e sched.Effect) {
 			w.input(func(c *sched.Core) { c.ChoreDone(e.Task, e.Action, ok) })
 		})
 	case sched.Ring:
-		if t != nil { // the same input may have finished it
+		if t != nil { // the same input may have abandoned it
 			t.ring()
 		}
 	case sched.Cancel:
@@ -217,29 +217,37 @@ func (w *worker) gain(d *Definition, lease *coordination.Slot) (slot *sched.Slot
 	return slot, released
 }
 
-func (w *worker) finish(t *sched.Task, res *sched.Result) {
-	w.input(func(c *sched.Core) {
-		if w.active[t] != nil {
-			delete(w.active, t)
-			c.Finish(t, res)
-			w.working.Done()
-		}
-	})
+// finish takes a task that has ended. Those whose commits have shared a request end together, and then share the core's lock.
+func (w *worker) finish(t *task) {
+	w.endedMu.Lock()
+	defer w.endedMu.Unlock()
+	w.ended = append(w.ended, t)
+	if len(w.ended) == 1 {
+		w.crew.run(w.finishEnded)
+	}
 }
 
-// maxSpare is how many goroutines wait for tasks. A new one would have to grow its stack first.
-const maxSpare = 2048
-
-func (w *worker) work(t *task) {
-	// The collector halves a stack of which less than a quarter is in use, and the next task would grow it again.
-	var ballast [1280]byte
-	defer runtime.KeepAlive(&ballast)
-	for t != nil {
-		t.work()
-		t = nil
-		if w.spare.Add(1) <= maxSpare {
-			t = <-w.hands // closed when the driver stops
+func (w *worker) finishEnded() {
+	w.coreMu.Lock()
+	w.endedMu.Lock()
+	ended := w.ended
+	w.ended = nil
+	w.endedMu.Unlock()
+	w.inputLocked(func(c *sched.Core) {
+		for _, t := range ended {
+			c.Finish(t.invoker.Scheduled, t.result)
 		}
-		w.spare.Add(-1)
+	})
+	// They have stayed active until here, since the effects of this input may still have been for them.
+	for _, t := range ended {
+		if w.active[t.invoker.Scheduled] != nil {
+			delete(w.active, t.invoker.Scheduled)
+			w.working.Done()
+		}
+	}
+	w.coreMu.Unlock()
+	for _, t := range ended {
+		t.answer()
+		t.attempt.Recycle()
 	}
 }

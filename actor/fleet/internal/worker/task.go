@@ -30,6 +30,7 @@ type task struct {
 	lease   *coordination.Slot // nil for a guest
 	permits *permitdb.Lease    // nil without limits
 	attempt attempt.Attempt
+	result  *sched.Result // nil until the attempt is closed
 
 	chores    sync.WaitGroup
 	lock      atomic.Pointer[heldLock]
@@ -42,20 +43,40 @@ type task struct {
 func newTask(w *worker, st *sched.Task, lease *coordination.Slot) *task {
 	t := &task{w: w, def: w.definitions[st.Definition], lease: lease}
 	t.invoker = invoke.Task{Ctx: w.ctx, Process: w.process, Env: &w.env, Host: t, Scheduled: st, ID: st.Execution}
-	t.attempt = attempt.Attempt{Task: st, Host: t, Executor: t.def.NewExecutor(&t.invoker)}
 	return t
 }
 
-func (t *task) work() {
+// run calls the handlers. While their commit is on its way, the task has no goroutine.
+func (t *task) run() {
 	pprof.SetGoroutineLabels(t.def.labels)
+	t.attempt = attempt.Attempt{Task: t.invoker.Scheduled, Host: t, Executor: t.def.NewExecutor(&t.invoker)}
+	exited := true // The application's code may end the goroutine.
 	defer func() {
-		if c := t.invoker.Call(); c != nil {
-			t.attempt.Exited(c.Event, c.End(fault.ErrExited))
+		if exited {
+			t.close()
 		}
-		t.w.finish(t.invoker.Scheduled, t.attempt.Close())
-		t.answer()
 	}()
 	t.attempt.Run()
+	exited = false
+	if commit := t.invoker.Submitted; commit != nil {
+		hidden.Of(t.w.process.Store).After(commit, func() { t.w.crew.run(t.conclude) })
+		return
+	}
+	t.conclude()
+}
+
+func (t *task) conclude() {
+	pprof.SetGoroutineLabels(t.def.labels)
+	defer t.close()
+	t.attempt.Conclude()
+}
+
+func (t *task) close() {
+	if c := t.invoker.Call(); c != nil {
+		t.attempt.Exited(c.Event, c.End(fault.ErrExited))
+	}
+	t.result = t.attempt.Close()
+	t.w.finish(t)
 }
 
 // Owned reports whether a handler may start at this moment. A process that has stalled finds out

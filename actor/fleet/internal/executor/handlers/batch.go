@@ -148,10 +148,8 @@ func (t *Executor) prefetchChildren(events []*store.InboxEntry) error {
 
 // StepFor begins the step for an event, on the state that the batch has reached.
 func (t *Executor) StepFor(e *store.InboxEntry) *effects.Step {
-	both := &struct { // in one allocation
-		step effects.Step
-		x    store.Execution
-	}{x: *t.batch.commit.Execution}
+	both := t.memory.takeStep()
+	both.x = *t.batch.commit.Execution
 	record.Adopt(&both.x, e)
 	both.step = effects.Step{ID: t.id, Attempt: e.Attempts + 1, Event: e.Event, Commit: store.Commit{Execution: &both.x}, Memo: &t.memo, Family: &t.batch.family, Rules: &t.def.Rules}
 	return &both.step

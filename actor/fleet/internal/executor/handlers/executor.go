@@ -11,7 +11,6 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
-	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -40,6 +39,9 @@ type Executor struct {
 	State *store.Execution
 	memo  string // see effects.Step
 	batch batch
+
+	submission submission
+	memory     *jobMemory // in which it lies, or nil
 }
 
 // Variant is what an executor that is built on this one may do in its own way.
@@ -54,6 +56,12 @@ type Variant interface {
 
 // NewExecutor returns the executor of a task.
 func (d *Definition) NewExecutor(task *invoke.Task) attempt.Executor {
+	if d.Job {
+		m := recycled.Get().(*jobMemory)
+		m.executor.Init(d, task, &m.executor)
+		m.executor.memory = m
+		return &m.executor
+	}
 	t := new(Executor)
 	t.Init(d, task, t)
 	return t
@@ -156,59 +164,6 @@ func isUnheard(e *store.InboxEntry) bool {
 	isChildEnd := strings.HasPrefix(e.Event.Kind, record.ChildPrefix)
 	nobodyTookIt := e.Passed && e.Attempts == 0
 	return isChildEnd && nobodyTookIt && time.Since(e.Event.CreatedTime) > 5*time.Minute
-}
-
-func (t *Executor) Commit() (stopped, set []string, err error) {
-	if err := t.clearPlaceholder(); err != nil {
-		return nil, nil, err
-	}
-	if !t.batch.ran {
-		return nil, nil, t.process.DropFor(t.ctx, t.State, t.batch.events, t.batch.commit.Replies)
-	}
-	if t.def.Trace {
-		if err := t.trace(); err != nil {
-			return nil, nil, err
-		}
-	}
-	replies.Forward(&t.batch.commit, t.batch.events)
-	if t.needsNoRecord() {
-		return nil, nil, t.dropUnrecorded()
-	}
-	lostTicks, err := t.ticksToLose()
-	if err != nil {
-		return nil, nil, err
-	}
-	if t.batch.restarted {
-		t.keepReplaced(&t.batch.commit)
-	}
-	committed, err := t.commitBatch()
-	if err != nil {
-		t.reportUnstoredWork(err)
-		return nil, nil, err
-	}
-	t.reportLostTicks(lostTicks)
-	if t.batch.restarted {
-		t.countReplacedSuccess()
-	}
-	*t.State = *committed.Execution()                                 // steps work on copies, so it is the task's alone
-	if t.def.Job && len(t.batch.commit.Takes) > len(t.batch.events) { // see takeDuplicate
-		t.host.Taken(slices.DeleteFunc(t.batch.commit.Takes, t.batch.hasTaken))
-	}
-	if t.batch.failed && t.State.Status == store.StatusFailed {
-		t.log.Warn("fleet: an execution has failed", "definition", t.def.Name, "execution", t.id, "error", t.State.Error)
-		t.trimFailedJobs()
-	}
-	if t.def.HasDirect {
-		t.task.Undelivered = t.batch.commit.Replies
-	} else if len(t.batch.commit.Replies) > 0 {
-		t.process.Replies.Deliver(t.batch.commit.Replies)
-	}
-	if len(t.batch.commit.Stops) > 0 {
-		for i := range t.batch.commit.Sends {
-			set = append(set, t.batch.commit.Sends[i].Event.ID)
-		}
-	}
-	return t.batch.commit.Stops, set, nil
 }
 
 // dropWaiting is DropFor for events that wait behind the task's own, which the scheduler then has to forget.

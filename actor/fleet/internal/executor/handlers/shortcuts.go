@@ -20,11 +20,11 @@ func (d *Definition) TakesDirectly(kind string) bool {
 	return h != nil && h.Direct.Load() && time.Duration(h.took.Load()) < maxWait
 }
 
-// commitBatch commits what the batch has made.
+// commitBatch waits for the batch's commit. That of a direct call is sent only here, in place of its event.
 func (t *Executor) commitBatch() (store.Committed, error) {
 	call := t.task.Scheduled.Direct
 	if call == nil {
-		return t.task.CommitHandled(&t.batch.commit)
+		return t.task.AwaitHandled(&t.batch.commit)
 	}
 	c := t.batch.commit
 	c.Takes, c.Replies = nil, nil // the call has no row, and only this process can ask for its reply

@@ -151,9 +151,9 @@ func (c *Code) emit(ctx context.Context, a *stream.Append) error {
 	return nil
 }
 
-// CommitHandled stores what the task's handlers have made. If they have emitted, it is a conflict once another attempt
+// SubmitHandled sends what the task's handlers have made. If they have emitted, it is a conflict once another attempt
 // has too: readers take the last attempt for the one that counts, and that one would be cut short.
-func (t *Task) CommitHandled(c *store.Commit) (store.Committed, error) {
+func (t *Task) SubmitHandled(c *store.Commit) {
 	e, end := t.emitter.Load(), int64(0)
 	if e != nil {
 		select {
@@ -164,7 +164,13 @@ func (t *Task) CommitHandled(c *store.Commit) (store.Committed, error) {
 		}
 	}
 	hidden.Of(c).StreamEnd = end
-	committed, err := t.Commit(c)
+	t.Submitted = t.submit(c)
+}
+
+// AwaitHandled follows SubmitHandled, and returns what [Task.Commit] would.
+func (t *Task) AwaitHandled(c *store.Commit) (store.Committed, error) {
+	e, end := t.emitter.Load(), hidden.Of(c).StreamEnd
+	committed, err := t.await(t.Submitted, c)
 	if end > 0 && err == nil && c.Execution.Status.Finished() {
 		t.Process.Streams.Committed(t.ID)
 	} else if end > 0 && attempt.Refused(err) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/retry"
@@ -47,10 +48,21 @@ func (t *Task) ChooseTransaction(c *store.Commit) {
 }
 
 // Commit is [Task.Persist] for a commit.
-func (t *Task) Commit(c *store.Commit) (committed store.Committed, err error) {
+func (t *Task) Commit(c *store.Commit) (store.Committed, error) { return t.await(nil, c) }
+
+func (t *Task) submit(c *store.Commit) *actor.CommitFuture {
 	t.ChooseTransaction(c)
+	return t.Process.Store.Commit(t.Ctx, c)
+}
+
+// await persists a commit. sent is its first try, or nil if that is still to be made.
+func (t *Task) await(sent *actor.CommitFuture, c *store.Commit) (committed store.Committed, err error) {
 	err = t.Persist(func() (err error) {
-		committed, err = t.Process.Store.Commit(t.Ctx, c).Await(t.Ctx)
+		if sent == nil {
+			sent = t.submit(c)
+		}
+		committed, err = sent.Await(t.Ctx)
+		sent = nil
 		return err
 	})
 	return committed, err

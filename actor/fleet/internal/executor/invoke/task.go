@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/control"
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -57,6 +58,8 @@ type Task struct {
 	Unrecorded bool
 	// OwnTransaction tells that each commit with SQL gets a real transaction.
 	OwnTransaction bool
+	// Submitted is the future of [Task.SubmitHandled], or nil.
+	Submitted *actor.CommitFuture
 	// Undelivered are replies that the worker hands over when the task has ended.
 	Undelivered []store.Reply
 

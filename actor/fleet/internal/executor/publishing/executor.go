@@ -44,6 +44,7 @@ type relay[M message] struct {
 }
 
 func (*relay[M]) Load(bool) error                                  { return nil }
+func (*relay[M]) Submit()                                          {}
 func (*relay[M]) Cache() sched.Cache                               { return sched.Cache{} }
 func (*relay[M]) Declines(*store.InboxEntry, bool) bool            { return false }
 func (*relay[M]) Current() (bool, error)                           { return true, nil }

@@ -124,6 +124,8 @@ func (t *executor) Handle(events []*store.InboxEntry) attempt.Outcome {
 // Persist makes the executor an [attempt.Persister].
 func (t *executor) Persist(write func() error) error { return t.task.Persist(write) }
 
+func (t *executor) Submit() { t.handlers.Submit() }
+
 func (t *executor) Commit() (stopped, set []string, err error) {
 	if stopped, set, err = t.handlers.Commit(); attempt.Refused(err) {
 		err = t.keepOutcomes(err)

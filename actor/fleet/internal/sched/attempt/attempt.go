@@ -48,8 +48,10 @@ type Executor interface {
 	// Declines reports whether a delegated event is not for this program. before tells that an attempt
 	// has ended that way.
 	Declines(e *store.InboxEntry, before bool) bool
-	// Handle handles the first events, and Commit stores what came of that and removes them.
+	// Handle handles the first events, and Commit stores what came of that and removes them. Submit comes between
+	// the two. It may send the write, for whose outcome Commit then waits.
 	Handle(events []*store.InboxEntry) Outcome
+	Submit()
 	Commit() (stopped, set []string, err error)
 	// Current reports whether the state that a handler failed on is still the stored one.
 	Current() (bool, error)
@@ -80,16 +82,17 @@ type Outcome struct {
 	WithdrawnAt record.Snapshot
 }
 
-// Attempt is a task under way. Set the exported fields, call Run, and then Close.
+// Attempt is a task under way. Set the exported fields, and call Run, Conclude and Close.
 type Attempt struct {
 	Task     *sched.Task
 	Host     Host
 	Executor Executor
 
-	events []*store.InboxEntry
-	result sched.Result
-	ran    bool                // Handle was called
-	marked []*store.InboxEntry // rows that say that their handlers run, as they are now
+	events  []*store.InboxEntry
+	outcome Outcome
+	result  sched.Result
+	ran     bool                // Handle was called
+	marked  []*store.InboxEntry // rows that say that their handlers run, as they are now
 	sharing
 
 	// They spare most tasks an allocation each.
@@ -97,7 +100,7 @@ type Attempt struct {
 	oneGone [1]int64
 }
 
-// Run handles the task's events, as far as that is possible now.
+// Run handles the task's events, as far as that is possible now, and submits their commit.
 func (a *Attempt) Run() {
 	a.result.Gone = a.oneGone[:0]
 	if a.Task.Offer {
@@ -126,6 +129,18 @@ func (a *Attempt) Run() {
 		a.Task.FallsBack = a.Executor.Explain(failed, out.Err).exhausts(failed)
 	}
 	a.Host.Returned()
+	a.outcome = out
+	if out.Handled > 0 {
+		a.Executor.Submit()
+	}
+}
+
+// Conclude waits for the commit, and records a failure.
+func (a *Attempt) Conclude() {
+	if !a.ran {
+		return
+	}
+	out := &a.outcome
 	if out.Handled > 0 && !a.commit(a.events[:out.Handled]) {
 		return
 	}
@@ -158,7 +173,7 @@ func (a *Attempt) getReady() bool {
 	return a.share() && a.recordStart()
 }
 
-// Exited takes the place of the rest of Run after a handler has ended its goroutine.
+// Exited takes the place of the rest of Run and of Conclude after a handler has ended its goroutine.
 func (a *Attempt) Exited(e *store.InboxEntry, err error) {
 	a.Host.Returned()
 	if a.Task.Direct == nil && e == a.events[0] {
@@ -176,6 +191,18 @@ func (a *Attempt) Close() *sched.Result {
 		a.result.Cache = a.Executor.Cache()
 	}
 	return &a.result
+}
+
+// Recycler is an Executor whose memory can serve another task.
+type Recycler interface{ Recycle() }
+
+// Recycle may follow Close, once nothing that the executor has made is in use.
+func (a *Attempt) Recycle() {
+	hasReturned := a.outcome.Handled > 0 // Otherwise a chore may still be under way.
+	if r, ok := a.Executor.(Recycler); ok && hasReturned {
+		a.Executor = nil
+		r.Recycle()
+	}
 }
 
 // prepare finds the events that can be handled now and loads the execution. It reports whether there
@@ -337,6 +364,7 @@ func (a *Attempt) direct() {
 	if out.Handled == 0 || a.Host.Cancelled() {
 		return
 	}
+	a.Executor.Submit()
 	var err error
 	a.result.Stopped, a.result.Set, err = a.Executor.Commit()
 	a.result.Doubt = err != nil

@@ -83,7 +83,7 @@ var lifecycleFaults = []fault{
 
 // featureFaults are in what handlers, jobs and runs can do. Package model has to find them too.
 var featureFaults = []fault{
-	{"a run gets no reply", "executor/handlers/executor.go", "replies.Forward(&t.batch.commit, t.batch.events)", "_ = replies.Forward"},
+	{"a run gets no reply", "executor/handlers/commit.go", "replies.Forward(&t.batch.commit, t.batch.events)", "_ = replies.Forward"},
 	{"a job that a run has called is parked", "executor/handlers/others.go", "called && t.def.OnFailure == nil", "called && false"},
 	{"a parent cancels others at its child's id", "rules/lifecycle/cancel.go", "case !record.Cancels(&c.Request.Event, c.Parent.Value):", "case false:"},
 	{"a replay writes and publishes again", "../flow/effect.go", "o.State == runlog.Done || ", ""},

@@ -49,6 +49,7 @@ func (p *process) startTask(st *sched.Task) {
 	p.w.spawn(p, func(th *thread) {
 		t.worker = th
 		t.attempt.Run()
+		t.attempt.Conclude()
 		res := t.attempt.Close()
 		p.w.log("%s finishes %s from #%d: gone %v, hold %d, sharing %d", p.name, st.Execution, st.Events[0].Seq, res.Gone, res.Hold, res.Sharing)
 		t.forget()
@@ -392,6 +393,8 @@ func (t *task) call(e *store.InboxEntry) error {
 	}
 	return nil
 }
+
+func (*task) Submit() {}
 
 func (t *task) Commit() (stops, set []string, err error) {
 	ran := len(t.takes) - t.strays

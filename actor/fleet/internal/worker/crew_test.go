@@ -1,0 +1,66 @@
+package worker
+
+import (
+	"runtime"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+)
+
+func TestCrewCallsOneGoroutineWhileItsGateIsLocked(t *testing.T) {
+	c := &crew{gate: new(sync.Mutex)}
+	defer c.stop()
+	var left sync.WaitGroup
+	c.gate.Lock()
+	for range 100 {
+		left.Add(1)
+		c.run(left.Done)
+		runtime.Gosched()
+	}
+	c.mu.Lock()
+	if c.called != 1 || len(c.queue) != 100 {
+		t.Errorf("%d goroutines are called for %d functions, want 1 for 100", c.called, len(c.queue))
+	}
+	c.mu.Unlock()
+	c.gate.Unlock()
+	left.Wait()
+}
+
+func TestCrewCallsMoreGoroutinesWhileFunctionsBlock(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := &crew{gate: new(sync.Mutex)}
+		defer c.stop()
+		release := make(chan struct{})
+		defer close(release)
+		for range 10 {
+			c.run(func() { <-release })
+		}
+		synctest.Wait()
+		c.gate.Lock()
+		defer c.gate.Unlock()
+		for range 100 {
+			c.run(func() {})
+		}
+		if c.busy != 10 || c.called != 11 {
+			t.Errorf("%d goroutines are busy and %d called, want 10 and 11", c.busy, c.called)
+		}
+	})
+}
+
+// A task that was abandoned may end at any time. The bubble fails the test if a goroutine stays.
+func TestCrewWorksAfterItsStop(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := &crew{gate: new(sync.Mutex)}
+		var ran atomic.Int32
+		c.run(func() { ran.Add(1) })
+		synctest.Wait()
+		c.stop()
+		c.run(runtime.Goexit)
+		c.run(func() { ran.Add(1) })
+		synctest.Wait()
+		if ran.Load() != 2 || c.busy != 0 || c.called != 0 {
+			t.Errorf("%d functions have run, and %d goroutines are busy and %d called", ran.Load(), c.busy, c.called)
+		}
+	})
+}

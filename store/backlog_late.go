@@ -26,7 +26,7 @@ func (s *Store) isFree() string {
 			isTried + ` AND h.definition_id||''=q.definition_id LIMIT 1 OFFSET 0)`
 	)
 	condition := `q.retry_at<=?1 AND NOT ` + facts.SQLIsVouchedFor(s.traits.Dialect, "q", "?2") + ` AND NOT ` + isSuspended
-	if s.searches.jobs {
+	if s.searches.Jobs {
 		condition += ` AND NOT (` + isBehindRetry + `)`
 	}
 	return condition
@@ -144,7 +144,7 @@ func (s *Store) sampleFree(ctx context.Context, definition string, behind int64,
 			break
 		}
 	}
-	if s.searches.jobs { // a handler that hangs is alone, and may be anywhere
+	if s.searches.Jobs { // a handler that hangs is alone, and may be anywhere
 		hung := `SELECT ` + dueColumns + ` FROM quorate_inbox q WHERE definition_id=? AND ` + jobrows.Noted(s.traits.Dialect) +
 			` AND ` + facts.SQLIsHung(s.traits.Dialect, "q") + ` LIMIT 1`
 		stmts = append(stmts, engine.Statement{Name: "oldest event", SQL: hung, Args: []engine.Value{engine.Text(definition)}})

@@ -160,12 +160,6 @@ func (b bridge) Poll(ctx context.Context, before []engine.Statement, q InboxQuer
 	return p, err
 }
 
-// CanSearch reports whether the inbox has the indexes with the conditions of package inboxrow.
-func (b bridge) CanSearch() bool { return b.s.searches.lists }
-
-// CanSearchJobs reports whether it has those with the conditions of package jobrows.
-func (b bridge) CanSearchJobs() bool { return b.s.searches.jobs }
-
 // Counts is Count for several queries, in one request.
 func (b bridge) Counts(ctx context.Context, queries []ListQuery) ([]Count, error) {
 	return b.s.counts(ctx, queries...)

@@ -47,11 +47,8 @@ func searchIndexes(d engine.Dialect) []object {
 	}
 }
 
-// CanSearchPriorities reports whether the inbox has the indexes by which jobs with a priority pass a backlog.
-func (b bridge) CanSearchPriorities() bool { return b.s.searches.priorities && b.s.searches.jobs }
-
-// CanSearchByDefinition reports whether it has those by which a definition's delayed and parked jobs are found beside others'.
-func (b bridge) CanSearchByDefinition() bool { return b.s.searches.byDefinition }
+// Searches tells what the indexes of the inbox could find when the store was opened.
+func (b bridge) Searches() searches { return b.s.searches }
 
 const isTried = jobrows.Tried
 
@@ -61,19 +58,22 @@ func isSearchIndex(o object) bool {
 
 // searches tells what the indexes that are there can find.
 type searches struct {
-	lists bool // queued executions and schedules, behind any number of timers
-	jobs  bool // jobs by id and by state, and the events that wait for another attempt
+	Lists bool // queued executions and schedules, behind any number of timers
+	Jobs  bool // jobs by id and by state, and the events that wait for another attempt
 
-	byDefinition bool // the delayed and the parked events of one definition
-	priorities   bool // the events that were sent with one
+	ByDefinition bool // the delayed and the parked events of one definition
+	Priorities   bool // the events that were sent with one
 }
 
-func (s searches) areComplete() bool { return s.lists && s.jobs && s.byDefinition && s.priorities }
+// UrgentJobs reports whether jobs with a priority can pass a backlog.
+func (s searches) UrgentJobs() bool { return s.Priorities && s.Jobs }
+
+func (s searches) areComplete() bool { return s.Lists && s.Jobs && s.ByDefinition && s.Priorities }
 
 // consequence tells an operator what the missing ones mean.
 func (s searches) consequence() string {
 	const noPassing = "a job with a priority does not pass a backlog that has not been read"
-	if s.lists && s.jobs {
+	if s.Lists && s.Jobs {
 		return "counts of queued jobs may be too low, and " + noPassing
 	}
 	return "lists are slow, jobs are not counted, and " + noPassing
@@ -90,11 +90,11 @@ func (c catalog) hasValid(index string) bool { return c.has[index] && !c.has["in
 
 func (c catalog) searches() searches {
 	return searches{
-		lists: c.hasValid(indexAside) && c.hasValid(indexTicks),
-		jobs:  c.hasValid(indexStarts) && c.hasValid(indexTouched) && c.hasValid(indexTried),
+		Lists: c.hasValid(indexAside) && c.hasValid(indexTicks),
+		Jobs:  c.hasValid(indexStarts) && c.hasValid(indexTouched) && c.hasValid(indexTried),
 
-		byDefinition: c.hasValid(indexDelayed) && c.hasValid(indexParkedJobs),
-		priorities:   c.hasValid(indexPriority),
+		ByDefinition: c.hasValid(indexDelayed) && c.hasValid(indexParkedJobs),
+		Priorities:   c.hasValid(indexPriority),
 	}
 }
 

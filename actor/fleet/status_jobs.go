@@ -18,7 +18,7 @@ type JobCounts struct {
 // countJobs fills in Jobs for the definitions that are jobs. announced are those of which other processes have said so.
 func (f *Fleet) countJobs(ctx context.Context, all []Status, announced map[string]bool) error {
 	s := f.store.Sync()
-	if !hidden.Of(s).CanSearchJobs() {
+	if !hidden.Of(s).Searches().Jobs {
 		return nil
 	}
 	var jobs []*Status
@@ -39,7 +39,7 @@ func (f *Fleet) countJobs(ctx context.Context, all []Status, announced map[strin
 			ended = append(ended, store.ListQuery{DefinitionID: name, Status: []store.Status{status}})
 		}
 	}
-	open, err := jobrows.CountOpen(ctx, s, names, hidden.Of(s).CanSearchByDefinition())
+	open, err := jobrows.CountOpen(ctx, s, names, hidden.Of(s).Searches().ByDefinition)
 	if err != nil {
 		return fmt.Errorf("count jobs: %w", err)
 	}

@@ -45,7 +45,7 @@ func (r *request) throughput(w http.ResponseWriter) error {
 	if err != nil {
 		return err
 	}
-	view := throughput{LacksIndexes: !hidden.Of(s).CanSearchJobs()}
+	view := throughput{LacksIndexes: !hidden.Of(s).Searches().Jobs}
 	for i := range o.Status {
 		status := &o.Status[i]
 		if status.Jobs == nil {

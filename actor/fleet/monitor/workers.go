@@ -55,7 +55,7 @@ func (r *request) workers(w http.ResponseWriter) error {
 	if err != nil {
 		return err
 	}
-	view := processes{Rows: byProcess(shares), MoreWorkers: more, LacksIndexes: !hidden.Of(s).CanSearchJobs()}
+	view := processes{Rows: byProcess(shares), MoreWorkers: more, LacksIndexes: !hidden.Of(s).Searches().Jobs}
 	var names []string
 	for _, share := range shares {
 		names = append(names, share.DefinitionID)

@@ -73,7 +73,7 @@ func (q Events) LastFailed(ctx context.Context) (*store.InboxEntry, error) {
 // FindPlainStart returns the oldest start that matches among those that were sent to be handled at once, or nil.
 // Without the store's indexes for jobs it may go through the whole backlog of the definition.
 func (q Events) FindPlainStart(ctx context.Context, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {
-	if !hidden.Of(q.Store).CanSearchJobs() {
+	if !hidden.Of(q.Store).Searches().Jobs {
 		return q.find(ctx, plain, byDefinition, 1, match)
 	}
 	// The expressions keep the other indexes from being chosen.

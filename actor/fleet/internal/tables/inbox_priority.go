@@ -15,7 +15,7 @@ import (
 // Prioritized returns, for each definition and each priority above 0, the first events that were sent with it and are due.
 // Higher priorities come first. Without the store's indexes it finds nothing.
 func (t Inbox) Prioritized(ctx context.Context, definitions []string, now time.Time, limit int) ([]Ref, error) {
-	if !hidden.Of(t.Store).CanSearchPriorities() {
+	if !hidden.Of(t.Store).Searches().UrgentJobs() {
 		return nil, nil
 	}
 	d := t.Store.Traits().Dialect
@@ -37,7 +37,7 @@ func (t Inbox) Prioritized(ctx context.Context, definitions []string, now time.T
 // PlainStarts returns, for each of some executions, the numbers of up to limit starts that were sent to be handled at once.
 // They are in no order. Without the store's indexes it returns nil.
 func (t Inbox) PlainStarts(ctx context.Context, executions []Ref, limit int) ([][]int64, error) {
-	if !hidden.Of(t.Store).CanSearchPriorities() {
+	if !hidden.Of(t.Store).Searches().UrgentJobs() {
 		return nil, nil
 	}
 	// The expressions keep the other indexes from being chosen.

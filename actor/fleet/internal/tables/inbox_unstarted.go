@@ -64,7 +64,7 @@ const manyAside = 20_000
 // prefersAside reports whether the index without timers is the quicker way to the events that are not plain. It does
 // not have them by id.
 func (q *Unstarted) prefersAside(ctx context.Context) (bool, error) {
-	if can := hidden.Of(q.Store).CanSearch(); !can || q.Whole {
+	if can := hidden.Of(q.Store).Searches().Lists; !can || q.Whole {
 		return can, nil
 	}
 	condition, args := inboxrow.SQLAside, []engine.Value(nil)

@@ -232,7 +232,7 @@ func (t Jobs) Count(ctx context.Context, definitions []string, shelves []Shelf, 
 	ends := []int{len(stmts)}
 	for i, name := range definitions {
 		var own []engine.Statement
-		own, sums[i] = jobrows.CountStarts(d, now, name, hidden.Of(t.Store).CanSearchByDefinition(), most)
+		own, sums[i] = jobrows.CountStarts(d, now, name, hidden.Of(t.Store).Searches().ByDefinition, most)
 		stmts = append(stmts, own...)
 		ends = append(ends, len(stmts))
 	}

@@ -76,7 +76,7 @@ func idsWithFailedEvents(ctx context.Context, s *store.Store, definition string,
 
 // failedTurns finds none while the store lacks the index for them.
 func failedTurns(ctx context.Context, s *store.Store, ids []string) ([]jobrows.FailedTurn, error) {
-	if !hidden.Of(s).CanSearchJobs() {
+	if !hidden.Of(s).Searches().Jobs {
 		return nil, nil
 	}
 	return jobrows.FailedTurns(ctx, s, ids)

@@ -73,7 +73,7 @@ func (r Reader) List(ctx context.Context, q store.ListQuery) (store.Page, error)
 func (r Reader) Glance(ctx context.Context, q store.ListQuery, n int) (page store.Page, missed bool, err error) {
 	l := &listing{Reader: r}
 	narrow := q.IDPrefix != "" || q.ParentID != "" // These filters could match none of the events that a glance reads.
-	if !narrow && n <= lookup.MaxGlance && hidden.Of(r.Store.Sync()).CanSearch() {
+	if !narrow && n <= lookup.MaxGlance && hidden.Of(r.Store.Sync()).Searches().Lists {
 		l.glance = n
 	}
 	page, err = l.page(ctx, q)

@@ -165,7 +165,7 @@ func (q Executions) Standings(ctx context.Context, f *fleet.Fleet, list []store.
 
 // noteFailedTurns lets the runs of a list stand as retrying whose turn has failed, as when their own SQL was refused.
 func noteFailedTurns(ctx context.Context, f *fleet.Fleet, list []store.Summary, all map[string]Standing) error {
-	if !hidden.Of(f.Store().Sync()).CanSearchJobs() {
+	if !hidden.Of(f.Store().Sync()).Searches().Jobs {
 		return nil
 	}
 	var running []string

@@ -19,6 +19,7 @@ import (
 
 // Futures that nobody reads are carried out all the same, and leave no goroutine.
 func TestFuturesNobodyReads(t *testing.T) {
+	testkit.Slow(t)
 	n := 10_000
 	if raceEnabled {
 		n = 2_000

@@ -15,6 +15,7 @@ import (
 
 	"github.com/quorate/quorate/client/rqlitetest"
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -23,6 +24,7 @@ import (
 // A web handler commits with the context of its request, answers 202 and returns:
 // what it has accepted is stored, or reported.
 func TestHandlerThatAnswersAndReturns(t *testing.T) {
+	testkit.Slow(t)
 	check := func(t *testing.T, s *Store, failed func() []Failure) {
 		const orders = 300
 		web := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -104,6 +104,7 @@ func heap() uint64 {
 // While the database is away, work is bounded and the rest refused; when it is
 // back, the store works at once.
 func TestOutage(t *testing.T) {
+	testkit.Slow(t)
 	faketime.Test(t, func(t *testing.T) {
 		f := newFake(t)
 		f.traits.Writers, f.traits.Readers = 4, 4

@@ -446,6 +446,7 @@ func TestCloseWaitsForUpdates(t *testing.T) {
 // 400 updates of one execution at once, from three processes, on a cluster: all are
 // counted, and they take less time than one after the other.
 func TestContendedUpdatesOnACluster(t *testing.T) {
+	testkit.Slow(t)
 	faketime.Test(t, func(t *testing.T) {
 		const updates, processes = 400, 3
 		c, open := newCluster(t)

@@ -7,9 +7,12 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func TestSmallItemsDoNotWaitBehindMegabytesOfOthers(t *testing.T) {
+	testkit.Slow(t)
 	for _, inFlight := range []int{1, 4} {
 		bubble(t, func(t *testing.T) {
 			// A database that takes a millisecond for a batch, and 20 for each MiB.

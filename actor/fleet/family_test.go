@@ -165,6 +165,7 @@ func TestChildrenEndedWithoutTheFleet(t *testing.T) {
 }
 
 func TestResumeFindsAMissedEndBehindRunningChildren(t *testing.T) {
+	testkit.Slow(t)
 	// The parent's JSON holds the smaller family. The larger one is in rows, and takes two pages.
 	for _, size := range []int{15, 520} {
 		fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {

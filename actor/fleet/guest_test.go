@@ -231,6 +231,7 @@ func TestOwnerGoesOnAfterAGuest(t *testing.T) {
 
 // What its owner handles has its pauses, however many guests there are.
 func TestPausesOfTheOwnerBesideGuests(t *testing.T) {
+	testkit.Slow(t)
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
 		var tried tries
 		handle := func(_ context.Context, s *fleet.Step[order]) error {
@@ -550,6 +551,7 @@ func TestNoTurnsWithoutGuests(t *testing.T) {
 // An execution that was suspended goes on when it is resumed, also if its event waits in another
 // process.
 func TestResumeOfWhatAGuestHandles(t *testing.T) {
+	testkit.Slow(t)
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
 		var tried tries
 		handle := func(_ context.Context, s *fleet.Step[order]) error {

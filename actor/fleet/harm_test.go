@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -175,6 +176,7 @@ func (panicky) Traceparent(context.Context) string                    { panic("s
 
 // However the application's code goes wrong, it is a failed attempt.
 func TestApplicationCodeIsGuarded(t *testing.T) {
+	testkit.Slow(t)
 	var nothing *apiError
 	for name, fail := range map[string]func() error{
 		"nil pointer":         func() error { return nothing },

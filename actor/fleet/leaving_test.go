@@ -186,6 +186,7 @@ func TestStoppedProcessGivesItsExecutionsBack(t *testing.T) {
 // A handler that hangs holds up its own execution alone, also after its definition was paused, and takes
 // no other one's place.
 func TestUnpauseBesideDeafHandler(t *testing.T) {
+	testkit.Slow(t)
 	for name, opts := range map[string][]fleet.Option{
 		"after its time":  {fleet.WithTimeout(5 * time.Second)},
 		"before its time": {fleet.WithTimeout(5 * time.Minute), fleet.WithConcurrency(1)},
@@ -265,6 +266,7 @@ func TestLongHandlerWhenAnotherProcessJoins(t *testing.T) {
 
 // No more handlers run than may, also while the store refuses what several events made together.
 func TestLimitWhenRefused(t *testing.T) {
+	testkit.Slow(t)
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
 		f := fleetOn(t, eng)
 		var running, most, slow atomic.Int64

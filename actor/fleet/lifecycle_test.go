@@ -18,6 +18,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -74,6 +75,7 @@ func wantStanding(t *testing.T, f *fleet.Fleet, id, want string) {
 // TestLifecycle tests each cell of the table in internal/rules/lifecycle/table.md. "new" creates an order and "pay"
 // does not. Each order that has started has a parked event "bad", to be replayed or discarded.
 func TestLifecycle(t *testing.T) {
+	testkit.Slow(t)
 	stages := [...]string{"absent", "first waits", "first runs", "first parked", "running", "suspended", "finished", "deleted"}
 	before := [...]string{"none", "none +new", "none +new", "none !new", "running new !bad", "suspended new !bad", "done new !bad", "none"}
 	const missing = "not found"

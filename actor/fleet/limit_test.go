@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
@@ -87,6 +88,7 @@ func flood(t *testing.T, f *fleet.Fleet, tenant string, n int) {
 func undisturbed(t *testing.T) bool { return !strings.HasSuffix(t.Name(), "/rqlitetest") }
 
 func TestLimitOnRunningHandlers(t *testing.T) {
+	testkit.Slow(t)
 	for _, limit := range []int{1, 5} {
 		t.Run(fmt.Sprint(limit), func(t *testing.T) {
 			everywhere(t, func(t *testing.T, eng engine.Engine) {
@@ -151,6 +153,7 @@ func TestSlowRateOfOneHandler(t *testing.T) {
 
 // A tenant's backlog does not delay another tenant, and waiting writes nothing.
 func TestTenantsTakeTurns(t *testing.T) {
+	testkit.Slow(t)
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
 		var reads, writes atomic.Int64
 		f, g := fleetOn(t, eng), newGauge(time.Minute)

@@ -102,6 +102,7 @@ func TestOverdueTimerFirst(t *testing.T) {
 
 // Nor does it begin with what its own handlers send meanwhile.
 func TestOverdueTimerBeforeWhatIsSentNow(t *testing.T) {
+	testkit.Slow(t)
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
 		var handled notes
 		define := func(f *fleet.Fleet) {

@@ -18,6 +18,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -266,6 +267,7 @@ func TestTimerThatIsStoppedAtItsMoment(t *testing.T) {
 
 // Of many children that end at once, one is the last.
 func TestManyChildrenEndAtOnce(t *testing.T) {
+	testkit.Slow(t)
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		const children = 300
 		last := 0

@@ -111,6 +111,7 @@ func TestHaltIsCutShort(t *testing.T) {
 
 // A process that handles an event in its owner's place pauses if the execution cannot be read.
 func TestUnreadableForAGuest(t *testing.T) {
+	testkit.Slow(t)
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
 		fine := func(context.Context, *fleet.Step[order], struct{}) error { return nil }
 		s := storeOn(t, eng)

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -89,6 +90,7 @@ func TestShutdownCostsNoAttempt(t *testing.T) {
 
 // The pauses between attempts, and their number, are those of the event, not of a process.
 func TestRetriesGoOnThroughRestarts(t *testing.T) {
+	testkit.Slow(t)
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		began := time.Now()
 		var tries []time.Duration

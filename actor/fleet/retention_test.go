@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/sqlite"
 )
@@ -25,6 +26,7 @@ func (b *busy) Request(r store.Request) {
 
 // Executions that have failed are removed also while there is always one more that was done.
 func TestRetentionOfFailedOnesBesideManyDone(t *testing.T) {
+	testkit.Slow(t)
 	faketime.Test(t, func(t *testing.T) {
 		ctx, stop := context.WithCancel(t.Context())
 		b := new(busy)

@@ -144,6 +144,7 @@ func TestEventWaitsForAProgramThatKnowsTheState(t *testing.T) {
 }
 
 func TestTypeThatHoldsLessThanIsStoredIsReported(t *testing.T) {
+	testkit.Slow(t)
 	type item struct {
 		Qty   int
 		ID    float64

@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -89,6 +90,7 @@ func TestAnyNumberOfAttempts(t *testing.T) {
 
 // An error may quote whatever it likes: a short text of it is kept.
 func TestLongErrors(t *testing.T) {
+	testkit.Slow(t)
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		handling(func(context.Context, *fleet.Step[order]) error {
 			return fleet.Permanent(errors.New("the server said: " + strings.Repeat("ü", 10<<20)))

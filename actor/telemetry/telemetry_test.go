@@ -19,6 +19,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/telemetry"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -85,6 +86,7 @@ func (w watched) metrics(t *testing.T) map[string]float64 {
 
 // A handler that asks for its event again and again has not let it wait.
 func TestWaitIsMeasuredOnce(t *testing.T) {
+	testkit.Slow(t)
 	w := watch()
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		orders := fleet.Define[struct{}](f.Fleet, "order")

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/anishathalye/porcupine"
+
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 var none, v1, v2 = mark{}, mark{1, 1}, mark{2, 2}
@@ -90,6 +92,7 @@ func TestReadsAreForgivenInDoubt(t *testing.T) {
 // The checker is held against porcupine, which searches for an order, on random histories, of a true
 // register and with lies planted: it must raise no false alarm, and miss next to nothing.
 func TestCheckerAgreesWithPorcupine(t *testing.T) {
+	testkit.Slow(t)
 	rng := rand.New(rand.NewPCG(testSeed(t), 0))
 	legal, caught, missed := 0, 0, 0
 	for range 2000 {

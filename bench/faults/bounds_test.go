@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -116,6 +117,7 @@ func TestClusterThatNeverAnswers(t *testing.T) {
 // and sockets stay bounded and the excess is refused; after it the store is at
 // full speed within 5 s.
 func TestLongOutage(t *testing.T) {
+	testkit.Slow(t)
 	faketime.Test(t, func(t *testing.T) {
 		c := rqlitetest.Start(t, rqlitetest.InMemoryNetwork(), rqlitetest.LogLimit(0))
 		w := openOn(t, c, nil, actor.WithMaxPending(500, 16<<20))

@@ -224,6 +224,7 @@ func tempDB(t *testing.T) string { return filepath.Join(t.TempDir(), "q.db") }
 // AC-05: two processes that poll one table for work: each execution runs once, and
 // who comes second learns it from a conflict and leaves nothing behind.
 func TestTwoProcessesClaim(t *testing.T) {
+	testkit.Slow(t)
 	path := tempDB(t)
 	w := openFile(t, path, nil)
 	const n = 200
@@ -256,6 +257,7 @@ func TestTwoProcessesClaim(t *testing.T) {
 // ST-06: while two processes commit, the outbox entries become visible in the
 // order of their numbers: a reader that has seen one never meets a lower one.
 func TestOutboxOfTwoProcesses(t *testing.T) {
+	testkit.Slow(t)
 	path := tempDB(t)
 	w := openFile(t, path, nil)
 	procs := []*process{spawn(t, "emit"), spawn(t, "emit")}
@@ -303,6 +305,7 @@ func TestOutboxOfTwoProcesses(t *testing.T) {
 // third holds long write transactions: what callers see is success or conflict,
 // never that the file is locked, and the versions are the successes.
 func TestTwoProcessesContend(t *testing.T) {
+	testkit.Slow(t)
 	path := tempDB(t)
 	w := openFile(t, path, nil)
 	for _, id := range ids("a", 5) {

@@ -78,6 +78,7 @@ func TestMissingCountIsAConflict(t *testing.T) {
 // CL-06: the version of a loaded execution is exact, or the load fails and says
 // what is wrong with it.
 func TestVersionOnTheWire(t *testing.T) {
+	testkit.Slow(t)
 	for _, c := range []struct {
 		value string
 		want  int64 // 0 if the load fails
@@ -224,6 +225,7 @@ func TestParametersAreNeverText(t *testing.T) {
 // CL-13: a connection that the server closes just as a commit is written costs no
 // caller anything, and nothing is applied twice.
 func TestCommitsOnConnectionsThatClose(t *testing.T) {
+	testkit.Slow(t)
 	inBubble(t, func(t *testing.T, w *world) {
 		e := execution("a")
 		const n = 100

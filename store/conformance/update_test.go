@@ -35,6 +35,7 @@ func withExecution(t *testing.T, test func(t *testing.T, c *rqlitetest.Cluster, 
 func commitAsItIs(*store.Commit) error { return nil }
 
 func TestSynchronousUpdatesTakeTurns(t *testing.T) {
+	testkit.Slow(t)
 	withExecution(t, func(t *testing.T, _ *rqlitetest.Cluster, s *store.Store, id string) {
 		const updates = 400
 		var calls atomic.Int64

@@ -77,6 +77,7 @@ func TestWorkspaceWhenPostgresEndsSessions(t *testing.T) {
 // TestWorkspaceOnADisturbedCluster loses answers, leaders and nodes of a test
 // cluster.
 func TestWorkspaceOnADisturbedCluster(t *testing.T) {
+	testkit.Slow(t)
 	cluster := rqlitetest.Start(t, rqlitetest.LogLimit(0), rqlitetest.ElectionTimeout(200*time.Millisecond))
 	db := emptied(t, cluster.URLs())
 	storetest.RunWorkspaceDisturbed(t, db, func(ctx context.Context) {

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -84,6 +85,7 @@ func (f *fixture) eachHolds(workers []*worker, want int64) {
 }
 
 func TestIdleCostOfAProcessIsFlat(t *testing.T) {
+	testkit.Slow(t)
 	for _, c := range []struct{ processes, names int }{{4, 1}, {4, 20}, {24, 1}} {
 		t.Run(fmt.Sprintf("%+v", c), func(t *testing.T) {
 			bubble(t, func(f *fixture) {

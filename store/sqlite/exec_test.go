@@ -184,6 +184,7 @@ func TestLargeDocument(t *testing.T) {
 }
 
 func TestManyRows(t *testing.T) {
+	testkit.Slow(t)
 	e := openKV(t, tempDB(t), WithDurability(Normal))
 	const n = 40_000
 	define(t, e, "CREATE TABLE numbers (i INTEGER PRIMARY KEY)")

@@ -1,10 +1,15 @@
 package workspace
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/quorate/quorate/internal/testing/testkit"
+)
 
 // TestHeadsAreAskedForWithFewTexts keeps the engines' caches of statements small,
 // however many subscriptions wait.
 func TestHeadsAreAskedForWithFewTexts(t *testing.T) {
+	testkit.Slow(t)
 	texts := make(map[string]bool)
 	refs := make([]Ref, 3*maxList)
 	for n := 1; n <= len(refs); n++ {

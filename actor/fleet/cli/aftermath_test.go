@@ -11,10 +11,12 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
 func TestMendedEventsAreNotLateForTheTimeInWhichTheyWereParked(t *testing.T) {
+	testkit.Slow(t)
 	inShop(t, func(s *shop) {
 		s.down.Store(true)
 		stop := s.deploy(func(f *fleet.Fleet) {
@@ -71,6 +73,7 @@ func TestAListByErrorCountsParkedAndRetryingJobs(t *testing.T) {
 }
 
 func TestAnErrorFindsTheRunsThatAListShowsWithIt(t *testing.T) {
+	testkit.Slow(t)
 	inShop(t, func(s *shop) {
 		s.deploy(func(f *fleet.Fleet) {
 			for name, opts := range map[string][]fleet.Option{"order": {fleet.WithRetryPause(time.Hour)}, "payout": {fleet.WithMaxAttempts(1), fleet.WithHalt()}} {
@@ -121,6 +124,7 @@ func TestAnErrorFindsTheRunsThatAListShowsWithIt(t *testing.T) {
 }
 
 func TestAHungHandlerCanBeMended(t *testing.T) {
+	testkit.Slow(t)
 	inShop(t, func(s *shop) {
 		release := make(chan struct{})
 		var finished atomic.Int32

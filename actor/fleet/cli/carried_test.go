@@ -9,11 +9,13 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
 
 func TestUniqueJobWithValuesInACopy(t *testing.T) {
+	testkit.Slow(t)
 	db, copied := filepath.Join(t.TempDir(), "fleet.db"), filepath.Join(t.TempDir(), "copy.db")
 	var runs []string
 	on := func(path string, result error, test func(*testing.T, *fleettest.Fleet, *fleet.Method[int, int])) {

@@ -9,10 +9,12 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
 func TestStatusTellsOfCleanup(t *testing.T) {
+	testkit.Slow(t)
 	operateEverywhere(t, func(o operator) {
 		const many = `WITH RECURSIVE g(i) AS (SELECT 1 UNION ALL SELECT i+1 FROM g WHERE i<1001) INSERT INTO `
 		retain := func(keep time.Duration) { // as far as to say that it is turned on

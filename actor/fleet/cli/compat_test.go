@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/internal/testing/compat"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // releasedFleet returns a SQLite file with a fleet in mid-flight, and a replacer that puts the
@@ -65,6 +66,7 @@ func TestCompatExitCodesAndJSON(t *testing.T) {
 }
 
 func TestCompatRoutes(t *testing.T) {
+	testkit.Slow(t)
 	db, placeholders := releasedFleet(t)
 	ctx, stop := context.WithCancel(t.Context())
 	from, to := io.Pipe()

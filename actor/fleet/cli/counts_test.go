@@ -57,6 +57,7 @@ func TestCountsGoBeyondAThousand(t *testing.T) {
 }
 
 func TestEachDefinitionThatFailsHasARowInTheOverview(t *testing.T) {
+	testkit.Slow(t)
 	inShop(t, func(s *shop) {
 		s.deploy(func(f *fleet.Fleet) { mailWithoutInvoices(f) })
 		s.waiting("oldest", 3, 0, "forgotten")
@@ -100,6 +101,7 @@ func (s *shop) meter() *meteredEngine {
 }
 
 func TestAnOpenOverviewTakesLittleOfTheDatabasesTime(t *testing.T) {
+	testkit.Slow(t)
 	inShop(t, func(s *shop) {
 		s.waiting("mail", 1100, 0, "")
 		db := s.meter()

@@ -24,6 +24,7 @@ func mailWithoutInvoices(f *fleet.Fleet, opts ...fleet.Option) *fleet.Method[str
 }
 
 func TestDeleteFindsJobsThatHaveOutlivedTheLastOne(t *testing.T) {
+	testkit.Slow(t)
 	inShop(t, func(s *shop) {
 		s.deploy(func(f *fleet.Fleet) { mailWithoutInvoices(f, fleet.WithRetention(time.Minute, 0)) })
 		s.mail("ann", "invoice", "receipt")
@@ -102,6 +103,7 @@ func TestEraseByPrefixNamesWhatItCannotFind(t *testing.T) {
 }
 
 func TestAFilterForSuccessesDeletesNoFailedJob(t *testing.T) {
+	testkit.Slow(t)
 	for _, command := range []string{"delete", "purge -finished 1s"} {
 		inShop(t, func(s *shop) {
 			s.deploy(func(f *fleet.Fleet) { mailWithoutInvoices(f, fleet.WithHistory(3)) })
@@ -145,6 +147,7 @@ func withEarlierJobs(t *testing.T, engine string) compat.Database {
 }
 
 func TestMigrateDownNamesEarlierJobs(t *testing.T) {
+	testkit.Slow(t)
 	compat.EachEngine(t, func(t *testing.T, name string) {
 		db := withEarlierJobs(t, name)
 		expectOutput(t, db.Address, "migrate -down", exitFailed, `run DELETE FROM quorate_history: ["ann"]`)

@@ -360,6 +360,7 @@ func TestAllWaysListAndChangeTheSameJobs(t *testing.T) {
 }
 
 func TestAllJobsAreListedOnceWhileTheyMove(t *testing.T) {
+	testkit.Slow(t)
 	const jobs = 400
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		f := harness.Open(t, eng, fleet.WithConcurrency(4))

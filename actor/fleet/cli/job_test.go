@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func explode(context.Context, string) (int, error) { panic("boom") }
@@ -42,6 +43,7 @@ func TestAPanicsStackIsShownHoweverTheJobHasEnded(t *testing.T) {
 }
 
 func TestTheFirstErrorOutlastsRepeatedOnes(t *testing.T) {
+	testkit.Slow(t)
 	inShop(t, func(s *shop) {
 		var attempts atomic.Int32
 		s.deploy(func(f *fleet.Fleet) {

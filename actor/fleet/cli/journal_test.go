@@ -11,11 +11,13 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
 
 func TestWorkflowStepsAndRetry(t *testing.T) {
+	testkit.Slow(t)
 	db := filepath.Join(t.TempDir(), "fleet.db")
 	source := func(ctx context.Context) (engine.Engine, error) {
 		eng, err := sqlite.File(db)(ctx)

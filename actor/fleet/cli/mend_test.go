@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/monitor"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -33,6 +34,7 @@ func stuckShop(s *shop) {
 }
 
 func TestFiltersCountAndMendOnlyWhatIsStuck(t *testing.T) {
+	testkit.Slow(t)
 	inShop(t, func(s *shop) {
 		stuckShop(s)
 		s.cli("parked", `WAITS SINCE`, `other/1 +start +3s ago`)
@@ -99,6 +101,7 @@ func (s *shop) paced(n int, over time.Duration) {
 }
 
 func TestRestartAtARate(t *testing.T) {
+	testkit.Slow(t)
 	inShop(t, func(s *shop) {
 		s.down.Store(true)
 		s.deploy(s.checkout(fleet.WithMaxAttempts(1)))
@@ -176,6 +179,7 @@ func TestSendByFilterAndFromThePage(t *testing.T) {
 }
 
 func TestReadersMendNothing(t *testing.T) {
+	testkit.Slow(t)
 	inShop(t, func(s *shop) {
 		stuckShop(s)
 		s.access = monitor.Read
@@ -210,6 +214,7 @@ func TestASlowChangeSparesTheNextRunOfAnID(t *testing.T) {
 }
 
 func TestMendByFilterOnEachEngine(t *testing.T) {
+	testkit.Slow(t)
 	operateEverywhere(t, func(o operator) {
 		for id, failure := range map[string]string{"acme/1": "bank 1 is down", "acme/2": "bank 2 is down", "acme/3": "declined", "bolt/1": "bank 1 is down"} {
 			o.save("order", id, store.StatusRunning, "")

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -51,6 +52,7 @@ func TestPauseRefusesWhatNoDefinitionIsCalled(t *testing.T) {
 }
 
 func TestEventsByPrefix(t *testing.T) {
+	testkit.Slow(t)
 	operateEverywhere(t, func(o operator) {
 		for _, id := range []string{"acme/1", "acme/2", "Acme/3", "other/1"} {
 			o.fail("order", id, "declined")

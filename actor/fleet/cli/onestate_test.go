@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // mailing has a job that does what its input says, and labels its id if it succeeds.
@@ -150,6 +151,7 @@ func TestRetryTakesIDs(t *testing.T) {
 }
 
 func TestShowSaysWhatHelpsAJobAtTheIDOfAnotherDefinition(t *testing.T) {
+	testkit.Slow(t)
 	inMailShop(t, func(s *shop) {
 		_, err := fleet.NewMethod[string, int](s.fleet, "thumb", fleet.Start).Send(s.Context(), "done", "x").Await(s.Context())
 		s.must(err)

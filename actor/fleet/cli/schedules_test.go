@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/monitor"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // nightly deploys the periodic job "invoices", which fails while the shop is down, and returns how often it has succeeded.
@@ -53,6 +54,7 @@ func TestSchedulesShowFailuresAndRunNow(t *testing.T) {
 }
 
 func TestSchedulesTellHowToRepeatAFailedTick(t *testing.T) {
+	testkit.Slow(t)
 	for id, opts := range map[string][]fleet.Option{"periodic/invoices": nil, "periodic/invoices:ticks": {fleet.WithoutParking()}} {
 		inShop(t, func(s *shop) {
 			s.nightly(opts...)

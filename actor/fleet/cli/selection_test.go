@@ -176,6 +176,7 @@ func TestErrorFilter(t *testing.T) {
 }
 
 func TestPastedSuggestions(t *testing.T) {
+	testkit.Slow(t)
 	o := sqliteOperator(t)
 	for i, text := range []string{strings.Repeat("order 123456789 é ", 40), "first\r\nsecond", "\nit's\t5\u00a0$HOME \\n! \x1b", "-x", "\n"} {
 		definition := fmt.Sprint("d", i)
@@ -224,6 +225,7 @@ func TestEveryIDIsCheckedFirst(t *testing.T) {
 }
 
 func TestRowsOfOtherServices(t *testing.T) {
+	testkit.Slow(t)
 	operateEverywhere(t, func(o operator) {
 		o.fail("t", "a", "boom")
 		o.sql(`INSERT INTO quorate_inbox(definition_id,execution_id,event,parked) VALUES('t','p-a','{"kind":"add"}',1)`)

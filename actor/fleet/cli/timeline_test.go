@@ -4,11 +4,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/sqlite"
 )
 
 func TestTimelineSearchAndAudit(t *testing.T) {
+	testkit.Slow(t)
 	t.Setenv("QUORATE_OPERATOR", "on-call")
 	db := aFleet(t)
 	s, err := store.Open(t.Context(), sqlite.File(db))

@@ -12,11 +12,13 @@ import (
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/transfer"
 	"github.com/quorate/quorate/internal/testing/compat"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
 // A run that uses all that combines is looked at, copied while it waits, finished in the copy, and removed by retention.
 func TestRunWithAllPowersIsShownCopiedAndRemoved(t *testing.T) {
+	testkit.Slow(t)
 	var mails int
 	define := func(f *fleet.Fleet) *fleet.Method[int, string] {
 		keep := fleet.WithRetention(time.Minute, time.Minute)

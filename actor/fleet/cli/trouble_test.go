@@ -172,6 +172,7 @@ func TestAnOutageUnderStepsShows(t *testing.T) {
 }
 
 func TestRunsThatFailOrParkShow(t *testing.T) {
+	testkit.Slow(t)
 	onWatch(t, func(f *fleet.Fleet) {
 		for name, opts := range map[string][]fleet.Option{"order": nil, "payout": {fleet.WithHalt()}} {
 			flow.Define(f, name, func(r *flow.Run, _ numbered) (int, error) {
@@ -220,6 +221,7 @@ func TestAHungStepShowsWithinSeconds(t *testing.T) {
 }
 
 func TestABacklogNamesItsLimit(t *testing.T) {
+	testkit.Slow(t)
 	onWatch(t, func(f *fleet.Fleet) {
 		work := func(ctx context.Context, _ numbered) (int, error) {
 			select {

@@ -22,6 +22,7 @@ func (s *shop) workflow(run func(r *flow.Run) error, opts ...fleet.Option) {
 }
 
 func TestAllIsNotWellBesideRunsThatRest(t *testing.T) {
+	testkit.Slow(t)
 	inShop(t, func(s *shop) {
 		stop := s.deploy(s.checkout())
 		s.start("order", "gift/", 2)
@@ -33,6 +34,7 @@ func TestAllIsNotWellBesideRunsThatRest(t *testing.T) {
 }
 
 func TestAShortRetentionDoesNotRaiseTheShareOfFailures(t *testing.T) {
+	testkit.Slow(t)
 	inShop(t, func(s *shop) {
 		s.workflow(func(r *flow.Run) error {
 			if strings.HasSuffix(r.ID(), "7") || s.down.Load() { //quoratevet:ignore stands for a deployment

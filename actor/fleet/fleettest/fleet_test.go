@@ -67,6 +67,7 @@ func TestTimerRunsAtItsTime(t *testing.T) {
 }
 
 func TestMessagesArriveAfterAnOutage(t *testing.T) {
+	testkit.Slow(t)
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		var mails fleettest.Target[receipt]
 		define(f.Fleet, mails.Publish)
@@ -259,6 +260,7 @@ func TestStandInForAnotherService(t *testing.T) {
 
 // Many events at once are handled in one Wait, and a test can run several fleets in turn.
 func TestManyEvents(t *testing.T) {
+	testkit.Slow(t)
 	for range 2 {
 		fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 			type count struct{ N int }

@@ -151,6 +151,7 @@ func TestReplyIsStoredWithAllThatFollows(t *testing.T) {
 }
 
 func TestNoReplyIfTheRunIsParkedByWhatFollows(t *testing.T) {
+	testkit.Slow(t)
 	for _, before := range []string{"waits", "step", "beside"} {
 		t.Run(before, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {

@@ -214,6 +214,7 @@ func TestARunThatHasFailedInAsTheyEndIsRetried(t *testing.T) {
 
 // The journal is that of a loop around First, so each of the two can take over from the other.
 func TestAsTheyEndKeepsItsOrderAcrossDeployments(t *testing.T) {
+	testkit.Slow(t)
 	withFirst := func(r *flow.Run, children ...*flow.Future[int]) string {
 		var ends []string
 		r.Show(&ends)

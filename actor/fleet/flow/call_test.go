@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -111,6 +112,7 @@ func TestCallerHearsOfWhatOperatorsDo(t *testing.T) {
 }
 
 func TestCallerLooksForRepliesThatAreNotSent(t *testing.T) {
+	testkit.Slow(t)
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		waits := flow.Define(f.Fleet, "waits", func(r *flow.Run, _ string) (string, error) { return flow.Expect(r, note).Await() })
 		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {

@@ -9,10 +9,12 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
 func TestStepTellsWhyItsContextHasEnded(t *testing.T) {
+	testkit.Slow(t)
 	for why, isForGood := range map[string]bool{
 		"cancel": true, "cancel after a refusal": true, "future": true, "failure": true, "lost race": true,
 		"deployment": false, "timeout": false,

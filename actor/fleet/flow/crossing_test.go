@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -196,6 +197,7 @@ func isA[E error](err error) bool {
 }
 
 func TestErrorIsFoundOrItsLossIsLogged(t *testing.T) {
+	testkit.Slow(t)
 	remote := &url.Error{Op: "Get", Err: errSoldOut}
 	for name, c := range map[string]struct {
 		err    error

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func TestEachActionMendsAParkedRun(t *testing.T) {
@@ -148,6 +149,7 @@ func TestParentNamesItsParkedChild(t *testing.T) {
 }
 
 func TestFinally(t *testing.T) {
+	testkit.Slow(t)
 	for end, want := range map[string]string{"done": "b#undo", "failed": "c#undo b#undo a#undo", "cancelled": "c#undo b#undo a#undo"} {
 		var log strings.Builder
 		fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -26,6 +27,7 @@ func writes(calls *atomic.Int32, seconds time.Duration, what string) func(contex
 }
 
 func TestRefusedSQLRepeatsNoOtherStep(t *testing.T) {
+	testkit.Slow(t)
 	for _, c := range []struct {
 		name string
 		err  error

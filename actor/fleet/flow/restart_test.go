@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -91,6 +92,7 @@ func TestRestartLeavesEarlierRoundsAlone(t *testing.T) {
 }
 
 func TestRestartDeletesNoEventOfAChild(t *testing.T) {
+	testkit.Slow(t)
 	for _, state := range []string{"parked", "delayed"} {
 		t.Run(state, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {

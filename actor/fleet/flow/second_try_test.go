@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -45,6 +46,7 @@ func (b *till) pay(r *flow.Run) error {
 }
 
 func TestRestartFreesTheIDsOfTheFailedTry(t *testing.T) {
+	testkit.Slow(t)
 	for _, shape := range []string{"child", "grandchild", "called run"} {
 		t.Run(shape, func(t *testing.T) {
 			engines := inMemory
@@ -130,6 +132,7 @@ func TestRestartSparesWhatIsNotItsOwn(t *testing.T) {
 }
 
 func TestSecondTryGetsWhatWasSentMeanwhile(t *testing.T) {
+	testkit.Slow(t)
 	for _, action := range secondTries {
 		t.Run(fmt.Sprint(action), func(t *testing.T) {
 			engines := everywhere

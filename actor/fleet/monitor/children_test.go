@@ -12,10 +12,12 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // The journal has more entries than an inspection holds, and the step "prepare" is not among those.
 func TestManyChildrenAreSummedUp(t *testing.T) {
+	testkit.Slow(t)
 	on(t, func(t *testing.T, f *fleettest.Fleet, v *visitor, _ *atomic.Bool) {
 		part := flow.Define(f.Fleet, "part", func(r *flow.Run, i int) (int, error) {
 			switch i {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // outlived leaves an id with nothing but so many failed jobs.
@@ -22,6 +23,7 @@ func (p post) outlived(id string, failed int) {
 }
 
 func TestJobsThatHaveOutlivedTheLastOneAreDeleted(t *testing.T) {
+	testkit.Slow(t)
 	atPost(t, func(t *testing.T, p post) {
 		fleet.Job(p.f.Fleet, "brief", func(_ context.Context, l letter) (string, error) {
 			if l.To == "bad" {
@@ -53,6 +55,7 @@ func TestJobsThatHaveOutlivedTheLastOneAreDeleted(t *testing.T) {
 }
 
 func TestAFailedJobIsRetriedHoweverManyHaveFollowedIt(t *testing.T) {
+	testkit.Slow(t)
 	atPost(t, func(t *testing.T, p post) {
 		fleet.Job(p.f.Fleet, "logged", func(_ context.Context, l letter) (string, error) {
 			if l.To == "bad" && p.broken.Load() {

@@ -291,6 +291,7 @@ func TestHostileTexts(t *testing.T) {
 
 // The first view says what is wrong, and nothing if nothing is.
 func TestOverview(t *testing.T) {
+	testkit.Slow(t)
 	on(t, func(t *testing.T, f *fleettest.Fleet, v *visitor, _ *atomic.Bool) {
 		wants(t, v.get(""), "All is well", "There is nothing yet")
 		for i := range 3 {

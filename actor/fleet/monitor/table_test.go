@@ -6,9 +6,11 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func TestScheduleShowsItsLastTick(t *testing.T) {
+	testkit.Slow(t)
 	atPost(t, func(t *testing.T, p post) {
 		fleet.Periodic(p.f.Fleet, "tidy", "0 * * * *", func(context.Context, time.Time) error { return nil })
 		p.f.Advance(time.Minute)

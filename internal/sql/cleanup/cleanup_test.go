@@ -240,6 +240,7 @@ func TestKeysFromASlowClockGoAtTheNextSweep(t *testing.T) {
 
 // Where no fleet runs, those who send keep the table of tokens steady.
 func TestSendersCleanUpAfterThemselves(t *testing.T) {
+	testkit.Slow(t)
 	faketime.Test(t, func(t *testing.T) {
 		cluster := rqlitetest.Start(t, rqlitetest.Nodes(1), rqlitetest.InMemoryNetwork(), rqlitetest.LogLimit(0))
 		eng, err := client.Open(t.Context(), cluster.URLs(), client.WithDialContext(cluster.DialContext))

@@ -218,6 +218,7 @@ func TestEachWriterRemovesThem(t *testing.T) {
 }
 
 func TestOneLargeWriteRemovesThem(t *testing.T) {
+	testkit.Slow(t)
 	const n = 200
 	ref := workspace.Ref{Tenant: "t", Workspace: "w"}
 	var entries []workspace.Entry

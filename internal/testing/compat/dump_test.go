@@ -22,6 +22,7 @@ func schemaOfThisRelease(t *testing.T, name string) compat.Fixture {
 }
 
 func TestADumpOfTheSchemaAloneIsCurrent(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	compat.EachEngine(t, func(t *testing.T, name string) {
 		db := restore(t, schemaOfThisRelease(t, name))
@@ -45,6 +46,7 @@ func TestADumpOfTheSchemaAloneIsCurrent(t *testing.T) {
 }
 
 func TestADumpOfTheSchemaAloneGoesDown(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	compat.EachEngine(t, func(t *testing.T, name string) {
 		eng := restore(t, schemaOfThisRelease(t, name)).Open(t)

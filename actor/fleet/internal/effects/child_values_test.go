@@ -7,9 +7,11 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func TestOnChildHasTheValuesOfTheSpawn(t *testing.T) {
+	testkit.Slow(t)
 	send := func(ctx context.Context, f *fleettest.Fleet, id, kind string) error {
 		_, err := f.Fleet.Send(ctx, "payment", id, kind, nil).Await(ctx)
 		return err

@@ -74,6 +74,7 @@ func (r *cronRig) onLast(do func(context.Context, ...int64) error) {
 }
 
 func TestCronOutlivesParkingReplayAndDiscard(t *testing.T) {
+	testkit.Slow(t)
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		r := newCronRig(t, f)
 		r.broken.Store(true)

@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -49,6 +50,7 @@ func TestTicksBecomeJobsAndTimersAgain(t *testing.T) {
 }
 
 func TestScheduleOfJobsOutlastsCancelsAndStarts(t *testing.T) {
+	testkit.Slow(t)
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		var ticks atomic.Int32
 		fleet.Periodic(f.Fleet, "report", "@hourly", func(context.Context, time.Time) error {

@@ -125,6 +125,7 @@ func defineTree(f *fleet.Fleet, opts ...fleet.Option) *fleet.Definition[note] {
 }
 
 func TestNoTableKeepsTheCustomersText(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	harness.Everywhere(t, func(t *testing.T, eng engine.Engine) {
 		ctx, f := t.Context(), open(t, eng)

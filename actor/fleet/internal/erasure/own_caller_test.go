@@ -148,6 +148,7 @@ func TestCallerStaysToRepeatAnErasureThatFails(t *testing.T) {
 }
 
 func TestTerminatingTheCallerStopsItsErasure(t *testing.T) {
+	testkit.Slow(t)
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		f := newForgetting(t, eng)
 		f.start(t, "job", "c7/forget")

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -32,6 +33,7 @@ func followed(t *testing.T, f *fleet.Fleet, id string) (texts []string) {
 // Each id has jobs in the order of its letters: a is alice's child, b is a job of bob's, and c a child of his. A capital
 // one runs when alice is erased, and an x before a letter parks that job.
 func TestStrangersAtAChosenIDAreSpared(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	ids := []string{"Ab", "Ac", "Ba", "Ca", "ab", "ac", "ba", "aB", "bA", "bab", "xaB", "xbxa", "a"}
 	harness.Everywhere(t, func(t *testing.T, eng engine.Engine) {

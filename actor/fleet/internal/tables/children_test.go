@@ -82,6 +82,7 @@ func TestCalledJobsHaveTheStatesOfOtherJobs(t *testing.T) {
 var tallyPattern = regexp.MustCompile(`<a class="status [^"]*" href="([^"]*)">(\d+) ([^<]*)</a>`)
 
 func TestEachCountOfChildrenLeadsToAsMany(t *testing.T) {
+	testkit.Slow(t)
 	for _, then := range []string{"reuse", "suspend"} {
 		t.Run(then, func(t *testing.T) {
 			try(t, func(w *world) {

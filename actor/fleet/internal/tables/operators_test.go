@@ -77,6 +77,7 @@ func TestSuspendedJobsHaveOneStateEverywhere(t *testing.T) {
 }
 
 func TestMendedJobsWaitAndThenAreDone(t *testing.T) {
+	testkit.Slow(t)
 	try(t, func(w *world) {
 		w.run()
 		w.send("failed", "fail")
@@ -176,6 +177,7 @@ func TestErasedJobsAreNowhere(t *testing.T) {
 }
 
 func TestAStateCombinesWithOtherFilters(t *testing.T) {
+	testkit.Slow(t)
 	try(t, func(w *world) {
 		w.run()
 		w.sendOneOfEach()
@@ -229,6 +231,7 @@ func TestTheRowsOfAListDoNotDependOnItsPages(t *testing.T) {
 }
 
 func TestLongListsHaveEachJobOnce(t *testing.T) {
+	testkit.Slow(t)
 	try(t, func(w *world) {
 		w.run()
 		w.stop()

@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -129,6 +130,7 @@ func TestAJobWhoseFailureHandlerFailsHasOneStateEverywhere(t *testing.T) {
 }
 
 func TestJobsBehindALimitAreQueued(t *testing.T) {
+	testkit.Slow(t)
 	for name, limit := range map[string]fleet.Limit{"running": {Running: 1}, "rate": {Rate: 1, Per: time.Hour}} {
 		t.Run(name, func(t *testing.T) {
 			try(t, func(w *world) {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -109,6 +110,7 @@ func TestTheViewHasOddValuesAndErrorsOnEachEngine(t *testing.T) {
 }
 
 func TestJobsHaveTheirStatesAfterMigratingDownAndUp(t *testing.T) {
+	testkit.Slow(t)
 	try(t, func(w *world) {
 		w.run()
 		all := w.sendOneOfEach()

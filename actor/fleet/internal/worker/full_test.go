@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -51,6 +52,7 @@ func onDisk(t *testing.T, eng engine.Engine) (*fleet.Fleet, *disk) {
 }
 
 func TestAFullDiskRepeatsTheWriteAndNotTheCode(t *testing.T) {
+	testkit.Slow(t)
 	job := func(result error, opts ...fleet.Option) func(*fleet.Fleet, func()) {
 		return func(f *fleet.Fleet, work func()) {
 			fleet.Job(f, "work", func(context.Context, int) (int, error) { work(); return 0, result }, opts...)

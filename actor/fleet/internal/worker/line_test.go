@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -157,6 +158,7 @@ func TestIdsOfTheLineTakeTurns(t *testing.T) {
 }
 
 func TestJobsOfTheLineCanBeStopped(t *testing.T) {
+	testkit.Slow(t)
 	for name, stop := range map[string]func(*line, string) error{
 		"cancel": func(l *line, id string) error {
 			_, err := l.Cancel(l.t.Context(), "d", id).Await(l.t.Context())

@@ -101,6 +101,7 @@ func TestJobThatRunsInAnotherProcessWaitsForNoWorker(t *testing.T) {
 }
 
 func TestJobsThatRunElsewhereLeaveRoomForMoreOffers(t *testing.T) {
+	testkit.Slow(t)
 	const processes = 6
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var begun atomic.Int64

@@ -86,6 +86,7 @@ func TestRunGoesOnWithItsFailedChildren(t *testing.T) {
 }
 
 func TestRunGoesOnThroughGenerations(t *testing.T) {
+	testkit.Slow(t)
 	for want, q := range map[int]fleet.JobQuery{1: {ID: "top"}, 3: in(fleet.JobFailed)} {
 		onEachEngine(t, func(t *testing.T, r *rig) {
 			steps := flow.Define(r.worker, "steps", func(run *flow.Run, in string) (result string, err error) {

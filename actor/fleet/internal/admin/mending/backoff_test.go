@@ -17,6 +17,7 @@ import (
 )
 
 func TestHugePause(t *testing.T) {
+	testkit.Slow(t)
 	for _, d := range []time.Duration{math.MaxInt64, 270 * 365 * 24 * time.Hour, 100 * 365 * 24 * time.Hour} {
 		t.Run(d.String(), func(t *testing.T) {
 			try(t, func(w *world) {
@@ -114,6 +115,7 @@ func TestBackoffOfStepAndPublisherGetsTypedError(t *testing.T) {
 }
 
 func TestLongPauseIsNotCutShort(t *testing.T) {
+	testkit.Slow(t)
 	for name, disturb := range map[string]func(w *world){
 		"send":    func(w *world) { w.send("a", "next") },
 		"unique":  func(w *world) { w.send("a", "next", fleet.Unique()) },

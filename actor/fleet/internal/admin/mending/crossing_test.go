@@ -193,6 +193,7 @@ func TestThrottleAndResetKeepTheRate(t *testing.T) {
 }
 
 func TestTwoProcessesWithDifferentRatesStayBelowTheFaster(t *testing.T) {
+	testkit.Slow(t)
 	try(t, func(w *world) {
 		w.fill("g", 200)
 		w.run()

@@ -197,6 +197,7 @@ func TestHistoryKeepsTheLatest(t *testing.T) {
 }
 
 func TestIDKeepsAHundredFailedJobs(t *testing.T) {
+	testkit.Slow(t)
 	for name, c := range map[string]struct {
 		retention time.Duration
 		kept      int

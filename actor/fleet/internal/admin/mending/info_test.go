@@ -87,6 +87,7 @@ func TestAgainAfterMendIsNoError(t *testing.T) {
 }
 
 func TestRunningJobIsShownAmongOthers(t *testing.T) {
+	testkit.Slow(t)
 	t.Run("an earlier send becomes due", func(t *testing.T) {
 		try(t, func(w *world) {
 			w.run()
@@ -186,6 +187,7 @@ func TestJobStopsBeingRunning(t *testing.T) {
 }
 
 func TestParkedJobIsNotHiddenByAnEarlierSuccess(t *testing.T) {
+	testkit.Slow(t)
 	for name, send := range map[string]func(w *world){
 		"in turn":      func(w *world) { w.run(); w.send("a", "ok"); w.send("a", "park") },
 		"backlog":      func(w *world) { w.send("a", "ok"); w.send("a", "park"); w.run() },

@@ -104,6 +104,7 @@ func TestLoweredRateAfterABurstStillRuns(t *testing.T) {
 }
 
 func TestOddGroups(t *testing.T) {
+	testkit.Slow(t)
 	for name, group := range map[string]string{"nul": "a\x00b", "long": strings.Repeat("x", 3000), "utf8": "\xff", "quote": `a'"%`, "empty": ""} {
 		t.Run(name, func(t *testing.T) {
 			try(t, func(w *world) {
@@ -232,6 +233,7 @@ func TestSetLimitAfterADeploymentAddsABound(t *testing.T) {
 }
 
 func TestHugeSettings(t *testing.T) {
+	testkit.Slow(t)
 	for name, l := range map[string]fleet.Limit{"running": {Running: 1<<63 - 1, Rate: 1000}, "rate": {Running: 100, Rate: 1e9}, "burst": {Running: 100, Rate: 1, Burst: 3e8}} {
 		t.Run(name, func(t *testing.T) {
 			try(t, func(w *world) {

@@ -33,6 +33,7 @@ func sameJSON(a, b []byte) bool {
 }
 
 func TestOddInputsSurviveAMend(t *testing.T) {
+	testkit.Slow(t)
 	inputs := []string{`null`, `{}`, `[]`, `""`, `0`, `false`, `"a\u0000b"`, `{"a\u0000":1}`, `{"$value":4}`, `{"$value":null}`, `{"$value":{"$value":1}}`,
 		`{"parent":"x"}`, `{"quorate_reusable":true}`, `{"quorate_job":{"attempts":9}}`, `{"quorate_told_of":true}`, `12345678901234567890123`, `1.10`, `"<&>\u2028"`}
 	for _, n := range []int{30, 61, 62, 63, 64, 97, 98, 99, 100, 126, 127, 254, 255, 500, 510, 511, 990, 996, 997, 1000} {
@@ -96,6 +97,7 @@ func TestOddResults(t *testing.T) {
 }
 
 func TestLargeInputOfAFailedJobIsMended(t *testing.T) {
+	testkit.Slow(t)
 	try(t, func(w *world) {
 		w.run()
 		for _, size := range []int{300 << 10, 600 << 10, 1000 << 10} {
@@ -502,6 +504,7 @@ func TestChildIsMendedBeforeItsParentHasHeard(t *testing.T) {
 }
 
 func TestMendedChildOfAWorkflowThatIsRestarted(t *testing.T) {
+	testkit.Slow(t)
 	for _, wait := range []time.Duration{0, 30 * sec} {
 		t.Run(wait.String(), func(t *testing.T) {
 			try(t, func(w *world) {
@@ -547,6 +550,7 @@ func TestMendedChildOutlastsTheCancelOfItsParent(t *testing.T) {
 }
 
 func TestRepeatedCallAfterItsMendedJobIsEnded(t *testing.T) {
+	testkit.Slow(t)
 	for name, act := range map[string]func(w *world){
 		"cancel":    func(w *world) { w.cancel("a") },
 		"terminate": func(w *world) { w.ok(w.op.Terminate(w.ctx, "a")) },

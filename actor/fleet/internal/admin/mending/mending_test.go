@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -118,6 +119,7 @@ func do(t *testing.T, f *fleettest.Fleet, a fleet.Action, it store.Summary) (ref
 }
 
 func TestMendRetriesWhateverIsStuck(t *testing.T) {
+	testkit.Slow(t)
 	harness.Fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		b, _ := define(f)
 		// A word of does is a kind of event, an input for a start, or what an operator does.
@@ -225,6 +227,7 @@ func TestRestartKeepsTheInputAndRenewsTheKeys(t *testing.T) {
 }
 
 func TestRestartRefusals(t *testing.T) {
+	testkit.Slow(t)
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		b, _ := define(f)
 		ctx := t.Context()

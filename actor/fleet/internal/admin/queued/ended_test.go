@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -57,6 +58,7 @@ func TestTerminatedAndDeletedJobDoesNotRun(t *testing.T) {
 }
 
 func TestRetentionKeepsParkedFirstEventCancelled(t *testing.T) {
+	testkit.Slow(t)
 	for _, halts := range []bool{false, true} {
 		t.Run(fmt.Sprint("halts=", halts), func(t *testing.T) {
 			harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
@@ -148,6 +150,7 @@ func TestTwoOperatorsDeleteOneJob(t *testing.T) {
 
 // Until a worker has seen the end, nothing that is stored tells that the id can be reused.
 func TestJobSentAfterTerminateIsQueued(t *testing.T) {
+	testkit.Slow(t)
 	for _, a := range []fleet.Action{fleet.ActionCancel, fleet.ActionTerminate, fleet.ActionDelete, "by id"} {
 		t.Run(string(a), func(t *testing.T) {
 			harness.InMemory(t, func(t *testing.T, eng engine.Engine) {

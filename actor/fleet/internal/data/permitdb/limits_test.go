@@ -11,10 +11,12 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
 func TestLimitedDefinitionGetsAWorker(t *testing.T) {
+	testkit.Slow(t)
 	for name, limit := range map[string]fleet.Option{
 		"none": nil, "rate": fleet.WithLimit(fleet.Limit{Rate: 100}), "running": fleet.WithLimit(fleet.Limit{Running: 10}),
 	} {
@@ -105,6 +107,7 @@ func TestCancelledJobsUseNoStarts(t *testing.T) {
 }
 
 func TestProcessesShareASlowRate(t *testing.T) {
+	testkit.Slow(t)
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var calls [2]atomic.Int64
 		for i := range calls {

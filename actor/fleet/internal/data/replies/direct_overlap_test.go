@@ -7,10 +7,12 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
 func TestDirectCallDoesNotRunBesideItsRepetition(t *testing.T) {
+	testkit.Slow(t)
 	for name, c := range map[string]struct {
 		timeout time.Duration
 		joins   bool

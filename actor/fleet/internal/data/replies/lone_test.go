@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -37,6 +38,7 @@ func (e *distant) Query(ctx context.Context, level engine.Consistency, stmts []e
 }
 
 func TestOnlyLoneCallsHaveShortPauses(t *testing.T) {
+	testkit.Slow(t)
 	inMemory(t, func(t *testing.T, inner engine.Engine) {
 		ctx, eng := t.Context(), &distant{Notifier: inner.(engine.Notifier)}
 		worker := open(t, eng)

@@ -238,6 +238,7 @@ func TestWriterThatWasFollowedStopsDespiteItsLease(t *testing.T) {
 
 // If that commit won, the stream would end in the middle of the successor's attempt, which readers take for the one that counts.
 func TestLateCommitLosesOnceItsSuccessorHasEmitted(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	everywhere(t, lateCommit(false))
 	inMemory(t, lateCommit(true))

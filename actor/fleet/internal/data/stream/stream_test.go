@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -155,6 +156,7 @@ func TestFollowerBehindTheBoundIsToldSo(t *testing.T) {
 }
 
 func TestStreamIsBoundedInBytes(t *testing.T) {
+	testkit.Slow(t)
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		f := open(t, eng)
 		const n, size = 270, 64<<10 - 2

@@ -539,6 +539,7 @@ func TestNoCheckpointSkipsARequestThatHasFailed(t *testing.T) {
 }
 
 func TestAStepThatAsksForTooMuchRepeatsItsPages(t *testing.T) {
+	testkit.Slow(t)
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		harness.ByHand(t, f.Fleet, createTraces)
 		p := &script{id: "x", cuts: func(nth int) bool { return nth == 8 }, places: map[string]bool{}}

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/sqlite"
 )
@@ -49,6 +50,7 @@ func TestMiddlewareNests(t *testing.T) {
 
 // Whatever a middleware does, a job is done only if its function has succeeded, and then with all that it asked for.
 func TestMiddlewareMisbehaves(t *testing.T) {
+	testkit.Slow(t)
 	succeed := func() error { return nil }
 	cases := map[string]struct {
 		around func(context.Context, nextFunc) error

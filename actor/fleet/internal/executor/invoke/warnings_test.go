@@ -60,6 +60,7 @@ func (w *watched) wants(lines int, text string, others ...string) {
 func succeedWith[T any](_ context.Context, in T) (T, error) { return in, nil }
 
 func TestWarnsOfSendsThatARetryRepeats(t *testing.T) {
+	testkit.Slow(t)
 	watchWarnings(t, func(ctx context.Context, w *watched) {
 		mail := fleet.Job(w.Fleet, "mail", succeedWith[int])
 		var attempts atomic.Int32

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/sqlite"
 )
@@ -30,6 +31,7 @@ func openStore(t testing.TB) *store.Store {
 }
 
 func TestEachCommitStoresTheWholeJournal(t *testing.T) {
+	testkit.Slow(t)
 	s, random := openStore(t), rand.New(rand.NewPCG(1, 2))
 	x := &store.Execution{ID: "x", DefinitionID: "w", Status: store.StatusRunning}
 	values := []string{`1`, `"\u0000<é"`, strconv.Quote(strings.Repeat("x", 300)), strings.Repeat("[", 998) + strings.Repeat("]", 998)}

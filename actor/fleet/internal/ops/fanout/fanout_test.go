@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -63,6 +64,7 @@ func summaryOf(t *testing.T, f *fleettest.Fleet, id string, bound int) Summary {
 
 // A parent keeps a few children in its own JSON, and many in rows.
 func TestChildrenThatNeedAttentionComeFirst(t *testing.T) {
+	testkit.Slow(t)
 	for _, done := range []int{12, 200} {
 		t.Run(fmt.Sprint(done), func(t *testing.T) {
 			fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {

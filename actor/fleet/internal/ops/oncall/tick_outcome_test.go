@@ -12,10 +12,12 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
 func TestOutcomeFollowsTheLastTick(t *testing.T) {
+	testkit.Slow(t)
 	for name, c := range map[string]struct {
 		opts    []fleet.Option
 		givenUp string

@@ -73,6 +73,7 @@ func TestAProcessFollowsItsAddressToACopyButNotToAStranger(t *testing.T) {
 }
 
 func TestACopyOnRqliteHasTheStoresIdentity(t *testing.T) {
+	testkit.Slow(t)
 	source, target := newEngine(t, compat.Rqlite), newEngine(t, compat.Rqlite)
 	must(t, store.Migrate(t.Context(), source))
 	locks, err := coordination.New(t.Context(), source)

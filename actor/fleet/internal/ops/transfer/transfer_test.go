@@ -148,6 +148,7 @@ func TestDatabasesOfReleases(t *testing.T) {
 
 // The target's triggers work again, know what the source had received, and reuse no number.
 func TestSendingContinues(t *testing.T) {
+	testkit.Slow(t)
 	compat.EachEngine(t, func(t *testing.T, name string) {
 		target := newEngine(t, name)
 		_, err := run(t, small(t), target)
@@ -161,6 +162,7 @@ func TestSendingContinues(t *testing.T) {
 }
 
 func TestJournalsOfWorkflows(t *testing.T) {
+	testkit.Slow(t)
 	compat.EachEngine(t, func(t *testing.T, name string) {
 		source, target := small(t), newEngine(t, name)
 		exec(t, source, `INSERT INTO quorate_journal(execution_id,place,data) VALUES('x',0,'input'),('x',1,'step')`)

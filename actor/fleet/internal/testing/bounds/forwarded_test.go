@@ -9,6 +9,7 @@ import (
 )
 
 func TestReceiptsAreBounded(t *testing.T) {
+	testkit.Slow(t)
 	t.Parallel()
 	full := append(forwarded.NewReceipt(), testkit.Statement(
 		`WITH RECURSIVE g(i) AS (SELECT 2 UNION ALL SELECT i+1 FROM g WHERE i<?) INSERT INTO quorate_forwarded(token) SELECT i FROM g`, forwarded.KeptReceipts))

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"sync/atomic"
 	"testing"
+
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // directCommits counts the requests with a commit of a direct call.
@@ -11,6 +13,7 @@ var directCommits atomic.Int64
 
 // TestDirectSeeds plays the scripts for handlers with WithDirectCalls, which must change nothing that the model knows.
 func TestDirectSeeds(t *testing.T) {
+	testkit.Slow(t)
 	onDatabase(t, func(t *testing.T, db *database) {
 		before := directCommits.Load()
 		for seed := *from; seed < *from+*seeds/4 && !t.Failed(); seed++ {

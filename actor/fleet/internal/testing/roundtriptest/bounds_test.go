@@ -12,11 +12,13 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
 // The code of a workflow between its steps counts too. Each first attempt fails.
 func TestJobsAndRunsShareTheWorkersThroughRetries(t *testing.T) {
+	testkit.Slow(t)
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		const each, workers, takes = 40, 3, 5 * time.Millisecond
 		ctx, d := t.Context(), newDiary()
@@ -89,6 +91,7 @@ func (c *loadCounter) Query(ctx context.Context, level engine.Consistency, stmts
 }
 
 func TestNoMoreIsLoadedAheadThanWillSoonRun(t *testing.T) {
+	testkit.Slow(t)
 	for takes, most := range map[time.Duration]int64{time.Second: 0, 20 * time.Millisecond: 60} {
 		t.Run(fmt.Sprint(takes), func(t *testing.T) {
 			harness.InMemory(t, func(t *testing.T, eng engine.Engine) {

@@ -95,6 +95,7 @@ func TestGlancesSpareAnIdleWorkerMostPolls(t *testing.T) {
 }
 
 func TestNoGlanceUsesUpARateLimit(t *testing.T) {
+	testkit.Slow(t)
 	withGlances(t, func(t *testing.T, g *glancing) {
 		before := g.answered.Load()
 		time.Sleep(20 * time.Second)

@@ -197,6 +197,7 @@ func TestJobsOfABacklogDoNotBeginOnceTheyAreTerminated(t *testing.T) {
 }
 
 func TestABusyProcessWithoutNotificationsSoonHearsOfTerminate(t *testing.T) {
+	testkit.Slow(t)
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		worker, other := harness.Open(t, farAway(unheard{eng}), fleet.WithConcurrency(2)), harness.Open(t, eng)
 		d := newDiary()
@@ -214,6 +215,7 @@ func TestABusyProcessWithoutNotificationsSoonHearsOfTerminate(t *testing.T) {
 }
 
 func TestSuspendedRunsThatHaveLentTheirWorkersLoseNoStep(t *testing.T) {
+	testkit.Slow(t)
 	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
 		const runs = 30
 		worker, other := harness.Open(t, farAway(eng), fleet.WithConcurrency(2)), harness.Open(t, eng)
@@ -298,6 +300,7 @@ func TestCancelledRunsThatHaveLentTheirWorkersUndoWhatTheyDid(t *testing.T) {
 
 // The states are not cached, since they were stored by a process that has gone.
 func TestAnErasedStateThatWasLoadedAheadDoesNotComeBack(t *testing.T) {
+	testkit.Slow(t)
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		const counters = 100
 		ctx, other, d := t.Context(), harness.Open(t, eng), newDiary()

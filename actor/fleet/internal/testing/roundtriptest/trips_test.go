@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -93,6 +94,7 @@ func TestRoundTripsInSequence(t *testing.T) {
 
 // With eight workers that each waited for a load, this would take 250 round trips.
 func TestLoadsHoldNoWorker(t *testing.T) {
+	testkit.Slow(t)
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		const jobs = 2000
 		ctx, f := t.Context(), harness.Open(t, farAway(eng), fleet.WithConcurrency(8))
@@ -117,6 +119,7 @@ func TestLoadsHoldNoWorker(t *testing.T) {
 
 // A long reply is left out of a wide page, and read by itself.
 func TestManyCallersShareTheReadOfTheirReplies(t *testing.T) {
+	testkit.Slow(t)
 	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
 		const callers = 1000
 		ctx, worker, other := t.Context(), harness.Open(t, eng), harness.Open(t, farAway(eng))

@@ -18,11 +18,11 @@ const (
 	narrowest = 4
 	widest    = 256
 
-	// A server that never answers sooner than far gets no limit. Its late answers may be the network's doing, and each
+	// A server that mostly takes this long gets no limit. Its late answers may be the network's doing, and each
 	// request that is held back would lose a long round trip.
 	far = 10 * time.Millisecond
 
-	// sampleSize is from how many answers the quickest time is taken anew.
+	// sampleSize is from how many answers the quickest and the usual time are taken anew.
 	sampleSize = 128
 
 	// patience is for how long there may be no progress, beyond the time of a prompt answer, until the limit doubles.
@@ -35,14 +35,16 @@ type Window struct {
 	limit    int
 	underWay int
 	quickest time.Duration   // 0 before the first answer
+	usual    time.Duration   // 0 before the first sample
 	sample   []time.Duration // see remeasure
 	progress time.Time       // when a request last found room, or was answered
 	waiting  list.List       // of chan struct{}, which is closed when its request may go
 	stall    *time.Timer     // runs only while requests wait
 }
 
-// NewWindow returns one that begins without a limit.
-func NewWindow() *Window { return &Window{limit: widest} }
+// NewWindow returns one that begins narrow, since a server that is swamped from the start would seem distant. For one that
+// is distant, the limit doubles with each round trip.
+func NewWindow() *Window { return &Window{limit: narrowest} }
 
 // Do calls request when there is room, in the order of arrival. It refuses nothing: if ctx ends first, it calls request
 // at once, which thus reports that in its own way. The time of a request without an answer does not move the limit.
@@ -111,7 +113,8 @@ func (w *Window) learn(took time.Duration) {
 	if w.underWay <= narrowest {
 		w.remeasure(took)
 	}
-	if took <= w.prompt() || w.quickest >= far {
+	isFar := max(w.quickest, w.usual) >= far
+	if took <= w.prompt() || isFar {
 		w.limit = min(w.limit+1, widest)
 	} else {
 		w.limit = max(w.limit-1, narrowest)
@@ -123,7 +126,9 @@ func (w *Window) learn(took time.Duration) {
 func (w *Window) remeasure(took time.Duration) {
 	w.sample = append(w.sample, took)
 	if len(w.sample) == sampleSize {
-		w.quickest = slices.Min(w.sample)
+		slices.Sort(w.sample)
+		w.quickest = w.sample[0]
+		w.usual = w.sample[sampleSize/2]
 		w.sample = w.sample[:0]
 	}
 }

@@ -78,8 +78,13 @@ func expectFullThroughput(t *testing.T, w *Window, rtt time.Duration) {
 
 func TestADistantServerLosesNoThroughput(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
-		expectFullThroughput(t, NewWindow(), time.Millisecond)
-		expectFullThroughput(t, NewWindow(), 20*time.Millisecond)
+		for _, rtt := range []time.Duration{time.Millisecond, 20 * time.Millisecond} {
+			w := NewWindow()
+			if took := crowd(w, 512, func(int) time.Duration { return rtt }); took > 8*rtt {
+				t.Errorf("at %v it took %v to widen", rtt, took)
+			}
+			expectFullThroughput(t, w, rtt)
+		}
 	})
 }
 
@@ -144,7 +149,7 @@ func TestImpatientCallersLeaveInTimeAndAreNotStarved(t *testing.T) {
 func TestTheLimitFallsWhileAnswersCome(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
 		var seen []int
-		crowd(NewWindow(), 400, func(underWay int) time.Duration {
+		crowd(&Window{limit: widest}, 400, func(underWay int) time.Duration {
 			seen = append(seen, underWay)
 			return time.Duration(underWay) * 2 * time.Millisecond
 		})
@@ -157,9 +162,54 @@ func TestTheLimitFallsWhileAnswersCome(t *testing.T) {
 func TestLateAnswersFromAfarSetNoLimit(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
 		w := NewWindow()
-		crowd(w, 1, func(int) time.Duration { return 20 * time.Millisecond })
+		crowd(w, 256, func(int) time.Duration { return 20 * time.Millisecond })
 		if took := crowd(w, 4*256, func(int) time.Duration { return 50 * time.Millisecond }); took != 200*time.Millisecond {
 			t.Errorf("four rounds of 50 ms took %v", took)
+		}
+	})
+}
+
+// A server that divides its time among all requests answers even the first of a crowd late, and would seem distant.
+func TestACrowdThatComesFirstIsLimited(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		w := NewWindow()
+		var underWay, most atomic.Int64
+		var callers sync.WaitGroup
+		for range 256 {
+			callers.Go(func() {
+				w.Do(t.Context(), func() bool {
+					underWay.Add(1)
+					defer underWay.Add(-1)
+					time.Sleep(time.Microsecond)
+					n := underWay.Load()
+					most.Store(max(most.Load(), n))
+					time.Sleep(time.Duration(n) * 200 * time.Microsecond)
+					return true
+				})
+			})
+		}
+		callers.Wait()
+		if n := most.Load(); n == 0 || n > 5*narrowest {
+			t.Errorf("the server got %d requests at once", n)
+		}
+	})
+}
+
+// So it is behind a balancer with one near node among distant ones.
+func TestAFewQuickAnswersSetNoLimit(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		sent := 0
+		uneven := func(int) time.Duration {
+			sent++
+			if sent%5 == 0 {
+				return time.Millisecond
+			}
+			return 40 * time.Millisecond
+		}
+		w := NewWindow()
+		crowd(w, 1000, uneven)
+		if took := crowd(w, 256, uneven); took != 40*time.Millisecond {
+			t.Errorf("a round of 40 ms took %v", took)
 		}
 	})
 }

@@ -18,7 +18,8 @@ import (
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
 
-// The application's transactions have nothing in common, so a failure to serialize would be of Quorate's making.
+// The application's transactions have nothing in common, so among themselves they must not fail to serialize.
+// A job's commit with SQL is serializable too, and reads the inbox. While that is being flushed, PostgreSQL may cancel a sender in its place.
 func TestAPoolWhoseTransactionsAreSerializable(t *testing.T) {
 	const senders, each = 4, 40
 	url := postgrestest.Schema(t)
@@ -35,28 +36,42 @@ func TestAPoolWhoseTransactionsAreSerializable(t *testing.T) {
 	job := fleet.Job(s.Fleet, "count", count, limit)
 	other := newService(t, postgres.Like(pool), pool)
 	fleet.Job(other.Fleet, "count", count, limit)
-	s.start()
-	other.start()
 
-	var sending sync.WaitGroup
-	for tenant := range senders {
-		sending.Go(func() {
-			for n := range each {
-				id := fmt.Sprint(tenant, "/", n)
-				err := pgx.BeginFunc(s.ctx, pool, func(tx pgx.Tx) error {
-					if n%2 == 0 {
-						return job.SendTx(s.ctx, postgres.Pgx(tx), id, none{}, fleet.Once("key"))
-					}
-					_, err := tx.Exec(s.ctx, `SELECT quorate_send('count',$1,'{}',once=>'key')`, id)
-					return err
-				})
-				if err != nil {
-					t.Errorf("%s: %v", id, err)
-				}
+	send := func(tenant, n int) error {
+		id := fmt.Sprint(tenant, "/", n)
+		return pgx.BeginFunc(s.ctx, pool, func(tx pgx.Tx) error {
+			if n%2 == 0 {
+				return job.SendTx(s.ctx, postgres.Pgx(tx), id, none{}, fleet.Once("key"))
 			}
+			_, err := tx.Exec(s.ctx, `SELECT quorate_send('count',$1,'{}',once=>'key')`, id)
+			return err
 		})
 	}
-	sending.Wait()
+	sendAsAdvised := func(tenant, n int) error {
+		for {
+			err := send(tenant, n)
+			if refused, ok := errors.AsType[*pgconn.PgError](err); !ok || refused.Code != "40001" {
+				return err
+			}
+		}
+	}
+	sendHalf := func(first int, send func(tenant, n int) error) {
+		var sending sync.WaitGroup
+		for tenant := range senders {
+			sending.Go(func() {
+				for n := first; n < first+each/2; n++ {
+					if err := send(tenant, n); err != nil {
+						t.Errorf("%d/%d: %v", tenant, n, err)
+					}
+				}
+			})
+		}
+		sending.Wait()
+	}
+	sendHalf(0, send)
+	s.start()
+	other.start()
+	sendHalf(each/2, sendAsAdvised)
 	s.await("0", "SELECT count(*) FROM quorate_inbox")
 	want := fmt.Sprintf("%d jobs, %[1]d attempts, total %[1]d", senders*each)
 	if got := s.text("SELECT count(*)||' jobs, '||sum(attempts)||' attempts, total '||(SELECT n FROM totals) FROM quorate_jobs"); got != want {

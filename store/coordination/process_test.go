@@ -113,7 +113,7 @@ func TestOnlyAProcessThatSurelyEndedIsDead(t *testing.T) {
 	}
 	host, rest, _ := strings.Cut(thisProcess(), ".")
 	_, started, _ := strings.Cut(rest, ".")
-	gone := exec.Command("true")
+	gone := exec.Command(os.Args[0], "-test.run=^$")
 	if err := gone.Run(); err != nil {
 		t.Fatal(err)
 	}

@@ -17,7 +17,8 @@ func TestLoadsWaitInTheStoreWithinItsTimeLimit(t *testing.T) {
 		var underWay atomic.Int64
 		s := calmStore(&fakeEngine{traits: fakeTraits, query: func(int, []engine.Statement) ([]engine.Result, error) {
 			defer underWay.Add(-1)
-			time.Sleep(time.Duration(underWay.Add(1)) * time.Millisecond)
+			n := underWay.Add(1)
+			time.Sleep(time.Duration(n*n) * 100 * time.Microsecond)
 			return rowsOf([]string{"id", "version", "token", "data", "definition", "created", "moved"}), nil
 		}})
 		s.loads = congestion.NewWindow()
@@ -41,7 +42,7 @@ func TestLoadsWaitInTheStoreWithinItsTimeLimit(t *testing.T) {
 			t.Fatalf("%d loads were refused", n)
 		}
 
-		// The engine would take 300 ms again if it got them all.
+		// The engine would take seconds if it got them all.
 		s.timeLimit = 20 * time.Millisecond
 		began := time.Now()
 		n := crowd()

@@ -1,11 +1,12 @@
-// Package congestion keeps requests in the client that would only wait in the server.
+// Package congestion keeps requests in the client that would slow the server down.
 //
-// A fixed limit would not do: a near server is busy with four requests, and a distant one needs hundreds. So the limit
-// follows the answers. It falls by one for each that took over twice as long as the quickest, and rises by one for each
-// other. That suits only requests which are alike.
+// A fixed limit would not do: one server does most with four requests at once, and a distant one needs hundreds. So the
+// limit follows the answers. It falls with each that would have come sooner if the requests had gone four at a time,
+// and rises with each other. That suits only requests which are alike.
 package congestion
 
 import (
+	"cmp"
 	"container/list"
 	"context"
 	"slices"
@@ -18,11 +19,11 @@ const (
 	narrowest = 4
 	widest    = 256
 
-	// A server that mostly takes this long gets no limit. Its late answers may be the network's doing, and each
-	// request that is held back would lose a long round trip.
-	far = 10 * time.Millisecond
+	// pace is about the shortest time in which answers double the limit. A near server can keep up with a crowd for
+	// hundreds of answers before it is swamped, and the limit should still be low by then.
+	pace = 20 * time.Millisecond
 
-	// sampleSize is from how many answers the quickest and the usual time are taken anew.
+	// sampleSize is from how many answers the usual time is taken anew.
 	sampleSize = 128
 
 	// patience is for how long there may be no progress, beyond the time of a prompt answer, until the limit doubles.
@@ -32,9 +33,9 @@ const (
 // Window limits how many requests are under way. It is safe for concurrent use.
 type Window struct {
 	mu       sync.Mutex
-	limit    int
+	limit    float64
 	underWay int
-	quickest time.Duration   // 0 before the first answer
+	quickest time.Duration   // stands in for usual before the first sample
 	usual    time.Duration   // 0 before the first sample
 	sample   []time.Duration // see remeasure
 	progress time.Time       // when a request last found room, or was answered
@@ -42,34 +43,41 @@ type Window struct {
 	stall    *time.Timer     // runs only while requests wait
 }
 
-// NewWindow returns one that begins narrow, since a server that is swamped from the start would seem distant. For one that
-// is distant, the limit doubles with each round trip.
+// NewWindow returns one that begins narrow, since a server that is swamped from the start would seem distant.
 func NewWindow() *Window { return &Window{limit: narrowest} }
 
 // Do calls request when there is room, in the order of arrival. It refuses nothing: if ctx ends first, it calls request
 // at once, which thus reports that in its own way. The time of a request without an answer does not move the limit.
 func (w *Window) Do(ctx context.Context, request func() (answered bool)) {
-	w.enter(ctx)
+	crowd := w.enter(ctx)
 	defer w.leave()
 	began := time.Now()
 	if request() {
-		w.learn(time.Since(began))
+		w.learn(time.Since(began), crowd)
 	}
 }
 
-func (w *Window) hasRoom() bool { return w.limit == widest || w.underWay < w.limit }
+func (w *Window) hasRoom() bool { return w.limit == widest || w.underWay < int(w.limit) }
 
-// prompt is the longest time of an answer that is not late.
-func (w *Window) prompt() time.Duration { return 2 * w.quickest }
+// round is how long an answer takes at the narrowest limit. It is never 0, which a coarse clock may have measured.
+func (w *Window) round() time.Duration { return cmp.Or(w.usual, w.quickest, time.Nanosecond) }
 
-func (w *Window) enter(ctx context.Context) {
+// prompt is how long a crowd of requests would take at the narrowest limit. It allows half a round more, so that
+// the limit can leave that value.
+func (w *Window) prompt(crowd int) time.Duration {
+	round := w.round()
+	return round*time.Duration(max(crowd, narrowest))/narrowest + round/2
+}
+
+// enter returns how many requests are under way when this one goes.
+func (w *Window) enter(ctx context.Context) int {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	isFirst := w.waiting.Len() == 0
 	if isFirst && w.hasRoom() {
 		w.underWay++
 		w.progress = time.Now()
-		return
+		return w.underWay
 	}
 	turn := make(chan struct{})
 	place := w.waiting.PushBack(turn)
@@ -89,6 +97,7 @@ func (w *Window) enter(ctx context.Context) {
 	default:
 		w.letGo(place)
 	}
+	return w.underWay
 }
 
 func (w *Window) letGo(place *list.Element) {
@@ -103,22 +112,21 @@ func (w *Window) leave() {
 	w.admit()
 }
 
-func (w *Window) learn(took time.Duration) {
+func (w *Window) learn(took time.Duration, crowdAtFirst int) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.progress = time.Now()
 	if w.quickest == 0 || took < w.quickest {
 		w.quickest = took
 	}
-	if w.underWay <= narrowest {
+	crowd := max(crowdAtFirst, w.underWay)
+	if crowd <= narrowest {
 		w.remeasure(took)
 	}
-	isFar := max(w.quickest, w.usual) >= far
-	if took <= w.prompt() || isFar {
-		w.limit = min(w.limit+1, widest)
-	} else {
-		w.limit = max(w.limit-1, narrowest)
-	}
+	// A swamped server answers most requests promptly and some very late, so an answer counts by how late it is.
+	lateness := float64(took) / float64(w.prompt(crowd))
+	weight := min(float64(w.round())/float64(pace), 1)
+	w.limit = min(max(w.limit+weight*(1-lateness), narrowest), widest)
 }
 
 // remeasure notices a server that has become slower for good, as when a distant node has taken over. It gets only the
@@ -127,7 +135,6 @@ func (w *Window) remeasure(took time.Duration) {
 	w.sample = append(w.sample, took)
 	if len(w.sample) == sampleSize {
 		slices.Sort(w.sample)
-		w.quickest = w.sample[0]
 		w.usual = w.sample[sampleSize/2]
 		w.sample = w.sample[:0]
 	}
@@ -148,7 +155,7 @@ func (w *Window) watchForStall() {
 		w.stall.Stop()
 	}
 	if w.waiting.Len() > 0 {
-		w.stall = time.AfterFunc(w.prompt()+patience-time.Since(w.progress), w.widen)
+		w.stall = time.AfterFunc(w.prompt(narrowest)+patience-time.Since(w.progress), w.widen)
 	}
 }
 

@@ -43,13 +43,19 @@ func crowd(w *Window, n int, takes func(underWay int) time.Duration) time.Durati
 	return time.Since(began)
 }
 
-// narrowed returns a window that has met a near server with one core.
+// swamped is a near server with one core, on which each request costs more the more there are.
+func swamped(underWay int) time.Duration {
+	each := time.Duration(min(max(underWay, 4), 24)) * 50 * time.Microsecond
+	return time.Duration(underWay) * each
+}
+
+// narrowed returns a window that has met such a server.
 func narrowed(t *testing.T) *Window {
 	w := NewWindow()
 	var seen []int
 	crowd(w, 1000, func(underWay int) time.Duration {
 		seen = append(seen, underWay)
-		return time.Duration(underWay) * 200 * time.Microsecond
+		return swamped(underWay)
 	})
 	if most := slices.Max(seen[600:]); most > 5*narrowest {
 		t.Fatalf("a swamped server still gets %d requests at once", most)
@@ -80,7 +86,7 @@ func TestADistantServerLosesNoThroughput(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
 		for _, rtt := range []time.Duration{time.Millisecond, 20 * time.Millisecond} {
 			w := NewWindow()
-			if took := crowd(w, 512, func(int) time.Duration { return rtt }); took > 8*rtt {
+			if took := crowd(w, 512*int(pace/rtt), func(int) time.Duration { return rtt }); took > 12*pace {
 				t.Errorf("at %v it took %v to widen", rtt, took)
 			}
 			expectFullThroughput(t, w, rtt)
@@ -128,7 +134,7 @@ func TestImpatientCallersLeaveInTimeAndAreNotStarved(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
 		const timeout = patience / 5
 		w := narrowed(t)
-		hanging := w.limit
+		hanging := int(w.limit)
 		hang(t, w, hanging)
 		tries := 0
 		for served := false; !served && tries < 100; tries++ {
@@ -149,11 +155,11 @@ func TestImpatientCallersLeaveInTimeAndAreNotStarved(t *testing.T) {
 func TestTheLimitFallsWhileAnswersCome(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
 		var seen []int
-		crowd(&Window{limit: widest}, 400, func(underWay int) time.Duration {
+		crowd(&Window{limit: widest}, 1500, func(underWay int) time.Duration {
 			seen = append(seen, underWay)
-			return time.Duration(underWay) * 2 * time.Millisecond
+			return 2 * swamped(underWay)
 		})
-		if most := slices.Max(seen[300:]); most > 5*narrowest {
+		if most := slices.Max(seen[1200:]); most > 5*narrowest {
 			t.Errorf("a swamped server still gets %d requests at once", most)
 		}
 	})
@@ -162,7 +168,7 @@ func TestTheLimitFallsWhileAnswersCome(t *testing.T) {
 func TestLateAnswersFromAfarSetNoLimit(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
 		w := NewWindow()
-		crowd(w, 256, func(int) time.Duration { return 20 * time.Millisecond })
+		crowd(w, 512, func(int) time.Duration { return 20 * time.Millisecond })
 		if took := crowd(w, 4*256, func(int) time.Duration { return 50 * time.Millisecond }); took != 200*time.Millisecond {
 			t.Errorf("four rounds of 50 ms took %v", took)
 		}
@@ -183,7 +189,7 @@ func TestACrowdThatComesFirstIsLimited(t *testing.T) {
 					time.Sleep(time.Microsecond)
 					n := underWay.Load()
 					most.Store(max(most.Load(), n))
-					time.Sleep(time.Duration(n) * 200 * time.Microsecond)
+					time.Sleep(swamped(int(n)))
 					return true
 				})
 			})
@@ -212,4 +218,39 @@ func TestAFewQuickAnswersSetNoLimit(t *testing.T) {
 			t.Errorf("a round of 40 ms took %v", took)
 		}
 	})
+}
+
+// So it is with nodes that limit their own reads, since reads that come together share the round that confirms the leader.
+func TestABusyServerThatGainsFromACrowdGetsIt(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		sharing := func(underWay int) time.Duration {
+			return 600*time.Microsecond + time.Duration(underWay)*150*time.Microsecond
+		}
+		with, without := crowd(NewWindow(), 20_000, sharing), crowd(nil, 20_000, sharing)
+		if with > without+without/10 {
+			t.Errorf("the requests took %v, and %v without a window", with, without)
+		}
+	})
+}
+
+func TestAFewVeryLateAnswersOutweighManyPromptOnes(t *testing.T) {
+	const crowd = 64
+	w := &Window{limit: crowd, usual: time.Millisecond}
+	for range 3 {
+		w.learn(time.Millisecond, crowd)
+	}
+	w.learn(100*time.Millisecond, crowd)
+	if w.limit >= crowd {
+		t.Errorf("answers took 26 ms on average where 16 would do, and the limit went from %d to %.1f", crowd, w.limit)
+	}
+}
+
+func TestAShortRunOfPromptAnswersLeavesTheLimitLow(t *testing.T) {
+	w := NewWindow()
+	for range 300 {
+		w.learn(time.Millisecond, int(w.limit))
+	}
+	if w.limit <= narrowest || w.limit > 5*narrowest {
+		t.Errorf("the limit is %.1f", w.limit)
+	}
 }

@@ -247,19 +247,20 @@ func TestStreamWithoutAnExecutionGoesWithItsEvent(t *testing.T) {
 			until(t, "parked events", func() bool { entries, _ = f.Parked(ctx, 0, 0); return len(entries) == n })
 			return entries
 		}
-		r := follow(t, f, "x", "")
 		send(t, job, "x", "first")
 		surely(t, func() error { return f.Replay(ctx, parked(1)[0].Seq) })
-		r.await(t, 2)
+		until(t, "the entry of the second attempt", func() bool { return rows(t, f, "x") == 2 })
 		parked(1)
 		send(t, job, "x", "second")
 		both := parked(2)
 		surely(t, func() error { return f.Discard(ctx, both[0].Seq) })
-		if wantData(t, r.await(t, 3), "first", "first", "second"); rows(t, f, "x") != 3 {
+		// A follower ends when it finds the job parked, so each look takes a new one.
+		entries := follow(t, f, "x", "").await(t, 3)
+		if wantData(t, entries, "first", "first", "second"); rows(t, f, "x") != 3 {
 			t.Fatal("the stream has gone while the event waits that wrote to it last")
 		}
 		surely(t, func() error { return f.Discard(ctx, both[1].Seq) })
-		if err := r.end(t); !errors.Is(err, fleet.ErrGap) || rows(t, f, "x") > 0 {
+		if err := follow(t, f, "x", entries[2].Cursor).end(t); !errors.Is(err, fleet.ErrGap) || rows(t, f, "x") > 0 {
 			t.Errorf("after the discard: %v", err)
 		}
 

@@ -88,7 +88,7 @@ func (t *tenant) sendSlowJobs(context.Context, operation) {
 				_, err := slow.Send(t.ctx, id, number, fleet.Priority(number-1)).Await(t.ctx)
 				t.check(err)
 			}
-			reply, err := slow.Call(t.ctx, id, slowJobsOfID, fleet.Priority(2+i)).Await(t.ctx)
+			reply, err := ask(t.ctx, slow, id, "last", slowJobsOfID, fleet.Priority(2+i))
 			if t.check(err); reply != slowJobsOfID {
 				t.check(fmt.Errorf("the last job of %s replies %d", id, reply))
 			}

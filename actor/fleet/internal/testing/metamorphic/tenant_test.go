@@ -73,9 +73,10 @@ func (w *world) serveTenants() map[string][]string {
 }
 
 // ask makes a call, and repeats it with the same key while it is parked.
-func ask[In any](ctx context.Context, m *fleet.Method[In, string], id, key string, in In) (string, error) {
+func ask[In, Out any](ctx context.Context, m *fleet.Method[In, Out], id, key string, in In, opts ...fleet.SendOption) (Out, error) {
+	opts = append(opts, fleet.Once(key))
 	for {
-		reply, err := m.Call(ctx, id, in, fleet.Once(key)).Await(ctx)
+		reply, err := m.Call(ctx, id, in, opts...).Await(ctx)
 		if !errors.Is(err, fleet.ErrParked) || rest(ctx, 2*moment) != nil {
 			return reply, err
 		}

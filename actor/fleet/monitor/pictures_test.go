@@ -70,7 +70,7 @@ func (b *tab) takeManual(site string) {
 		height     int
 	}{
 		{"monitor", "?view=list", 700}, {"run", firstOrder, 1020}, {"overview", "?", 845},
-		{"steps", "?view=steps", 545}, {"timeline", "?id=return/1001", 590},
+		{"steps", "?view=steps", 620}, {"timeline", "?id=return/1001", 590},
 	} {
 		b.emulate("light", 1100, p.height)
 		b.open(site + p.view)

@@ -38,7 +38,7 @@ type Window struct {
 	quickest time.Duration   // stands in for usual before the first sample
 	usual    time.Duration   // 0 before the first sample
 	sample   []time.Duration // see remeasure
-	progress time.Time       // when a request last found room, or was answered
+	progress time.Time       // when a request last went at once or was answered, or the limit doubled
 	waiting  list.List       // of chan struct{}, which is closed when its request may go
 	stall    *time.Timer     // runs only while requests wait
 }
@@ -46,8 +46,8 @@ type Window struct {
 // NewWindow returns one that begins narrow, since a server that is swamped from the start would seem distant.
 func NewWindow() *Window { return &Window{limit: narrowest} }
 
-// Do calls request when there is room, in the order of arrival. It refuses nothing: if ctx ends first, it calls request
-// at once, which thus reports that in its own way. The time of a request without an answer does not move the limit.
+// Do calls request when there is room, in the order of arrival. It refuses nothing: if ctx ends first, or a quarter of
+// its time has passed, it calls request at once. The time of a request without an answer does not move the limit.
 func (w *Window) Do(ctx context.Context, request func() (answered bool)) {
 	crowd := w.enter(ctx)
 	defer w.leave()
@@ -86,18 +86,40 @@ func (w *Window) enter(ctx context.Context) int {
 	}
 
 	w.mu.Unlock()
-	select {
-	case <-turn:
-	case <-ctx.Done():
-	}
+	isOverdue := await(ctx, turn)
 	w.mu.Lock()
 
+	if isOverdue {
+		w.forget()
+	}
 	select {
 	case <-turn:
 	default:
 		w.letGo(place)
 	}
 	return w.underWay
+}
+
+// await leaves a request most of its time. Otherwise each one in a long queue would go just too late for its answer.
+func await(ctx context.Context, turn <-chan struct{}) (isOverdue bool) {
+	var overdue <-chan time.Time
+	if deadline, ok := ctx.Deadline(); ok {
+		overdue = time.After(time.Until(deadline) / 4)
+	}
+	select {
+	case <-turn:
+	case <-ctx.Done():
+	case <-overdue:
+		return true
+	}
+	return false
+}
+
+// forget drops the times of earlier answers. When the limit holds requests up, they may be those of a nearer server.
+func (w *Window) forget() {
+	w.quickest = 0
+	w.usual = 0
+	w.sample = w.sample[:0]
 }
 
 func (w *Window) letGo(place *list.Element) {
@@ -144,12 +166,11 @@ func (w *Window) remeasure(took time.Duration) {
 func (w *Window) admit() {
 	for w.waiting.Len() > 0 && w.hasRoom() {
 		w.letGo(w.waiting.Front())
-		w.progress = time.Now()
 	}
 	w.watchForStall()
 }
 
-// watchForStall sets the timer anew. Requests that give up waiting do not put it off.
+// watchForStall sets the timer anew. Requests that give up do not put it off.
 func (w *Window) watchForStall() {
 	if w.stall != nil {
 		w.stall.Stop()
@@ -163,6 +184,8 @@ func (w *Window) watchForStall() {
 func (w *Window) widen() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	w.forget()
 	w.limit = min(2*w.limit, widest)
+	w.progress = time.Now()
 	w.admit()
 }

@@ -138,7 +138,7 @@ func TestImpatientCallersLeaveInTimeAndAreNotStarved(t *testing.T) {
 		hang(t, w, hanging)
 		tries := 0
 		for served := false; !served && tries < 100; tries++ {
-			ctx, cancel := context.WithTimeout(t.Context(), timeout)
+			ctx, cancel := cancelledAfter(t.Context(), timeout)
 			w.Do(ctx, func() bool {
 				served = ctx.Err() == nil
 				return served
@@ -252,5 +252,51 @@ func TestAShortRunOfPromptAnswersLeavesTheLimitLow(t *testing.T) {
 	}
 	if w.limit <= narrowest || w.limit > 5*narrowest {
 		t.Errorf("the limit is %.1f", w.limit)
+	}
+}
+
+// cancelledAfter is a timeout that has no deadline, as when the client of a web server hangs up.
+func cancelledAfter(parent context.Context, d time.Duration) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancel(parent)
+	time.AfterFunc(d, cancel)
+	return ctx, cancel
+}
+
+func TestCallersWithTimeoutsAreServedWhenTheServerMovesAway(t *testing.T) {
+	const rtt, requests = 20 * time.Millisecond, 1000
+	for _, c := range []struct {
+		name     string
+		limit    func(context.Context, time.Duration) (context.Context, context.CancelFunc)
+		mostLost int64
+	}{
+		{"a deadline", context.WithTimeout, 0},
+		{"a cancellation", cancelledAfter, requests / 10}, // until the stall is noticed
+	} {
+		faketime.Test(t, func(t *testing.T) {
+			w := narrowed(t)
+			var lost atomic.Int64
+			var callers sync.WaitGroup
+			for range requests {
+				time.Sleep(2 * time.Millisecond)
+				callers.Go(func() {
+					ctx, cancel := c.limit(t.Context(), 5*rtt)
+					defer cancel()
+					w.Do(ctx, func() bool {
+						select {
+						case <-time.After(rtt):
+							return true
+						case <-ctx.Done():
+							lost.Add(1)
+							return false
+						}
+					})
+				})
+			}
+			lastSend := time.Now()
+			callers.Wait()
+			if took := time.Since(lastSend); lost.Load() > c.mostLost || took != rtt {
+				t.Errorf("with %s, %d of %d requests were lost, and the last took %v", c.name, lost.Load(), requests, took)
+			}
+		})
 	}
 }

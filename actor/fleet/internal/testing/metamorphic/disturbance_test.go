@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -116,6 +118,23 @@ func disturbances(seed uint64, c course) []disturbance {
 	}
 	for i := range all {
 		all[i].workers = workersOf(seed)
+	}
+	return all
+}
+
+// rollbacks hands a run with a marker to the previous version, once at the end of each step. Where both versions
+// run side by side, chance decides whether the previous one ever gets the run.
+func rollbacks(p program, c course) []disturbance {
+	hasMarker := slices.ContainsFunc(p.workflow, func(o operation) bool { return o.kind == marked })
+	if !hasMarker {
+		return nil
+	}
+	var all []disturbance
+	for _, at := range c.visits {
+		endsStep := at.Client == runClient && strings.HasSuffix(at.Name, " returns")
+		if endsStep {
+			all = append(all, disturbance{name: "a rollback", flips: true, atPoints: map[string]mishap{at.Name: deployment}})
+		}
 	}
 	return all
 }

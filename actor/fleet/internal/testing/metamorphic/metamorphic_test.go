@@ -98,7 +98,9 @@ func judgeSeeds(t *testing.T, source engine.Source, usual uint64, judge func(eng
 
 // judge runs the program of a seed undisturbed and under each disturbance, and returns the first difference.
 func judge(db engine.Engine, seed uint64, tell func(result)) error {
-	return judgeDisturbances(db, generate(seed), func(c course) []disturbance { return disturbances(seed, c) }, tell)
+	p := generate(seed)
+	disturb := func(c course) []disturbance { return append(disturbances(seed, c), rollbacks(p, c)...) }
+	return judgeDisturbances(db, p, disturb, tell)
 }
 
 // playRight is play that also returns an error for a line that no run may have.

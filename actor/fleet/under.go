@@ -5,6 +5,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/quorate/quorate/actor/fleet/internal/erasure"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -18,11 +19,15 @@ import (
 //
 // It serves all forms of Enqueue. Where the caller gives an id, as to [Method.Send], the error is [store.ErrInvalid]. So
 // it is for a prefix that is empty, that is no valid text, or that leaves less than 32 bytes of an id: see [store.Limits].
+// And so it is for "periodic/", with which the ids of [Periodic] begin.
 func Under(prefix string) SendOption {
 	return func(s *sending) {
 		s.prefix = prefix
 		if err := (erasure.Target{Text: prefix, Prefix: true}).Check(); err != nil {
 			s.invalid = err
+		}
+		if prefix == record.PeriodicPrefix {
+			s.invalid = &store.InvalidError{Field: "Under", Reason: "is the prefix of periodic jobs, which would be listed and erased with this tenant; choose another"}
 		}
 	}
 }

@@ -23,6 +23,10 @@ const (
 	// hundreds of answers before it is swamped, and the limit should still be low by then.
 	pace = 20 * time.Millisecond
 
+	// spacing is a time between requests that any server keeps up with. The limit leaves room for as many as go
+	// at that rate during the quickest answer. Otherwise a burst would wait for several round trips to a distant server.
+	spacing = time.Millisecond
+
 	// sampleSize is from how many answers the usual time is taken anew.
 	sampleSize = 128
 
@@ -148,7 +152,8 @@ func (w *Window) learn(took time.Duration, crowdAtFirst int) {
 	// A swamped server answers most requests promptly and some very late, so an answer counts by how late it is.
 	lateness := float64(took) / float64(w.prompt(crowd))
 	weight := min(float64(w.round())/float64(pace), 1)
-	w.limit = min(max(w.limit+weight*(1-lateness), narrowest), widest)
+	least := max(float64(w.quickest/spacing), narrowest)
+	w.limit = min(max(w.limit+weight*(1-lateness), least), widest)
 }
 
 // remeasure notices a server that has become slower for good, as when a distant node has taken over. It gets only the

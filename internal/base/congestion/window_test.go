@@ -300,3 +300,17 @@ func TestCallersWithTimeoutsAreServedWhenTheServerMovesAway(t *testing.T) {
 		})
 	}
 }
+
+// In waves, the last of them would outlast a timeout that suits the distance.
+func TestABurstGoesAtOnceToADistantServer(t *testing.T) {
+	for rtt, burst := range map[time.Duration]int{30 * time.Millisecond: 24, 80 * time.Millisecond: 64, 400 * time.Millisecond: 256} {
+		faketime.Test(t, func(t *testing.T) {
+			w := NewWindow()
+			idle := func(int) time.Duration { return rtt }
+			crowd(w, 1, idle)
+			if took := crowd(w, burst, idle); took != rtt {
+				t.Errorf("at %v a burst of %d took %v", rtt, burst, took)
+			}
+		})
+	}
+}

@@ -392,6 +392,7 @@ func TestUpdateIsCancelled(t *testing.T) {
 		blocked := make(chan struct{})
 		first := s.Update(t.Context(), "a", func(c *store.Commit) error { close(blocked); return count(c) })
 		<-blocked
+		synctest.Wait() // Until its commit is in flight, the next update could still join it.
 		second := s.Update(t.Context(), "a", count)
 		wantErr(t, s.Try().Update(t.Context(), "a", count), store.ErrOverloaded, engine.ErrNotApplied)
 		ctx, cancel := context.WithTimeout(t.Context(), time.Millisecond)

@@ -6,6 +6,9 @@ GOVULNCHECK_VERSION = v1.11.0
 # most of the time. The driver around it is still watched.
 PLAIN_SQLITE = -gcflags=github.com/ncruces/go-sqlite3-wasm/...=-race=false
 
+# Inlining takes two fifths of the time to compile this module, and hides no race.
+NOT_INLINED = -gcflags=github.com/quorate/quorate/...=-l
+
 # IN_NESTED runs a command in each module within this one; users do not get their dependencies.
 # One compiles SQLite from C, which takes minutes with the optimizer. bench/peers and internal/testing/guest
 # are mostly other projects' code, which is not worth a build with the race detector.
@@ -32,7 +35,7 @@ ALONE = ^Test(LongerRuns|WeatherThroughARelay|Cost)$$
 # operators' tools and the suites that repeat their tests with generated programs or on other engines.
 # make test races everything.
 CONCURRENT = ./actor/... ./batcher ./client ./store ./store/coordination ./store/postgres ./store/sqlite ./store/workspace
-RACED = $(shell $(GO) list $(CONCURRENT) | grep -Ev '/(sim|model|metamorphic|cli|commands|bounds|ops/.*)$$')
+RACED = $(shell $(GO) list $(CONCURRENT) | grep -Ev '/(sim|model|metamorphic|shareddbtest|cli|commands|bounds|ops/.*)$$')
 OTHER_ENGINES = /^(postgres|rqlitetest)$$|//^(postgres|rqlitetest)$$
 
 .DEFAULT_GOAL := help
@@ -66,27 +69,32 @@ test: ## Run go test ./... in every module, with the race detector if there is a
 
 .PHONY: test-nested
 test-nested: ## Run the tests of the nested modules
-	@$(call IN_NESTED,$(GO) test $$race $${race:+$(PLAIN_SQLITE)} ./...)
+	@$(call IN_NESTED,$(GO) test $$race $${race:+$(PLAIN_SQLITE) $(NOT_INLINED)} ./...)
 
 .PHONY: test-postgres
 test-postgres: ## The same with a private PostgreSQL (needs Debian's postgresql, or PGBIN)
 	@server=$$(.ci/postgres quick) && eval "$$server" && trap '.ci/postgres stop' EXIT && $(MAKE) test
 
+.PHONY: test-all
+test-all: ## Run go test ./... with every test, each at its small size
+	QUORATE_ALL=1 $(GO) test -timeout 60m -skip '$(ALONE)' $(SLOWEST) ./...
+	QUORATE_ALL=1 $(GO) test -p 1 -run '$(ALONE)' ./bench/chaosfleet ./bench/cost
+
 .PHONY: test-long
-test-long: ## Run go test ./... with each test at its full size
-	QUORATE_LONG=1 $(GO) test -timeout 40m -skip '$(ALONE)' $(SLOWEST) ./...
-	QUORATE_LONG=1 $(GO) test -p 1 -run '$(ALONE)' ./bench/chaosfleet ./bench/cost
+test-long: ## The same with each test at its full size
+	QUORATE_LONG=1 $(MAKE) --no-print-directory test-all
 
 .PHONY: test-race
 test-race: ## Run the tests of the fleet, the store and the engines with the race detector; a test that repeats itself for each engine runs on SQLite
-	$(GO) test -race $(PLAIN_SQLITE) -timeout 30m -skip '$(OTHER_ENGINES)' $(RACED)
+	$(GO) test -race $(PLAIN_SQLITE) $(NOT_INLINED) -timeout 30m -skip '$(OTHER_ENGINES)' $(RACED)
 
 .PHONY: lint
 lint: ## Check formatting, vet, staticcheck and the workflows
 	@out=$$(gofmt -l .); if [ -n "$$out" ]; then echo "gofmt would change:"; echo "$$out"; exit 1; fi
 	$(GO) vet ./...
-	$(GO) run honnef.co/go/tools/cmd/staticcheck@$(STATICCHECK_VERSION) ./...
-	@$(call IN_NESTED,$(GO) vet ./... && $(GO) run honnef.co/go/tools/cmd/staticcheck@$(STATICCHECK_VERSION) ./...)
+	@dir=$$(mktemp -d); trap 'rm -rf "$$dir"' EXIT; set -e; GOBIN=$$dir $(GO) install honnef.co/go/tools/cmd/staticcheck@$(STATICCHECK_VERSION); \
+	echo "staticcheck ./..."; "$$dir/staticcheck" ./...; \
+	$(call IN_NESTED,$(GO) vet ./... && "$$dir/staticcheck" ./...)
 	@dir=$$(mktemp -d); trap 'rm -rf "$$dir"' EXIT; set -e; $(GO) build -o "$$dir" ./client/quoratevet; \
 	for module in ./ $(NESTED); do ( cd $$module; \
 		packages=$$($(GO) list -f '{{.ImportPath}} {{.Imports}} {{.TestImports}} {{.XTestImports}}' ./... | awk '/fleet\/flow[] ]/ {print $$1}'); \

@@ -22,6 +22,8 @@ const (
 	module = "github.com/quorate/quorate"
 	// Each way of publishing has the same version, so that the build cache serves all but the first.
 	version = "v0.0.1"
+	// Builds that cannot take this module from the cache compile it faster this way.
+	notInlined = "-gcflags=" + module + "/...=-l"
 )
 
 // newcomer is a user with an empty folder and an empty module cache. Quorate comes from this
@@ -39,7 +41,7 @@ func arrive(t *testing.T) *newcomer {
 	cache, bin := strings.TrimSpace(u.run("go env GOMODCACHE")), t.TempDir()
 	u.env = append(u.env,
 		"GOPROXY=file://"+u.proxy+",file://"+cache+"/cache/download", "GONOPROXY=none", "GOSUMDB=off", "GOTOOLCHAIN=local",
-		"GOMODCACHE="+t.TempDir(), "GOFLAGS=-modcacherw -trimpath", "GOWORK=off", "GOBIN="+bin, "PATH="+bin+":"+os.Getenv("PATH"),
+		"GOMODCACHE="+t.TempDir(), "GOFLAGS=-modcacherw -trimpath "+notInlined, "GOWORK=off", "GOBIN="+bin, "PATH="+bin+":"+os.Getenv("PATH"),
 		"GIT_ALLOW_PROTOCOL=file", "GIT_CONFIG_GLOBAL="+os.DevNull, "GIT_CONFIG_NOSYSTEM=1", "QUORATE_DB=")
 	return u
 }

@@ -27,7 +27,7 @@ type scratch struct {
 func newScratch(t *testing.T, packages ...string) scratch {
 	root := t.TempDir()
 	testkit.Mount(t, "tmpfs", root, "tmpfs", 0, "")
-	build := exec.Command("go", append([]string{"build", "-ldflags=-s -w", "-o", root}, packages...)...)
+	build := exec.Command("go", append([]string{"build", notInlined, "-ldflags=-s -w", "-o", root}, packages...)...)
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)

@@ -39,6 +39,7 @@ func TestRqlitetestForwarded(t *testing.T) {
 		return e
 	}
 	storetest.Run(t, storetest.Harness{Open: func(t testing.TB) storetest.Database {
+		synchronousAtFullSize(t)
 		e := open(t)
 		if err := storetest.Reset(t.Context(), e); err != nil {
 			t.Fatal(err)

@@ -5,9 +5,12 @@ import (
 	"os"
 	"runtime"
 	"strconv"
+	"strings"
 	"testing"
 
 	"go.uber.org/goleak"
+
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func TestMain(m *testing.M) {
@@ -18,4 +21,13 @@ func TestMain(m *testing.M) {
 		}
 	}
 	goleak.VerifyTestMain(m)
+}
+
+// synchronousAtFullSize halves a suite that reaches an engine by a second route. The asynchronous store is built
+// on the synchronous one, so its half of the cases tries both.
+func synchronousAtFullSize(t testing.TB) {
+	t.Helper()
+	if strings.Contains(t.Name(), "/sync/") && !testkit.Long() {
+		t.Skip("the asynchronous store runs this case: set QUORATE_LONG=1 for both")
+	}
 }

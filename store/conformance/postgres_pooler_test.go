@@ -39,6 +39,7 @@ func TestPostgresBehindPgBouncer(t *testing.T) {
 	testkit.LongOnly(t)
 	postgrestest.Require(t)
 	storetest.Run(t, storetest.Harness{Open: func(t testing.TB) storetest.Database {
+		synchronousAtFullSize(t)
 		url := pgcluster.NewBouncer(t, postgrestest.Schema(t)).URL
 		again := func(t testing.TB) engine.Engine { return openPostgres(t, url) }
 		return storetest.Database{Engine: again(t), Again: again, Typed: true}

@@ -29,7 +29,7 @@ func TestBounds(t *testing.T) {
 func TestLargeTablesKeepTheBounds(t *testing.T) {
 	testkit.LongOnly(t)
 	t.Parallel()
-	bounds.RunWith(t, bounds.Database{Rows: 30_000}, runOn)
+	bounds.RunWith(t, bounds.Database{Rows: testkit.Size(6000, 30_000)}, runOn)
 }
 
 // Statistics that were gathered while the tables had a few rows, or all, change nothing.
@@ -37,11 +37,11 @@ func TestStatisticsKeepTheBounds(t *testing.T) {
 	testkit.LongOnly(t)
 	t.Parallel()
 	for name, db := range map[string]bounds.Database{
-		"0":     {Rows: 3000, Analyzed: new(0), OnlyPostgres: true},
-		"1":     {Rows: 3000, Analyzed: new(1)},
-		"2":     {Rows: 3000, Analyzed: new(2), OnlyPostgres: true},
-		"10":    {Rows: 3000, Analyzed: new(10), OnlyPostgres: true},
-		"10000": {Rows: 10_000, Analyzed: new(bounds.AllRows), OnlyPostgres: true},
+		"0":   {Rows: 3000, Analyzed: new(0), OnlyPostgres: true},
+		"1":   {Rows: 3000, Analyzed: new(1)},
+		"2":   {Rows: 3000, Analyzed: new(2), OnlyPostgres: true},
+		"10":  {Rows: 3000, Analyzed: new(10), OnlyPostgres: true},
+		"all": {Rows: testkit.Size(3000, 10_000), Analyzed: new(bounds.AllRows), OnlyPostgres: true},
 
 		"emptied": {Rows: 3000, Analyzed: new(100), Emptied: true, OnlyPostgres: true},
 		"kept":    {Rows: 3000, Analyzed: new(bounds.AllRows), Kept: true},

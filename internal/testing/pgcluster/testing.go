@@ -15,9 +15,9 @@ import (
 func NewPrimary(t testing.TB, flags ...string) *Server {
 	t.Helper()
 	_, isBenchmark := t.(*testing.B)
-	isWanted := isBenchmark || testkit.Long() || os.Getenv("QUORATE_POSTGRES_URL") != ""
+	isWanted := isBenchmark || testkit.All() || os.Getenv("QUORATE_POSTGRES_URL") != ""
 	if !isWanted {
-		t.Skip("it starts a PostgreSQL of its own: set QUORATE_POSTGRES_URL or QUORATE_LONG=1")
+		t.Skip("it starts a PostgreSQL of its own: set QUORATE_POSTGRES_URL or QUORATE_ALL=1")
 	}
 	s, err := Start(t.Context(), flags...)
 	adopt(t, s, err)

@@ -6,14 +6,17 @@ import (
 	"testing"
 )
 
-// Long reports whether QUORATE_LONG asks for the long variants of tests.
+// Long reports whether QUORATE_LONG asks for every test, at its full size.
 func Long() bool { return os.Getenv("QUORATE_LONG") != "" }
 
-// LongOnly skips a test that has no short variant.
+// All reports whether every test is to run. QUORATE_ALL asks for that alone, and leaves each [Size] small.
+func All() bool { return Long() || os.Getenv("QUORATE_ALL") != "" }
+
+// LongOnly skips a test that is long even at its small size, unless [All] are to run.
 func LongOnly(t testing.TB) {
 	t.Helper()
-	if !Long() {
-		t.Skip("a long test: set QUORATE_LONG=1")
+	if !All() {
+		t.Skip("a long test: set QUORATE_ALL=1")
 	}
 }
 
@@ -22,8 +25,8 @@ func LongOnly(t testing.TB) {
 func Slow(t testing.TB) {
 	t.Helper()
 	isSelected := flag.Lookup("test.run").Value.String() != ""
-	if !Long() && !hasRaceDetector && !isSelected {
-		t.Skip("a slow test: select it with -run, or set QUORATE_LONG=1")
+	if !All() && !hasRaceDetector && !isSelected {
+		t.Skip("a slow test: select it with -run, or set QUORATE_ALL=1")
 	}
 }
 

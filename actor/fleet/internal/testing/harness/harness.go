@@ -1,6 +1,6 @@
 // Package harness runs black-box tests of fleets on each engine, in fake time. Only tests import it.
 //
-// The engines are SQLite in memory, real servers and, in long runs, a double of rqlite that fails now and then. The engine of a
+// The engines are SQLite in memory, real servers and, where all tests run, a double of rqlite that fails now and then. The engine of a
 // real server lives outside of the bubble, whose clock stands still while it works. A few tests run in real time, for
 // what fake time cannot show: how a database wakes its clients, and kill -9.
 package harness

@@ -19,7 +19,8 @@ import (
 // A service that does the same each day has no more rows in its third month than in its second.
 func TestNinetyDays(t *testing.T) {
 	testkit.LongOnly(t)
-	everywhere(t, func(t *testing.T, eng engine.Engine) {
+	on := testkit.Size(inMemory, everywhere)
+	on(t, func(t *testing.T, eng engine.Engine) {
 		const day = 24 * time.Hour
 		tables := tablesOf(t, eng)
 		mean := [3]map[string]float64{{}, {}, {}} // rows, by month and table

@@ -17,7 +17,7 @@ import (
 	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
-const comparedSeeds = 120
+var comparedSeeds = testkit.Size[uint64](40, 120)
 
 // comparedSigns are what the usual seeds have to bring about on both sides, as parts of lines.
 var comparedSigns = []string{

@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/bench/internal/trouble"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -56,7 +57,8 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
-	if len(cfg.weather) > 0 && db.Engine == "sqlite" {
+	hasOwnDisk := len(cfg.weather) > 0 && db.Engine == "sqlite"
+	if hasOwnDisk {
 		if err := db.MountDisk(); err != nil {
 			return nil, err
 		}
@@ -74,6 +76,12 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 	r.workers.Weather, r.workers.TearAt = cfg.weather, tearAt
 	if err := r.prepare(ctx); err != nil {
 		return nil, err
+	}
+	// The disk may be full before the first worker has made the tables of its leases, and its Run then rightly fails.
+	if hasOwnDisk && cfg.upgradeFrom == "" {
+		if err := migration.Coordination.Run(ctx, eng); err != nil {
+			return nil, err
+		}
 	}
 	if err := r.workers.PrepareWeather(ctx); err != nil {
 		return nil, err

@@ -21,8 +21,7 @@ IN_NESTED = set -e; for module in $(NESTED); do ( \
 		export CGO_CFLAGS=-O0; race=; \
 	fi; $(1) ); done
 
-# Vet compiles what the packages import. For another system nobody runs that, so it need not be optimized.
-VET_SHIPPED = vet -gcflags='all=-N -l -dwarf=false' ./actor/... ./batcher/... ./client/... ./store/...
+SHIPPED = ./actor/... ./batcher/... ./client/... ./store/...
 
 # It mostly waits for servers, so it starts first instead of running alone in the end.
 SLOWEST = ./store/conformance
@@ -102,8 +101,9 @@ lint: ## Check formatting, vet, staticcheck and the workflows
 
 .PHONY: vet-platforms
 vet-platforms: ## Vet the library and the CLI for macOS and Windows
-	CGO_ENABLED=0 GOOS=darwin GOARCH=arm64 $(GO) $(VET_SHIPPED)
-	CGO_ENABLED=0 GOOS=windows GOARCH=amd64 $(GO) $(VET_SHIPPED)
+	@dir=$$(mktemp -d); trap 'rm -rf "$$dir"' EXIT; set -ex; $(GO) build -o "$$dir" ./internal/testing/sourcevet; \
+	CGO_ENABLED=0 GOOS=darwin GOARCH=arm64 "$$dir/sourcevet" $(SHIPPED); \
+	CGO_ENABLED=0 GOOS=windows GOARCH=amd64 "$$dir/sourcevet" $(SHIPPED)
 
 .PHONY: compat
 compat: ## Compare the API, commands and schema with those of all releases, upgrade their databases, and compare behaviour with the newest; QUORATE_COMPARE=1d8a329..9717ccf chooses another pair

@@ -27,7 +27,7 @@ func TestReports(t *testing.T) {
 	}
 }
 
-func TestOnlyTheCheckImportsTheTools(t *testing.T) {
+func TestOnlyTheChecksImportTheTools(t *testing.T) {
 	testkit.Slow(t)
 	out, err := exec.CommandContext(t.Context(), "go", "list", "-f", `{{.ImportPath}} {{join .Deps " "}}`, module+"/...").Output()
 	if err != nil {
@@ -39,7 +39,8 @@ func TestOnlyTheCheckImportsTheTools(t *testing.T) {
 			importers = append(importers, name)
 		}
 	}
-	if !slices.Equal(importers, []string{module + "/client/quoratevet", module + "/client/quoratevet/analyzer"}) {
+	want := []string{module + "/client/quoratevet", module + "/client/quoratevet/analyzer", module + "/internal/testing/sourcevet"}
+	if !slices.Equal(importers, want) {
 		t.Errorf("golang.org/x/tools is compiled for %q", importers)
 	}
 }

@@ -6,7 +6,7 @@ GOVULNCHECK_VERSION = v1.11.0
 # most of the time. The driver around it is still watched.
 PLAIN_SQLITE = -gcflags=github.com/ncruces/go-sqlite3-wasm/...=-race=false
 
-# Inlining takes two fifths of the time to compile this module, and hides no race.
+# Inlining takes two fifths of the time to compile this module, and the race detector does not need it.
 NOT_INLINED = -gcflags=github.com/quorate/quorate/...=-l
 
 # IN_NESTED runs a command in each module within this one; users do not get their dependencies.

@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -84,6 +85,30 @@ func TestUniqueWaitsOnceBesideOneThatRuns(t *testing.T) {
 		j.Take(t, "1", "2", "5", "6")
 		if n := count(t, f, "quorate_checkpoints"); n != 0 {
 			t.Errorf("%d checkpoints are left", n)
+		}
+	})
+}
+
+// The job's commit removes the send that it stood for. A task for that send would ask the database, only to find it gone.
+func TestUniqueStartsNoTaskForTheSendThatItTook(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		var begun atomic.Int64
+		link := &wire.Wire{Engine: eng}
+		link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			if wire.Has(stmts, "checkpoint") {
+				begun.Add(1)
+			}
+			return send()
+		})
+		f := open(t, link)
+		j := newUniqueJob(t, f)
+		j.send(1, 2)
+		run(t, f)
+		harness.AwaitEmptyInbox(t, f)
+		time.Sleep(time.Second)
+		j.Take(t, "1")
+		if n := begun.Load(); n != 1 {
+			t.Errorf("%d tasks have tried to store the checkpoint with which a unique job begins, want 1", n)
 		}
 	})
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/bench/internal/trouble"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 )
 
 // A teller has WithDirectCalls. One goroutine gives it rising numbers: by calls and sends that overlap, and now and
@@ -22,8 +23,8 @@ import (
 const (
 	teller      = "teller"
 	callsDirect = "calls in effect that were never stored"
-	// calmLeases is for how many leases the tellers are still visited once the other senders and the faults have stopped.
-	calmLeases = 5
+	// calmLeases is for how many leases tellers are visited again, once the faults have stopped and the backlog is gone.
+	calmLeases = 2
 )
 
 func (w *worker) defineTeller() {
@@ -36,8 +37,30 @@ func (w *worker) defineTeller() {
 	}, fleet.WithDirectCalls())
 }
 
+// tendTellers visits tellers during the load, and again after it. A call is direct only while its process has caught up,
+// which a slow machine reaches minutes after the load has ended.
+func (w *worker) tendTellers(busy, alive context.Context) {
+	w.visitTellers(busy, alive, "busy")
+	for w.hasBacklog(alive) {
+		if !retry.Sleep(alive, w.Lease/4) {
+			return
+		}
+	}
+	calm, cancel := context.WithTimeout(alive, calmLeases*w.Lease)
+	defer cancel()
+	w.visitTellers(calm, alive, "calm")
+}
+
+// hasBacklog reports whether events may still wait for others than the tellers, whom other processes visit already.
+func (w *worker) hasBacklog(ctx context.Context) bool {
+	res, err := w.f.Store().Sync().Engine().Query(ctx, engine.Linearizable, []engine.Statement{{
+		SQL: "SELECT 1 FROM quorate_inbox WHERE parked<>1 AND definition_id<>?1 LIMIT 1", Args: []engine.Value{engine.Text(teller)},
+	}})
+	return err != nil || res[0].Len() > 0
+}
+
 // visitTellers goes to new ones until ctx ends, and stays with those that this process has. It awaits all calls while alive lasts.
-func (w *worker) visitTellers(ctx, alive context.Context) {
+func (w *worker) visitTellers(ctx, alive context.Context, phase string) {
 	second, err := actor.New(w.f.Store().Sync())
 	if err != nil {
 		w.tell(line{Kind: "wrong", Text: fmt.Sprintf("a second store: %v", err)})
@@ -47,7 +70,7 @@ func (w *worker) visitTellers(ctx, alive context.Context) {
 	var visits sync.WaitGroup
 	defer visits.Wait()
 	for k := 0; retry.Sleep(ctx, 200*time.Millisecond); k++ {
-		id := fmt.Sprintf("%s/%s.%d", teller, w.Name, k)
+		id := fmt.Sprintf("%s/%s.%s.%d", teller, w.Name, phase, k)
 		visits.Go(func() {
 			for n, here := 0, true; here && n < 30 && retry.Sleep(ctx, 10*time.Millisecond); _, here = w.tellers.Load(id) {
 				n = w.visit(alive, second, id, n)

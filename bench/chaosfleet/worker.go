@@ -145,10 +145,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 	}
 	senders.Go(func() { w.call(busy, ctx) })
 	if w.Calls && w.Handles {
-		// A call is direct only while its process has caught up, which a slow machine may reach only after the load.
-		calm, cancel := context.WithDeadline(ctx, w.Until.Add(calmLeases*w.Lease))
-		defer cancel()
-		senders.Go(func() { w.visitTellers(calm, ctx) })
+		senders.Go(func() { w.tendTellers(busy, ctx) })
 	}
 	if w.Ticks {
 		senders.Go(func() { w.tendTicks(busy) })

@@ -259,7 +259,7 @@ func openRefusesSpreadTable(t *testing.T, s *service) {
 		call      string
 		isRefused bool
 	}{
-		{"create_distributed_table('quorate_sent','token')", true},
+		{"create_distributed_table('quorate_sent','token',colocate_with=>'none')", true},
 		{"create_distributed_table('quorate_sent',NULL)", true},
 		{"create_reference_table('quorate_sent')", true},
 		{"citus_add_local_table_to_metadata('quorate_sent')", false},

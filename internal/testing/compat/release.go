@@ -11,7 +11,7 @@ import (
 
 const (
 	// Newest is the commit of the newest release.
-	Newest = "a37b3fa"
+	Newest = "85986fb"
 	// ThisTree stands for the working tree where a release is named.
 	ThisTree = "tree"
 

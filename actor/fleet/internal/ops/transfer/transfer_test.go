@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/client/rqlitetest"
-	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/testing/compat"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
@@ -132,7 +131,7 @@ func TestDatabasesOfReleases(t *testing.T) {
 	compat.EachFixture(t, "library", func(t *testing.T, f compat.Fixture) {
 		testkit.LongOnly(t)
 		source, target := f.Restore(t).Open(t), newEngine(t, compat.SQLite)
-		hasTodaysSchema := f.Release == compat.Newest && compat.Newest != migration.Previous
+		hasTodaysSchema := f.Release == compat.Newest || f.Release == "a37b3fa" // Release 0.6 has the same versions.
 		if !hasTodaysSchema {
 			_, err := run(t, source, target)
 			testkit.WantErr(t, err, store.ErrSchema)

@@ -65,22 +65,28 @@ func errInHandler(ctx context.Context) error {
 //
 // After ErrParked, repeat the call with the same Once key: it gets the reply once the event has been mended.
 func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...SendOption) *CallFuture[Out] {
-	to := hidden.Of(m)
-	f, hub := to.Fleet, &to.Fleet.process.Replies
-	future := &CallFuture[Out]{hub: hub, kind: to.Kind, call: replies.Call{Definition: to.Definition, Execution: id, Starts: to.Kind == Start}}
-	c := &future.call
-	s, err := m.newSending(ctx, id, in, append(slices.Clip(opts), func(s *sending) { record.AskForReply(&s.Event, s.once != "") }))
+	future := new(CallFuture[Out])
+	_, expectsNothing := any((*Out)(nil)).(*struct{})
+	hidden.Of(&m.addressed).call(ctx, &future.pending, id, in, expectsNothing, opts)
+	return future
+}
+
+// call sends a call, and sets up pending to receive its reply.
+func (a *address) call(ctx context.Context, pending *pendingCall, id string, in any, expectsNothing bool, opts []SendOption) {
+	f, hub := a.Fleet, &a.Fleet.process.Replies
+	*pending = pendingCall{hub: hub, kind: a.Kind, call: replies.Call{Definition: a.Definition, Execution: id, Starts: a.Kind == Start}}
+	c := &pending.call
+	s, err := a.newSending(ctx, id, in, append(slices.Clip(opts), func(s *sending) { record.AskForReply(&s.Event, s.once != "") }))
 	c.ID = s.Event.ID
 	if s.once != "" {
-		sum := sha256.Sum256(fmt.Appendf(nil, "%q/%q/%q/%s", to.Definition, id, to.Kind, s.once))
+		sum := sha256.Sum256(fmt.Appendf(nil, "%q/%q/%q/%s", a.Definition, id, a.Kind, s.once))
 		c.ID, c.Since = hex.EncodeToString(sum[:record.CallIDLength/2]), time.Now()
 		s.Event.ID = ids.RandomAfter(c.ID) // Step.Key differs when the key is used anew
 	}
-	d := f.definition(to.Definition)
+	d := f.definition(a.Definition)
 	// A workflow answers no message, so a call that expects a value can only be for a question.
-	_, expectsNothing := any((*Out)(nil)).(*struct{})
 	mayBeWorkflow := d == nil || d.handlers.Workflow
-	if !expectsNothing && to.Kind != Start && mayBeWorkflow {
+	if !expectsNothing && a.Kind != Start && mayBeWorkflow {
 		record.MarkQuestion(&s.Event)
 	}
 	if s.once != "" {
@@ -94,7 +100,7 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 	case invoke.InHandler(ctx):
 		sent = f.store.RejectSend(ctx, errInHandler(ctx))
 	default:
-		if err == nil && local && d.handlers.TakesDirectly(to.Kind) {
+		if err == nil && local && d.handlers.TakesDirectly(a.Kind) {
 			sent = d.worker.CallDirectly(ctx, s.Send)
 		}
 		if sent == nil {
@@ -103,7 +109,7 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 	}
 	if _, _, err := sent.Poll(); err != nil {
 		hub.Abort(c, err)
-		return future
+		return
 	}
 	hub.Watch(ctx, c, unanswered)
 	go func() {
@@ -113,7 +119,6 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 			hub.Sent(c, local)
 		}
 	}()
-	return future
 }
 
 var errKeyNotFreed = errors.New("the call has come at the wrong time before, and cannot be repeated now")
@@ -158,38 +163,51 @@ func (e callError) Error() string {
 // CallFuture is the reply to a [Method.Call]. Its methods may be called any number of times, from any
 // goroutine. It works with [actor.AwaitAll].
 type CallFuture[T any] struct {
+	pending pendingCall
+}
+
+// pendingCall is the part of a CallFuture that does not depend on the type of the reply.
+type pendingCall struct {
 	hub  *replies.Hub
 	kind string
 	call replies.Call
 }
 
 // Done returns a channel that is closed when the future is resolved.
-func (f *CallFuture[T]) Done() <-chan struct{} { return f.call.Done() }
+func (f *CallFuture[T]) Done() <-chan struct{} { return f.pending.call.Done() }
 
 // Await waits for the reply. If ctx ends first, the error matches [actor.ErrPending] and
 // [store.ErrOutcomeUnknown], and the future can be awaited again. With a handler's context it gives up
 // at once.
 func (f *CallFuture[T]) Await(ctx context.Context) (reply T, err error) {
+	if err := f.pending.await(ctx, &reply); err != nil {
+		return *new(T), err
+	}
+	return reply, nil
+}
+
+// await waits for the reply, and decodes it into the value that reply points to.
+func (p *pendingCall) await(ctx context.Context, reply any) (err error) {
 	if !invoke.InHandler(ctx) {
 		select {
-		case <-f.Done():
+		case <-p.call.Done():
 		case <-ctx.Done():
 		}
 	}
 	select {
-	case <-f.Done():
-		err = decodeResult(f.call.Result(), &reply)
+	case <-p.call.Done():
+		err = decodeResult(p.call.Result(), reply)
 	default:
 		if invoke.InHandler(ctx) {
 			err = unanswered(fmt.Errorf("%w: %v", actor.ErrPending, errInHandler(ctx)), nil)
 		} else {
-			err = unanswered(fmt.Errorf("%w: %w", actor.ErrPending, retry.Ended(ctx)), f.hub.Trouble())
+			err = unanswered(fmt.Errorf("%w: %w", actor.ErrPending, retry.Ended(ctx)), p.hub.Trouble())
 		}
 	}
 	if err != nil {
-		return *new(T), fmt.Errorf("call %.200q of %.1300q: %w", f.kind, f.call.Execution, err)
+		return fmt.Errorf("call %.200q of %.1300q: %w", p.kind, p.call.Execution, err)
 	}
-	return reply, nil
+	return nil
 }
 
 // decodeResult sets reply, or returns the call's error.

@@ -71,25 +71,28 @@ func Publish(ctx context.Context, target string, data any) error {
 
 // SendTo is [Method.Send] with the commit of the work that ctx belongs to: see [Exec]. It refuses [Once].
 func SendTo[In, Out any](ctx context.Context, m *Method[In, Out], id string, in In, opts ...SendOption) error {
-	s, err := m.newSending(ctx, id, in, opts)
-	return invoke.Send(ctx, &hidden.Of(m).Fleet.process, s.Send, s.once, err)
+	return hidden.Of(&m.addressed).sendTo(ctx, id, in, opts)
 }
 
-func (m *Method[In, Out]) newSending(ctx context.Context, id string, in In, opts []SendOption) (sending, error) {
-	s, err := m.prepare(ctx, id, in, opts)
+func (a *address) sendTo(ctx context.Context, id string, in any, opts []SendOption) error {
+	s, err := a.newSending(ctx, id, in, opts)
+	return invoke.Send(ctx, &a.Fleet.process, s.Send, s.once, err)
+}
+
+func (a *address) newSending(ctx context.Context, id string, in any, opts []SendOption) (sending, error) {
+	s, err := a.prepare(ctx, id, in, opts)
 	return s, cmp.Or(err, s.checkGivenID())
 }
 
-func (m *Method[In, Out]) prepare(ctx context.Context, id string, in any, opts []SendOption) (sending, error) {
+func (a *address) prepare(ctx context.Context, id string, in any, opts []SendOption) (sending, error) {
 	data, err := packPayload(in)
 	if err != nil {
 		return sending{}, err
 	}
-	to := hidden.Of(m)
-	s, err := to.Fleet.prepare(ctx, to.Definition, id, to.Kind, nil, opts)
+	s, err := a.Fleet.prepare(ctx, a.Definition, id, a.Kind, nil, opts)
 	s.Event.Data = data // as an argument it would move to the heap
-	to.Fleet.process.CheckFields(to.Definition, s.prefix+id, in)
-	if to.IsQuestion() {
+	a.Fleet.process.CheckFields(a.Definition, s.prefix+id, in)
+	if a.IsQuestion() {
 		record.MarkQuestion(&s.Event)
 	}
 	return s, err

@@ -248,7 +248,7 @@ func (f *Fleet) define(d *definition) *definition {
 // type changes a new kind.
 func On[S, E any](d *Definition[S], kind string, handle func(ctx context.Context, s *Step[S], event E) error, opts ...Option) {
 	mustHaveFunction(d.d.name, handle != nil)
-	read := payloadReader[E](d, decode)
+	read := d.f.newPayloadReader(d.d, decode)
 	d.on(kind, opts, func(ctx context.Context, s *Step[S]) error {
 		var e E
 		if err := read(&s.to.Event, &e); err != nil {

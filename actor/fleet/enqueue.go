@@ -36,11 +36,15 @@ type Receipt = store.Receipt
 //
 // The id tells nothing about the key. Only a hash of the key is stored, for as long as it counts.
 func (m *Method[In, Out]) Enqueue(ctx context.Context, in In, opts ...SendOption) *actor.Future[Receipt] {
-	s, err := m.newEnqueuing(ctx, in, opts)
+	return hidden.Of(&m.addressed).enqueue(ctx, in, opts)
+}
+
+func (a *address) enqueue(ctx context.Context, in any, opts []SendOption) *actor.Future[Receipt] {
+	s, err := a.newEnqueuing(ctx, in, opts)
 	if err == nil {
 		s.noteIfRepeatable(ctx)
 	}
-	return hidden.Of(hidden.Of(m).Fleet.store).Enqueue(ctx, s.try, s.once, s.Send, err)
+	return hidden.Of(a.Fleet.store).Enqueue(ctx, s.try, s.once, s.Send, err)
 }
 
 // EnqueueTx is [Method.Enqueue] within a transaction of the application: see [Fleet.SendTx]. The receipt holds
@@ -48,11 +52,15 @@ func (m *Method[In, Out]) Enqueue(ctx context.Context, in In, opts ...SendOption
 //
 // With Once, tx also needs the method QueryContext of [database/sql.Tx], unless it comes from postgres.Pgx.
 func (m *Method[In, Out]) EnqueueTx(ctx context.Context, tx engine.Execer, in In, opts ...SendOption) (Receipt, error) {
-	s, err := m.newEnqueuing(ctx, in, opts)
+	return hidden.Of(&m.addressed).enqueueTx(ctx, tx, in, opts)
+}
+
+func (a *address) enqueueTx(ctx context.Context, tx engine.Execer, in any, opts []SendOption) (Receipt, error) {
+	s, err := a.newEnqueuing(ctx, in, opts)
 	if err != nil {
 		return Receipt{}, err
 	}
-	f := hidden.Of(m).Fleet
+	f := a.Fleet
 	f.process.AskForTransaction(&s.Event)
 	receipt, err := hidden.Of(f.store.Sync()).EnqueueTx(ctx, tx, s.once, s.Send)
 	if err == nil {
@@ -65,11 +73,15 @@ func (m *Method[In, Out]) EnqueueTx(ctx context.Context, tx engine.Execer, in In
 // [Fleet.SendStatements] does. Give receipt the results of that [engine.Engine.Exec], with or without those of the
 // application's statements. Running the statements again enqueues nothing, and leads to the same receipt.
 func (m *Method[In, Out]) EnqueueStatements(ctx context.Context, in In, opts ...SendOption) (stmts []engine.Statement, receipt func([]engine.Result) (Receipt, error), err error) {
-	s, err := m.newEnqueuing(ctx, in, opts)
+	return hidden.Of(&m.addressed).enqueueStatements(ctx, in, opts)
+}
+
+func (a *address) enqueueStatements(ctx context.Context, in any, opts []SendOption) (stmts []engine.Statement, receipt func([]engine.Result) (Receipt, error), err error) {
+	s, err := a.newEnqueuing(ctx, in, opts)
 	if err != nil {
 		return nil, nil, err
 	}
-	f := hidden.Of(m).Fleet
+	f := a.Fleet
 	f.process.AskForTransaction(&s.Event)
 	stmts, receipt, err = hidden.Of(f.store.Sync()).EnqueueStatements(s.once, s.Send)
 	if err == nil && f.isNudgeDue() {
@@ -82,28 +94,32 @@ func (m *Method[In, Out]) EnqueueStatements(ctx context.Context, in In, opts ...
 // Each attempt makes another id, and the receipt holds if this attempt succeeds. If the work has a prefix from [Under],
 // the new id has it too.
 func EnqueueTo[In, Out any](ctx context.Context, m *Method[In, Out], in In, opts ...SendOption) (Receipt, error) {
+	return hidden.Of(&m.addressed).enqueueTo(ctx, in, opts)
+}
+
+func (a *address) enqueueTo(ctx context.Context, in any, opts []SendOption) (Receipt, error) {
 	if call := invoke.CallOf(ctx); call != nil && call.Prefix != "" {
 		opts = append([]SendOption{Under(call.Prefix)}, opts...)
 	}
-	s, err := m.newEnqueuing(ctx, in, opts)
-	if err := invoke.Send(ctx, &hidden.Of(m).Fleet.process, s.Send, s.once, err); err != nil {
+	s, err := a.newEnqueuing(ctx, in, opts)
+	if err := invoke.Send(ctx, &a.Fleet.process, s.Send, s.once, err); err != nil {
 		return Receipt{}, err
 	}
 	return Receipt{ID: s.ExecutionID}, nil
 }
 
-func (m *Method[In, Out]) newEnqueuing(ctx context.Context, in In, opts []SendOption) (sending, error) {
-	if hidden.Of(m).Kind != Start {
+func (a *address) newEnqueuing(ctx context.Context, in any, opts []SendOption) (sending, error) {
+	if a.Kind != Start {
 		return sending{}, &store.InvalidError{Field: "method", Reason: "is not that of a job or a workflow, so it needs an id: use Send"}
 	}
-	s, err := m.prepare(ctx, NewID(), in, opts)
+	s, err := a.prepare(ctx, NewID(), in, opts)
 	if err == nil && record.IsUnique(&s.Event) {
 		err = &store.InvalidError{Field: "Unique", Reason: "merges the sends to one id, and Enqueue makes a new id each time; use Send, or Once"}
 	}
 	if err == nil && s.prefix != "" {
 		s.ExecutionID = s.prefix + s.ExecutionID
 		record.SetPrefix(&s.Event, s.prefix)
-		hidden.Of(m).Fleet.warnOfOpenPrefix(&s)
+		a.Fleet.warnOfOpenPrefix(&s)
 	}
 	if s.At.IsZero() {
 		record.MarkNewID(&s.Event)

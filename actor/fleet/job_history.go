@@ -97,11 +97,14 @@ func (f *Fleet) warnOfWorkersWithoutHistory(ctx context.Context) {
 // failed, and those of [WithHistory]. It is empty if there are none. The errors are those of [Method.Info], but for
 // [store.ErrNotFound].
 func (m *Method[In, Out]) History(ctx context.Context, id string) ([]JobInfo, error) {
-	to := hidden.Of(m)
-	if err := to.checkIsJob(); err != nil {
+	return hidden.Of(&m.addressed).history(ctx, id)
+}
+
+func (a *address) history(ctx context.Context, id string) ([]JobInfo, error) {
+	if err := a.checkIsJob(); err != nil {
 		return nil, err
 	}
-	return bridge{to.Fleet}.JobHistory(ctx, to.Definition, id, math.MaxInt)
+	return bridge{a.Fleet}.JobHistory(ctx, a.Definition, id, math.MaxInt)
 }
 
 // JobHistory is [Method.History] for up to limit jobs. The definition "" stands for any.

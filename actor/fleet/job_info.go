@@ -77,11 +77,14 @@ type JobInfo struct {
 // is, and if none waits, the one that has ended last. A parked job counts as waiting until a later one has ended. The errors are
 // those of [Method.Load], and [store.ErrInvalid] if this process has defined the method as anything but a job.
 func (m *Method[In, Out]) Info(ctx context.Context, id string) (JobInfo, error) {
-	to := hidden.Of(m)
-	if err := to.checkIsJob(); err != nil {
+	return hidden.Of(&m.addressed).info(ctx, id)
+}
+
+func (a *address) info(ctx context.Context, id string) (JobInfo, error) {
+	if err := a.checkIsJob(); err != nil {
 		return JobInfo{}, err
 	}
-	x, start, err := to.Fleet.queued.Job(ctx, to.Definition, id)
+	x, start, err := a.Fleet.queued.Job(ctx, a.Definition, id)
 	if err != nil {
 		return JobInfo{}, err
 	}

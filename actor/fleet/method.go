@@ -18,6 +18,7 @@ import (
 // yourself in [Fleet.Send], [Step.Send], [Step.Spawn] and an INSERT. Expect it in [Failure.Data], in [Child.Result] and in
 // a job's state.
 type Method[In, Out any] struct {
+	// Go compiles every method again for each pair of types, so the methods only pass their arguments on to the address.
 	addressed
 	job *Definition[store.Object] // if Job has made it
 }
@@ -25,13 +26,17 @@ type Method[In, Out any] struct {
 // NewMethod returns a method without its handler, for a process that only sends. The kind of a [Job] is
 // [Start]. It panics if a name is empty or the kind is reserved.
 func NewMethod[In, Out any](f *Fleet, definition, kind string) *Method[In, Out] {
+	m := new(Method[In, Out])
+	*hidden.Of(&m.addressed) = newAddress(f, definition, kind)
+	return m
+}
+
+func newAddress(f *Fleet, definition, kind string) address {
 	reserved := kind == AnyKind || strings.HasPrefix(kind, record.OwnPrefix)
 	if definition == "" || kind == "" || reserved {
 		panic(fmt.Sprintf("fleet: method %q of %q: a name is empty or reserved", kind, definition))
 	}
-	m := new(Method[In, Out])
-	*hidden.Of(&m.addressed) = address{Fleet: f, Definition: definition, Kind: kind}
-	return m
+	return address{Fleet: f, Definition: definition, Kind: kind}
 }
 
 // OnCall is [On] for a handler that replies. The reply, 1 MiB of JSON at most, is stored with the step.
@@ -39,7 +44,8 @@ func NewMethod[In, Out any](f *Fleet, definition, kind string) *Method[In, Out] 
 // A reply that is too large is a Permanent error too.
 func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx context.Context, s *Step[S], in In) (Out, error), opts ...Option) *Method[In, Out] {
 	mustHaveFunction(d.d.name, handle != nil)
-	m, read := NewMethod[In, Out](d.f, d.d.name, kind), payloadReader[In](d, unpack)
+	m := NewMethod[In, Out](d.f, d.d.name, kind)
+	read := d.f.newPayloadReader(d.d, unpack)
 	d.on(kind, opts, func(ctx context.Context, s *Step[S]) error {
 		var in In
 		if err := read(&s.to.Event, &in); err != nil {
@@ -74,25 +80,41 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 // for each set of lost fields, up to 16 sets.
 func Job[In, Out any](f *Fleet, name string, run func(ctx context.Context, in In) (Out, error), opts ...Option) *Method[In, Out] {
 	mustHaveFunction(name, run != nil)
-	d := Define[store.Object](f, name, append([]Option{WithReuse(), func(o *options) { o.job = true }}, opts...)...)
-	m := OnCall(d, Start, func(ctx context.Context, s *Step[store.Object], in In) (Out, error) {
-		out, err := run(ctx, in)
-		if err != nil {
-			return out, err
+	job := f.defineJob(name, opts, func(ctx context.Context, start *store.Event, read payloadReader) (any, error) {
+		var in In
+		if err := read(start, &in); err != nil {
+			return nil, err
 		}
-		result := any(out)
+		return run(ctx, in)
+	})
+	m := NewMethod[In, Out](f, name, Start)
+	m.job = job
+	return m
+}
+
+// jobFunc decodes a job's input from its start event, and calls the application's function.
+type jobFunc func(ctx context.Context, start *store.Event, read payloadReader) (result any, err error)
+
+func (f *Fleet) defineJob(name string, opts []Option, run jobFunc) *Definition[store.Object] {
+	d := Define[store.Object](f, name, append([]Option{WithReuse(), func(o *options) { o.job = true }}, opts...)...)
+	read := f.newPayloadReader(d.d, unpack)
+	d.on(Start, nil, func(ctx context.Context, s *Step[store.Object]) error {
+		result, err := run(ctx, &s.to.Event, read)
+		if err != nil {
+			return err
+		}
 		if s.State, err = record.Pack(result); err != nil {
-			return out, Permanent(fmt.Errorf("the result: %w", err))
+			return Permanent(fmt.Errorf("the result: %w", err))
 		}
 		f.process.CheckFields(name, s.ID, result)
 		if s.to.Commit.Execution.ParentID != "" {
 			s.Result(s.State)
 		}
 		s.to.EndJob()
-		return out, nil
+		return s.to.Reply(result)
 	})
-	m.job = d
-	return m
+	f.process.Answers.Store(true)
+	return d
 }
 
 // OnJobFailure is [OnFailure] for a method that [Job] has returned, and panics for any other. If handle
@@ -115,8 +137,12 @@ func OnJobFailure[In, Out any](job *Method[In, Out], handle func(ctx context.Con
 
 // Send sends the event without asking for a reply: see [Fleet.Send].
 func (m *Method[In, Out]) Send(ctx context.Context, id string, in In, opts ...SendOption) *actor.DoneFuture {
-	s, err := m.newSending(ctx, id, in, opts)
-	return hidden.Of(m).Fleet.send(ctx, &s, err)
+	return hidden.Of(&m.addressed).send(ctx, id, in, opts)
+}
+
+func (a *address) send(ctx context.Context, id string, in any, opts []SendOption) *actor.DoneFuture {
+	s, err := a.newSending(ctx, id, in, opts)
+	return a.Fleet.send(ctx, &s, err)
 }
 
 // Load returns the state of the latest job or workflow run that was sent to an id, without waiting for its end. The
@@ -124,13 +150,19 @@ func (m *Method[In, Out]) Send(ctx context.Context, id string, in In, opts ...Se
 // job or run is done. Load may go through the due events of the definition. The errors are those of [Definition.Load],
 // and [store.ErrInvalid] unless the method's kind is [Start].
 func (m *Method[In, Out]) Load(ctx context.Context, id string) (result Out, x *store.Execution, err error) {
-	to := hidden.Of(m)
-	if to.Kind != Start {
-		return result, nil, &store.InvalidError{Field: "method", Reason: "is not that of a job or a workflow"}
-	}
-	x, err = to.Fleet.queued.Latest(ctx, to.Definition, id)
-	if _, none := any(result).(struct{}); err == nil && x.Status == store.StatusDone && !none {
-		err = unpack(x.Context, &result)
-	}
+	x, err = hidden.Of(&m.addressed).load(ctx, id, &result)
 	return result, x, err
+}
+
+// load decodes the result of a job or run that is done into the value that result points to.
+func (a *address) load(ctx context.Context, id string, result any) (*store.Execution, error) {
+	if a.Kind != Start {
+		return nil, &store.InvalidError{Field: "method", Reason: "is not that of a job or a workflow"}
+	}
+	x, err := a.Fleet.queued.Latest(ctx, a.Definition, id)
+	_, expectsNothing := result.(*struct{})
+	if err == nil && x.Status == store.StatusDone && !expectsNothing {
+		err = unpack(x.Context, result)
+	}
+	return x, err
 }

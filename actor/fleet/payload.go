@@ -29,26 +29,29 @@ func unpack(o store.Object, v any) error {
 
 // unpackInput is unpack for a function that has nothing else to work on, so that it must not run on a
 // value whose fields were renamed.
-func unpackInput[T any](o store.Object, in *T) error {
+func unpackInput(o store.Object, in any) error {
 	if err := unpack(o, in); err != nil {
 		return err
 	}
-	if lost := record.ErrIfAllLost(o, in); lost != nil && missesRequiredField[T](o) {
+	if lost := record.ErrIfAllLost(o, in); lost != nil && missesRequiredField(o, in) {
 		return lost
 	}
 	return nil
 }
 
-// missesRequiredField reports whether data that T knows nothing of was meant for a field that T cannot do without.
-func missesRequiredField[T any](o store.Object) bool {
-	return statejson.CheckKnown(o.Raw(), reflect.TypeFor[T]()) != nil
+// missesRequiredField reports whether data that the type of *v knows nothing of was meant for one of its required fields.
+func missesRequiredField(o store.Object, v any) bool {
+	return statejson.CheckKnown(o.Raw(), reflect.TypeOf(v).Elem()) != nil
 }
 
-// payloadReader returns what decodes the events of one handler. One with a state or with optional fields may not
+// payloadReader decodes the data of an event into the value that v points to.
+type payloadReader func(e *store.Event, v any) error
+
+// newPayloadReader returns the reader for one handler. A handler with a state or with optional fields may not
 // need their data, so it only warns if all of that is lost. Any handler warns if a part seems to be.
-func payloadReader[T, S any](d *Definition[S], read func(store.Object, any) error) func(e *store.Event, v *T) error {
+func (f *Fleet) newPayloadReader(d *definition, read func(store.Object, any) error) payloadReader {
 	var warned firstTimes
-	return func(e *store.Event, v *T) error {
+	return func(e *store.Event, v any) error {
 		if err := read(e.Data, v); err != nil {
 			return Permanent(fmt.Errorf("the event's data: %w", err))
 		}
@@ -56,16 +59,16 @@ func payloadReader[T, S any](d *Definition[S], read func(store.Object, any) erro
 		if lost == nil {
 			unfilled := statejson.CheckFilled(record.Unpack(e.Data), v)
 			if unfilled != nil && warned.isFirst(unfilled.Error()) {
-				d.f.options.log.Warn("fleet: a field gets nothing of an event's data, which has an unknown key; "+
-					"give the field that key as its json tag, or the option omitzero if it may be missing", "definition", d.d.name, "kind", e.Kind, "error", unfilled)
+				f.options.log.Warn("fleet: a field gets nothing of an event's data, which has an unknown key; "+
+					"give the field that key as its json tag, or the option omitzero if it may be missing", "definition", d.name, "kind", e.Kind, "error", unfilled)
 			}
 			return nil
 		}
-		if d.d.job && missesRequiredField[T](e.Data) {
+		if d.job && missesRequiredField(e.Data, v) {
 			return Permanent(fmt.Errorf("the event's data: %w", lost))
 		}
 		if warned.isFirst(lost.Error()) {
-			d.f.options.log.Warn("fleet: a handler gets nothing of its event's data", "definition", d.d.name, "kind", e.Kind, "error", lost)
+			f.options.log.Warn("fleet: a handler gets nothing of its event's data", "definition", d.name, "kind", e.Kind, "error", lost)
 		}
 		return nil
 	}

@@ -128,11 +128,15 @@ func (f *Fleet) SendStatements(ctx context.Context, definition, id, kind string,
 
 // SendTx sends the event within a transaction of the application: see [Fleet.SendTx].
 func (m *Method[In, Out]) SendTx(ctx context.Context, tx engine.Execer, id string, in In, opts ...SendOption) error {
-	s, err := m.newSending(ctx, id, in, opts)
+	return hidden.Of(&m.addressed).sendTx(ctx, tx, id, in, opts)
+}
+
+func (a *address) sendTx(ctx context.Context, tx engine.Execer, id string, in any, opts []SendOption) error {
+	s, err := a.newSending(ctx, id, in, opts)
 	if err != nil {
 		return err
 	}
-	return hidden.Of(m).Fleet.sendTx(ctx, tx, s.once, []store.Send{s.Send})
+	return a.Fleet.sendTx(ctx, tx, s.once, []store.Send{s.Send})
 }
 
 // SendAllTx is [Method.SendTx] for many ids and payloads, such as maps.All returns, in their order. It writes none unless all
@@ -140,25 +144,35 @@ func (m *Method[In, Out]) SendTx(ctx context.Context, tx engine.Execer, id strin
 //
 // It sorts the Once keys of each 64 MiB of events, so two calls below that size do not deadlock each other.
 func (m *Method[In, Out]) SendAllTx(ctx context.Context, tx engine.Execer, all iter.Seq2[string, In], opts ...SendOption) (err error) {
+	untyped := func(yield func(string, any) bool) {
+		all(func(id string, in In) bool { return yield(id, in) })
+	}
+	return hidden.Of(&m.addressed).sendAllTx(ctx, tx, untyped, opts)
+}
+
+func (a *address) sendAllTx(ctx context.Context, tx engine.Execer, all iter.Seq2[string, any], opts []SendOption) (err error) {
 	var s sending
 	var sends []store.Send
 	for id, in := range all {
-		if s, err = m.newSending(ctx, id, in, opts); err != nil {
+		if s, err = a.newSending(ctx, id, in, opts); err != nil {
 			return fmt.Errorf("send to %.100q: %w", id, err)
 		}
 		sends = append(sends, s.Send)
 	}
-	return hidden.Of(m).Fleet.sendTx(ctx, tx, s.once, sends)
+	return a.Fleet.sendTx(ctx, tx, s.once, sends)
 }
 
 // SendStatements returns statements that send the event: see [Fleet.SendStatements].
 func (m *Method[In, Out]) SendStatements(ctx context.Context, id string, in In, opts ...SendOption) ([]engine.Statement, error) {
+	return hidden.Of(&m.addressed).sendStatements(ctx, id, in, opts)
+}
+
+func (a *address) sendStatements(ctx context.Context, id string, in any, opts []SendOption) ([]engine.Statement, error) {
 	data, err := packPayload(in)
 	if err != nil {
 		return nil, err
 	}
-	to := hidden.Of(m)
-	return to.Fleet.SendStatements(ctx, to.Definition, id, to.Kind, data, opts...)
+	return a.Fleet.SendStatements(ctx, a.Definition, id, a.Kind, data, opts...)
 }
 
 // nudge sends no events, which still wakes the fleets and removes expired keys. It may fail: fleets

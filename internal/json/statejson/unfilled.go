@@ -10,7 +10,7 @@ import (
 
 // CheckFilled returns an error if text is an object with data under a key that the struct does not have, while a field
 // that it requires has got nothing. [CheckKnown] says which fields are optional. decoded is what text has given.
-func CheckFilled[T any](text string, decoded *T) error {
+func CheckFilled(text string, decoded any) error {
 	v := reflect.ValueOf(decoded)
 	for v.Kind() == reflect.Pointer {
 		v = v.Elem()

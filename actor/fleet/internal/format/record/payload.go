@@ -12,7 +12,7 @@ import (
 )
 
 // ErrIfAllLost reports whether a struct with fields has got none of those of an object, as after a renaming.
-func ErrIfAllLost[T any](o store.Object, decoded *T) error {
+func ErrIfAllLost(o store.Object, decoded any) error {
 	v := reflect.ValueOf(decoded)
 	for v.Kind() == reflect.Pointer {
 		v = v.Elem()

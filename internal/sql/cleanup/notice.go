@@ -102,7 +102,7 @@ func postings(ctx context.Context, db DB) (map[string]posting, error) {
 		if _, err := fmt.Sscanf(row.Text(1), noticeFormat, &p.keep, &p.through); err == nil {
 			all[row.Text(0)] = p
 		} else if strings.HasPrefix(row.Text(0), successesKey("")) {
-			all[row.Text(0)] = posting{successes: decodeTimes(row.Text(1))}
+			all[row.Text(0)] = posting{successes: DecodeTimes(row.Text(1))}
 		}
 	}
 	return all, err

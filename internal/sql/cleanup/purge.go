@@ -25,7 +25,8 @@ type Purger struct {
 }
 
 const (
-	minRemovals = 10
+	// MinRemovals is the number of executions that a transaction removes when nothing competes with it.
+	MinRemovals = 10
 	pageSize    = 512
 	// hurriedSize is for when removals fall behind: at the highest rates, the batches of others are as large.
 	hurriedSize = 4 * pageSize
@@ -62,7 +63,7 @@ func (p *Purger) removeAll(ctx context.Context, db DB, victims []*Victim, extent
 	for len(victims) > 0 {
 		began := time.Now()
 		hurry := !pace.deadline.IsZero() && began.After(pace.deadline)
-		size := p.size(victims)
+		size := p.Size(victims)
 		n, err := remove(ctx, db, victims[:size], extent)
 		if err != nil && size > 1 && onlyOne(err) {
 			size = 1 // find out which
@@ -76,7 +77,7 @@ func (p *Purger) removeAll(ctx context.Context, db DB, victims []*Victim, extent
 			refused(victims[0], err)
 		}
 		total, victims = total+n, victims[size:]
-		rest := restAfter(p.observe(size, time.Since(began), hurry), pace.share)
+		rest := restAfter(p.Observe(size, time.Since(began), hurry), pace.share)
 		if !pace.deadline.IsZero() {
 			rest = min(rest, time.Until(pace.deadline))
 		}
@@ -87,12 +88,12 @@ func (p *Purger) removeAll(ctx context.Context, db DB, victims []*Victim, extent
 	return total, nil
 }
 
-// size returns how many of the victims the next transaction takes.
-func (p *Purger) size(victims []*Victim) int {
+// Size returns how many of the victims the next transaction takes.
+func (p *Purger) Size(victims []*Victim) int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	n, commits := 1, victims[0].Version
-	for ; n < min(max(p.atOnce, minRemovals), len(victims)); n++ {
+	for ; n < min(max(p.atOnce, MinRemovals), len(victims)); n++ {
 		commits += victims[n].Version
 		if commits > maxCommits {
 			break
@@ -114,8 +115,8 @@ func (p *Purger) startSmall() {
 	p.atOnce = 0
 }
 
-// observe notes how long a transaction took, and returns how much of that was work.
-func (p *Purger) observe(size int, took time.Duration, hurry bool) (work time.Duration) {
+// Observe notes how long a transaction took, and returns how much of that was work.
+func (p *Purger) Observe(size int, took time.Duration, hurry bool) (work time.Duration) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.each += p.each / 64
@@ -123,7 +124,7 @@ func (p *Purger) observe(size int, took time.Duration, hurry bool) (work time.Du
 		p.each = each
 	}
 	work = p.each * time.Duration(size)
-	twice := 2 * max(p.atOnce, minRemovals)
+	twice := 2 * max(p.atOnce, MinRemovals)
 	switch {
 	case hurry && took < time.Second:
 		p.atOnce = min(twice, hurriedSize)

@@ -1,33 +1,35 @@
-package cleanup
+package cleanup_test
 
 import (
 	"slices"
 	"testing"
 	"time"
+
+	"github.com/quorate/quorate/internal/sql/cleanup"
 )
 
 // What a removal waits for others' transactions is not its own work, and where these are long it
 // may be longer too.
 func TestRemovalsRestFromWorkOnly(t *testing.T) {
-	var r Purger
-	many := slices.Repeat([]*Victim{{Version: 1}}, pageSize)
+	var r cleanup.Purger
+	many := slices.Repeat([]*cleanup.Victim{{Version: 1}}, 512)
 	const each = 100 * time.Microsecond
-	if work := r.observe(r.size(many), time.Duration(r.size(many))*each, false); work != minRemovals*each || r.size(many) != minRemovals {
-		t.Errorf("alone: %v of work, then %d at once", work, r.size(many))
+	if work := r.Observe(r.Size(many), time.Duration(r.Size(many))*each, false); work != cleanup.MinRemovals*each || r.Size(many) != cleanup.MinRemovals {
+		t.Errorf("alone: %v of work, then %d at once", work, r.Size(many))
 	}
 	for range 10 {
-		size := r.size(many)
-		if work := r.observe(size, 100*time.Millisecond+time.Duration(size)*each, false); work > time.Duration(size)*each*5/4 {
+		size := r.Size(many)
+		if work := r.Observe(size, 100*time.Millisecond+time.Duration(size)*each, false); work > time.Duration(size)*each*5/4 {
 			t.Errorf("beside others: %v of work for %d", work, size)
 		}
 	}
-	if r.size(many) < 4*minRemovals {
-		t.Errorf("beside long transactions, %d at once", r.size(many))
+	if r.Size(many) < 4*cleanup.MinRemovals {
+		t.Errorf("beside long transactions, %d at once", r.Size(many))
 	}
 	for range 10 {
-		r.observe(r.size(many), time.Duration(r.size(many))*each, false)
+		r.Observe(r.Size(many), time.Duration(r.Size(many))*each, false)
 	}
-	if r.size(many) != minRemovals {
-		t.Errorf("alone again, %d at once", r.size(many))
+	if r.Size(many) != cleanup.MinRemovals {
+		t.Errorf("alone again, %d at once", r.Size(many))
 	}
 }

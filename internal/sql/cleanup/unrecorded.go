@@ -35,8 +35,8 @@ const (
 
 func successesKey(definition string) string { return "unrecorded/" + definition }
 
-// encodeTimes returns the value of a notice for times that are in order.
-func encodeTimes(times []time.Time) string {
+// EncodeTimes returns the value of a notice for times that are in order.
+func EncodeTimes(times []time.Time) string {
 	var text strings.Builder
 	for _, t := range slices.Backward(times) {
 		fmt.Fprintf(&text, "%0*d", timeWidth, t.UnixMicro())
@@ -44,8 +44,8 @@ func encodeTimes(times []time.Time) string {
 	return text.String()
 }
 
-// decodeTimes returns the times in the value of a notice, as far as they can be read.
-func decodeTimes(text string) (times []time.Time) {
+// DecodeTimes returns the times in the value of a notice, as far as they can be read.
+func DecodeTimes(text string) (times []time.Time) {
 	for ; len(text) >= timeWidth; text = text[timeWidth:] {
 		if strings.HasPrefix(text, markPrefix) {
 			continue
@@ -128,7 +128,7 @@ func (s *Successes) takeUnposted() (report []engine.Statement) {
 	sql := fmt.Sprintf(addSuccesses, noticeWidth)
 	mark := markPrefix + rand.Text()[:timeWidth-len(markPrefix)]
 	for _, definition := range slices.Sorted(maps.Keys(s.unposted)) { // all processes lock in one order
-		value := mark + encodeTimes(s.unposted[definition])
+		value := mark + EncodeTimes(s.unposted[definition])
 		args := []engine.Value{
 			engine.Text(successesKey(definition)), engine.Text(value), engine.Now(Lately), engine.Now(0), engine.Text("%" + mark + "%"),
 		}

@@ -1,9 +1,11 @@
-package cleanup
+package cleanup_test
 
 import (
 	"slices"
 	"testing"
 	"time"
+
+	"github.com/quorate/quorate/internal/sql/cleanup"
 )
 
 func FuzzTimesOfSuccesses(f *testing.F) {
@@ -11,10 +13,10 @@ func FuzzTimesOfSuccesses(f *testing.F) {
 	f.Add("#ABCDEFGHIJKLMNO1767225600000001")
 	f.Add("keep 1 through 2")
 	f.Fuzz(func(t *testing.T, text string) {
-		times := decodeTimes(text)
+		times := cleanup.DecodeTimes(text)
 		inOrder := slices.Clone(times)
 		slices.Reverse(inOrder)
-		if again := decodeTimes(encodeTimes(inOrder)); !slices.EqualFunc(again, times, time.Time.Equal) {
+		if again := cleanup.DecodeTimes(cleanup.EncodeTimes(inOrder)); !slices.EqualFunc(again, times, time.Time.Equal) {
 			t.Errorf("%v has become %v", times, again)
 		}
 	})

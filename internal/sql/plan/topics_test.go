@@ -1,4 +1,4 @@
-package plan
+package plan_test
 
 import (
 	"fmt"
@@ -6,26 +6,30 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/internal/base/topic"
+	"github.com/quorate/quorate/internal/sql/plan"
 )
 
 func TestTopics(t *testing.T) {
-	a, b := Send{Definition: "order", ID: "a"}, Send{Definition: "order", ID: "b"}
-	sending := func(sends ...Send) *Write { return &Write{Kind: KindSend, Plain: &Plain{Sends: sends}} }
-	deferring := func(delegated bool) *Write {
-		return &Write{Kind: KindDefer, Plain: &Plain{Defer: &Deferral{Passed: delegated}}}
+	build := func(writes ...*plan.Write) *plan.Plan { return plan.Build(writes, &traits, 10, false) }
+	a, b := plan.Send{Definition: "order", ID: "a"}, plan.Send{Definition: "order", ID: "b"}
+	sending := func(sends ...plan.Send) *plan.Write {
+		return &plan.Write{Kind: plan.KindSend, Plain: &plan.Plain{Sends: sends}}
 	}
-	commit := &Write{Kind: KindCommit, Commit: &Commit{Beside: &Beside{}}}
-	commit.Beside.Sends = []Send{a, b}
-	mixed := Plan{writes: []*Write{sending(a, a), deferring(false), commit, {Kind: KindCommit, Commit: &Commit{}}}}
-	if got, want := mixed.Topics(), []topic.Topic{topic.Of(Slot("order", "a")), topic.Of(Slot("order", "b"))}; !slices.Equal(got, want) {
+	deferring := func(delegated bool) *plan.Write {
+		return &plan.Write{Kind: plan.KindDefer, Plain: &plan.Plain{Defer: &plan.Deferral{Passed: delegated}}}
+	}
+	commit := &plan.Write{Kind: plan.KindCommit, Commit: &plan.Commit{Beside: &plan.Beside{}}}
+	commit.Beside.Sends = []plan.Send{a, b}
+	mixed := build(sending(a, a), deferring(false), commit, &plan.Write{Kind: plan.KindCommit, Commit: &plan.Commit{}})
+	if got, want := mixed.Topics(), []topic.Topic{topic.Of(plan.Slot("order", "a")), topic.Of(plan.Slot("order", "b"))}; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
-	var many []Send
+	var many []plan.Send
 	for i := range 100 {
-		many = append(many, Send{Definition: "order", ID: fmt.Sprint(i)})
+		many = append(many, plan.Send{Definition: "order", ID: fmt.Sprint(i)})
 	}
-	for name, w := range map[string]*Write{"a send without events": sending(), "a delegation": deferring(true), "many slots": sending(many...)} {
-		if got := (&Plan{writes: []*Write{sending(a), w}}).Topics(); got != nil {
+	for name, w := range map[string]*plan.Write{"a send without events": sending(), "a delegation": deferring(true), "many slots": sending(many...)} {
+		if got := build(sending(a), w).Topics(); got != nil {
 			t.Errorf("%s wakes only %v", name, got)
 		}
 	}

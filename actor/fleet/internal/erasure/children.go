@@ -7,17 +7,17 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 )
 
-// maxChildren is how many children one request returns. Tests lower it.
-var maxChildren = 5000
+// MaxChildren is how many children one request returns. Tests lower it.
+var MaxChildren = 5000
 
 // findChildrenBetween adds the children that have begun of all ids from one text up to another.
 func (s *survey) findChildrenBetween(ctx context.Context, from, end string) error {
 	for after := (tables.Link{Parent: from}); ; {
-		links, err := s.tables().LinksBehind(ctx, after, end, maxChildren)
+		links, err := s.tables().LinksBehind(ctx, after, end, MaxChildren)
 		if err != nil {
 			return err
 		}
-		if err := s.addChildren(ctx, links); err != nil || len(links) < maxChildren {
+		if err := s.addChildren(ctx, links); err != nil || len(links) < MaxChildren {
 			return err
 		}
 		after = links[len(links)-1]
@@ -26,11 +26,11 @@ func (s *survey) findChildrenBetween(ctx context.Context, from, end string) erro
 
 // findChildrenOf adds the children that have begun of up to idsAtOnce ids.
 func (s *survey) findChildrenOf(ctx context.Context, parents []string) error {
-	links, err := s.tables().LinksOf(ctx, parents, maxChildren)
+	links, err := s.tables().LinksOf(ctx, parents, MaxChildren)
 	if err != nil {
 		return err
 	}
-	if len(links) < maxChildren {
+	if len(links) < MaxChildren {
 		return s.addChildren(ctx, links)
 	}
 	for _, parent := range parents {

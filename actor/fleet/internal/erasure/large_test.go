@@ -48,6 +48,13 @@ func TestLongQueueIsErasedFromItsEnd(t *testing.T) {
 	})
 }
 
+// shrinkPasses lets a test reach the limits of a pass with few rows. The test must not be parallel.
+func shrinkPasses(t *testing.T, limit int) {
+	roots, children := erasure.MinRoots, erasure.MaxChildren
+	erasure.MinRoots, erasure.MaxChildren = limit, limit
+	t.Cleanup(func() { erasure.MinRoots, erasure.MaxChildren = roots, children })
+}
+
 func TestErasureReadsInProportionToWhatItRemoves(t *testing.T) {
 	testkit.Slow(t)
 	const (
@@ -56,7 +63,7 @@ func TestErasureReadsInProportionToWhatItRemoves(t *testing.T) {
 		queued = `INSERT INTO quorate_inbox(definition_id,execution_id,slot,event) SELECT 'd','%s'||i,0,'{}' FROM g`
 		label  = `INSERT INTO quorate_labels(execution_id,name,value) SELECT 'child/'||i,'.parent','%s' FROM g`
 	)
-	erasure.ShrinkPasses(t, n/20)
+	shrinkPasses(t, n/20)
 	for name, c := range map[string]struct {
 		inserts []string
 		want    fleet.Erased

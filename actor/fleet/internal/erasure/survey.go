@@ -64,12 +64,12 @@ const (
 	idsAtOnce = tables.IDsAtOnce
 )
 
-// minRoots is how many ids a pass takes from the indexes at least. Tests lower it.
-var minRoots = 10_000
+// MinRoots is how many ids a pass takes from the indexes at least. Tests lower it.
+var MinRoots = 10_000
 
 // roomForListed is how many ids it takes from the indexes. Each pass goes through the inbox and the notes again, so it takes as
 // many ids as those have rows, and the work stays linear. For the same reason it takes all that it meets in the inbox.
-func (s *survey) roomForListed() int { return min(max(minRoots, s.overhead), maxRoots) }
+func (s *survey) roomForListed() int { return min(max(MinRoots, s.overhead), maxRoots) }
 
 // pending returns those of some victims that are to be removed now.
 func (s *survey) pending(victims []*victim) []*victim {

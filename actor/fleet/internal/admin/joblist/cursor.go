@@ -27,7 +27,8 @@ func (c cursor) String() string {
 
 var errBadCursor = &store.InvalidError{Field: "cursor", Reason: "is not that of such a list of jobs"}
 
-func parseCursor(text string) (c cursor, _ error) {
+// ParseCursor decodes a position in a list by time. An empty text is the start of the list.
+func ParseCursor(text string) (c cursor, _ error) {
 	if text == "" {
 		for i := range c {
 			c[i] = tables.FirstJobKey
@@ -57,7 +58,8 @@ func (c idCursor) String() string {
 	return base64.RawURLEncoding.EncodeToString(fmt.Appendf(nil, "%d %s", c.Rank, c.ID))
 }
 
-func parseIDCursor(text string) (c idCursor, _ error) {
+// ParseIDCursor decodes a position in a list by id. An empty text is the start of the list.
+func ParseIDCursor(text string) (c idCursor, _ error) {
 	if text == "" {
 		return c, nil
 	}

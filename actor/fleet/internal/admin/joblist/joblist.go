@@ -86,7 +86,7 @@ type Page struct {
 
 // Read returns a page. The error matches [store.ErrInvalid] if the query cannot be used.
 func Read(ctx context.Context, s *store.Store, q Query) (Page, error) {
-	at, err := parseCursor(q.Cursor)
+	at, err := ParseCursor(q.Cursor)
 	if err != nil {
 		return Page{}, err
 	}

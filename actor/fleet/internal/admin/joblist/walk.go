@@ -91,7 +91,7 @@ func (w *walker) readRows(ctx context.Context) (_ []*tables.JobRow, err error) {
 // ReadByID is [Read] in descending order of ids, with the latest job of each id first. It never stops early. A page ends
 // between two ids, unless one id fills it.
 func ReadByID(ctx context.Context, s *store.Store, q Query) (page Page, _ error) {
-	at, err := parseIDCursor(q.Cursor)
+	at, err := ParseIDCursor(q.Cursor)
 	if err != nil {
 		return page, err
 	}

@@ -33,14 +33,14 @@ var errImpatient = errors.New("fleettest: the stream has neither gone on nor end
 
 // Check refuses an id or a cursor that no stream can have. One such id would fail a read for all followers.
 func Check(id, after string) error {
-	_, err := parseCursor(after)
+	_, err := ParseCursor(after)
 	return cmp.Or(names.Check("id", id, names.Longest), err)
 }
 
 // Follow is fleet.Follow.
 func Follow[T any](ctx context.Context, f Follower, id, after string, yield func(Entry[T], error) bool) {
 	err := f.follow(ctx, id, after, func(r row) bool {
-		e, err := decode[T](id, r)
+		e, err := Decode[T](id, r.cursor, r.text)
 		return yield(e, err) && err == nil
 	})
 	if err != nil {
@@ -57,7 +57,7 @@ func (f Follower) follow(ctx context.Context, id, after string, yield func(row) 
 		return err
 	}
 	defer f.Hub.leave(id)
-	at, _ := parseCursor(after)
+	at, _ := ParseCursor(after)
 	w := wait{position: position{id, at}, since: time.Now(), due: time.Now()}
 	var over int64 // the version at which the execution was found to be over
 	for fresh := true; ; fresh = false {

@@ -94,7 +94,7 @@ func readEnd(ctx context.Context, s *store.Store, e *store.InboxEntry, place int
 func Latest(ctx context.Context, s *store.Store, id string) (entries []Entry[json.RawMessage], _ error) {
 	rows, err := tables.Streams{Store: s}.Latest(replicated.Require(ctx), id)
 	for _, r := range slices.Backward(rows) {
-		e, _ := decode[json.RawMessage](id, rowOf(r))
+		e, _ := Decode[json.RawMessage](id, cursor{r.Place, r.Token}, r.Entry)
 		entries = append(entries, e)
 	}
 	return entries, err

@@ -73,7 +73,8 @@ type cursor struct {
 
 func (c cursor) String() string { return strconv.FormatInt(c.place, 10) + "-" + c.token }
 
-func parseCursor(text string) (cursor, error) {
+// ParseCursor decodes the cursor of an entry. An empty text is the start of the stream.
+func ParseCursor(text string) (cursor, error) {
 	if text == "" {
 		return cursor{}, nil
 	}
@@ -91,10 +92,10 @@ type row struct {
 	text string
 }
 
-// decode returns an entry that has its cursor also with an error.
-func decode[T any](id string, r row) (Entry[T], error) {
-	e, data := Entry[T]{Cursor: r.String()}, ""
-	stored, err := jsontext.Check(r.text, jsontext.MaxDepth)
+// Decode returns the entry that is stored at a cursor. The entry has its cursor even if there is an error.
+func Decode[T any](id string, at cursor, encoded string) (Entry[T], error) {
+	e, data := Entry[T]{Cursor: at.String()}, ""
+	stored, err := jsontext.Check(encoded, jsontext.MaxDepth)
 	for key, text := range jsontext.Parts(stored) { // encoding/json would take as long as writing the entry
 		switch {
 		case key == `"data"`:

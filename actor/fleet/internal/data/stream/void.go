@@ -80,7 +80,7 @@ func visit(ctx context.Context, s *store.Store, id string, each func(place int64
 		}
 		for _, r := range pages[0].rows {
 			at.cursor = r.cursor
-			e, err := decode[json.RawMessage](id, r)
+			e, err := Decode[json.RawMessage](id, r.cursor, r.text)
 			if err == nil && !each(r.place, e) {
 				return nil
 			}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/quorate/quorate/actor/fleet/internal/data/bundles"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
@@ -54,7 +55,7 @@ type Journal struct {
 	sizes   map[string]int              // of what is stored or on its way
 	bytes   int                         // their sum
 	count   int64                       // the highest of a cursor
-	shelf   *shelf
+	shelf   *bundles.Shelf
 }
 
 // JournalOf checks the name of a checkpoint and returns the handler's journal, loaded.
@@ -101,12 +102,12 @@ func (j *Journal) load() error {
 	for _, c := range rows {
 		j.remember(c)
 	}
-	j.call.code.ledger.Track(shelf.allItems(), int(j.count))
+	j.call.code.ledger.Track(shelf.AllItems(), int(j.count))
 	return nil
 }
 
 // read returns the event's checkpoints, and what they keep.
-func (j *Journal) read() (checkpoints []store.Checkpoint, _ *shelf, _ error) {
+func (j *Journal) read() (checkpoints []store.Checkpoint, _ *bundles.Shelf, _ error) {
 	t := j.call.task
 	var rows, kept []store.Checkpoint
 	err := j.request(func() (err error) {
@@ -123,7 +124,7 @@ func (j *Journal) read() (checkpoints []store.Checkpoint, _ *shelf, _ error) {
 			checkpoints = append(checkpoints, row)
 		}
 	}
-	shelf, err := readShelf(kept)
+	shelf, err := bundles.ReadShelf(kept)
 	if err != nil {
 		return nil, nil, unreadableRequests(err)
 	}
@@ -169,7 +170,7 @@ func (j *Journal) remember(c store.Checkpoint) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	j.stored[c.Name] = c
-	j.count = max(j.count, countOf(c.Revision))
+	j.count = max(j.count, bundles.CountOf(c.Revision))
 	j.resize(c.Name, len(c.Value))
 }
 
@@ -241,7 +242,7 @@ func (j *Journal) SaveResult(within context.Context, name, text string) (string,
 		return "", err
 	}
 	j.mu.Lock()
-	j.shelf.byName[name] = current.byName[name]
+	j.shelf.ByName[name] = current.ByName[name]
 	j.mu.Unlock()
 	j.restoreResult(within, first)
 	return first.Value, nil
@@ -272,7 +273,7 @@ func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
 		j.mu.Lock()
 		count := j.count + 1
 		j.mu.Unlock()
-		next := store.Checkpoint{Name: name, Revision: revisionOf(link, count), Value: text}
+		next := store.Checkpoint{Name: name, Revision: bundles.RevisionOf(link, count), Value: text}
 		stored, err := j.save(next)
 		if err != nil {
 			return err

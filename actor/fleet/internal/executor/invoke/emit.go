@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/data/bundles"
 	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
@@ -62,7 +63,7 @@ func Emit[T any](ctx context.Context, value T) error {
 	if err = code.emit(ctx, a); err == nil {
 		if from.Opens {
 			text, _ := json.Marshal(value) // it has just been encoded
-			code.ledger.Opened(digestOf(string(text)), code.memoOf(ctx))
+			code.ledger.Opened(bundles.DigestOf(string(text)), code.memoOf(ctx))
 		}
 		return nil
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"math/rand/v2"
 
+	"github.com/quorate/quorate/actor/fleet/internal/data/bundles"
 	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/asked"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
@@ -15,7 +16,7 @@ import (
 // A request is an effect that a handler asks its commit for, such as a send, a timer or a label. A later attempt skips
 // the work behind a checkpoint, and would lose the requests of that work. So this file stores the requests with the
 // checkpoint ("keeps" them), and adds them to the attempt that reads the checkpoint ("gives them back"). Package asked
-// has the rules, and kept.go has the stored format: bundles, links and the shelf.
+// has the rules, and package bundles has the stored format: bundles, links and the shelf.
 //
 // The requests are not committed with the checkpoint, because that would leave the writes of a job which then fails
 // for good. Those of a workflow's step are kept beside its cursors. Earlier releases ignore both, and lose the
@@ -57,11 +58,11 @@ func (j *Journal) isFallback() bool { return lifecycle.IsExhausted(&j.event) }
 // restoreResult gives back what the function of a Memo has asked for.
 func (j *Journal) restoreResult(ctx context.Context, result store.Checkpoint) {
 	j.mu.Lock()
-	bundles := j.shelf.ofResult(result)
+	stored := j.shelf.OfResult(result)
 	j.mu.Unlock()
 	var items []asked.Item
-	for _, b := range bundles {
-		items = append(items, b.items...)
+	for _, b := range stored {
+		items = append(items, b.Items...)
 	}
 	code := &j.call.code
 	code.ledger.Restore(items, code.memoOf(ctx))
@@ -82,12 +83,12 @@ func (j *Journal) Recall(ctx context.Context, name string) (text string, found b
 	}
 	ledger, in := &j.call.code.ledger, j.call.code.memoOf(ctx)
 	if ledger.Recall(name, items, in) {
-		j.links[name] = linkOf(stored.Revision)
+		j.links[name] = bundles.LinkOf(stored.Revision)
 	}
 	j.recalled[name] = true
 	switch {
 	case stored.Revision > 0:
-		ledger.Reach(countOf(stored.Revision), in)
+		ledger.Reach(bundles.CountOf(stored.Revision), in)
 	case !found && !j.isFallback():
 		ledger.Miss(name, in)
 	}
@@ -97,10 +98,10 @@ func (j *Journal) Recall(ctx context.Context, name string) (text string, found b
 func (j *Journal) keptBy(c store.Checkpoint) (items []asked.Item, _ error) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	bundles, err := j.shelf.of(c)
-	for _, b := range bundles {
+	stored, err := j.shelf.Of(c)
+	for _, b := range stored {
 		if b.Fallback == j.isFallback() {
-			items = append(items, b.items...)
+			items = append(items, b.Items...)
 		}
 	}
 	return items, err
@@ -115,12 +116,12 @@ func (j *Journal) keepForResult(m *asked.Memo, name, text string) (kept bool, er
 	j.mu.Lock()
 	// An earlier attempt may have stored a bundle and died before its result. An equal result would refer to that
 	// bundle, so a newer bundle has to supersede it, even an empty one.
-	hasOrphan := len(j.shelf.byName[name]) > 0
+	hasOrphan := len(j.shelf.ByName[name]) > 0
 	j.mu.Unlock()
 	if len(items) == 0 && !hasOrphan {
 		return false, nil
 	}
-	return len(items) > 0, j.saveBundle(&bundle{Name: name, Digest: digestOf(text), items: items})
+	return len(items) > 0, j.saveBundle(&bundles.Bundle{Name: name, Digest: bundles.DigestOf(text), Items: items})
 }
 
 // keepForCursor stores page, the requests made since the previous cursor, and returns the link for the cursor that
@@ -128,16 +129,16 @@ func (j *Journal) keepForResult(m *asked.Memo, name, text string) (kept bool, er
 func (j *Journal) keepForCursor(last store.Checkpoint, name string, page []asked.Item) (link int64, err error) {
 	before := j.links[name]
 	j.links[name] = before // from now on Recall has nothing to give back
-	if len(page) == 0 && before >= linkOf(last.Revision) {
+	if len(page) == 0 && before >= bundles.LinkOf(last.Revision) {
 		return before, nil
 	}
 	// The gap makes it unlikely that an attempt which has lost its lease takes the same link.
 	const maxGap = 1 << 10
 	j.mu.Lock()
-	link = max(j.shelf.lastLink, linkOf(last.Revision)) + 1 + rand.Int64N(maxGap)
-	j.shelf.lastLink = link
+	link = max(j.shelf.LastLink, bundles.LinkOf(last.Revision)) + 1 + rand.Int64N(maxGap)
+	j.shelf.LastLink = link
 	j.mu.Unlock()
-	if err := j.saveBundle(&bundle{Name: name, Link: link, Before: before, items: page}); err != nil {
+	if err := j.saveBundle(&bundles.Bundle{Name: name, Link: link, Before: before, Items: page}); err != nil {
 		return 0, err
 	}
 	j.links[name] = link
@@ -145,20 +146,20 @@ func (j *Journal) keepForCursor(last store.Checkpoint, name string, page []asked
 	return link, nil
 }
 
-func (j *Journal) saveBundle(b *bundle) error {
+func (j *Journal) saveBundle(b *bundles.Bundle) error {
 	t := j.call.task
-	if err := checkRequests(t.Process.Store.Sync(), b.items); err != nil {
+	if err := checkRequests(t.Process.Store.Sync(), b.Items); err != nil {
 		return fault.Permanent(err)
 	}
 	b.Attempt, b.Fallback = j.call.code.ledger.Attempt(), j.isFallback()
-	rows, err := b.rows(min(maxPartBytes, hidden.Of(t.Process.Store.Sync()).MaxState()/2))
+	rows, err := b.Rows(min(maxPartBytes, hidden.Of(t.Process.Store.Sync()).MaxState()/2))
 	if err != nil {
 		return fault.Permanent(err)
 	}
 	for _, row := range rows {
 		j.mu.Lock()
-		j.shelf.bytes += len(row.Value)
-		bytes := j.shelf.bytes
+		j.shelf.Bytes += len(row.Value)
+		bytes := j.shelf.Bytes
 		j.mu.Unlock()
 		if bytes > maxShelfBytes {
 			return aboveLimit("size of what the event's checkpoints keep", bytes, maxShelfBytes)

@@ -1,4 +1,4 @@
-package invoke
+package bundles
 
 import (
 	"testing"
@@ -10,40 +10,40 @@ import (
 
 func TestOnlyItsCheckpointGivesABundleMeaning(t *testing.T) {
 	var rows []store.Checkpoint
-	add := func(b bundle, label string, parts func([]store.Checkpoint) []store.Checkpoint) {
-		b.items = []asked.Item{{Request: asked.Request{Kind: asked.Label, Name: label}}}
-		all, err := b.rows(40)
+	add := func(b Bundle, label string, parts func([]store.Checkpoint) []store.Checkpoint) {
+		b.Items = []asked.Item{{Request: asked.Request{Kind: asked.Label, Name: label}}}
+		all, err := b.Rows(40)
 		if err != nil {
 			t.Fatal(err)
 		}
 		rows = append(rows, parts(all)...)
 	}
 	whole := func(all []store.Checkpoint) []store.Checkpoint { return all }
-	add(bundle{Name: "cursor", Link: 1}, "a", whole)
-	add(bundle{Name: "cursor", Link: 2, Before: 1}, "orphan", whole)
-	add(bundle{Name: "cursor", Link: 3, Before: 1}, "b", whole)
-	add(bundle{Name: "cursor", Link: 4, Before: 3}, "cut short", func(all []store.Checkpoint) []store.Checkpoint { return all[:1] })
-	add(bundle{Name: "result", Attempt: 1, Digest: digestOf("1")}, "orphan", whole)
-	add(bundle{Name: "result", Attempt: 2, Digest: digestOf("1")}, "c", whole)
-	s, err := readShelf(rows)
+	add(Bundle{Name: "cursor", Link: 1}, "a", whole)
+	add(Bundle{Name: "cursor", Link: 2, Before: 1}, "orphan", whole)
+	add(Bundle{Name: "cursor", Link: 3, Before: 1}, "b", whole)
+	add(Bundle{Name: "cursor", Link: 4, Before: 3}, "cut short", func(all []store.Checkpoint) []store.Checkpoint { return all[:1] })
+	add(Bundle{Name: "result", Attempt: 1, Digest: DigestOf("1")}, "orphan", whole)
+	add(Bundle{Name: "result", Attempt: 2, Digest: DigestOf("1")}, "c", whole)
+	s, err := ReadShelf(rows)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for c, want := range map[store.Checkpoint]string{
 		{Name: "cursor", Revision: 7}:                    "",
-		{Name: "cursor", Revision: revisionOf(3, 2)}:     "ab",
-		{Name: "cursor", Revision: revisionOf(3, 2) + 1}: "ab", // as an earlier release goes on
-		{Name: "cursor", Revision: revisionOf(4, 3)}:     "an error",
+		{Name: "cursor", Revision: RevisionOf(3, 2)}:     "ab",
+		{Name: "cursor", Revision: RevisionOf(3, 2) + 1}: "ab", // as an earlier release goes on
+		{Name: "cursor", Revision: RevisionOf(4, 3)}:     "an error",
 		{Name: "result", Value: "1"}:                     "c",
 		{Name: "result", Value: "2"}:                     "",
 	} {
 		got := ""
-		bundles, err := s.of(c)
+		bundles, err := s.Of(c)
 		if err != nil {
 			got = "an error"
 		}
 		for _, b := range bundles {
-			got += b.items[0].Name
+			got += b.Items[0].Name
 		}
 		if got != want {
 			t.Errorf("%+v keeps %q, want %q", c, got, want)
@@ -55,16 +55,16 @@ func FuzzShelf(f *testing.F) {
 	f.Add([]byte(`{"name":"a","link":1,"items":[{"kind":"stop"}]}`), int64(1<<countBits))
 	f.Add([]byte(`{"name":"a","link":1,"before":1,"items":[]}`), int64(1<<countBits))
 	f.Fuzz(func(t *testing.T, text []byte, revision int64) {
-		if _, err := readShelf([]store.Checkpoint{{Name: record.KeptPrefix, Value: string(text)}}); err != nil {
+		if _, err := ReadShelf([]store.Checkpoint{{Name: record.KeptPrefix, Value: string(text)}}); err != nil {
 			return
 		}
 		b, err := decodeBundle(text)
 		if err != nil {
 			return
 		}
-		s := &shelf{byName: map[string][]*bundle{}}
+		s := &Shelf{ByName: map[string][]*Bundle{}}
 		s.add(b)
-		if chain, _ := s.of(store.Checkpoint{Name: "a", Revision: revision}); len(chain) > 1 {
+		if chain, _ := s.Of(store.Checkpoint{Name: "a", Revision: revision}); len(chain) > 1 {
 			t.Errorf("one bundle is given back %d times", len(chain))
 		}
 	})

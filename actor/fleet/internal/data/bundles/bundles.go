@@ -1,4 +1,5 @@
-package invoke
+// Package bundles encodes and decodes the requests that are stored with the checkpoints of a handler.
+package bundles
 
 import (
 	"cmp"
@@ -22,7 +23,7 @@ import (
 // A result refers to its bundle by the digest of its value, and a cursor by its revision.
 
 // bundle is a stored format.
-type bundle struct {
+type Bundle struct {
 	// Name is the checkpoint's, and Attempt is [asked.Item.Attempt] of the writer.
 	Name    string `json:"name"`
 	Attempt int64  `json:"attempt"`
@@ -35,18 +36,18 @@ type bundle struct {
 	Before int64 `json:"before,omitzero"`
 
 	Encoded json.RawMessage `json:"items"`
-	items   []asked.Item
+	Items   []asked.Item    `json:"-"`
 }
 
 // The revision of a cursor is a link above a count. The link is 0 if the cursor keeps nothing. The count grows with each
 // cursor of any name. A release that knows no bundles adds 1, which leaves the link as it is.
 const countBits = 32
 
-func revisionOf(link, count int64) int64 { return link<<countBits | count }
-func linkOf(revision int64) int64        { return revision >> countBits }
-func countOf(revision int64) int64       { return revision & (1<<countBits - 1) }
+func RevisionOf(link, count int64) int64 { return link<<countBits | count }
+func LinkOf(revision int64) int64        { return revision >> countBits }
+func CountOf(revision int64) int64       { return revision & (1<<countBits - 1) }
 
-func digestOf(value string) string {
+func DigestOf(value string) string {
 	sum := sha256.Sum256([]byte(value))
 	return hex.EncodeToString(sum[:16])
 }
@@ -57,10 +58,10 @@ type part struct {
 	Bytes []byte `json:"bytes"`
 }
 
-// rows returns the bundle in parts of a size.
-func (b *bundle) rows(partSize int) ([]store.Checkpoint, error) {
+// Rows returns the bundle in parts of a size.
+func (b *Bundle) Rows(partSize int) ([]store.Checkpoint, error) {
 	var err error
-	b.Encoded, err = json.Marshal(b.items)
+	b.Encoded, err = json.Marshal(b.Items)
 	if err != nil {
 		return nil, err
 	}
@@ -79,20 +80,20 @@ func (b *bundle) rows(partSize int) ([]store.Checkpoint, error) {
 }
 
 // shelf is the bundles of an event.
-type shelf struct {
-	byName   map[string][]*bundle
-	lastLink int64 // the highest
-	bytes    int
+type Shelf struct {
+	ByName   map[string][]*Bundle
+	LastLink int64 // the highest
+	Bytes    int
 }
 
 // readShelf returns the complete bundles among rows, which all have [record.KeptPrefix].
-func readShelf(rows []store.Checkpoint) (*shelf, error) {
+func ReadShelf(rows []store.Checkpoint) (*Shelf, error) {
 	slices.SortFunc(rows, func(a, b store.Checkpoint) int { return strings.Compare(a.Name, b.Name) })
-	s := &shelf{byName: make(map[string][]*bundle)}
+	s := &Shelf{ByName: make(map[string][]*Bundle)}
 	var token string
 	var parts [][]byte
 	for _, row := range rows {
-		s.bytes += len(row.Value)
+		s.Bytes += len(row.Value)
 		var p part
 		if err := json.Unmarshal([]byte(row.Value), &p); err != nil {
 			return nil, err
@@ -114,41 +115,41 @@ func readShelf(rows []store.Checkpoint) (*shelf, error) {
 	return s, nil
 }
 
-func decodeBundle(text []byte) (*bundle, error) {
-	b := new(bundle)
+func decodeBundle(text []byte) (*Bundle, error) {
+	b := new(Bundle)
 	if err := json.Unmarshal(text, b); err != nil {
 		return nil, err
 	}
 	items, err := asked.Decode(b.Encoded)
-	b.items, b.Encoded = items, nil
+	b.Items, b.Encoded = items, nil
 	return b, err
 }
 
-func (s *shelf) add(b *bundle) {
-	s.byName[b.Name] = append(s.byName[b.Name], b)
-	s.lastLink = max(s.lastLink, b.Link)
+func (s *Shelf) add(b *Bundle) {
+	s.ByName[b.Name] = append(s.ByName[b.Name], b)
+	s.LastLink = max(s.LastLink, b.Link)
 }
 
-func (s *shelf) allItems() (items []asked.Item) {
-	for _, bundles := range s.byName {
+func (s *Shelf) AllItems() (items []asked.Item) {
+	for _, bundles := range s.ByName {
 		for _, b := range bundles {
-			items = append(items, b.items...)
+			items = append(items, b.Items...)
 		}
 	}
 	return items
 }
 
 // of returns the bundles that a checkpoint refers to, the oldest first.
-func (s *shelf) of(c store.Checkpoint) ([]*bundle, error) {
+func (s *Shelf) Of(c store.Checkpoint) ([]*Bundle, error) {
 	if c.Revision == 0 {
-		return s.ofResult(c), nil
+		return s.OfResult(c), nil
 	}
-	byLink := make(map[int64]*bundle)
-	for _, b := range s.byName[c.Name] {
+	byLink := make(map[int64]*Bundle)
+	for _, b := range s.ByName[c.Name] {
 		byLink[b.Link] = b
 	}
-	var chain []*bundle
-	for link := linkOf(c.Revision); link > 0; {
+	var chain []*Bundle
+	for link := LinkOf(c.Revision); link > 0; {
 		b := byLink[link]
 		if b == nil || b.Before >= link {
 			return nil, fmt.Errorf("%w: some of the requests that it keeps are missing", store.ErrInvalidData)
@@ -161,14 +162,14 @@ func (s *shelf) of(c store.Checkpoint) ([]*bundle, error) {
 }
 
 // ofResult returns the bundle of a result, if it has one. An earlier attempt may have left another, and died before its result.
-func (s *shelf) ofResult(c store.Checkpoint) []*bundle {
-	if len(s.byName[c.Name]) == 0 {
+func (s *Shelf) OfResult(c store.Checkpoint) []*Bundle {
+	if len(s.ByName[c.Name]) == 0 {
 		return nil
 	}
-	digest := digestOf(c.Value)
-	fitting := slices.DeleteFunc(slices.Clone(s.byName[c.Name]), func(b *bundle) bool { return b.Digest != digest })
+	digest := DigestOf(c.Value)
+	fitting := slices.DeleteFunc(slices.Clone(s.ByName[c.Name]), func(b *Bundle) bool { return b.Digest != digest })
 	if len(fitting) == 0 {
 		return nil
 	}
-	return []*bundle{slices.MaxFunc(fitting, func(a, b *bundle) int { return cmp.Compare(a.Attempt, b.Attempt) })}
+	return []*Bundle{slices.MaxFunc(fitting, func(a, b *Bundle) int { return cmp.Compare(a.Attempt, b.Attempt) })}
 }

@@ -34,6 +34,10 @@ func (b bridge) Enqueue(ctx context.Context, try bool, key string, e store.Send,
 	if w != nil {
 		// Those with one key take turns. A new id has no order to keep.
 		f.sent.ticket.Key, f.sent.ticket.Size = w.Key(), w.Size()
+		if isClaim := key == "" && w.Key() != ""; isClaim {
+			// The caller knows this id, and may send to it without waiting for the receipt.
+			f.sent.ticket.Key = sendKey(e.ExecutionID)
+		}
 	}
 	to := Store{core: b.s.core, try: try}
 	to.send(ctx, &f.sent, err)

@@ -90,7 +90,7 @@ func (a *applying) parts() []part {
 	byText := make(map[string][]*Write)
 	for _, w := range a.held {
 		switch r := &w.rows; {
-		case r.Kind == plan.KindSend && r.Other != "" && events[r.Plain.Sends[0].ID] == 1:
+		case r.Kind == plan.KindSend && r.HasOwnToken() && events[r.Plain.Sends[0].ID] == 1:
 			once = append(once, w)
 		case r.Kind == plan.KindSend:
 			sends = append(sends, w)

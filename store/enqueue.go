@@ -17,12 +17,13 @@ import (
 )
 
 // To enqueue is to send an event to a new id. Its key counts within its definition and the id's prefix: see receipt.go in package plan.
+// An event with a claim has no key, and its id may have been used before: see claim.go.
 
 // Receipt tells what has become of a job or a run that was enqueued. It serves the fleet, as fleet.Receipt.
 type Receipt struct {
-	// ID is that of the job or run. For a duplicate it is that of the first one with the key.
+	// ID is the id of the job or run. For a duplicate, it is the id of the earlier one.
 	ID string
-	// Duplicate tells that the key was in use, so that nothing was enqueued.
+	// Duplicate reports that nothing was enqueued, because the key or the subject was in use.
 	Duplicate bool
 }
 
@@ -43,6 +44,9 @@ func (s *Store) giveKey(w *plan.Write, key string) {
 
 // PrepareEnqueue is [Store.PrepareSend] for an event to a new id. The key may be "".
 func (b bridge) PrepareEnqueue(key string, e Send) (*Write, error) {
+	if e.hasClaim() {
+		return b.s.prepareClaim(e)
+	}
 	w, err := b.s.PrepareSend(e)
 	if err == nil && key != "" {
 		b.s.giveKey(&w.rows, key)
@@ -53,6 +57,9 @@ func (b bridge) PrepareEnqueue(key string, e Send) (*Write, error) {
 // Receipt returns that of a write of PrepareEnqueue, which was applied.
 func (bridge) Receipt(w *Write) Receipt {
 	own := w.rows.Plain.Sends[0].ID
+	if w.rows.IsClaim() {
+		return Receipt{ID: own, Duplicate: !w.rows.Won}
+	}
 	return receiptFor(own, cmp.Or(w.rows.Holder, own))
 }
 
@@ -69,6 +76,9 @@ func (s *Store) enqueueWithin(key string, e Send, mark string) ([]engine.Stateme
 
 // EnqueueStatements is [Store.SendStatements] for an event to a new id. receipt finds its receipt among any results.
 func (b bridge) EnqueueStatements(key string, e Send) (stmts []engine.Statement, receipt func([]engine.Result) (Receipt, error), err error) {
+	if e.hasClaim() {
+		return b.s.claimStatements(e)
+	}
 	stmts, stored, err := b.s.enqueueWithin(cmp.Or(key, ids.Random()), e, "?")
 	if err != nil {
 		return nil, nil, err
@@ -87,15 +97,22 @@ func (b bridge) EnqueueStatements(key string, e Send) (stmts []engine.Statement,
 			}
 		})
 		if holder == "" {
-			return Receipt{}, &InvalidError{Field: "results", Reason: "lack those of the statements that enqueue"}
+			return Receipt{}, errNoReceipt()
 		}
 		return receiptFor(e.ExecutionID, holder), nil
 	}, nil
 }
 
+func errNoReceipt() error {
+	return &InvalidError{Field: "results", Reason: "lack those of the statements that enqueue"}
+}
+
 // EnqueueTx is [Store.SendTx] for an event to a new id.
 func (b bridge) EnqueueTx(ctx context.Context, tx engine.Execer, key string, e Send) (Receipt, error) {
 	s := b.s
+	if e.hasClaim() {
+		return s.claimTx(ctx, tx, e)
+	}
 	if key == "" {
 		if err := s.SendTx(ctx, tx, "", e); err != nil {
 			return Receipt{}, err

@@ -272,7 +272,8 @@ func onceKey(e *Send, key string) string {
 // Sent returns the events that a write, which was reported as applied, has put into the
 // inbox, each with its sequence number, or 0 if that is not known.
 func (w *Write) Sent() []InboxEntry {
-	if w.sends == nil {
+	isDuplicate := w.rows.IsClaim() && !w.rows.Won
+	if w.sends == nil || isDuplicate {
 		return nil
 	}
 	sent := *w.sends

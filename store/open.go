@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/sql/migration"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/sequences"
 	"github.com/quorate/quorate/internal/sql/statistics"
 	"github.com/quorate/quorate/store/engine"
@@ -70,6 +71,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 	if s.sendTables, err = findSendTables(migration.WithIdentityWish(ctx, migration.LearnIdentity), eng); err != nil {
 		return nil, fmt.Errorf("open store on %s: %w", s.traits.Name, err)
 	}
+	s.claimer = &plan.Claimer{Dialect: s.traits.Dialect, Tables: s.sendTables}
 	s.statistics = statistics.NewGuard(eng, s.log)
 	if !s.mustExist {
 		s.statistics.Look(ctx)

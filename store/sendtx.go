@@ -159,15 +159,17 @@ func (s *Store) sendWithin(key string, sends []Send, mark string) (stmts []engin
 // transactions that call it may hold all connections to the server.
 func findSendTables(ctx context.Context, eng engine.Engine) (plan.SendTables, error) {
 	if eng.Traits().Dialect != engine.PostgreSQL {
-		return plan.SendTables{Inbox: "quorate_inbox", Sent: "quorate_sent"}, nil
+		return plan.Unqualified, nil
 	}
 	var tables plan.SendTables
 	results, err := eng.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: plan.FindSendTables}})
 	if err != nil {
 		return tables, err
 	}
-	row := results[0].Fields(0, 2)
+	row := results[0].Fields(0, 4)
 	tables.Inbox, _ = row[0].Text()
 	tables.Sent, _ = row[1].Text()
+	tables.Executions, _ = row[2].Text()
+	tables.JSON, _ = row[3].Text()
 	return tables, nil
 }

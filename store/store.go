@@ -54,6 +54,7 @@ type Store struct {
 	statistics *statistics.Guard
 	sender     plan.Sender
 	sendTables plan.SendTables
+	claimer    *plan.Claimer
 
 	sawUnsyncedTx atomic.Bool // see warnIfLessDurable
 	commitWatch   commitwatch.Watcher

@@ -229,7 +229,7 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 		return 0, err
 	}
 	if len(c.Sends) > 0 {
-		rows, bytes, err := l.encodeSends(nil, c.Sends)
+		rows, bytes, err := l.encodeWithClaims(c.Sends, now)
 		if err != nil {
 			return 0, err
 		}

@@ -1,6 +1,7 @@
 package fleet
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/quorate/quorate/actor"
@@ -12,29 +13,33 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Receipt is what [Method.Enqueue] returns. ID is that of the job or run. If Duplicate is true, its [Once] key
-// was in use: nothing was enqueued, and ID is that of the first one with the key.
+// Receipt is the result of [Method.Enqueue]. ID is the id of the job or run. Duplicate reports that nothing was enqueued,
+// because the [Once] key or the subject of [For] was in use. ID is then the id of the earlier job or run.
 type Receipt = store.Receipt
 
-// Enqueue starts a job or a workflow's run at a new id, and returns a future that resolves when that is durable.
-// Enqueued work is independent, and runs in no particular order. [Under] begins the id with a tenant.
-// [Method.Send] is for work at an id of your own.
+// Enqueue starts a job or a workflow run. It returns a future that resolves once the work is stored durably.
+// Enqueued jobs and runs are independent of each other, and run in no particular order.
 //
-// Enqueue blocks only while the store is full, until ctx ends. The errors are those of [Fleet.Send], and
-// [store.ErrInvalid] for [Unique], or unless the method's kind is [Start].
+// By default each call generates a new id. [For] derives the id from your data instead, and allows one job or run per subject.
+// [Under] puts a prefix, such as a tenant, in front of the id. To run several jobs in order, use [Method.Send].
+//
+// Enqueue blocks only while the store's queue is full, and no longer than ctx allows. It returns the same errors as
+// [Fleet.Send]. It also returns [store.ErrInvalid] if [Unique] is given without For, or if the method's kind is not [Start].
 //
 // # With Once
 //
-// The key counts within the definition and the prefix of Under, apart from the keys of Send. Of all callers with one key, in
-// any process, one enqueues. The others get its id and Duplicate, whatever their input and whatever has become of that job.
-// If the error matches [store.ErrOutcomeUnknown], call again with the same key. The first call may then turn
-// out to have enqueued, so that the second is the duplicate.
+// A [Once] key is scoped to the definition and the prefix of Under, and is separate from the keys of Send. If several callers
+// in any processes use the same key, only one of them enqueues. The others get the first job's id with Duplicate set,
+// regardless of their input and of that job's state.
 //
-// A key counts for at least 24 hours after its last use, and is free after 60. It then enqueues another job, with
-// another id. Deleting or erasing the job frees its key at once. Retention and [WithoutRecord] do not, so a
-// duplicate's id may be that of a job which is no longer stored.
+// If the error matches [store.ErrOutcomeUnknown], call again with the same key. If the first call did enqueue the job, the
+// second one reports a duplicate.
 //
-// The id tells nothing about the key. Only a hash of the key is stored, for as long as it counts.
+// A key expires between 24 and 60 hours after its last use. It then enqueues another job, with another id. Deleting or
+// erasing the job frees its key at once. Retention and [WithoutRecord] do not free it, so a duplicate's receipt may name a
+// job that is no longer stored.
+//
+// The id reveals nothing about the key. Only a hash of the key is stored, until the key expires.
 func (m *Method[In, Out]) Enqueue(ctx context.Context, in In, opts ...SendOption) *actor.Future[Receipt] {
 	return hidden.Of(&m.addressed).enqueue(ctx, in, opts)
 }
@@ -47,10 +52,14 @@ func (a *address) enqueue(ctx context.Context, in any, opts []SendOption) *actor
 	return hidden.Of(a.Fleet.store).Enqueue(ctx, s.try, s.once, s.Send, err)
 }
 
-// EnqueueTx is [Method.Enqueue] within a transaction of the application: see [Fleet.SendTx]. The receipt holds
-// if tx commits. A rollback leaves a [Once] key unused, and on PostgreSQL others with that key wait for the end of tx.
+// EnqueueTx is like [Method.Enqueue], but runs in the application's transaction: see [Fleet.SendTx]. The receipt is valid
+// only if tx commits. A rollback leaves a [Once] key or the subject of [For] unused.
 //
-// With Once, tx also needs the method QueryContext of [database/sql.Tx], unless it comes from postgres.Pgx.
+// On PostgreSQL, other callers with the same key or subject wait until tx ends. With For they wait even if this call was a
+// duplicate. At REPEATABLE READ or SERIALIZABLE, a concurrent enqueue of the same subject causes a serialization failure,
+// after which the application has to retry its transaction.
+//
+// With Once, tx must also have the QueryContext method of [database/sql.Tx], unless it comes from postgres.Pgx.
 func (m *Method[In, Out]) EnqueueTx(ctx context.Context, tx engine.Execer, in In, opts ...SendOption) (Receipt, error) {
 	return hidden.Of(&m.addressed).enqueueTx(ctx, tx, in, opts)
 }
@@ -64,14 +73,16 @@ func (a *address) enqueueTx(ctx context.Context, tx engine.Execer, in any, opts 
 	f.process.AskForTransaction(&s.Event)
 	receipt, err := hidden.Of(f.store.Sync()).EnqueueTx(ctx, tx, s.once, s.Send)
 	if err == nil {
-		f.nudgeAfterTx(ctx, s.once)
+		f.nudgeAfterTx(ctx, cmp.Or(s.once, s.subject))
 	}
 	return receipt, err
 }
 
-// EnqueueStatements is [Method.EnqueueTx] for rqlite: it returns statements to be run with the application's own, as
-// [Fleet.SendStatements] does. Give receipt the results of that [engine.Engine.Exec], with or without those of the
-// application's statements. Running the statements again enqueues nothing, and leads to the same receipt.
+// EnqueueStatements replaces [Method.EnqueueTx] on rqlite, which has no interactive transactions. Like [Fleet.SendStatements],
+// it returns statements to run together with the application's own in one call of [engine.Engine.Exec]. Pass the results of
+// that call to receipt. They may include the results of the application's statements.
+//
+// Running the statements again within 24 hours enqueues nothing, and produces the same receipt.
 func (m *Method[In, Out]) EnqueueStatements(ctx context.Context, in In, opts ...SendOption) (stmts []engine.Statement, receipt func([]engine.Result) (Receipt, error), err error) {
 	return hidden.Of(&m.addressed).enqueueStatements(ctx, in, opts)
 }
@@ -90,9 +101,14 @@ func (a *address) enqueueStatements(ctx context.Context, in any, opts []SendOpti
 	return stmts, receipt, err
 }
 
-// EnqueueTo is [Method.Enqueue] with the commit of the work that ctx belongs to: see [Exec]. It refuses [Once], as [SendTo] does.
-// Each attempt makes another id, and the receipt holds if this attempt succeeds. If the work has a prefix from [Under],
-// the new id has it too.
+// EnqueueTo enqueues from inside a job, a handler or a workflow step. The new work is stored by the commit of the work that
+// ctx belongs to, as described at [Exec], so the receipt is valid only if the current attempt succeeds. If the current work
+// has a prefix from [Under], the new id inherits it.
+//
+// Without [For], each attempt generates a different id. With For, the commit decides whether the subject is free, so
+// Duplicate is always false. If a finished run still holds the subject, a worker drops the start and logs a warning.
+//
+// Like [SendTo], EnqueueTo refuses [Once].
 func EnqueueTo[In, Out any](ctx context.Context, m *Method[In, Out], in In, opts ...SendOption) (Receipt, error) {
 	return hidden.Of(&m.addressed).enqueueTo(ctx, in, opts)
 }
@@ -113,24 +129,31 @@ func (a *address) newEnqueuing(ctx context.Context, in any, opts []SendOption) (
 		return sending{}, &store.InvalidError{Field: "method", Reason: "is not that of a job or a workflow, so it needs an id: use Send"}
 	}
 	s, err := a.prepare(ctx, NewID(), in, opts)
-	if err == nil && record.IsUnique(&s.Event) {
-		err = &store.InvalidError{Field: "Unique", Reason: "merges the sends to one id, and Enqueue makes a new id each time; use Send, or Once"}
+	switch {
+	case err != nil:
+		return s, err
+	case s.subject != "":
+		s.ExecutionID = record.SubjectID("", a.Definition, s.subject)
+	case record.IsUnique(&s.Event):
+		return s, &store.InvalidError{Field: "Unique", Reason: "merges the sends to one id, and Enqueue makes a new id each time; add For, or use Once"}
 	}
-	if err == nil && s.prefix != "" {
+	if s.prefix != "" {
 		s.ExecutionID = s.prefix + s.ExecutionID
 		record.SetPrefix(&s.Event, s.prefix)
 		a.Fleet.warnOfOpenPrefix(&s)
 	}
-	if s.At.IsZero() {
+	if s.subject != "" {
+		err = a.Fleet.claimSubject(ctx, &s)
+	} else if s.At.IsZero() {
 		record.MarkNewID(&s.Event)
 	}
 	return s, err
 }
 
-// nudgeAfterTx follows a send in the application's transaction. On SQLite that now holds the write lock, so the nudge
-// comes right after its end.
-func (f *Fleet) nudgeAfterTx(ctx context.Context, once string) {
-	if !nature.Interleaves(f.store.Sync().Traits()) || once != "" && f.isNudgeDue() {
+// nudgeAfterTx follows a send in the application's transaction. On SQLite that transaction now holds the write lock, so the
+// nudge comes right after its end. key is the send's Once key or subject. Either leaves tokens, whose cleanup a nudge starts.
+func (f *Fleet) nudgeAfterTx(ctx context.Context, key string) {
+	if !nature.Interleaves(f.store.Sync().Traits()) || key != "" && f.isNudgeDue() {
 		f.nudge(ctx)
 	}
 }

@@ -152,6 +152,8 @@ type sending struct {
 	try  bool
 	// prefix is that of Under, or "".
 	prefix string
+	// subject is that of For, or "".
+	subject string
 	// invalid is why an option is refused, or nil.
 	invalid error
 }
@@ -231,7 +233,7 @@ func (f *Fleet) send(ctx context.Context, s *sending, err error) *actor.DoneFutu
 
 // noteIfRepeatable lets a job, handler or step that sends apart from its commit be warned of its retry.
 func (s *sending) noteIfRepeatable(ctx context.Context) {
-	if s.once == "" && !record.IsUnique(&s.Event) {
+	if s.once == "" && s.subject == "" && !record.IsUnique(&s.Event) {
 		invoke.NoteSend(ctx, s.DefinitionID)
 	}
 }

@@ -35,7 +35,10 @@ func Under(prefix string) SendOption {
 // checkGivenID refuses the options that do not go with an id of the caller's.
 func (s *sending) checkGivenID() error {
 	if s.prefix != "" {
-		return &store.InvalidError{Field: "Under", Reason: "is for Enqueue, which makes the id; begin your own id with the prefix instead"}
+		return &store.InvalidError{Field: "Under", Reason: "is for Enqueue, which makes the id; begin your own id with the prefix instead, or use Enqueue with For"}
+	}
+	if s.subject != "" {
+		return &store.InvalidError{Field: "For", Reason: "is for Enqueue, which derives the id from the subject; use Enqueue, or leave it out and get the id from IDFor"}
 	}
 	return nil
 }

@@ -31,6 +31,11 @@ func SQLNumber(d engine.Dialect, column string, path ...string) string {
 	return `CAST(substring(` + SQLText(d, column, path...) + ` FROM '^[0-9]{1,18}') AS bigint)`
 }
 
+// SQLRareNumber is [SQLNumber] for a key that few rows have. The other rows are not parsed.
+func SQLRareNumber(d engine.Dialect, column string, path ...string) string {
+	return `CASE WHEN ` + mentions(d, column, path[len(path)-1]) + ` THEN ` + SQLNumber(d, column, path...) + ` END`
+}
+
 // SQLHas tells that there is a value at a path.
 func SQLHas(d engine.Dialect, column string, path ...string) string {
 	return `CASE WHEN ` + mentions(d, column, path[len(path)-1]) + ` THEN ` + SQLText(d, column, path...) + ` IS NOT NULL ELSE false END`

@@ -41,6 +41,12 @@ const (
 	LastFailure = "last_failure"
 )
 
+// RunParkedBy is in the History of a parked run, even if the run has not begun.
+const RunParkedBy = "run_parked_by"
+
+// FirstSeq is in the Meta of an event that was sent again, and holds its first sequence number.
+const FirstSeq = "quorate_first_seq"
+
 // Packed is the only member of an object that stands for another JSON value.
 const Packed = "$value"
 

@@ -14,9 +14,11 @@ func Catalog(traits *engine.Traits) []engine.Statement {
 	var stmts []engine.Statement
 	if d == engine.PostgreSQL {
 		texts = slices.Concat(texts, interleaved[:], optimistic[:], []*Text{guardInterleaved, sendKeyedPostgres})
+		texts = slices.Concat(texts, claimTextsOf(&interleaved).all(), claimTextsOf(&optimistic).all())
 		stmts = append(stmts, takeTurn)
 	} else {
 		texts = slices.Concat(texts, together[:], apart[:], []*Text{guardApart, sendKeyedSQLite, receiptSQLite})
+		texts = slices.Concat(texts, claimTextsOf(&together).all(), claimTextsOf(&apart).all())
 		stmts = append(stmts, engine.Statement{Name: "forget", SQL: forgetLost}, engine.Statement{Name: "check", SQL: rowCheck})
 	}
 	for _, t := range texts {

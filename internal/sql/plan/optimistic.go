@@ -58,7 +58,7 @@ func suitsOptimistic(writes []*Write, traits *engine.Traits) bool {
 func sendsAreNew(writes []*Write) (found bool) {
 	for _, w := range writes {
 		if w.Kind == KindSend {
-			if w.Other != "" || w.IsBound() {
+			if w.HasOwnToken() || w.IsBound() {
 				return false
 			}
 			found = true

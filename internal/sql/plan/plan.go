@@ -92,6 +92,7 @@ type Plan struct {
 	ahead   []*Write                 // those with that condition
 	states  [take]Rows               // of the executions themselves
 	others  *[statements - take]Rows // all else; nil if there is nothing
+	claims  *claims                  // nil if there are none
 
 	kinds [kinds]int // how many writes there are of each
 
@@ -156,6 +157,10 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 			}
 		case KindSend:
 			p.sends = true
+			if w.IsClaim() {
+				p.addClaim(w)
+				continue
+			}
 			if w.HasReceipt() {
 				p.addKeyed(w)
 				continue
@@ -210,6 +215,7 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 	default:
 		p.emitTogether()
 	}
+	p.emitClaims()
 	p.emitApplication()
 	return p
 }
@@ -253,6 +259,12 @@ func (p *Plan) addAs(t *Text, s statement, w *Write, values ...engine.Value) {
 	if r.Args == nil && w != nil && s != sent { // most writes of a kind have the same rows
 		r.Args = make([]engine.Value, 0, p.kinds[w.Kind]*t.params)
 	}
+	r.addRow(w, values...)
+}
+
+// addRow adds the values with which the rows of the text begin, followed by the given ones.
+func (r *Rows) addRow(w *Write, values ...engine.Value) {
+	t := r.Text
 	if t.numbered {
 		r.Args = append(r.Args, engine.Int(int64(r.Len())))
 	}
@@ -273,9 +285,13 @@ func (p *Plan) addSeqs(s statement, seqs []int64) {
 
 func (p *Plan) addSends(s statement, w *Write, sends []Send) {
 	for i := range sends {
-		e := &sends[i]
-		p.add(s, w, engine.Text(e.Definition), engine.Text(e.ID), engine.Int(Slot(e.Definition, e.ID)), engine.Int(e.Due), e.Name, engine.Text(e.Event))
+		row := sends[i].row()
+		p.add(s, w, row[:]...)
 	}
+}
+
+func (e *Send) row() [6]engine.Value {
+	return [...]engine.Value{engine.Text(e.Definition), engine.Text(e.ID), engine.Int(Slot(e.Definition, e.ID)), engine.Int(e.Due), e.Name, engine.Text(e.Event)}
 }
 
 // addBeside adds the rows of what a commit writes beside the state.
@@ -296,7 +312,11 @@ func (p *Plan) addBeside(w *Write, keep int) {
 	for _, name := range w.Stops {
 		p.add(stop, w, engine.Text(name))
 	}
-	p.addSends(send, w, w.Beside.Sends)
+	if w.hasClaims() {
+		p.addSendsWithClaims(w)
+	} else {
+		p.addSends(send, w, w.Beside.Sends)
+	}
 	for _, t := range w.Fires {
 		p.add(fire, w, engine.Text(t.Path), engine.Float(t.At))
 	}
@@ -426,7 +446,7 @@ func (p *Plan) Read(results []engine.Result) bool {
 	default:
 		ok = p.readTogether(results)
 	}
-	ok = ok && p.readReceipts(results)
+	ok = ok && p.readReceipts(results) && p.readClaims(results)
 	if ok {
 		p.assignSeqs(results)
 		p.readCheckpoints(results)
@@ -446,6 +466,9 @@ func (p *Plan) Sends() bool {
 // MostRows returns the number of writes, or that of their most numerous side rows if those are more.
 func (p *Plan) MostRows() int {
 	most := len(p.writes)
+	if c := p.claims; c != nil {
+		most = max(most, c.ofCommits.Len()+c.following.Len())
+	}
 	if p.others == nil {
 		return most
 	}

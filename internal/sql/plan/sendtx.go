@@ -6,11 +6,16 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// SendTables are the names of quorate_inbox and quorate_sent for any connection, whatever its search path.
-type SendTables struct{ Inbox, Sent string }
+// SendTables are the names of the tables and the function that sends use, for any connection, whatever its search path.
+type SendTables struct{ Inbox, Sent, Executions, JSON string }
 
-// FindSendTables reads them on PostgreSQL.
-const FindSendTables = `SELECT i.relnamespace::regnamespace||'.quorate_inbox' AS inbox,s.relnamespace::regnamespace||'.quorate_sent' AS sent` +
+// Unqualified are the names on SQLite, and on the engine's own connections.
+var Unqualified = SendTables{Inbox: "quorate_inbox", Sent: "quorate_sent", Executions: "executions", JSON: "quorate_json"}
+
+// FindSendTables reads the qualified names on PostgreSQL.
+const FindSendTables = `SELECT i.relnamespace::regnamespace||'.quorate_inbox' AS inbox,s.relnamespace::regnamespace||'.quorate_sent' AS sent,` +
+	`(SELECT e.relnamespace::regnamespace||'.executions' FROM pg_class e WHERE e.oid=to_regclass('executions')) AS executions,` +
+	`(pg_identify_object('pg_proc'::regclass,to_regprocedure('quorate_json(text,text)'),0)).schema||'.quorate_json' AS json_function` +
 	` FROM pg_class i,pg_class s WHERE i.oid='quorate_inbox'::regclass AND s.oid='quorate_sent'::regclass`
 
 // SendWithin returns the statements that send the one event of w in a transaction of the application.

@@ -45,7 +45,7 @@ func MayBeRepeated(traits *engine.Traits) bool {
 func Share(batch []*Write) {
 	var first *Write
 	for _, w := range batch {
-		if w.Kind == KindSend && w.Other == "" && !w.IsBound() {
+		if w.Kind == KindSend && !w.HasOwnToken() && !w.IsBound() {
 			if first == nil {
 				first = w
 			}
@@ -53,6 +53,9 @@ func Share(batch []*Write) {
 		}
 	}
 }
+
+// HasOwnToken reports whether a send shares no token with others, because it has a key or a claim.
+func (w *Write) HasOwnToken() bool { return w.Other != "" || w.IsClaim() }
 
 // IsBound reports whether events may have arrived with an earlier request, so that they have to
 // stay with the others of that.

@@ -16,10 +16,15 @@ func (p *Plan) assignSeqs(results []engine.Result) {
 	}
 	p.assign(results, emit, beside(func(b *Beside) (int, *SeqRange) { return len(b.Emits), &b.OutboxSeqs }))
 	p.assign(results, spawn, beside(func(b *Beside) (int, *SeqRange) { return len(b.Spawns), &b.SpawnSeqs }))
-	p.assign(results, send, beside(func(b *Beside) (int, *SeqRange) { return len(b.Sends), &b.SendSeqs }))
+	p.assign(results, send, beside(func(b *Beside) (int, *SeqRange) {
+		if b.hasClaims() {
+			return 0, nil
+		}
+		return len(b.Sends), &b.SendSeqs
+	}))
 	for _, s := range [...]statement{sendAlone, sendOnce} {
 		p.assign(results, s, func(w *Write) (int, *SeqRange) {
-			if w.Kind != KindSend || w.HasReceipt() {
+			if w.Kind != KindSend || w.HasReceipt() || w.IsClaim() {
 				return 0, nil
 			}
 			return len(w.Plain.Sends), &w.Plain.SendSeqs
@@ -30,7 +35,10 @@ func (p *Plan) assignSeqs(results []engine.Result) {
 // assign hands out the numbers of one statement's rows. of returns how many a write has, and
 // where they go.
 func (p *Plan) assign(results []engine.Result, s statement, of func(*Write) (int, *SeqRange)) {
-	r := p.of(s)
+	p.assignRows(results, p.of(s), of)
+}
+
+func (p *Plan) assignRows(results []engine.Result, r *Rows, of func(*Write) (int, *SeqRange)) {
 	if r.Count == 0 {
 		return
 	}

@@ -15,7 +15,7 @@ func (p *Plan) addUnstored() {
 		return
 	}
 	w := p.writes[0]
-	isOneEvent := w.Kind == KindSend && len(w.Plain.Sends) == 1 && !w.HasReceipt()
+	isOneEvent := w.Kind == KindSend && len(w.Plain.Sends) == 1 && !w.HasReceipt() && !w.IsClaim()
 	if isOneEvent && w.Plain.Sends[0].Due == 0 {
 		p.addAs(unstoredText, unstored, nil, engine.Text(w.Token), engine.Text(w.Plain.Sends[0].ID))
 	}

@@ -10,7 +10,7 @@ import (
 // Write is one write as rows of the tables.
 type Write struct {
 	Kind Kind
-	Won  bool // set by [Plan.Read], for commits, checkpoints, drops and rows of streams
+	Won  bool // set by [Plan.Read], for commits, claims, checkpoints, drops and rows of streams
 	// Uncertain is set by the sender when a request that carried this write ended
 	// without a definite answer. From then on a lost compare-and-swap may be this
 	// write's own doing, and is looked into before it is called a conflict.
@@ -130,6 +130,7 @@ type Send struct {
 	Due            int64        // in milliseconds since 1970, 0 for now
 	Name           engine.Value // of a delayed event, or null
 	Event          string
+	Claim          *Claim // nil unless the event is stored only if its id is free
 }
 
 // Slot is the part of a definition's executions that one belongs to, and the definition

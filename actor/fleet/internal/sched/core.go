@@ -119,6 +119,8 @@ type Definition struct {
 	Job bool
 	// Workflow tells that they are runs.
 	Workflow bool
+	// Reused tells that an id of the workflow may have one run after another.
+	Reused bool
 	// Knows reports whether it has a handler for a kind of event.
 	Knows func(kind string) bool
 	// Needs returns the limits that apply to an event, or nil. It is nil if the definition has none.
@@ -221,6 +223,7 @@ func New(cfg Config, definitions []Definition) *Core {
 	c.gates, c.pools = make(map[gateKey]*gate), make(map[permit.Key]*pool)
 	cfg.Feed.Priorities = make(map[string]int)
 	cfg.Feed.Jobs, cfg.Feed.Workflows = make(map[string]bool), make(map[string]bool)
+	cfg.Feed.Reused = make(map[string]bool)
 	for _, d := range definitions {
 		c.definitions[d.Name] = &definition{Definition: d}
 		cfg.Feed.Priorities[d.Name] = d.Priority
@@ -229,6 +232,7 @@ func New(cfg Config, definitions []Definition) *Core {
 		}
 		if d.Workflow {
 			cfg.Feed.Workflows[d.Name] = true
+			cfg.Feed.Reused[d.Name] = d.Reused
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.definitions)) {

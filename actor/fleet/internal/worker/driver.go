@@ -59,7 +59,7 @@ func (w *worker) startDriver(ctx context.Context) {
 	limits := make(map[permit.Limit]*permit.Limit)
 	for name, d := range w.definitions {
 		d.labels = pprof.WithLabels(context.Background(), pprof.Labels("definition", name))
-		definitions = append(definitions, sched.Definition{Name: name, Priority: d.Priority, Workers: d.Workers, OwnWorkers: d.Publisher, Job: d.Job, Workflow: d.Workflow, Knows: d.Knows})
+		definitions = append(definitions, sched.Definition{Name: name, Priority: d.Priority, Workers: d.Workers, OwnWorkers: d.Publisher, Job: d.Job, Workflow: d.Workflow, Reused: d.Reused, Knows: d.Knows})
 		w.applyLimits(d, &definitions[len(definitions)-1], limits)
 		if definitions[len(definitions)-1].Needs != nil {
 			limited = append(limited, name)

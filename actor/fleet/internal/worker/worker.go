@@ -46,6 +46,7 @@ type Definition struct {
 	Publisher         bool
 	Periodic          bool
 	Job, Workflow     bool
+	Reused            bool // the workflow has WithReuse
 	// Kinds are those that have a handler, each with its limits.
 	Kinds       map[string][]Limit
 	NewExecutor func(*invoke.Task) attempt.Executor

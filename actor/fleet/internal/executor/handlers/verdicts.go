@@ -177,7 +177,11 @@ func (t *Executor) stray(x *store.Execution, e *store.InboxEntry) error {
 	case lifecycle.ParkBehindFirst:
 		return fault.Permanent(record.ErrFirstParked)
 	}
-	t.task.Env.Drops.Add(t.log, e, invoke.Stray)
+	loss := invoke.Stray
+	if !t.def.Reuse && record.ClaimedSubject(&e.Event) {
+		loss = invoke.SubjectTaken
+	}
+	t.task.Env.Drops.Add(t.log, e, loss)
 	return nil
 }
 

@@ -70,6 +70,24 @@ func (c *Code) Work() Work {
 	return Work{Definition: t.Scheduled.Definition, ID: t.ID, Kind: kind, Step: c.name, Key: c.key, Attempt: c.attempt}
 }
 
+// OwnStarts returns the numbers of the starts that end with the job that ctx belongs to: the job's own, and that of a
+// unique send which it has merged. Both are 0 unless that job is running at the given id.
+func OwnStarts(ctx context.Context, id string) (own, merged int64) {
+	c := CodeOf(ctx)
+	if c == nil {
+		return 0, 0
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.step == nil || c.step.ID != id || c.Call.InRun {
+		return 0, 0
+	}
+	if taken := c.step.Commit.Takes; len(taken) > 0 {
+		merged = taken[0]
+	}
+	return c.Call.Event.Seq, merged
+}
+
 // Func is the application's code. What it asks for goes into the step.
 type Func func(ctx context.Context, s *effects.Step) error
 
@@ -139,7 +157,7 @@ func Send(ctx context.Context, p *process.Process, e store.Send, once string, er
 		switch {
 		case err != nil:
 		case once != "":
-			err = &store.InvalidError{Field: "Once", Reason: "does not go with a commit, which sends its events once anyway; leave it out, or use the method's own Enqueue or Send"}
+			err = &store.InvalidError{Field: "Once", Reason: "does not go with a commit, which sends its events once anyway; leave it out, use EnqueueTo with For, or use the method's own Enqueue or Send"}
 		case p.Store != CodeOf(ctx).Call.task.Process.Store:
 			err = &store.InvalidError{Field: "method", Reason: "is of another fleet, whose database may be another one"}
 		default:

@@ -189,7 +189,7 @@ func MarkUnique(e *store.Event) { _ = e.Meta.Set(UniqueKey, true) }
 func IsUnique(e *store.Event) bool { return e.Meta.Has(UniqueKey) }
 
 // firstSeq is in the Meta of an event that was sent again.
-const firstSeq = "quorate_first_seq"
+const firstSeq = inboxrow.FirstSeq
 
 // KeepSeq prepares an event for being sent again, so that [SeqOf] stays the same.
 func KeepSeq(e *store.InboxEntry) { _ = e.Event.Meta.Set(firstSeq, SeqOf(e)) }

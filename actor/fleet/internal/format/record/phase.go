@@ -6,6 +6,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/sql/facts"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 
@@ -188,7 +189,7 @@ func MarkReusable(x *store.Execution) {
 
 // runParkedBy is the id of the event that has parked a workflow's run. Unlike [HaltedByKey] it outlasts a
 // suspension, and marks a run that has no journal yet.
-const runParkedBy = "run_parked_by"
+const runParkedBy = inboxrow.RunParkedBy
 
 // ParkRun follows [Halt] for the run of a workflow.
 func ParkRun(x *store.Execution, e *store.InboxEntry) {

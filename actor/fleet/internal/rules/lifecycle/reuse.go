@@ -44,11 +44,12 @@ func belongsToRun(x *store.Execution, e *store.InboxEntry) bool {
 	return beganRun || joins(x, e)
 }
 
-// joins reports whether an event was stored, and due, before a run with WithReuse ended.
+// joins reports whether an event was stored, and due, before a run with WithReuse ended. A start that has claimed its
+// subject never joins, since its sender was promised a new run.
 func joins(x *store.Execution, e *store.InboxEntry) bool {
 	h, _, _ := runlog.HeaderOf(x)
 	wasStored := e.Seq <= h.JoinedUpTo && h.JoinedUpTo > 0 && !record.JoinedAt(x, h.JoinedUpTo).Misses(&e.Event)
-	return wasStored && !e.At.After(x.FinishedAt)
+	return wasStored && !e.At.After(x.FinishedAt) && !record.ClaimedSubject(&e.Event)
 }
 
 // LetsStartsJoin reports whether the starts that were stored so far join a run that ends with this header. A start that
@@ -57,6 +58,7 @@ func (r *Rules) LetsStartsJoin(h runlog.Header) bool { return r.Reuse && !h.Canc
 
 // IsForNextRun reports whether an event that has got the verdict [Handle] has to wait for the end of a cancelled run. That
 // holds for a start, since the request to cancel has withdrawn all earlier ones, and for the messages behind that start.
+// A start that has claimed its subject waits for any other run, such as one that was already failing when it was cancelled.
 func (r *Rules) IsForNextRun(x *store.Execution, e *store.InboxEntry) bool {
 	if !r.Reuse || record.StartsChild(e) {
 		return false
@@ -67,7 +69,8 @@ func (r *Rules) IsForNextRun(x *store.Execution, e *store.InboxEntry) bool {
 		return false
 	}
 	h, begun, _ := runlog.HeaderOf(x)
-	return begun && h.Cancelled && h.Start != e.Event.ID
+	isBehindRun := h.Cancelled || record.ClaimedSubject(&e.Event)
+	return begun && isBehindRun && h.Start != e.Event.ID
 }
 
 // NeedsReuseMark reports whether an execution has to be marked as reusable now. isCommitted tells that it is about to be

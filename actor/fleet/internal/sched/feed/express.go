@@ -37,7 +37,8 @@ type express struct {
 type expressRead struct {
 	definitions []string
 	rows        []Ref
-	ofWorkflows bool // all of those rows are, or else none
+	ofWorkflows bool            // all of those rows are, or else none
+	reused      map[string]bool // see Config.Reused
 }
 
 // mayPass reports whether any event of a definition can pass a backlog.
@@ -98,6 +99,7 @@ func (f *Feed) expressRead(now time.Time) *Read {
 		n++
 	}
 	r.express.ofWorkflows = ofWorkflows
+	r.express.reused = f.Reused
 	r.express.rows, x.news = x.news[:n:n], x.news[n:]
 	return r
 }
@@ -142,7 +144,9 @@ func (x *expressRead) fetchFirsts(src Source, page int) *Result {
 	rows, err := src.Inbox(store.InboxQuery{Seqs: seqs, Limit: len(seqs)})
 	res := &Result{Err: err}
 	for _, e := range rows {
-		if record.HasNewID(&e.Event) && !e.Replayed {
+		// At a reused id, a start could overtake a message that was meant for the previous run.
+		isOnlyRun := record.ClaimedSubject(&e.Event) && e.At.IsZero() && !x.reused[e.DefinitionID]
+		if (record.HasNewID(&e.Event) || isOnlyRun) && !e.Replayed {
 			res.rows = append(res.rows, e)
 			res.prioritized = append(res.prioritized, Ref{e.Seq, e.DefinitionID, e.ExecutionID})
 		}

@@ -51,6 +51,8 @@ type Config struct {
 	Priorities map[string]int
 	// Jobs has the definitions whose only plain events are starts, and Workflows those of runs.
 	Jobs, Workflows map[string]bool
+	// Reused has the workflows whose ids may have one run after another.
+	Reused map[string]bool
 }
 
 // Room is how much more a definition can take into memory.

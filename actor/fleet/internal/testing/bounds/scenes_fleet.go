@@ -44,6 +44,10 @@ func (w *world) openApplication() *application {
 		s.Exec(applicationWrite)
 		return nil
 	})
+	fleet.On(orders, "notify", func(ctx context.Context, _ *step, _ none) error {
+		_, err := fleet.EnqueueTo(ctx, a.mail, none{}, fleet.For("17"))
+		return err
+	})
 	on(orders, "split", func(s *step) error {
 		for range 20 {
 			s.Spawn("part", nil)
@@ -164,6 +168,7 @@ func (w *world) playFleet() {
 	for range 2 {
 		must(a.mail.Enqueue(ctx, none{}, fleet.Once("key")).Await(ctx))
 	}
+	w.enqueueForSubjects(a)
 	for _, id := range []string{"trip/1", "trip/2"} {
 		must(a.trip.Send(ctx, id, 5).Await(ctx))
 	}
@@ -220,4 +225,17 @@ func (w *world) playFleet() {
 
 func (w *world) changeAsAnotherService(id string) {
 	w.own(`UPDATE executions SET version=version+1,data=replace(data,'"%s"','"%s"') WHERE id='%s'`, store.StatusRunning, store.StatusSuspended, id)
+}
+
+// enqueueForSubjects claims a subject that is new, held, cancelled and finished.
+func (w *world) enqueueForSubjects(a *application) {
+	ctx, subject := w.ctx, fleet.For("17")
+	for range 2 {
+		must(a.mail.Enqueue(ctx, none{}, subject, fleet.At(time.Now().Add(day))).Await(ctx))
+	}
+	must(a.Cancel(ctx, "mail", a.mail.IDFor("", "17")).Await(ctx))
+	time.Sleep(time.Second)
+	must(a.mail.Enqueue(ctx, none{}, subject).Await(ctx))
+	time.Sleep(time.Second)
+	must(a.Send(ctx, "order", "order/1", "notify", nil).Await(ctx))
 }

@@ -49,7 +49,7 @@ func (w *world) playRare() {
 
 // noteSendsOfApplications notes those that an application runs in a transaction of its own.
 func (w *world) noteSendsOfApplications(d engine.Dialect) {
-	names := plan.SendTables{Inbox: "quorate_inbox", Sent: "quorate_sent"}
+	names := plan.Unqualified
 	sends := []plan.Send{{Definition: "order", ID: "order/1", Event: `{"meta":{"` + plan.TransactionKey + `":""}}`}}
 	plain := &plan.Write{Plain: &plan.Plain{Sends: sends}}
 	once := &plan.Write{Plain: &plan.Plain{Sends: sends}}
@@ -58,6 +58,8 @@ func (w *world) noteSendsOfApplications(d engine.Dialect) {
 	w.texts.add(plan.SendWithin(plain, d, names, "?")...)
 	w.texts.add(plan.SendWithin(once, d, names, "?")...)
 	w.texts.add(plan.EnqueueWithin(once, d, names, "?")...)
+	claimer := plan.Claimer{Dialect: d, Tables: names}
+	w.texts.add(claimer.Within(plan.Send{Event: sends[0].Event, Claim: &plan.Claim{}})...)
 	w.texts.add(plan.SendAllWithin(sends, d, names)...)
 	if d == engine.PostgreSQL {
 		w.texts.add(plan.SendAllOnceWithin([]*plan.Write{once}, names)...)

@@ -33,6 +33,9 @@ func commits() []bound {
 		byKey(4, "send", "take", "drop", "replay"), // with keys of Once, or checkpoints
 		[]bound{
 			is("update", few, 1, "its keys").only(onSQLite, onRqlite),
+			is("claim", few, 1, "the starts and timers of one id"),
+			is("verdict", few, 1, "the starts of one id").only(onPostgres, onRqlite),
+			is("lock subject", few, 1, "its keys").only(onPostgres),
 			is("unstored", few, 1, "its keys").only(onRqlite),
 			is("ahead", 200, 1, "the events that came since the owner's last poll"),
 			is("lose", few, 1, "its keys").rare(),

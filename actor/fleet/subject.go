@@ -1,0 +1,89 @@
+package fleet
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/store"
+)
+
+// For names the subject of a job or a run, such as an order number, and allows only one job or run per subject at a time.
+// It works with [Method.Enqueue], [Method.EnqueueTx], [Method.EnqueueStatements] and [EnqueueTo].
+//
+// The id is derived from the prefix of [Under], the definition and the subject: see [Method.IDFor]. While other work holds
+// that id, nothing is enqueued and the receipt has Duplicate set. The first input and due time are kept.
+//
+// The error is [store.ErrInvalid] if the subject is empty, if a [Once] key is given too, or if the caller gives an id, as
+// with [Method.Send].
+//
+// # Jobs
+//
+// A job holds its subject until it ends, is parked or is asked to cancel. So cancelling and then enqueuing replaces a job.
+// A running job may enqueue its own subject, which starts one successor. Jobs for one subject run one at a time, even
+// if an old job is retried while a newer one runs.
+//
+// A running job may already have read the data that a duplicate was meant to refresh. Add [Unique] if the job must see
+// every change. No enqueue is a duplicate then, and the job runs once more after the current one.
+//
+// # Workflows
+//
+// A run holds its subject for as long as it is stored, even after it has finished. With [WithReuse], it holds the subject
+// until it ends or is asked to cancel.
+//
+// # Rare cases
+//
+//   - A process that has not defined a workflow learns from the stored run whether it has WithReuse. If a run is cancelled
+//     or terminated before it begins, such a process treats the subject as free until a worker has removed that run's
+//     start. Without WithReuse, the worker then drops the new start and logs a warning. [WithStraysParked] keeps it.
+//   - If a run with WithReuse finishes before it notices a request to cancel, a worker of release 0.7 lets the new start
+//     join that run instead of starting another one.
+//   - Each enqueue reads past the parked jobs of its subject, so retry or delete those.
+func For(subject string) SendOption {
+	return func(s *sending) {
+		s.subject = subject
+		if subject == "" {
+			s.invalid = &store.InvalidError{Field: "For", Reason: "has an empty subject"}
+		}
+	}
+}
+
+// IDFor returns the id of the job or run that is enqueued with [For], such as "acme/sync:17". Use it to read the status
+// of that work, to cancel it, or to send it messages. prefix is the one given to [Under], or "". IDFor does not access
+// the database.
+//
+// The characters / and % in a subject are percent-encoded. A subject is replaced by its hash if it is then longer than 128
+// bytes, has control characters, or is not valid UTF-8. Any other subject is readable in the id, and therefore in logs.
+func (m *Method[In, Out]) IDFor(prefix, subject string) string {
+	return record.SubjectID(prefix, hidden.Of(&m.addressed).Definition, subject)
+}
+
+// claimSubject makes a start with a subject conditional on its id being free.
+func (f *Fleet) claimSubject(ctx context.Context, s *sending) error {
+	if s.once != "" {
+		return &store.InvalidError{Field: "For", Reason: "cannot be combined with Once; use Once for a request that may arrive twice, and For for work that must not pile up"}
+	}
+	if record.IsUnique(&s.Event) {
+		return nil // Each unique start is stored, and the job merges them.
+	}
+	var claim plan.Claim
+	switch rules := f.process.Rules(s.DefinitionID); {
+	case rules == nil:
+		claim.Reuse = plan.ReuseUnknown
+	case !rules.Job && !rules.Workflow:
+		return &store.InvalidError{Field: "For", Reason: "is only for jobs and workflows; use Send"}
+	case rules.Reuse:
+		claim.Reuse = plan.Reused
+	default:
+		claim.Reuse = plan.NotReused
+	}
+	claim.Own, claim.Merged = invoke.OwnStarts(ctx, s.ExecutionID)
+	record.ClaimSubject(&s.Event, claim)
+	if !hidden.Of(f.store.Sync()).Searches().Jobs {
+		f.process.WarnOfMistake(s.DefinitionID, s.ExecutionID,
+			"fleet: an index is missing, so each enqueue with For reads the whole inbox; run quorate migrate")
+	}
+	return nil
+}

@@ -1,0 +1,224 @@
+package plan
+
+import (
+	"strings"
+	"sync"
+
+	"github.com/quorate/quorate/internal/sql/facts"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store/engine"
+)
+
+const (
+	// claimColumns are the columns of the row w, to which all conditions in this file refer.
+	claimColumns = `definition,target,slot,due,reuse,own,merged,event`
+	claimValues  = `?,?,?,?,?,?,?,?`
+
+	// verdictColumn is the name under which statements return verdicts.
+	verdictColumn = "quorate_verdict"
+
+	// touchToken changes nothing, but locks and returns a token that is there already.
+	touchToken = `ON CONFLICT(token) DO UPDATE SET token=excluded.token`
+)
+
+// claimSQL writes the statements of claims for a dialect.
+type claimSQL struct {
+	d      engine.Dialect
+	tables SendTables
+}
+
+// oneLine removes the line breaks and the indentation of a statement.
+var oneLine = strings.NewReplacer("\n", " ", "\t", "").Replace
+
+// first returns a subquery for a value of the first row that a table has for the claimed id.
+//
+// An application's connection lacks the planner settings of the engine, and keeps the plans that it made while the tables
+// were empty. The order and [query.NoSort] leave PostgreSQL no plan but the index by id.
+func (c claimSQL) first(value, table, id, condition string) string {
+	if c.d == engine.SQLite {
+		return `(SELECT ` + value + `
+			FROM ` + table + `
+			WHERE ` + id + `=w.target
+			AND ` + condition + `
+			LIMIT 1)`
+	}
+	return `(SELECT ` + value + `
+		FROM ` + table + query.NoSort + `
+		WHERE ` + id + `=ANY(ARRAY[w.target])
+		AND ` + condition + `
+		ORDER BY ` + id + `
+		LIMIT 1)`
+}
+
+// ofExecution is a value of the stored execution e, or null. Another definition's execution holds nothing: a worker parks
+// the start then, which tells an operator about the clash.
+func (c claimSQL) ofExecution(value string) string {
+	return c.first(value, c.tables.Executions+` e`, `e.id`, `e.definition_id||''=w.definition`)
+}
+
+// hasStart tells that the index of starts has a row i that meets a condition.
+func (c claimSQL) hasStart(condition string) string {
+	return c.first(`1`, c.tables.Inbox+` i`, `i.execution_id`, `i.name IS NULL
+		AND `+query.Instr(c.d)+`(i.event,'"`+inboxrow.StartKind+`"')>0
+		AND `+condition) + ` IS NOT NULL`
+}
+
+// hasCancelAfter tells that a request to cancel waits behind a sequence number. Such a request is urgent or delegated.
+func (c claimSQL) hasCancelAfter(seq string) string {
+	return c.first(`1`, c.tables.Inbox+` c`, `c.execution_id`, `(c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+		AND c.due-0 IN (1,2)
+		AND c.parked-0=0
+		AND c.definition_id||''=w.definition
+		AND c.seq-0>`+seq+`
+		AND `+facts.SQLIsOfKind(c.d, "c", inboxrow.CancelKind)) + ` IS NOT NULL`
+}
+
+// isHeldByStart tells that a job is unfinished, or that a run is about to begin.
+//
+// A request to cancel frees the id before a worker has handled it. Otherwise cancelling and then enqueuing would
+// report a duplicate of work that never runs.
+func (c claimSQL) isHeldByStart() string {
+	// A start that was sent again counts under its first number.
+	seq := `coalesce(` + facts.SQLRareNumber(c.d, "i.event", "meta", inboxrow.FirstSeq) + `,i.seq)`
+	withdrawnUpTo := c.ofExecution(facts.SQLRareNumber(c.d, "e.data", "history", inboxrow.Withdrawn))
+	return c.hasStart(`CASE
+		WHEN i.parked=1 OR i.definition_id<>w.definition OR i.seq IN (w.own,w.merged) THEN false
+		WHEN NOT ` + facts.SQLIsStart(c.d, "i") + ` THEN false
+		WHEN w.reuse='no' THEN true
+		WHEN ` + seq + `<=` + withdrawnUpTo + ` THEN false
+		ELSE NOT (` + c.hasCancelAfter(seq) + `)
+		END`)
+}
+
+// unfinishedHolds tells that the unfinished execution e holds the id. That of a job never does, since the job's start decides.
+func (c claimSQL) unfinishedHolds() string {
+	return `CASE
+		WHEN w.reuse='no' THEN true
+		WHEN ` + facts.SQLIsRun(c.d, "e") + ` THEN CASE
+			WHEN w.reuse='' AND NOT ` + facts.SQLIsReusable(c.d, "e") + ` THEN true
+			WHEN ` + facts.SQLHas(c.d, "e.data", "history", inboxrow.RunHeader, "cancelled") + ` THEN false
+			ELSE NOT (` + c.hasCancelAfter(`0`) + `)
+			END
+		ELSE ` + facts.SQLHas(c.d, "e.data", "history", inboxrow.RunParkedBy) + ` AND NOT (` + c.hasCancelAfter(`0`) + `)
+		END`
+}
+
+// finishedHolds tells that the finished execution e holds the id.
+//
+// Work that an operator has terminated before it began may lack the mark of reuse until a worker has removed its start.
+func (c claimSQL) finishedHolds() string {
+	return `CASE
+		WHEN w.reuse<>'' THEN w.reuse='no'
+		WHEN ` + facts.SQLIsReusable(c.d, "e") + ` THEN false
+		WHEN ` + facts.SQLHasWithdrawn(c.d, "e") + ` THEN NOT (` + c.hasStart(`true`) + `)
+		ELSE true
+		END`
+}
+
+// insertIfFree stores the events of the rows w whose ids are free.
+func (c claimSQL) insertIfFree(event, finishedHolds string) string {
+	isHeldByExecution := c.ofExecution(`CASE
+		WHEN ` + facts.SQLIsFinished("e") + ` THEN ` + finishedHolds + `
+		ELSE ` + c.unfinishedHolds() + `
+		END`)
+	return `INSERT INTO ` + c.tables.Inbox + `(definition_id,execution_id,slot,due,event)
+		SELECT w.definition,w.target,w.slot,w.due,` + event + `
+		FROM w
+		WHERE NOT (` + c.isHeldByStart() + `)
+		AND ` + isHeldByExecution + ` IS NOT TRUE`
+}
+
+// storedVerdict is the verdict that an earlier copy of the request has left, or null.
+func (c claimSQL) storedVerdict() string {
+	return `(SELECT s.token
+		FROM ` + c.tables.Sent + ` s` + query.NoSortOn(c.d) + `
+		WHERE s.token BETWEEN w.token||'0' AND w.token||'1'
+		ORDER BY s.token
+		LIMIT 1)`
+}
+
+// single is for a claim whose statement runs once.
+func (c claimSQL) single() string {
+	return `WITH w(` + claimColumns + `) AS (VALUES {(` + claimValues + `)})
+		` + c.insertIfFree(`w.event`, c.finishedHolds())
+}
+
+// repeatable is for claims whose request may arrive twice. No two of them are for the same id.
+func (c claimSQL) repeatable(event string) string {
+	sql := `WITH w(n,token,` + claimColumns + `) AS (VALUES {(?,?,` + claimValues + `)})
+		` + c.insertIfFree(event, c.finishedHolds()) + `
+		AND ` + c.storedVerdict() + ` IS NULL
+		ORDER BY w.n`
+	if c.d == engine.PostgreSQL {
+		sql += ` RETURNING seq`
+	}
+	return sql
+}
+
+// verdict follows repeatable. It stores and returns the verdicts.
+func (c claimSQL) verdict() string {
+	isStored := c.hasStart(`substr(i.event,1,length(w.head))=w.head`)
+	return `WITH w(token,target,head) AS (VALUES {(?,?,?)})
+		INSERT INTO ` + c.tables.Sent + `(token)
+		SELECT coalesce(` + c.storedVerdict() + `,w.token||CASE WHEN ` + isStored + ` THEN '1' ELSE '0' END)
+		FROM w
+		WHERE true
+		` + touchToken + `
+		RETURNING token AS ` + verdictColumn
+}
+
+// ofCommit is for the claims of commits. Of several for one id it takes the first whose commit has won.
+//
+// No receipt can tell the sender that a finished run still holds the id. So the start is stored in that case, and the worker
+// that drops it reports the loss.
+func (c claimSQL) ofCommit(hasWon string) string {
+	return `WITH w(n,id,token,` + claimColumns + `) AS (VALUES {(?,?,?,` + claimValues + `)})
+		` + c.insertIfFree(`w.event`, `false`) + `
+		AND (w.n IN (SELECT min(w.n) FROM w WHERE ` + hasWon + ` GROUP BY w.definition,w.target)) IS TRUE
+		ORDER BY w.n`
+}
+
+// lock waits for the other transactions that have claimed the same ids.
+func (c claimSQL) lock() string {
+	return `WITH w(token) AS (VALUES {(?)})
+		INSERT INTO ` + c.tables.Sent + `(token)
+		SELECT w.token
+		FROM w
+		` + touchToken
+}
+
+// claimTexts are the statements of claims in one form of a batch. Only PostgreSQL has lock, and only SQLite has single.
+type claimTexts struct{ lock, single, repeatable, verdict, ofCommit *Text }
+
+func newClaimTexts(d engine.Dialect, hasWon string) *claimTexts {
+	c := claimSQL{d, Unqualified}
+	text := func(name, sql string) *Text { return NewText(name, oneLine(sql)).withArrays() }
+	texts := &claimTexts{
+		repeatable: text("claim", c.repeatable(`w.event`)).number().token(),
+		verdict:    text("verdict", c.verdict()),
+		ofCommit:   text("claim", c.ofCommit(hasWon)).number().id().token(),
+	}
+	if d == engine.PostgreSQL {
+		texts.lock = text("lock subject", c.lock())
+	} else {
+		texts.single = text("claim", c.single())
+	}
+	return texts
+}
+
+// allClaimTexts are built on first use, since most programs need none of them.
+var allClaimTexts = sync.OnceValue(func() map[*form]*claimTexts {
+	return map[*form]*claimTexts{
+		&together:    newClaimTexts(engine.SQLite, "true"),
+		&apart:       newClaimTexts(engine.SQLite, isNotLost),
+		&optimistic:  newClaimTexts(engine.PostgreSQL, "true"),
+		&interleaved: newClaimTexts(engine.PostgreSQL, isWinner),
+	}
+})
+
+func claimTextsOf(f *form) *claimTexts { return allClaimTexts()[f] }
+
+func (t *claimTexts) all() []*Text {
+	return []*Text{t.lock, t.single, t.repeatable, t.verdict, t.ofCommit}
+}

@@ -1,0 +1,73 @@
+package plan
+
+import (
+	"strings"
+	"sync"
+
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Claimer makes the statements of claims in the transactions of an application. It is safe for concurrent use.
+type Claimer struct {
+	Dialect engine.Dialect
+	Tables  SendTables
+
+	texts sync.Map // by the SQL of the event's value
+}
+
+// Within returns the statements for the application's driver. The last one changes a row if the start is stored.
+func (c *Claimer) Within(e Send) []engine.Statement {
+	if c.Dialect == engine.SQLite {
+		return []engine.Statement{{Name: "claim", SQL: claimTextsOf(&together).single.one, Args: e.claimRow()}}
+	}
+	var event string
+	event, e.Event = stampedAlone(`w.event`, e.Event)
+	return []engine.Statement{
+		c.lock(&e, "$"),
+		{Name: "claim", SQL: c.postgresText(event), Args: e.claimRow()},
+	}
+}
+
+func (c *Claimer) lock(e *Send, mark string) engine.Statement {
+	sql := `INSERT INTO ` + c.Tables.Sent + `(token) VALUES(` + mark + `1),(` + mark + `2) ` + touchToken
+	return engine.Statement{Name: "lock subject", SQL: sql, Args: query.Args(engine.Text, e.lockTokens()...)}
+}
+
+func (c *Claimer) postgresText(event string) string {
+	if text, found := c.texts.Load(event); found {
+		return text.(string)
+	}
+	// MATERIALIZED hides the values from the planner, which would otherwise plan the statement again for each call.
+	text := c.qualified(`WITH w(` + claimColumns + `) AS MATERIALIZED
+		(VALUES ($1::text,$2::text,$3::bigint,$4::bigint,$5::text,$6::bigint,$7::bigint,$8::text))
+		` + c.sql().insertIfFree(event, c.sql().finishedHolds()))
+	c.texts.Store(event, text)
+	return text
+}
+
+func (c *Claimer) sql() claimSQL { return claimSQL{c.Dialect, c.Tables} }
+
+// qualified lets the expressions of package facts find their function, whatever the search path.
+func (c *Claimer) qualified(sql string) string {
+	return strings.ReplaceAll(oneLine(sql), Unqualified.JSON+"(", c.Tables.JSON+"(")
+}
+
+// Repeatable returns the statements for the store's engine, which may be run several times. [Verdicts] reads their results.
+func (c *Claimer) Repeatable(token string, e Send) []engine.Statement {
+	var stmts []engine.Statement
+	texts := *claimTextsOf(&together)
+	if c.Dialect == engine.PostgreSQL {
+		var event string
+		event, e.Event = stampedAlone(`w.event`, e.Event)
+		texts.repeatable = NewText("claim", c.qualified(c.sql().repeatable(event)))
+		texts.verdict = NewText("verdict", c.qualified(c.sql().verdict()))
+		stmts = append(stmts, c.lock(&e, "?"))
+	}
+	one := func(t *Text, args []engine.Value) engine.Statement {
+		return engine.Statement{Name: t.name, SQL: t.one, Args: args, Returning: t.oneReturning}
+	}
+	return append(stmts,
+		one(texts.repeatable, append([]engine.Value{engine.Int(0), engine.Text(token)}, e.claimRow()...)),
+		one(texts.verdict, e.appendVerdict(nil, token)))
+}

@@ -22,12 +22,17 @@ import (
 
 // buildWayback returns the paths of the program wayback, built with a release and with this tree.
 func buildWayback(t *testing.T, release string) (earlier, current string) {
+	return buildWithBoth(t, release, "wayback")
+}
+
+// buildWithBoth builds the program in a folder against a release, without its current.go, and against this tree.
+func buildWithBoth(t *testing.T, release, folder string) (earlier, current string) {
 	tree, bin := unpackRelease(t, release), t.TempDir()
-	check(t, os.CopyFS(filepath.Join(tree, "wayback"), os.DirFS("wayback")))
-	check(t, os.Remove(filepath.Join(tree, "wayback", "current.go")))
+	check(t, os.CopyFS(filepath.Join(tree, folder), os.DirFS(folder)))
+	check(t, os.Remove(filepath.Join(tree, folder, "current.go")))
 	earlier, current = filepath.Join(bin, "earlier"), filepath.Join(bin, "current")
-	runTool(t, tree, nil, "go", "build", "-o", earlier, "./wayback")
-	runTool(t, ".", nil, "go", "build", "-o", current, "./wayback")
+	runTool(t, tree, nil, "go", "build", "-o", earlier, "./"+folder)
+	runTool(t, ".", nil, "go", "build", "-o", current, "./"+folder)
 	return earlier, current
 }
 

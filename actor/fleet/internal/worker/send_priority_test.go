@@ -146,6 +146,33 @@ func TestEnqueuedRunPassesABacklogThatIsNotRead(t *testing.T) {
 	})
 }
 
+// With WithReuse, a start must not overtake the messages for the previous run of its subject.
+func TestRunForASubjectPassesABacklogUnlessItsIDIsReused(t *testing.T) {
+	testkit.Slow(t)
+	for _, reuse := range []fleet.Option{nil, fleet.WithReuse()} {
+		inMemory(t, func(t *testing.T, eng engine.Engine) {
+			var order startOrder
+			f := open(t, eng, fleet.WithConcurrency(2))
+			workflow := flow.Define(f, "workflow", func(r *flow.Run, in string) (none, error) {
+				return flow.Do(r, "work", func(ctx context.Context, _ string) (none, error) { return order.job(ctx, in) })
+			}, reuse)
+			enqueue := func(subject string) {
+				_, err := workflow.Enqueue(t.Context(), subject, fleet.For(subject), fleet.Priority(4)).Await(t.Context())
+				must(t, err)
+			}
+			harness.Flood(t, f, "workflow", "early/%d", fleet.Start, 500, emptyInput)
+			enqueue("read")
+			harness.Flood(t, f, "workflow", "late/%d", fleet.Start, 6500, emptyInput)
+			enqueue("unread")
+			run(t, f)
+			time.Sleep(5 * time.Second)
+			if got := order.named(); !slices.Contains(got, "read") || slices.Contains(got, "unread") != (reuse == nil) {
+				t.Errorf("these have passed the backlog: %q", got)
+			}
+		})
+	}
+}
+
 func TestReplyHasThePriorityOfItsCall(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		caller, callee := open(t, eng), open(t, eng)

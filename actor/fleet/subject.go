@@ -38,8 +38,8 @@ import (
 //   - A process that has not defined a workflow learns from the stored run whether it has WithReuse. If a run is cancelled
 //     or terminated before it begins, such a process treats the subject as free until a worker has removed that run's
 //     start. Without WithReuse, the worker then drops the new start and logs a warning. [WithStraysParked] keeps it.
-//   - If a run with WithReuse finishes before it notices a request to cancel, a worker of release 0.7 lets the new start
-//     join that run instead of starting another one.
+//   - If a run with WithReuse finishes or fails before it notices a request to cancel, a worker of release 0.7 lets the new
+//     start join that run instead of starting another one.
 //   - Each enqueue reads past the parked jobs of its subject, so retry or delete those.
 func For(subject string) SendOption {
 	return func(s *sending) {

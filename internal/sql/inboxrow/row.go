@@ -44,6 +44,9 @@ const (
 // RunParkedBy is in the History of a parked run, even if the run has not begun.
 const RunParkedBy = "run_parked_by"
 
+// CancelledLate is in the History of a reusable run that was asked to cancel while it compensated for a failure.
+const CancelledLate = "quorate_cancelled_late"
+
 // FirstSeq is in the Meta of an event that was sent again, and holds its first sequence number.
 const FirstSeq = "quorate_first_seq"
 

@@ -93,14 +93,17 @@ func (c claimSQL) isHeldByStart() string {
 
 // unfinishedHolds tells that the unfinished execution e holds the id. That of a job never does, since the job's start decides.
 func (c claimSQL) unfinishedHolds() string {
+	inHistory := func(path ...string) string {
+		return facts.SQLHas(c.d, "e.data", append([]string{"history"}, path...)...)
+	}
+	hasBegun := facts.SQLIsRun(c.d, "e")
 	return `CASE
 		WHEN w.reuse='no' THEN true
-		WHEN ` + facts.SQLIsRun(c.d, "e") + ` THEN CASE
-			WHEN w.reuse='' AND NOT ` + facts.SQLIsReusable(c.d, "e") + ` THEN true
-			WHEN ` + facts.SQLHas(c.d, "e.data", "history", inboxrow.RunHeader, "cancelled") + ` THEN false
-			ELSE NOT (` + c.hasCancelAfter(`0`) + `)
-			END
-		ELSE ` + facts.SQLHas(c.d, "e.data", "history", inboxrow.RunParkedBy) + ` AND NOT (` + c.hasCancelAfter(`0`) + `)
+		WHEN NOT (` + hasBegun + ` OR ` + inHistory(inboxrow.RunParkedBy) + `) THEN false
+		WHEN w.reuse='' AND NOT ` + facts.SQLIsReusable(c.d, "e") + ` AND ` + hasBegun + ` THEN true
+		WHEN ` + inHistory(inboxrow.RunHeader, "cancelled") + ` THEN false
+		WHEN ` + inHistory(inboxrow.CancelledLate) + ` THEN false
+		ELSE NOT (` + c.hasCancelAfter(`0`) + `)
 		END`
 }
 

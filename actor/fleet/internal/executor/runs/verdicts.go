@@ -177,6 +177,9 @@ func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) 
 // prepareCleanup does what comes before the turn of a cancelled run, and reports whether that turn follows.
 func (t *executor) prepareCleanup(s *effects.Step, h runlog.Header, request *store.InboxEntry) (takesTurn bool, _ error) {
 	x := s.Commit.Execution
+	if t.def.Reuse && h.Failure != nil { // The header of a failing run does not record the request.
+		record.MarkCancelledLate(x)
+	}
 	switch lifecycle.DecideRunCleanup(x, h, request, s.Running()) {
 	case lifecycle.EndAtOnce:
 		s.End(store.StatusCancelled, record.Cancelled, "")

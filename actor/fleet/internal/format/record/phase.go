@@ -168,6 +168,7 @@ func End(x *store.Execution, status store.Status, outcome, reason string) {
 // Reopen takes the end of an execution back.
 func Reopen(x *store.Execution) {
 	x.Status, x.Outcome, x.Error, x.FinishedAt = store.StatusRunning, "", "", time.Time{}
+	x.History.Delete(inboxrow.CancelledLate)
 }
 
 // IsReusable reports whether an event may start an execution afresh once it has finished.

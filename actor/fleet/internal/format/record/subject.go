@@ -7,6 +7,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store"
 )
@@ -54,3 +55,6 @@ func ClaimSubject(start *store.Event, claim plan.Claim) {
 
 // ClaimedSubject reports whether a start was sent with [ClaimSubject].
 func ClaimedSubject(start *store.Event) bool { return start.Meta.Has(subjectMeta) }
+
+// MarkCancelledLate frees the subject of a run that was already failing when it was asked to cancel.
+func MarkCancelledLate(run *store.Execution) { _ = run.History.Set(inboxrow.CancelledLate, true) }

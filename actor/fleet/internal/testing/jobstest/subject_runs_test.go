@@ -96,16 +96,17 @@ func TestForWithReuseStartsANewRun(t *testing.T) {
 		s.starts("failed", "next")
 		replace("waiting", "next")
 		replace("parked", "next")
-		replace("failing", "next")
+		s.isHeld("failing")
 
 		// A start that waits for the end of the compensation holds the subject, and can be replaced in turn.
+		s.cancel("failing")
 		s.cancel("undoing")
 		s.settle()
+		s.starts("failing", "next")
 		s.starts("undoing", "replaced")
 		s.settle()
 		replace("undoing", "next")
 		for _, state := range states {
-			t.Log(s.id(state))
 			s.yields(state, "next")
 		}
 		if ran := s.ran.All(); len(ran) != 6+len(states) {

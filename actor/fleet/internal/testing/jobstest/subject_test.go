@@ -74,7 +74,10 @@ func (s *subjects) cancel(subject string) {
 
 func (s *subjects) yields(subject, result string) {
 	s.t.Helper()
-	awaitResult(s.t, s.m, s.id(subject), result)
+	until(s.t, s.id(subject)+" returns "+result, func() bool {
+		got, _, err := s.m.Load(s.t.Context(), s.id(subject))
+		return err == nil && got == result
+	})
 }
 
 // settle gives the worker time to notice the sends of another process.

@@ -2182,7 +2182,9 @@ FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace
 WHERE c.relname LIKE 'quorate%' AND n.nspname<>current_schema() AND pg_table_is_visible(c.oid);
 
 -- SELECT pg_class
-SELECT i.relnamespace::regnamespace||'.quorate_inbox' AS inbox,s.relnamespace::regnamespace||'.quorate_sent' AS sent
+SELECT i.relnamespace::regnamespace||'.quorate_inbox' AS inbox,s.relnamespace::regnamespace||'.quorate_sent' AS sent,
+  (SELECT e.relnamespace::regnamespace||'.executions' FROM pg_class e WHERE e.oid=to_regclass('executions')) AS executions,
+  (pg_identify_object('pg_proc'::regclass,to_regprocedure('quorate_json(text,text)'),0)).schema||'.quorate_json' AS json_function
 FROM pg_class i,pg_class s
 WHERE i.oid='quorate_inbox'::regclass AND s.oid='quorate_sent'::regclass;
 
@@ -3541,6 +3543,1313 @@ FROM (
 ) p
 WHERE p.earlier<4194304
 ORDER BY p.place;
+
+-- claim
+WITH w(definition,target,slot,due,reuse,own,merged,event) AS MATERIALIZED (
+  VALUES ($1::text,$2::text,$3::bigint,$4::bigint,$5::text,$6::bigint,$7::bigint,$8::text)
+)
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+SELECT w.definition,w.target,w.slot,w.due,
+  concat(w.event,extract(epoch FROM pg_postmaster_start_time())::bigint,'/'::text,pg_current_xact_id(),'"}}'::text)
+FROM w
+WHERE NOT (
+  (
+    SELECT 1
+    FROM quorate_inbox i CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE i.execution_id=ANY(ARRAY[w.target])
+      AND i.name IS NULL
+      AND strpos(i.event,'"start"')>0
+      AND CASE
+        WHEN i.parked=1 OR i.definition_id<>w.definition OR i.seq IN (w.own,w.merged) THEN false
+        WHEN NOT CASE
+          WHEN i.slot>=0 AND strpos(i.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(i.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(i.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(i.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+          THEN false
+        WHEN w.reuse='no' THEN true
+        WHEN coalesce(
+          CASE
+            WHEN strpos(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+              THEN CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(i.event AS TEXT),'meta'),'quorate_first_seq') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END,
+            i.seq
+        )<=(
+          SELECT CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END
+          FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+          WHERE e.id=ANY(ARRAY[w.target]) AND e.definition_id||''=w.definition
+          ORDER BY e.id
+          LIMIT 1
+        )
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE c.execution_id=ANY(ARRAY[w.target])
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>coalesce(
+                CASE
+                  WHEN strpos(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+                    THEN CAST(
+                      substring(
+                        quorate_json(quorate_json(CAST(i.event AS TEXT),'meta'),'quorate_first_seq') FROM '^[0-9]{1,18}'
+                      ) AS bigint
+                    )
+                END,
+                  i.seq
+              )
+              AND CASE
+                WHEN c.slot>=0 AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND strpos(substr(c.event,2,200),chr(123))
+                  THEN true
+                WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                ELSE false
+              END
+            ORDER BY c.execution_id
+            LIMIT 1
+          ) IS NOT NULL
+        )
+      END
+    ORDER BY i.execution_id
+    LIMIT 1
+  ) IS NOT NULL
+)
+  AND (
+    SELECT CASE
+      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+        THEN CASE
+          WHEN w.reuse<>'' THEN w.reuse='no'
+          WHEN CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
+          END
+            THEN false
+          WHEN CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+            ELSE false
+          END
+            THEN NOT (
+              (
+                SELECT 1
+                FROM quorate_inbox i CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+                WHERE i.execution_id=ANY(ARRAY[w.target]) AND i.name IS NULL AND strpos(i.event,'"start"')>0 AND true
+                ORDER BY i.execution_id
+                LIMIT 1
+              ) IS NOT NULL
+            )
+          ELSE true
+        END
+      ELSE CASE
+        WHEN w.reuse='no' THEN true
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+          ELSE false
+        END
+          THEN CASE
+            WHEN w.reuse=''
+              AND NOT CASE
+                WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                ELSE false
+              END
+              THEN true
+            WHEN CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
+                THEN quorate_json(
+                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
+                ) IS NOT NULL
+              ELSE false
+            END
+              THEN false
+            ELSE NOT (
+              (
+                SELECT 1
+                FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+                WHERE c.execution_id=ANY(ARRAY[w.target])
+                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                  AND c.due-0 IN (1,2)
+                  AND c.parked-0=0
+                  AND c.definition_id||''=w.definition
+                  AND c.seq-0>0
+                  AND CASE
+                    WHEN c.slot>=0
+                      AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
+                      AND strpos(substr(c.event,2,200),chr(123))
+                      THEN true
+                    WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                      THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                    ELSE false
+                  END
+                ORDER BY c.execution_id
+                LIMIT 1
+              ) IS NOT NULL
+            )
+          END
+        ELSE CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
+          ELSE false
+        END
+          AND NOT (
+            (
+              SELECT 1
+              FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+              WHERE c.execution_id=ANY(ARRAY[w.target])
+                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                AND c.due-0 IN (1,2)
+                AND c.parked-0=0
+                AND c.definition_id||''=w.definition
+                AND c.seq-0>0
+                AND CASE
+                  WHEN c.slot>=0
+                    AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
+                    AND strpos(substr(c.event,2,200),chr(123))
+                    THEN true
+                  WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                    THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                  ELSE false
+                END
+              ORDER BY c.execution_id
+              LIMIT 1
+            ) IS NOT NULL
+          )
+      END
+    END
+    FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE e.id=ANY(ARRAY[w.target]) AND e.definition_id||''=w.definition
+    ORDER BY e.id
+    LIMIT 1
+  ) IS NOT TRUE;
+
+-- claim
+WITH w(n,id,token,definition,target,slot,due,reuse,own,merged,event) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+SELECT w.definition,w.target,w.slot,w.due,w.event
+FROM w
+WHERE NOT (
+  (
+    SELECT 1
+    FROM quorate_inbox i CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE i.execution_id=ANY(ARRAY[w.target])
+      AND i.name IS NULL
+      AND strpos(i.event,'"start"')>0
+      AND CASE
+        WHEN i.parked=1 OR i.definition_id<>w.definition OR i.seq IN (w.own,w.merged) THEN false
+        WHEN NOT CASE
+          WHEN i.slot>=0 AND strpos(i.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(i.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(i.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(i.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+          THEN false
+        WHEN w.reuse='no' THEN true
+        WHEN coalesce(
+          CASE
+            WHEN strpos(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+              THEN CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(i.event AS TEXT),'meta'),'quorate_first_seq') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END,
+            i.seq
+        )<=(
+          SELECT CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END
+          FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+          WHERE e.id=ANY(ARRAY[w.target]) AND e.definition_id||''=w.definition
+          ORDER BY e.id
+          LIMIT 1
+        )
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE c.execution_id=ANY(ARRAY[w.target])
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>coalesce(
+                CASE
+                  WHEN strpos(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+                    THEN CAST(
+                      substring(
+                        quorate_json(quorate_json(CAST(i.event AS TEXT),'meta'),'quorate_first_seq') FROM '^[0-9]{1,18}'
+                      ) AS bigint
+                    )
+                END,
+                  i.seq
+              )
+              AND CASE
+                WHEN c.slot>=0 AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND strpos(substr(c.event,2,200),chr(123))
+                  THEN true
+                WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                ELSE false
+              END
+            ORDER BY c.execution_id
+            LIMIT 1
+          ) IS NOT NULL
+        )
+      END
+    ORDER BY i.execution_id
+    LIMIT 1
+  ) IS NOT NULL
+)
+  AND (
+    SELECT CASE
+      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN false
+      ELSE CASE
+        WHEN w.reuse='no' THEN true
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+          ELSE false
+        END
+          THEN CASE
+            WHEN w.reuse=''
+              AND NOT CASE
+                WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                ELSE false
+              END
+              THEN true
+            WHEN CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
+                THEN quorate_json(
+                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
+                ) IS NOT NULL
+              ELSE false
+            END
+              THEN false
+            ELSE NOT (
+              (
+                SELECT 1
+                FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+                WHERE c.execution_id=ANY(ARRAY[w.target])
+                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                  AND c.due-0 IN (1,2)
+                  AND c.parked-0=0
+                  AND c.definition_id||''=w.definition
+                  AND c.seq-0>0
+                  AND CASE
+                    WHEN c.slot>=0
+                      AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
+                      AND strpos(substr(c.event,2,200),chr(123))
+                      THEN true
+                    WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                      THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                    ELSE false
+                  END
+                ORDER BY c.execution_id
+                LIMIT 1
+              ) IS NOT NULL
+            )
+          END
+        ELSE CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
+          ELSE false
+        END
+          AND NOT (
+            (
+              SELECT 1
+              FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+              WHERE c.execution_id=ANY(ARRAY[w.target])
+                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                AND c.due-0 IN (1,2)
+                AND c.parked-0=0
+                AND c.definition_id||''=w.definition
+                AND c.seq-0>0
+                AND CASE
+                  WHEN c.slot>=0
+                    AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
+                    AND strpos(substr(c.event,2,200),chr(123))
+                    THEN true
+                  WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                    THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                  ELSE false
+                END
+              ORDER BY c.execution_id
+              LIMIT 1
+            ) IS NOT NULL
+          )
+      END
+    END
+    FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE e.id=ANY(ARRAY[w.target]) AND e.definition_id||''=w.definition
+    ORDER BY e.id
+    LIMIT 1
+  ) IS NOT TRUE
+  AND (
+    w.n IN (
+      SELECT min(w.n)
+      FROM w
+      WHERE (
+        SELECT 1
+        FROM executions e
+        WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+        LIMIT 1
+      )=1
+      GROUP BY w.definition,w.target
+    )
+  ) IS TRUE
+ORDER BY w.n;
+
+-- claim
+WITH w(n,id,token,definition,target,slot,due,reuse,own,merged,event) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+SELECT w.definition,w.target,w.slot,w.due,w.event
+FROM w
+WHERE NOT (
+  (
+    SELECT 1
+    FROM quorate_inbox i CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE i.execution_id=ANY(ARRAY[w.target])
+      AND i.name IS NULL
+      AND strpos(i.event,'"start"')>0
+      AND CASE
+        WHEN i.parked=1 OR i.definition_id<>w.definition OR i.seq IN (w.own,w.merged) THEN false
+        WHEN NOT CASE
+          WHEN i.slot>=0 AND strpos(i.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(i.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(i.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(i.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+          THEN false
+        WHEN w.reuse='no' THEN true
+        WHEN coalesce(
+          CASE
+            WHEN strpos(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+              THEN CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(i.event AS TEXT),'meta'),'quorate_first_seq') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END,
+            i.seq
+        )<=(
+          SELECT CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END
+          FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+          WHERE e.id=ANY(ARRAY[w.target]) AND e.definition_id||''=w.definition
+          ORDER BY e.id
+          LIMIT 1
+        )
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE c.execution_id=ANY(ARRAY[w.target])
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>coalesce(
+                CASE
+                  WHEN strpos(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+                    THEN CAST(
+                      substring(
+                        quorate_json(quorate_json(CAST(i.event AS TEXT),'meta'),'quorate_first_seq') FROM '^[0-9]{1,18}'
+                      ) AS bigint
+                    )
+                END,
+                  i.seq
+              )
+              AND CASE
+                WHEN c.slot>=0 AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND strpos(substr(c.event,2,200),chr(123))
+                  THEN true
+                WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                ELSE false
+              END
+            ORDER BY c.execution_id
+            LIMIT 1
+          ) IS NOT NULL
+        )
+      END
+    ORDER BY i.execution_id
+    LIMIT 1
+  ) IS NOT NULL
+)
+  AND (
+    SELECT CASE
+      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN false
+      ELSE CASE
+        WHEN w.reuse='no' THEN true
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+          ELSE false
+        END
+          THEN CASE
+            WHEN w.reuse=''
+              AND NOT CASE
+                WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                ELSE false
+              END
+              THEN true
+            WHEN CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
+                THEN quorate_json(
+                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
+                ) IS NOT NULL
+              ELSE false
+            END
+              THEN false
+            ELSE NOT (
+              (
+                SELECT 1
+                FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+                WHERE c.execution_id=ANY(ARRAY[w.target])
+                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                  AND c.due-0 IN (1,2)
+                  AND c.parked-0=0
+                  AND c.definition_id||''=w.definition
+                  AND c.seq-0>0
+                  AND CASE
+                    WHEN c.slot>=0
+                      AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
+                      AND strpos(substr(c.event,2,200),chr(123))
+                      THEN true
+                    WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                      THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                    ELSE false
+                  END
+                ORDER BY c.execution_id
+                LIMIT 1
+              ) IS NOT NULL
+            )
+          END
+        ELSE CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
+          ELSE false
+        END
+          AND NOT (
+            (
+              SELECT 1
+              FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+              WHERE c.execution_id=ANY(ARRAY[w.target])
+                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                AND c.due-0 IN (1,2)
+                AND c.parked-0=0
+                AND c.definition_id||''=w.definition
+                AND c.seq-0>0
+                AND CASE
+                  WHEN c.slot>=0
+                    AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
+                    AND strpos(substr(c.event,2,200),chr(123))
+                    THEN true
+                  WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                    THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                  ELSE false
+                END
+              ORDER BY c.execution_id
+              LIMIT 1
+            ) IS NOT NULL
+          )
+      END
+    END
+    FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE e.id=ANY(ARRAY[w.target]) AND e.definition_id||''=w.definition
+    ORDER BY e.id
+    LIMIT 1
+  ) IS NOT TRUE
+  AND (w.n IN (SELECT min(w.n) FROM w WHERE true GROUP BY w.definition,w.target)) IS TRUE
+ORDER BY w.n;
+
+-- claim
+WITH w(n,id,token,definition,target,slot,due,reuse,own,merged,event) AS (VALUES (?,?,?,?,?,?,?,?,?,?,?))
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+SELECT w.definition,w.target,w.slot,w.due,w.event
+FROM w
+WHERE NOT (
+  (
+    SELECT 1
+    FROM quorate_inbox i CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE i.execution_id=ANY(ARRAY[w.target])
+      AND i.name IS NULL
+      AND strpos(i.event,'"start"')>0
+      AND CASE
+        WHEN i.parked=1 OR i.definition_id<>w.definition OR i.seq IN (w.own,w.merged) THEN false
+        WHEN NOT CASE
+          WHEN i.slot>=0 AND strpos(i.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(i.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(i.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(i.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+          THEN false
+        WHEN w.reuse='no' THEN true
+        WHEN coalesce(
+          CASE
+            WHEN strpos(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+              THEN CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(i.event AS TEXT),'meta'),'quorate_first_seq') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END,
+            i.seq
+        )<=(
+          SELECT CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END
+          FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+          WHERE e.id=ANY(ARRAY[w.target]) AND e.definition_id||''=w.definition
+          ORDER BY e.id
+          LIMIT 1
+        )
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE c.execution_id=ANY(ARRAY[w.target])
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>coalesce(
+                CASE
+                  WHEN strpos(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+                    THEN CAST(
+                      substring(
+                        quorate_json(quorate_json(CAST(i.event AS TEXT),'meta'),'quorate_first_seq') FROM '^[0-9]{1,18}'
+                      ) AS bigint
+                    )
+                END,
+                  i.seq
+              )
+              AND CASE
+                WHEN c.slot>=0 AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND strpos(substr(c.event,2,200),chr(123))
+                  THEN true
+                WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                ELSE false
+              END
+            ORDER BY c.execution_id
+            LIMIT 1
+          ) IS NOT NULL
+        )
+      END
+    ORDER BY i.execution_id
+    LIMIT 1
+  ) IS NOT NULL
+)
+  AND (
+    SELECT CASE
+      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN false
+      ELSE CASE
+        WHEN w.reuse='no' THEN true
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+          ELSE false
+        END
+          THEN CASE
+            WHEN w.reuse=''
+              AND NOT CASE
+                WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                ELSE false
+              END
+              THEN true
+            WHEN CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
+                THEN quorate_json(
+                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
+                ) IS NOT NULL
+              ELSE false
+            END
+              THEN false
+            ELSE NOT (
+              (
+                SELECT 1
+                FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+                WHERE c.execution_id=ANY(ARRAY[w.target])
+                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                  AND c.due-0 IN (1,2)
+                  AND c.parked-0=0
+                  AND c.definition_id||''=w.definition
+                  AND c.seq-0>0
+                  AND CASE
+                    WHEN c.slot>=0
+                      AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
+                      AND strpos(substr(c.event,2,200),chr(123))
+                      THEN true
+                    WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                      THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                    ELSE false
+                  END
+                ORDER BY c.execution_id
+                LIMIT 1
+              ) IS NOT NULL
+            )
+          END
+        ELSE CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
+          ELSE false
+        END
+          AND NOT (
+            (
+              SELECT 1
+              FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+              WHERE c.execution_id=ANY(ARRAY[w.target])
+                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                AND c.due-0 IN (1,2)
+                AND c.parked-0=0
+                AND c.definition_id||''=w.definition
+                AND c.seq-0>0
+                AND CASE
+                  WHEN c.slot>=0
+                    AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
+                    AND strpos(substr(c.event,2,200),chr(123))
+                    THEN true
+                  WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                    THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                  ELSE false
+                END
+              ORDER BY c.execution_id
+              LIMIT 1
+            ) IS NOT NULL
+          )
+      END
+    END
+    FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE e.id=ANY(ARRAY[w.target]) AND e.definition_id||''=w.definition
+    ORDER BY e.id
+    LIMIT 1
+  ) IS NOT TRUE
+  AND (
+    w.n IN (
+      SELECT min(w.n)
+      FROM w
+      WHERE (
+        SELECT 1
+        FROM executions e
+        WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+        LIMIT 1
+      )=1
+      GROUP BY w.definition,w.target
+    )
+  ) IS TRUE
+ORDER BY w.n;
+
+-- claim
+WITH w(n,id,token,definition,target,slot,due,reuse,own,merged,event) AS (VALUES (?,?,?,?,?,?,?,?,?,?,?))
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+SELECT w.definition,w.target,w.slot,w.due,w.event
+FROM w
+WHERE NOT (
+  (
+    SELECT 1
+    FROM quorate_inbox i CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE i.execution_id=ANY(ARRAY[w.target])
+      AND i.name IS NULL
+      AND strpos(i.event,'"start"')>0
+      AND CASE
+        WHEN i.parked=1 OR i.definition_id<>w.definition OR i.seq IN (w.own,w.merged) THEN false
+        WHEN NOT CASE
+          WHEN i.slot>=0 AND strpos(i.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(i.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(i.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(i.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+          THEN false
+        WHEN w.reuse='no' THEN true
+        WHEN coalesce(
+          CASE
+            WHEN strpos(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+              THEN CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(i.event AS TEXT),'meta'),'quorate_first_seq') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END,
+            i.seq
+        )<=(
+          SELECT CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END
+          FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+          WHERE e.id=ANY(ARRAY[w.target]) AND e.definition_id||''=w.definition
+          ORDER BY e.id
+          LIMIT 1
+        )
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE c.execution_id=ANY(ARRAY[w.target])
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>coalesce(
+                CASE
+                  WHEN strpos(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+                    THEN CAST(
+                      substring(
+                        quorate_json(quorate_json(CAST(i.event AS TEXT),'meta'),'quorate_first_seq') FROM '^[0-9]{1,18}'
+                      ) AS bigint
+                    )
+                END,
+                  i.seq
+              )
+              AND CASE
+                WHEN c.slot>=0 AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND strpos(substr(c.event,2,200),chr(123))
+                  THEN true
+                WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                ELSE false
+              END
+            ORDER BY c.execution_id
+            LIMIT 1
+          ) IS NOT NULL
+        )
+      END
+    ORDER BY i.execution_id
+    LIMIT 1
+  ) IS NOT NULL
+)
+  AND (
+    SELECT CASE
+      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN false
+      ELSE CASE
+        WHEN w.reuse='no' THEN true
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+          ELSE false
+        END
+          THEN CASE
+            WHEN w.reuse=''
+              AND NOT CASE
+                WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                ELSE false
+              END
+              THEN true
+            WHEN CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
+                THEN quorate_json(
+                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
+                ) IS NOT NULL
+              ELSE false
+            END
+              THEN false
+            ELSE NOT (
+              (
+                SELECT 1
+                FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+                WHERE c.execution_id=ANY(ARRAY[w.target])
+                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                  AND c.due-0 IN (1,2)
+                  AND c.parked-0=0
+                  AND c.definition_id||''=w.definition
+                  AND c.seq-0>0
+                  AND CASE
+                    WHEN c.slot>=0
+                      AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
+                      AND strpos(substr(c.event,2,200),chr(123))
+                      THEN true
+                    WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                      THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                    ELSE false
+                  END
+                ORDER BY c.execution_id
+                LIMIT 1
+              ) IS NOT NULL
+            )
+          END
+        ELSE CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
+          ELSE false
+        END
+          AND NOT (
+            (
+              SELECT 1
+              FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+              WHERE c.execution_id=ANY(ARRAY[w.target])
+                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                AND c.due-0 IN (1,2)
+                AND c.parked-0=0
+                AND c.definition_id||''=w.definition
+                AND c.seq-0>0
+                AND CASE
+                  WHEN c.slot>=0
+                    AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
+                    AND strpos(substr(c.event,2,200),chr(123))
+                    THEN true
+                  WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                    THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                  ELSE false
+                END
+              ORDER BY c.execution_id
+              LIMIT 1
+            ) IS NOT NULL
+          )
+      END
+    END
+    FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE e.id=ANY(ARRAY[w.target]) AND e.definition_id||''=w.definition
+    ORDER BY e.id
+    LIMIT 1
+  ) IS NOT TRUE
+  AND (w.n IN (SELECT min(w.n) FROM w WHERE true GROUP BY w.definition,w.target)) IS TRUE
+ORDER BY w.n;
+
+-- claim
+WITH w(n,token,definition,target,slot,due,reuse,own,merged,event) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+SELECT w.definition,w.target,w.slot,w.due,w.event
+FROM w
+WHERE NOT (
+  (
+    SELECT 1
+    FROM quorate_inbox i CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE i.execution_id=ANY(ARRAY[w.target])
+      AND i.name IS NULL
+      AND strpos(i.event,'"start"')>0
+      AND CASE
+        WHEN i.parked=1 OR i.definition_id<>w.definition OR i.seq IN (w.own,w.merged) THEN false
+        WHEN NOT CASE
+          WHEN i.slot>=0 AND strpos(i.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(i.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(i.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(i.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+          THEN false
+        WHEN w.reuse='no' THEN true
+        WHEN coalesce(
+          CASE
+            WHEN strpos(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+              THEN CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(i.event AS TEXT),'meta'),'quorate_first_seq') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END,
+            i.seq
+        )<=(
+          SELECT CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END
+          FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+          WHERE e.id=ANY(ARRAY[w.target]) AND e.definition_id||''=w.definition
+          ORDER BY e.id
+          LIMIT 1
+        )
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE c.execution_id=ANY(ARRAY[w.target])
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>coalesce(
+                CASE
+                  WHEN strpos(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+                    THEN CAST(
+                      substring(
+                        quorate_json(quorate_json(CAST(i.event AS TEXT),'meta'),'quorate_first_seq') FROM '^[0-9]{1,18}'
+                      ) AS bigint
+                    )
+                END,
+                  i.seq
+              )
+              AND CASE
+                WHEN c.slot>=0 AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND strpos(substr(c.event,2,200),chr(123))
+                  THEN true
+                WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                ELSE false
+              END
+            ORDER BY c.execution_id
+            LIMIT 1
+          ) IS NOT NULL
+        )
+      END
+    ORDER BY i.execution_id
+    LIMIT 1
+  ) IS NOT NULL
+)
+  AND (
+    SELECT CASE
+      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+        THEN CASE
+          WHEN w.reuse<>'' THEN w.reuse='no'
+          WHEN CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
+          END
+            THEN false
+          WHEN CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+            ELSE false
+          END
+            THEN NOT (
+              (
+                SELECT 1
+                FROM quorate_inbox i CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+                WHERE i.execution_id=ANY(ARRAY[w.target]) AND i.name IS NULL AND strpos(i.event,'"start"')>0 AND true
+                ORDER BY i.execution_id
+                LIMIT 1
+              ) IS NOT NULL
+            )
+          ELSE true
+        END
+      ELSE CASE
+        WHEN w.reuse='no' THEN true
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+          ELSE false
+        END
+          THEN CASE
+            WHEN w.reuse=''
+              AND NOT CASE
+                WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                ELSE false
+              END
+              THEN true
+            WHEN CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
+                THEN quorate_json(
+                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
+                ) IS NOT NULL
+              ELSE false
+            END
+              THEN false
+            ELSE NOT (
+              (
+                SELECT 1
+                FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+                WHERE c.execution_id=ANY(ARRAY[w.target])
+                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                  AND c.due-0 IN (1,2)
+                  AND c.parked-0=0
+                  AND c.definition_id||''=w.definition
+                  AND c.seq-0>0
+                  AND CASE
+                    WHEN c.slot>=0
+                      AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
+                      AND strpos(substr(c.event,2,200),chr(123))
+                      THEN true
+                    WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                      THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                    ELSE false
+                  END
+                ORDER BY c.execution_id
+                LIMIT 1
+              ) IS NOT NULL
+            )
+          END
+        ELSE CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
+          ELSE false
+        END
+          AND NOT (
+            (
+              SELECT 1
+              FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+              WHERE c.execution_id=ANY(ARRAY[w.target])
+                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                AND c.due-0 IN (1,2)
+                AND c.parked-0=0
+                AND c.definition_id||''=w.definition
+                AND c.seq-0>0
+                AND CASE
+                  WHEN c.slot>=0
+                    AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
+                    AND strpos(substr(c.event,2,200),chr(123))
+                    THEN true
+                  WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                    THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                  ELSE false
+                END
+              ORDER BY c.execution_id
+              LIMIT 1
+            ) IS NOT NULL
+          )
+      END
+    END
+    FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE e.id=ANY(ARRAY[w.target]) AND e.definition_id||''=w.definition
+    ORDER BY e.id
+    LIMIT 1
+  ) IS NOT TRUE
+  AND (
+    SELECT s.token
+    FROM quorate_sent s CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE s.token BETWEEN w.token||'0' AND w.token||'1'
+    ORDER BY s.token
+    LIMIT 1
+  ) IS NULL
+ORDER BY w.n
+RETURNING seq;
+
+-- claim
+WITH w(n,token,definition,target,slot,due,reuse,own,merged,event) AS (VALUES (?,?,?,?,?,?,?,?,?,?))
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+SELECT w.definition,w.target,w.slot,w.due,w.event
+FROM w
+WHERE NOT (
+  (
+    SELECT 1
+    FROM quorate_inbox i CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE i.execution_id=ANY(ARRAY[w.target])
+      AND i.name IS NULL
+      AND strpos(i.event,'"start"')>0
+      AND CASE
+        WHEN i.parked=1 OR i.definition_id<>w.definition OR i.seq IN (w.own,w.merged) THEN false
+        WHEN NOT CASE
+          WHEN i.slot>=0 AND strpos(i.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(i.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(i.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(i.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+          THEN false
+        WHEN w.reuse='no' THEN true
+        WHEN coalesce(
+          CASE
+            WHEN strpos(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+              THEN CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(i.event AS TEXT),'meta'),'quorate_first_seq') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END,
+            i.seq
+        )<=(
+          SELECT CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END
+          FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+          WHERE e.id=ANY(ARRAY[w.target]) AND e.definition_id||''=w.definition
+          ORDER BY e.id
+          LIMIT 1
+        )
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE c.execution_id=ANY(ARRAY[w.target])
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>coalesce(
+                CASE
+                  WHEN strpos(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+                    THEN CAST(
+                      substring(
+                        quorate_json(quorate_json(CAST(i.event AS TEXT),'meta'),'quorate_first_seq') FROM '^[0-9]{1,18}'
+                      ) AS bigint
+                    )
+                END,
+                  i.seq
+              )
+              AND CASE
+                WHEN c.slot>=0 AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND strpos(substr(c.event,2,200),chr(123))
+                  THEN true
+                WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                ELSE false
+              END
+            ORDER BY c.execution_id
+            LIMIT 1
+          ) IS NOT NULL
+        )
+      END
+    ORDER BY i.execution_id
+    LIMIT 1
+  ) IS NOT NULL
+)
+  AND (
+    SELECT CASE
+      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+        THEN CASE
+          WHEN w.reuse<>'' THEN w.reuse='no'
+          WHEN CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
+          END
+            THEN false
+          WHEN CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+            ELSE false
+          END
+            THEN NOT (
+              (
+                SELECT 1
+                FROM quorate_inbox i CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+                WHERE i.execution_id=ANY(ARRAY[w.target]) AND i.name IS NULL AND strpos(i.event,'"start"')>0 AND true
+                ORDER BY i.execution_id
+                LIMIT 1
+              ) IS NOT NULL
+            )
+          ELSE true
+        END
+      ELSE CASE
+        WHEN w.reuse='no' THEN true
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+          ELSE false
+        END
+          THEN CASE
+            WHEN w.reuse=''
+              AND NOT CASE
+                WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                ELSE false
+              END
+              THEN true
+            WHEN CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
+                THEN quorate_json(
+                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
+                ) IS NOT NULL
+              ELSE false
+            END
+              THEN false
+            ELSE NOT (
+              (
+                SELECT 1
+                FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+                WHERE c.execution_id=ANY(ARRAY[w.target])
+                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                  AND c.due-0 IN (1,2)
+                  AND c.parked-0=0
+                  AND c.definition_id||''=w.definition
+                  AND c.seq-0>0
+                  AND CASE
+                    WHEN c.slot>=0
+                      AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
+                      AND strpos(substr(c.event,2,200),chr(123))
+                      THEN true
+                    WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                      THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                    ELSE false
+                  END
+                ORDER BY c.execution_id
+                LIMIT 1
+              ) IS NOT NULL
+            )
+          END
+        ELSE CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
+          ELSE false
+        END
+          AND NOT (
+            (
+              SELECT 1
+              FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+              WHERE c.execution_id=ANY(ARRAY[w.target])
+                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                AND c.due-0 IN (1,2)
+                AND c.parked-0=0
+                AND c.definition_id||''=w.definition
+                AND c.seq-0>0
+                AND CASE
+                  WHEN c.slot>=0
+                    AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
+                    AND strpos(substr(c.event,2,200),chr(123))
+                    THEN true
+                  WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                    THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                  ELSE false
+                END
+              ORDER BY c.execution_id
+              LIMIT 1
+            ) IS NOT NULL
+          )
+      END
+    END
+    FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE e.id=ANY(ARRAY[w.target]) AND e.definition_id||''=w.definition
+    ORDER BY e.id
+    LIMIT 1
+  ) IS NOT TRUE
+  AND (
+    SELECT s.token
+    FROM quorate_sent s CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE s.token BETWEEN w.token||'0' AND w.token||'1'
+    ORDER BY s.token
+    LIMIT 1
+  ) IS NULL
+ORDER BY w.n
+RETURNING seq;
 
 -- count
 SELECT count(*) AS n
@@ -10017,6 +11326,25 @@ WITH w(seq) AS (SELECT unnest((SELECT ?))) SELECT count((SELECT 1 FROM quorate_i
 -- lock
 WITH w(seq) AS (VALUES (?)) SELECT count((SELECT 1 FROM quorate_inbox i WHERE i.seq=w.seq FOR UPDATE)) AS n FROM w;
 
+-- lock subject
+INSERT INTO quorate_sent(token) VALUES($1),($2) ON CONFLICT(token) DO UPDATE SET token=excluded.token;
+
+-- lock subject
+WITH w(token) AS (SELECT unnest((SELECT ?)))
+INSERT INTO quorate_sent(token)
+SELECT w.token
+FROM w
+ON CONFLICT(token) DO UPDATE
+SET token=excluded.token;
+
+-- lock subject
+WITH w(token) AS (VALUES (?))
+INSERT INTO quorate_sent(token)
+SELECT w.token
+FROM w
+ON CONFLICT(token) DO UPDATE
+SET token=excluded.token;
+
 -- look
 WITH w(id) AS (VALUES (?))
 SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.quorate_before AS before,e.quorate_created AS created
@@ -12837,6 +14165,70 @@ ON CONFLICT(space,key) DO UPDATE
 SET value=substr(excluded.value||quorate_cache.value,1,6400),expires=excluded.expires,until=excluded.until,
   written=excluded.written
 WHERE quorate_cache.value NOT LIKE ?5;
+
+-- verdict
+WITH w(token,target,head) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+INSERT INTO quorate_sent(token)
+SELECT coalesce(
+  (
+    SELECT s.token
+    FROM quorate_sent s CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE s.token BETWEEN w.token||'0' AND w.token||'1'
+    ORDER BY s.token
+    LIMIT 1
+  ),
+    w.token||CASE
+      WHEN (
+        SELECT 1
+        FROM quorate_inbox i CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE i.execution_id=ANY(ARRAY[w.target])
+          AND i.name IS NULL
+          AND strpos(i.event,'"start"')>0
+          AND substr(i.event,1,length(w.head))=w.head
+        ORDER BY i.execution_id
+        LIMIT 1
+      ) IS NOT NULL
+        THEN '1'
+      ELSE '0'
+    END
+)
+FROM w
+WHERE true
+ON CONFLICT(token) DO UPDATE
+SET token=excluded.token
+RETURNING token AS quorate_verdict;
+
+-- verdict
+WITH w(token,target,head) AS (VALUES (?,?,?))
+INSERT INTO quorate_sent(token)
+SELECT coalesce(
+  (
+    SELECT s.token
+    FROM quorate_sent s CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE s.token BETWEEN w.token||'0' AND w.token||'1'
+    ORDER BY s.token
+    LIMIT 1
+  ),
+    w.token||CASE
+      WHEN (
+        SELECT 1
+        FROM quorate_inbox i CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE i.execution_id=ANY(ARRAY[w.target])
+          AND i.name IS NULL
+          AND strpos(i.event,'"start"')>0
+          AND substr(i.event,1,length(w.head))=w.head
+        ORDER BY i.execution_id
+        LIMIT 1
+      ) IS NOT NULL
+        THEN '1'
+      ELSE '0'
+    END
+)
+FROM w
+WHERE true
+ON CONFLICT(token) DO UPDATE
+SET token=excluded.token
+RETURNING token AS quorate_verdict;
 
 -- versions of runs
 SELECT coalesce(

@@ -2346,6 +2346,788 @@ FROM (
 WHERE p.earlier<4194304
 ORDER BY p.place;
 
+-- claim
+WITH w(definition,target,slot,due,reuse,own,merged,event) AS (VALUES (?,?,?,?,?,?,?,?))
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+SELECT w.definition,w.target,w.slot,w.due,w.event
+FROM w
+WHERE NOT (
+  (
+    SELECT 1
+    FROM quorate_inbox i
+    WHERE i.execution_id=w.target
+      AND i.name IS NULL
+      AND instr(i.event,'"start"')>0
+      AND CASE
+        WHEN i.parked=1 OR i.definition_id<>w.definition OR i.seq IN (w.own,w.merged) THEN false
+        WHEN NOT CASE
+          WHEN i.slot>=0 AND instr(i.event,',"kind":"start",') BETWEEN 1 AND instr(substr(i.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(i.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(i.event AS TEXT)) THEN json_extract(CAST(i.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+          THEN false
+        WHEN w.reuse='no' THEN true
+        WHEN coalesce(
+          CASE
+            WHEN instr(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+              THEN CASE
+                WHEN json_valid(CAST(i.event AS TEXT)) THEN json_extract(CAST(i.event AS TEXT),'$."meta"."quorate_first_seq"')
+              END
+          END,
+            i.seq
+        )<=(
+          SELECT CASE
+            WHEN instr(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."withdrawn_up_to"')
+              END
+          END
+          FROM executions e
+          WHERE e.id=w.target AND e.definition_id||''=w.definition
+          LIMIT 1
+        )
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c
+            WHERE c.execution_id=w.target
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>coalesce(
+                CASE
+                  WHEN instr(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(i.event AS TEXT))
+                        THEN json_extract(CAST(i.event AS TEXT),'$."meta"."quorate_first_seq"')
+                    END
+                END,
+                  i.seq
+              )
+              AND CASE
+                WHEN c.slot>=0 AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND instr(substr(c.event,2,200),char(123))
+                  THEN true
+                WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(
+                    CASE
+                      WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
+                    END='fleet:cancel',
+                      false
+                  )
+                ELSE false
+              END
+            LIMIT 1
+          ) IS NOT NULL
+        )
+      END
+    LIMIT 1
+  ) IS NOT NULL
+)
+  AND (
+    SELECT CASE
+      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+        THEN CASE
+          WHEN w.reuse<>'' THEN w.reuse='no'
+          WHEN CASE
+            WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"')
+              END IS NOT NULL
+            ELSE false
+          END
+            THEN false
+          WHEN CASE
+            WHEN instr(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."withdrawn_up_to"')
+              END IS NOT NULL
+            ELSE false
+          END
+            THEN NOT (
+              (
+                SELECT 1
+                FROM quorate_inbox i
+                WHERE i.execution_id=w.target AND i.name IS NULL AND instr(i.event,'"start"')>0 AND true
+                LIMIT 1
+              ) IS NOT NULL
+            )
+          ELSE true
+        END
+      ELSE CASE
+        WHEN w.reuse='no' THEN true
+        WHEN CASE
+          WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+            THEN CASE
+              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+            END IS NOT NULL
+          ELSE false
+        END
+          THEN CASE
+            WHEN w.reuse=''
+              AND NOT CASE
+                WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+                  THEN CASE
+                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"')
+                  END IS NOT NULL
+                ELSE false
+              END
+              THEN true
+            WHEN CASE
+              WHEN instr(CAST(e.data AS TEXT),'"cancelled"')>0
+                THEN CASE
+                  WHEN json_valid(CAST(e.data AS TEXT))
+                    THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"."cancelled"')
+                END IS NOT NULL
+              ELSE false
+            END
+              THEN false
+            ELSE NOT (
+              (
+                SELECT 1
+                FROM quorate_inbox c
+                WHERE c.execution_id=w.target
+                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                  AND c.due-0 IN (1,2)
+                  AND c.parked-0=0
+                  AND c.definition_id||''=w.definition
+                  AND c.seq-0>0
+                  AND CASE
+                    WHEN c.slot>=0
+                      AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1
+                      AND instr(substr(c.event,2,200),char(123))
+                      THEN true
+                    WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                      THEN coalesce(
+                        CASE
+                          WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
+                        END='fleet:cancel',
+                          false
+                      )
+                    ELSE false
+                  END
+                LIMIT 1
+              ) IS NOT NULL
+            )
+          END
+        ELSE CASE
+          WHEN instr(CAST(e.data AS TEXT),'"run_parked_by"')>0
+            THEN CASE
+              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."run_parked_by"')
+            END IS NOT NULL
+          ELSE false
+        END
+          AND NOT (
+            (
+              SELECT 1
+              FROM quorate_inbox c
+              WHERE c.execution_id=w.target
+                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                AND c.due-0 IN (1,2)
+                AND c.parked-0=0
+                AND c.definition_id||''=w.definition
+                AND c.seq-0>0
+                AND CASE
+                  WHEN c.slot>=0 AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND instr(substr(c.event,2,200),char(123))
+                    THEN true
+                  WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                    THEN coalesce(
+                      CASE
+                        WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
+                      END='fleet:cancel',
+                        false
+                    )
+                  ELSE false
+                END
+              LIMIT 1
+            ) IS NOT NULL
+          )
+      END
+    END
+    FROM executions e
+    WHERE e.id=w.target AND e.definition_id||''=w.definition
+    LIMIT 1
+  ) IS NOT TRUE;
+
+-- claim
+WITH w(n,id,token,definition,target,slot,due,reuse,own,merged,event) AS (VALUES (?,?,?,?,?,?,?,?,?,?,?))
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+SELECT w.definition,w.target,w.slot,w.due,w.event
+FROM w
+WHERE NOT (
+  (
+    SELECT 1
+    FROM quorate_inbox i
+    WHERE i.execution_id=w.target
+      AND i.name IS NULL
+      AND instr(i.event,'"start"')>0
+      AND CASE
+        WHEN i.parked=1 OR i.definition_id<>w.definition OR i.seq IN (w.own,w.merged) THEN false
+        WHEN NOT CASE
+          WHEN i.slot>=0 AND instr(i.event,',"kind":"start",') BETWEEN 1 AND instr(substr(i.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(i.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(i.event AS TEXT)) THEN json_extract(CAST(i.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+          THEN false
+        WHEN w.reuse='no' THEN true
+        WHEN coalesce(
+          CASE
+            WHEN instr(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+              THEN CASE
+                WHEN json_valid(CAST(i.event AS TEXT)) THEN json_extract(CAST(i.event AS TEXT),'$."meta"."quorate_first_seq"')
+              END
+          END,
+            i.seq
+        )<=(
+          SELECT CASE
+            WHEN instr(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."withdrawn_up_to"')
+              END
+          END
+          FROM executions e
+          WHERE e.id=w.target AND e.definition_id||''=w.definition
+          LIMIT 1
+        )
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c
+            WHERE c.execution_id=w.target
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>coalesce(
+                CASE
+                  WHEN instr(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(i.event AS TEXT))
+                        THEN json_extract(CAST(i.event AS TEXT),'$."meta"."quorate_first_seq"')
+                    END
+                END,
+                  i.seq
+              )
+              AND CASE
+                WHEN c.slot>=0 AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND instr(substr(c.event,2,200),char(123))
+                  THEN true
+                WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(
+                    CASE
+                      WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
+                    END='fleet:cancel',
+                      false
+                  )
+                ELSE false
+              END
+            LIMIT 1
+          ) IS NOT NULL
+        )
+      END
+    LIMIT 1
+  ) IS NOT NULL
+)
+  AND (
+    SELECT CASE
+      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN false
+      ELSE CASE
+        WHEN w.reuse='no' THEN true
+        WHEN CASE
+          WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+            THEN CASE
+              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+            END IS NOT NULL
+          ELSE false
+        END
+          THEN CASE
+            WHEN w.reuse=''
+              AND NOT CASE
+                WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+                  THEN CASE
+                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"')
+                  END IS NOT NULL
+                ELSE false
+              END
+              THEN true
+            WHEN CASE
+              WHEN instr(CAST(e.data AS TEXT),'"cancelled"')>0
+                THEN CASE
+                  WHEN json_valid(CAST(e.data AS TEXT))
+                    THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"."cancelled"')
+                END IS NOT NULL
+              ELSE false
+            END
+              THEN false
+            ELSE NOT (
+              (
+                SELECT 1
+                FROM quorate_inbox c
+                WHERE c.execution_id=w.target
+                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                  AND c.due-0 IN (1,2)
+                  AND c.parked-0=0
+                  AND c.definition_id||''=w.definition
+                  AND c.seq-0>0
+                  AND CASE
+                    WHEN c.slot>=0
+                      AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1
+                      AND instr(substr(c.event,2,200),char(123))
+                      THEN true
+                    WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                      THEN coalesce(
+                        CASE
+                          WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
+                        END='fleet:cancel',
+                          false
+                      )
+                    ELSE false
+                  END
+                LIMIT 1
+              ) IS NOT NULL
+            )
+          END
+        ELSE CASE
+          WHEN instr(CAST(e.data AS TEXT),'"run_parked_by"')>0
+            THEN CASE
+              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."run_parked_by"')
+            END IS NOT NULL
+          ELSE false
+        END
+          AND NOT (
+            (
+              SELECT 1
+              FROM quorate_inbox c
+              WHERE c.execution_id=w.target
+                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                AND c.due-0 IN (1,2)
+                AND c.parked-0=0
+                AND c.definition_id||''=w.definition
+                AND c.seq-0>0
+                AND CASE
+                  WHEN c.slot>=0 AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND instr(substr(c.event,2,200),char(123))
+                    THEN true
+                  WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                    THEN coalesce(
+                      CASE
+                        WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
+                      END='fleet:cancel',
+                        false
+                    )
+                  ELSE false
+                END
+              LIMIT 1
+            ) IS NOT NULL
+          )
+      END
+    END
+    FROM executions e
+    WHERE e.id=w.target AND e.definition_id||''=w.definition
+    LIMIT 1
+  ) IS NOT TRUE
+  AND (
+    w.n IN (SELECT min(w.n) FROM w WHERE NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id) GROUP BY w.definition,w.target)
+  ) IS TRUE
+ORDER BY w.n;
+
+-- claim
+WITH w(n,id,token,definition,target,slot,due,reuse,own,merged,event) AS (VALUES (?,?,?,?,?,?,?,?,?,?,?))
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+SELECT w.definition,w.target,w.slot,w.due,w.event
+FROM w
+WHERE NOT (
+  (
+    SELECT 1
+    FROM quorate_inbox i
+    WHERE i.execution_id=w.target
+      AND i.name IS NULL
+      AND instr(i.event,'"start"')>0
+      AND CASE
+        WHEN i.parked=1 OR i.definition_id<>w.definition OR i.seq IN (w.own,w.merged) THEN false
+        WHEN NOT CASE
+          WHEN i.slot>=0 AND instr(i.event,',"kind":"start",') BETWEEN 1 AND instr(substr(i.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(i.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(i.event AS TEXT)) THEN json_extract(CAST(i.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+          THEN false
+        WHEN w.reuse='no' THEN true
+        WHEN coalesce(
+          CASE
+            WHEN instr(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+              THEN CASE
+                WHEN json_valid(CAST(i.event AS TEXT)) THEN json_extract(CAST(i.event AS TEXT),'$."meta"."quorate_first_seq"')
+              END
+          END,
+            i.seq
+        )<=(
+          SELECT CASE
+            WHEN instr(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."withdrawn_up_to"')
+              END
+          END
+          FROM executions e
+          WHERE e.id=w.target AND e.definition_id||''=w.definition
+          LIMIT 1
+        )
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c
+            WHERE c.execution_id=w.target
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>coalesce(
+                CASE
+                  WHEN instr(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(i.event AS TEXT))
+                        THEN json_extract(CAST(i.event AS TEXT),'$."meta"."quorate_first_seq"')
+                    END
+                END,
+                  i.seq
+              )
+              AND CASE
+                WHEN c.slot>=0 AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND instr(substr(c.event,2,200),char(123))
+                  THEN true
+                WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(
+                    CASE
+                      WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
+                    END='fleet:cancel',
+                      false
+                  )
+                ELSE false
+              END
+            LIMIT 1
+          ) IS NOT NULL
+        )
+      END
+    LIMIT 1
+  ) IS NOT NULL
+)
+  AND (
+    SELECT CASE
+      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN false
+      ELSE CASE
+        WHEN w.reuse='no' THEN true
+        WHEN CASE
+          WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+            THEN CASE
+              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+            END IS NOT NULL
+          ELSE false
+        END
+          THEN CASE
+            WHEN w.reuse=''
+              AND NOT CASE
+                WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+                  THEN CASE
+                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"')
+                  END IS NOT NULL
+                ELSE false
+              END
+              THEN true
+            WHEN CASE
+              WHEN instr(CAST(e.data AS TEXT),'"cancelled"')>0
+                THEN CASE
+                  WHEN json_valid(CAST(e.data AS TEXT))
+                    THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"."cancelled"')
+                END IS NOT NULL
+              ELSE false
+            END
+              THEN false
+            ELSE NOT (
+              (
+                SELECT 1
+                FROM quorate_inbox c
+                WHERE c.execution_id=w.target
+                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                  AND c.due-0 IN (1,2)
+                  AND c.parked-0=0
+                  AND c.definition_id||''=w.definition
+                  AND c.seq-0>0
+                  AND CASE
+                    WHEN c.slot>=0
+                      AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1
+                      AND instr(substr(c.event,2,200),char(123))
+                      THEN true
+                    WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                      THEN coalesce(
+                        CASE
+                          WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
+                        END='fleet:cancel',
+                          false
+                      )
+                    ELSE false
+                  END
+                LIMIT 1
+              ) IS NOT NULL
+            )
+          END
+        ELSE CASE
+          WHEN instr(CAST(e.data AS TEXT),'"run_parked_by"')>0
+            THEN CASE
+              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."run_parked_by"')
+            END IS NOT NULL
+          ELSE false
+        END
+          AND NOT (
+            (
+              SELECT 1
+              FROM quorate_inbox c
+              WHERE c.execution_id=w.target
+                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                AND c.due-0 IN (1,2)
+                AND c.parked-0=0
+                AND c.definition_id||''=w.definition
+                AND c.seq-0>0
+                AND CASE
+                  WHEN c.slot>=0 AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND instr(substr(c.event,2,200),char(123))
+                    THEN true
+                  WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                    THEN coalesce(
+                      CASE
+                        WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
+                      END='fleet:cancel',
+                        false
+                    )
+                  ELSE false
+                END
+              LIMIT 1
+            ) IS NOT NULL
+          )
+      END
+    END
+    FROM executions e
+    WHERE e.id=w.target AND e.definition_id||''=w.definition
+    LIMIT 1
+  ) IS NOT TRUE
+  AND (w.n IN (SELECT min(w.n) FROM w WHERE true GROUP BY w.definition,w.target)) IS TRUE
+ORDER BY w.n;
+
+-- claim
+WITH w(n,token,definition,target,slot,due,reuse,own,merged,event) AS (VALUES (?,?,?,?,?,?,?,?,?,?))
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+SELECT w.definition,w.target,w.slot,w.due,w.event
+FROM w
+WHERE NOT (
+  (
+    SELECT 1
+    FROM quorate_inbox i
+    WHERE i.execution_id=w.target
+      AND i.name IS NULL
+      AND instr(i.event,'"start"')>0
+      AND CASE
+        WHEN i.parked=1 OR i.definition_id<>w.definition OR i.seq IN (w.own,w.merged) THEN false
+        WHEN NOT CASE
+          WHEN i.slot>=0 AND instr(i.event,',"kind":"start",') BETWEEN 1 AND instr(substr(i.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(i.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(i.event AS TEXT)) THEN json_extract(CAST(i.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+          THEN false
+        WHEN w.reuse='no' THEN true
+        WHEN coalesce(
+          CASE
+            WHEN instr(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+              THEN CASE
+                WHEN json_valid(CAST(i.event AS TEXT)) THEN json_extract(CAST(i.event AS TEXT),'$."meta"."quorate_first_seq"')
+              END
+          END,
+            i.seq
+        )<=(
+          SELECT CASE
+            WHEN instr(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."withdrawn_up_to"')
+              END
+          END
+          FROM executions e
+          WHERE e.id=w.target AND e.definition_id||''=w.definition
+          LIMIT 1
+        )
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c
+            WHERE c.execution_id=w.target
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>coalesce(
+                CASE
+                  WHEN instr(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(i.event AS TEXT))
+                        THEN json_extract(CAST(i.event AS TEXT),'$."meta"."quorate_first_seq"')
+                    END
+                END,
+                  i.seq
+              )
+              AND CASE
+                WHEN c.slot>=0 AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND instr(substr(c.event,2,200),char(123))
+                  THEN true
+                WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(
+                    CASE
+                      WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
+                    END='fleet:cancel',
+                      false
+                  )
+                ELSE false
+              END
+            LIMIT 1
+          ) IS NOT NULL
+        )
+      END
+    LIMIT 1
+  ) IS NOT NULL
+)
+  AND (
+    SELECT CASE
+      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+        THEN CASE
+          WHEN w.reuse<>'' THEN w.reuse='no'
+          WHEN CASE
+            WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"')
+              END IS NOT NULL
+            ELSE false
+          END
+            THEN false
+          WHEN CASE
+            WHEN instr(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."withdrawn_up_to"')
+              END IS NOT NULL
+            ELSE false
+          END
+            THEN NOT (
+              (
+                SELECT 1
+                FROM quorate_inbox i
+                WHERE i.execution_id=w.target AND i.name IS NULL AND instr(i.event,'"start"')>0 AND true
+                LIMIT 1
+              ) IS NOT NULL
+            )
+          ELSE true
+        END
+      ELSE CASE
+        WHEN w.reuse='no' THEN true
+        WHEN CASE
+          WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+            THEN CASE
+              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+            END IS NOT NULL
+          ELSE false
+        END
+          THEN CASE
+            WHEN w.reuse=''
+              AND NOT CASE
+                WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+                  THEN CASE
+                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"')
+                  END IS NOT NULL
+                ELSE false
+              END
+              THEN true
+            WHEN CASE
+              WHEN instr(CAST(e.data AS TEXT),'"cancelled"')>0
+                THEN CASE
+                  WHEN json_valid(CAST(e.data AS TEXT))
+                    THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"."cancelled"')
+                END IS NOT NULL
+              ELSE false
+            END
+              THEN false
+            ELSE NOT (
+              (
+                SELECT 1
+                FROM quorate_inbox c
+                WHERE c.execution_id=w.target
+                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                  AND c.due-0 IN (1,2)
+                  AND c.parked-0=0
+                  AND c.definition_id||''=w.definition
+                  AND c.seq-0>0
+                  AND CASE
+                    WHEN c.slot>=0
+                      AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1
+                      AND instr(substr(c.event,2,200),char(123))
+                      THEN true
+                    WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                      THEN coalesce(
+                        CASE
+                          WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
+                        END='fleet:cancel',
+                          false
+                      )
+                    ELSE false
+                  END
+                LIMIT 1
+              ) IS NOT NULL
+            )
+          END
+        ELSE CASE
+          WHEN instr(CAST(e.data AS TEXT),'"run_parked_by"')>0
+            THEN CASE
+              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."run_parked_by"')
+            END IS NOT NULL
+          ELSE false
+        END
+          AND NOT (
+            (
+              SELECT 1
+              FROM quorate_inbox c
+              WHERE c.execution_id=w.target
+                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+                AND c.due-0 IN (1,2)
+                AND c.parked-0=0
+                AND c.definition_id||''=w.definition
+                AND c.seq-0>0
+                AND CASE
+                  WHEN c.slot>=0 AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND instr(substr(c.event,2,200),char(123))
+                    THEN true
+                  WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                    THEN coalesce(
+                      CASE
+                        WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
+                      END='fleet:cancel',
+                        false
+                    )
+                  ELSE false
+                END
+              LIMIT 1
+            ) IS NOT NULL
+          )
+      END
+    END
+    FROM executions e
+    WHERE e.id=w.target AND e.definition_id||''=w.definition
+    LIMIT 1
+  ) IS NOT TRUE
+  AND (SELECT s.token FROM quorate_sent s WHERE s.token BETWEEN w.token||'0' AND w.token||'1' ORDER BY s.token LIMIT 1) IS NULL
+ORDER BY w.n;
+
 -- count
 SELECT count(*) AS n
 FROM (
@@ -10979,6 +11761,31 @@ SET version=executions.version+1,quorate_before=executions.commit_token,commit_t
   quorate_summary=w.summary,data=w.data
 FROM w
 WHERE executions.id=w.id AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version);
+
+-- verdict
+WITH w(token,target,head) AS (VALUES (?,?,?))
+INSERT INTO quorate_sent(token)
+SELECT coalesce(
+  (SELECT s.token FROM quorate_sent s WHERE s.token BETWEEN w.token||'0' AND w.token||'1' ORDER BY s.token LIMIT 1),
+    w.token||CASE
+      WHEN (
+        SELECT 1
+        FROM quorate_inbox i
+        WHERE i.execution_id=w.target
+          AND i.name IS NULL
+          AND instr(i.event,'"start"')>0
+          AND substr(i.event,1,length(w.head))=w.head
+        LIMIT 1
+      ) IS NOT NULL
+        THEN '1'
+      ELSE '0'
+    END
+)
+FROM w
+WHERE true
+ON CONFLICT(token) DO UPDATE
+SET token=excluded.token
+RETURNING token AS quorate_verdict;
 
 -- versions of runs
 SELECT coalesce(

@@ -39,7 +39,7 @@ func main() {
 		return thank(ctx, mail, p)
 	})
 	post("/refunds", func(ctx context.Context, r Refund) (fleet.Receipt, error) {
-		return refunds.Enqueue(ctx, r, fleet.Under(r.Tenant+"/"), fleet.Once(r.Number)).Await(ctx)
+		return refunds.Enqueue(ctx, r, fleet.Under(r.Tenant+"/"), fleet.For(r.Number)).Await(ctx)
 	})
 	post("/decisions", func(ctx context.Context, d Decision) (string, error) {
 		return decide.Call(ctx, d.ID, d).Await(ctx)

@@ -23,4 +23,12 @@ jobs:
           fetch-depth: 0 # The checks of compatibility build earlier releases.
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/cache@v4
+        with:
+          path: |
+            /go/pkg/mod
+            ~/.cache/go-build
+          key: go-${{ hashFiles('**/go.sum') }}-${{ github.sha }}
+          restore-keys: go-${{ hashFiles('**/go.sum') }}-
+      - run: go clean -testcache # Only builds are reused: every test runs again.
       - run: .ci/run

@@ -77,7 +77,7 @@ func ReleasesFrom(t testing.TB, commit string) []string {
 	check(t, err)
 	var releases []string
 	for _, baseline := range baselines {
-		if gitAgrees(t, "merge-base", "--is-ancestor", commit, baseline.Name()) {
+		if baseline.IsDir() && gitAgrees(t, "merge-base", "--is-ancestor", commit, baseline.Name()) {
 			releases = append(releases, baseline.Name())
 		}
 	}

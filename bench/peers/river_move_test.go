@@ -52,7 +52,7 @@ func (m *moving) must(err error) {
 func startMoving(t *testing.T) *moving {
 	url := postgrestest.Schema(t)
 	m := &moving{t: t, release: make(chan struct{}), ranIn: make(map[string][]string)}
-	page, err := os.ReadFile("../../docs/river.md")
+	page, err := os.ReadFile("../../docs/from-river.md")
 	m.must(err)
 	m.statement = string(regexp.MustCompile("(?s)```sql\n(.*?)```").FindSubmatch(page)[1])
 	m.pool, err = pgxpool.New(t.Context(), url)
@@ -148,7 +148,7 @@ func (m *moving) await(condition string) {
 	}
 }
 
-// The statement is that of docs/river.md.
+// The statement is that of docs/from-river.md.
 func TestJobsMoveFromRiverWhileBothRun(t *testing.T) {
 	const bulk = 300
 	m := startMoving(t)

@@ -27,7 +27,7 @@ func ExampleUnique_reindexOnce() {
 		return struct{}{}, nil
 	})
 	for edit := 1; edit <= 3; edit++ {
-		if _, err := reindex.Send(ctx, "index/shop", edit, fleet.Unique()).Await(ctx); err != nil {
+		if _, err := reindex.Enqueue(ctx, edit, fleet.For("shop"), fleet.Unique()).Await(ctx); err != nil {
 			log.Fatal(err)
 		}
 	}
@@ -38,7 +38,7 @@ func ExampleUnique_reindexOnce() {
 	}()
 
 	for queued := true; queued; time.Sleep(time.Millisecond) {
-		_, x, err := reindex.Load(ctx, "index/shop")
+		_, x, err := reindex.Load(ctx, reindex.IDFor("", "shop"))
 		if err != nil {
 			log.Fatal(err)
 		}
@@ -84,19 +84,14 @@ func ExampleFleet_ErasePrefix_forgetCustomer() {
 	}
 	defer f.Close(ctx)
 	invoice := fleet.Job(f, "invoice", func(_ context.Context, cents int) (int, error) { return cents, nil })
-	go func() {
-		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
-			log.Fatal(err)
-		}
-	}()
-	for _, id := range []string{"customer/7/invoice/1", "customer/7/invoice/2", "customer/70/invoice/1"} {
-		if _, err := invoice.Call(ctx, id, 1900).Await(ctx); err != nil {
+	for _, customer := range []string{"customer/7/", "customer/7/", "customer/70/"} {
+		if _, err := invoice.Enqueue(ctx, 1900, fleet.Under(customer)).Await(ctx); err != nil {
 			log.Fatal(err)
 		}
 	}
 
 	erased, err := f.ErasePrefix(ctx, "customer/7/")
-	fmt.Println(erased.Executions, err)
+	fmt.Println(erased.Events, err) // jobs that have not finished count as events
 	// Output: 2 <nil>
 }
 

@@ -33,8 +33,11 @@ func ExampleFollow_showProgress() {
 		}
 	}()
 
-	export.Send(ctx, "export/1", []string{"orders", "invoices"})
-	for entry, err := range fleet.Follow[string](ctx, f, "export/1", "") {
+	receipt, err := export.Enqueue(ctx, []string{"orders", "invoices"}).Await(ctx)
+	if err != nil {
+		log.Fatal(err)
+	}
+	for entry, err := range fleet.Follow[string](ctx, f, receipt.ID, "") {
 		if err != nil {
 			log.Fatal(err)
 		}

@@ -7,9 +7,9 @@ import (
 	"log"
 	"net/url"
 	"os"
-	"path"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ncruces/go-sqlite3/driver"
@@ -159,8 +159,8 @@ func ExampleFleet_Publisher_mailReceipt() {
 	// Output: o-17 {"Cents":1900}
 }
 
-// The job is sent only if the user's row is committed.
-func ExampleMethod_SendTx_welcomeNewUser() {
+// The job is enqueued only if the user's row is committed.
+func ExampleMethod_EnqueueTx_welcomeNewUser() {
 	dir, err := os.MkdirTemp("", "shop")
 	if err != nil {
 		log.Fatal(err)
@@ -193,7 +193,7 @@ func ExampleMethod_SendTx_welcomeNewUser() {
 		if _, err := tx.ExecContext(ctx, "INSERT INTO users VALUES(?)", name); err != nil {
 			return err
 		}
-		if err := welcome.SendTx(ctx, tx, "welcome/"+name, name); err != nil {
+		if _, err := welcome.EnqueueTx(ctx, tx, name); err != nil {
 			return err
 		}
 		return tx.Commit()
@@ -201,11 +201,11 @@ func ExampleMethod_SendTx_welcomeNewUser() {
 	if err := signUp("ann"); err != nil {
 		log.Fatal(err)
 	}
-	in, err := f.Inspect(ctx, "welcome/ann")
+	page, err := f.Jobs(ctx, fleet.JobQuery{Definition: "welcome"})
 	if err != nil {
 		log.Fatal(err)
 	}
-	fmt.Println(len(in.Waiting), "job waits for a process that calls Run")
+	fmt.Println(len(page.Jobs), "job waits for a process that calls Run")
 	// Output: 1 job waits for a process that calls Run
 }
 
@@ -337,20 +337,34 @@ func ExampleWithLimit_oneReportPerTenant() {
 		log.Fatal(err)
 	}
 	defer f.Close(ctx)
-	report := fleet.Job(f, "report", func(_ context.Context, month string) (string, error) {
-		return "sales of " + month, nil
-	}, fleet.WithLimit(fleet.Limit{Running: 1, By: path.Dir}))
+	tenantOf := func(id string) string {
+		tenant, _, _ := strings.Cut(id, "/")
+		return tenant
+	}
+	rendered := make(chan string, 3)
+	report := fleet.Job(f, "report", func(ctx context.Context, month string) (struct{}, error) {
+		rendered <- tenantOf(fleet.Current(ctx).ID) + " " + month
+		return struct{}{}, nil
+	}, fleet.WithLimit(fleet.Limit{Running: 1, By: tenantOf}))
 	go func() {
 		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
 			log.Fatal(err)
 		}
 	}()
 
-	reports, err := actor.AwaitAll(ctx,
-		report.Call(ctx, "acme/1", "May"),
-		report.Call(ctx, "acme/2", "June"),   // takes turns with the first
-		report.Call(ctx, "globex/1", "July"), // need not wait for either
+	receipts, err := actor.AwaitAll(ctx,
+		report.Enqueue(ctx, "May", fleet.Under("acme/")),
+		report.Enqueue(ctx, "June", fleet.Under("acme/")),   // never runs at the same time as May
+		report.Enqueue(ctx, "July", fleet.Under("globex/")), // does not wait for either
 	)
-	fmt.Printf("%q %v\n", reports, err)
-	// Output: ["sales of May" "sales of June" "sales of July"] <nil>
+	if err != nil {
+		log.Fatal(err)
+	}
+	for range receipts {
+		fmt.Println(<-rendered)
+	}
+	// Unordered output:
+	// acme May
+	// acme June
+	// globex July
 }

@@ -110,9 +110,9 @@ func ExampleAgain() {
 		case errors.Is(err, errDeclined):
 			return fleet.Permanent(err) // parked at once, with the error
 		case errors.Is(err, errBusy):
-			return fleet.Again(10 * time.Millisecond) // which is no attempt
+			return fleet.Again(10 * time.Millisecond) // does not use up an attempt
 		case err != nil:
-			return err // again, after a pause that grows
+			return err // retried with backoff
 		}
 		s.State.Done = true
 		return nil

@@ -52,8 +52,11 @@ func Find() (path string, ok bool) {
 	return path, true
 }
 
-// ReadLimitArgs returns the [Options.ExtraArgs] that keep a node to four reads at once, as docs/rqlite.md advises. It
+// ReadLimitArgs returns the [Options.ExtraArgs] that keep a node to four reads at once. It
 // returns none if the binary's help does not list that flag, since an older rqlited would refuse to start.
+//
+// The limit suits only a cluster whose queries are all short, because four slow ones then block every client.
+// See "Limiting concurrent reads" in docs/rqlite.md.
 func ReadLimitArgs(ctx context.Context, binary string) []string {
 	const flag = "-db-max-ro-conns"
 	help, _ := exec.CommandContext(ctx, binary, "-h").CombinedOutput() // Start reports a binary that does not run

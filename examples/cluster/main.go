@@ -45,7 +45,7 @@ func run(ctx context.Context, in io.Reader, out io.Writer) error {
 	if !found {
 		return rqlited.ErrNotFound
 	}
-	c, err := rqlited.Start(starting, rqlited.Options{Binary: binary, ExtraArgs: rqlited.ReadLimitArgs(starting, binary)})
+	c, err := rqlited.Start(starting, rqlited.Options{Binary: binary})
 	if err != nil {
 		return err
 	}

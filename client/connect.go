@@ -39,7 +39,7 @@ func Open(ctx context.Context, urls []string, opts ...Option) (*Engine, error) {
 		return nil, err
 	}
 	c := newCluster(nodes, o)
-	e := &Engine{c: c, rows: defaultRows, schema: new(schemaNotes)}
+	e := &Engine{c: c, rows: defaultRows, schema: &schemaNotes{refreshing: make(chan struct{}, 1)}}
 	if err = c.connect(ctx, o.connectAttempts, o.connectInterval); err == nil && o.tuneNodes {
 		err = e.keepTuned(ctx)
 	}

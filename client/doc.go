@@ -76,6 +76,8 @@
 //     same commit.
 //   - [Engine.Query] returns a DATE, DATETIME or TIMESTAMP column as RFC 3339. It takes an integer there for Unix time, and
 //     a text that is no time for the year 1. A BOOLEAN is 0 or 1. To get what is stored in a column at, select +at.
+//   - rqlite returns the rows of RETURNING only if its own parser understands the statement. It does not understand
+//     names in square brackets, for example. Such a write is applied, and its error is [engine.ErrApplied].
 //   - An argument of the form x'…' is refused, since rqlite would store a blob. Pass bytes, and cast them.
 //
 // # What an error means

@@ -47,6 +47,9 @@ func (e *Engine) replicate(ctx context.Context, stmts []engine.Statement) (repli
 		}
 		e.note(r)
 		st.SQL = r.SQL
+		if st.Returning {
+			st.SQL = appsql.SpaceAfterReturning(st.SQL)
+		}
 		w.stmts = append(w.stmts, st)
 		if r.DrawsByRow {
 			w.drawing = append(w.drawing, i)
@@ -124,6 +127,9 @@ func refuseStatement(op string, index int, why string) error {
 
 // schemaNotes is what an engine has seen of the application's schema.
 type schemaNotes struct {
+	// refreshing admits one refresh at a time. Unlike a mutex, it lets a caller stop waiting.
+	refreshing chan struct{}
+
 	mu         sync.Mutex
 	indexed    map[string]bool // replaced, never changed
 	withRowids map[string]bool // likewise
@@ -140,16 +146,32 @@ func (e *Engine) nodes(now time.Time) appsql.Nodes {
 // schemaLifetime is for how long a write may miss a change of the schema.
 const schemaLifetime = time.Second
 
-// refreshSchema reads the schema again, unless it has just done so.
+// refreshSchema reads the schema again, unless it has just done so. Concurrent callers wait for one read.
 func (e *Engine) refreshSchema(ctx context.Context) {
-	e.schema.mu.Lock()
-	isFresh := time.Since(e.schema.refreshed) < schemaLifetime
-	e.schema.mu.Unlock()
-	if !isFresh && e.c.begin() {
-		defer e.c.end()
-		e.readSchema(ctx)
-		e.schema.setRefreshed(time.Now())
+	s := e.schema
+	oldestUsable := time.Now().Add(-schemaLifetime)
+	select {
+	case s.refreshing <- struct{}{}:
+		defer func() { <-s.refreshing }()
+	case <-ctx.Done():
+		return
 	}
+	if s.wasRefreshedAfter(oldestUsable) || !e.c.begin() {
+		return
+	}
+	defer e.c.end()
+	// The time is set first, so that a Define during the read invalidates the result.
+	s.setRefreshed(time.Now())
+	e.readSchema(ctx)
+	if ctx.Err() != nil {
+		s.setRefreshed(time.Time{}) // The read may have been cut short, so the next caller repeats it.
+	}
+}
+
+func (s *schemaNotes) wasRefreshedAfter(t time.Time) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.refreshed.After(t)
 }
 
 func (s *schemaNotes) setRefreshed(at time.Time) {

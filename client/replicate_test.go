@@ -6,7 +6,9 @@ import (
 	"log/slog"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
+	"time"
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
@@ -171,4 +173,63 @@ func TestWarnsOfSchemasThatLetNodesDiffer(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestReturningNeedsNoSpace(t *testing.T) {
+	onBothClusters(t, func(t *testing.T, e *client.Engine) {
+		if err := e.Define(t.Context(), []string{`CREATE TABLE notes(body)`, `INSERT INTO notes VALUES('')`}); err != nil {
+			t.Fatal(err)
+		}
+		const body = "returning\nsoon"
+		for _, clause := range []string{
+			"RETURNING\n\tbody", "returning\r\nbody", "RETURNING\tbody", "RETURNING*", "RETURNING(body)", `RETURNING"body"`,
+			"RETURNING/**/body", "RETURNING--all\nbody", "WHERE date('now')>'' RETURNING\nbody",
+		} {
+			update := engine.Statement{SQL: "UPDATE notes SET body='" + body + "'\n" + clause, Returning: true}
+			results, err := e.Exec(t.Context(), []engine.Statement{update})
+			if err != nil || !slices.Equal(results[0].Values, testkit.Values(body)) {
+				t.Errorf("%q returned %v, %v", clause, results, err)
+			}
+		}
+	})
+}
+
+func TestConcurrentWritesShareOneReadOfTheSchema(t *testing.T) {
+	const readTime = 100 * time.Millisecond
+	// INDEXED BY fails unless the client knows of the index, and leaves its expression unchanged.
+	update := []engine.Statement{{SQL: `UPDATE t INDEXED BY recent SET n=1 WHERE date(id)>'2021'`}}
+	for name, c := range map[string]struct {
+		firstTimeout time.Duration
+		reads        int
+	}{
+		"the first writer waits":    {time.Minute, 1},
+		"the first writer gives up": {readTime / 2, 2},
+	} {
+		inBubble(t, func(t *testing.T, cluster *rqlitetest.Cluster, e *client.Engine) {
+			if err := open(t, cluster).Define(t.Context(), []string{`CREATE INDEX recent ON t(n) WHERE date(id)>'2021'`}); err != nil {
+				t.Fatal(err)
+			}
+			cluster.ResetLog()
+			var writers sync.WaitGroup
+			writers.Go(func() { _, _ = e.Exec(within(t, c.firstTimeout), update) })
+			time.Sleep(time.Millisecond)
+			for range 60 {
+				writers.Go(func() {
+					if _, err := e.Exec(t.Context(), update); err != nil {
+						t.Errorf("%s: %v", name, err)
+					}
+				})
+			}
+			writers.Wait()
+			reads := 0
+			for _, entry := range cluster.LogOf(rqlitetest.KindQuery) {
+				if strings.Contains(string(entry.Body), "pragma_index_info") {
+					reads++
+				}
+			}
+			if reads != c.reads {
+				t.Errorf("%s: the schema was read %d times, want %d", name, reads, c.reads)
+			}
+		}, rqlitetest.Latency(0, readTime))
+	}
 }

@@ -1,6 +1,24 @@
 package appsql
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/quorate/quorate/internal/sql/sqllex"
+)
+
+// SpaceAfterReturning makes sure that a space follows the keyword RETURNING. rqlite parses a write only if its text
+// contains that word and a space. Otherwise it applies the write and discards the returned rows.
+func SpaceAfterReturning(sql string) string {
+	if strings.Contains(sql, "RETURNING ") {
+		return sql
+	}
+	for l := (sqllex.Lexer{SQL: sql, SQLite: true}); l.Next(); {
+		if l.Kind == sqllex.Word && strings.EqualFold(sql[l.Start:l.End], "RETURNING") {
+			return sql[:l.End] + " " + sql[l.End:]
+		}
+	}
+	return sql
+}
 
 // SQLite names a column without an alias by the text of its expression, which Replicate may have changed.
 

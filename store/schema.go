@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -291,6 +293,11 @@ func (s *Store) ensureSchema(ctx context.Context) error {
 			return fmt.Errorf("create schema: %w: this had no effect: %.80s", ErrSchema, ddl[0])
 		}
 		tried = true
+		if older && found.has[jobrows.ViewName] {
+			if ddl, err = migration.KeepViewTriggers(ctx, s.eng, ddl, viewNames); err != nil {
+				return err
+			}
+		}
 		var refused *engine.StatementError
 		err = s.eng.Define(ctx, ddl)
 		switch {

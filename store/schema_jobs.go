@@ -7,6 +7,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// viewNames lists the store's views.
+var viewNames = []string{jobrows.ViewName, jobrows.DemandName, jobrows.HistoryName}
+
 // jobObjects returns the views and the function for other programs, and what those need. They come after all tables and columns.
 func jobObjects(d engine.Dialect) []object {
 	jobs := object{jobrows.ViewName, jobrows.View(d)}

@@ -22,7 +22,9 @@ const sqlOutdatedPostgres = ` UNION ALL SELECT '` + outdatedPrefix + `'||c.relna
 	` WHERE c.oid=to_regclass('` + jobrows.DemandName + `') AND pg_has_role(c.relowner,'USAGE') AND strpos(r.ev_action::text,'no_rows')=0`
 
 // sqlOutdatedSQLite is the same for SQLite. Today's views have no quotes in that path, and today's trigger lacks that alias.
+// A view that has an application's trigger is left alone, because dropping the view would drop the trigger.
 const sqlOutdatedSQLite = ` UNION ALL SELECT '` + outdatedPrefix + `'||name FROM sqlite_master WHERE type='view' AND instr(sql,'$."context"')>0` +
+	` AND name NOT IN (SELECT lower(tbl_name) FROM sqlite_master WHERE type='trigger')` +
 	` OR name='quorate_others_updated' AND instr(sql,'d.moved')>0`
 
 // rewriteTimeout is for how long a store that opens waits for those who use a view.

@@ -124,7 +124,14 @@ func planDown(ctx context.Context, eng engine.Engine, all []Versioned) ([]string
 		guards = append(guards, v.guards(eng.Traits().Dialect)...)
 		changes = append(v.changes(eng.Traits()), changes...)
 	}
-	return append(guards, changes...), errors.Join(reasons...)
+	if err := errors.Join(reasons...); err != nil {
+		return nil, err
+	}
+	var replaced []string
+	for _, o := range PreviousObjects(eng.Traits().Dialect) {
+		replaced = append(replaced, o.Name)
+	}
+	return KeepViewTriggers(ctx, eng, append(guards, changes...), replaced)
 }
 
 // recorded returns the version on record, 0 if there is none.

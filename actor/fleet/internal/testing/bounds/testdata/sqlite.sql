@@ -1829,7 +1829,8 @@ WHERE m.type='table' AND lower(m.name) IN ('executions','outbox','processed_even
 UNION ALL
 SELECT 'outdated:'||name
 FROM sqlite_master
-WHERE type='view' AND instr(sql,'$."context"')>0 OR name='quorate_others_updated' AND instr(sql,'d.moved')>0;
+WHERE type='view' AND instr(sql,'$."context"')>0 AND name NOT IN (SELECT lower(tbl_name) FROM sqlite_master WHERE type='trigger')
+  OR name='quorate_others_updated' AND instr(sql,'d.moved')>0;
 
 -- SELECT sqlite_master
 SELECT name AS name FROM sqlite_master WHERE name IN ('sqlite_stat1','sqlite_stat4');

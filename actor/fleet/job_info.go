@@ -76,6 +76,8 @@ type JobInfo struct {
 // Info tells how the job at an id stands, without waiting for it. If several jobs wait there, it is the one whose turn it
 // is, and if none waits, the one that has ended last. A parked job counts as waiting until a later one has ended. The errors are
 // those of [Method.Load], and [store.ErrInvalid] if this process has defined the method as anything but a job.
+//
+// A process that only sends cannot tell a workflow from a job. For a run it reports the same state as [Fleet.Jobs].
 func (m *Method[In, Out]) Info(ctx context.Context, id string) (JobInfo, error) {
 	return hidden.Of(&m.addressed).info(ctx, id)
 }
@@ -88,7 +90,22 @@ func (a *address) info(ctx context.Context, id string) (JobInfo, error) {
 	if err != nil {
 		return JobInfo{}, err
 	}
-	return jobInfo(x, start), nil
+	info := jobInfo(x, start)
+	if x != nil && record.IsRun(x) && !x.Status.Finished() {
+		info.describeRun(x)
+	}
+	return info, nil
+}
+
+// describeRun takes the state of an unfinished run from its current step, as [Fleet.Jobs] does.
+func (info *JobInfo) describeRun(x *store.Execution) {
+	step := record.PositionIn(x)
+	info.State = JobState(joblist.StateOfRun(x))
+	if step.Failed > 0 {
+		info.Attempts = step.Failed
+		info.AttemptsLeft = step.Left
+		info.Error = step.Error
+	}
 }
 
 // checkIsJob refuses a method that this process knows to be something else.

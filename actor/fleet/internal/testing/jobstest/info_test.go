@@ -275,3 +275,45 @@ func TestAJobNeverFailsForTheSizeOfItsRecord(t *testing.T) {
 		}
 	})
 }
+
+func TestInfoOfARunAgreesWithTheList(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		ctx, worker, sender := t.Context(), open(t, eng), open(t, eng)
+		flow.Define(worker, "order", func(r *flow.Run, _ int) (int, error) {
+			if r.ID() == "slow" {
+				return flow.Do(r, "pack", func(context.Context, string) (int, error) {
+					time.Sleep(500 * time.Millisecond)
+					return 0, nil
+				})
+			}
+			charge := func(context.Context, string) (int, error) { return 0, harness.ErrOutage }
+			return flow.Do(r, "charge", charge, fleet.WithMaxAttempts(3), fleet.WithRetryPause(time.Hour))
+		})
+		run(t, worker)
+		order := fleet.NewMethod[int, int](sender, "order", fleet.Start)
+		agrees := func(id string, want fleet.JobState) {
+			t.Helper()
+			var listed fleet.JobInfo
+			until(t, fmt.Sprint(id, " is listed as ", want), func() bool {
+				page, err := sender.Jobs(ctx, fleet.JobQuery{ID: id})
+				must(t, err)
+				for _, job := range page.Jobs {
+					listed = job.JobInfo
+				}
+				return listed.State == want
+			})
+			info, err := order.Info(ctx, id)
+			must(t, err)
+			if info.State != want || info.Error != listed.Error || info.Attempts != listed.Attempts || info.AttemptsLeft != listed.AttemptsLeft {
+				t.Errorf("Info of %s is %+v, but the list has %+v", id, info, listed)
+			}
+		}
+		harness.Send(t, ctx, order, "slow", 1)
+		agrees("slow", fleet.JobRunning)
+		agrees("slow", fleet.JobDone)
+		harness.Send(t, ctx, order, "failing", 1)
+		agrees("failing", fleet.JobRetrying)
+		must(t, sender.Do(ctx, fleet.ActionSuspend, store.Summary{DefinitionID: "order", ID: "failing"}))
+		agrees("failing", fleet.JobSuspended)
+	})
+}

@@ -3,6 +3,7 @@ package effects_test
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -69,4 +70,49 @@ func TestScheduleOfJobsOutlastsCancelsAndStarts(t *testing.T) {
 			t.Errorf("%d ticks, want one for the start and one for each of three hours", n)
 		}
 	})
+}
+
+func TestSkippedTicksAreLogged(t *testing.T) {
+	periodic := func(opts ...fleet.Option) func(*testing.T, *fleet.Fleet) {
+		return func(_ *testing.T, f *fleet.Fleet) {
+			fleet.Periodic(f, "report", "@every 5s", func(context.Context, time.Time) error { return nil }, opts...)
+		}
+	}
+	timers := func(t *testing.T, f *fleet.Fleet) {
+		d := fleet.Define[struct{}](f, "account")
+		fleet.On(d, fleet.Start, func(_ context.Context, s *fleet.Step[struct{}], _ struct{}) error {
+			s.Cron("bill", "@every 5s", "")
+			return nil
+		})
+		fleet.OnTimer(d, "bill", func(context.Context, *fleet.Step[struct{}]) error { return nil })
+		for _, id := range []string{"a", "b"} {
+			harness.SendJob(t, fleet.NewMethod[struct{}, struct{}](f, "account", fleet.Start), id, struct{}{})
+		}
+	}
+	for name, define := range map[string]func(*testing.T, *fleet.Fleet){
+		"a periodic job":    periodic(),
+		"ticks as jobs":     periodic(fleet.WithHistory(10)),
+		"a handler's timer": timers,
+	} {
+		harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
+			var log harness.Logbook
+			for range 2 { // The processes run from 0 to 7 s, and from 31 to 38 s.
+				f := harness.Open(t, eng, log.Option())
+				define(t, f)
+				stop := harness.Run(t, f)
+				time.Sleep(7 * time.Second)
+				stop()
+				time.Sleep(24 * time.Second)
+			}
+			lines := log.Lines("ticks were skipped")
+			if len(lines) != 1 {
+				t.Fatalf("%s logged %q, want one line", name, lines)
+			}
+			for _, want := range []string{"late_tick=2000-01-01T00:00:10", "first_skipped=2000-01-01T00:00:15", "next_tick=2000-01-01T00:00:35"} {
+				if !strings.Contains(lines[0], want) {
+					t.Errorf("%s logged %q, want %s", name, lines[0], want)
+				}
+			}
+		})
+	}
 }

@@ -130,6 +130,12 @@ func SuccessorOf(x *store.Execution, e *store.InboxEntry, until time.Time) (*Suc
 	return &Successor{name, c}, nil
 }
 
+// FirstSkipped returns the earliest tick between the pending one and its successor, and reports whether there is any.
+func (next *Successor) FirstSkipped() (time.Time, bool) {
+	first, err := NextTick(next.Expr, next.Zone, next.Last)
+	return first, err == nil && first.Before(next.Tick)
+}
+
 // Repeat sets the next tick, unless the step has ended or replaced the schedule.
 func (s *Step) Repeat(next *Successor) {
 	if next == nil || s.Commit.Execution.Status.Finished() {

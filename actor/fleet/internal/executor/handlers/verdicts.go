@@ -99,6 +99,7 @@ func (t *Executor) Step(s *effects.Step, e *store.InboxEntry, first, childEnds b
 		return record.ErrUnhandled
 	}
 	s.Repeat(nextTick)
+	t.reportSkippedTicks(nextTick)
 	if record.IsHaltedBy(x, e) {
 		record.GoOn(x) // somebody has mended what it needed
 	}

@@ -63,12 +63,12 @@ func (c *call) eachNamed(a fleet.Action, done string) error {
 		return err
 	}
 	if len(unreadable) > 0 {
-		if err := c.confirm(fmt.Sprintf("The stored JSON of %s cannot be read. %s all the same?", strings.Join(unreadable, " "), capitalize(string(a)))); err != nil {
+		if err := c.confirmDespite(fmt.Sprintf("The stored JSON of %s cannot be read.", strings.Join(unreadable, " ")), capitalize(string(a))); err != nil {
 			return err
 		}
 	}
 	if len(queued) > 0 {
-		if err := c.confirm(fmt.Sprintf("Work is queued for %s, and would never run. Delete all the same?", strings.Join(queued, " "))); err != nil {
+		if err := c.confirmDespite(fmt.Sprintf("Work is queued for %s, and would never run.", strings.Join(queued, " ")), "Delete"); err != nil {
 			return err
 		}
 	}
@@ -274,7 +274,14 @@ func (c *call) isKnown(definition, verb string) error {
 	if hasStray(definition) { // -yes would hide it
 		return usageError("nothing was changed: " + strayText(definition))
 	}
-	return c.confirm(unknown + " " + verb + " all the same?")
+	return c.confirmDespite(unknown, verb)
+}
+
+// warnIfUnserved warns if a definition is paused or has no worker.
+func (c *call) warnIfUnserved(definition string) {
+	if why := oncall.WhyUnserved(c, c.Fleet, definition); why != "" {
+		c.note("Warning: %s", why)
+	}
 }
 
 // hintDefinition explains an empty result by the name of its definition, if that is the cause.

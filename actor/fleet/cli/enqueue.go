@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
+	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/store"
 )
 
@@ -26,9 +27,9 @@ func (f *flags) setEnqueueFlags(s *flag.FlagSet) {
 	}
 	s.Func("under", "begin its id with this `PREFIX`, such as acme/", withText(fleet.Under))
 	s.Func("once", "enqueue nothing if this `KEY` was used within a day", withText(fleet.Once))
-	s.Func("at", "run it after this `TIME` (90m, 2d), or at a date (2026-01-31T09:00, in UTC)", func(text string) error {
-		due, err := selection.ParseDue(text, time.Now())
-		f.sendOptions = append(f.sendOptions, fleet.At(due))
+	s.Func("at", "run it after this `TIME` (90m, 2d), or at a date (2026-01-31T09:00, in UTC)", func(text string) (err error) {
+		f.due, err = selection.ParseDue(text, time.Now())
+		f.sendOptions = append(f.sendOptions, fleet.At(f.due))
 		return err
 	})
 }
@@ -53,6 +54,8 @@ func enqueue(c *call) error {
 	c.audit.Executions = []string{receipt.ID}
 	if !receipt.Duplicate {
 		c.audit.Changed++
+		c.noteDueTime()
+		c.warnIfUnserved(name)
 	}
 	switch {
 	case c.json:
@@ -61,6 +64,17 @@ func enqueue(c *call) error {
 		return c.done("Nothing was enqueued: the key belongs to %s", argument(receipt.ID))
 	}
 	return c.done("Enqueued %s. To see how it stands: %s show %s", name, c.self, argument(receipt.ID))
+}
+
+// noteDueTime shows how -at was understood, since a date without a zone is easily taken for local time.
+func (c *call) noteDueTime() {
+	switch {
+	case !c.isGiven("at"):
+	case c.due.Before(time.Now()):
+		c.note("Warning: %s is in the past, so the job is due now.", words.Stamp(c.due))
+	default:
+		c.note("The job is due at %s (%s).", words.Stamp(c.due), words.Ago(c.due))
+	}
 }
 
 // checkJobName refuses a definition that takes no jobs, and asks about one that is unknown.

@@ -2,6 +2,8 @@ package cli
 
 import (
 	"encoding/json"
+	"errors"
+	"os"
 	"testing"
 	"time"
 
@@ -44,5 +46,68 @@ func TestSendWarnsOfGuesses(t *testing.T) {
 		s.cli("send -definition invoices tick", "Warning.*holds up its schedule")
 		s.browse("do=send&id=periodic/invoices", "holds up its schedule")
 		s.cli("enqueue invoices", "quorate run-now invoices", "!Enqueued")
+	})
+}
+
+func TestUnreadStandardInputIsReported(t *testing.T) {
+	t.Chdir(t.TempDir())
+	inShop(t, func(s *shop) {
+		s.deploy(func(f *fleet.Fleet) { fleet.Job(f, "mail", nothing) })
+		const path = "mail.json"
+		s.must(os.WriteFile(path, []byte(`"from a file"`), 0o600))
+		file, err := os.Open(path)
+		s.must(err)
+		defer file.Close()
+		pipe, writer, err := os.Pipe()
+		s.must(err)
+		defer pipe.Close()
+		_, err = writer.WriteString(`"from a pipe"`)
+		s.must(errors.Join(err, writer.Close()))
+		null, err := os.Open(os.DevNull)
+		s.must(err)
+		defer null.Close()
+
+		const warning = "Warning: standard input.*add -"
+		for _, in := range []*os.File{file, pipe} {
+			s.cliReading(in, "enqueue mail", warning, "Enqueued")
+			s.cliReading(in, "send mail m1 start", warning, "Sent")
+			s.cliReading(in, "send -definition mail start -yes", warning)
+			s.cliReading(in, `enqueue mail "given"`, "!Warning")
+			s.cliReading(in, "enqueue mail -", "!Warning")
+		}
+		s.cli("send mail m2 -", "Warning: the - is taken for the KIND")
+		s.cli("enqueue mail mail.json", "- < mail.json", "!Enqueued")
+		s.cli("enqueue mail @mail.json", "- < mail.json", "!Enqueued")
+		s.cliReading(null, "enqueue mail", "!Warning")
+		s.cli("jobs from", "from a file", "from a pipe") // The warnings have not consumed the input.
+	})
+}
+
+func TestEnqueueSaysWhenTheJobIsDue(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.deploy(func(f *fleet.Fleet) { fleet.Job(f, "mail", nothing) })
+		s.cli(`enqueue mail "a" -at 2000-01-01T09:00 -once k`, `due at 2000-01-01 09:00:00 UTC \(in [89]h`, "!Warning")
+		s.cli(`enqueue mail "a" -at 2000-01-01T10:00 -once k`, "Nothing was enqueued", "!due at")
+		s.cli(`enqueue mail "a" -at 2000-01-01T09:00+02:00 -json`, "due at 2000-01-01 07:00:00 UTC")
+		s.cli(`enqueue mail "a" -at 1999-12-24`, "Warning: 1999-12-24 00:00:00 UTC is in the past.*due now", "Enqueued")
+		s.cli(`enqueue mail "a"`, "!due")
+	})
+}
+
+func TestWorkThatNoWorkerTakesIsReported(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.deploy(func(f *fleet.Fleet) { fleet.Job(f, "mail", nothing) })
+		const noWorker = `No running worker knows "mial"`
+		s.cli("enqueue mial -yes", `Warning.*no definition "mial".*mail`, noWorker, "Enqueued")
+		s.cli("enqueue mial", noWorker) // The database now knows the name from the first mistake.
+		s.cli("send mial m1 start", noWorker, "Sent")
+		s.cli("send -definition mial start", noWorker)
+		s.browse("do=send&id=m1", noWorker)
+		s.cli(`send mail m1 start "a" -yes`, `Warning.*waits under the definition "mial"`)
+		s.cli("pause meil -yes", `Warning.*no definition "meil"`)
+
+		s.cli(`enqueue mail "a" -yes`, "!Warning")
+		s.cli("pause mail", "!Warning")
+		s.cli(`enqueue mail "a"`, `Warning: "mail" is paused`, "Enqueued")
 	})
 }

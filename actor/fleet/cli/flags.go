@@ -28,7 +28,7 @@ type flags struct {
 	db, by, listen, tool                           string
 	statuses                                       []store.Status
 	labels                                         []store.Label
-	idle, finished, since                          time.Time
+	idle, finished, since, due                     time.Time
 	late                                           time.Duration
 	limit                                          int
 	rate                                           selection.Rate

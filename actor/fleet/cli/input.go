@@ -4,6 +4,8 @@ import (
 	"bufio"
 	"context"
 	"fmt"
+	"io/fs"
+	"os"
 	"strings"
 )
 
@@ -40,4 +42,28 @@ func (c *call) confirm(question string) error {
 	}
 	fmt.Fprintln(c.stderr)
 	return errUnconfirmed
+}
+
+// confirmDespite asks whether to continue with a likely mistake. The flag -yes skips the question, but not the warning.
+func (c *call) confirmDespite(warning, verb string) error {
+	if c.yes {
+		c.note("Warning: %s", warning)
+	}
+	return c.confirm(warning + " " + verb + " all the same?")
+}
+
+// hasRedirectedInput reports whether standard input is a pipe or a file with content. It reads nothing, because
+// the input may belong to a shell loop around this command.
+func (c *call) hasRedirectedInput() bool {
+	file, ok := c.in.(*os.File)
+	if !ok {
+		return false
+	}
+	info, err := file.Stat()
+	if err != nil {
+		return false
+	}
+	isPipe := info.Mode()&fs.ModeNamedPipe != 0
+	hasContent := info.Mode().IsRegular() && info.Size() > 0
+	return isPipe || hasContent
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
@@ -42,7 +43,11 @@ func (c *call) showJob(id string, job *fleet.JobInfo) {
 	if job.Error != "" {
 		fmt.Fprintf(c.out, "  last error: %s\n", errorLine(job.Error, errorWidth))
 	}
-	for _, earlier := range slices.Backward(job.EarlierErrors) {
+	omitted := joblist.Info[fleet.JobState](*job).OmittedErrors()
+	for i, earlier := range slices.Backward(job.EarlierErrors) {
+		if i == 0 && omitted != "" { // The first error is always kept.
+			fmt.Fprintf(c.out, "              (%s)\n", omitted)
+		}
 		fmt.Fprintf(c.out, "  before:     %s\n", errorLine(earlier, errorWidth))
 	}
 	c.showWholeError(job)

@@ -22,6 +22,7 @@ type listedJob struct {
 
 // jobs lists jobs and runs, the newest first, or acts on them.
 func jobs(c *call) error {
+	defer c.nameUnlistedTicks()
 	switch {
 	case len(c.verbs()) > 0:
 		return c.changeJobs()

@@ -251,7 +251,7 @@ Its definition is paused.
 		{"purge", "", 2, `…needs -finished…`},
 		{"purge -finished 30d", "", 0, "There is no such execution to purge.\n"},
 		{"purge -finished 1ns -definition shipment -yes", "", 0, "Removed: 1 execution\n"},
-		{"send order o-9 placed {\"Cents\":7}", "", 0, "Sent placed to order o-9.\n"},
+		{"send order o-9 placed {\"Cents\":7}", "", 0, "Warning: No running worker knows \"order\", so its work waits until one does.\nSent placed to order o-9.\n"},
 		{"show o-9", "", 0, "order o-9: queued\n…"},
 		{"resume o-9", "", 0, "Resumed: o-9\n"},
 		{"terminate o-8", "", 3, `quorate: execution "o-8": not found…`},

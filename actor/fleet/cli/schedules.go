@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/internal/base/hidden"
@@ -45,4 +46,17 @@ func runNow(c *call) error {
 		c.note("%s", remark)
 	}
 	return c.done("%s is due now. To see how it went: %s schedules", name, c.self)
+}
+
+// nameUnlistedTicks names the failed ticks that the command jobs leaves out of a retry, or out of a list by state.
+func (c *call) nameUnlistedTicks() {
+	listsByState := len(c.verbs()) == 0 && len(c.states) > 0
+	if !c.retries && !listsByState {
+		return
+	}
+	ticks, _ := joblist.UnlistedTicks(c, c.Store().Sync(), c.jobQuery()) // A hint is not worth a failed command.
+	for _, tick := range ticks {
+		c.note("%s", tick.Remark())
+		c.note("  → %s retry %s", c.self, argument(tick.ID))
+	}
 }

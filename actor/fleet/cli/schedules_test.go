@@ -113,3 +113,30 @@ func TestTicksWithAHistoryAreListedAsJobs(t *testing.T) {
 		s.cli("jobs", `periodic/invoices:ticks +invoices +done`, "!periodic/invoices ")
 	})
 }
+
+func TestJobsNamesAFailedTickThatItLeavesOut(t *testing.T) {
+	inShop(t, func(s *shop) {
+		const hint = "quorate retry periodic/invoices\n"
+		succeeded := s.nightly()
+		s.down.Store(true)
+		time.Sleep(time.Minute)
+		s.cli("jobs -state retrying -retry", hint)
+		s.cli("run-now invoices") // This uses up the second attempt.
+		time.Sleep(5 * time.Second)
+		for _, args := range []string{"-state parked,failed -retry", "-definition invoices -retry -yes", "Route -retry", "-state failed"} {
+			s.cli("jobs "+args, `periodic job "invoices"`, hint)
+		}
+		for _, args := range []string{"-state scheduled", "-definition mail", "-prefix acme/", "-id x", "-parent x", "-contains refused", "ann"} {
+			s.cli("jobs -retry "+args, "!"+hint)
+		}
+		s.browse("do=retry-list&state=parked", `periodic job "invoices"`)
+
+		s.down.Store(false)
+		s.cli("retry periodic/invoices")
+		time.Sleep(5 * time.Second)
+		s.cli("jobs -state parked,failed -retry", "!"+hint)
+		if n := succeeded.Load(); n != 1 {
+			s.Errorf("the suggested command ran the tick %d times, want once", n)
+		}
+	})
+}

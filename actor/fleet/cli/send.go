@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"slices"
 	"strings"
 
@@ -43,6 +44,7 @@ func send(c *call) error {
 		return err
 	}
 	c.audit.Changed++
+	c.warnIfUnserved(definition)
 	return c.done("Sent %s to %s %s.", kind, definition, id)
 }
 
@@ -67,6 +69,7 @@ func sendToSelected(c *call) error {
 	}
 	kind := c.args[0]
 	c.warnOfKind(c.definition, kind)
+	c.warnIfUnserved(c.definition)
 	return c.changeAll(targets, "send "+kind+" to", "", "Sent "+kind, c.query().Sending(c.Fleet, kind, data, c.sendOptions...))
 }
 
@@ -88,6 +91,8 @@ func (c *call) warnOfKind(definition, kind string) {
 		c.note("Warning: a periodic job has no handler for this event, which holds up its schedule. To run it: %s run-now %s", c.self, name)
 	case strings.IndexAny(kind, `{["`) == 0:
 		c.note("Warning: the KIND looks like JSON, and is not sent as data. To start a job: %s enqueue %s JSON", c.self, name)
+	case kind == "-":
+		c.note("Warning: the - is taken for the KIND. To read the data from standard input, put the KIND before it.")
 	case posted.IsJob:
 		c.note("Warning: a job takes only the kind start, so this event holds up its id. To start one: %s enqueue %s JSON", c.self, name)
 	default:
@@ -103,6 +108,9 @@ const maxInput = 64 << 20
 // eventData returns the JSON value in the argument behind the kind, if there is one, or for "-" the one on standard input.
 func (c *call) eventData(rest []string) (store.Object, error) {
 	if len(rest) == 0 {
+		if c.hasRedirectedInput() {
+			c.note("Warning: standard input is not used, so the data is {}. To read JSON from it, add - as the last argument.")
+		}
 		return store.Object{}, nil
 	}
 	text := rest[0]
@@ -122,9 +130,18 @@ func (c *call) eventData(rest []string) (store.Object, error) {
 	}
 	object, err := selection.ParseData(text)
 	if err != nil {
+		c.hintFile(rest[0])
 		return object, usageError(err.Error())
 	}
 	return object, nil
+}
+
+// hintFile explains how to read a file whose name was given in place of JSON, with or without curl's @.
+func (c *call) hintFile(arg string) {
+	path := strings.TrimPrefix(arg, "@")
+	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
+		c.note("To read the data from that file, end the command with: - < %s", quote(path))
+	}
 }
 
 // checkReceiver refuses an event that no handler would get, and asks about one that looks like a mistake.
@@ -145,13 +162,13 @@ func (c *call) checkReceiver(definition, id string) error {
 	switch x := in.Execution; {
 	case x == nil:
 		if i := slices.IndexFunc(in.Waiting, func(e store.InboxEntry) bool { return e.DefinitionID != definition && !isPublisher(e.DefinitionID) }); i >= 0 {
-			return c.confirm(fmt.Sprintf("An event for %q waits under the definition %q. Send all the same?", id, in.Waiting[i].DefinitionID))
+			return c.confirmDespite(fmt.Sprintf("An event for %q waits under the definition %q.", id, in.Waiting[i].DefinitionID), "Send")
 		}
 		return c.isKnown(definition, "Send")
 	case x.DefinitionID != definition:
 		return fmt.Errorf("nothing was sent: execution %q has the definition %q, not %q", id, x.DefinitionID, definition)
 	case record.IsReuseUnknown(x):
-		return c.confirm(fmt.Sprintf("%q was terminated before it began. Unless it is a job or can be reused, it handles no more events. Send all the same?", id))
+		return c.confirmDespite(fmt.Sprintf("%q was terminated before it began. Unless it is a job or can be reused, it handles no more events.", id), "Send")
 	case record.PhaseOf(x) == record.Finished:
 		return fmt.Errorf("nothing was sent: execution %q is %s and handles no more events", id, strings.ToLower(string(x.Status)))
 	}

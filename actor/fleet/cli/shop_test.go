@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"html"
+	"io"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
@@ -139,8 +140,14 @@ func (s *shop) has(n int, status store.Status) {
 // cli runs a command and answers y. Its output and error have to match the patterns.
 func (s *shop) cli(command string, want ...string) string {
 	s.Helper()
+	return s.cliReading(strings.NewReader("y\n"), command, want...)
+}
+
+// cliReading is like cli, with the given standard input.
+func (s *shop) cliReading(in io.Reader, command string, want ...string) string {
+	s.Helper()
 	var out strings.Builder
-	c := &call{Context: s.Context(), self: "quorate", in: strings.NewReader("y\n"), out: &out, stdout: &out, stderr: &out}
+	c := &call{Context: s.Context(), self: "quorate", in: in, out: &out, stdout: &out, stderr: &out}
 	args := strings.Fields(command)
 	for i := range args {
 		args[i] = strings.ReplaceAll(args[i], "_", " ")

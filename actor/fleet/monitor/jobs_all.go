@@ -134,6 +134,7 @@ func (r *request) askAboutList(w http.ResponseWriter, d deed, action jobaction.A
 		Remarks: preview.Remarks(),
 		None:    preview.Changed == 0 && !preview.More,
 	}
+	t.Remarks = append(t.Remarks, r.unlistedTicks(action)...)
 	for _, name := range listFilters {
 		label := name
 		if name == "q" {

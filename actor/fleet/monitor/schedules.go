@@ -4,6 +4,8 @@ import (
 	"net/http"
 	"slices"
 
+	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/internal/base/hidden"
@@ -39,4 +41,16 @@ func (r *request) periodicJob(name string) (*target, error) {
 		return nil, err
 	}
 	return &target{What: name, Remarks: plan.Remarks(), executions: []string{record.PeriodicID(name)}, do: toOne(plan.Do)}, nil
+}
+
+// unlistedTicks returns a remark for each failed tick that a retry of jobs leaves out.
+func (r *request) unlistedTicks(action jobaction.Action) (remarks []string) {
+	if action.Verb != jobaction.Retry {
+		return nil
+	}
+	ticks, _ := joblist.UnlistedTicks(r.Context(), r.h.fleet.Store().Sync(), action.Query) // A hint is not worth a failed page.
+	for _, tick := range ticks {
+		remarks = append(remarks, tick.Remark()+" To retry it, open "+tick.ID+" under Schedules.")
+	}
+	return remarks
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/store"
 )
@@ -59,6 +60,9 @@ func (r *request) receivers(d *deed) (*target, error) {
 	var remarks []string
 	if id == record.PeriodicID(x.DefinitionID) {
 		remarks = []string{"A periodic job has no handler for a message, which holds up its schedule. To run the job, use Run now under Schedules."}
+	}
+	if why := oncall.WhyUnserved(r.Context(), f, x.DefinitionID); why != "" {
+		remarks = append(remarks, why)
 	}
 	return &target{What: x.DefinitionID + " " + id, Remarks: remarks, sure: fmt.Sprint(sure, "@", time.Now().UnixMicro()), executions: []string{id},
 		do: toAll(selection.Executions{}.Sending(f, kind, data, opts...), []store.Summary{x.Summary})}, nil

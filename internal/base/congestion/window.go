@@ -1,21 +1,18 @@
-// Package congestion keeps requests in the client that would slow the server down.
+// Package congestion holds requests back in the client while sending more at once would lower a server's throughput.
 //
-// A fixed limit would not do: one server does most with four requests at once, and a distant one needs hundreds. So the
-// limit follows the answers. It falls with each that would have come sooner if the requests had gone four at a time,
-// and rises with each other. That suits only requests which are alike.
+// A fixed limit would not do: one server is fastest with four concurrent requests, and a distant one needs hundreds.
+// So a [Window] measures the mean response time of requests that were sent at most four at a time. The limit rises
+// while a larger crowd is answered sooner than it would be in groups of four, and falls otherwise.
 package congestion
 
 import (
-	"cmp"
-	"container/list"
 	"context"
-	"slices"
 	"sync"
 	"time"
 )
 
 const (
-	// The limit stays between these. At widest there is none.
+	// The limit stays between these values. At widest, requests are not limited at all.
 	narrowest = 4
 	widest    = 256
 
@@ -23,37 +20,44 @@ const (
 	// hundreds of answers before it is swamped, and the limit should still be low by then.
 	pace = 20 * time.Millisecond
 
-	// spacing is a time between requests that any server keeps up with. The limit leaves room for as many as go
-	// at that rate during the quickest answer. Otherwise a burst would wait for several round trips to a distant server.
+	// spacing is an interval between requests that any server keeps up with. The first answer opens the window to that
+	// rate, so that a burst does not wait for several round trips to a distant server.
 	spacing = time.Millisecond
 
-	// sampleSize is from how many answers the usual time is taken anew.
-	sampleSize = 128
-
-	// patience is for how long there may be no progress, beyond the time of a prompt answer, until the limit doubles.
+	// patience is how long the server may be silent before the limit doubles.
+	// That lets requests pass others that hang.
 	patience = 50 * time.Millisecond
+
+	// The baseline is a moving average over about this many answers: see [Window.learn].
+	shortMemory = 32
+	longMemory  = 512
 )
 
 // Window limits how many requests are under way. It is safe for concurrent use.
 type Window struct {
+	front chan struct{} // held by the request at the front of the queue
+	freed chan struct{} // tells that request to look for a place again
+
 	mu       sync.Mutex
 	limit    float64
-	underWay int
-	quickest time.Duration   // stands in for usual before the first sample
-	usual    time.Duration   // 0 before the first sample
-	sample   []time.Duration // see remeasure
-	progress time.Time       // when a request last went at once or was answered, or the limit doubled
-	waiting  list.List       // of chan struct{}, which is closed when its request may go
-	stall    *time.Timer     // runs only while requests wait
+	taken    int           // places
+	baseline time.Duration // the mean response time without a crowd
+	progress time.Time     // when the current silence of the server began
 }
 
-// NewWindow returns one that begins narrow, since a server that is swamped from the start would seem distant.
-func NewWindow() *Window { return &Window{limit: narrowest} }
+// NewWindow returns a window that begins narrow, since a server that is swamped from the start would seem distant.
+func NewWindow() *Window {
+	return &Window{limit: narrowest, front: make(chan struct{}, 1), freed: make(chan struct{}, 1)}
+}
 
-// Do calls request when there is room, in the order of arrival. It refuses nothing: if ctx ends first, or a quarter of
-// its time has passed, it calls request at once. The time of a request without an answer does not move the limit.
+// Do calls request when a place is free, in the order of arrival. It refuses nothing: if ctx ends first, or a quarter of
+// its time has passed, it calls request without a place. A request without an answer does not move the limit.
 func (w *Window) Do(ctx context.Context, request func() (answered bool)) {
-	crowd := w.enter(ctx)
+	crowd, hasPlace := w.enter(ctx)
+	if !hasPlace {
+		request()
+		return
+	}
 	defer w.leave()
 	began := time.Now()
 	if request() {
@@ -61,136 +65,85 @@ func (w *Window) Do(ctx context.Context, request func() (answered bool)) {
 	}
 }
 
-func (w *Window) hasRoom() bool { return w.limit == widest || w.underWay < int(w.limit) }
-
-// round is how long an answer takes at the narrowest limit. It is never 0, which a coarse clock may have measured.
-func (w *Window) round() time.Duration { return cmp.Or(w.usual, w.quickest, time.Nanosecond) }
-
-// prompt is how long a crowd of requests would take at the narrowest limit. It allows half a round more, so that
-// the limit can leave that value.
-func (w *Window) prompt(crowd int) time.Duration {
-	round := w.round()
-	return round*time.Duration(max(crowd, narrowest))/narrowest + round/2
+// enter waits for a place, and returns how many places are then taken.
+func (w *Window) enter(ctx context.Context) (crowd int, hasPlace bool) {
+	// A request keeps most of its time. Otherwise each one in a long queue would be sent just too late.
+	if deadline, ok := ctx.Deadline(); ok {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, time.Until(deadline)/4)
+		defer cancel()
+	}
+	select {
+	case w.front <- struct{}{}:
+		defer func() { <-w.front }()
+	case <-ctx.Done():
+		return 0, false
+	}
+	for {
+		if crowd, ok := w.tryEnter(); ok {
+			return crowd, true
+		}
+		select {
+		case <-w.freed:
+		case <-time.After(patience):
+		case <-ctx.Done():
+			return 0, false
+		}
+	}
 }
 
-// enter returns how many requests are under way when this one goes.
-func (w *Window) enter(ctx context.Context) int {
+// tryEnter takes a place if one is free. It makes room if the server has been silent for too long.
+func (w *Window) tryEnter() (crowd int, hasPlace bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	isFirst := w.waiting.Len() == 0
-	if isFirst && w.hasRoom() {
-		w.underWay++
+	if w.taken == 0 {
 		w.progress = time.Now()
-		return w.underWay
 	}
-	turn := make(chan struct{})
-	place := w.waiting.PushBack(turn)
-	if isFirst {
-		w.watchForStall()
+	if w.isFull() && time.Since(w.progress) >= patience {
+		w.limit = min(2*w.limit, widest)
+		w.progress = time.Now()
 	}
-
-	w.mu.Unlock()
-	isOverdue := await(ctx, turn)
-	w.mu.Lock()
-
-	if isOverdue {
-		w.forget()
+	if w.isFull() {
+		return 0, false
 	}
-	select {
-	case <-turn:
-	default:
-		w.letGo(place)
-	}
-	return w.underWay
+	w.taken++
+	return w.taken, true
 }
 
-// await leaves a request most of its time. Otherwise each one in a long queue would go just too late for its answer.
-func await(ctx context.Context, turn <-chan struct{}) (isOverdue bool) {
-	var overdue <-chan time.Time
-	if deadline, ok := ctx.Deadline(); ok {
-		overdue = time.After(time.Until(deadline) / 4)
-	}
-	select {
-	case <-turn:
-	case <-ctx.Done():
-	case <-overdue:
-		return true
-	}
-	return false
-}
-
-// forget drops the times of earlier answers. When the limit holds requests up, they may be those of a nearer server.
-func (w *Window) forget() {
-	w.quickest = 0
-	w.usual = 0
-	w.sample = w.sample[:0]
-}
-
-func (w *Window) letGo(place *list.Element) {
-	close(w.waiting.Remove(place).(chan struct{}))
-	w.underWay++
-}
+func (w *Window) isFull() bool { return w.limit < widest && w.taken >= int(w.limit) }
 
 func (w *Window) leave() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.underWay--
-	w.admit()
+	w.taken--
+	select {
+	case w.freed <- struct{}{}:
+	default:
+	}
 }
 
+// learn adjusts the baseline and the limit after an answer.
 func (w *Window) learn(took time.Duration, crowdAtFirst int) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.progress = time.Now()
-	if w.quickest == 0 || took < w.quickest {
-		w.quickest = took
+	took = max(took, time.Microsecond) // A coarse clock may measure zero.
+	crowd := max(crowdAtFirst, w.taken, narrowest)
+	switch {
+	case w.baseline == 0:
+		w.baseline = took
+		w.limit = max(w.limit, float64(took/spacing))
+	case crowd == narrowest:
+		w.baseline += (took - w.baseline) / shortMemory
+	case took < w.baseline:
+		// A pause of the server inflates the baseline, and the crowd that this admits prevents a new measurement.
+		w.baseline += (took - w.baseline) / longMemory
 	}
-	crowd := max(crowdAtFirst, w.underWay)
-	if crowd <= narrowest {
-		w.remeasure(took)
-	}
+
+	// The extra half round lets the limit leave its lowest value.
+	rounds := float64(crowd)/narrowest + 0.5
 	// A swamped server answers most requests promptly and some very late, so an answer counts by how late it is.
-	lateness := float64(took) / float64(w.prompt(crowd))
-	weight := min(float64(w.round())/float64(pace), 1)
-	least := max(float64(w.quickest/spacing), narrowest)
-	w.limit = min(max(w.limit+weight*(1-lateness), least), widest)
-}
-
-// remeasure notices a server that has become slower for good, as when a distant node has taken over. It gets only the
-// times of requests that were too few to slow the server down.
-func (w *Window) remeasure(took time.Duration) {
-	w.sample = append(w.sample, took)
-	if len(w.sample) == sampleSize {
-		slices.Sort(w.sample)
-		w.usual = w.sample[sampleSize/2]
-		w.sample = w.sample[:0]
-	}
-}
-
-// admit lets go the requests that there is room for.
-func (w *Window) admit() {
-	for w.waiting.Len() > 0 && w.hasRoom() {
-		w.letGo(w.waiting.Front())
-	}
-	w.watchForStall()
-}
-
-// watchForStall sets the timer anew. Requests that give up do not put it off.
-func (w *Window) watchForStall() {
-	if w.stall != nil {
-		w.stall.Stop()
-	}
-	if w.waiting.Len() > 0 {
-		w.stall = time.AfterFunc(w.prompt(narrowest)+patience-time.Since(w.progress), w.widen)
-	}
-}
-
-// widen lets requests pass those that are slow or hang.
-func (w *Window) widen() {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.forget()
-	w.limit = min(2*w.limit, widest)
-	w.progress = time.Now()
-	w.admit()
+	lateness := float64(took) / (rounds * float64(w.baseline))
+	step := min(float64(w.baseline)/float64(pace), 1)
+	w.limit = min(max(w.limit+step*(1-lateness), narrowest), widest)
 }

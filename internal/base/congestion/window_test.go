@@ -145,8 +145,8 @@ func TestImpatientCallersLeaveInTimeAndAreNotStarved(t *testing.T) {
 			})
 			cancel()
 		}
-		if tries != 6 || w.underWay != hanging {
-			t.Errorf("it took %d tries, and %d requests count as under way; want 6 and %d", tries, w.underWay, hanging)
+		if tries != 6 || w.taken != hanging {
+			t.Errorf("it took %d tries, and %d requests count as under way; want 6 and %d", tries, w.taken, hanging)
 		}
 	})
 }
@@ -155,7 +155,9 @@ func TestImpatientCallersLeaveInTimeAndAreNotStarved(t *testing.T) {
 func TestTheLimitFallsWhileAnswersCome(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
 		var seen []int
-		crowd(&Window{limit: widest}, 1500, func(underWay int) time.Duration {
+		w := NewWindow()
+		w.limit = widest
+		crowd(w, 1500, func(underWay int) time.Duration {
 			seen = append(seen, underWay)
 			return 2 * swamped(underWay)
 		})
@@ -235,7 +237,7 @@ func TestABusyServerThatGainsFromACrowdGetsIt(t *testing.T) {
 
 func TestAFewVeryLateAnswersOutweighManyPromptOnes(t *testing.T) {
 	const crowd = 64
-	w := &Window{limit: crowd, usual: time.Millisecond}
+	w := &Window{limit: crowd, baseline: time.Millisecond}
 	for range 3 {
 		w.learn(time.Millisecond, crowd)
 	}
@@ -310,6 +312,50 @@ func TestABurstGoesAtOnceToADistantServer(t *testing.T) {
 			crowd(w, 1, idle)
 			if took := crowd(w, burst, idle); took != rtt {
 				t.Errorf("at %v a burst of %d took %v", rtt, burst, took)
+			}
+		})
+	}
+}
+
+// Slow answers that have nothing to do with crowding must not hold other requests back.
+func TestSlowAnswersAreNotMistakenForCrowding(t *testing.T) {
+	const quick = 2 * time.Millisecond
+	for _, c := range []struct {
+		oneIn int
+		slow  time.Duration
+	}{
+		{10, 30 * time.Millisecond},
+		{3, 30 * time.Millisecond},
+		{10, 200 * time.Millisecond},
+		{100, time.Second},
+	} {
+		faketime.Test(t, func(t *testing.T) {
+			random := rand.New(rand.NewPCG(1, 2))
+			mixed := func(int) time.Duration {
+				if random.IntN(c.oneIn) == 0 {
+					return c.slow
+				}
+				return quick
+			}
+			w := NewWindow()
+			waits := make([]time.Duration, 10_000)
+			var callers sync.WaitGroup
+			for i := range waits {
+				time.Sleep(time.Second / 2000)
+				arrived, takes := time.Now(), mixed(0)
+				callers.Go(func() {
+					w.Do(t.Context(), func() bool {
+						waits[i] = time.Since(arrived)
+						time.Sleep(takes)
+						return true
+					})
+				})
+			}
+			callers.Wait()
+			slices.Sort(waits)
+			median, longest := waits[len(waits)/2], slices.Max(waits)
+			if median > 0 || longest > 200*time.Millisecond {
+				t.Errorf("when one answer in %d takes %v, the median wait is %v and the longest %v", c.oneIn, c.slow, median, longest)
 			}
 		})
 	}

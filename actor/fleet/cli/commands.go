@@ -92,7 +92,7 @@ var commands = []command{
 		more: "NUMBERS are running=5, rate=100/m and burst=10. A bound that you leave out stays as it\nis. Without -group they hold for all groups that have none of their own."},
 	{name: "reset-limit", args: "NAME", does: "take back what was set for a named limit", flags: "group", min: 1, max: 1, writes: true, run: resetLimit,
 		more: "Without -group it takes back what was set for all groups. Groups with numbers of their\nown keep them."},
-	{name: "enqueue", args: "NAME [JSON]", does: "start a job, or a run of a workflow", flags: "under once at priority yes", min: 1, max: 2, writes: true, run: enqueue,
+	{name: "enqueue", args: "NAME [JSON]", does: "start a job, or a run of a workflow", flags: "under for once at priority yes", min: 1, max: 2, writes: true, run: enqueue,
 		more: "JSON is its input: any value, or - to read one from standard input.\nWith -json it prints the receipt, which has ID and Duplicate."},
 	{name: "send", args: "DEFINITION ID KIND [JSON]", does: "send an event to an execution", flags: filters + " priority rate yes", max: 4, writes: true, run: send,
 		more: "JSON is any value, or - to read one from standard input.\nTo all that filters select and that have not ended: send -definition NAME KIND [JSON]\nA send by id is refused if the execution has another definition, or has finished and\ncannot be reused."},

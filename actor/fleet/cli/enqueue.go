@@ -27,6 +27,7 @@ func (f *flags) setEnqueueFlags(s *flag.FlagSet) {
 	}
 	s.Func("under", "begin its id with this `PREFIX`, such as acme/", withText(fleet.Under))
 	s.Func("once", "enqueue nothing if this `KEY` was used within a day", withText(fleet.Once))
+	s.Func("for", "enqueue nothing if this `SUBJECT` has an unfinished job, or a stored run", withText(fleet.For))
 	s.Func("at", "run it after this `TIME` (90m, 2d), or at a date (2026-01-31T09:00, in UTC)", func(text string) (err error) {
 		f.due, err = selection.ParseDue(text, time.Now())
 		f.sendOptions = append(f.sendOptions, fleet.At(f.due))
@@ -34,8 +35,11 @@ func (f *flags) setEnqueueFlags(s *flag.FlagSet) {
 	})
 }
 
-// enqueue starts a job or a run at a new id.
+// enqueue starts a job or a run.
 func enqueue(c *call) error {
+	if c.isGiven("for") && c.isGiven("once") {
+		return usageError("give -for or -once, not both")
+	}
 	name := c.args[0]
 	data, err := c.eventData(c.args[1:])
 	if err != nil {
@@ -60,6 +64,8 @@ func enqueue(c *call) error {
 	switch {
 	case c.json:
 		return c.print(receipt)
+	case receipt.Duplicate && c.isGiven("for"):
+		return c.done("Nothing was enqueued: the subject already has a job or run. To see it: %s show %s", c.self, argument(receipt.ID))
 	case receipt.Duplicate:
 		return c.done("Nothing was enqueued: the key belongs to %s", argument(receipt.ID))
 	}

@@ -111,3 +111,27 @@ func TestWorkThatNoWorkerTakesIsReported(t *testing.T) {
 		s.cli(`enqueue mail "a"`, `Warning: "mail" is paused`, "Enqueued")
 	})
 }
+
+func TestEnqueueForASubject(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.deploy(func(f *fleet.Fleet) { fleet.Job(f, "sync", s.charge) })
+		s.cli(`enqueue sync "first" -under acme/ -for 17 -at 1h`, "Enqueued.*show acme/sync:17")
+		s.cli(`enqueue sync "second" -under acme/ -for 17`, "Nothing was enqueued: the subject.*show acme/sync:17")
+		s.cli(`enqueue sync "second" -under acme/ -for 17 -json`, `"ID":"acme/sync:17"`, `"Duplicate":true`)
+		s.cli("jobs", "scheduled.*first", "!second")
+		for range 2 { // A finished job frees its subject.
+			s.cli(`enqueue sync "other" -for 17`, "Enqueued.*show sync:17")
+			time.Sleep(5 * time.Second)
+		}
+		s.hasCharged(2)
+
+		s.deploy(s.checkout())
+		s.cli("enqueue order -for 1", "Enqueued")
+		time.Sleep(5 * time.Second)
+		s.cli("jobs -definition order", "order:1 +order +done")
+		s.cli("enqueue order -for 1", "Nothing was enqueued")
+
+		s.cli("enqueue sync -for=", "empty", "!Enqueued")
+		s.cli("enqueue sync -for 1 -once k", "-for or -once", "!Enqueued")
+	})
+}

@@ -57,7 +57,7 @@ func (r *Run) stopUnlessRecovered(site string) {
 }
 
 // reportSkip names a run whose function goes on to something new, although it has not come to a stored step. Each such
-// run may repeat or miss work, so each is logged, but only once for a deployment.
+// run may repeat or miss work, so each is counted in the log, but only once for a deployment.
 func (r *Run) reportSkip(next string) {
 	m, place := r.m, r.lastUnreached()
 	inWorker := m.ctx != nil
@@ -77,6 +77,5 @@ func (r *Run) reportSkip(next string) {
 	if m.isOwn(skipped) {
 		cause = outsideSteps
 	}
-	m.process.Log.Warn("flow: a run leaves the path of its journal, and may repeat or miss work; flow.WithVersion prevents that",
-		"definition", m.name, "execution", m.id, "skipped", skipped.Name, "next", next, "cause", cause)
+	m.turn.Worker.LeavesPath(skipped.Name, next, cause)
 }

@@ -11,15 +11,16 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
-func TestLogNamesEachRunThatLeavesItsPath(t *testing.T) {
+func TestLogGathersRunsThatLeaveTheirPath(t *testing.T) {
 	testkit.Slow(t)
 	const warning = "leaves the path of its journal"
 	for name, c := range map[string]struct {
 		after string
-		lines int // for each run
+		lines int // that each run causes
 	}{
 		"a renamed step": {"pay wait:note ship sleep:a mail", 1},
 		"a removed step": {"wait:note ship sleep:a mail", 1},
@@ -28,7 +29,7 @@ func TestLogNamesEachRunThatLeavesItsPath(t *testing.T) {
 		"a later step":   {"charge wait:note ship mail", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
-			var log testkit.Buffer
+			var log harness.Logbook
 			fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 				const runs = 5
 				w := defineWorded(f, new(service), "charge wait:note ship")
@@ -41,10 +42,14 @@ func TestLogNamesEachRunThatLeavesItsPath(t *testing.T) {
 					sendNote(t, w, fmt.Sprint(i), "")
 				}
 				f.Advance(5 * time.Second)
-				if got := strings.Count(log.String(), warning); got != runs*c.lines {
-					t.Errorf("%d warnings; want %d:\n%s", got, runs*c.lines, log.String())
+				f.Advance(time.Minute)
+				// The first run is logged at once, and the other four share a line.
+				for text, times := range map[string]int{warning: 2, "skipped=": 2, "count=1 ": 1, "count=4 ": 1} {
+					if got := strings.Count(strings.Join(log.Lines(warning), ""), text); got != times*c.lines {
+						t.Errorf("%q occurs %d times; want %d in %q", text, got, times*c.lines, log.Lines(warning))
+					}
 				}
-			}, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+			}, log.Option())
 		})
 	}
 }

@@ -16,6 +16,7 @@ type Loss string
 // The losses.
 const (
 	Stray           Loss = "fleet: events are dropped whose executions have finished or were never there; WithStraysParked keeps them"
+	LeftPath        Loss = "flow: a run leaves the path of its journal, and may repeat or miss work; flow.WithVersion prevents that"
 	Withdrawn       Loss = "fleet: events are removed that were sent before their executions were cancelled"
 	NothingToCancel Loss = "fleet: nothing was cancelled, since the definition has nothing at these ids; " +
 		"check the definition, and give Cancel the id of the receipt once the send has resolved"
@@ -45,6 +46,7 @@ type dropWindow struct {
 	seen  map[dropped]bool // an event comes again if its removal fails
 	ids   []string         // of the executions of those that are not logged yet
 	kind  string           // of the last one
+	attrs []any            // of the last one
 }
 
 // dropped identifies an event. A message that a run has not received has no number any more.
@@ -53,8 +55,8 @@ type dropped struct {
 	execution, event string
 }
 
-// Add counts the loss of an event.
-func (d *DropLog) Add(log *slog.Logger, e *store.InboxEntry, loss Loss) {
+// Add counts the loss of an event. attrs are further attributes for the log.
+func (d *DropLog) Add(log *slog.Logger, e *store.InboxEntry, loss Loss, attrs ...any) {
 	of := dropKey{e.DefinitionID, loss}
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -74,7 +76,7 @@ func (d *DropLog) Add(log *slog.Logger, e *store.InboxEntry, loss Loss) {
 	if key := (dropped{e.Seq, e.ExecutionID, e.Event.ID}); !w.seen[key] {
 		w.seen[key] = true
 		w.ids = append(w.ids, e.ExecutionID)
-		w.kind = e.Event.Kind
+		w.kind, w.attrs = e.Event.Kind, attrs
 	}
 	if !open {
 		w.report(of)
@@ -107,6 +109,7 @@ func (w *dropWindow) report(of dropKey) {
 	if of.loss == Withdrawn { // somebody has asked for that
 		level = slog.LevelInfo
 	}
-	w.log.With("definition", of.definition, "kind", w.kind).Log(context.Background(), level, string(of.loss), process.NameLost(w.ids)...)
+	log := w.log.With("definition", of.definition, "kind", w.kind).With(w.attrs...)
+	log.Log(context.Background(), level, string(of.loss), process.NameLost(w.ids)...)
 	w.ids = nil
 }

@@ -231,6 +231,10 @@ func (t *runTurn) Resume() bool {
 
 func (t *runTurn) Warn(text string, err error) { t.executor.warn(text, err) }
 
+func (t *runTurn) LeavesPath(skipped, next, cause string) {
+	t.executor.task.Env.Drops.Add(t.executor.log, t.call.Event, invoke.LeftPath, "skipped", skipped, "next", next, "cause", cause)
+}
+
 func (t *executor) warn(text string, err error) {
 	if t.task.Env.News.IsNews(text + "/" + t.def.Name) {
 		t.log.Warn("flow: "+text, "definition", t.def.Name, "execution", t.id, "error", err)

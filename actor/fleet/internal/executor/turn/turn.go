@@ -181,6 +181,8 @@ type Worker interface {
 	// Life ends when the fleet begins to stop.
 	Life() context.Context
 	Warn(text string, err error)
+	// LeavesPath reports that the function goes on to next without reaching a stored step. The log gathers these reports.
+	LeavesPath(skipped, next, cause string)
 }
 
 // Attempt calls a step's function within its middleware, on any goroutine. It returns the result, and what that has asked for

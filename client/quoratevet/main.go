@@ -14,7 +14,9 @@
 //
 //   - Steps, waits or children under one name in the order of a map, or a child's input in that order. Range over
 //     slices.Sorted(maps.Keys(m)). In a package that uses flow.WithVersion, that also holds for names made from the key.
-//   - Clocks, random numbers, the environment and I/O, which includes a library's call that takes a context. Move
+//   - Clocks, such as time.Now. Use Run.Now.
+//   - Run.Now inside a step or compensation. Use time.Now there.
+//   - Random numbers, the environment and I/O, which includes a library's call that takes a context. Move
 //     it into flow.Do, and use the result.
 //   - Settings that can change: flags, atomic values, and variables that their package sets after init. Read them
 //     in flow.Do too.

@@ -88,7 +88,7 @@ func Answer[In, Out any](r *Run, question *fleet.Method[In, Out], timeout time.D
 	}
 	o, isNew := r.declare(runlog.Answer, name)
 	if isNew {
-		o.Due = dueAfter(timeout)
+		o.Due = r.clock.dueAfter(timeout)
 	}
 	o.to.Kind = name
 	o.decide = func(input json.RawMessage) (json.RawMessage, error) {

@@ -35,6 +35,7 @@ func AsTheyEnd[F Awaitable](r *Run, name string, futures ...F) iter.Seq2[int, F]
 			if o := operations[i]; o.Open() && mayWait && !r.scout.skips(o) {
 				r.waitFor(o)
 			}
+			r.unmuteAfterWait(operations[i])
 			if !yield(i, futures[i]) {
 				return
 			}

@@ -142,6 +142,7 @@ func (w *workflow) check(ctx context.Context, id string) (Finding, error) {
 		}
 		m := &machine{workflow: w, id: id, header: h, log: newJournal(own), keyPrefix: runlog.KeyPrefix(w.name, id, h.Start)}
 		m.turn = idleTurn{step: effects.New(ctx, w.process.Store.Sync(), x)}.parts()
+		m.isChecked = true
 		m.claim()
 		return m
 	}

@@ -42,6 +42,7 @@ import (
 //	withdraw.go, runs/withdraw.go compensating only after calls, which are withdrawn or awaited
 //	effect.go, runs/refusal.go    cancelling a run whose SQL the database refuses
 //	void.go                       taking back what a step has emitted if it comes to nothing
+//	clock.go, logger.go           a time and a log that replays do not disturb
 //	warm.go                       keeping long runs in memory
 //	call.go, answer.go            a run's own calls, and the calls that it answers
 //	waiting.go, runs/held.go      calls that wait for a busy run, or for code that has their question
@@ -61,6 +62,7 @@ type machine struct {
 	misused       atomic.Bool // another goroutine than the function's has used the Run
 	unverified    int         // pauses of the function since verify
 	skipReported  bool        // see reportSkip
+	isChecked     bool        // the machine belongs to Check
 
 	executing map[*runlog.Entry]runningAttempt
 	outcomes  chan outcome

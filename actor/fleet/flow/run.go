@@ -40,6 +40,8 @@ type Run struct {
 	path
 	strictPath
 	display
+	clock   clock
+	logging logging
 
 	// These tell why the function has paused. It waits if awaited is set, and cannot go on if fault is set, which
 	// parks the run or leaves it to other code. Otherwise it has returned result, next or failure.
@@ -69,6 +71,7 @@ type operation struct {
 	isDetached bool // the entry is not in the journal, and never runs
 	raced      bool // it was given to First
 	isAwaited  bool // in a dry run, the function has come to wait for it
+	isReceived bool // the function has got its outcome
 	seenAt     int  // how many operations were declared when the function first got this one's error
 	position
 
@@ -134,6 +137,8 @@ func (m *machine) start(r *Run) *Run {
 	r.uses, r.declared = make(map[string]int), make(map[string]*operation, len(m.log.named))
 	r.promised, r.path = make(map[string]string), newPath(m.log)
 	r.hadReturned = r.isStrict() && m.hasReturned()
+	r.clock.advance(m.log.entries[0])
+	r.muteReplay()
 	go r.call()
 	<-r.paused
 	return r
@@ -152,6 +157,7 @@ func (r *Run) call() {
 		if r.isStrict() {
 			r.fault = r.faultAtEnd()
 		}
+		r.noteLoggedAll()
 		r.executing.Store(false)
 		close(r.paused)
 	}()
@@ -190,6 +196,7 @@ func (r *Run) proceed() {
 func (r *Run) unwind() {
 	if r != nil && r.awaited != nil {
 		r.unwinding = true
+		r.muteDeferredCalls()
 		r.proceed()
 	}
 }
@@ -281,6 +288,7 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 	}
 	r.declared[name], r.trail = o, append(r.trail, o)
 	r.scout.note(r)
+	r.unmuteAtStep(o)
 	return o, !found
 }
 
@@ -323,6 +331,7 @@ func (r *Run) waitFor(o *operation) {
 	} else {
 		r.checkBranches()
 	}
+	r.noteLoggedUpTo(o)
 	r.awaited = o
 	r.executing.Store(false)
 	r.paused <- struct{}{}
@@ -336,6 +345,11 @@ func (r *Run) await(o *operation) error {
 	r.reopenLosers(o)
 	if o.Open() {
 		r.waitFor(o)
+	}
+	if !o.isReceived && !o.isDetached {
+		o.isReceived = true
+		r.clock.advance(o.Entry)
+		r.unmuteAfterWait(o)
 	}
 	switch o.State {
 	case runlog.Failed:

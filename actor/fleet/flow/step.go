@@ -117,7 +117,7 @@ func Sleep(r *Run, name string, d time.Duration) error {
 func After(r *Run, name string, d time.Duration) *Future[struct{}] {
 	o, isNew := r.declare(runlog.Sleep, name)
 	if isNew {
-		o.Due = dueAfter(d)
+		o.Due = r.clock.dueAfter(d)
 	}
 	return &Future[struct{}]{o}
 }

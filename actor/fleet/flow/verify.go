@@ -18,6 +18,10 @@ const verifyEach = 100
 func (m *machine) isVerificationDue() bool {
 	n := len(m.log.entries)
 	m.unverified++
+	// The function's deferred calls cannot be muted while its steps may log, so a later pause is verified instead.
+	if m.run.awaited != nil && len(m.executing) > 0 && m.run.logging.isUsed.Load() {
+		return false
+	}
 	if n > verifyEach && m.unverified < n/4 && m.run.awaited != nil {
 		return false
 	}

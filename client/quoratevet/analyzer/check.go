@@ -68,6 +68,7 @@ func run(pass *analysis.Pass) (any, error) {
 
 func (c *checker) checkWorkflow(fn cursor) {
 	c.checkSteps(fn)
+	c.checkNowInSteps(fn)
 	for _, at := range c.executed(fn) {
 		switch n := at.Node().(type) {
 		case *ast.DeferStmt:

@@ -59,7 +59,7 @@ func (c *checker) usesRun(call *ast.CallExpr) bool {
 	} else if s, ok := c.summaryOf(callee); ok {
 		return s.IsWorkflow
 	} else if callee.isOfFlow() && callee.object.Signature().Recv() != nil {
-		return isRun(callee.object.Signature().Recv().Type()) && !slices.Contains([]string{"ID", "Version"}, callee.object.Name())
+		return isRun(callee.object.Signature().Recv().Type()) && !slices.Contains([]string{"ID", "Version", "Logger"}, callee.object.Name())
 	}
 	return slices.ContainsFunc(call.Args, func(arg ast.Expr) bool { return isRun(c.info.TypeOf(arg)) && c.info.Types[arg].IsValue() })
 }

@@ -72,5 +72,9 @@ func (t *executor) addOutcomes(x *store.Execution, outcomes []*runlog.Entry) err
 	if err != nil {
 		return err
 	}
+	// What the function did after these outcomes is not stored, so it has to read the clock again.
+	for _, e := range outcomes {
+		e.Clock = 0
+	}
 	return t.storeOutcomes(x, outcomes)
 }

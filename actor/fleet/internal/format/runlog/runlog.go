@@ -77,6 +77,10 @@ type Header struct {
 	Dispensable Effects `json:"-"`
 	// LateBytes is the room that messages have taken in its journal since it failed.
 	LateBytes int `json:"late_bytes,omitempty"`
+	// LoggedUpTo is the place of the entry for which the function last paused, and LoggedAll tells that it has returned
+	// since. Both are set only if the function uses flow.Run.Logger. Release 0.7 drops them.
+	LoggedUpTo int  `json:"logged_up_to,omitempty"`
+	LoggedAll  bool `json:"logged_all,omitempty"`
 	// Version is that of flow.WithVersion, or 0. It is stored beside the header, from which release 0.6 would drop it.
 	Version int `json:"-"`
 	// Position is written beside the header, and not read back.
@@ -87,6 +91,7 @@ type Header struct {
 func (h *Header) ForgetFailure() {
 	h.Failure, h.RetryFrom = nil, ""
 	h.Closed, h.AwaitsCalls, h.LateBytes = 0, false, 0
+	h.LoggedAll = false
 }
 
 // Effects selects entries of the kinds Exec and Publish.
@@ -178,6 +183,8 @@ type Entry struct {
 	Ended int64  `json:"ended,omitempty"`
 	// Due is the end of a sleep, a timeout or a backoff, or 0.
 	Due int64 `json:"due,omitempty"`
+	// Clock is what flow.Run.Now returned after the function received this outcome, or 0.
+	Clock int64 `json:"clock,omitempty"`
 	// Order numbers messages and the ends of children as they were stored, from 1. Release 0.3 leaves it out.
 	Order int `json:"order,omitempty"`
 	// Attempts counts those that have ended, and Forgiven those before an operator's last retry.
@@ -266,6 +273,7 @@ func (e *Entry) encode() string {
 	number(`,"began":`, e.Began)
 	number(`,"ended":`, e.Ended)
 	number(`,"due":`, e.Due)
+	number(`,"clock":`, e.Clock)
 	number(`,"order":`, int64(e.Order))
 	number(`,"attempts":`, int64(e.Attempts))
 	number(`,"forgiven":`, int64(e.Forgiven))

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -74,6 +75,8 @@ type disturbance struct {
 	flips bool
 	// defineVersions, unless it is nil, defines the workflow with flow.WithVersion: see versions_test.go.
 	defineVersions func(*process)
+	// logsTo, unless it is nil, gets what the fleets log.
+	logsTo slog.Handler
 	// calm holds the code at a mishap until all else has come to rest, so that the order of goroutines does not decide what follows.
 	calm bool
 	// latency is the time that a write takes, so that others share the next one, and callers see what is between two.

@@ -19,7 +19,8 @@
 // Add -log to see what the fleet logs. To cover more of the released API, give it a verb or an operation in
 // program_test.go, and carry that out in code_test.go or workflow_test.go.
 //
-// versions_test.go gives the programs a version, edits them, and deploys the edits.
+// versions_test.go gives the programs a version, edits them, and deploys the edits. clock_test.go makes them log, and
+// branch on the time.
 //
 // # Comparing releases
 //

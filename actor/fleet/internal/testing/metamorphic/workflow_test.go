@@ -67,6 +67,8 @@ type function struct {
 	tenant   string
 	progress progress
 	pending  []*flow.Future[string]
+	// after, unless it is nil, follows each operation, gets its error and replaces it: see clock_test.go.
+	after func(operation, error) error
 }
 
 func (f *function) run() (progress, error) {
@@ -79,7 +81,11 @@ func (f *function) run() (progress, error) {
 			}
 			return progress{}, f.r.ContinueAsNew(progress{From: i + 1, Got: f.progress.Got})
 		}
-		if err := f.operate(o); err != nil {
+		err := f.operate(o)
+		if f.after != nil {
+			err = f.after(o, err)
+		}
+		if err != nil {
 			return progress{}, err
 		}
 	}

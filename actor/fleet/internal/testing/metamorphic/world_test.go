@@ -118,6 +118,9 @@ func (w *world) open(l *link) (*fleet.Fleet, error) {
 	if *showLog {
 		handler = slog.NewTextHandler(os.Stdout, nil)
 	}
+	if w.logsTo != nil {
+		handler = slog.NewMultiHandler(handler, w.logsTo)
+	}
 	source := func(context.Context) (engine.Engine, error) { return l, nil }
 	return fleet.Open(context.Background(), source, fleet.WithLogger(slog.New(handler)),
 		fleet.WithLease(w.lease()), fleet.WithGrace(time.Millisecond), fleet.WithRetryPause(2*moment), fleet.WithConcurrency(w.workers))

@@ -22,7 +22,7 @@ import (
 var now = Now
 
 func clocks(r *flow.Run, t Time, clock helpers.Clock) {
-	_ = Now()                        // want `outside a step, Now reads the clock: do that inside flow.Do`
+	_ = Now()                        // want `outside a step, Now reads the clock: do that inside flow.Do, or use r.Now`
 	flow.Sleep(r, "due", Until(t))   // want `Until reads the clock`
 	_ = now()                        // want `now reads the clock`
 	_ = clock.Now()                  // want `clock.Now reads the clock`

@@ -1,0 +1,76 @@
+package flow
+
+import (
+	"errors"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+)
+
+// clock is the time as one call of the function sees it. A reading is stored in the entry whose outcome the function
+// received last. That entry has usually just ended, so the next commit would write it anyway.
+type clock struct {
+	last   *runlog.Entry // the entry of the latest outcome, or the input
+	now    int64         // the latest end or reading among all outcomes so far
+	isRead bool          // the function has called Now since the latest outcome
+}
+
+// advance moves the clock past an outcome that the function receives for the first time.
+func (c *clock) advance(e *runlog.Entry) {
+	*c = clock{last: e, now: max(c.now, e.Ended, e.Clock)}
+}
+
+var (
+	errNowInStep         = mistake{errors.New("flow: Run.Now is called inside a step; use time.Now there, or call Run.Now before the step")}
+	errNowWithoutVersion = errors.New("only a run with a version can call Run.Now; " +
+		"define the workflow with flow.WithVersion(1, 0), and skip the call if Run.Version is 0")
+)
+
+// Now returns the real time, in UTC, at which the run first reached this point. Every replay gets the same value. Use
+// it instead of [time.Now] outside steps.
+//
+// The value stays the same until the function receives its next outcome, such as a step's result or a message, and it
+// never goes backwards. Timers and timeouts that start before that outcome count from the value. So this sleep ends at
+// due, even after an outage:
+//
+//	flow.Sleep(r, "until due", due.Sub(r.Now()))
+//
+// Now needs no journal entry and no commit. It works in a cancelled run, and does not prevent a retry. You can add or
+// remove a call without a new version. A run that is already past an added call gets the time of the outcome before it.
+//
+// Now parks the run if it is called inside a step or a compensation, or if the run has no version ([WithVersion]).
+//
+// The value is stored before the next step starts. The exception is a step with [WithSharedCommit]: after a crash, it
+// may run again with a later time.
+func (r *Run) Now() time.Time {
+	if isCalledBy(execute) {
+		panic(errNowInStep)
+	}
+	if !r.enter() {
+		return time.Time{}
+	}
+	// Without a version, a deployment may add a step further up, whose end would change all later readings.
+	if !r.m.hasVersion() {
+		r.require("the clock of", r.m.name, errNowWithoutVersion)
+	}
+	c := &r.clock
+	// A stored reading that is older than an outcome dates from before a retry, and no longer counts.
+	isKnown := c.isRead || c.last.Clock == c.now
+	isFirstVisit := !r.dry && !r.hadReturned && r.unmet() == nil
+	if !isKnown && isFirstVisit {
+		c.now = max(c.now, time.Now().UnixMicro())
+		c.last.Clock = c.now
+		r.m.log.touch(c.last)
+	}
+	c.isRead = true
+	return time.UnixMicro(c.now).UTC()
+}
+
+// dueAfter returns the end of a timer or timeout that the function starts. The function may have computed d from a
+// reading that was stored long ago, for example before the run was parked. So d counts from the reading, if there is one.
+func (c *clock) dueAfter(d time.Duration) int64 {
+	if c.isRead {
+		return c.now + max(d, 0).Microseconds()
+	}
+	return dueAfter(d)
+}

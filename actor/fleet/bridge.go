@@ -84,6 +84,13 @@ func (o *options) stepPolicy(opts []Option) (attempt.Policy, error) {
 // Successor returns a fleet without definitions that has the same options, and borrows the store.
 func (b bridge) Successor() *Fleet { return newFleet(b.f.store, b.f.options, false) }
 
+// HasDefinitions reports whether the fleet has anything to run.
+func (b bridge) HasDefinitions() bool {
+	b.f.mu.Lock()
+	defer b.f.mu.Unlock()
+	return len(b.f.definitions) > 0
+}
+
 // Process returns what the parts of the fleet share.
 func (b bridge) Process() *process.Process { return &b.f.process }
 

@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -45,6 +46,7 @@ type SlotsOptions struct {
 // free slots up to it. One lease stands for all slots of a provider, so a renewal writes
 // none of their rows.
 type Slots struct {
+	bundling
 	p    *Provider
 	name string
 	opts SlotsOptions
@@ -208,7 +210,7 @@ const auditIntervals = 15
 // rest waits until the next round is needed.
 func (s *Slots) rest(ctx context.Context, member *ReadHeld, failing bool) {
 	poll := failing || s.roster.skewed() || s.roster.mixed()
-	share := s.roster.share(s.count())
+	share := s.roster.share(len(s.parts()))
 	_, members := s.roster.rank()
 	untilAudit := auditIntervals/2 + rand.IntN((2*members-1)*auditIntervals)
 	s.p.slots.wait(ctx, s.opts.Interval, &slotWaiter{
@@ -252,7 +254,10 @@ func (s *Slots) kept() (n int) {
 
 // balance gives back what is above this process's share, and takes free slots up to it.
 func (s *Slots) balance(ctx context.Context, take func(*Lock, *Slot)) error {
-	parts := partsOf(s.n, s.count())
+	if len(s.roster.others) > 0 {
+		hidden.Of(s).WantsBundle = false
+	}
+	parts := s.parts()
 	share := s.roster.share(len(parts))
 	missing := share - s.trim(parts, share)
 	if missing == 0 && !s.roster.skewed() {
@@ -261,6 +266,13 @@ func (s *Slots) balance(ctx context.Context, take func(*Lock, *Slot)) error {
 	rows, processes, err := s.lookAtParts(ctx)
 	if err != nil {
 		return &Error{"look at slots", s.name[1:], err}
+	}
+	if hidden.Of(s).WantsBundle && isAnyTaken(rows) {
+		hidden.Of(s).WantsBundle = false
+		return s.balance(ctx, take)
+	}
+	if row := rows[bundle]; row.live && !processes.dead(row.token) {
+		return nil
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -321,7 +333,7 @@ func (s *Slots) lookAtParts(ctx context.Context) (map[part]lockRow, *liveness, e
 // holdsPartOf keeps work from running twice at once for one number. It is called with the lock held.
 func (s *Slots) holdsPartOf(slot int) bool {
 	for p := range s.mine {
-		if p.slot == slot {
+		if p.slot == slot || p == bundle {
 			return true
 		}
 	}
@@ -412,7 +424,9 @@ func (s *Slots) hold(ctx context.Context, l *Lock, slot *Slot, work func(context
 		s.mine[slot.part] = end
 	}
 	s.mu.Unlock()
-	if wanted && s.opts.Split {
+	if slot.part == bundle {
+		wanted = wanted && s.isOnlyMember(ctx)
+	} else if wanted && s.opts.Split {
 		abandoned, err := s.awaitOverlapping(ctx, slot.part)
 		wanted, slot.Abandoned = err == nil, slot.Abandoned || abandoned
 	}

@@ -53,7 +53,7 @@ func LookAtSlots(ctx context.Context, eng engine.Engine, prefix string) (map[str
 			s := shares[name]
 			s.Name = name
 			if kind == 0 {
-				taken[name] += 1 / float64(int(1)<<p.depth)
+				taken[name] += p.size()
 				s.Taken = int(taken[name])
 			} else {
 				s.Processes++

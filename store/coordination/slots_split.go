@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/quorate/quorate/internal/sql/lease"
 )
 
 // More members than slots split them by a second hash. Rows do not store that hash, so both owners read the slot and
@@ -36,6 +38,9 @@ func partsOf(n, count int) []part {
 
 // String returns the end of its lock's name.
 func (p part) String() string {
+	if p == bundle {
+		return lease.BundleName
+	}
 	if p.depth == 0 {
 		return strconv.Itoa(p.slot)
 	}
@@ -43,11 +48,22 @@ func (p part) String() string {
 }
 
 func parsePart(text string) (part, bool) {
+	if text == lease.BundleName {
+		return bundle, true
+	}
 	number, bits, _ := strings.Cut(text, ".")
 	slot, _ := strconv.ParseUint(number, 10, 16)
 	index, _ := strconv.ParseUint(bits, 2, maxDepth)
 	p := part{int(slot), min(len(bits), maxDepth), int(index)}
 	return p, p.String() == text
+}
+
+// size returns how many slots the part stands for.
+func (p part) size() float64 {
+	if p == bundle {
+		return lease.BundleSize
+	}
+	return 1 / float64(int(1)<<p.depth)
 }
 
 func (p part) overlaps(other part) bool {

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/realtime"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -208,6 +209,10 @@ func (f *Fleet) Wait() {
 // waitPatiently waits until the fleet is idle, or else returns the event that is still due after its patience.
 func (f *Fleet) waitPatiently() (busy *store.InboxEntry) {
 	f.t.Helper()
+	if f.onlyEnqueues() {
+		f.clock.tell()
+		return nil
+	}
 	began := time.Now()
 	for {
 		f.run()
@@ -222,6 +227,9 @@ func (f *Fleet) waitPatiently() (busy *store.InboxEntry) {
 		time.Sleep(max(time.Millisecond, time.Since(began)/20))
 	}
 }
+
+// onlyEnqueues reports whether the tested program defines nothing. Its work is for another process, and stays queued.
+func (f *Fleet) onlyEnqueues() bool { return !hidden.Of(f.Fleet).HasDefinitions() }
 
 // neverIdle ends the test because the fleet keeps making work for itself.
 func (f *Fleet) neverIdle(next *store.InboxEntry) {
@@ -270,6 +278,11 @@ func (f *Fleet) Advance(d time.Duration) {
 // If the fleet has yet to start, at least a second passes.
 func (f *Fleet) AdvanceExactly(d time.Duration) {
 	f.t.Helper()
+	if f.onlyEnqueues() {
+		time.Sleep(d)
+		f.clock.tell()
+		return
+	}
 	end := time.Now().Add(d)
 	busy := time.Now() // since when something is due
 	for f.run(); time.Now().Before(end); f.run() {
@@ -290,6 +303,9 @@ func (f *Fleet) AdvanceExactly(d time.Duration) {
 		if until.Sub(now) > stride {
 			until = until.Add(-lead)
 			f.pause()
+			// Restarts are frequent, so they take one lease per definition. The first start takes all 64 as in production,
+			// because that is when tests add a second fleet, which would otherwise have to wait for a handover.
+			hidden.Of(f.Fleet).Process().BundlesSlots.Store(true)
 		} else if soon := now.Add(time.Second); until.Before(soon) {
 			until = soon // a handler is at work, or will be
 		}

@@ -49,6 +49,9 @@ type Process struct {
 	Answers atomic.Bool // it has handlers for calls, or has answered one
 	upgrade upgradeWatch
 
+	// BundlesSlots lets the next worker take one lease for all slots of a definition. Only package fleettest sets it.
+	BundlesSlots atomic.Bool
+
 	SamplesReported   atomic.Bool // an erasure has said that the database's statistics keep some
 	GeneratedReported atomic.Bool // an erasure has said that no prefix finds the ids from Enqueue
 }

@@ -40,13 +40,21 @@ const (
 // LiveLeases returns those of all definitions.
 func (t Locks) LiveLeases(ctx context.Context) ([]Lease, error) {
 	rows, err := rowsIfCreated(ctx, t.Store, "quorate_locks", workersSQL, engine.Now(0))
-	return each(rows, func(row query.Row) Lease {
+	var leases []Lease
+	for _, row := range rows {
 		name, isSlot := strings.TrimPrefix(row.Text(0), "~"), row.Int(3) > 0
+		count := 1
+		if isSlot && strings.HasSuffix(name, "/"+lease.BundleName) {
+			count = lease.BundleSize
+		}
 		if isSlot { // its name ends in its number
 			name = name[:max(0, strings.LastIndexByte(name, '/'))]
 		}
-		return Lease{Definition: record.DefinitionOf(name), Token: row.Text(1), IsSlot: isSlot, Ends: time.UnixMicro(row.Int(2)).UTC()}
-	}), err
+		for range count {
+			leases = append(leases, Lease{Definition: record.DefinitionOf(name), Token: row.Text(1), IsSlot: isSlot, Ends: time.UnixMicro(row.Int(2)).UTC()})
+		}
+	}
+	return leases, err
 }
 
 // PermitFences returns the fences of the live locks that cover permits, by name.

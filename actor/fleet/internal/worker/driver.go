@@ -45,7 +45,7 @@ type driver struct {
 
 type tenure struct {
 	lease    *coordination.Slot
-	released chan struct{}
+	released *sync.WaitGroup
 }
 
 // startDriver starts the scheduler, which reads the inbox until ctx ends.
@@ -186,7 +186,7 @@ func (w *worker) perform(e sched.Effect) {
 			t.abandon()
 		}()
 	case sched.Release:
-		close(w.tenures[e.Slot].released)
+		w.tenures[e.Slot].released.Done()
 		delete(w.tenures, e.Slot)
 		bell.Ring(w.slotsMoved)
 	case sched.Rollback:
@@ -206,15 +206,19 @@ func (w *worker) perform(e sched.Effect) {
 	}
 }
 
-// gain hands a slot to the core. The channel is closed when the core lets it go.
-func (w *worker) gain(d *Definition, lease *coordination.Slot) (slot *sched.Slot, released chan struct{}) {
-	released = make(chan struct{})
+// gain hands the slots of a lease to the core. released is done when the core has let them all go.
+func (w *worker) gain(d *Definition, lease *coordination.Slot, numbers []int) (slots []*sched.Slot, released *sync.WaitGroup) {
+	released = new(sync.WaitGroup)
+	released.Add(len(numbers))
 	w.input(func(c *sched.Core) {
-		slot = c.Gain(d.Name, slotOf(d.Name, lease.Number), lease.Has, lease.Abandoned)
-		w.tenures[slot] = tenure{lease, released}
+		for _, number := range numbers {
+			slot := c.Gain(d.Name, slotOf(d.Name, number), lease.Has, lease.Abandoned)
+			w.tenures[slot] = tenure{lease, released}
+			slots = append(slots, slot)
+		}
 	})
 	bell.Ring(w.slotsMoved)
-	return slot, released
+	return slots, released
 }
 
 // finish takes a task that has ended. Those whose commits have shared a request end together, and then share the core's lock.

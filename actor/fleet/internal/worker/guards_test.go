@@ -53,9 +53,9 @@ func newRig(t *testing.T, handle func(ctx context.Context) error) *rig {
 	r.slot, end = leased(t, s.Sync().Engine())
 	t.Cleanup(end)
 	r.startDriver(t.Context())
-	owned, _ := r.gain(d, r.slot)
+	owned, _ := r.gain(d, r.slot, []int{0})
 	t.Cleanup(func() {
-		r.input(func(c *sched.Core) { c.Drain(owned) })
+		r.input(func(c *sched.Core) { c.Drain(owned[0]) })
 		r.stopDriver()
 		r.tasks.Wait()
 	})

@@ -21,6 +21,7 @@ package worker
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -34,7 +35,9 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 )
@@ -119,6 +122,7 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 		if slots[d], err = leases.Slots(record.SlotsOf(name), store.Slots, coordination.SlotsOptions{Lease: cfg.Lease, Split: true}); err != nil {
 			return err
 		}
+		hidden.Of(slots[d]).WantsBundle = p.BundlesSlots.Load()
 	}
 	w := newWorker(ctx, p, leases, cfg, definitions)
 	defer w.env.Drops.Flush()
@@ -158,30 +162,56 @@ func (w *worker) serve(ctx context.Context, d *Definition, slots *coordination.S
 	return slots.Run(ctx, func(ctx context.Context, s *coordination.Slot) { w.own(ctx, d, s) })
 }
 
-// own handles the events of a slot until ctx ends, and returns when the slot may be released.
+// numbersOf returns the slots that a lease covers. That is a single slot, except in package fleettest.
+func numbersOf(held *coordination.Slot) []int {
+	if held.Number != lease.BundleNumber {
+		return []int{held.Number}
+	}
+	numbers := make([]int, store.Slots)
+	for i := range numbers {
+		numbers[i] = i
+	}
+	return numbers
+}
+
+// own handles the events of a lease's slots until ctx ends, and returns when the lease may be released.
 func (w *worker) own(ctx context.Context, d *Definition, lease *coordination.Slot) {
-	slot, released := w.gain(d, lease)
-	defer context.AfterFunc(lease.Lease(), func() { w.input(func(c *sched.Core) { c.Lose(slot) }) })()
-	if lease.Number == 0 && lease.Has("") {
+	numbers := numbersOf(lease)
+	slots, released := w.gain(d, lease, numbers)
+	tellOfEach := func(tell func(*sched.Core, *sched.Slot)) {
+		w.input(func(c *sched.Core) {
+			for _, slot := range slots {
+				tell(c, slot)
+			}
+		})
+	}
+	defer context.AfterFunc(lease.Lease(), func() { tellOfEach((*sched.Core).Lose) })()
+	if numbers[0] == 0 && lease.Has("") {
 		w.tasks.Go(func() { w.watchChanges(ctx) })
 		w.tasks.Go(func() { w.watchSQLSends(ctx) })
 		w.tasks.Go(func() { d.Lead(ctx) })
 	}
-	d.tenures[lease.Number].Store(lease)
+	for _, number := range numbers {
+		d.tenures[number].Store(lease)
+	}
 	w.schedulePeriodic(ctx, d, lease)
 	<-ctx.Done()
-	d.tenures[lease.Number].CompareAndSwap(lease, nil)
-	w.input(func(c *sched.Core) { c.Drain(slot) })
+	for _, number := range numbers {
+		d.tenures[number].CompareAndSwap(lease, nil)
+	}
+	tellOfEach((*sched.Core).Drain)
 	if errors.Is(context.Cause(ctx), coordination.ErrLost) {
 		w.process.Observer.Lost(d.Name)
 	}
-	<-released
+	released.Wait()
 }
 
 // schedulePeriodic lets each new owner of a periodic job store its expression. If each process did
 // so at its start, an old one that restarts during a deployment could have the last word.
 func (w *worker) schedulePeriodic(ctx context.Context, d *Definition, slot *coordination.Slot) {
-	if id := record.PeriodicPrefix + d.Name; !d.Periodic || store.Slot(d.Name, id) != slotOf(d.Name, slot.Number) || !slot.Has(id) {
+	id := record.PeriodicPrefix + d.Name
+	number := int(store.Slot(d.Name, id) % store.Slots)
+	if !d.Periodic || !slices.Contains(numbersOf(slot), number) || !slot.Has(id) {
 		return
 	}
 	for pause := time.Second; ; pause = min(2*pause, time.Minute) {

@@ -1,0 +1,88 @@
+package fleettest_test
+
+import (
+	"context"
+	"fmt"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/store"
+)
+
+func TestProgramThatOnlyEnqueues(t *testing.T) {
+	harness.Fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		ctx := t.Context()
+		mail := fleet.NewMethod[string, string](f.Fleet, "mail", fleet.Start)
+		receipt, err := mail.Enqueue(ctx, "ann", fleet.At(time.Now().Add(time.Hour))).Await(ctx)
+		harness.Must(t, err)
+		for _, want := range []fleet.JobState{fleet.JobScheduled, fleet.JobQueued} {
+			f.Wait()
+			if info, err := mail.Info(ctx, receipt.ID); info.State != want {
+				t.Errorf("the job is %s, %v; want %s", info.State, err, want)
+			}
+			f.Advance(2 * time.Hour)
+		}
+	})
+}
+
+func defineCounted(f *fleet.Fleet, calls *atomic.Int64) {
+	fleet.Job(f, "job", func(context.Context, order) (int64, error) { return calls.Add(1), nil })
+}
+
+// wantWorkers checks that the status and the list of workers count all slots, however many rows stand for them.
+func wantWorkers(t *testing.T, f *fleettest.Fleet, processes, rows int) {
+	t.Helper()
+	if s := harness.StatusOf(t, f.Fleet, "job"); s.Processes != processes || s.Slots != store.Slots {
+		t.Errorf("%d processes own %d slots; want %d with all slots", s.Processes, s.Slots, processes)
+	}
+	leases, err := tables.Locks{Store: f.Store().Sync()}.LiveLeases(t.Context())
+	harness.Must(t, err)
+	tokens := make(map[string]bool)
+	for _, lease := range leases {
+		if lease.IsSlot {
+			tokens[lease.Token] = true
+		}
+	}
+	if len(leases) != processes+store.Slots || len(tokens) != rows {
+		t.Errorf("got %d leases and %d rows of slots; want %d and %d", len(leases), len(tokens), processes+store.Slots, rows)
+	}
+}
+
+func TestSecondFleetGetsItsShareAfterAJump(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		var first, second atomic.Int64
+		defineCounted(f.Fleet, &first)
+		f.Advance(time.Hour)
+		wantWorkers(t, f, 1, 1)
+
+		other, err := fleet.New(f.Store())
+		harness.Must(t, err)
+		defineCounted(other, &second)
+		stop := harness.Run(t, other)
+		f.Advance(500 * time.Millisecond)
+		if s := harness.StatusOf(t, f.Fleet, "job"); s.Slots > store.Slots {
+			t.Errorf("%d slots have owners during the handover", s.Slots)
+		}
+		f.Advance(5 * time.Second)
+		wantWorkers(t, f, 2, store.Slots)
+		const jobs = 20
+		for i := range jobs {
+			f.Send("job", fmt.Sprint(i), fleet.Start, nil)
+		}
+		if a, b := first.Load(), second.Load(); a == 0 || b == 0 || a+b != jobs {
+			t.Errorf("the fleets have run %d and %d of %d jobs", a, b, jobs)
+		}
+
+		f.Advance(20 * time.Second)
+		f.Advance(5 * time.Second)
+		wantWorkers(t, f, 2, store.Slots)
+		stop()
+		f.Advance(time.Hour)
+		wantWorkers(t, f, 1, 1)
+	})
+}

@@ -1,0 +1,56 @@
+package coordination
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/lease"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Package fleettest restarts its fleet at each jump of the clock, and most of that time would go into taking 64 locks
+// for each definition. So while that fleet is the only member, it takes a single lock, the bundle, for all slots. It
+// gives the bundle back as soon as it sees another member, and shares the slots as usual from then on.
+//
+// Other members take no slot while the bundle is held. They join before they look for the bundle, and its holder looks
+// for members after taking it, so at least one side sees the other. Earlier releases know nothing of bundles, which
+// is why production never takes one.
+
+// bundling lets the fleet's worker ask for the bundle.
+type bundling = hidden.Field[struct{ WantsBundle bool }]
+
+var bundle = part{slot: lease.BundleNumber}
+
+// parts returns the locks that the members share.
+func (s *Slots) parts() []part {
+	if hidden.Of(s).WantsBundle {
+		return []part{bundle}
+	}
+	return partsOf(s.n, s.count())
+}
+
+// isAnyTaken reports whether a slot other than the bundle has a holder, live or dead. A process that is leaving holds
+// its slots for longer than its membership.
+func isAnyTaken(rows map[part]lockRow) bool {
+	for p, row := range rows {
+		if p != bundle && row.token != "" {
+			return true
+		}
+	}
+	return false
+}
+
+// isOnlyMember reports whether this process is certainly the only live member.
+func (s *Slots) isOnlyMember(ctx context.Context) bool {
+	res, err := s.p.reads.do(ctx, "", "", []engine.Statement{statement(memberRowsSQL, engine.Text(s.name), s.p.judge())})
+	if err != nil {
+		return false
+	}
+	members := 0
+	for i := range res[0].Len() {
+		if remaining, _ := res[0].Fields(i, 4)[3].Int(); remaining > 0 {
+			members++
+		}
+	}
+	return members == 1
+}

@@ -6,12 +6,17 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Deploy stands for a deployment of other code. It waits until the fleet is idle, stops it, and replaces the embedded
-// fleet by one without definitions, on the same database and with the same options. Add the new code to that, as at the
-// beginning of the test. The methods of earlier definitions can still send and read.
+// Deploy simulates a deployment of new code. It calls [Fleet.Wait], stops the fleet, and replaces the embedded fleet
+// with one that has the same database and options, but no definitions. Add the new code to that fleet, as at the
+// start of the test. Methods from the earlier definitions can still enqueue and read.
 //
-// If a workflow's run has to wait for other code, the test goes on, so that it can deploy that code. It fails if the
-// run still waits at the end, unless it has seen that by [Fleet.Waiting].
+// The old code may finish rate-limited work first. A waiting workflow run with over 100 journal entries can stay in
+// memory, and Wait treats it as a running handler. So an import with many rate-limited children may complete before
+// the deployment. To deploy in the middle of one, call [Fleet.AdvanceExactly], pause the children's definition with
+// [fleet.Fleet.Pause], and unpause it after Deploy.
+//
+// If a run has to wait for other code, the test continues, so that it can deploy that code. The test fails if the run
+// is still waiting at the end, unless [Fleet.Waiting] was called for it.
 func (f *Fleet) Deploy() {
 	f.t.Helper()
 	f.Wait()

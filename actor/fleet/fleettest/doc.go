@@ -1,44 +1,51 @@
-// Package fleettest tests what you have defined with package fleet: the whole fleet in one
-// process, in fake time, on a database in memory.
+// Package fleettest tests jobs, workflows and handlers. It runs a whole fleet in one process, with a fake clock and
+// an in-memory database.
 //
-//	func TestUnpaidOrderExpires(t *testing.T) {
+//	func TestTrialIsCharged(t *testing.T) {
 //		fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-//			define(f.Fleet) // your definitions
-//			f.Send("order", "o-17", "placed", Order{Item: "teapot"})
-//			f.Advance(2 * time.Hour)
-//			if got := f.Execution("o-17").Outcome; got != "expired" {
-//				t.Errorf("the order is %q", got)
+//			ctx := t.Context()
+//			trials := defineTrial(f.Fleet) // your workflow
+//			receipt, err := trials.Enqueue(ctx, "ann").Await(ctx)
+//			if err != nil {
+//				t.Fatal(err)
+//			}
+//			f.Advance(31 * 24 * time.Hour)
+//			if got, err := flow.Result(ctx, trials, receipt.ID); got != "charged ann" {
+//				t.Errorf("got %q, %v", got, err)
 //			}
 //		})
 //	}
 //
-// Send and Advance return when the fleet is idle: all that was due has been handled, and what
-// is left waits for its time. So a test needs no sleeps and no loops, and a month passes in
-// milliseconds.
+// [Fleet.Wait], [Fleet.Advance] and [Fleet.Send] return when the fleet is idle, which means that all due work has
+// been handled. So a test needs no sleeps or polling, and a month passes in milliseconds.
 //
 // # Time
 //
-// The test runs in a bubble of [testing/synctest]. Its clock begins at midnight UTC on
-// 2000-01-01 and moves on only while all goroutines wait, so everything that the definitions
-// use must live in the bubble as well. Make channels, contexts and fakes inside the test
-// function, and use its t, not the outer one. A goroutine that waits for a network connection
-// stops the clock: give your definitions a fake in place of a client, or see [RunOn] for PostgreSQL. A test that stands still
-// for 30 s of real time ends in a panic that shows such goroutines.
+// The test runs in a [testing/synctest] bubble. The clock starts at midnight UTC on 2000-01-01, and moves only while
+// all goroutines are blocked. So everything that your code uses must be inside the bubble: create channels, contexts
+// and fakes in the test function, and use that function's t, not the outer one.
+//
+// A goroutine that waits for a network connection stops the clock. Give your code fake clients, and see [RunOn] for
+// PostgreSQL. A test that is stuck for 30 seconds of real time panics, and prints the goroutines that block it.
 //
 // # What may vary
 //
-// Handlers that begin at the same instant are goroutines, and run in any order. So does the work that they send. Backoffs
-// and generated ids are random, as in production. To test an order, compare the times at which handlers begin.
+// Handlers that start at the same instant run in any order, and so does the work that they send. Backoffs and
+// generated ids are random, as in production. To test ordering, compare the times at which handlers start.
 //
 // # Failures
 //
-// A handler that fails or panics runs again later, as in production. If its event is still
-// not handled when the test ends, the test fails, unless it has seen the event with
-// [Fleet.Waiting]. What the fleet logs is in the test's log.
+// A job or handler that fails or panics is retried, as in production. If it is still retrying or parked when the test
+// ends, the test fails. To acknowledge an expected failure, call [Fleet.Waiting]. The fleet's warnings and errors go
+// to the test's log. To see lower levels too, pass [fleet.WithLogger].
 //
-// A workflow is replayed at each step, and the test fails if a replay takes another path or returns something else.
-// The values that a step captures are not compared, so a random id or a time from outside a step can go unnoticed.
+// A workflow is replayed at each step, and the test fails if a replay takes a different path or returns a different
+// result. Values that a step's closure captures are not compared, so a random id or a time.Now outside a step can go
+// unnoticed.
 //
-// An event or a message that nobody handles ends the test. For what is sent to another service,
-// define a stand-in whose handlers note what they get; for what is published, use a [Target].
+// The test also fails if nothing handles an event or a published message. If your code sends work to another service,
+// define a stand-in that records what it gets. For published messages, use a [Target].
+//
+// A program that only enqueues needs no stand-ins. If the fleet has no definitions at all, enqueued jobs stay queued,
+// and the test can list them with [fleet.Fleet.Jobs].
 package fleettest

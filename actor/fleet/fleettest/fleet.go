@@ -24,9 +24,9 @@ import (
 // An idle fleet still looks at its database each second, which makes an hour of fake time expensive. So while nothing
 // is due the fleet is stopped, and the clock jumps to the next event. Each jump therefore also tests a restart.
 
-// Fleet is a fleet in fake time: see [Run]. The embedded one is what definitions are added to,
-// and what the tested program gets. Its methods are for the test's goroutine. They end the test
-// if something is wrong.
+// Fleet is a fleet with a fake clock: see [Run]. Add your definitions to the embedded [fleet.Fleet], and pass that to
+// the code under test. The methods that Fleet adds must be called from the test's goroutine. They fail the test
+// instead of returning errors.
 type Fleet struct {
 	*fleet.Fleet
 	t      *testing.T
@@ -40,48 +40,47 @@ type Fleet struct {
 	replaced []*fleet.Fleet // by Deploy; the first owns the store
 }
 
-// Run runs a test in fake time, with a fleet that is empty. The test's function may call all
-// methods of its t but Run, Parallel and Deadline. The fleet starts with the first Send, Wait or
-// Advance, which takes a second: define the definitions and publishers before.
+// Run calls test with a new, empty fleet and a fake clock. The function may call any method of its t except Run,
+// Parallel and Deadline. The fleet starts at the first Send, Wait or Advance, so add all definitions and publishers
+// before that. Starting takes one second of fake time.
 //
-// With -race, the test binary uses one processor while such a test runs, since Go's race detector can crash in a bubble
-// otherwise (https://go.dev/issue/78156). It still finds races.
+// With -race, the test binary uses one processor while such a test runs, because Go's race detector can otherwise
+// crash in a bubble (https://go.dev/issue/78156). It still finds races.
 func Run(t *testing.T, test func(t *testing.T, f *Fleet), opts ...fleet.Option) {
 	t.Helper()
 	RunOn(t, sqlite.File(":memory:"), test, opts...)
 }
 
-// RunOn runs a test as [Run] does, on an empty database of your choice.
+// RunOn is like [Run], but uses an empty database of your choice.
 //
-// PostgreSQL, by postgres.Server or postgres.Like, works in real time outside of the bubble, whose clock stands
-// still during each request. Until the test ends, quorate_send and the views go by the fake time on all connections;
-// for that, the source's role must own them. In your own SQL, now() remains the server's time. If the test uses a
-// pool of its own, open and close that inside the test function.
+// With postgres.Server or postgres.Like, requests run outside the bubble, and take no fake time. In your own SQL,
+// now() still returns the server's real time.
 //
-// Any other source is opened inside the bubble, and must not wait for real connections. Package rqlitetest, whose
-// cluster fails now and then, has a network in memory for that. A SQLite file, which the test may open too, is
-// polled instead of watched.
+// Any other source is opened inside the bubble, and must not wait for real connections. For rqlite, package
+// rqlitetest provides a simulated cluster with an in-memory network and injected failures. A SQLite file is polled
+// for changes instead of watched, and the test may open it too.
 //
 // # The fake clock of quorate_send and the views
 //
-// The views go by the fake time on SQLite too. On PostgreSQL, RunOn changes the definitions of the function and the views
-// until the test ends.
+// Quorate's views use the fake clock, on SQLite as well as on PostgreSQL. On PostgreSQL, RunOn redefines the views
+// and the function quorate_send for all connections until the test ends:
 //
-//   - The argument at of quorate_send is used as it is if it is a fake time. If it is now() plus whole seconds, it counts
-//     from the fake present. Any other time from a year before the real present to ten years after it is an error, since it
-//     may come from the real clock. That ends once the fake clock has reached those years.
-//   - If time passes by [time.Sleep] while the fleet runs, their clock may be up to a second behind.
-//   - If more than a second passes while the fleet does not run, they fail until the next [Fleet.Wait]. That can happen
-//     before the first Wait, or to another goroutine while [Fleet.Advance] skips idle time.
-//   - If the source's role does not own them, they keep the real clock. The test's log says so, and a call of quorate_send
-//     fails the test. The test's own pool may have any role.
-//   - If the test is killed, they return to the real clock after ten minutes. The next test removes the objects
-//     quorate_test_….
+//   - If the argument "at" of quorate_send is a fake time, it is used unchanged. If it is now() plus whole seconds,
+//     it counts from the current fake time. Any other time between one year before and ten years after the real time
+//     is an error, because it may come from the real clock. That check ends once the fake clock reaches those years.
+//   - If the test calls [time.Sleep] while the fleet is running, the database's fake clock may lag by up to a second.
+//   - If more than a second passes while the fleet is stopped, the function and the views fail until the next
+//     [Fleet.Wait]. That can happen before the first Wait, or in another goroutine while [Fleet.Advance] skips idle
+//     time.
+//   - If the source's role does not own the function and the views, they keep the real clock. The test's log says so,
+//     and a call of quorate_send fails the test. The test's own pool may use any role.
+//   - If the test is killed, they return to the real clock after ten minutes. The next test removes the leftover
+//     objects, whose names start with quorate_test_.
 //
 // # The test's own pool
 //
-// Leave its MinConns at 0, or it reconnects for each fake hour. It checks certificates against the fake clock, so let it
-// connect without verifying them.
+// Open and close your own connection pool inside the test function. Leave its MinConns at 0, or it reconnects once
+// per fake hour. Turn off certificate verification, because the pool would check certificates against the fake clock.
 func RunOn(t *testing.T, source engine.Source, test func(t *testing.T, f *Fleet), opts ...fleet.Option) {
 	t.Helper()
 	if _, bubble := here(); bubble != "" {
@@ -180,10 +179,13 @@ const patience = time.Minute
 // settling is ample for all to start that no rate limit holds back.
 const settling = 20 * time.Millisecond
 
-// Wait waits until the fleet is idle: everything that was due has been handled, or has failed
-// and waits for its next attempt, or waits for a rate limit. No time passes unless a handler takes time. One that takes
-// more than a minute ends the test: let it run during [Fleet.Advance], after a Send of the
-// embedded fleet, which does not wait.
+// Wait waits until the fleet is idle. The fleet is idle when all due work has been handled, is waiting for its next
+// attempt, or is held back by a rate limit. No fake time passes unless a handler takes time.
+//
+// A job or handler that takes more than a minute fails the test. To test one, start it with Enqueue or the embedded
+// fleet's Send, which do not wait, and then call [Fleet.Advance].
+//
+// Wait does wait for rate-limited work while a long workflow run is in memory: see [Fleet.Deploy].
 func (f *Fleet) Wait() {
 	f.t.Helper()
 	// A backlog may take any time, as long as it shrinks and each of its handlers returns.
@@ -254,14 +256,14 @@ const stride = 10 * time.Second
 // lead is how long the fleet runs before something is due, so that it has settled by then.
 const lead = time.Second
 
-// Advance lets time pass, with all that happens meanwhile, and waits until the fleet is idle.
-// The fleet is stopped while nothing is due, so a month takes milliseconds; with [time.Sleep] it
-// would take minutes.
+// Advance moves the clock forward by d, runs all work that falls due, and waits until the fleet is idle. The fleet is
+// stopped while nothing is due, so a month takes milliseconds. With [time.Sleep] it would take minutes.
 //
-// A handler that is at work after d gets up to a minute more. If that is not enough, Advance logs it and
-// returns, and the handler goes on. [Fleet.AdvanceExactly] gives it no more time.
+// A handler that is still running after d gets up to another minute. If it needs longer, Advance logs that and
+// returns, and the handler keeps running. [Fleet.AdvanceExactly] allows no extra time.
 //
-// Advance runs every tick of a schedule, and is much slower while a call or an event at a rate limit waits.
+// Advance runs every tick of a schedule. It is much slower while a call is waiting, or while a rate limit holds work
+// back.
 func (f *Fleet) Advance(d time.Duration) {
 	f.t.Helper()
 	f.AdvanceExactly(d)
@@ -274,8 +276,8 @@ func (f *Fleet) Advance(d time.Duration) {
 	}
 }
 
-// AdvanceExactly is [Fleet.Advance] without the wait: time stops after d, also in the middle of a handler.
-// If the fleet has yet to start, at least a second passes.
+// AdvanceExactly is like [Fleet.Advance], but stops the clock after d, even in the middle of a handler. If the fleet
+// has not started yet, at least one second passes.
 func (f *Fleet) AdvanceExactly(d time.Duration) {
 	f.t.Helper()
 	if f.onlyEnqueues() {

@@ -16,20 +16,20 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Event is an event that waits for an execution. Two can be compared with ==.
+// Event is a pending event of an execution. Events can be compared with ==.
 type Event struct {
 	// Kind is the event's kind. It is empty for timers and messages.
 	Kind string
 	// Timer is the name of a timer.
 	Timer string
-	// Target is where a message goes that the execution has published.
+	// Target is the publisher of a published message.
 	Target string
-	// In is how long it takes until it is due or, if it has failed, until the next attempt.
+	// In is the time until the event is due or, if it has failed, until the next attempt.
 	In time.Duration
-	// Attempts is how often its handler has failed, Error why the last time.
+	// Attempts is the number of failed attempts, and Error is the latest error.
 	Attempts int
 	Error    string
-	// Parked tells that it was given up.
+	// Parked reports that the event is no longer retried.
 	Parked bool
 }
 
@@ -68,9 +68,10 @@ func (e Event) String() string {
 	return text
 }
 
-// Waiting returns the events that wait for an execution, and the messages that it has published
-// and nobody has delivered yet; those that were given up are last. If there are none, nothing
-// happens before the execution gets another event.
+// Waiting returns an execution's pending events and its undelivered published messages, with parked ones last. If
+// there are none, the execution does nothing until it gets another event.
+//
+// Calling Waiting acknowledges the failures of these events, so they no longer fail the test at its end.
 func (f *Fleet) Waiting(id string) []Event {
 	f.t.Helper()
 	var events []Event
@@ -83,7 +84,7 @@ func (f *Fleet) Waiting(id string) []Event {
 	return events
 }
 
-// Execution returns an execution, with its Status, Outcome and Context. It ends the test if
+// Execution returns an execution, with its Status, Outcome and Context. It fails the test if
 // there is none. See also [State].
 func (f *Fleet) Execution(id string) *store.Execution {
 	f.t.Helper()
@@ -94,7 +95,7 @@ func (f *Fleet) Execution(id string) *store.Execution {
 	return e
 }
 
-// State returns the state of an execution, after its migrations. It ends the test if there is none.
+// State returns the state of an execution, after its migrations. It fails the test if there is none.
 func State[S any](f *Fleet, id string) S {
 	f.t.Helper()
 	var s S

@@ -9,8 +9,10 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -84,5 +86,36 @@ func TestSecondFleetGetsItsShareAfterAJump(t *testing.T) {
 		stop()
 		f.Advance(time.Hour)
 		wantWorkers(t, f, 1, 1)
+	})
+}
+
+// This is the recipe in the comment of Deploy.
+func TestDeployInTheMiddleOfARateLimitedImport(t *testing.T) {
+	testkit.Slow(t)
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		const rows = 110
+		var before, after atomic.Int64
+		define := func(calls *atomic.Int64) *fleet.Method[int, []int64] {
+			limit := fleet.WithLimit(fleet.Limit{Rate: 5, Per: time.Second})
+			row := fleet.Job(f.Fleet, "row", func(context.Context, int) (int64, error) { return calls.Add(1), nil }, limit)
+			return flow.Define(f.Fleet, "import", func(r *flow.Run, rows int) ([]int64, error) {
+				var children []*flow.Future[int64]
+				for i := range rows {
+					children = append(children, flow.Spawn(r, "row", row, i))
+				}
+				return flow.All(children...)
+			}, flow.WithVersion(1))
+		}
+		_, err := define(&before).Enqueue(t.Context(), rows).Await(t.Context())
+		harness.Must(t, err)
+		f.AdvanceExactly(3 * time.Second)
+		harness.Must(t, f.Pause(t.Context(), "row"))
+		f.Deploy()
+		define(&after)
+		harness.Must(t, f.Unpause(t.Context(), "row"))
+		f.Advance(time.Minute)
+		if a, b := before.Load(), after.Load(); a == 0 || a > rows/2 || a+b != rows {
+			t.Errorf("the old code has imported %d of %d rows, and the new code %d", a, rows, b)
+		}
 	})
 }

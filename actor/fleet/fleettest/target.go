@@ -10,16 +10,15 @@ import (
 	"github.com/quorate/quorate/internal/json/strictjson"
 )
 
-// Target stands in for what messages are published to, such as a mail server, and keeps those
-// that it gets. M is the type of their data. Set its Publish as the publisher. The zero value
-// is ready.
+// Target is a fake destination for published messages, such as a mail server. It records the messages that it
+// receives, whose data has the type M. Register its Publish method as the publisher. The zero value is ready to use.
 type Target[M any] struct {
 	mu       sync.Mutex
 	failure  error
 	messages []M
 }
 
-// Publish takes messages. It is a [fleet.Publisher].
+// Publish records messages. It is a [fleet.Publisher].
 func (t *Target[M]) Publish(_ context.Context, messages []fleet.Message) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -36,7 +35,7 @@ func (t *Target[M]) Publish(_ context.Context, messages []fleet.Message) error {
 	return nil
 }
 
-// Fail lets Publish fail with err from now on. After Fail(nil) it works again; the fleet tries
+// Fail makes Publish return err from now on. After Fail(nil) it works again; the fleet tries
 // again within 5 minutes.
 func (t *Target[M]) Fail(err error) {
 	t.mu.Lock()

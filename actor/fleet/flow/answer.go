@@ -22,15 +22,16 @@ import (
 // A failure before that commit drops the reply too. Unless steps execute, each accepted call has a turn of its own,
 // so the call is the event that such a failure parks.
 
-// Question declares a method of a workflow that its runs serve with [Answer]. Call it before [fleet.Fleet.Run] in each
-// process that defines the workflow; others may use [fleet.NewMethod]. It panics if a name is empty, or reserved as for a [Message].
+// Question declares a method of a workflow, whose calls a run answers with [Answer]. Call Question before
+// [fleet.Fleet.Run] in each process that defines the workflow. Other processes may use [fleet.NewMethod]. Question
+// panics if a name is empty or reserved: see [Message].
 //
-// During a rollout, a call waits for a process that has declared its question. Until there is one, the call delays the run's
-// other events for about 3 seconds in every 13.
+// During a rollout, a call waits for a process that has declared its question. Until there is one, the call delays
+// the run's other events for about 3 out of every 13 seconds.
 //
-// If Out is struct{}, use Question in the caller too. From NewMethod such a call looks like a message, so an old process
-// keeps it as one, and tells the caller that it has succeeded. The run's Answer still gets it later. If it is rejected
-// then, nobody is waiting to hear that, so it is parked.
+// If Out is struct{}, use Question in the calling process too. With NewMethod, such a call looks like a message, so a
+// process with old code would store it as one and report success. The run's Answer still gets the call later. If
+// Answer then rejects it, the call is parked, because its caller is no longer waiting.
 func Question[In, Out any](f *fleet.Fleet, workflow, name string) *fleet.Method[In, Out] {
 	if err := Message[In](name).check(); err != nil {
 		panic(fmt.Sprintf("flow: the question %q of %q: %v", name, workflow, err))
@@ -39,43 +40,41 @@ func Question[In, Out any](f *fleet.Fleet, workflow, name string) *fleet.Method[
 	return fleet.NewMethod[In, Out](f, workflow, name)
 }
 
-// Answer waits for a call of a [Question] that decide accepts, and returns its input. The error matches [ErrTimeout] if
-// no call is accepted within timeout, or [ErrCancelled]. A call that was sent before the timeout counts, even if it is
-// handled later.
+// Answer waits for a call of a [Question] that decide accepts, and returns the call's input. The error matches
+// [ErrTimeout] if no call is accepted within timeout, or [ErrCancelled]. A call that was sent before the timeout
+// counts, even if it is handled later.
 //
-// If decide returns [fleet.Reject], the caller gets that, the journal gets nothing, and the run goes on waiting. So it does
-// after any other error or a panic, which park the call. Replays skip decide, so it must not use r nor change
-// variables; and it may run again for the same call, so it should only compute.
+// If decide returns [fleet.Reject], the caller gets the rejection, and nothing is added to the journal. Any other
+// error, or a panic, parks the call. In both cases the run keeps waiting. decide must have no side effects and must
+// not use r, because replays skip it, and it may run twice for one call.
 //
-// The reply is stored in one commit with all that the function does next, up to its next step or wait: SQL, labels, status,
-// messages to publishers, children and calls, or its end.
+// The reply is stored in one commit with everything that the function does up to its next step or wait. That covers
+// SQL, labels, the status, published messages, children, calls and the run's end.
 //
-// If the function panics on the way, the run is parked at once. If the database refuses the commit, that is first retried
-// while the caller waits, by default for about an hour. Once the run is parked, the caller gets [fleet.ErrParked], though it
-// may keep waiting if another step was executing. The call is decided again after the mend.
+// If the function panics before that commit, the run is parked at once. If the database rejects the commit, it is
+// retried while the caller waits, by default for about an hour, and then the run is parked. So do not rely on a
+// constraint in your tables to reject a call. When the run is parked, the caller gets [fleet.ErrParked], though it
+// may keep waiting if another step was executing. The call is decided again when the run is retried.
 //
-// What becomes of a call at any other time depends on what the run is doing:
+// If a call arrives while the run is not in Answer, the outcome depends on what the run is doing:
 //
-//   - It waits for a step, which executes or is to be retried; it sleeps beside such a step; or it is about to continue as new.
-//     Then the call waits, and is decided when the run has moved on.
-//   - It waits for something else, or has not started. Then the call is rejected with the code "too_early", or with
-//     "too_late" if the run has come to an Answer of that question before.
-//   - It compensates, or has ended. Then the call is "too_late".
+//   - The run waits for a step, sleeps while a step is executing or retrying, or is about to continue as new. The
+//     call waits, and is decided when the run has moved on.
+//   - The run waits for something else, or has not started. The call is rejected with the code "too_early". If the
+//     run has reached an Answer for that question before, the code is "too_late".
+//   - The run is compensating, or has ended. The call is rejected with the code "too_late".
 //
-// So a loop of [Do] and Answer serves any number of callers, one in each round, as a rule in the order of their calls.
-// A [fleet.Once] key remembers a rejection by decide, but neither of the two codes: the repetition is decided anew, with its
-// own payload.
+// So a loop of [Do] and Answer serves any number of callers, one per iteration, usually in the order of their calls.
+// A [fleet.Once] key remembers a rejection by decide. It does not remember "too_early" or "too_late", so a repeated
+// call is then decided again, with its own payload.
 //
-// A call that waits for a step's next attempt is listed as a delayed event. It holds up no message, timer or cancellation,
-// and costs one turn for each failed attempt.
+// A call that waits for a step's next attempt is listed as a delayed event. It does not delay messages, timers or a
+// cancellation, and costs one turn per failed attempt.
 //
-// Only in a run without a version ([WithVersion]) is there an exception.
-// A call does not wait for an attempt that is more than 3 seconds away if the function has left its Answer behind: it is
-// "too_late" at once. Dry runs look for a way back to the Answer, on which the step fails, or returns zero or other invented
-// values. They miss one that takes a particular result, unless the step has already led to that Answer in an earlier round.
-//
-// Do not rely on a constraint of your tables to turn a caller away, since a commit that is refused parks the run in the
-// end. Reject the call in decide.
+// Runs without a version ([WithVersion]) have one exception. If the function is past its Answer, and the step's next
+// attempt is more than 3 seconds away, the call is rejected as "too_late" at once. Dry runs check whether the
+// function could return to the Answer, by letting the step fail or return placeholder values. They miss a path that
+// needs a particular result, unless the step has already led to that Answer in an earlier iteration.
 func Answer[In, Out any](r *Run, question *fleet.Method[In, Out], timeout time.Duration, decide func(in In) (Out, error)) (In, error) {
 	name := ""
 	if question != nil {

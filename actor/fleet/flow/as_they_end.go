@@ -10,11 +10,11 @@ import (
 
 // AsTheyEnd yields each future with its index once it has succeeded or failed, in the order that [First] would give
 // them. Await then returns at once. The order is stored under name, and takes one entry of the journal for each future.
-// A child takes one too, so the default of [WithJournalLimit] allows 5,000 children.
+// Each child takes another entry, so the default of [WithJournalLimit] allows 5,000 children.
 //
 // A loop that does not break gets every index exactly once, also if a future is given twice or the run is cancelled.
 // After a cancellation the remaining futures come in the order of the list, each with the error [ErrCancelled] unless
-// it has ended otherwise. After a break they go on, like any future that is not awaited.
+// it has ended otherwise. After a break they continue, like any future that is not awaited.
 //
 // For futures of different types, pass a slice of [Awaitable].
 func AsTheyEnd[F Awaitable](r *Run, name string, futures ...F) iter.Seq2[int, F] {

@@ -17,29 +17,33 @@ import (
 	"github.com/quorate/quorate/internal/base/hidden"
 )
 
-// Call calls a method of another execution: a record's, a job, a workflow or a [Question]. The call is sent once, with the
-// run's next commit, and the run holds no worker while it waits. The error is a [*StepError] around those of
-// [fleet.Method.Call], such as a [*fleet.RejectedError]. A job that fails for good ends as failed, and the run
-// gets its error, unless the job has a [fleet.OnJobFailure] that does not succeed. While a call is parked, the run waits.
+// Call calls a method of another execution: a handler, a job, a workflow or a [Question]. The call is sent once, with
+// the run's next commit, and the run occupies no worker while it waits. The error is a [*StepError] that wraps an
+// error of [fleet.Method.Call], such as a [*fleet.RejectedError].
 //
-// A run that fails or is cancelled withdraws its unanswered calls, and compensates only after them. A run without a
-// version ([WithVersion]) withdraws only a call that a compensation may be about:
+// A called job that fails permanently ends as failed, and the run gets its error. The exception is a job whose
+// [fleet.OnJobFailure] also fails, which is parked. The run waits for as long as a call is parked.
 //
-//   - one that comes after a [Run.Undo];
-//   - one that the function awaits or would have awaited later, if an Undo or [Run.Finally] could follow. Dry runs with
-//     invented results find that out, and miss an Await behind a failure that a step's result has caused;
-//   - any call of a run for which another waits, unless such a dry run succeeds without awaiting or cancelling it.
+// A run that fails or is cancelled withdraws its unanswered calls before it compensates. A withdrawn call is dropped
+// if it is queued, in backoff or parked, and is awaited if its handler is running. A workflow that the call started
+// is cancelled, or is awaited if another sender has started it too. A withdrawn call returns [ErrCancelled], or its
+// reply if it succeeds anyway. Other work at the callee's id is not affected.
 //
-// A withdrawn call is dropped if it waits, is in backoff or is parked, and awaited if its handler runs. A workflow that it has
-// begun is cancelled, unless somebody else has started it too: then it is awaited. A withdrawn call gives [ErrCancelled],
-// and one that succeeds all the same its reply. Other work at the callee's id is left alone.
+// A run without a version ([WithVersion]) withdraws only the calls that a compensation might have to undo:
 //
-// For any other call the run only stops waiting, and the call takes effect. So do the calls of a run that succeeds. A run
-// that fails before its next wait never sends the call.
+//   - A call that comes after a [Run.Undo].
+//   - A call that the function awaits or would have awaited later, if an Undo or [Run.Finally] could follow. Dry runs
+//     with placeholder results determine that. They miss an Await that comes after a failure caused by a step's
+//     result.
+//   - Any call of a run that another run is waiting for, unless a dry run succeeds without awaiting or cancelling the
+//     call.
 //
-// If the callee is deleted or erased, the run gets [fleet.ErrNoReply]. If no fleet took part in the deletion, the run
-// finds out on [fleet.Fleet.Resume], or by itself: it polls each time that the call's age has doubled, and gives a call
-// up after an hour at the earliest.
+// A call that is not withdrawn still takes effect, and so do the unanswered calls of a run that succeeds. If the run
+// fails before its next wait, the call is never sent.
+//
+// If the callee is deleted or erased, the run gets [fleet.ErrNoReply]. If the deletion bypassed the fleet, the run
+// notices it on [fleet.Fleet.Resume], or by polling. It polls each time the call's age has doubled, and gives up
+// after an hour at the earliest.
 func Call[In, Out any](r *Run, name string, method *fleet.Method[In, Out], id string, in In) *Future[Out] {
 	r.requireID(runlog.Call, name, id)
 	return request(r, runlog.Call, name, method, id, in)
@@ -48,9 +52,10 @@ func Call[In, Out any](r *Run, name string, method *fleet.Method[In, Out], id st
 // ErrTaken is the error of [SpawnAs] for an id that is in use.
 var ErrTaken = record.ErrTaken
 
-// SpawnAs is [Spawn] for a child with an id of one's own, by which others can address it and [fleet.Limit.By] can group it.
-// If the id is in use, no child starts, that execution stays as it is, and the error matches [ErrTaken]. A finished execution
-// frees its id if it is of the same definition, and that is a job or has [fleet.WithReuse].
+// SpawnAs is like [Spawn], but lets you choose the child's id, so that others can address the child and
+// [fleet.Limit.By] can group it. If the id is in use, no child starts, the existing execution is not affected, and
+// the error matches [ErrTaken]. The id of a finished execution can be used again by the same job, or by the same
+// workflow if it has [fleet.WithReuse].
 func SpawnAs[In, Out any](r *Run, name string, child *fleet.Method[In, Out], id string, in In) *Future[Out] {
 	r.requireID(runlog.Child, name, id)
 	return request(r, runlog.Child, name, child, id, in)

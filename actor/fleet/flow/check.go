@@ -17,69 +17,74 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Finding is a run that would not simply go on with this program's code: see [Check].
+// Finding describes a run that would not continue normally with this program's code: see [Check].
 type Finding struct {
-	// ID is the run's.
+	// ID is the run's id.
 	ID string
-	// Err is why it would be parked, be left to another program or end early, or nil.
+	// Err is why the run would be parked, wait for other code or end early, or nil.
 	Err error
-	// Anew names the steps of any kind that it would execute although it is past their place. That includes an open wait
-	// which has moved up, so that the run would wait again at its present place.
+	// Anew names the steps, waits and children that the run would execute although it is already past them. That
+	// includes a pending wait that has moved up in the code, so that the run would wait a second time.
 	Anew []string
 }
 
-// Check replays each unfinished run of a workflow against this program's code, and returns those that would be parked, be left to
-// another program, end early or execute steps anew, by id. So it names each run whose version the code does not serve or fit:
-// see [WithVersion]. It only reads, and no step executes; the fleet need not run. workflow comes from [Define].
+// Check replays each unfinished run of a workflow against this program's code. It returns, ordered by id, the runs
+// that would be parked, wait for other code, end early, or execute steps at a point that they have already passed.
+// That includes each run whose version the code does not serve or match: see [WithVersion].
 //
-// That includes what would happen later: a compensation or [Run.Finally] that the code has lost, a stored result or message
-// that it cannot read, the input of a run that is queued. Beyond the place where a run waits, Check assumes that steps
-// return zero values, so it sees one way of several. The error is that of a read.
+// Check only reads, and executes no step. The fleet need not be running. workflow must come from [Define]. An error
+// means that the runs could not be read.
+//
+// Check also finds problems that would appear later: a compensation or [Run.Finally] that is missing from the code,
+// and a stored result, message or queued input that the code cannot decode. Beyond the point where a run is waiting,
+// Check assumes that steps return zero values, so it sees only one of the possible paths.
 //
 // # Runs without a version
 //
-// Their steps are matched by name, and a replay may skip stored ones. This is what a change does to such runs in flight:
+// In a run without a version, steps are matched by name, and a replay may skip stored steps. This list shows how each
+// change affects such runs in flight. [Run.Exec] and [Run.Publish] count as steps here, a call as a child, and an
+// answer as a receive.
 //
-//   - Edit a step's body or options: they keep the results that they have.
-//   - Change a duration: waits that have begun keep their deadlines.
-//   - Add or remove a field of a value: they go on, and an added field is zero.
-//   - Add a step: they execute it, even if they have passed that line.
-//   - Add a sleep, receive or child: they wait for it, even if they have passed that line.
-//   - Add a marker ([Run.Changed]): they stay on the old branch if they have passed that line.
-//   - Delete a marker and its old branch: they go on if they took the new one. The others wait for code that has the marker,
-//     but only if they have stored a step of the old branch.
-//   - Remove or reorder steps with distinct names: they go on. One that stands in a removed wait does so only at its next
-//     event, or after [fleet.Fleet.Resume].
-//   - Rename or replace a step: they execute both.
-//   - Add or remove a use of a name that several steps share: those get each other's results.
-//   - Rename a field of a stored value: they are parked.
-//   - Change a name's kind or result type: runs that have stored a step of that name are parked.
-//   - Remove an Undo: runs that have registered it are parked if they must compensate.
-//   - Move a step between two receives of one message: they go on. They may be parked if you also move a step out from
-//     between the receives, or add a step above the first receive.
-//   - Move a repeated name past other steps: a run is parked if another step now stands between two uses of the name.
-//     The steps of one loop may change places.
-//   - Reorder children of one name: runs that have started them are parked, since the inputs no longer match.
-//   - Add a step above an Undo: a run that has registered the Undo is parked if the new step fails, and the Undo may need its result.
-//   - Remove a Finally: a run that has registered it is parked if it must compensate. If it would succeed, it waits for code
-//     that still has the Finally.
-//   - Change the text of a sentinel error, or the name of an error type: stored errors no longer match it, so test for the
-//     old one as well. Check lists the steps of the other branch as new.
+//   - Editing a step's body or options: runs keep their stored results.
+//   - Changing a duration: waits that have started keep their deadlines.
+//   - Adding or removing a field of a value: runs continue, and an added field is zero.
+//   - Adding a step: runs execute it, even if they are past that line.
+//   - Adding a sleep, receive or child: runs wait for it, even if they are past that line.
+//   - Adding a marker ([Run.Changed]): runs that are past that line stay on the old branch.
+//   - Deleting a marker and its old branch: runs on the new branch continue. Runs that have stored a step of the old
+//     branch wait for code that has the marker.
+//   - Removing or reordering steps with distinct names: runs continue. A run that is in a removed wait continues only
+//     at its next event, or after [fleet.Fleet.Resume].
+//   - Renaming or replacing a step: runs that executed the old step also execute the new one.
+//   - Adding or removing one of several steps with the same name: these steps get each other's results.
+//   - Renaming a field of a stored value: runs are parked.
+//   - Changing a step's kind or result type: runs that have stored that step are parked.
+//   - Removing the winner of a [First]: runs that have stored that winner are parked.
+//   - Removing an Undo: runs that have registered it are parked if they must compensate.
+//   - Moving a step in between two receives of the same message: runs continue. They may be parked if you also move a
+//     step out from between the receives, or add a step above the first receive.
+//   - Moving a repeated name past other steps: a run is parked if a different step now comes between two uses of the
+//     name. The steps within one loop may be reordered.
+//   - Reordering children with the same name: runs that have started them are parked, since the inputs no longer
+//     match.
+//   - Adding a step above an Undo: a run that has registered the Undo is parked if the new step fails and the Undo
+//     may need its result.
+//   - Removing a Finally: a run that has registered it is parked if it must compensate. If the run would succeed, it
+//     waits for code that still has the Finally.
+//   - Changing the text of a sentinel error, or the name of an error type: stored errors no longer match, so test for
+//     the old error as well. Check lists the steps of the other branch as new.
+//   - Changing the fields of an error type that errors.As looks for: runs that have stored such an error are parked.
 //
-// In these lists [Run.Exec] and [Run.Publish] count as steps, a call as a child, and an answer as a receive.
+// If an added step fails, the run compensates without reaching its later stored steps. An Undo that reads the result
+// of such a step gets the zero value, and a warning is logged. To avoid that, guard the new step with [Run.Changed],
+// or let the Undo use a key from [Run.NextKey].
 //
-// An added step that fails makes a run compensate without coming to the later steps that it has stored. An Undo that reads
-// the result of such a step finds it zero, and the log warns of that. Put the new step under [Run.Changed], or let the Undo use
-// a key from [Run.NextKey].
+// In a message that the run has not received yet, a renamed field is zero. That logs a warning, but does not park the
+// run.
 //
-// A renamed field is zero in a message that the run has not received yet. That parks nothing, and the log only warns.
-//
-// Removing the winner of a [First] parks the runs that have stored it, as a change of its kind would. So does changing the
-// fields of an error type that errors.As looks for.
-//
-// Removing one field of a value and adding another of its type looks like a rename. If it is none, tag the new field
-// omitzero, and keep at least one of the old fields. An input, a message or a child's result may hold extra fields that your
-// type lacked when the run first read it. Those are never taken for renamed ones.
+// Removing one field and adding another of the same type looks like a rename. If it is not a rename, tag the new
+// field omitzero, and keep at least one of the old fields. An input, a message or a child's result may hold extra
+// fields that your type lacked when the run first read the value. These are never mistaken for renamed fields.
 func Check[In, Out any](ctx context.Context, workflow *fleet.Method[In, Out]) (findings []Finding, err error) {
 	if workflow == nil {
 		return nil, errNoWorkflow

@@ -12,14 +12,15 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// Finally registers a step that runs at the end, whether the run succeeds, fails or is cancelled. It is for what
-// defer does in other functions, such as releasing a lock. [fleet.Fleet.Terminate] skips it.
+// Finally registers a step that runs at the end, whether the run succeeds, fails or is cancelled. Use it where other
+// functions use defer, for example to release a lock. [fleet.Fleet.Terminate] skips it.
 //
-// In all else it is a compensation, and takes its turn among them: see [Run.Undo]. Code that lacks it leaves
-// a run that has registered it to other processes, so empty its function before you delete it.
+// Otherwise it behaves like a compensation, and runs in reverse order together with them: see [Run.Undo]. A run that
+// has registered it cannot end on code that lacks it. So to remove a Finally, first empty its function, and delete
+// the call once those runs have ended.
 //
-// A deferred step is no substitute. A cancelled run skips it, and logs that. Nor does it start while a function
-// that waits is unwound, or while a panic parks the run.
+// Do not use a deferred step instead. A cancelled run skips such a step, with a warning. The step also does not start
+// when the function is unwound for a wait, or when a panic parks the run.
 func (r *Run) Finally(name string, do func(ctx context.Context, key string) error, opts ...fleet.Option) {
 	r.register(name, do, true, opts)
 }

@@ -8,14 +8,14 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// ContinueAsNew returns an error for the workflow's function to return. The run then ends its work as if it had
-// succeeded, with the steps of [Run.Finally], and its function begins again with this input, an empty journal and new keys.
-// So a loop without end stays within [WithJournalLimit], and its replays stay short. It gets the current version of
-// [WithVersion], whose code has to understand the input.
+// ContinueAsNew returns an error that the workflow's function must return. The run then finishes its work as if it
+// had succeeded, including the steps of [Run.Finally]. After that, the function starts again with the given input, an
+// empty journal and new idempotency keys. This keeps an endless loop within [WithJournalLimit], and keeps its replays
+// short. The run moves to the current version ([WithVersion]), so that version must understand the input.
 //
-// It is still the same run: it keeps its id, parent, callers, labels, what it shows, the messages that it has not received,
-// and the children that run, which it can no longer await. Its compensations are forgotten. A run that was cancelled
-// does not begin again, but ends as cancelled.
+// The run keeps its id, parent, callers, labels, status and unreceived messages. Its running children continue, but
+// it can no longer await them. Its compensations are dropped. A cancelled run does not start again, and ends as
+// cancelled.
 func (r *Run) ContinueAsNew(in any) error {
 	input, err := encodeAny(in)
 	if err == nil {

@@ -12,80 +12,91 @@
 //		_, err = flow.Receive(r, paid, 48*time.Hour)
 //		return hotel, err
 //	}, flow.WithVersion(1))
-//	hotel, err := trips.Call(ctx, "trip/17", trip).Await(ctx)
+//	receipt, err := trips.Enqueue(ctx, trip, fleet.Under("acme/"), fleet.For("17")).Await(ctx)
 //
-// [Define] adds a workflow to a fleet, and returns a [fleet.Method]. Its Enqueue starts a run, and Send does so
-// at an id of your own. Call also waits for the result, and [Result] gets the result later, in any process. Runs
-// execute in the processes that define the workflow and call [fleet.Fleet.Run].
+// [Define] adds a workflow to a fleet. [fleet.Method.Enqueue] starts a run of it, and [Result] waits for the run's
+// result in any process. Runs execute in the processes that define the workflow and call [fleet.Fleet.Run]. List,
+// retry and cancel runs like jobs, with [fleet.Fleet.Jobs], [fleet.Fleet.RetryJobs] and [fleet.Fleet.CancelJobs].
 //
 // # Replay
 //
-// A run stores the outcome of each step in its journal. When it has to wait, its function is unwound. Later
-// the function is replayed: it runs from its first line, in any process, and steps that have ended return
-// what the journal holds. So the function must depend only on its input and on what this package returns.
-// Clocks, random numbers and I/O belong inside [Do].
+// A run stores the outcome of each step in its journal. When the run has to wait, its function is unwound: the
+// goroutine exits, and deferred calls run. Later the function is replayed. It runs again from its first line, in any
+// process, and finished steps return their stored outcomes.
 //
-// A function that breaks this rule may take another path in a replay. A run with a version stops before that path has
-// an effect. Without a version, and if the executable is unchanged, the run is parked
-// when its replay swaps the inputs of children, moves a repeated name, or would succeed without a step that it has
-// stored. By then the other path's steps have run. Deploy a fix and mend the run, or terminate it. If a child's input
-// differs in each replay, say because it holds the time, that is only logged, and a swap goes unnoticed.
+// Code outside steps must therefore be deterministic: it may depend only on its input and on what this package
+// returns. Put I/O and random numbers inside [Do]. Use [Run.Now] for the time, and [Run.Logger] for logging.
+//
+// A nondeterministic function may take a different path in a replay. A run with a version stops before that path has
+// any effect.
+//
+// A run without a version does execute the steps of the other path. If the executable is unchanged, the run is then
+// parked when the replay swaps the inputs of children, moves a repeated step name, or would succeed without reaching
+// a stored step. Deploy a fix and retry the run, or terminate it. If a child's input differs in every replay, for
+// example because it holds the result of time.Now, that is only logged, and swapped inputs go unnoticed.
 //
 // # Steps
 //
-// [Do] runs a function and stores its result. A step that fails is retried with backoff, by default for 25
-// attempts in about an hour, and then Do returns a [*StepError]. A step that a crash interrupts runs again, so
-// pass its key to other services as an idempotency key.
+// [Do] runs a function and stores its result. A step that fails is retried with backoff, by default for 25 attempts
+// over about an hour, and then Do returns a [*StepError]. A step that is interrupted by a crash runs again, so pass
+// its key to other services as an idempotency key.
+//
+// A step's name may have up to 200 bytes. A name that is used again, as in a loop, is numbered: "poll", "poll#2".
+// Each input and result must fit into 1 MiB of JSON, and decode to the same value again.
+//
+// Breaking these limits, or panicking outside a step, parks the run. A parked run waits until you retry it. Its
+// execution has the status suspended, and its parked event holds the error.
 //
 // # Waiting
 //
-// [Sleep] waits for a time, and [Receive] for a [Message] that somebody sends with [Send]. A waiting run holds
-// no worker, and survives restarts.
+// [Sleep] waits for a duration, and [Receive] waits for a [Message] from [Send]. A waiting run occupies no worker,
+// and survives restarts.
 //
-// Use futures instead of goroutines. [Go] starts a step, [After] a timer, and [Spawn] another workflow or a job
-// as a child; [Expect] stands for a message. [Future.Await] waits for one future, [All] for all, [First]
-// for the earliest, and [AsTheyEnd] for each in turn. [SpawnAs] chooses the child's id, and [Call]
-// awaits the reply of any method.
+// Use futures instead of goroutines. [Go] starts a step, [After] starts a timer, and [Expect] returns a future for a
+// message. [Spawn] and [SpawnAs] start a job or another workflow as a child, and [Call] calls any method.
+// [Future.Await] waits for one future, [All] for all of them, [First] for the earliest, and [AsTheyEnd] for each in
+// turn.
 //
 // # Showing and answering
 //
-// [Run.Show] stores a status for [Load], and [Answer] replies to the callers of a [Question]. [Run.Label], [Run.Exec]
-// and [Run.Publish] write with the run's next commit. A loop without end uses [Run.ContinueAsNew].
+// [Run.Show] stores a status that other processes read with [Load]. [Answer] replies to the callers of a [Question].
+// [Run.Label], [Run.Exec] and [Run.Publish] add writes to the run's next commit. An endless loop needs
+// [Run.ContinueAsNew].
 //
 // # Compensation and cancellation
 //
-// [Run.Undo] registers a compensation. If the function returns an error, its compensations run in reverse order,
-// and the run fails. After [fleet.Fleet.Cancel], steps and waits return [ErrCancelled]: return that error, and
-// the run compensates and ends as cancelled. If the function returns nil instead, the run counts as done. If it keeps
-// ignoring the error, the run is ended as cancelled.
+// [Run.Undo] registers a compensation. If the function returns an error, its compensations run in reverse order, and
+// the run fails.
 //
-// [Run.Finally] registers a step that also runs after success. Deferred calls are no substitute: they run each time
-// the function is unwound, and end at their first step then.
+// When a run is cancelled, its steps and waits return [ErrCancelled]. Return that error, and the run compensates and
+// ends as cancelled. If the function returns nil instead, the run ends as done. A function that keeps ignoring the
+// error is eventually stopped, and its run ends as cancelled.
+//
+// [Run.Finally] registers a cleanup step that also runs after success. Do not use defer for cleanup: deferred calls
+// run each time the function is unwound, and cannot execute steps then.
 //
 // # Changing the code
 //
-// Give each workflow [WithVersion]. When you change its function, raise the number, and keep the old code for the runs
-// whose [Run.Version] is lower. A run that meets code which does not fit it waits unharmed for code that does. [Check]
-// tries new code on the stored runs, and its comment says what a change does to runs without a version. Their function
-// may also be called on invented results, to find out which steps it comes to. No step executes then.
+// Define each workflow with [WithVersion]. When you change its function, raise the version, and keep the old code for
+// runs whose [Run.Version] is lower. If the deployed code does not match a run's journal, the run waits unharmed for
+// code that does. A waiting run first executes new code at its next event, or after [fleet.Fleet.Resume].
 //
-// A step's name has up to 200 bytes. One that is used again, as in a loop, is numbered: "poll", "poll#2". A value has up to
-// 1 MiB of JSON that decodes to the same value. Code that breaks these rules or panics outside a step parks the run, which
-// goes on after [fleet.ActionMend]. A run that is parked has the status suspended, and its parked event has the error.
+// [Check] tests new code against the stored runs. Its documentation lists what each kind of change does to runs
+// without a version. For such runs, a worker may also call the function with placeholder results, to find out which
+// steps it can reach. No step executes in these dry runs.
 //
-// A waiting run meets new code at its next event, or after [fleet.Fleet.Resume].
-//
-// Test workflows and their deployments with [github.com/quorate/quorate/actor/fleet/fleettest]. It replays them at each
-// step, and less often once the journal has over 100 entries.
+// Test workflows and their deployments with [github.com/quorate/quorate/actor/fleet/fleettest]. It replays a run at
+// each step, and less often once the journal has over 100 entries.
 //
 // # Cost
 //
-// A run of n steps in a row takes n+1 commits. Three things cost a read besides: a run's first wait for a message;
-// a step or deadline that wins against a message or child during a turn; and the end of a run with
+// A run of n sequential steps takes n+1 commits. Three things cost an additional read: a run's first wait for a
+// message, a step or deadline that wins a race against a message or child during a turn, and the end of a run with
 // [fleet.WithReuse].
 //
-// A run holds a worker for a turn, which lasts from an event until the run has to wait. After 5 seconds, a turn also
-// ends between two steps. Limits, timelines and the [fleet.Observer] count turns, not steps or runs.
+// A run occupies a worker for a turn, which lasts from an event until the run has to wait. A turn that has lasted 5
+// seconds also ends before the next step. Limits, timelines and the [fleet.Observer] count turns, not steps or runs.
 //
-// After a wait the whole journal is read and replayed. To avoid that, long runs stay in memory while there is room.
+// After a wait, the whole journal is read and replayed. To avoid that cost, long runs stay in memory while there is
+// room.
 package flow

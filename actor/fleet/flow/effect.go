@@ -8,20 +8,20 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// Exec writes to the application's own tables with the run's next commit, exactly once: see [fleet.Step.Exec].
-// The journal keeps it under name, as it does a step. The next step sees the write. If the database refuses it,
-// the run's event is retried, and parks the run after its last attempt. To act on that error instead, use
+// Exec writes to the application's own tables with the run's next commit, exactly once: see [fleet.Step.Exec]. The
+// journal records it under name, like a step. The next step sees the write. If the database rejects the statement,
+// the commit is retried, and the run is parked after the last attempt. To handle that error yourself, use
 // [fleet.Exec] in a step.
 //
-// Exec and [Run.Publish] also work in a run that was cancelled. But a cancellation goes before SQL that the database
-// refuses: the run leaves out what it has asked for since its last commit, and compensates. It ends as cancelled even if
-// its function returns nil. The journal and the log name what was left out.
+// Exec and [Run.Publish] also work in a cancelled run, but rejected SQL does not block a cancellation. The run then
+// drops the calls of Exec and Publish since its last commit, and compensates. It ends as cancelled even if its
+// function returns nil. The journal and the log name what was dropped.
 //
-// What the function asks for once it has got [ErrCancelled] counts as a compensation, and is retried. If that parks the
-// run, a second [fleet.Fleet.Cancel] leaves it out.
+// Calls that the function makes after it has received [ErrCancelled] count as compensations, and are retried. If they
+// park the run, a second [fleet.Fleet.Cancel] drops them.
 //
-// Calls of Exec that go into one commit share it with each other, but with no step's statements. Each step's statements have
-// a commit of their own, so parallel steps that write commit one after the other.
+// Consecutive calls of Exec share a commit with each other, but never with a step's statements. Each step's
+// statements get their own commit, so parallel steps that write commit one after the other.
 func (r *Run) Exec(name, sql string, args ...any) {
 	r.once(runlog.Exec, name, func(s *effects.Step) { s.Exec(sql, args...) })
 }

@@ -17,13 +17,18 @@ var (
 	ErrTimeout = errors.New("no message came in time") // journals hold this text
 )
 
-// StepError is the error of every step that has not succeeded. It is made from the journal, even the first
-// time, so that all replays see the same. errors.Is finds a wrapped sentinel by its text, and
-// what an Is method matches if the function asks as soon as the step has failed. errors.As finds the types
-// whose data is in exported fields that JSON can hold, but no interfaces; the log warns of what it misses.
+// StepError is the error of a step, wait, child or call that did not succeed. It is rebuilt from the journal, even
+// the first time, so that every replay sees the same error.
 //
-// Both also work in a parent or a caller. The Is method's answers for the sentinels of io/fs and context are always
-// kept. The journal stores the exported fields, so tag secrets with `json:"-"`.
+// [errors.Is] recognises a wrapped sentinel error by its text. A custom Is method is honoured only if the function
+// tests the error right after the step has failed. Its answers for the sentinels of io/fs and context are always
+// kept.
+//
+// [errors.As] finds error types whose data is in exported fields that JSON can encode. It does not find interfaces. A
+// warning is logged when it misses a type that the original error had.
+//
+// Both functions also work on the error that a parent or a caller gets. The journal stores an error's exported
+// fields, so tag secrets with `json:"-"`.
 type StepError struct {
 	// Step is the step's name in the journal.
 	Step string

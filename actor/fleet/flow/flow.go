@@ -39,19 +39,23 @@ type workflow struct {
 	seenMarkers markerSet
 }
 
-// Define adds a workflow to a fleet. Enqueue or Send of the returned method starts a run, and Call also gets its
-// result. A process without the function gets the method from [fleet.NewMethod] with [fleet.Start].
+// Define adds a workflow to a fleet. Start a run with [fleet.Method.Enqueue] on the returned method, and pass
+// [fleet.For] to allow only one run per order, account or other subject. A process that only starts runs gets the
+// method from [fleet.NewMethod] with [fleet.Start].
 //
-// If run returns an error, the run is compensated and fails. That holds for any error, even [fleet.Again].
+// If the function returns an error, the run executes its compensations and fails. That holds for any error, even
+// [fleet.Again].
 //
-// An id has one run. Starting it again joins that run and ignores the input; the log warns if the input differs.
-// A start after the run's end begins nothing, and a call then gets the run's result.
+// The method's Send and Call start a run at an id of your choice, and Call also waits for the result. An id has one
+// run. A second start joins the existing run, and its input is ignored, with a warning in the log if it differs. If
+// the run has already ended, nothing starts, and Call returns the stored result.
 //
-// With [fleet.WithReuse], a start after the end begins a new run, with an empty journal and new keys. So does a start
-// that follows a [fleet.Fleet.Cancel]. It waits for the end of the cancelled run, and so do the messages behind it.
+// With [fleet.WithReuse], a start after the run's end begins a new run, with an empty journal and new idempotency
+// keys. So does a start after [fleet.Fleet.Cancel]. That start, and any messages sent after it, wait until the
+// cancelled run has ended.
 //
-// Give each workflow [WithVersion], so that its code can change while runs are in flight.
-// The other options and the panics are those of [fleet.Define]. Options that [Do] takes are defaults for all steps.
+// Pass [WithVersion], so that the code can change while runs are in flight. Define also takes the options of
+// [fleet.Define], and panics in the same cases. Options that [Do] takes become the defaults for all steps.
 func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (Out, error), opts ...fleet.Option) *fleet.Method[In, Out] {
 	if run == nil {
 		panic(fmt.Sprintf("flow: the workflow %q has no function", name))
@@ -83,24 +87,25 @@ func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (O
 	return start
 }
 
-// WithJournalLimit bounds a run's journal: its steps of all kinds, 10,000 by default, and the bytes of
-// their values and errors, 16 MiB by default. 0 means the default. A run that has reached either is parked
-// before its next step. For [Define] and [fleet.Open].
+// WithJournalLimit limits the size of a run's journal. steps is the number of steps, waits and children, 10,000 by
+// default. bytes is the total size of their values and errors, 16 MiB by default. 0 means the default. A run that
+// reaches either limit is parked before its next step. Pass the option to [Define] or [fleet.Open].
 func WithJournalLimit(steps, bytes int) fleet.Option {
 	return turn.Option[fleet.Option](func(s *turn.Settings) { s.MaxSteps, s.MaxBytes, s.Unchecked = steps, bytes, true })
 }
 
-// Result waits until the run with this id has finished, and returns its result, in any process and for as
-// long as the run is retained. It reads the run at intervals of up to half a second, until ctx ends. In
-// package fleettest it gives up after a minute, unless ctx has a deadline.
+// Result waits until the run with this id has finished, and returns its result. It works in any process, for as long
+// as the run is retained. It polls at least twice per second until ctx ends. In package fleettest it gives up after a
+// minute, unless ctx has a deadline.
 //
-// If the run has failed or was cancelled, the error matches [fleet.ErrFailed], and also what its function
-// returned (see [StepError]) or [ErrCancelled]. Other errors are [fleet.ErrParked], [store.ErrNotFound],
-// and the context's. A handler's or step's context is refused: use [Spawn].
+// If the run failed or was cancelled, the error matches [fleet.ErrFailed]. It also matches the error that the
+// function returned (see [StepError]), or [ErrCancelled]. If the run is parked, or waits only for a parked child, the
+// error matches [fleet.ErrParked] and names any such child. An unknown id gives [store.ErrNotFound].
 //
-// A run that waits only for a parked child gives [fleet.ErrParked] too, and the error names the child. Test for
-// ErrFailed and ErrParked before the context's errors: a step's [context.DeadlineExceeded] matches just as the
-// caller's own would.
+// Test for ErrFailed and ErrParked before you test for context errors, because a [context.DeadlineExceeded] may come
+// from one of the run's steps instead of ctx.
+//
+// Result returns an error if ctx belongs to a handler or a step. To wait for a run from another run, use [Spawn].
 func Result[In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], id string) (Out, error) {
 	var out, zero Out
 	if workflow == nil {

@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// Future is a step, timer, message, child or call that a run can wait for. Like its [Run], it is for the
-// goroutine of the workflow's function.
+// Future is a step, timer, message, child or call that a run can wait for. Only the goroutine of the workflow's
+// function may use it.
 type Future[T any] struct{ o *operation }
 
 // Await waits for the outcome, and may be called again. The error is a [*StepError].
@@ -63,15 +63,13 @@ func All[T any](futures ...*Future[T]) (results []T, first error) {
 	return results, first
 }
 
-// First waits until one of the futures has succeeded or failed, and returns its index. The winner is
-// stored under name. The others go on until the run ends, and may still be awaited. The only error matches
-// [ErrCancelled].
+// First waits until one of the futures has succeeded or failed, and returns its index. The journal stores the winner
+// under name. The other futures continue until the run ends, and may still be awaited. The only possible error
+// matches [ErrCancelled].
 //
-// The first is the one whose end was stored first, also if steps were executing meanwhile. Between a message
-// and the end of a step, the clocks of the sender and the worker decide.
-//
-// That order holds for messages, children's ends, deadlines and steps' ends alike. Behind a backlog, a message or a
-// child's end reaches the function later, but still wins.
+// The winner is the future whose outcome was stored first, whether it is a message, a child, a deadline or a step. So
+// a message or a child's result still wins if a backlog or an executing step delays its delivery. A race between a
+// message and a step is decided by the clocks of the sender and the worker.
 func First(r *Run, name string, futures ...Awaitable) (int, error) {
 	if len(futures) == 0 {
 		r.require("first", name, errors.New("there are no futures"))
@@ -98,10 +96,12 @@ func First(r *Run, name string, futures ...Awaitable) (int, error) {
 	return i, nil
 }
 
-// Cancel cancels one future, unless it has ended. Its error then matches [ErrCancelled], and the run goes on.
+// Cancel cancels the future, unless it has already ended. Its error then matches [ErrCancelled]. The run itself
+// continues.
 //
-// An executing step has its context cancelled, and a child is asked to end. Await waits for them, and returns the result
-// of one that succeeds all the same. A call that was sent still takes effect, unless the run withdraws it: see [Call].
+// An executing step has its context cancelled, and a child is asked to end. Await waits for the step or child, and
+// returns its result if it succeeds anyway. A call that was already sent still takes effect, unless the run withdraws
+// it: see [Call].
 func (f *Future[T]) Cancel() {
 	o, r := f.o, f.o.run
 	if !r.enter() || r.dry || !o.Open() {

@@ -4,35 +4,38 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// Changed marks a change of code. It reports false to runs that had gone past this place before the
-// marker was there, and true to the others. So a fix can reach runs in flight, which a new version does not.
+// Changed marks a change in the code. It returns false in runs that passed this point before the marker was added,
+// and true in all others. So unlike a new version, a marker lets a fix reach runs in flight.
 //
-// A run with a version ([WithVersion]) keeps its answer to a name. After true, it waits for code that has the marker. So
-// keep the call for as long as you serve that version.
+// A run with a version ([WithVersion]) always gets the same answer for a name. Once it has got true, it continues
+// only on code that has the marker. So keep the call for as long as you serve that version.
 //
 // # Runs without a version
 //
-// Such a run keeps its answer unless a process without the marker takes it through the old branch first. One that sleeps
-// on the old branch from before the marker is added until after it is deleted takes both branches. [fleet.Fleet.Resume]
-// prevents that, if it is called for each run while the marker is there.
+// A run without a version also keeps its answer, unless a process that lacks the marker takes it through the old
+// branch first. If a run sleeps on the old branch from before the marker is added until after it is deleted, the run
+// takes both branches. To prevent that, call [fleet.Fleet.Resume] for each run while the marker is deployed.
 //
-// Code without the marker leaves a run to other processes if the run has steps that this code does not
-// come to. So delete the call only when no run in flight has such a step.
+// Code without the marker leaves a run to other processes if the run has stored steps that this code does not reach.
+// So delete the call only when no run in flight has such a step.
 //
-// A branch that has no step with a name of its own leaves nothing in the journal. Old code notices it only if the marker
-// stands directly before it. Otherwise put a step there, even an empty one.
+// A branch without a uniquely named step leaves no trace in the journal. Old code notices that branch only if the
+// marker comes directly before it. Otherwise add a step to the branch, even an empty one.
 //
-// A process finds out whether its code has a run's marker by dry runs. They invent results for the steps that have not
-// run: first zero values, then others.
+// A process uses dry runs to find out whether its code has a run's marker. In a dry run, steps that have not executed
+// return placeholders: first zero values, then other values. As a result, two kinds of edit can be mistaken for old
+// code, which makes the run wait for another deployment. [Check] finds both.
 //
-// So two more edits may look like old code, and the run then waits for another program. [Check] finds both. One is to
-// delete a marker together with a later step: keep the call of Changed then.
+// The first edit is deleting a marker together with a later step. Keep the call of Changed in that case.
 //
-// The other is to add a step above a marker, if only a particular result of that step leads to the marker. That is safe if
-// an older step stands between the two, and the dry runs come to no step of the other branch, nor to the one after it.
-// A run knows those steps if it has passed the marker with a release after 0.5, and their results hold only strings
-// and booleans. Otherwise it goes on once another run has
-// come to the marker in the same process, or at once if the added step has a marker of its own.
+// The second edit is adding a step above a marker, if only a particular result of that step leads to the marker. To
+// be safe, give the added step its own marker. Otherwise the run waits until another run has reached the marker in
+// the same process, unless all of the following hold:
+//
+//   - An older step comes between the added step and the marker.
+//   - The dry runs reach neither a step of the other branch nor the step after that branch.
+//   - The results of those steps hold only strings and booleans.
+//   - The run passed the marker with a release after 0.5.
 func (r *Run) Changed(name string) bool {
 	if !r.isStrict() {
 		return r.guessChanged(name)

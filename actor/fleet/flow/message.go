@@ -32,15 +32,19 @@ func (m Message[T]) check() error {
 	return names.Check("message", string(m), maxName)
 }
 
-// Send sends a message to a run, as [fleet.Fleet.Send] does. The run keeps it in its journal, in order, for its [Receive].
+// Send sends a message to a run, with the options and errors of [fleet.Fleet.Send]. The run keeps its messages in
+// order until it takes them with [Receive]. id comes from the receipt of [fleet.Method.Enqueue], or from
+// [fleet.Method.IDFor]. Send does not check that the run exists.
 //
-// A message that comes before the run's start is parked for the time being. The run fetches it, at the latest when it
-// first waits for a message. But if the id has finished before, the message is a stray: see [fleet.WithStraysParked].
+// A message that arrives before the run starts is parked. The run picks it up, at the latest when it first waits for
+// a message.
 //
-// So is one that comes after the run's end, or was not received by then. A run that has failed keeps those instead, and
-// gets them if it is mended or restarted.
+// A message is a stray if it arrives after a run with that id has ended, or if the run ends without receiving it.
+// Strays are dropped, unless the workflow has [fleet.WithStraysParked]. A failed run is the exception: it keeps such
+// messages, and receives them if it is retried or restarted.
 //
-// A message beyond the limits of [WithJournalLimit] is parked, and so are later ones of its name. Mend the run once it has room.
+// A message that would exceed [WithJournalLimit] is parked, and so are later messages of the same name. Apply
+// [fleet.ActionMend] to the run once its journal has room.
 func Send[T, In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], id string, message Message[T], value T, opts ...fleet.SendOption) *actor.DoneFuture {
 	if workflow == nil {
 		return actor.Failed[struct{}](errNoWorkflow)
@@ -52,15 +56,15 @@ func Send[T, In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], 
 	return fleet.NewMethod[T, struct{}](to.Fleet, to.Definition, string(message)).Send(ctx, id, value, opts...)
 }
 
-// Receive returns the oldest message of that name which the run has not received. The error matches
-// [ErrTimeout] if none arrives within timeout, or [ErrCancelled]. With a timeout of 0 it takes only a
-// message that was sent already. To wait without a timeout, use [Expect].
+// Receive returns the oldest message of that name that the run has not received yet. The error matches [ErrTimeout]
+// if no message arrives within timeout, or [ErrCancelled]. With a timeout of 0, Receive takes only a message that was
+// already sent. To wait without a timeout, use [Expect].
 //
-// A message that was sent before the timeout counts, even if it is handled later. One that was sent after it stays for
-// the next Receive of its name. So take approvals with [Answer], which can turn a late one away.
+// A message that was sent before the timeout counts, even if it is handled later. A message that was sent after the
+// timeout is kept for the next Receive of that name. So use [Answer] for approvals, because it can reject a late one.
 //
-// A message that does not decode into T is parked with the error, and the next one is taken. Mend the run once the
-// code can read it.
+// A message that does not decode into T is parked with the error, and the next message is taken. Apply
+// [fleet.ActionMend] to the run once the code can decode it.
 func Receive[T any](r *Run, message Message[T], timeout time.Duration) (T, error) {
 	f, isNew := expect(r, message)
 	if isNew {
@@ -69,8 +73,8 @@ func Receive[T any](r *Run, message Message[T], timeout time.Duration) (T, error
 	return f.Await()
 }
 
-// Expect returns a future for a message: see [Receive]. It takes one only when it is awaited or wins in
-// [First], so a future that is dropped loses none.
+// Expect is like [Receive], but returns a future and has no timeout. The future takes a message only when it is
+// awaited or wins in [First], so dropping the future loses no message.
 func Expect[T any](r *Run, message Message[T]) *Future[T] {
 	f, _ := expect(r, message)
 	return f

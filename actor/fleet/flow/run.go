@@ -17,9 +17,9 @@ import (
 	"github.com/quorate/quorate/internal/base/names"
 )
 
-// Run is a workflow's run, as one call of its function sees it. Apart from ID and Version, it is only for that
-// function's goroutine.
-// A step or another goroutine that uses it parks the run.
+// Run is the handle through which a workflow's function executes steps and waits. Only the function's own goroutine
+// may use it. Using it in a step or another goroutine parks the run. The exceptions are [Run.ID], [Run.Version] and
+// [Run.Logger], which may be called anywhere.
 type Run struct {
 	m *machine
 

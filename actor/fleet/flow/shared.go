@@ -9,16 +9,20 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// WithSharedCommit lets a cheap step begin without a commit before it. Such steps in a row are stored together: before
-// the next step without the option, with the run's next wait or its end, and after 100 ms at the latest. For [Do] and [Go].
+// WithSharedCommit lets a cheap step start without a commit before it. Consecutive steps with this option are stored
+// together: before the next ordinary step, when the run waits or ends, or after 100 ms at the latest. Pass the option
+// to [Do] or [Go].
 //
-// It gives up that a step which has returned never runs again. After a crash, a lost lease, [fleet.Fleet.Suspend], Resume or a
-// refused commit, all that were not stored run again, with the same keys. They may return other results then, so one may have
-// acted on a result that the run never keeps. For those 100 ms they may also begin although the run was suspended or
-// terminated, and a run that begins with them is still queued, and has no version yet.
+// The price is that a step may run again after it has returned. After a crash, a lost lease, a rejected commit,
+// [fleet.Fleet.Suspend] or Resume, all steps that were not stored run again with the same keys. They may return
+// different results then, so a later one may have acted on a result, or a value of [Run.Now], that the run does not
+// keep.
 //
-// All else rests only on stored results: other steps, compensations, children, calls, replies, and what a step writes
-// through its context, which takes effect once. A step that writes or fails is stored at once.
+// During those 100 ms, such steps may also start although the run was suspended or terminated. A run that begins with
+// such steps is still listed as queued, and has no version, until its first commit.
+//
+// Everything else depends only on stored results: ordinary steps, compensations, children, calls and replies. Writes
+// that a step makes through its context take effect once. A step that writes or fails is stored immediately.
 func WithSharedCommit() fleet.Option {
 	return turn.Option[fleet.Option](func(s *turn.Settings) { s.SharedCommit = true })
 }

@@ -16,20 +16,23 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Show sets what [Load] returns: any value of up to 1 MiB of JSON. It is encoded whenever the function waits or
-// returns, and stored with the run's next commit. So after r.Show(&status), changes of status show by themselves.
-// It is not in the journal, so code may add and remove it freely. While a run makes up for a step that a deployment has
-// added further up, it keeps the status that it had reached.
+// Show sets the run's status, which [Load] returns. The status may be any value of up to 1 MiB of JSON. It is encoded
+// whenever the function waits or returns, and stored with the run's next commit. So after r.Show(&status), later
+// changes to the variable are stored automatically.
 //
-// SQL, the CLI and the web UI show the value as the run's state, until the result takes that place.
+// Show needs no journal entry, so you can add or remove it without a new version. While a run executes a step that a
+// deployment has added further up, it keeps its latest status.
+//
+// SQL, the CLI and the web UI show the status as the run's state, until the run's result replaces it there.
 func (r *Run) Show(value any) {
 	if r.enter() {
 		r.shown = &value
 	}
 }
 
-// Label gives the run a label by which [store.ListQuery] finds it, with its next commit. It replaces one of the
-// same name, and an empty value removes that. A run may use 100 names. Like [Run.Show], it is not in the journal.
+// Label sets a label on the run, with the run's next commit. [store.ListQuery] finds runs by their labels. A new
+// value replaces the previous one, and an empty value removes the label. A run may use 100 label names. Like
+// [Run.Show], Label needs no journal entry.
 func (r *Run) Label(name, value string) {
 	if !r.enter() {
 		return
@@ -125,8 +128,9 @@ func (m *machine) takeBackDisplay() error {
 	return m.turn.Journal.Show([]byte("{}"))
 }
 
-// Load returns what a run has given to [Run.Show] last, also after its end, or else the zero value. It needs no
-// worker. x and the errors are those of [fleet.Method.Load]: a run that has not begun has [fleet.StatusQueued].
+// Load returns the latest status that a run has set with [Run.Show], or the zero value if there is none. It needs no
+// worker, and also works after the run has ended. x and the errors are as for [fleet.Method.Load]: a run that has not
+// started has [fleet.StatusQueued], and an unknown id gives [store.ErrNotFound].
 func Load[T, In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], id string) (shown T, x *store.Execution, err error) {
 	if workflow == nil {
 		return shown, nil, errNoWorkflow

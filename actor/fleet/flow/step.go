@@ -10,20 +10,22 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// Do runs a step and returns its result, or a [*StepError] after its last attempt. A step whose outcome is
-// stored never runs again. One that is interrupted does, with the same key: pass that on as an idempotency
-// key. do must not use r, nor change variables of the workflow, since replays skip it.
+// Do runs a step and returns its result, or a [*StepError] if its last attempt fails. Once its outcome is stored, a
+// step never runs again. An interrupted step does run again, with the same key, so pass that key to other services as
+// an idempotency key. Replays skip do, so it must not change the workflow's variables, or use r except as [Run]
+// allows.
 //
-// A crash or an outage of the database can interrupt a step. So can [fleet.Fleet.Resume], while several steps execute.
+// A crash or a database outage can interrupt a step. So can [fleet.Fleet.Resume], if several steps are executing.
 // [fleet.Fleet.Suspend] lets executing steps finish.
 //
-// Errors and panics are retried as a handler's are, with [fleet.Permanent], [fleet.Again] and the options
-// [fleet.WithMaxAttempts], [fleet.WithRetryPause], [fleet.WithBackoff] and [fleet.WithTimeout]. With [fleet.WithHalt], a step that
-// runs out of attempts parks the run instead of returning its error. Cheap steps may have [WithSharedCommit].
+// Errors and panics are retried as in a job. The step may return [fleet.Permanent] or [fleet.Again], and takes the
+// options [fleet.WithMaxAttempts], [fleet.WithRetryPause], [fleet.WithBackoff] and [fleet.WithTimeout]. With
+// [fleet.WithHalt], a step that runs out of attempts parks the run instead of returning its error. [WithSharedCommit]
+// saves commits for cheap steps.
 //
-// If the run gives an executing step up, by being cancelled or ending or by [Future.Cancel], then [context.Cause] of the
-// step's context matches [ErrCancelled] as well as [context.Canceled]. It does not when a deployment interrupts the step,
-// nor after [fleet.Fleet.Terminate].
+// The step's context is cancelled when the run no longer needs the step: the run is cancelled, ends, or calls
+// [Future.Cancel]. [context.Cause] then matches both [ErrCancelled] and [context.Canceled]. The cause does not match
+// ErrCancelled if a deployment or [fleet.Fleet.Terminate] interrupts the step.
 func Do[T any](r *Run, name string, do func(ctx context.Context, key string) (T, error), opts ...fleet.Option) (T, error) {
 	f := Go(r, name, do, opts...)
 	if f.o.isDetached {
@@ -32,9 +34,11 @@ func Do[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 	return f.await() // Go has checked the goroutine, which takes a walk of the stack
 }
 
-// Go is [Do] without waiting. The step starts when the function next waits, beside up to 99 others. A run
-// that succeeds first finishes its steps, except those that have lost in [First]. The failure of a
-// step that is never awaited is only logged.
+// Go is like [Do], but returns a future instead of waiting. The step starts when the function next waits. Up to 100
+// steps of a run execute at once.
+//
+// If the function returns successfully, the run finishes its remaining steps before it ends, except for those that
+// lost in [First]. The failure of a step that is never awaited is only logged.
 func Go[T any](r *Run, name string, do func(ctx context.Context, key string) (T, error), opts ...fleet.Option) *Future[T] {
 	o := r.declareCode(runlog.Step, name, do != nil, opts)
 	if o.Open() || o.State == runlog.Cancelled { // see reopenLosers
@@ -56,26 +60,28 @@ func Go[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 	return &Future[T]{o}
 }
 
-// Undo registers a compensation. If the workflow's function returns an error, also after a cancellation, its
-// compensations run one by one, the last first. Each is a step with the options of [Do] and a key of its own,
-// and may have the name of the step that it undoes. One that fails for good parks the run.
+// Undo registers a compensation. If the workflow's function returns an error, including [ErrCancelled], its
+// compensations run one at a time in reverse order. Each compensation is a step with its own idempotency key, and
+// takes the options of [Do]. It may have the same name as the step that it undoes. A compensation that fails
+// permanently parks the run.
 //
-// A step that fails may have taken effect. To cover that, call Undo before it, and undo by [Run.NextKey].
+// A step that fails may still have taken effect. So call Undo before the step, and identify the step's effect by the
+// key from [Run.NextKey].
 //
-// A refund must not come before its charge. So the run first stops or awaits what it has under way, including the losers
-// of [First] and futures that were cancelled:
+// A refund must not come before its charge. So before it compensates, the run stops or awaits all its work in
+// progress, including the losers of [First] and cancelled futures:
 //
-//   - A step that executes has its context cancelled, and is awaited. One in backoff is not tried again.
+//   - An executing step has its context cancelled, and is awaited. A step in backoff is not tried again.
 //   - A child is cancelled, and awaited.
 //   - A call is withdrawn or awaited: see [Call].
-//   - A child or call that has not begun is discarded after 5 seconds, if its definition is paused or has no worker.
-//     One that has begun needs a worker.
+//   - A child or call that has not started is discarded after 5 seconds if its definition is paused or has no worker.
+//     If it has started, the run waits until a worker ends it.
 //
-// A step, child or call that succeeds all the same returns its result.
+// A step, child or call that succeeds despite the cancellation returns its result.
 //
-// A run cannot wait for what has no reply: events that its steps have sent, messages that wait for a publisher, and the
-// children that a successful child has left running. These may take effect after the compensation. Use [Call] instead.
-// Or send the compensation by the same route, to the same id or publisher, so that it arrives after them.
+// A run cannot wait for work that sends no reply: events that its steps have sent, messages that wait for a
+// publisher, and children that a successful child has left running. Such work may take effect after the compensation.
+// Use [Call] instead, or send the compensation to the same id or publisher, so that it arrives in order.
 func (r *Run) Undo(name string, undo func(ctx context.Context, key string) error, opts ...fleet.Option) {
 	r.register(name, undo, false, opts)
 }
@@ -107,13 +113,14 @@ func (r *Run) declareCode(kind runlog.Kind, name string, hasFunction bool, opts 
 	return o
 }
 
-// Sleep waits until d after the run first came here. Its only error matches [ErrCancelled].
+// Sleep waits for d, counted from when the run first reached this call. To wait until a given time, compute d from
+// [Run.Now]. The only possible error matches [ErrCancelled].
 func Sleep(r *Run, name string, d time.Duration) error {
 	_, err := After(r, name, d).Await()
 	return err
 }
 
-// After is [Sleep] without waiting, for [First].
+// After is like [Sleep], but returns a future instead of waiting. Use it as a timer in [First].
 func After(r *Run, name string, d time.Duration) *Future[struct{}] {
 	o, isNew := r.declare(runlog.Sleep, name)
 	if isNew {
@@ -124,8 +131,9 @@ func After(r *Run, name string, d time.Duration) *Future[struct{}] {
 
 func dueAfter(d time.Duration) int64 { return time.Now().Add(max(d, 0)).UnixMicro() }
 
-// Spawn starts a workflow or a [fleet.Job] as a child, which any process may run. A run that fails or is
-// cancelled cancels its children, and waits for them before it compensates. They outlive one that succeeds.
+// Spawn starts a workflow or a [fleet.Job] as a child, which may run in any process that defines it. If the parent
+// run fails or is cancelled, it cancels its children, and waits for them before it compensates. If the parent
+// succeeds, its children keep running.
 func Spawn[In, Out any](r *Run, name string, child *fleet.Method[In, Out], in In) *Future[Out] {
 	return request(r, runlog.Child, name, child, "", in)
 }

@@ -12,28 +12,34 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// WithVersion lets a workflow's code change while runs are in flight. A run gets the version current when it starts, is
-// restarted or continues as new, and keeps it: see [Run.Version]. The code also serves runs of the other versions.
-// Runs that began without this option have version 0. For [Define], which panics if a number is negative or repeated.
+// WithVersion lets a workflow's code change while runs are in flight. current is the version for new runs, and others
+// are the further versions that this code serves. A run gets the current version when a worker starts it, and when it
+// is restarted or continues as new. Branch on it with [Run.Version]. Runs that started without this option have
+// version 0. [Define] panics if a version is negative or repeated.
 //
-//	flow.WithVersion(1, 0) // the first version of a workflow that has runs already
-//	flow.WithVersion(2, 1) // new runs get 2, and those of 1 go on
-//	flow.WithVersion(1, 2) // 2 is deployed, but not switched on yet
+//	flow.WithVersion(1, 0) // the first version of a workflow that already has runs
+//	flow.WithVersion(2, 1) // new runs get version 2, and runs of version 1 continue
+//	flow.WithVersion(1, 2) // version 2 is deployed, but not switched on yet
 //
-// A process leaves a run to others if it does not serve the run's version. So it does if its function would begin a
-// step, wait, return or panic before it has come to all that the run has stored, as after a change without a new
-// version. The run then waits unharmed for code that fits, and so does a request to cancel it. [fleet.Fleet.Status]
-// reports such runs, and [fleet.Fleet.Terminate] ends one.
+// All versions share the input type, and a run of any version may get its input from an older or newer sender. So
+// never change what an input field means. Add a field instead, and deploy the workers before the senders.
 //
-// So each replay has to come to the same steps in the same order: sort the keys of a map before you loop over it.
+// A process leaves a run to other processes if it does not serve the run's version. It does the same if its code does
+// not match the journal: that is, if the function would start a step, wait, return or panic before reaching all
+// stored steps. The run then waits unharmed for matching code, even if it is cancelled. [fleet.Fleet.Status] reports
+// such runs, and [fleet.Fleet.Terminate] ends them.
 //
-// A worker never calls the function of a run with a version above 0 on invented results. Such a run differs from one
-// of version 0 in these ways too:
+// Every replay must therefore reach the same steps in the same order. Sort the keys of a map before you loop over it,
+// and run quoratevet before you deploy a first version.
 //
-//   - If it fails or is cancelled, it withdraws each [Call] that has no reply yet. Send a notice that must arrive
-//     in any case with [fleet.SendTo] in a step.
-//   - The call of a [Question] waits for as long as the function waits for a step.
-//   - It is parked if a deferred call begins a step during a panic, even one that this call has recovered.
+// A run with a version above 0 also differs from a run of version 0 in these ways:
+//
+//   - It can use [Run.Now].
+//   - Workers never call its function with placeholder results.
+//   - If it fails or is cancelled, it withdraws every [Call] that has no reply yet. To send a notice that must arrive
+//     in any case, use [fleet.SendTo] in a step.
+//   - A call of a [Question] waits for as long as the function waits for a step.
+//   - It is parked if a deferred call starts a step during a panic, even after recovering from the panic.
 func WithVersion(current int, others ...int) fleet.Option {
 	versions := append([]int{current}, others...)
 	return turn.Option[fleet.Option](func(s *turn.Settings) { s.Versions = versions })

@@ -59,3 +59,28 @@ func chargeCard(user string) func(context.Context, string) (string, error) {
 func sendInvoice(user string) func(context.Context, string) (string, error) {
 	return func(context.Context, string) (string, error) { return "invoiced " + user, nil }
 }
+
+type Fee struct {
+	Euros int // set by old senders
+	Cents int // set by new senders
+}
+
+func (fee Fee) InCents() int { return 100*fee.Euros + fee.Cents }
+
+func TestScheduledRunBringsItsOldInputToTheNewVersion(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		type oldFee struct{ Euros int }
+		ctx := t.Context()
+		old := flow.Define(f.Fleet, "fee", func(_ *flow.Run, fee oldFee) (int, error) { return fee.Euros, nil }, flow.WithVersion(1))
+		receipt, err := old.Enqueue(ctx, oldFee{19}, fleet.At(time.Now().Add(time.Hour))).Await(ctx)
+		if err != nil {
+			t.Fatal(err)
+		}
+		f.Deploy()
+		fees := flow.Define(f.Fleet, "fee", func(_ *flow.Run, fee Fee) (int, error) { return fee.InCents(), nil }, flow.WithVersion(2))
+		f.Advance(2 * time.Hour)
+		if got, err := flow.Result(ctx, fees, receipt.ID); got != 1900 {
+			t.Errorf("got %d cents, %v; want 1900", got, err)
+		}
+	})
+}

@@ -18,8 +18,34 @@ var t *testing.T
 func TestExamples(test *testing.T) {
 	t = test
 	defer func() { t = nil }()
+	ExampleRun_retryFailedJob()
 	ExampleFleet_Advance_expireTrial()
 	ExampleTarget_surviveMailOutage()
+}
+
+// The body of a test in which a tenant's job fails, and is retried once the cause is fixed.
+func ExampleRun_retryFailedJob() {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		ctx := t.Context()
+		failure := fleet.Permanent(errors.New("no billing address"))
+		invoices := fleet.Job(f.Fleet, "invoice", func(context.Context, int) (string, error) {
+			return "sent", failure
+		}, fleet.WithoutParking())
+
+		receipt, err := invoices.Enqueue(ctx, 4200, fleet.Under("acme/"), fleet.For("17")).Await(ctx)
+		if err != nil {
+			t.Fatal(err)
+		}
+		f.Wait()
+		failure = nil
+		if retried, err := f.RetryJobs(ctx, fleet.JobQuery{Prefix: "acme/"}); retried.Count != 1 {
+			t.Errorf("retry: %+v, %v", retried, err)
+		}
+		f.Wait()
+		if info, err := invoices.Info(ctx, receipt.ID); info.State != fleet.JobDone {
+			t.Errorf("after the retry: %+v, %v", info, err)
+		}
+	})
 }
 
 // The body of a test in which a month passes in milliseconds.

@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/store/sqlite"
 )
 
-// Each step's result is stored, so after a crash the run goes on behind the last finished step.
+// Each step's result is stored, so after a crash the run continues after the last finished step.
 func Example_chargeAndShip() {
 	ctx := context.Background()
 	f, err := fleet.Open(ctx, sqlite.File(":memory:"))
@@ -41,7 +41,11 @@ func Example_chargeAndShip() {
 		}
 	}()
 
-	fmt.Println(orders.Call(ctx, "order/17", "teapot").Await(ctx))
+	receipt, err := orders.Enqueue(ctx, "teapot").Await(ctx)
+	if err != nil {
+		log.Fatal(err)
+	}
+	fmt.Println(flow.Result(ctx, orders, receipt.ID))
 	// Output: teapot shipped after payment 81 <nil>
 }
 
@@ -111,14 +115,15 @@ func ExampleReceive_waitForPayment() {
 		}
 	}()
 
-	if _, err := invoices.Send(ctx, "invoice/7", "ann").Await(ctx); err != nil {
+	if _, err := invoices.Enqueue(ctx, "ann", fleet.For("7")).Await(ctx); err != nil {
 		log.Fatal(err)
 	}
-	_, err = flow.Send(ctx, invoices, "invoice/7", paid, 4200, fleet.Once("payment 81")).Await(ctx)
+	id := invoices.IDFor("", "7") // the webhook knows only the invoice's number
+	_, err = flow.Send(ctx, invoices, id, paid, 4200, fleet.Once("payment 81")).Await(ctx)
 	if err != nil {
 		log.Fatal(err)
 	}
-	fmt.Println(flow.Result(ctx, invoices, "invoice/7"))
+	fmt.Println(flow.Result(ctx, invoices, id))
 	// Output: ann has paid 4200 <nil>
 }
 
@@ -147,7 +152,11 @@ func ExampleAll_askSuppliersInParallel() {
 		}
 	}()
 
-	fmt.Println(quotes.Call(ctx, "quotes/1", []string{"acme", "globex"}).Await(ctx))
+	receipt, err := quotes.Enqueue(ctx, []string{"acme", "globex"}).Await(ctx)
+	if err != nil {
+		log.Fatal(err)
+	}
+	fmt.Println(flow.Result(ctx, quotes, receipt.ID))
 	// Output: [120 95] <nil>
 }
 
@@ -178,7 +187,11 @@ func ExampleFirst_escalateWithoutReply() {
 		}
 	}()
 
-	fmt.Println(tickets.Call(ctx, "ticket/1", "broken teapot").Await(ctx))
+	receipt, err := tickets.Enqueue(ctx, "broken teapot").Await(ctx)
+	if err != nil {
+		log.Fatal(err)
+	}
+	fmt.Println(flow.Result(ctx, tickets, receipt.ID))
 	// Output: escalated: broken teapot <nil>
 }
 
@@ -204,7 +217,11 @@ func ExampleSpawn_runJobAsChild() {
 		}
 	}()
 
-	fmt.Println(uploads.Call(ctx, "upload/1", []string{"beach", "hike"}).Await(ctx))
+	receipt, err := uploads.Enqueue(ctx, []string{"beach", "hike"}).Await(ctx)
+	if err != nil {
+		log.Fatal(err)
+	}
+	fmt.Println(flow.Result(ctx, uploads, receipt.ID))
 	// Output: [beach.mp4 hike.mp4] <nil>
 }
 
@@ -238,7 +255,11 @@ func ExampleAsTheyEnd_showProgress() {
 		}
 	}()
 
-	fmt.Println(albums.Call(ctx, "album/1", []string{"beach", "hike", "party"}).Await(ctx))
+	receipt, err := albums.Enqueue(ctx, []string{"beach", "hike", "party"}).Await(ctx)
+	if err != nil {
+		log.Fatal(err)
+	}
+	fmt.Println(flow.Result(ctx, albums, receipt.ID))
 	// Output: 3 <nil>
 }
 
@@ -262,6 +283,70 @@ func ExampleRun_Changed_replaceStep() {
 		}
 	}()
 
-	fmt.Println(orders.Call(ctx, "order/17", 1900).Await(ctx))
+	receipt, err := orders.Enqueue(ctx, 1900).Await(ctx)
+	if err != nil {
+		log.Fatal(err)
+	}
+	fmt.Println(flow.Result(ctx, orders, receipt.ID))
 	// Output: invoiced <nil>
+}
+
+// Under puts a run under a tenant's prefix, and For allows only one run per order.
+func ExampleDefine_oneRunPerOrder() {
+	ctx := context.Background()
+	f, err := fleet.Open(ctx, sqlite.File(":memory:"))
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer f.Close(ctx)
+	orders := flow.Define(f, "order", func(r *flow.Run, item string) (string, error) {
+		return flow.Do(r, "ship", func(context.Context, string) (string, error) { return item + " shipped", nil })
+	}, flow.WithVersion(1))
+	go func() {
+		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
+			log.Fatal(err)
+		}
+	}()
+
+	for range 2 {
+		receipt, err := orders.Enqueue(ctx, "teapot", fleet.Under("acme/"), fleet.For("17")).Await(ctx)
+		if err != nil {
+			log.Fatal(err)
+		}
+		fmt.Println(receipt.ID, "duplicate:", receipt.Duplicate)
+	}
+	fmt.Println(flow.Result(ctx, orders, orders.IDFor("acme/", "17")))
+	// Output:
+	// acme/order:17 duplicate: false
+	// acme/order:17 duplicate: true
+	// teapot shipped <nil>
+}
+
+// The run sleeps until a given time. It is replayed after the sleep, but logs its line only once.
+func ExampleRun_Now_sleepUntil() {
+	ctx := context.Background()
+	f, err := fleet.Open(ctx, sqlite.File(":memory:"))
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer f.Close(ctx)
+	reminders := flow.Define(f, "reminder", func(r *flow.Run, due time.Time) (string, error) {
+		r.Logger().Info("reminder scheduled", "due", due)
+		if err := flow.Sleep(r, "until due", due.Sub(r.Now())); err != nil {
+			return "", err
+		}
+		return flow.Do(r, "remind", func(context.Context, string) (string, error) { return "reminded", nil })
+	}, flow.WithVersion(1))
+	go func() {
+		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
+			log.Fatal(err)
+		}
+	}()
+
+	receipt, err := reminders.Enqueue(ctx, time.Now().Add(10*time.Millisecond)).Await(ctx)
+	if err != nil {
+		log.Fatal(err)
+	}
+	fmt.Println(flow.Result(ctx, reminders, receipt.ID))
+	// Output: reminded <nil>
 }

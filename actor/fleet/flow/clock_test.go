@@ -116,14 +116,16 @@ func TestSleepEndsOnTimeAfterTheRunWasParked(t *testing.T) {
 func TestNowIsReadAgainAfterASuspensionDuringAStep(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
-			_, err := flow.Do(r, "step", func(context.Context, string) (bool, error) {
+			_, _ = flow.Do(r, "step", func(context.Context, string) (bool, error) {
 				return true, f.Suspend(t.Context(), "x")
 			})
-			return hourOf(r), err
+			// The reading is hours after the step's end, so the replay after the sleep has to find it stored.
+			return hourOf(r), flow.Sleep(r, "nap", time.Hour)
 		}, flow.WithVersion(1))
 		startRun(t, w, "x", "")
 		f.Advance(3 * time.Hour)
 		must(t, f.Resume(t.Context(), "x"))
+		f.Advance(2 * time.Hour)
 		wantResult(t, w, "x", "03 ")
 	})
 }

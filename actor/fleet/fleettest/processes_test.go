@@ -27,6 +27,9 @@ func TestProgramThatOnlyEnqueues(t *testing.T) {
 			if info, err := mail.Info(ctx, receipt.ID); info.State != want {
 				t.Errorf("the job is %s, %v; want %s", info.State, err, want)
 			}
+			if page, err := f.Jobs(ctx, fleet.JobQuery{}); len(page.Jobs) != 1 {
+				t.Errorf("the list is %+v, %v; want the job", page, err)
+			}
 			f.Advance(2 * time.Hour)
 		}
 	})

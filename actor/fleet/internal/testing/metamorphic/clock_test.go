@@ -81,7 +81,7 @@ func (k *timekeeper) define(p *process) {
 			place := fmt.Sprint(r.ID(), " after ", o.name, ", failed: ", err != nil)
 			now := r.Now()
 			r.Logger().Info(place)
-			k.visit(p, place, now)
+			k.visit(p, place, now) //quoratevet:ignore it only watches
 			if now.Before(last) {
 				p.check(fmt.Errorf("%s: the clock goes back from %v to %v", place, last, now))
 			}

@@ -79,7 +79,7 @@ func (m *Mailer) runBundle(ctx context.Context, mails []Mail) (struct{}, error) 
 		if err := ctx.Err(); err != nil {
 			return struct{}{}, err
 		}
-		if err := fleet.SendTo(ctx, m.single, fmt.Sprint("mail/", mail.ID), mail); err != nil {
+		if _, err := fleet.EnqueueTo(ctx, m.single, mail, fleet.For(fmt.Sprint(mail.ID))); err != nil {
 			return struct{}{}, err
 		}
 	}

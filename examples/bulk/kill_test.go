@@ -126,8 +126,8 @@ func TestKillsLoseNoMailAndRecordNoneTwice(t *testing.T) {
 			runWorker(t, f, db, "", "", seen)
 
 			wantRows(t, f, readers, noAddress)
-			wantState(t, mailer.single, "mail/1007", "done")
-			wantState(t, mailer.single, "mail/1100", "parked")
+			wantState(t, mailer.single, "mail:1007", "done")
+			wantState(t, mailer.single, "mail:1100", "parked")
 			for _, id := range rows(t, f) {
 				if seen[fmt.Sprint("bundle ", id)]+seen[fmt.Sprint("mail ", id)] == 0 {
 					t.Errorf("mail %d has a row, and was never delivered", id)

@@ -50,7 +50,8 @@ func main() {
 	check(err)
 	delivered, _ := results[0].Row(0)[0].Int()
 	fmt.Println(delivered, "mails are delivered")
-	for _, id := range []string{"mail/7", "mail/41500"} {
+	for _, number := range []string{"7", "41500"} {
+		id := mailer.single.IDFor("", number)
 		info, err := mailer.single.Info(ctx, id)
 		check(err)
 		fmt.Printf("%s has left its bundle, and is %s\n", id, info.State)

@@ -30,8 +30,8 @@ func Example() {
 	main()
 	// Output:
 	// 99999 mails are delivered
-	// mail/7 has left its bundle, and is done
-	// mail/41500 has left its bundle, and is parked
+	// mail:7 has left its bundle, and is done
+	// mail:41500 has left its bundle, and is parked
 }
 
 var quiet = fleet.WithLogger(slog.New(slog.DiscardHandler))
@@ -121,15 +121,15 @@ func TestAMailThatFailsRepeatsNoOther(t *testing.T) {
 		f.Advance(time.Minute)
 
 		wantRows(t, f.Fleet, 1001, hopeless)
-		wantState(t, mailer.single, "mail/5", "parked")
-		wantState(t, mailer.single, "mail/999", "done") // it was behind the one that hung
+		wantState(t, mailer.single, "mail:5", "parked")
+		wantState(t, mailer.single, "mail:999", "done") // it was behind the one that hung
 		repeated := map[int64]int{busy: 4, panics: 2, hopeless: 2, hangs: 2, alone: 2}
 		for id := range int64(1001) {
 			if got, want := tries.of[id], max(repeated[id], 1); got != want {
 				t.Errorf("mail %d was tried %d times, want %d", id, got, want)
 			}
 		}
-		f.Waiting("mail/5")
+		f.Waiting("mail:5")
 	}, quiet)
 }
 

@@ -9,10 +9,11 @@ import (
 
 // StartWithDeadline starts a run of the workflow "order". If the run has not ended by the deadline, it is cancelled
 // and compensates. After an error, call it again.
-func StartWithDeadline(ctx context.Context, f *fleet.Fleet, order *fleet.Method[int, string], id string, cents int, deadline time.Time) error {
-	if _, err := order.Send(ctx, id, cents, fleet.Once("start")).Await(ctx); err != nil {
+func StartWithDeadline(ctx context.Context, f *fleet.Fleet, order *fleet.Method[int, string], number string, cents int, deadline time.Time) error {
+	receipt, err := order.Enqueue(ctx, cents, fleet.For(number)).Await(ctx)
+	if err != nil {
 		return err
 	}
-	_, err := f.Send(ctx, "order", id, "fleet:cancel", nil, fleet.At(deadline), fleet.Once("deadline")).Await(ctx)
+	_, err = f.Send(ctx, "order", receipt.ID, "fleet:cancel", nil, fleet.At(deadline), fleet.Once("deadline")).Await(ctx)
 	return err
 }

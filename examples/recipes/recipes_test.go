@@ -79,10 +79,10 @@ func TestOnlyARunThatIsLateIsCancelled(t *testing.T) {
 			return "shipped", flow.Sleep(r, "pack", time.Duration(cents)*time.Minute)
 		}, flow.WithVersion(1))
 		deadline := time.Now().Add(time.Hour)
-		must(t, StartWithDeadline(t.Context(), f.Fleet, order, "order/quick", 10, deadline))
-		must(t, StartWithDeadline(t.Context(), f.Fleet, order, "order/slow", 100, deadline))
+		must(t, StartWithDeadline(t.Context(), f.Fleet, order, "quick", 10, deadline))
+		must(t, StartWithDeadline(t.Context(), f.Fleet, order, "slow", 100, deadline))
 		f.Advance(2 * time.Hour)
-		quick, slow := f.Execution("order/quick").Status, f.Execution("order/slow").Status
+		quick, slow := f.Execution("order:quick").Status, f.Execution("order:slow").Status
 		if quick != store.StatusDone || slow != store.StatusCancelled {
 			t.Errorf("the quick order is %s, and the slow one %s", quick, slow)
 		}

@@ -26,7 +26,7 @@
 //   - quorate_erasing: a descendant that an unfinished erasure has found.
 //   - quorate_children: a child of a parent that has many children, or large results.
 //   - quorate_labels: a label. The store sets those that begin with a dot.
-//   - quorate_sent: a Once key, or a request that has sent events, until it expires.
+//   - quorate_sent: a Once key, a request that has sent events, or the lock or verdict of an enqueue with For, until it expires.
 //   - quorate_received: an event that another service has inserted, so that its repeats are dropped.
 //   - quorate_locks and quorate_rwlock_holders: a slot of a definition, and a process that runs it. The lock ~ counts
 //     changes of membership. A deadline in the year 2255 means that the slot lasts as long as its process's hold on ~,

@@ -11,7 +11,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	_ "github.com/jackc/pgx/v5/stdlib"
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/stdlib"
 	_ "github.com/ncruces/go-sqlite3/driver"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -40,7 +41,9 @@ func sendAtRandom(running context.Context, source engine.Source, seed string) {
 	case "sqlite":
 		s.pool = must(sql.Open("sqlite3", os.Args[2]))
 	case "postgres":
-		s.pool = must(sql.Open("pgx", os.Args[2]+"&default_query_exec_mode=exec")) // It may be behind a pooler.
+		config := must(pgx.ParseConfig(os.Args[2]))
+		config.DefaultQueryExecMode = pgx.QueryExecModeExec // It may be behind a pooler.
+		s.pool = stdlib.OpenDB(*config)
 	}
 	var all sync.WaitGroup
 	for goroutine := range uint64(4) {

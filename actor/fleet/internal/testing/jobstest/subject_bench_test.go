@@ -60,17 +60,25 @@ func compareForWithOnce(b *testing.B, db compat.Database) {
 		})
 		return
 	}
-	pool, err := sql.Open(map[string]string{compat.SQLite: "sqlite3", compat.Postgres: "pgx"}[db.Engine], db.Address)
-	if err != nil {
-		b.Fatal(err)
-	}
-	defer pool.Close()
-	compare("transaction", func(option keyOption) error {
-		tx, err := pool.BeginTx(ctx, nil)
+	compareTransactions := func(name, driver, address string) {
+		pool, err := sql.Open(driver, address)
 		if err != nil {
-			return err
+			b.Fatal(err)
 		}
-		_, err = mail.EnqueueTx(ctx, tx, "input", option(rand.Text()))
-		return errors.Join(err, tx.Commit())
-	})
+		defer pool.Close()
+		compare(name, func(option keyOption) error {
+			tx, err := pool.BeginTx(ctx, nil)
+			if err != nil {
+				return err
+			}
+			_, err = mail.EnqueueTx(ctx, tx, "input", option(rand.Text()))
+			return errors.Join(err, tx.Commit())
+		})
+	}
+	if db.Engine == compat.SQLite {
+		compareTransactions("transaction", "sqlite3", db.Address)
+		return
+	}
+	compareTransactions("transaction", "pgx", db.Address)
+	compareTransactions("unprepared", "pgx", db.Address+"&default_query_exec_mode=exec")
 }

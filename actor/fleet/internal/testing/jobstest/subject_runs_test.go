@@ -24,9 +24,12 @@ func (s *subjects) defineWorkflow(opts ...fleet.Option) {
 		if in == "parked" {
 			panic("before the first step")
 		}
-		_, err := flow.Do(r, "note", func(context.Context, string) (none, error) {
+		_, err := flow.Do(r, "note", func(ctx context.Context, _ string) (none, error) {
 			s.ran.Add(in)
-			return none{}, nil
+			if in == "working" {
+				<-ctx.Done()
+			}
+			return none{}, ctx.Err()
 		})
 		if in == "undoing" || in == "failing" {
 			r.Undo("undo", func(ctx context.Context, _ string) error {
@@ -85,7 +88,7 @@ func TestForWithReuseStartsANewRun(t *testing.T) {
 			s.cancel(subject)
 			s.starts(subject, in)
 		}
-		states := []string{"queued", "done", "failed", "waiting", "parked", "failing", "undoing", "finishing"}
+		states := []string{"queued", "done", "failed", "working", "waiting", "parked", "failing", "undoing", "finishing"}
 		for _, state := range states {
 			s.starts(state, state)
 		}
@@ -94,6 +97,7 @@ func TestForWithReuseStartsANewRun(t *testing.T) {
 		s.settle()
 		s.starts("done", "next")
 		s.starts("failed", "next")
+		replace("working", "next")
 		replace("waiting", "next")
 		replace("parked", "next")
 		s.isHeld("failing")
@@ -109,8 +113,8 @@ func TestForWithReuseStartsANewRun(t *testing.T) {
 		for _, state := range states {
 			s.yields(state, "next")
 		}
-		if ran := s.ran.All(); len(ran) != 6+len(states) {
-			t.Errorf("%q have run, want six first runs and all replacements", ran)
+		if ran := s.ran.All(); len(ran) != 7+len(states) {
+			t.Errorf("%q have run, want seven first runs and all replacements", ran)
 		}
 	})
 }

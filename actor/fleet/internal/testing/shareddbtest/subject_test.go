@@ -88,6 +88,19 @@ func TestForFailsRatherThanMissAJobBehindItsSnapshot(t *testing.T) {
 	}
 }
 
+func TestErasureRemovesTheLockOfASubject(t *testing.T) {
+	const locks = "SELECT count(*) FROM quorate_sent WHERE token LIKE '~%'"
+	s := openService(t, postgrestest.Schema(t))
+	receipt, err := s.echo.Enqueue(s.ctx, json.RawMessage(`1`), fleet.For("17")).Await(s.ctx)
+	must(t, err)
+	before := s.text(locks)
+	_, err = s.Erase(s.ctx, receipt.ID)
+	must(t, err)
+	if after := s.text(locks); before != "2" || after != "0" {
+		t.Errorf("%s rows before the erasure, and %s after it", before, after)
+	}
+}
+
 func TestForWorksWithTheManualsGrants(t *testing.T) {
 	site := newSite(t)
 	s := openService(t, site.Address)

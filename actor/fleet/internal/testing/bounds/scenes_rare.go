@@ -59,7 +59,9 @@ func (w *world) noteSendsOfApplications(d engine.Dialect) {
 	w.texts.add(plan.SendWithin(once, d, names, "?")...)
 	w.texts.add(plan.EnqueueWithin(once, d, names, "?")...)
 	claimer := plan.Claimer{Dialect: d, Tables: names}
-	w.texts.add(claimer.Within(plan.Send{Event: sends[0].Event, Claim: &plan.Claim{}})...)
+	claim := plan.Send{Event: sends[0].Event, Claim: &plan.Claim{}}
+	w.texts.add(claimer.Within(claim)...)
+	w.texts.add(claimer.Repeatable("token", claim)...)
 	w.texts.add(plan.SendAllWithin(sends, d, names)...)
 	if d == engine.PostgreSQL {
 		w.texts.add(plan.SendAllOnceWithin([]*plan.Write{once}, names)...)

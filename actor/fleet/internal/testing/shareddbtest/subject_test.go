@@ -123,6 +123,7 @@ func TestForInATransactionReadsNoMoreRowsAmongManyJobs(t *testing.T) {
 	const rowsRead = `SELECT sum(pg_stat_get_xact_tuples_returned(oid))::bigint FROM pg_class WHERE relnamespace=current_schema()::regnamespace`
 	for _, analyzedAt := range []int{0, 1, 10} {
 		s := openService(t, postgrestest.Schema(t))
+		s.ctx = t.Context() // Storing a million jobs may outlast the time limit of a service.
 		stored := 0
 		fillTo := func(n int) {
 			s.exec(`INSERT INTO executions(id,definition_id,version,data,quorate_list,quorate_listed)

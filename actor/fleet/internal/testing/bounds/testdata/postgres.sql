@@ -3658,79 +3658,66 @@ WHERE NOT (
         END
       ELSE CASE
         WHEN w.reuse='no' THEN true
-        WHEN CASE
-          WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
-            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-          ELSE false
-        END
-          THEN CASE
-            WHEN w.reuse=''
-              AND NOT CASE
-                WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
-                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                ELSE false
-              END
-              THEN true
-            WHEN CASE
-              WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
-                THEN quorate_json(
-                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
-                ) IS NOT NULL
+        WHEN NOT (
+          CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+            OR CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
+                THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
               ELSE false
             END
-              THEN false
-            ELSE NOT (
-              (
-                SELECT 1
-                FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-                WHERE c.execution_id=ANY(ARRAY[w.target])
-                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                  AND c.due-0 IN (1,2)
-                  AND c.parked-0=0
-                  AND c.definition_id||''=w.definition
-                  AND c.seq-0>0
-                  AND CASE
-                    WHEN c.slot>=0
-                      AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
-                      AND strpos(substr(c.event,2,200),chr(123))
-                      THEN true
-                    WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                      THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
-                    ELSE false
-                  END
-                ORDER BY c.execution_id
-                LIMIT 1
-              ) IS NOT NULL
-            )
+        )
+          THEN false
+        WHEN w.reuse=''
+          AND NOT CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
           END
-        ELSE CASE
-          WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
-            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
+          AND CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+          THEN true
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
+            THEN quorate_json(
+              quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
+            ) IS NOT NULL
           ELSE false
         END
-          AND NOT (
-            (
-              SELECT 1
-              FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-              WHERE c.execution_id=ANY(ARRAY[w.target])
-                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                AND c.due-0 IN (1,2)
-                AND c.parked-0=0
-                AND c.definition_id||''=w.definition
-                AND c.seq-0>0
-                AND CASE
-                  WHEN c.slot>=0
-                    AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
-                    AND strpos(substr(c.event,2,200),chr(123))
-                    THEN true
-                  WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                    THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
-                  ELSE false
-                END
-              ORDER BY c.execution_id
-              LIMIT 1
-            ) IS NOT NULL
-          )
+          THEN false
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_cancelled_late"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_cancelled_late') IS NOT NULL
+          ELSE false
+        END
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE c.execution_id=ANY(ARRAY[w.target])
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>0
+              AND CASE
+                WHEN c.slot>=0 AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND strpos(substr(c.event,2,200),chr(123))
+                  THEN true
+                WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                ELSE false
+              END
+            ORDER BY c.execution_id
+            LIMIT 1
+          ) IS NOT NULL
+        )
       END
     END
     FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
@@ -3828,79 +3815,66 @@ WHERE NOT (
       WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN false
       ELSE CASE
         WHEN w.reuse='no' THEN true
-        WHEN CASE
-          WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
-            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-          ELSE false
-        END
-          THEN CASE
-            WHEN w.reuse=''
-              AND NOT CASE
-                WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
-                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                ELSE false
-              END
-              THEN true
-            WHEN CASE
-              WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
-                THEN quorate_json(
-                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
-                ) IS NOT NULL
+        WHEN NOT (
+          CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+            OR CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
+                THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
               ELSE false
             END
-              THEN false
-            ELSE NOT (
-              (
-                SELECT 1
-                FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-                WHERE c.execution_id=ANY(ARRAY[w.target])
-                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                  AND c.due-0 IN (1,2)
-                  AND c.parked-0=0
-                  AND c.definition_id||''=w.definition
-                  AND c.seq-0>0
-                  AND CASE
-                    WHEN c.slot>=0
-                      AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
-                      AND strpos(substr(c.event,2,200),chr(123))
-                      THEN true
-                    WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                      THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
-                    ELSE false
-                  END
-                ORDER BY c.execution_id
-                LIMIT 1
-              ) IS NOT NULL
-            )
+        )
+          THEN false
+        WHEN w.reuse=''
+          AND NOT CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
           END
-        ELSE CASE
-          WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
-            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
+          AND CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+          THEN true
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
+            THEN quorate_json(
+              quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
+            ) IS NOT NULL
           ELSE false
         END
-          AND NOT (
-            (
-              SELECT 1
-              FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-              WHERE c.execution_id=ANY(ARRAY[w.target])
-                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                AND c.due-0 IN (1,2)
-                AND c.parked-0=0
-                AND c.definition_id||''=w.definition
-                AND c.seq-0>0
-                AND CASE
-                  WHEN c.slot>=0
-                    AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
-                    AND strpos(substr(c.event,2,200),chr(123))
-                    THEN true
-                  WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                    THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
-                  ELSE false
-                END
-              ORDER BY c.execution_id
-              LIMIT 1
-            ) IS NOT NULL
-          )
+          THEN false
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_cancelled_late"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_cancelled_late') IS NOT NULL
+          ELSE false
+        END
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE c.execution_id=ANY(ARRAY[w.target])
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>0
+              AND CASE
+                WHEN c.slot>=0 AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND strpos(substr(c.event,2,200),chr(123))
+                  THEN true
+                WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                ELSE false
+              END
+            ORDER BY c.execution_id
+            LIMIT 1
+          ) IS NOT NULL
+        )
       END
     END
     FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
@@ -4012,79 +3986,66 @@ WHERE NOT (
       WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN false
       ELSE CASE
         WHEN w.reuse='no' THEN true
-        WHEN CASE
-          WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
-            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-          ELSE false
-        END
-          THEN CASE
-            WHEN w.reuse=''
-              AND NOT CASE
-                WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
-                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                ELSE false
-              END
-              THEN true
-            WHEN CASE
-              WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
-                THEN quorate_json(
-                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
-                ) IS NOT NULL
+        WHEN NOT (
+          CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+            OR CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
+                THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
               ELSE false
             END
-              THEN false
-            ELSE NOT (
-              (
-                SELECT 1
-                FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-                WHERE c.execution_id=ANY(ARRAY[w.target])
-                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                  AND c.due-0 IN (1,2)
-                  AND c.parked-0=0
-                  AND c.definition_id||''=w.definition
-                  AND c.seq-0>0
-                  AND CASE
-                    WHEN c.slot>=0
-                      AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
-                      AND strpos(substr(c.event,2,200),chr(123))
-                      THEN true
-                    WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                      THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
-                    ELSE false
-                  END
-                ORDER BY c.execution_id
-                LIMIT 1
-              ) IS NOT NULL
-            )
+        )
+          THEN false
+        WHEN w.reuse=''
+          AND NOT CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
           END
-        ELSE CASE
-          WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
-            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
+          AND CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+          THEN true
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
+            THEN quorate_json(
+              quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
+            ) IS NOT NULL
           ELSE false
         END
-          AND NOT (
-            (
-              SELECT 1
-              FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-              WHERE c.execution_id=ANY(ARRAY[w.target])
-                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                AND c.due-0 IN (1,2)
-                AND c.parked-0=0
-                AND c.definition_id||''=w.definition
-                AND c.seq-0>0
-                AND CASE
-                  WHEN c.slot>=0
-                    AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
-                    AND strpos(substr(c.event,2,200),chr(123))
-                    THEN true
-                  WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                    THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
-                  ELSE false
-                END
-              ORDER BY c.execution_id
-              LIMIT 1
-            ) IS NOT NULL
-          )
+          THEN false
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_cancelled_late"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_cancelled_late') IS NOT NULL
+          ELSE false
+        END
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE c.execution_id=ANY(ARRAY[w.target])
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>0
+              AND CASE
+                WHEN c.slot>=0 AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND strpos(substr(c.event,2,200),chr(123))
+                  THEN true
+                WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                ELSE false
+              END
+            ORDER BY c.execution_id
+            LIMIT 1
+          ) IS NOT NULL
+        )
       END
     END
     FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
@@ -4182,79 +4143,66 @@ WHERE NOT (
       WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN false
       ELSE CASE
         WHEN w.reuse='no' THEN true
-        WHEN CASE
-          WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
-            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-          ELSE false
-        END
-          THEN CASE
-            WHEN w.reuse=''
-              AND NOT CASE
-                WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
-                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                ELSE false
-              END
-              THEN true
-            WHEN CASE
-              WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
-                THEN quorate_json(
-                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
-                ) IS NOT NULL
+        WHEN NOT (
+          CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+            OR CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
+                THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
               ELSE false
             END
-              THEN false
-            ELSE NOT (
-              (
-                SELECT 1
-                FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-                WHERE c.execution_id=ANY(ARRAY[w.target])
-                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                  AND c.due-0 IN (1,2)
-                  AND c.parked-0=0
-                  AND c.definition_id||''=w.definition
-                  AND c.seq-0>0
-                  AND CASE
-                    WHEN c.slot>=0
-                      AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
-                      AND strpos(substr(c.event,2,200),chr(123))
-                      THEN true
-                    WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                      THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
-                    ELSE false
-                  END
-                ORDER BY c.execution_id
-                LIMIT 1
-              ) IS NOT NULL
-            )
+        )
+          THEN false
+        WHEN w.reuse=''
+          AND NOT CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
           END
-        ELSE CASE
-          WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
-            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
+          AND CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+          THEN true
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
+            THEN quorate_json(
+              quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
+            ) IS NOT NULL
           ELSE false
         END
-          AND NOT (
-            (
-              SELECT 1
-              FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-              WHERE c.execution_id=ANY(ARRAY[w.target])
-                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                AND c.due-0 IN (1,2)
-                AND c.parked-0=0
-                AND c.definition_id||''=w.definition
-                AND c.seq-0>0
-                AND CASE
-                  WHEN c.slot>=0
-                    AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
-                    AND strpos(substr(c.event,2,200),chr(123))
-                    THEN true
-                  WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                    THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
-                  ELSE false
-                END
-              ORDER BY c.execution_id
-              LIMIT 1
-            ) IS NOT NULL
-          )
+          THEN false
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_cancelled_late"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_cancelled_late') IS NOT NULL
+          ELSE false
+        END
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE c.execution_id=ANY(ARRAY[w.target])
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>0
+              AND CASE
+                WHEN c.slot>=0 AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND strpos(substr(c.event,2,200),chr(123))
+                  THEN true
+                WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                ELSE false
+              END
+            ORDER BY c.execution_id
+            LIMIT 1
+          ) IS NOT NULL
+        )
       END
     END
     FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
@@ -4364,79 +4312,66 @@ WHERE NOT (
       WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN false
       ELSE CASE
         WHEN w.reuse='no' THEN true
-        WHEN CASE
-          WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
-            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-          ELSE false
-        END
-          THEN CASE
-            WHEN w.reuse=''
-              AND NOT CASE
-                WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
-                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                ELSE false
-              END
-              THEN true
-            WHEN CASE
-              WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
-                THEN quorate_json(
-                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
-                ) IS NOT NULL
+        WHEN NOT (
+          CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+            OR CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
+                THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
               ELSE false
             END
-              THEN false
-            ELSE NOT (
-              (
-                SELECT 1
-                FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-                WHERE c.execution_id=ANY(ARRAY[w.target])
-                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                  AND c.due-0 IN (1,2)
-                  AND c.parked-0=0
-                  AND c.definition_id||''=w.definition
-                  AND c.seq-0>0
-                  AND CASE
-                    WHEN c.slot>=0
-                      AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
-                      AND strpos(substr(c.event,2,200),chr(123))
-                      THEN true
-                    WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                      THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
-                    ELSE false
-                  END
-                ORDER BY c.execution_id
-                LIMIT 1
-              ) IS NOT NULL
-            )
+        )
+          THEN false
+        WHEN w.reuse=''
+          AND NOT CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
           END
-        ELSE CASE
-          WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
-            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
+          AND CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+          THEN true
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
+            THEN quorate_json(
+              quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
+            ) IS NOT NULL
           ELSE false
         END
-          AND NOT (
-            (
-              SELECT 1
-              FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-              WHERE c.execution_id=ANY(ARRAY[w.target])
-                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                AND c.due-0 IN (1,2)
-                AND c.parked-0=0
-                AND c.definition_id||''=w.definition
-                AND c.seq-0>0
-                AND CASE
-                  WHEN c.slot>=0
-                    AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
-                    AND strpos(substr(c.event,2,200),chr(123))
-                    THEN true
-                  WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                    THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
-                  ELSE false
-                END
-              ORDER BY c.execution_id
-              LIMIT 1
-            ) IS NOT NULL
-          )
+          THEN false
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_cancelled_late"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_cancelled_late') IS NOT NULL
+          ELSE false
+        END
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE c.execution_id=ANY(ARRAY[w.target])
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>0
+              AND CASE
+                WHEN c.slot>=0 AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND strpos(substr(c.event,2,200),chr(123))
+                  THEN true
+                WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                ELSE false
+              END
+            ORDER BY c.execution_id
+            LIMIT 1
+          ) IS NOT NULL
+        )
       END
     END
     FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
@@ -4560,79 +4495,255 @@ WHERE NOT (
         END
       ELSE CASE
         WHEN w.reuse='no' THEN true
-        WHEN CASE
-          WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
-            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-          ELSE false
-        END
-          THEN CASE
-            WHEN w.reuse=''
-              AND NOT CASE
-                WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
-                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                ELSE false
-              END
-              THEN true
-            WHEN CASE
-              WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
-                THEN quorate_json(
-                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
-                ) IS NOT NULL
+        WHEN NOT (
+          CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+            OR CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
+                THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
               ELSE false
             END
-              THEN false
-            ELSE NOT (
+        )
+          THEN false
+        WHEN w.reuse=''
+          AND NOT CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
+          END
+          AND CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+          THEN true
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
+            THEN quorate_json(
+              quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
+            ) IS NOT NULL
+          ELSE false
+        END
+          THEN false
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_cancelled_late"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_cancelled_late') IS NOT NULL
+          ELSE false
+        END
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE c.execution_id=ANY(ARRAY[w.target])
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>0
+              AND CASE
+                WHEN c.slot>=0 AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND strpos(substr(c.event,2,200),chr(123))
+                  THEN true
+                WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                ELSE false
+              END
+            ORDER BY c.execution_id
+            LIMIT 1
+          ) IS NOT NULL
+        )
+      END
+    END
+    FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE e.id=ANY(ARRAY[w.target]) AND e.definition_id||''=w.definition
+    ORDER BY e.id
+    LIMIT 1
+  ) IS NOT TRUE
+  AND (
+    SELECT s.token
+    FROM quorate_sent s CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE s.token BETWEEN w.token||'0' AND w.token||'1'
+    ORDER BY s.token
+    LIMIT 1
+  ) IS NULL
+ORDER BY w.n
+RETURNING seq;
+
+-- claim
+WITH w(n,token,definition,target,slot,due,reuse,own,merged,event) AS (VALUES (?,?,?,?,?,?,?,?,?,?))
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+SELECT w.definition,w.target,w.slot,w.due,
+  concat(w.event,extract(epoch FROM pg_postmaster_start_time())::bigint,'/'::text,pg_current_xact_id(),'"}}'::text)
+FROM w
+WHERE NOT (
+  (
+    SELECT 1
+    FROM quorate_inbox i CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE i.execution_id=ANY(ARRAY[w.target])
+      AND i.name IS NULL
+      AND strpos(i.event,'"start"')>0
+      AND CASE
+        WHEN i.parked=1 OR i.definition_id<>w.definition OR i.seq IN (w.own,w.merged) THEN false
+        WHEN NOT CASE
+          WHEN i.slot>=0 AND strpos(i.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(i.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(i.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(i.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+          THEN false
+        WHEN w.reuse='no' THEN true
+        WHEN coalesce(
+          CASE
+            WHEN strpos(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+              THEN CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(i.event AS TEXT),'meta'),'quorate_first_seq') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END,
+            i.seq
+        )<=(
+          SELECT CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END
+          FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+          WHERE e.id=ANY(ARRAY[w.target]) AND e.definition_id||''=w.definition
+          ORDER BY e.id
+          LIMIT 1
+        )
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE c.execution_id=ANY(ARRAY[w.target])
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>coalesce(
+                CASE
+                  WHEN strpos(CAST(i.event AS TEXT),'"quorate_first_seq"')>0
+                    THEN CAST(
+                      substring(
+                        quorate_json(quorate_json(CAST(i.event AS TEXT),'meta'),'quorate_first_seq') FROM '^[0-9]{1,18}'
+                      ) AS bigint
+                    )
+                END,
+                  i.seq
+              )
+              AND CASE
+                WHEN c.slot>=0 AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND strpos(substr(c.event,2,200),chr(123))
+                  THEN true
+                WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                ELSE false
+              END
+            ORDER BY c.execution_id
+            LIMIT 1
+          ) IS NOT NULL
+        )
+      END
+    ORDER BY i.execution_id
+    LIMIT 1
+  ) IS NOT NULL
+)
+  AND (
+    SELECT CASE
+      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+        THEN CASE
+          WHEN w.reuse<>'' THEN w.reuse='no'
+          WHEN CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
+          END
+            THEN false
+          WHEN CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+            ELSE false
+          END
+            THEN NOT (
               (
                 SELECT 1
-                FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-                WHERE c.execution_id=ANY(ARRAY[w.target])
-                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                  AND c.due-0 IN (1,2)
-                  AND c.parked-0=0
-                  AND c.definition_id||''=w.definition
-                  AND c.seq-0>0
-                  AND CASE
-                    WHEN c.slot>=0
-                      AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
-                      AND strpos(substr(c.event,2,200),chr(123))
-                      THEN true
-                    WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                      THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
-                    ELSE false
-                  END
-                ORDER BY c.execution_id
+                FROM quorate_inbox i CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+                WHERE i.execution_id=ANY(ARRAY[w.target]) AND i.name IS NULL AND strpos(i.event,'"start"')>0 AND true
+                ORDER BY i.execution_id
                 LIMIT 1
               ) IS NOT NULL
             )
+          ELSE true
+        END
+      ELSE CASE
+        WHEN w.reuse='no' THEN true
+        WHEN NOT (
+          CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
           END
-        ELSE CASE
-          WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
-            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
+            OR CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
+                THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
+              ELSE false
+            END
+        )
+          THEN false
+        WHEN w.reuse=''
+          AND NOT CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
+          END
+          AND CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+          THEN true
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
+            THEN quorate_json(
+              quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
+            ) IS NOT NULL
           ELSE false
         END
-          AND NOT (
-            (
-              SELECT 1
-              FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-              WHERE c.execution_id=ANY(ARRAY[w.target])
-                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                AND c.due-0 IN (1,2)
-                AND c.parked-0=0
-                AND c.definition_id||''=w.definition
-                AND c.seq-0>0
-                AND CASE
-                  WHEN c.slot>=0
-                    AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
-                    AND strpos(substr(c.event,2,200),chr(123))
-                    THEN true
-                  WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                    THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
-                  ELSE false
-                END
-              ORDER BY c.execution_id
-              LIMIT 1
-            ) IS NOT NULL
-          )
+          THEN false
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_cancelled_late"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_cancelled_late') IS NOT NULL
+          ELSE false
+        END
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE c.execution_id=ANY(ARRAY[w.target])
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>0
+              AND CASE
+                WHEN c.slot>=0 AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND strpos(substr(c.event,2,200),chr(123))
+                  THEN true
+                WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                ELSE false
+              END
+            ORDER BY c.execution_id
+            LIMIT 1
+          ) IS NOT NULL
+        )
       END
     END
     FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
@@ -4761,79 +4872,66 @@ WHERE NOT (
         END
       ELSE CASE
         WHEN w.reuse='no' THEN true
-        WHEN CASE
-          WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
-            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-          ELSE false
-        END
-          THEN CASE
-            WHEN w.reuse=''
-              AND NOT CASE
-                WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
-                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                ELSE false
-              END
-              THEN true
-            WHEN CASE
-              WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
-                THEN quorate_json(
-                  quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
-                ) IS NOT NULL
+        WHEN NOT (
+          CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+            OR CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
+                THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
               ELSE false
             END
-              THEN false
-            ELSE NOT (
-              (
-                SELECT 1
-                FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-                WHERE c.execution_id=ANY(ARRAY[w.target])
-                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                  AND c.due-0 IN (1,2)
-                  AND c.parked-0=0
-                  AND c.definition_id||''=w.definition
-                  AND c.seq-0>0
-                  AND CASE
-                    WHEN c.slot>=0
-                      AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
-                      AND strpos(substr(c.event,2,200),chr(123))
-                      THEN true
-                    WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                      THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
-                    ELSE false
-                  END
-                ORDER BY c.execution_id
-                LIMIT 1
-              ) IS NOT NULL
-            )
+        )
+          THEN false
+        WHEN w.reuse=''
+          AND NOT CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
           END
-        ELSE CASE
-          WHEN strpos(CAST(e.data AS TEXT),'"run_parked_by"')>0
-            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'run_parked_by') IS NOT NULL
+          AND CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
+          THEN true
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"cancelled"')>0
+            THEN quorate_json(
+              quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow'),'cancelled'
+            ) IS NOT NULL
           ELSE false
         END
-          AND NOT (
-            (
-              SELECT 1
-              FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
-              WHERE c.execution_id=ANY(ARRAY[w.target])
-                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                AND c.due-0 IN (1,2)
-                AND c.parked-0=0
-                AND c.definition_id||''=w.definition
-                AND c.seq-0>0
-                AND CASE
-                  WHEN c.slot>=0
-                    AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1
-                    AND strpos(substr(c.event,2,200),chr(123))
-                    THEN true
-                  WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                    THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
-                  ELSE false
-                END
-              ORDER BY c.execution_id
-              LIMIT 1
-            ) IS NOT NULL
-          )
+          THEN false
+        WHEN CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_cancelled_late"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_cancelled_late') IS NOT NULL
+          ELSE false
+        END
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE c.execution_id=ANY(ARRAY[w.target])
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>0
+              AND CASE
+                WHEN c.slot>=0 AND strpos(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND strpos(substr(c.event,2,200),chr(123))
+                  THEN true
+                WHEN strpos(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(quorate_json(CAST(c.event AS TEXT),'kind')='fleet:cancel',false)
+                ELSE false
+              END
+            ORDER BY c.execution_id
+            LIMIT 1
+          ) IS NOT NULL
+        )
       END
     END
     FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
@@ -11328,6 +11426,9 @@ WITH w(seq) AS (VALUES (?)) SELECT count((SELECT 1 FROM quorate_inbox i WHERE i.
 
 -- lock subject
 INSERT INTO quorate_sent(token) VALUES($1),($2) ON CONFLICT(token) DO UPDATE SET token=excluded.token;
+
+-- lock subject
+INSERT INTO quorate_sent(token) VALUES(?1) ON CONFLICT(token) DO UPDATE SET token=excluded.token;
 
 -- lock subject
 WITH w(token) AS (SELECT unnest((SELECT ?)))

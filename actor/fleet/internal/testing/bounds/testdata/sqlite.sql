@@ -2461,92 +2461,81 @@ WHERE NOT (
         END
       ELSE CASE
         WHEN w.reuse='no' THEN true
-        WHEN CASE
-          WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
-            THEN CASE
-              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
-            END IS NOT NULL
-          ELSE false
-        END
-          THEN CASE
-            WHEN w.reuse=''
-              AND NOT CASE
-                WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0
-                  THEN CASE
-                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"')
-                  END IS NOT NULL
-                ELSE false
-              END
-              THEN true
-            WHEN CASE
-              WHEN instr(CAST(e.data AS TEXT),'"cancelled"')>0
+        WHEN NOT (
+          CASE
+            WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+              END IS NOT NULL
+            ELSE false
+          END
+            OR CASE
+              WHEN instr(CAST(e.data AS TEXT),'"run_parked_by"')>0
                 THEN CASE
-                  WHEN json_valid(CAST(e.data AS TEXT))
-                    THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"."cancelled"')
+                  WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."run_parked_by"')
                 END IS NOT NULL
               ELSE false
             END
-              THEN false
-            ELSE NOT (
-              (
-                SELECT 1
-                FROM quorate_inbox c
-                WHERE c.execution_id=w.target
-                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                  AND c.due-0 IN (1,2)
-                  AND c.parked-0=0
-                  AND c.definition_id||''=w.definition
-                  AND c.seq-0>0
-                  AND CASE
-                    WHEN c.slot>=0
-                      AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1
-                      AND instr(substr(c.event,2,200),char(123))
-                      THEN true
-                    WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                      THEN coalesce(
-                        CASE
-                          WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
-                        END='fleet:cancel',
-                          false
-                      )
-                    ELSE false
-                  END
-                LIMIT 1
-              ) IS NOT NULL
-            )
+        )
+          THEN false
+        WHEN w.reuse=''
+          AND NOT CASE
+            WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"')
+              END IS NOT NULL
+            ELSE false
           END
-        ELSE CASE
-          WHEN instr(CAST(e.data AS TEXT),'"run_parked_by"')>0
+          AND CASE
+            WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+              END IS NOT NULL
+            ELSE false
+          END
+          THEN true
+        WHEN CASE
+          WHEN instr(CAST(e.data AS TEXT),'"cancelled"')>0
             THEN CASE
-              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."run_parked_by"')
+              WHEN json_valid(CAST(e.data AS TEXT))
+                THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"."cancelled"')
             END IS NOT NULL
           ELSE false
         END
-          AND NOT (
-            (
-              SELECT 1
-              FROM quorate_inbox c
-              WHERE c.execution_id=w.target
-                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                AND c.due-0 IN (1,2)
-                AND c.parked-0=0
-                AND c.definition_id||''=w.definition
-                AND c.seq-0>0
-                AND CASE
-                  WHEN c.slot>=0 AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND instr(substr(c.event,2,200),char(123))
-                    THEN true
-                  WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                    THEN coalesce(
-                      CASE
-                        WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
-                      END='fleet:cancel',
-                        false
-                    )
-                  ELSE false
-                END
-              LIMIT 1
-            ) IS NOT NULL
-          )
+          THEN false
+        WHEN CASE
+          WHEN instr(CAST(e.data AS TEXT),'"quorate_cancelled_late"')>0
+            THEN CASE
+              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_cancelled_late"')
+            END IS NOT NULL
+          ELSE false
+        END
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c
+            WHERE c.execution_id=w.target
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>0
+              AND CASE
+                WHEN c.slot>=0 AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND instr(substr(c.event,2,200),char(123))
+                  THEN true
+                WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(
+                    CASE
+                      WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
+                    END='fleet:cancel',
+                      false
+                  )
+                ELSE false
+              END
+            LIMIT 1
+          ) IS NOT NULL
+        )
       END
     END
     FROM executions e
@@ -2641,92 +2630,81 @@ WHERE NOT (
       WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN false
       ELSE CASE
         WHEN w.reuse='no' THEN true
-        WHEN CASE
-          WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
-            THEN CASE
-              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
-            END IS NOT NULL
-          ELSE false
-        END
-          THEN CASE
-            WHEN w.reuse=''
-              AND NOT CASE
-                WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0
-                  THEN CASE
-                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"')
-                  END IS NOT NULL
-                ELSE false
-              END
-              THEN true
-            WHEN CASE
-              WHEN instr(CAST(e.data AS TEXT),'"cancelled"')>0
+        WHEN NOT (
+          CASE
+            WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+              END IS NOT NULL
+            ELSE false
+          END
+            OR CASE
+              WHEN instr(CAST(e.data AS TEXT),'"run_parked_by"')>0
                 THEN CASE
-                  WHEN json_valid(CAST(e.data AS TEXT))
-                    THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"."cancelled"')
+                  WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."run_parked_by"')
                 END IS NOT NULL
               ELSE false
             END
-              THEN false
-            ELSE NOT (
-              (
-                SELECT 1
-                FROM quorate_inbox c
-                WHERE c.execution_id=w.target
-                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                  AND c.due-0 IN (1,2)
-                  AND c.parked-0=0
-                  AND c.definition_id||''=w.definition
-                  AND c.seq-0>0
-                  AND CASE
-                    WHEN c.slot>=0
-                      AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1
-                      AND instr(substr(c.event,2,200),char(123))
-                      THEN true
-                    WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                      THEN coalesce(
-                        CASE
-                          WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
-                        END='fleet:cancel',
-                          false
-                      )
-                    ELSE false
-                  END
-                LIMIT 1
-              ) IS NOT NULL
-            )
+        )
+          THEN false
+        WHEN w.reuse=''
+          AND NOT CASE
+            WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"')
+              END IS NOT NULL
+            ELSE false
           END
-        ELSE CASE
-          WHEN instr(CAST(e.data AS TEXT),'"run_parked_by"')>0
+          AND CASE
+            WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+              END IS NOT NULL
+            ELSE false
+          END
+          THEN true
+        WHEN CASE
+          WHEN instr(CAST(e.data AS TEXT),'"cancelled"')>0
             THEN CASE
-              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."run_parked_by"')
+              WHEN json_valid(CAST(e.data AS TEXT))
+                THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"."cancelled"')
             END IS NOT NULL
           ELSE false
         END
-          AND NOT (
-            (
-              SELECT 1
-              FROM quorate_inbox c
-              WHERE c.execution_id=w.target
-                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                AND c.due-0 IN (1,2)
-                AND c.parked-0=0
-                AND c.definition_id||''=w.definition
-                AND c.seq-0>0
-                AND CASE
-                  WHEN c.slot>=0 AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND instr(substr(c.event,2,200),char(123))
-                    THEN true
-                  WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                    THEN coalesce(
-                      CASE
-                        WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
-                      END='fleet:cancel',
-                        false
-                    )
-                  ELSE false
-                END
-              LIMIT 1
-            ) IS NOT NULL
-          )
+          THEN false
+        WHEN CASE
+          WHEN instr(CAST(e.data AS TEXT),'"quorate_cancelled_late"')>0
+            THEN CASE
+              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_cancelled_late"')
+            END IS NOT NULL
+          ELSE false
+        END
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c
+            WHERE c.execution_id=w.target
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>0
+              AND CASE
+                WHEN c.slot>=0 AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND instr(substr(c.event,2,200),char(123))
+                  THEN true
+                WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(
+                    CASE
+                      WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
+                    END='fleet:cancel',
+                      false
+                  )
+                ELSE false
+              END
+            LIMIT 1
+          ) IS NOT NULL
+        )
       END
     END
     FROM executions e
@@ -2825,92 +2803,81 @@ WHERE NOT (
       WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN false
       ELSE CASE
         WHEN w.reuse='no' THEN true
-        WHEN CASE
-          WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
-            THEN CASE
-              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
-            END IS NOT NULL
-          ELSE false
-        END
-          THEN CASE
-            WHEN w.reuse=''
-              AND NOT CASE
-                WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0
-                  THEN CASE
-                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"')
-                  END IS NOT NULL
-                ELSE false
-              END
-              THEN true
-            WHEN CASE
-              WHEN instr(CAST(e.data AS TEXT),'"cancelled"')>0
+        WHEN NOT (
+          CASE
+            WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+              END IS NOT NULL
+            ELSE false
+          END
+            OR CASE
+              WHEN instr(CAST(e.data AS TEXT),'"run_parked_by"')>0
                 THEN CASE
-                  WHEN json_valid(CAST(e.data AS TEXT))
-                    THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"."cancelled"')
+                  WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."run_parked_by"')
                 END IS NOT NULL
               ELSE false
             END
-              THEN false
-            ELSE NOT (
-              (
-                SELECT 1
-                FROM quorate_inbox c
-                WHERE c.execution_id=w.target
-                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                  AND c.due-0 IN (1,2)
-                  AND c.parked-0=0
-                  AND c.definition_id||''=w.definition
-                  AND c.seq-0>0
-                  AND CASE
-                    WHEN c.slot>=0
-                      AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1
-                      AND instr(substr(c.event,2,200),char(123))
-                      THEN true
-                    WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                      THEN coalesce(
-                        CASE
-                          WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
-                        END='fleet:cancel',
-                          false
-                      )
-                    ELSE false
-                  END
-                LIMIT 1
-              ) IS NOT NULL
-            )
+        )
+          THEN false
+        WHEN w.reuse=''
+          AND NOT CASE
+            WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"')
+              END IS NOT NULL
+            ELSE false
           END
-        ELSE CASE
-          WHEN instr(CAST(e.data AS TEXT),'"run_parked_by"')>0
+          AND CASE
+            WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+              END IS NOT NULL
+            ELSE false
+          END
+          THEN true
+        WHEN CASE
+          WHEN instr(CAST(e.data AS TEXT),'"cancelled"')>0
             THEN CASE
-              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."run_parked_by"')
+              WHEN json_valid(CAST(e.data AS TEXT))
+                THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"."cancelled"')
             END IS NOT NULL
           ELSE false
         END
-          AND NOT (
-            (
-              SELECT 1
-              FROM quorate_inbox c
-              WHERE c.execution_id=w.target
-                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                AND c.due-0 IN (1,2)
-                AND c.parked-0=0
-                AND c.definition_id||''=w.definition
-                AND c.seq-0>0
-                AND CASE
-                  WHEN c.slot>=0 AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND instr(substr(c.event,2,200),char(123))
-                    THEN true
-                  WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                    THEN coalesce(
-                      CASE
-                        WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
-                      END='fleet:cancel',
-                        false
-                    )
-                  ELSE false
-                END
-              LIMIT 1
-            ) IS NOT NULL
-          )
+          THEN false
+        WHEN CASE
+          WHEN instr(CAST(e.data AS TEXT),'"quorate_cancelled_late"')>0
+            THEN CASE
+              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_cancelled_late"')
+            END IS NOT NULL
+          ELSE false
+        END
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c
+            WHERE c.execution_id=w.target
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>0
+              AND CASE
+                WHEN c.slot>=0 AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND instr(substr(c.event,2,200),char(123))
+                  THEN true
+                WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(
+                    CASE
+                      WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
+                    END='fleet:cancel',
+                      false
+                  )
+                ELSE false
+              END
+            LIMIT 1
+          ) IS NOT NULL
+        )
       END
     END
     FROM executions e
@@ -3034,92 +3001,81 @@ WHERE NOT (
         END
       ELSE CASE
         WHEN w.reuse='no' THEN true
-        WHEN CASE
-          WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
-            THEN CASE
-              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
-            END IS NOT NULL
-          ELSE false
-        END
-          THEN CASE
-            WHEN w.reuse=''
-              AND NOT CASE
-                WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0
-                  THEN CASE
-                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"')
-                  END IS NOT NULL
-                ELSE false
-              END
-              THEN true
-            WHEN CASE
-              WHEN instr(CAST(e.data AS TEXT),'"cancelled"')>0
+        WHEN NOT (
+          CASE
+            WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+              END IS NOT NULL
+            ELSE false
+          END
+            OR CASE
+              WHEN instr(CAST(e.data AS TEXT),'"run_parked_by"')>0
                 THEN CASE
-                  WHEN json_valid(CAST(e.data AS TEXT))
-                    THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"."cancelled"')
+                  WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."run_parked_by"')
                 END IS NOT NULL
               ELSE false
             END
-              THEN false
-            ELSE NOT (
-              (
-                SELECT 1
-                FROM quorate_inbox c
-                WHERE c.execution_id=w.target
-                  AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                  AND c.due-0 IN (1,2)
-                  AND c.parked-0=0
-                  AND c.definition_id||''=w.definition
-                  AND c.seq-0>0
-                  AND CASE
-                    WHEN c.slot>=0
-                      AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1
-                      AND instr(substr(c.event,2,200),char(123))
-                      THEN true
-                    WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                      THEN coalesce(
-                        CASE
-                          WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
-                        END='fleet:cancel',
-                          false
-                      )
-                    ELSE false
-                  END
-                LIMIT 1
-              ) IS NOT NULL
-            )
+        )
+          THEN false
+        WHEN w.reuse=''
+          AND NOT CASE
+            WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"')
+              END IS NOT NULL
+            ELSE false
           END
-        ELSE CASE
-          WHEN instr(CAST(e.data AS TEXT),'"run_parked_by"')>0
+          AND CASE
+            WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+              END IS NOT NULL
+            ELSE false
+          END
+          THEN true
+        WHEN CASE
+          WHEN instr(CAST(e.data AS TEXT),'"cancelled"')>0
             THEN CASE
-              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."run_parked_by"')
+              WHEN json_valid(CAST(e.data AS TEXT))
+                THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"."cancelled"')
             END IS NOT NULL
           ELSE false
         END
-          AND NOT (
-            (
-              SELECT 1
-              FROM quorate_inbox c
-              WHERE c.execution_id=w.target
-                AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
-                AND c.due-0 IN (1,2)
-                AND c.parked-0=0
-                AND c.definition_id||''=w.definition
-                AND c.seq-0>0
-                AND CASE
-                  WHEN c.slot>=0 AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND instr(substr(c.event,2,200),char(123))
-                    THEN true
-                  WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
-                    THEN coalesce(
-                      CASE
-                        WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
-                      END='fleet:cancel',
-                        false
-                    )
-                  ELSE false
-                END
-              LIMIT 1
-            ) IS NOT NULL
-          )
+          THEN false
+        WHEN CASE
+          WHEN instr(CAST(e.data AS TEXT),'"quorate_cancelled_late"')>0
+            THEN CASE
+              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_cancelled_late"')
+            END IS NOT NULL
+          ELSE false
+        END
+          THEN false
+        ELSE NOT (
+          (
+            SELECT 1
+            FROM quorate_inbox c
+            WHERE c.execution_id=w.target
+              AND (c.name IS NOT NULL OR c.due>0 OR c.parked=1)
+              AND c.due-0 IN (1,2)
+              AND c.parked-0=0
+              AND c.definition_id||''=w.definition
+              AND c.seq-0>0
+              AND CASE
+                WHEN c.slot>=0 AND instr(c.event,',"kind":"fleet:cancel",') BETWEEN 1 AND instr(substr(c.event,2,200),char(123))
+                  THEN true
+                WHEN instr(CAST(c.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(
+                    CASE
+                      WHEN json_valid(CAST(c.event AS TEXT)) THEN json_extract(CAST(c.event AS TEXT),'$."kind"')
+                    END='fleet:cancel',
+                      false
+                  )
+                ELSE false
+              END
+            LIMIT 1
+          ) IS NOT NULL
+        )
       END
     END
     FROM executions e

@@ -229,6 +229,14 @@ func (f *Fleet) doAll(ctx context.Context, a Action, found []store.Summary, dele
 	if err != nil {
 		return 0, err
 	}
+	if a == ActionCancel {
+		return f.cancelAncestorsFirst(ctx, found, waiting)
+	}
+	return f.doEach(ctx, a, found, waiting, deleter)
+}
+
+// doEach applies an action to a list in no particular order. waiting holds the executions of the list that are queued.
+func (f *Fleet) doEach(ctx context.Context, a Action, found []store.Summary, waiting map[string]*queued.Execution, deleter control.Operator) (int, error) {
 	var n atomic.Int64
 	var g errgroup.Group
 	g.SetLimit(256) // they share transactions
@@ -257,7 +265,7 @@ func (f *Fleet) doAll(ctx context.Context, a Action, found []store.Summary, dele
 			return err
 		})
 	}
-	err = g.Wait()
+	err := g.Wait()
 	return int(n.Load()), err
 }
 

@@ -34,6 +34,9 @@ func (b bridge) PlansOfFilter(ctx context.Context, a Action, list []store.Summar
 	if sparesFailedJobs {
 		return b.f.mender().Plans(ctx, mending.MendSparingFailedJobs, list)
 	}
+	if a == ActionMend {
+		return b.f.mender().Plans(ctx, b.f.mender().Ancestors().MendNotingAbandoned, list)
+	}
 	return b.Plans(ctx, a, list)
 }
 

@@ -25,29 +25,38 @@ type JobsLeftOut struct {
 	IDs []string
 }
 
-// RetryJobs tries the jobs and runs again that [Fleet.Jobs] lists for q, on all its pages, each once. Idempotency keys stay.
+// RetryJobs retries the jobs and runs that [Fleet.Jobs] lists for q, on all pages, each once. Idempotency keys do not change.
 //
-//   - One that is parked or retrying is tried now.
-//   - A job that has failed runs again from its beginning. Several of one id run in the order in which they were sent.
-//   - A run that has failed by a step goes on from there, as with [ActionMend].
-//   - A run that has failed by a child goes on too, unless it has compensated, or has begun a step after it saw the failure. That
-//     child is retried unless it has since succeeded. The jobs that its failure has cancelled start anew. The run is left out if
-//     its failure has cancelled a child run, or if it has failed under release 0.6.
-//   - A scheduled job runs now, if q names [JobScheduled] or its ID.
+//   - A parked or retrying job or run is tried now.
+//   - A failed job runs again from its beginning. Several jobs of one id run in the order in which they were sent.
+//   - A run that failed in a step continues at that step, as with [ActionMend].
+//   - A run that failed because of a child continues too, unless it has compensated or began a step after it saw the failure. The
+//     child is retried unless it has since succeeded, and child jobs that the failure cancelled start again. The run is left out
+//     if its failure cancelled a child run, or if it failed under release 0.6.
+//   - A scheduled job runs now, if q names [JobScheduled] or the job's ID.
 //
-// It blocks until that is stored, not until they have run, and makes an entry in the audit log. If ctx ends or the database fails, it
-// returns what it has surely done with the error. Call it again for the rest, which also takes the jobs that have failed again.
+// A child is left out if a run above it has compensated or was cancelled. A failed child is also left out if such a run has been
+// started anew, or is unfinished and has registered an Undo. A query with ID or Parent retries these children anyway.
 //
-// The error matches [store.ErrInvalid] if q has no filter, or cannot be used. Nothing has changed then.
+// RetryJobs blocks until the changes are stored, not until the jobs have run, and writes an entry to the audit log. If ctx ends or
+// the database fails, it returns the error together with the changes that are certain. Call it again for the rest. The second call
+// also retries the jobs that have failed again.
+//
+// The error matches [store.ErrInvalid] if q has no filter or cannot be used. In that case nothing has changed.
 func (f *Fleet) RetryJobs(ctx context.Context, q JobQuery) (JobsChanged, error) {
 	return f.changeJobs(ctx, jobaction.Retry, q)
 }
 
-// CancelJobs cancels the jobs and runs that [Fleet.Jobs] lists for q and that have not ended, also parked ones. A run, and a job that
-// may be running, is asked to end as by [Fleet.Cancel], so it may yet succeed. Any other job has ended when CancelJobs returns.
+// CancelJobs cancels the unfinished jobs and runs that [Fleet.Jobs] lists for q, including parked ones. A run, or a job that may be
+// running, is asked to end as by [Fleet.Cancel]. It may therefore still succeed, and enqueue further jobs. Any other job has ended
+// when CancelJobs returns.
 //
-// Unlike Cancel, it spares the jobs of the same id that q does not select. If one of those is due, the cancelled job leaves no record,
-// and with [WithHistory] it is left out. The rest is as for [Fleet.RetryJobs].
+// A selected run is cancelled before its descendants and the jobs that it has called, so it takes no fallback for them. CancelJobs
+// waits up to five seconds at a time for workers to handle those requests. Count includes the selected descendants. A run that q
+// does not select sees its cancelled child as an error.
+//
+// Unlike Cancel, CancelJobs spares the jobs of the same id that q does not select. If such a job is due, the cancelled job leaves
+// no record; with [WithHistory] it is left out instead. Errors and the audit log are as for [Fleet.RetryJobs].
 func (f *Fleet) CancelJobs(ctx context.Context, q JobQuery) (JobsChanged, error) {
 	return f.changeJobs(ctx, jobaction.Cancel, q)
 }

@@ -26,12 +26,13 @@ type JobQuery struct {
 	Since time.Time
 	// Text is words that must each be a part of the id, the definition, an error or the input, in any case, or be a label as
 	// name=value. No index helps with that, so it reads all that the other fields select.
+	// A number of up to five digits does not match the generated part of an id.
 	Text string
 
 	// NewestFirst orders a list by time instead of by id: by when a job has ended, or else when it was sent. That changes, so such
 	// pages may miss or repeat a job that moves meanwhile.
 	NewestFirst bool
-	// Limit is the most jobs that a page has, 50 by default.
+	// Limit is the most jobs that a page has, 50 by default. It does not bound [Fleet.RetryJobs] or [Fleet.CancelJobs].
 	Limit int
 	// Cursor is the [JobPage.Next] of the page before, which had the same query.
 	Cursor string

@@ -38,11 +38,12 @@ var commands = []command{
 		more: "Jobs are counted by their state, all else by events and executions.\nLATE is how long the oldest due event has waited. DUE events could be handled now,\nRETRYING events and steps wait for another attempt, PARKED ones for you, DELAYED ones for their time.\nJobs are counted to 100,000; all else, and all with -json, to 1,000. A plus says that\nthere may be more."},
 	{name: "top", does: "status, refreshed until you press q", run: top,
 		more: "The rate of events sent includes timers and messages.\nIf the output is not a terminal, it prints once."},
-	{name: "jobs", args: "[WORDS...]", does: "list jobs and runs; add -retry, -cancel or -delete to act on them", max: many, run: jobs,
-		flags: "state definition prefix id parent since label contains limit retry cancel delete rate yes",
+	{name: "jobs", args: "[WORDS...]", does: "list jobs and runs; act on them with -retry, -cancel, -delete, -rerun", max: many, run: jobs,
+		flags: "state definition prefix id parent since label contains limit retry cancel delete rerun rate yes",
 		more: "  quorate jobs -state parked,failed -since 30m refused\n  quorate jobs -state parked,failed -since 30m refused -retry\n\n" +
 			"Each word has to be a part of the id, the definition, an error or the input, or be a\nlabel. The newest come first. A search reads the newest 10,000, and says where it has\nstopped; -limit all goes on to the end.\n" +
-			"An action takes all that -limit all lists. It counts, asks, and says what it leaves out.\n-retry runs scheduled jobs now if -state or -id names them."},
+			"An action takes all that -limit all lists. It counts, asks, and says what it leaves out.\n-retry runs scheduled jobs now if -state or -id names them.\n" +
+			"-rerun enqueues a new job with the same input for each cancelled or finished job. To undo\na cancel: quorate jobs -prefix acme/ -state cancelled -since 10m -rerun"},
 	{name: "list", does: "executions, by any combination of filters", flags: filters + " by limit newest waiting", run: list,
 		more: "They are listed by id, or oldest first with a filter by time. That order goes by the\nlast commit, to within ten minutes: a commit that leaves the status unchanged moves an\nexecution only if its place is at least that old. -by error shows a # for each number\nand id. Without -state, an id with several jobs has one row, for a parked job if any."},
 	{name: "show", args: "ID", does: "one execution: what it waits for, its steps, mailbox, timeline, children and state", flags: "limit", min: 1, max: 1, run: show},

@@ -17,9 +17,9 @@ import (
 
 // jobFlags are those that only the command jobs has.
 type jobFlags struct {
-	id                        string
-	states                    []jobrows.State
-	retries, cancels, deletes bool
+	id                                string
+	states                            []jobrows.State
+	retries, cancels, deletes, reruns bool
 }
 
 func (f *jobFlags) addTo(s *flag.FlagSet) {
@@ -27,6 +27,7 @@ func (f *jobFlags) addTo(s *flag.FlagSet) {
 	s.BoolVar(&f.retries, "retry", false, "try them again, or run scheduled ones now")
 	s.BoolVar(&f.cancels, "cancel", false, "cancel those that have not ended")
 	s.BoolVar(&f.deletes, "delete", false, "delete those that are not running")
+	s.BoolVar(&f.reruns, "rerun", false, "enqueue cancelled and finished jobs again, as new jobs")
 }
 
 func (f *flags) addStates(text string) (err error) {
@@ -43,7 +44,7 @@ func (f *flags) addStates(text string) (err error) {
 
 // verbs returns the actions that were asked for.
 func (f *jobFlags) verbs() (verbs []jobaction.Verb) {
-	for verb, isGiven := range map[jobaction.Verb]bool{jobaction.Retry: f.retries, jobaction.Cancel: f.cancels, jobaction.Delete: f.deletes} {
+	for verb, isGiven := range map[jobaction.Verb]bool{jobaction.Retry: f.retries, jobaction.Cancel: f.cancels, jobaction.Delete: f.deletes, jobaction.Rerun: f.reruns} {
 		if isGiven {
 			verbs = append(verbs, verb)
 		}
@@ -51,7 +52,7 @@ func (f *jobFlags) verbs() (verbs []jobaction.Verb) {
 	return verbs
 }
 
-var doneToJobs = map[jobaction.Verb]string{jobaction.Retry: "To be retried", jobaction.Cancel: "Cancelled", jobaction.Delete: "Deleted"}
+var doneToJobs = map[jobaction.Verb]string{jobaction.Retry: "To be retried", jobaction.Cancel: "Cancelled", jobaction.Delete: "Deleted", jobaction.Rerun: "Enqueued again"}
 
 // changedJobs is what an action prints in JSON.
 type changedJobs struct {
@@ -67,7 +68,7 @@ func (c *call) changeJobs() error {
 	action.Rate = float64(c.rate)
 	switch {
 	case len(c.verbs()) > 1:
-		return usageError("give one of -retry, -cancel and -delete")
+		return usageError("give one of -retry, -cancel, -delete and -rerun")
 	case c.isGiven("limit") && c.limit < many:
 		return usagef("-%s takes all jobs that the filters select: leave out -limit", verb)
 	case action.Query.IsEmpty():
@@ -84,7 +85,8 @@ func (c *call) changeJobs() error {
 		if preview.Changed == 0 {
 			return c.reportJobs(verb, preview)
 		}
-		action.Asked, action.Progress = asked, c.progressOf(preview.Changed)
+		action.Asked, action.Counted = asked, preview.Counted
+		action.Progress = c.progressOf(preview.Changed)
 	}
 	outcome, unrecorded, err := action.DoAndRecord(c, operatorName(), "CLI")
 	for _, remark := range outcome.Remarks() {
@@ -114,6 +116,9 @@ func (c *call) askAboutJobs(action jobaction.Action) (asked time.Time, preview j
 	}
 	if err != nil || preview.Changed == 0 {
 		return asked, preview, err
+	}
+	for _, split := range preview.Breakdown.Splits() {
+		c.note("%-14s %s", split.By+":", line(split.Counts, 1000))
 	}
 	if preview.Early > 0 {
 		c.note("This runs %s now.", number(preview.Early, "scheduled job"))

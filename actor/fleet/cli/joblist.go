@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/sql/jobrows"
@@ -18,23 +19,46 @@ type listedJob struct {
 	ID, DefinitionID string
 	fleet.JobInfo
 	Step string `json:",omitempty"`
+	// AwaitedCode says which other code a run waits for.
+	AwaitedCode string `json:",omitempty"`
 }
 
 // jobs lists jobs and runs, the newest first, or acts on them.
 func jobs(c *call) error {
 	defer c.nameUnlistedTicks()
+	c.hintAtFlags()
 	switch {
 	case len(c.verbs()) > 0:
 		return c.changeJobs()
 	case c.rate > 0, c.yes:
-		return usageError("-rate and -yes need -retry, -cancel or -delete")
+		return usageError("-rate and -yes need -retry, -cancel, -delete or -rerun")
 	case c.limit == many:
 		return c.listAllJobs()
 	}
 	return c.listNewestJobs()
 }
 
-const noSuchJob = "There is no such job or run."
+// hintAtFlags points out a word that was probably meant as a state or an action, as in "jobs failed". The word is still searched for.
+func (c *call) hintAtFlags() {
+	isNoState := func(name string) bool { return !slices.Contains(joblist.States, jobrows.State(name)) }
+	for _, arg := range c.args {
+		word := strings.ToLower(arg)
+		_, isAction := doneToJobs[jobaction.Verb(word)]
+		switch {
+		case len(c.states) == 0 && !slices.ContainsFunc(strings.Split(word, ","), isNoState):
+			c.note("This searches for the word %q. To select jobs by their state, use -state %s.", arg, word)
+		case len(c.verbs()) == 0 && isAction:
+			c.note("This searches for the word %q. To %s jobs, use -%[2]s.", arg, word)
+		}
+	}
+}
+
+func (c *call) noJobFound() error {
+	if len(c.args) > 0 {
+		return c.noneFound(fmt.Sprintf("The search for %q in ids, definitions, errors, inputs and labels found no such job or run.", strings.Join(c.args, " ")))
+	}
+	return c.noneFound("There is no such job or run.")
+}
 
 func (c *call) jobQuery() joblist.Query {
 	q := joblist.Query{
@@ -66,8 +90,12 @@ func (c *call) listAllJobs() error {
 		job   *listedJob
 	}
 	var lines []line
+	var stranded joblist.Stranded
 	for row, err := range joblist.All(c, c.Store().Sync(), c.jobQuery()) {
 		if err != nil {
+			return err
+		}
+		if err := stranded.Mark(c, c.Store().Sync(), &row); err != nil {
 			return err
 		}
 		l := line{at: row.At, seq: row.Seq}
@@ -79,7 +107,7 @@ func (c *call) listAllJobs() error {
 		lines = append(lines, l)
 	}
 	if len(lines) == 0 {
-		return c.noneFound(noSuchJob)
+		return c.noJobFound()
 	}
 	slices.SortStableFunc(lines, func(a, b line) int { return cmp.Or(b.at.Compare(a.at), cmp.Compare(b.seq, a.seq)) })
 	t := newListOfJobs()
@@ -100,6 +128,7 @@ func (c *call) listNewestJobs() error {
 	const mostPerPage = 1000
 	q, t := c.jobQuery(), newListOfJobs()
 	var page joblist.Page
+	var stranded joblist.Stranded
 	shown := 0
 	for {
 		q.Limit, q.Cursor = min(c.limit-shown, mostPerPage), page.Next
@@ -108,6 +137,9 @@ func (c *call) listNewestJobs() error {
 			return err
 		}
 		for _, row := range page.Rows {
+			if err := stranded.Mark(c, c.Store().Sync(), &row); err != nil {
+				return err
+			}
 			if !c.json {
 				t.add(jobRow(&row)...)
 			} else if err := c.print(listedJobOf(&row)); err != nil {
@@ -120,7 +152,7 @@ func (c *call) listNewestJobs() error {
 		}
 	}
 	if shown == 0 && !page.Stopped {
-		return c.noneFound(noSuchJob)
+		return c.noJobFound()
 	}
 	if shown > 0 && !c.json {
 		t.print(c.out)
@@ -137,7 +169,7 @@ func (c *call) listNewestJobs() error {
 }
 
 func listedJobOf(row *joblist.Row) *listedJob {
-	return &listedJob{row.ID, row.Definition, infoOf(row), row.Step.Step}
+	return &listedJob{row.ID, row.Definition, infoOf(row), row.Step.Step, row.AwaitedCode}
 }
 
 func infoOf(row *joblist.Row) fleet.JobInfo {
@@ -153,7 +185,11 @@ func jobRow(row *joblist.Row) []string {
 	if row.State == jobrows.Scheduled {
 		when = row.NextAttempt
 	}
-	return []string{line(row.ID, idWidth), line(row.Definition, 30), string(row.State), attempts, words.Ago(when), inputCell(new(infoOf(row))), errorLine(row.Error, 60)}
+	trouble := row.Error
+	if row.AwaitedCode != "" {
+		trouble = "waits for other code: " + row.AwaitedCode
+	}
+	return []string{line(row.ID, idWidth), line(row.Definition, 30), string(row.State), attempts, words.Ago(when), inputCell(new(infoOf(row))), errorLine(trouble, 60)}
 }
 
 // inputCell returns the beginning of a job's input.

@@ -39,6 +39,11 @@ func TestVersionsAndStrandedRunsShow(t *testing.T) {
 		const cure = `version 0 is not served; deploy its code with flow.WithVersion\(1, 0\)`
 		w.says("status", `3 runs waiting for other code .*quorate show old/\d`, cure, "!All is well")
 		w.says("?", "3 runs waiting for other code", cure)
+		for _, list := range []string{"jobs -prefix ", "jobs -limit all -prefix ", "?view=list&prefix="} {
+			w.says(list+"old/", "waits for other code: version 0 is not served")
+			w.says(list+"new/", "new/1", "!other code")
+		}
+		w.says("jobs -json", `"AwaitedCode":"version 0`)
 		w.says("metrics", `quorate_stranded_runs\{quorate_definition="order"\} 3\n`)
 		w.says("versions", `order +0 +3 +old/0`, `order +1 +2 +new/0`)
 		w.says("?view=steps", "Version 0: 3 runs", "Version 1: 2 runs", "!Other versions")

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/monitor"
@@ -27,6 +28,7 @@ func site(t *testing.T) (f *fleet.Fleet, address string, broken *atomic.Bool) {
 	broken = new(atomic.Bool)
 	broken.Store(true)
 	define(f, broken)
+	fleet.Job(f, "reminder", func(context.Context, letter) (int, error) { return 0, nil })
 	ctx, stop := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
 	go func() { ended <- f.Run(ctx) }()
@@ -105,7 +107,7 @@ func TestBrowser(t *testing.T) {
 		t.Fatal(text)
 	}
 	b.accessible("question")
-	b.click("Retry")
+	b.click("Yes, retry 4 events")
 	if text := b.text(); !strings.Contains(text, "To be retried: 4 events.") {
 		t.Error(text)
 	}
@@ -113,7 +115,7 @@ func TestBrowser(t *testing.T) {
 	b.search("calm")
 	b.accessible("execution")
 	b.click("Cancel")
-	b.click("Cancel")
+	b.click("Yes, cancel order calm")
 	b.open(address + "?id=calm")
 	b.await("It was cancelled")
 	b.open(address)
@@ -136,6 +138,33 @@ func TestBrowser(t *testing.T) {
 	}
 	if problems := b.complaints(); len(problems) > 0 {
 		t.Errorf("the browser complains: %s", problems)
+	}
+}
+
+func TestBrowserUndoesACancellation(t *testing.T) {
+	testkit.LongOnly(t)
+	b := browse(t)
+	f, address, _ := site(t)
+	reminder := fleet.NewMethod[letter, int](f, "reminder", fleet.Start)
+	for _, tenant := range []string{"acme/", "acme-eu/", "acme-eu/"} {
+		if _, err := reminder.Enqueue(t.Context(), letter{To: "ann"}, fleet.Under(tenant), fleet.At(time.Now().Add(time.Hour))).Await(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+	}
+	b.open(address + "?view=list&prefix=acme")
+	b.click("Cancel all")
+	wants(t, b.text(), "2 acme-eu/, 1 acme/")
+	b.click("Yes, cancel 3 jobs")
+	b.await("3 changed, finished")
+	b.open(address + "?view=list&prefix=acme-eu/&state=cancelled")
+	b.accessible("cancelled jobs")
+	b.click("Run all again")
+	b.accessible("question with a breakdown")
+	b.click("Yes, run 2 jobs again")
+	b.await("2 changed, finished")
+	page, err := f.Jobs(t.Context(), fleet.JobQuery{Prefix: "acme-eu/", States: []fleet.JobState{fleet.JobScheduled}})
+	if err != nil || len(page.Jobs) != 2 || len(b.complaints()) > 0 {
+		t.Errorf("%d jobs are scheduled, want 2: %v %v", len(page.Jobs), err, b.complaints())
 	}
 }
 

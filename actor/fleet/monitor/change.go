@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
@@ -58,6 +59,14 @@ func deedOf(name string) *deed {
 	return &deed{Do: name, Verb: name}
 }
 
+// On returns the verb with its object, as in "Cancel 2 jobs" and "Run 2 jobs again".
+func (d deed) On(what string) string {
+	if d.Verb == runAgain {
+		return "Run " + what + " again"
+	}
+	return d.Verb + " " + what
+}
+
 // Final reports whether nobody can undo it.
 func (d deed) Final() bool {
 	switch d.Do {
@@ -70,12 +79,13 @@ func (d deed) Final() bool {
 // target is what a button changes: what was named, or all that the filters select.
 type target struct {
 	What    string
-	More    bool     // than one click changes
-	Where   []choice // what selects them; nil if it was named
-	Named   []string // the ids of ticked rows
-	Texts   []string // the errors that the filter has matched
-	Remarks []string // on what was left out
-	sure    string   // tells the second click what the first one has asked about
+	More    bool              // than one click changes
+	Where   []choice          // what selects them; nil if it was named
+	Named   []string          // the ids of ticked rows
+	Texts   []string          // the errors that the filter has matched
+	Remarks []string          // on what was left out
+	Splits  []jobaction.Split // of the count of jobs
+	sure    string            // tells the second click what the first one has asked about
 	do      doing
 
 	None       bool     // is selected
@@ -107,6 +117,12 @@ type question struct {
 	*target
 	Fields url.Values
 	Back   string
+}
+
+// Yes returns the label of the button that confirms. A bare "Cancel" would read as the way out.
+func (q question) Yes() string {
+	action := q.On(q.What)
+	return "Yes, " + strings.ToLower(action[:1]) + action[1:]
 }
 
 // Paceable reports whether it is about all that filters select.

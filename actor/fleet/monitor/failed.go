@@ -2,21 +2,14 @@ package monitor
 
 import (
 	"context"
-	"html/template"
 	"slices"
-	"strings"
 
-	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
-	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
-
-// comparedBytes is how much of two errors tells whether they are alike. Only their beginnings are read, and not equally far.
-const comparedBytes = 150
 
 // failed returns what has ended with an error, the most frequent first: jobs and runs by definition, and then the
 // executions that are left. The index of errors knows neither definitions nor the earlier jobs of an id.
@@ -30,8 +23,8 @@ func (h *Handler) failed(ctx context.Context, census joblist.Census, indexed []s
 	at := make(map[[2]string]int)
 	listed := make(map[string]int) // executions, by their error in the index
 	for _, row := range latest {
-		row.Error = beginningOf(row.Error)
-		key := [2]string{row.Definition, errortext.Kind(row.Error)}
+		row.Error = joblist.BeginningOf(row.Error)
+		key := [2]string{row.Definition, joblist.CauseOf(row.Error)}
 		i, isKnown := at[key]
 		if !isKnown {
 			i, at[key] = len(groups), len(groups)
@@ -53,19 +46,6 @@ func (h *Handler) failed(ctx context.Context, census joblist.Census, indexed []s
 	return groups, nil
 }
 
-// beginningOf returns the first line of an error, and ends a long one between two words.
-func beginningOf(failure string) string {
-	line := errortext.FirstLine(failure)
-	if len(line) <= comparedBytes {
-		return line
-	}
-	line = strings.ToValidUTF8(line[:comparedBytes], "")
-	if end := strings.LastIndexByte(line, ' '); end > 0 {
-		return line[:end]
-	}
-	return line
-}
-
 func failedLike(row tables.Failure) failing {
 	group := failing{Kind: "failed", DefinitionID: row.Definition, Error: row.Error, Thing: "execution"} // unless it is known to be a job
 	if row.IsRun {
@@ -74,11 +54,5 @@ func failedLike(row tables.Failure) failing {
 	return group
 }
 
-// ListOfFailed returns the address of a group of failed jobs or runs. It searches for the first words that their errors share.
-func (f failing) ListOfFailed() template.URL {
-	const mostWords, longWord = 8, 100
-	shared := strings.Fields(errortext.Kind(f.Error))
-	shared = slices.DeleteFunc(shared, func(word string) bool { return strings.Contains(word, "#") || len(word) > longWord })
-	search := strings.Join(shared[:min(len(shared), mostWords)], " ")
-	return link("view", "list", "state", fleet.JobFailed, "definition", f.DefinitionID, "q", search)
-}
+// Cause returns the value of the filter that selects exactly this group among the failed jobs of its definition.
+func (f failing) Cause() string { return joblist.CauseOf(f.Error) }

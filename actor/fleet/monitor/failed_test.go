@@ -49,8 +49,8 @@ func TestOverviewHasEachFailedJobOnce(t *testing.T) {
 		page := p.get("")
 		wants(t, page, "&lt;i&gt;no route", "job of <b>hook</b> has failed", "jobs of <b>trace</b> have failed", "run of <b>refund</b> has failed")
 		lacks(t, page, "this error")
-		wants(t, p.get(linkWith(t, page, "definition=trace&q=")), "parcel 1 was", "parcel 2 was", "parcel 3 was")
-		wants(t, p.get(linkWith(t, page, "definition=hook&q=")), "bad-invoice")
+		wants(t, p.get(linkWith(t, page, "was%20lost&definition=trace")), "parcel 1 was", "parcel 2 was", "parcel 3 was")
+		wants(t, p.get(linkWith(t, page, "&definition=hook&state=failed")), "bad-invoice")
 
 		p.f.Send("order", "o-2", "placed", nil)
 		p.f.Send("order", "o-1", "lost", nil)
@@ -93,5 +93,32 @@ func TestPageSaysWhatHelpsAJobAtTheIDOfAnotherDefinition(t *testing.T) {
 		p.post("do=retry-rows" + p.ticks("state=parked"))
 		p.f.Advance(2 * time.Second)
 		wants(t, p.get("?id=taken"), "sent to ben")
+	})
+}
+
+func TestRowOfFailedJobsListsAndRetriesExactlyItsOwn(t *testing.T) {
+	atPost(t, func(t *testing.T, p post) {
+		fleet.Job(p.f.Fleet, "charge", func(_ context.Context, l letter) (int, error) {
+			if p.broken.Load() {
+				return 0, fleet.Permanent(errors.New(l.To))
+			}
+			return 0, nil
+		}, fleet.WithoutParking())
+		p.send("charge", "shared", "card declined")
+		p.send("charge", "shared", "card declined: stolen")
+		p.send("charge", "alone", "card declined")
+		p.send("charge", "long", strings.Repeat("a long <error> ", 30))
+		overview := p.get("")
+		wants(t, p.get(linkWith(t, overview, "cause=a%20long")), "?id=long")
+		list := p.get(linkWith(t, overview, "cause=card%20declined&"))
+		wants(t, list, "?id=shared", "?id=alone")
+		lacks(t, list, "stolen")
+
+		p.broken.Store(false)
+		wants(t, overview, `name="cause" value="card declined"`, `value="retry-list">Retry all`)
+		question := p.question("do=retry-list&state=failed&definition=charge&cause=card+declined")
+		wants(t, question, "Retry 2 jobs?")
+		p.answer(question)
+		wants(t, p.get("?view=list&state=failed"), "stolen", "<span>failed</span> <b>2</b>")
 	})
 }

@@ -19,11 +19,15 @@ import (
 const (
 	meaningOfCancel = "Jobs that wait or are parked end at once. Runs and running jobs are asked to end, and their children too."
 	meaningOfDelete = "They are deleted permanently. One that waits never runs."
+	meaningOfRerun  = "Each is enqueued as a new job with the same input and a new idempotency key, so work that has succeeded is done again."
 )
+
+const runAgain = "Run again"
 
 var listDeeds = []deed{
 	{"retry-list", "Retry", "They are tried now. A failed job runs again from its beginning, and a run goes on where it has stopped. Idempotency keys stay.", "To be retried", "job", true},
 	{"cancel-list", "Cancel", meaningOfCancel, "Cancelled", "job", true},
+	{"rerun-list", runAgain, meaningOfRerun, "Enqueued again", "job", true},
 	{"delete-list", "Delete", meaningOfDelete, "Deleted", "job", true},
 }
 
@@ -34,12 +38,14 @@ var jobVerbs = map[string]jobaction.Verb{
 	"run-rows":    jobaction.Retry,
 	"cancel-list": jobaction.Cancel,
 	"cancel-rows": jobaction.Cancel,
+	"rerun-list":  jobaction.Rerun,
+	"rerun-rows":  jobaction.Rerun,
 	"delete-list": jobaction.Delete,
 	"delete-rows": jobaction.Delete,
 }
 
 const (
-	// mostPreviewed is where a question stops counting.
+	// mostPreviewed is how many jobs one confirmation covers, roughly. Its form names each of them, and stays under 1 MiB.
 	mostPreviewed = 100_000
 	// awaitedFor is how long a request waits for the end of a change, before it shows the progress instead.
 	awaitedFor = 2 * time.Second
@@ -58,9 +64,12 @@ func buttonsFor(q joblist.Query, page joblist.Page) (buttons []choice) {
 			if verb == jobaction.Retry {
 				return jobItem{row}.CanRetry() || row.State == jobrows.Scheduled && namesScheduled
 			}
+			if verb == jobaction.Rerun {
+				return jobaction.CanRerun(row)
+			}
 			return verb.Applies(row.State)
 		}
-		label := d.Verb + " all"
+		label := d.On("all")
 		if verb == jobaction.Retry && namesScheduled && len(q.States) == 1 {
 			label = "Run all now"
 		}
@@ -101,8 +110,11 @@ func (r *request) changeList(w http.ResponseWriter, d *deed) error {
 	if !r.values.Has("sure") {
 		return r.askAboutList(w, *d, action)
 	}
+	if action.Counted, err = r.counted(); err != nil {
+		return err
+	}
 	h, who := r.h, r.operator()
-	change, err := h.pacer.begin(d.Verb+" jobs", rate, func(ctx context.Context, p *paced) error {
+	change, err := h.pacer.begin(d.On("jobs"), rate, func(ctx context.Context, p *paced) error {
 		action.Progress = p.noteProgress
 		outcome, unrecorded, err := action.DoAndRecord(ctx, who, "web UI")
 		h.forget()
@@ -124,15 +136,29 @@ func (r *request) changeList(w http.ResponseWriter, d *deed) error {
 	}
 }
 
+// counted returns the jobs that the question has counted, or nil if the form does not name them.
+func (r *request) counted() (jobaction.Roster, error) {
+	if !r.values.Has("counted") {
+		return nil, nil
+	}
+	roster, isValid := jobaction.ParseRoster(r.Get("counted"))
+	if !isValid {
+		return nil, badRequest("This is not the answer to a question. Nothing was changed.")
+	}
+	return roster, nil
+}
+
 func (r *request) askAboutList(w http.ResponseWriter, d deed, action jobaction.Action) error {
 	preview, err := action.Preview(r.Context(), mostPreviewed)
 	if err != nil {
 		return err
 	}
 	t := &target{
-		What:    words.Number(store.Count{N: preview.Changed, More: preview.More}, "job"),
+		What:    many(store.Count{N: preview.Changed, More: preview.More}, "job"),
+		More:    preview.More,
+		Splits:  preview.Breakdown.Splits(),
 		Remarks: preview.Remarks(),
-		None:    preview.Changed == 0 && !preview.More,
+		None:    preview.Changed == 0,
 	}
 	t.Remarks = append(t.Remarks, r.unlistedTicks(action)...)
 	for _, name := range listFilters {
@@ -151,6 +177,7 @@ func (r *request) askAboutList(w http.ResponseWriter, d deed, action jobaction.A
 	default:
 		d.Means += " This also runs " + words.Number(store.Count{N: preview.Early}, "scheduled job") + " now."
 	}
+	r.values.Set("counted", preview.Counted.String())
 	r.values.Set("sure", action.Asked.UTC().Format(time.RFC3339Nano))
 	r.Title, r.Body = d.Verb, question{d, t, r.withoutInputs(), "?" + r.back(&d).Encode()}
 	return r.show(w, http.StatusOK, "confirm.html")

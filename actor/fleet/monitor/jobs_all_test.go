@@ -80,7 +80,7 @@ func TestChangesOfListsAreGuarded(t *testing.T) {
 	atPost(t, func(t *testing.T, p post) {
 		p.fill()
 		before := p.get("?view=list")
-		for _, do := range []string{"retry-list", "cancel-list", "delete-list", "run-rows" + p.ticks("")} {
+		for _, do := range []string{"retry-list", "cancel-list", "delete-list", "rerun-list", "rerun-rows" + p.ticks(""), "run-rows" + p.ticks("")} {
 			fields := "state=parked&do=" + do + confirmed()
 			fromElsewhere := form("/", fields)
 			fromElsewhere.Header.Set("Sec-Fetch-Site", "cross-site")
@@ -90,7 +90,7 @@ func TestChangesOfListsAreGuarded(t *testing.T) {
 			isReader.Store(false)
 			p.get("?" + fields)
 		}
-		for _, bad := range []string{"", "&q=+", "&state=dead", "&state=parked&prefix=", "&state=parked&status=done", "&since=soon", "&q=a&q=b", "&q=a&sure=yes"} {
+		for _, bad := range []string{"", "&q=+", "&state=dead", "&state=parked&prefix=", "&state=parked&status=done", "&since=soon", "&q=a&q=b", "&q=a&sure=yes", "&q=a&counted=*"} {
 			p.ask(form("/", "do=delete-list"+bad+confirmed()), http.StatusBadRequest)
 		}
 		wants(t, p.question("do=delete-list&q=secret"), "applies to none")
@@ -108,4 +108,56 @@ func TestChangesOfListsAreGuarded(t *testing.T) {
 			p.f.Waiting(id + markup) // a failure that the test has seen does not fail it
 		}
 	}, access, hide)
+}
+
+var hiddenField = regexp.MustCompile(`type="hidden" name="(\w+)" value="([^"]*)"`)
+
+// answer submits the form of a question.
+func (p post) answer(question string) {
+	p.t.Helper()
+	fields := make(url.Values)
+	for _, m := range hiddenField.FindAllStringSubmatch(question, -1) {
+		fields.Add(m[1], html.UnescapeString(m[2]))
+	}
+	p.post(fields.Encode())
+	p.f.Advance(2 * time.Second)
+}
+
+func TestConfirmationShowsAndCoversWhatWasCounted(t *testing.T) {
+	atPost(t, func(t *testing.T, p post) {
+		p.send("mail", "acme/1", "bad")
+		p.send("mail", "acme<u>/1", "bad")
+		p.send("mail", "acme/2", "bad", fleet.At(time.Now().Add(time.Minute)))
+		question := p.question("do=cancel-list&prefix=acme&state=parked")
+		wants(t, question, ">Yes, cancel 2 jobs</button>", "2 parked", "2 mail", "1 acme/, 1 acme&lt;u&gt;/")
+		wants(t, p.question("do=delete-rows"+p.ticks("")), ">Yes, delete 3 jobs</button>", "2 parked, 1 scheduled")
+		wants(t, p.question("do=cancel&id=acme/2"), ">Yes, cancel mail acme/2</button>")
+		p.f.Advance(time.Minute)
+		p.f.Waiting("acme/2")
+		p.answer(question)
+		wants(t, p.get("?view=list"), "<span>cancelled</span> <b>2</b>", "acme/2: it was not counted")
+	})
+}
+
+func TestRunAgainUsesTheInputThatThePageHides(t *testing.T) {
+	hide := monitor.WithData(func(*http.Request, string, string) string { return `{"To":"***"}` })
+	atPost(t, func(t *testing.T, p post) {
+		p.send("mail", "a", "bad a")
+		p.send("mail", "b", "bad b")
+		lacks(t, p.get("?view=list&state=parked"), "Run all again", "Run again")
+		p.answer(p.question("do=cancel-list&state=parked"))
+		p.broken.Store(false)
+		wants(t, p.get("?view=list&state=cancelled"), "Run all again", "Run again: mail a")
+		wants(t, p.get("?id=a"), `value="rerun-rows">Run again`)
+		for _, fields := range []string{"do=rerun-rows" + p.ticks("prefix=a"), "do=rerun-list&state=cancelled"} {
+			question := p.question(fields)
+			wants(t, question, "Run 1 job again?", "Yes, run 1 job again")
+			p.answer(question)
+			p.answer(question) // The form is submitted twice.
+		}
+		if len(p.delivered) != 2 || <-p.delivered != "bad a" || <-p.delivered != "bad b" {
+			t.Error("the letters were not delivered once each")
+		}
+		wants(t, p.get("?view=audit"), "rerun")
+	}, hide)
 }

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/timeline"
@@ -23,7 +24,7 @@ import (
 )
 
 // listFilters are the names of the values that select the rows of the list of jobs and runs.
-var listFilters = []string{"state", "definition", "prefix", "parent", "since", "q"}
+var listFilters = []string{"state", "definition", "prefix", "parent", "since", "cause", "q"}
 
 // listOfJobs is the view of jobs and runs.
 type listOfJobs struct {
@@ -63,6 +64,7 @@ func (r *request) jobQuery(now time.Time) (q joblist.Query, err error) {
 		Definition: r.Get("definition"),
 		Prefix:     r.Get("prefix"),
 		Parent:     r.Get("parent"),
+		Cause:      r.Get("cause"),
 		Search:     strings.TrimSpace(r.Get("q")),
 		Show:       r.shower(),
 	}
@@ -97,7 +99,11 @@ func (r *request) listJobs(w http.ResponseWriter) error {
 		return err
 	}
 	l := listOfJobs{Page: page, Definitions: slices.Sorted(maps.Keys(census))}
+	var stranded joblist.Stranded
 	for _, row := range page.Rows {
+		if err := stranded.Mark(r.Context(), r.h.fleet.Store().Sync(), &row); err != nil {
+			return err
+		}
 		l.Items = append(l.Items, jobItem{row})
 	}
 	if q.Search != "" && q.Cursor == "" {
@@ -118,7 +124,7 @@ func (r *request) listJobs(w http.ResponseWriter) error {
 		}
 	}
 	l.Tabs, l.Buttons = r.tabsOf(counts, q), buttonsFor(q, page)
-	l.IsNarrowed = q.Search+q.Prefix+q.Parent != "" || !q.Since.IsZero()
+	l.IsNarrowed = q.Search+q.Prefix+q.Parent+q.Cause != "" || !q.Since.IsZero()
 	r.Title, r.Page, r.Body = "Jobs", "list", l
 	return r.show(w, http.StatusOK, "list.html")
 }
@@ -165,6 +171,12 @@ func mayBeRetried(state jobrows.State) bool {
 
 // CanRetry reports whether the row has a button for that.
 func (it jobItem) CanRetry() bool { return mayBeRetried(it.State) && it.NoRetry == "" }
+
+// CanRerun reports whether the row's job can be enqueued again.
+func (it jobItem) CanRerun() bool { return jobaction.CanRerun(it.Row) }
+
+// CanRerun reports whether any job on the page can be enqueued again.
+func (l listOfJobs) CanRerun() bool { return slices.ContainsFunc(l.Items, jobItem.CanRerun) }
 
 // Anchor names a job that has ended among the earlier ones of its id.
 func (it jobItem) Anchor() string { return "ended-" + strconv.FormatInt(it.FinishedAt.UnixMicro(), 10) }

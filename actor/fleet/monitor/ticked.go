@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
@@ -73,6 +74,7 @@ var tickedDeeds = []deed{
 	{"retry-rows", "Retry", "", "To be retried", "job", false},
 	{"run-rows", "Run now", "", "To run now", "job", false},
 	{"cancel-rows", "Cancel", meaningOfCancel, "Asked to end", "job", true},
+	{"rerun-rows", runAgain, meaningOfRerun, "Enqueued again", "job", true},
 	{"delete-rows", "Delete", meaningOfDelete, "Deleted", "job", true},
 }
 
@@ -83,13 +85,14 @@ var tickedActions = map[string]fleet.Action{
 	"run-rows":    fleet.ActionMend,
 	"cancel-rows": fleet.ActionCancel,
 	"cancel-jobs": fleet.ActionCancel,
+	"rerun-rows":  fleet.Action(jobaction.Rerun),
 	"delete-rows": fleet.ActionDelete,
 	"delete-jobs": fleet.ActionDelete,
 }
 
 // checkTickedForm allows the fields that name the view to return to.
 func (r *request) checkTickedForm() error {
-	known := append([]string{"do", "sure", "job", "id", "after"}, listFilters...)
+	known := append([]string{"do", "sure", "counted", "job", "id", "after"}, listFilters...)
 	for _, name := range slices.Sorted(maps.Keys(r.values)) {
 		if !slices.Contains(known, name) {
 			return badRequest("The field “%s” does not apply here. Nothing was changed.", name)
@@ -126,6 +129,10 @@ func (r *request) tickedJobs(d *deed) (*target, error) {
 	}
 	action := hidden.Of(r.h.fleet).OnJobs(jobVerbs[d.Do], q)
 	action.RunsScheduled = d.Do == "run-rows" // who ticks a whole page and presses Retry does not mean those
+	var err error
+	if action.Counted, err = r.counted(); err != nil {
+		return nil, err
+	}
 	preview, err := action.Preview(r.Context(), math.MaxInt)
 	if err != nil {
 		return nil, err
@@ -135,12 +142,14 @@ func (r *request) tickedJobs(d *deed) (*target, error) {
 	}
 	t := &target{
 		What:       words.Number(store.Count{N: preview.Changed}, "job"),
+		Splits:     preview.Breakdown.Splits(),
 		Named:      preview.IDs,
 		Remarks:    preview.Remarks(),
 		None:       preview.Changed == 0,
 		executions: preview.IDs,
 	}
 	if r.Get("sure") == "" && !t.None { // the answer is about no other ids
+		r.values.Set("counted", preview.Counted.String())
 		r.values["job"] = slices.DeleteFunc(r.values["job"], func(text string) bool {
 			job, _ := parseTick(text)
 			return !slices.Contains(preview.IDs, job.id)
@@ -160,7 +169,8 @@ type rowButton struct {
 	Tick tick
 }
 
-// retryButton returns the one for a scheduled job, or for a run that has failed by a child. A mend takes neither. It is nil for all else.
+// retryButton returns the one for a scheduled job, or for a run that has failed by a child. A mend takes neither.
+// For a done or cancelled job it returns Run again. It is nil for all else.
 func (r *request) retryButton(v *one) (*rowButton, error) {
 	q, d := joblist.Query{IDs: []string{v.ID}, Definition: v.Definition.DefinitionID, Limit: 1}, deedOf("retry-rows")
 	switch {
@@ -172,6 +182,9 @@ func (r *request) retryButton(v *one) (*rowButton, error) {
 		q.Only = func(row *joblist.Row) bool {
 			return row.NextAttempt.Equal(v.Job.NextAttempt) && bytes.Equal(row.Input, v.Job.Input)
 		}
+	case v.Job != nil && (v.Job.State == fleet.JobDone || v.Job.State == fleet.JobCancelled):
+		d = deedOf("rerun-rows")
+		q.Only = func(row *joblist.Row) bool { return !row.IsEarlier() && jobaction.CanRerun(*row) }
 	case v.Journal != nil && v.Standing.Status == store.StatusFailed:
 		q.Only = func(row *joblist.Row) bool { return row.HasFailedByChild && row.NoRetry == "" }
 	default:

@@ -2,10 +2,14 @@ package tables
 
 import (
 	"context"
+	"slices"
+	"strconv"
 
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -31,4 +35,28 @@ func (t Inbox) AskedToCancel(ctx context.Context, definition string, after int64
 		}
 	}
 	return ids, last, err
+}
+
+// CancelsAt returns the urgent requests to cancel that wait at some ids.
+func (t Inbox) CancelsAt(ctx context.Context, ids []string) (requests []store.InboxEntry, _ error) {
+	d := t.Store.Traits().Dialect
+	isRequest := `q.execution_id=v.x AND ` + lasting +
+		` AND q.parked+0=0` +
+		` AND q.due+0=` + strconv.FormatInt(inboxrow.UrgentAt.UnixMilli(), 10) +
+		` AND ` + facts.SQLIsOfKind(d, "q", inboxrow.CancelKind)
+	for some := range slices.Chunk(ids, MostJobRows) {
+		sql := withValues(`substr(?,2)`, len(some)) +
+			` SELECT ` + hidden.Of(t.Store).EntryColumns() +
+			` FROM v` + lookUp(d, "quorate_inbox", "q", isRequest)
+		results, err := query.All(ctx, t.Store, engine.Statement{Name: "cancels at ids", SQL: sql, Args: query.Args(query.Bound, some...), Rows: len(some)})
+		if err != nil {
+			return nil, err
+		}
+		entries, err := hidden.Of(t.Store).EntriesIn(&results[0])
+		if err != nil {
+			return nil, err
+		}
+		requests = append(requests, entries...)
+	}
+	return requests, nil
 }

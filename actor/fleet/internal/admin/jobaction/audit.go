@@ -49,7 +49,7 @@ func (a Action) target() string {
 	for _, label := range q.Labels {
 		add("label", label.Name+"="+auditlog.Withheld)
 	}
-	if q.Search+q.Error != "" {
+	if q.Search+q.Error+q.Cause != "" {
 		add("text", auditlog.Withheld)
 	}
 	if !q.Since.IsZero() {

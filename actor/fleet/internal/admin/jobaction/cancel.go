@@ -20,7 +20,7 @@ import (
 func (w *work) planCancellations(ctx context.Context, plans []*plan) error {
 	known := make(map[string]control.Definition)
 	for _, p := range plans {
-		w.leaveOut(p, refusalOfCancellation)
+		w.leaveOut(p, p.refusalIfJustCancelled)
 		// No handler would ever get these.
 		w.addOnStarts(p, discard, those(p.Selected, p.isForeign))
 		p.Selected = slices.DeleteFunc(p.Selected, p.isForeign)
@@ -40,9 +40,20 @@ func (w *work) planCancellations(ctx context.Context, plans []*plan) error {
 	return nil
 }
 
-func refusalOfCancellation(job joblist.Row) string {
+func (w *work) refusalOfCancellation(job joblist.Row) string {
 	if job.IsEnding && job.State != jobrows.Parked {
 		return "it is ending already"
+	}
+	return w.refusalOfUncounted(job)
+}
+
+// refusalIfJustCancelled leaves out a run that has handled a request to cancel since its row was read.
+func (p *plan) refusalIfJustCancelled(job joblist.Row) string {
+	if !job.IsRun || job.IsEnding {
+		return ""
+	}
+	if h, _, _ := runlog.HeaderOf(p.stored); h.Cancelled {
+		return hasChanged
 	}
 	return ""
 }

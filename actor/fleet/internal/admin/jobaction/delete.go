@@ -13,6 +13,42 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
+// planDeletions spares the unfinished children of selected runs that are under way. Such a run is not deleted, and would react to
+// the loss of its child as to a failure.
+func (w *work) planDeletions(ctx context.Context, plans []*plan) error {
+	var waiters []string
+	for _, p := range plans {
+		for _, job := range those(p.Selected, isStart) {
+			waiters = append(waiters, job.Waiters...)
+		}
+	}
+	isUnderWay := make(map[string]bool)
+	err := w.eachBatchAt(ctx, waiters, func(_ context.Context, groups []joblist.Group) error {
+		for _, g := range groups {
+			isUnderWay[g.ID] = slices.ContainsFunc(g.Selected, func(job joblist.Row) bool {
+				return job.IsRun && job.FinishedAt.IsZero() && !job.IsEnding
+			})
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	for _, p := range plans {
+		w.leaveOut(p, func(job joblist.Row) string {
+			if isStart(job) && slices.ContainsFunc(job.Waiters, func(id string) bool { return isUnderWay[id] }) {
+				return "its run is under way; cancel that first"
+			}
+			if isExecution(job) { // Its reason depends on which other jobs are left out.
+				return ""
+			}
+			return w.refusalOfUncounted(job)
+		})
+		w.planDeletion(p)
+	}
+	return nil
+}
+
 func (w *work) planDeletion(p *plan) {
 	hasOthers, othersWait := len(p.Others) > 0, slices.ContainsFunc(p.Others, isStart)
 	w.leaveOut(p, func(job joblist.Row) string {
@@ -26,7 +62,7 @@ func (w *work) planDeletion(p *plan) {
 		case hasOthers:
 			return "the earlier jobs of its id would be deleted too"
 		}
-		return ""
+		return w.refusalOfUncounted(job)
 	})
 	starts := those(p.Selected, isStart)
 	if len(starts) > 0 && p.hasAllOfItsID() {

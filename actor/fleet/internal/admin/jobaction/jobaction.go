@@ -1,4 +1,4 @@
-// Package jobaction retries, cancels or deletes the jobs and runs of a list, for package fleet, the CLI and the web UI.
+// Package jobaction retries, cancels, deletes or reruns the jobs and runs of a list, for package fleet, the CLI and the web UI.
 //
 // It walks through the list by id, so it meets each job once, also one that it has retried and that has failed again. For the
 // jobs of each id it makes a plan: steps that change some of them, and a reason for each that it leaves out. A preview counts
@@ -28,6 +28,7 @@ const (
 	Retry  Verb = "retry"
 	Cancel Verb = "cancel"
 	Delete Verb = "delete"
+	Rerun  Verb = "rerun"
 )
 
 // Action is a verb with the jobs that it is for.
@@ -41,6 +42,8 @@ type Action struct {
 	// Asked, if set, is when an operator was shown the preview. Jobs that were sent later are left out. A deletion also leaves out
 	// those that have had an attempt since.
 	Asked time.Time
+	// Counted, if not nil, is the [Outcome.Counted] of that preview. All other jobs are left out.
+	Counted Roster
 	// Rate, if set, is how many jobs it changes in a second at most.
 	Rate float64
 	// Progress, if set, is told how many jobs have been changed, or counted by a preview.
@@ -64,34 +67,55 @@ func (a Action) Check() error {
 	return a.Query.Check()
 }
 
-var errEnough = errors.New("the preview has counted enough")
+var (
+	errEnough      = errors.New("the preview has counted enough")
+	errManyLeftOut = errors.New("the preview has left out many jobs")
+)
 
-// Preview returns what [Action.Do] would do now. It stops once it has met most jobs.
+// Preview returns what [Action.Do] would do now. It stops once it has found most jobs to change.
 func (a Action) Preview(ctx context.Context, most int) (Outcome, error) {
 	a.Rate = 0
-	w := &work{Action: a}
+	if err := a.Check(); err != nil {
+		return Outcome{}, err
+	}
+	w := &work{Action: a, began: time.Now(), outcome: Outcome{Counted: Roster{}}}
 	err := w.walk(ctx, func(plans []*plan) error {
 		for _, p := range plans {
 			for _, s := range p.steps {
-				w.countChanged(s.jobs)
+				w.countPreviewed(s.jobs)
 			}
 		}
 		w.reportProgress()
-		if w.outcome.Changed+w.outcome.CountLeftOut() >= most {
+		if w.outcome.Changed >= most {
 			return errEnough
+		}
+		if len(a.Query.States) == 0 && w.outcome.CountLeftOut() >= most {
+			return errManyLeftOut
 		}
 		return nil
 	})
+	if err == errManyLeftOut { // Counting them all could take a walk through the whole past.
+		a.Query.States = a.Verb.states()
+		return a.Preview(ctx, most)
+	}
 	if err == errEnough {
 		w.outcome.More, err = true, nil
 	}
+	slices.Sort(w.outcome.Counted)
 	return w.outcome, err
 }
 
 // Do carries the action out. After an error, the outcome has the jobs that have surely changed.
-func (a Action) Do(ctx context.Context) (Outcome, error) {
-	w := &work{Action: a}
-	err := w.walk(ctx, func(plans []*plan) error { return w.carryOut(ctx, plans) })
+func (a Action) Do(ctx context.Context) (_ Outcome, err error) {
+	if err := a.Check(); err != nil {
+		return Outcome{}, err
+	}
+	w := &work{Action: a, began: time.Now()}
+	if a.Verb == Cancel {
+		err = w.cancelInOrder(ctx)
+	} else {
+		err = w.walk(ctx, func(plans []*plan) error { return w.carryOut(ctx, plans) })
+	}
 	switch {
 	case err == nil, errors.Is(err, store.ErrOutcomeUnknown):
 	case ctx.Err() != nil:
@@ -119,23 +143,26 @@ type work struct {
 	// pass is the walk that is under way, and needs has those for which it has met jobs.
 	pass  pass
 	needs [passes]bool
+	// ancestors is only for a retry.
+	ancestors *mending.Ancestors
+	// families is only for a cancellation.
+	families families
+	// isQuiet keeps the jobs that are left out from the outcome, because they are reported at another time.
+	isQuiet bool
 }
 
 // walk makes the plans, some ids at a time.
 func (w *work) walk(ctx context.Context, visit func([]*plan) error) error {
-	if err := w.Check(); err != nil {
-		return err
-	}
-	w.began = time.Now()
 	w.needs[mostJobs] = true
-	q, how := w.Query, joblist.Grouping{MostIDs: w.roundSize(), WithAllOthers: w.Verb == Delete}
+	w.ancestors = w.Mender.Ancestors()
+	q := w.Query
 	for w.pass = range passes {
 		if !w.needs[w.pass] {
 			continue
 		}
-		err := joblist.Groups(ctx, w.Mender.Store.Sync(), q, how, func(groups []joblist.Group) error {
-			plans, err := w.plan(ctx, groups)
-			if err != nil {
+		err := w.eachBatch(ctx, q, func(ctx context.Context, groups []joblist.Group) error {
+			plans := w.sift(groups)
+			if err := w.plan(ctx, plans); err != nil {
 				return err
 			}
 			return visit(plans)
@@ -146,6 +173,25 @@ func (w *work) walk(ctx context.Context, visit func([]*plan) error) error {
 		q.States = []jobrows.State{jobrows.Failed}
 	}
 	return nil
+}
+
+// visitor handles the jobs at a batch of ids.
+type visitor func(context.Context, []joblist.Group) error
+
+func (w *work) eachBatch(ctx context.Context, q joblist.Query, visit visitor) error {
+	how := joblist.Grouping{MostIDs: w.roundSize(), WithAllOthers: w.Verb == Delete, WithRecords: w.Verb == Rerun}
+	return joblist.Groups(ctx, w.Mender.Store.Sync(), q, how, func(groups []joblist.Group) error { return visit(ctx, groups) })
+}
+
+// eachBatchAt visits the jobs that the action's query selects at some ids.
+func (w *work) eachBatchAt(ctx context.Context, ids []string, visit visitor) error {
+	isExcluded := func(id string) bool { return len(w.Query.IDs) > 0 && !slices.Contains(w.Query.IDs, id) }
+	q := w.Query
+	q.IDs = slices.DeleteFunc(slices.Clone(ids), isExcluded)
+	if len(q.IDs) == 0 {
+		return nil
+	}
+	return w.eachBatch(ctx, q, visit)
 }
 
 func (w *work) reportProgress() {
@@ -159,6 +205,11 @@ func (v Verb) Applies(states ...jobrows.State) bool {
 	return len(states) == 0 || slices.ContainsFunc(states, func(s jobrows.State) bool { return v.refusalIn(s) == "" })
 }
 
+// states returns the states in which the verb can change a job.
+func (v Verb) states() []jobrows.State {
+	return slices.DeleteFunc(slices.Clone(joblist.States), func(s jobrows.State) bool { return !v.Applies(s) })
+}
+
 // refusalIn returns why the verb changes no job in a state, or "".
 func (v Verb) refusalIn(s jobrows.State) string {
 	isUnderWay := s == jobrows.Running || s == joblist.Suspended
@@ -170,6 +221,8 @@ func (v Verb) refusalIn(s jobrows.State) string {
 		return "it has ended"
 	case v == Delete && isUnderWay:
 		return cancelFirst
+	case v == Rerun && !hasEnded:
+		return "it has not finished"
 	}
 	return ""
 }

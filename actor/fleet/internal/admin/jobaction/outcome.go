@@ -6,6 +6,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
 )
 
 // These bound an outcome, however many jobs it is about.
@@ -19,11 +20,16 @@ const (
 type Outcome struct {
 	// Changed counts the jobs, and Early those among them that a retry runs before their time.
 	Changed, Early int
+	// Later counts the reruns that keep a due time, and Undated the reruns of cancelled jobs whose due time is not known.
+	Later, Undated int
 	// IDs are the first hundred at which jobs were changed.
 	IDs     []string
 	LeftOut []LeftOut
 	// More tells that a preview has stopped counting.
 	More bool
+	// Counted and Breakdown describe the jobs of Changed. Only a preview has them.
+	Counted   Roster
+	Breakdown Breakdown
 }
 
 // LeftOut is fleet.JobsLeftOut.
@@ -41,7 +47,7 @@ func (o Outcome) CountLeftOut() (n int) {
 	return n
 }
 
-// Remarks returns a sentence for each reason.
+// Remarks returns a sentence for each reason, and for the due times of reruns.
 func (o Outcome) Remarks() (remarks []string) {
 	for _, l := range o.LeftOut {
 		which := l.IDs[0]
@@ -49,6 +55,12 @@ func (o Outcome) Remarks() (remarks []string) {
 			which = words.Thousands(l.Count) + " jobs like " + which
 		}
 		remarks = append(remarks, "Left out "+which+": "+l.Reason+".")
+	}
+	if o.Later > 0 {
+		remarks = append(remarks, "Scheduled for the original due time: "+words.Number(store.Count{N: o.Later}, "job")+".")
+	}
+	if o.Undated > 0 {
+		remarks = append(remarks, "Due at once, because an earlier release did not keep the due time: "+words.Number(store.Count{N: o.Undated}, "cancelled job")+".")
 	}
 	return remarks
 }
@@ -73,9 +85,30 @@ func (w *work) countChanged(jobs []joblist.Row) {
 	for _, job := range jobs {
 		w.outcome.Changed++
 		w.outcome.IDs = addID(w.outcome.IDs, job.ID, mostIDs)
-		if w.Verb == Retry && job.State == jobrows.Scheduled {
+		switch {
+		case w.Verb == Cancel:
+			w.families.noteCancelled(job)
+		case w.Verb == Retry && job.State == jobrows.Scheduled:
 			w.outcome.Early++
+		case w.Verb == Rerun && !dueTimeOfRerun(job).IsZero():
+			w.outcome.Later++
+		case w.Verb == Rerun && job.State == jobrows.Cancelled && job.Record.Due == nil:
+			w.outcome.Undated++
 		}
+	}
+}
+
+func (w *work) countPreviewed(jobs []joblist.Row) {
+	w.countChanged(jobs)
+	for _, job := range jobs {
+		w.outcome.Counted = append(w.outcome.Counted, entryOf(job))
+		w.outcome.Breakdown.add(job)
+	}
+}
+
+func (w *work) countLeftOut(job joblist.Row, why string) {
+	if !w.isQuiet && w.families.noteLeftOut(job, why) {
+		w.outcome.LeaveOut(job.ID, why)
 	}
 }
 

@@ -17,6 +17,7 @@ import (
 const (
 	hasChanged  = "it has changed meanwhile"
 	cancelFirst = "it is under way; cancel it first"
+	foreignID   = "its id belongs to another definition"
 	unreadable  = "its stored state cannot be read; terminate or delete its id"
 )
 
@@ -61,37 +62,52 @@ func (w *work) leaveOut(p *plan, reason func(joblist.Row) string) {
 	p.Selected = slices.DeleteFunc(p.Selected, func(job joblist.Row) bool {
 		why := reason(job)
 		if why != "" {
-			w.outcome.LeaveOut(job.ID, why)
+			w.countLeftOut(job, why)
 			p.Others = append(p.Others, job)
 		}
 		return why != ""
 	})
 }
 
-func (w *work) plan(ctx context.Context, groups []joblist.Group) ([]*plan, error) {
-	var plans []*plan
+// sift returns a plan without steps for each id. It leaves out the jobs that can be refused by their rows alone.
+func (w *work) sift(groups []joblist.Group) (plans []*plan) {
 	for _, g := range groups {
 		p := &plan{Group: g}
 		p.Selected = slices.DeleteFunc(p.Selected, w.isForOtherPass)
+		p.Selected = slices.DeleteFunc(p.Selected, w.isOwnRerun)
 		slices.Reverse(p.Selected)
 		w.leaveOut(p, w.refusal)
+		if w.Verb == Cancel {
+			w.leaveOut(p, w.refusalOfCancellation)
+		}
 		if len(p.Selected) > 0 {
 			plans = append(plans, p)
 		}
 	}
+	return plans
+}
+
+// plan gives sifted plans their steps.
+func (w *work) plan(ctx context.Context, plans []*plan) error {
 	if err := w.loadStored(ctx, plans); err != nil {
-		return nil, err
+		return err
 	}
 	switch w.Verb {
 	case Retry:
-		return plans, w.planRetries(ctx, plans)
+		return w.planRetries(ctx, plans)
 	case Cancel:
-		return plans, w.planCancellations(ctx, plans)
+		return w.planCancellations(ctx, plans)
+	case Rerun:
+		return w.planReruns(ctx, plans)
 	}
-	for _, p := range plans {
-		w.planDeletion(p)
+	return w.planDeletions(ctx, plans)
+}
+
+func (w *work) planAndCarryOut(ctx context.Context, plans []*plan) error {
+	if err := w.plan(ctx, plans); err != nil {
+		return err
 	}
-	return plans, nil
+	return w.carryOut(ctx, plans)
 }
 
 // refusal returns why a job is left out, as far as its row tells, or "".

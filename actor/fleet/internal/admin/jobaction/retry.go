@@ -1,6 +1,7 @@
 package jobaction
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -37,6 +38,9 @@ func (w *work) isForOtherPass(job joblist.Row) bool {
 
 func (w *work) planRetries(ctx context.Context, plans []*plan) error {
 	retrier := w.Mender.Retrier(w.began)
+	if err := w.leaveOutAbandoned(ctx, plans); err != nil {
+		return err
+	}
 	var withRuns []*plan
 	for _, p := range plans {
 		w.leaveOut(p, func(job joblist.Row) string { return w.refusalOfRetry(p, job) })
@@ -52,6 +56,29 @@ func (w *work) planRetries(ctx context.Context, plans []*plan) error {
 	return w.planRuns(ctx, retrier, withRuns)
 }
 
+// leaveOutAbandoned leaves out the children that their runs have given up, unless the query names the child or its parent. A page
+// of ticked rows has several ids, and counts as a filter.
+func (w *work) leaveOutAbandoned(ctx context.Context, plans []*plan) (err error) {
+	if len(w.Query.IDs) == 1 || w.Query.Parent != "" {
+		return nil
+	}
+	for _, p := range plans {
+		w.leaveOut(p, func(job joblist.Row) (why string) {
+			// An ancestor waits for the compensations of its children, so those must remain retryable.
+			isCleaningUp := job.FinishedAt.IsZero() && (job.IsEnding || job.IsCompensating)
+			if err == nil && !isCleaningUp {
+				why, err = w.ancestors.WhyAbandoned(ctx, job.Parent, job.FinishedAt)
+			}
+			if why != "" && !job.IsRun {
+				why += "; to retry it anyway, select it by its id or its parent"
+			}
+			return why
+		})
+	}
+	w.ancestors.EndBatch()
+	return err
+}
+
 func isRun(job joblist.Row) bool { return job.IsRun }
 
 func (w *work) refusalOfRetry(p *plan, job joblist.Row) string {
@@ -59,7 +86,7 @@ func (w *work) refusalOfRetry(p *plan, job joblist.Row) string {
 	case job.State == jobrows.Scheduled && !w.RunsScheduled:
 		return "it has not failed; to run it now, select it by the state scheduled or by its id"
 	case p.isForeign(job):
-		return "its id belongs to another definition"
+		return foreignID
 	case p.stored != nil && record.PhaseOf(p.stored) == record.Suspended:
 		return "an operator has suspended its id; resume that first"
 	case job.HasFailedByChild && job.FinishedAt.After(w.began): // an earlier pass may have retried it
@@ -67,7 +94,7 @@ func (w *work) refusalOfRetry(p *plan, job joblist.Row) string {
 	case job.IsRun: // its journal tells more
 		return ""
 	}
-	return job.NoRetry
+	return cmp.Or(job.NoRetry, w.refusalOfUncounted(job))
 }
 
 // planFailedJobs runs those of an id again in the order in which they were sent.
@@ -119,9 +146,9 @@ func (w *work) planRuns(ctx context.Context, retrier *mending.Retrier, plans []*
 }
 
 func (w *work) addMend(p *plan, job joblist.Row, mend mending.Plan) error {
-	switch why := reasonIn(mend.Err); {
+	switch why := cmp.Or(reasonIn(mend.Err), w.refusalOfUncounted(job)); {
 	case why != "":
-		w.outcome.LeaveOut(job.ID, why)
+		w.countLeftOut(job, why)
 	case mend.Err != nil:
 		return mend.Err
 	default:

@@ -135,6 +135,30 @@ func (r *rig) action(verb jobaction.Verb, states ...jobrows.State) jobaction.Act
 	return hidden.Of(r.operator).OnJobs(verb, joblist.Query{States: states})
 }
 
+// wantOutcome carries an action out. It takes a part of each reason for which jobs are left out.
+func (r *rig) wantOutcome(action jobaction.Action, want int, reasons ...string) {
+	r.t.Helper()
+	got, err := action.Do(r.t.Context())
+	harness.Must(r.t, err)
+	isMissing := func(reason string) bool { return !strings.Contains(fmt.Sprint(got.LeftOut), reason) }
+	if got.Changed != want || len(got.LeftOut) != len(reasons) || slices.ContainsFunc(reasons, isMissing) {
+		r.t.Errorf("%s has changed %d and left out %+v, want %d with the reasons %q", action.Verb, got.Changed, got.LeftOut, want, reasons)
+	}
+	settle()
+}
+
+func (r *rig) on(verb jobaction.Verb, q joblist.Query) jobaction.Action {
+	return hidden.Of(r.operator).OnJobs(verb, q)
+}
+
+// enqueue starts work for the tenant acme, and returns its id.
+func (r *rig) enqueue(m *fleet.Method[string, string], in string, opts ...fleet.SendOption) string {
+	r.t.Helper()
+	receipt, err := m.Enqueue(r.t.Context(), in, append(opts, fleet.Under("acme/"))...).Await(r.t.Context())
+	harness.Must(r.t, err)
+	return receipt.ID
+}
+
 func (r *rig) wantRows(table string, want int) {
 	r.t.Helper()
 	if got := harness.Count(r.t, r.operator, table); got != want {

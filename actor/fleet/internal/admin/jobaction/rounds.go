@@ -104,7 +104,7 @@ func (w *work) count(round []step, outcomes []error) (failure error) {
 			w.countChanged(s.jobs)
 		case reasonIn(err) != "":
 			for _, job := range s.jobs {
-				w.outcome.LeaveOut(job.ID, reasonIn(err))
+				w.countLeftOut(job, reasonIn(err))
 			}
 		case failure == nil, errors.Is(err, store.ErrOutcomeUnknown):
 			failure = err

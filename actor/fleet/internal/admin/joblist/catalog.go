@@ -3,6 +3,7 @@ package joblist
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -39,7 +40,10 @@ func readCatalog(ctx context.Context, t tables.Jobs, definition string) (c catal
 	if definition != "" {
 		c.definitions = []string{definition}
 	} else {
-		c.definitions = ofJobsAndRuns(c.shelves, append(withEvents, withEarlierJobs...))
+		c.definitions = ofJobsAndRuns(c.shelves, slices.Concat(withEvents, withEarlierJobs))
+		if err := c.addPeriodicJobs(ctx, t.Store, withEvents); err != nil {
+			return c, err
+		}
 	}
 	for _, name := range withEarlierJobs {
 		if c.has(name) {
@@ -62,6 +66,23 @@ func ofJobsAndRuns(shelves []tables.Shelf, names []string) []string {
 		hasHandlers := slices.Contains(sorts[name], tables.OfHandlers) && !slices.Contains(sorts[name], tables.OfJobOrRun)
 		return hasHandlers || name == record.SettingsID || strings.HasPrefix(name, record.PublisherPrefix)
 	})
+}
+
+// addPeriodicJobs adds the definitions among names that have a tick waiting as a job. Until a tick has ended, the only execution
+// of a periodic job is its schedule, which looks like the execution of a handler.
+func (c *catalog) addPeriodicJobs(ctx context.Context, s *store.Store, names []string) error {
+	byID := make(map[string]string)
+	for _, name := range names {
+		if !c.has(name) {
+			byID[record.TickJobsID(name)] = name
+		}
+	}
+	waiting, err := jobrows.StatesAt(ctx, s, slices.Sorted(maps.Keys(byID)))
+	for id := range waiting {
+		c.definitions = append(c.definitions, byID[id])
+	}
+	slices.Sort(c.definitions)
+	return err
 }
 
 func (c catalog) has(definition string) bool {

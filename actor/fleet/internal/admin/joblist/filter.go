@@ -2,6 +2,7 @@ package joblist
 
 import (
 	"encoding/json"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -25,7 +26,7 @@ func newFilter(q Query) filter {
 
 // isSearch reports whether most rows may be read in vain.
 func (f filter) isSearch() bool {
-	return f.Prefix+f.Error+f.Search != "" || len(f.Labels) > 0 || !f.Since.IsZero()
+	return f.Prefix+f.Error+f.Cause+f.Search != "" || len(f.Labels) > 0 || !f.Since.IsZero()
 }
 
 // wants reports whether it takes rows in one of some states.
@@ -55,6 +56,8 @@ func (f filter) keeps(row *Row, labels []store.Label) bool {
 		return false
 	case !strings.HasPrefix(row.ID, f.Prefix), slices.ContainsFunc(f.Labels, lacks), !errortext.Contains(row.Error, f.Error):
 		return false
+	case f.Cause != "" && (row.State != jobrows.Failed || CauseOf(row.failure) != f.Cause):
+		return false
 	}
 	row.Input = f.shown(row)
 	if len(f.words) == 0 || hasLabel(labels, f.Search) { // a value may have several words
@@ -63,11 +66,31 @@ func (f filter) keeps(row *Row, labels []store.Label) bool {
 	texts := append([]string{row.ID, row.Definition, row.Error, readable(row.Input)}, row.EarlierErrors...)
 	text := strings.ToLower(strings.Join(texts, "\n"))
 	for _, word := range f.words {
-		if !strings.Contains(text, strings.ToLower(word)) && !hasLabel(labels, word) {
+		isInText := strings.Contains(text, strings.ToLower(word))
+		if isInText && shortNumber.MatchString(word) {
+			isInText = strings.Contains(textWithoutGeneratedIDs(row), word)
+		}
+		if !isInText && !hasLabel(labels, word) {
 			return false
 		}
 	}
 	return true
+}
+
+var (
+	// shortNumber is a word that generated ids often contain by chance.
+	shortNumber = regexp.MustCompile(`^[0-9]{1,5}$`)
+	generatedID = regexp.MustCompile(`[0-9a-f]{32}\b`)
+)
+
+// textWithoutGeneratedIDs returns the text in which a short number is searched. An error can quote an id too.
+func textWithoutGeneratedIDs(row *Row) string {
+	texts := append([]string{row.ID, row.Definition, row.Error}, row.EarlierErrors...)
+	text := generatedID.ReplaceAllString(strings.Join(texts, "\n"), "\n") + "\n" + readable(row.Input)
+	if record.IsSubjectID(row.ID, row.Prefix, row.Definition) && !record.HasHashedSubject(row.ID) {
+		return text + "\n" + row.ID
+	}
+	return text
 }
 
 // hasLabel takes no parts, by which one could spell out a label that is not shown.

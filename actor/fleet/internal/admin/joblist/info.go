@@ -64,6 +64,13 @@ func InfoOf[S ~string](x *store.Execution, start *store.InboxEntry) Info[S] {
 		return info
 	}
 	job, _ := record.JobOf(x)
+	return infoOfStored[S](x, job)
+}
+
+// infoOfStored describes an execution with the record that it has kept of its job.
+func infoOfStored[S ~string](x *store.Execution, job record.Job) Info[S] {
+	state := lifecycle.StateOfJob(x, nil, time.Now())
+	info := Info[S]{State: S(state)}
 	info.Attempts = job.Attempts
 	info.SentAt, info.FinishedAt = job.SentAt(), x.FinishedAt
 	info.BeganAt, info.Took, info.Process = job.LastAttempt()

@@ -58,8 +58,10 @@ type Query struct {
 	Labels []store.Label
 	// Error is a part of the last error, in any case.
 	Error string
+	// Cause selects the failed jobs and runs whose error has this [CauseOf].
+	Cause string
 	// Search is words that must each be a part of the id, the definition, an error or the input, in any case, or be a label
-	// of the id, as name=value or by its value alone.
+	// of the id, as name=value or by its value alone. A number of up to five digits does not match the generated part of an id.
 	Search string
 	// Show returns what may be shown and searched of an input, or "". It gets a job's as its event has it. If it is nil, all may.
 	Show func(definition, data string) string
@@ -144,7 +146,7 @@ func (s *source) selects(row *Row, labels []store.Label) bool {
 
 // IsEmpty reports whether the query has no filter.
 func (q Query) IsEmpty() bool {
-	hasText := q.Definition+q.Prefix+q.Parent+q.Error+strings.TrimSpace(q.Search) != ""
+	hasText := q.Definition+q.Prefix+q.Parent+q.Error+q.Cause+strings.TrimSpace(q.Search) != ""
 	return !hasText && len(q.States)+len(q.IDs)+len(q.Labels) == 0 && q.Since.IsZero()
 }
 
@@ -161,7 +163,7 @@ func (q Query) Check() error {
 	if q.Limit < 0 || q.MostRead < 0 {
 		return &store.InvalidError{Field: "limit", Reason: "is negative"}
 	}
-	texts := [][2]string{{"definition", q.Definition}, {"prefix", q.Prefix}, {"error", q.Error}, {"search", q.Search}}
+	texts := [][2]string{{"definition", q.Definition}, {"prefix", q.Prefix}, {"error", q.Error}, {"cause", q.Cause}, {"search", q.Search}}
 	for _, l := range q.Labels {
 		texts = append(texts, [2]string{"label", l.Name + l.Value})
 	}

@@ -38,6 +38,16 @@ type Row struct {
 	Rank int64
 	// Parent is the execution that has spawned it, or "".
 	Parent string
+	// Waiters are the parent and the calling runs, which hear of its end.
+	Waiters []string
+	// Prefix is the tenant under which it was enqueued, or "" if there is none or that is not known.
+	Prefix string
+	// Record is what a finished job has kept, or nil. Its input is not filtered by [Query.Show], and must not be displayed.
+	Record *record.Job
+	// RerunOf is the fingerprint of the job that this job runs again, or "".
+	RerunOf string
+	// AwaitedCode says which other code a run waits for, or is empty. Only [Stranded.Mark] sets it.
+	AwaitedCode string
 
 	// NoRetry says why one that has failed cannot be retried by itself, or is empty.
 	NoRetry string
@@ -45,6 +55,11 @@ type Row struct {
 	HasFailedByChild bool
 	// IsEnding tells of a run that has been cancelled, and of a job that has gone to OnJobFailure.
 	IsEnding bool
+	// IsCompensating tells of an unfinished run whose function has returned an error.
+	IsCompensating bool
+
+	// failure is the error of the execution. The Error of a run may be that of a step instead.
+	failure string
 }
 
 // IsEarlier reports whether it is a job that has given way to a later one at its id.
@@ -59,9 +74,14 @@ func rowOf(it *tables.JobRow) (Row, bool) {
 		return row, true
 	}
 	x := it.Execution
-	row := Row{ID: x.ID, Definition: x.DefinitionID, Info: InfoOf[jobrows.State](x, nil), IsRun: record.IsRun(x), CreatedAt: x.CreatedAt, At: it.MovedAt}
+	job, isKept := record.JobOf(x)
+	row := Row{ID: x.ID, Definition: x.DefinitionID, Info: infoOfStored[jobrows.State](x, job), IsRun: record.IsRun(x), CreatedAt: x.CreatedAt, At: it.MovedAt}
 	row.Result = nil
 	row.Rank, row.Parent = it.Rank(), x.ParentID
+	row.Waiters, row.Prefix, row.failure = record.WaitersOf(x), record.PrefixOf(x), x.Error
+	if isKept {
+		row.Record, row.RerunOf = &job, job.RerunOf()
+	}
 	row.ActiveAt = cmp.Or(x.FinishedAt, x.UpdatedAt, it.MovedAt)
 	if it.Unreadable {
 		row.Error = "Its stored state cannot be read."
@@ -77,6 +97,9 @@ func rowOf(it *tables.JobRow) (Row, bool) {
 func (row *Row) describeStart(it *tables.JobRow) {
 	parent, _ := record.ParentIn(&it.Start.Event)
 	row.Rank, row.Parent = it.Rank(), parent.ID
+	row.Waiters = record.WaitersIn(&it.Start.Event)
+	row.Prefix = record.PrefixIn(&it.Start.Event)
+	row.RerunOf = record.RerunIn(&it.Start.Event)
 	row.IsEnding = lifecycle.IsExhausted(it.Start)
 	row.NoteAttempt(it.Start)
 	// An attempt's time is stored in milliseconds. Going by the end of that one misses no attempt just after Query.Since.
@@ -103,6 +126,7 @@ func (row *Row) describeRun(x *store.Execution, firstEntry string) {
 	row.Error = cmp.Or(row.Step.Error, x.Error)
 	h, _, _ := runlog.HeaderOf(x)
 	row.IsEnding = h.Cancelled
+	row.IsCompensating = h.Failure != nil && !x.Status.Finished()
 	switch {
 	case x.Status == store.StatusFailed:
 		row.HasFailedByChild = len(h.Reopens) > 0

@@ -170,6 +170,8 @@ type Grouping struct {
 	MostIDs int
 	// WithAllOthers adds the earlier jobs that have not failed to the others.
 	WithAllOthers bool
+	// WithRecords keeps [Row.Record], and with it the inputs of finished jobs.
+	WithRecords bool
 }
 
 // Groups gives visit the rows of [All] by id, some ids at a time, until that fails. It reads no job ahead.
@@ -187,6 +189,9 @@ func Groups(ctx context.Context, s *store.Store, q Query, how Grouping, visit fu
 			return err
 		}
 		for _, job := range jobs {
+			if !how.WithRecords {
+				job.Record = nil
+			}
 			groups = addToGroups(groups, job)
 		}
 		if isAmidID := len(w.unread) > 0 && w.unread[0].To < tables.TopRank; isAmidID {

@@ -48,6 +48,8 @@ type Plan struct {
 	CreatedAt time.Time
 	// HasFailedJob tells that the execution is a job that has ended as failed, and that [Mend] would run again.
 	HasFailedJob bool
+	// IsAbandoned tells that this job is a child which its run has given up: see [Ancestors.WhyAbandoned].
+	IsAbandoned bool
 
 	replay []int64
 	do     func(context.Context) error // or nil

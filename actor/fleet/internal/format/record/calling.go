@@ -62,3 +62,25 @@ func SetCallingRuns(x *store.Execution, runs map[string]CallingRun) error {
 	}
 	return x.History.Set(CallingRunsKey, runs)
 }
+
+// WaitersOf returns the ids of the parent and of the calling runs that hear of an execution's end.
+func WaitersOf(x *store.Execution) (ids []string) {
+	if x.ParentID != "" {
+		ids = append(ids, x.ParentID)
+	}
+	for _, run := range get[map[string]CallingRun](x.History, CallingRunsKey) {
+		ids = append(ids, run.ID)
+	}
+	return ids
+}
+
+// WaitersIn is [WaitersOf] for a start that is still in the inbox.
+func WaitersIn(start *store.Event) []string {
+	if parent, isChild := ParentIn(start); isChild {
+		return []string{parent.ID}
+	}
+	if run, isCalled := CallingRunOf(start); isCalled {
+		return []string{run.ID}
+	}
+	return nil
+}

@@ -50,7 +50,11 @@ func RowOfJob(x *store.Execution, history int) *plan.EarlierJob {
 	if x.Error != "" {
 		failure = string(jsontext.AppendQuoted(nil, x.Error))
 	}
-	row.Data = `{"status":"` + string(x.Status) + `","error":` + failure + `,"context":` + x.Context.Raw() + `,"history":{"` + jobKey + `":` + job.Raw() + `}}`
+	kept := `"` + jobKey + `":` + job.Raw()
+	if prefix := PrefixOf(x); prefix != "" { // A rerun needs the tenant.
+		kept += `,"` + prefixKey + `":` + string(jsontext.AppendQuoted(nil, prefix))
+	}
+	row.Data = `{"status":"` + string(x.Status) + `","error":` + failure + `,"context":` + x.Context.Raw() + `,"history":{` + kept + `}}`
 	return row
 }
 

@@ -43,8 +43,12 @@ type Job struct {
 	Took  int64  `json:"took"`
 	By    string `json:"by"`
 	// Key and Meta are those of the start. A failed job keeps both. With a history, a cancelled one keeps its Key.
+	// Any other job keeps the part of Meta that a rerun needs, if it keeps its input.
 	Key  string       `json:"key"`
 	Meta store.Object `json:"meta"`
+	// Due is the time for which a cancelled job was scheduled, in milliseconds since 1970, or 0 if it was due already. It is nil for
+	// other jobs, and for those that a release up to 0.7 has cancelled.
+	Due *int64 `json:"due"`
 }
 
 // SentAt returns when the job was sent, or the zero time.
@@ -82,6 +86,8 @@ type JobEnd struct {
 	WithoutInput bool
 	// WithKey lets a job that has not failed keep the key of its start.
 	WithKey bool
+	// Due is [Job.Due].
+	Due *int64
 }
 
 // KeepJob notes a job in the execution that it has finished. A job must not fail for its record, so the record leaves
@@ -156,6 +162,13 @@ func (end JobEnd) addTo(history store.Object, withInput, toMend bool) string {
 	if toMend {
 		text = append(text, `,"meta":`...)
 		text = append(text, start.Meta.Raw()...)
+	} else if meta := metaForRerun(start.Meta); withInput && meta != (store.Object{}) {
+		text = append(text, `,"meta":`...)
+		text = append(text, meta.Raw()...)
+	}
+	if end.Due != nil {
+		text = append(text, `,"due":`...)
+		text = strconv.AppendInt(text, *end.Due, 10)
 	}
 	return string(append(text, "}}"...))
 }

@@ -47,6 +47,9 @@ func IsSubjectID(id, prefix, definition string) bool {
 	return found && subject != "" && !strings.Contains(subject, "/")
 }
 
+// HasHashedSubject reports whether an id from [SubjectID] has a hash in place of its subject.
+func HasHashedSubject(id string) bool { return strings.Contains(id, ":"+hashMark) }
+
 // ClaimSubject makes a start conditional: an enqueue or a commit stores it only if no other work holds its id.
 func ClaimSubject(start *store.Event, claim plan.Claim) {
 	_ = start.Meta.Set(subjectMeta, true)

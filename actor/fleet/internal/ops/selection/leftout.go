@@ -60,5 +60,9 @@ func (t *Targets) Remarks(failedFilter string) (remarks []string) {
 		remarks = append(remarks, "Left out, since a job that has ended as failed would run again from its beginning: "+words.Number(store.Count{N: t.FailedJobs}, "job")+
 			". To mend those, name their ids or select "+failedFilter+".")
 	}
+	if t.Abandoned > 0 {
+		remarks = append(remarks, "Left out, since their runs were cancelled or restarted, or compensate for the failure: "+words.Number(store.Count{N: t.Abandoned}, "child job")+
+			". To mend those, name their ids or their parent.")
+	}
 	return remarks
 }

@@ -23,6 +23,8 @@ type Targets struct {
 	Spared int
 	// FailedJobs counts the jobs that a mend leaves out, since they have ended and the filter does not name failed.
 	FailedJobs int
+	// Abandoned counts the failed children that a mend leaves out, because their runs have given them up.
+	Abandoned int
 	// NoRuns counts those that [Executions.OnlyRuns] has left out.
 	NoRuns store.Count
 	// Troubles counts them by how they stand and why, for the actions that go by that.
@@ -82,9 +84,39 @@ func (q Executions) targetsBeside(ctx context.Context, f *fleet.Fleet, a fleet.A
 			break
 		}
 	}
+	if a == fleet.ActionCancel {
+		sortAncestorsFirst(t.Found)
+	}
 	var err error
 	t.NoRuns, err = q.countNoRuns(ctx, f, a, t.Found)
 	return t, err
+}
+
+// sortAncestorsFirst keeps a run ahead of its children when a list is cancelled in parts. Queued executions have no children,
+// and their parents are not known, so they come last.
+func sortAncestorsFirst(list []store.Summary) {
+	parents := make(map[string]string)
+	for _, it := range list {
+		if it.ParentID != "" {
+			parents[it.ID] = it.ParentID
+		}
+	}
+	depths := make(map[string]int)
+	var depthOf func(id string) int
+	depthOf = func(id string) int {
+		if parent, isUnvisited := parents[id]; isUnvisited {
+			delete(parents, id)
+			depths[id] = depthOf(parent) + 1
+		}
+		return depths[id]
+	}
+	rank := func(it store.Summary) int {
+		if it.Status == fleet.StatusQueued {
+			return len(list) + 1
+		}
+		return depthOf(it.ID)
+	}
+	slices.SortStableFunc(list, func(a, b store.Summary) int { return rank(a) - rank(b) })
 }
 
 func (q Executions) addTargets(ctx context.Context, f *fleet.Fleet, a fleet.Action, t *Targets, list []store.Summary, limit int) error {
@@ -95,6 +127,10 @@ func (q Executions) addTargets(ctx context.Context, f *fleet.Fleet, a fleet.Acti
 	for i, it := range list {
 		if q.sparesFailedJobs(a) && plans[i].HasFailedJob {
 			t.FailedJobs++
+		}
+		if plans != nil && plans[i].IsAbandoned && q.ParentID == "" {
+			t.Abandoned++
+			continue
 		}
 		refused := plans != nil && plans[i].Err != nil
 		alreadySuspended := a == fleet.ActionSuspend && it.Status == store.StatusSuspended && !record.IsHalted(&it)

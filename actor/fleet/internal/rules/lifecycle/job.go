@@ -145,5 +145,16 @@ func EndOfJob(x *store.Execution, start *store.InboxEntry) record.JobEnd {
 	if lastError != "" {
 		end.Errors = append(end.Errors, lastError)
 	}
+	if x.Status == store.StatusCancelled {
+		end.Due = new(scheduledFor(start, x.FinishedAt))
+	}
 	return end
+}
+
+// scheduledFor returns the due time of a scheduled or snoozed job in milliseconds since 1970, and 0 for any other job.
+func scheduledFor(start *store.InboxEntry, now time.Time) int64 {
+	if StateOfJob(nil, start, now) != jobrows.Scheduled {
+		return 0
+	}
+	return max(start.RetryAt.UnixMilli(), start.At.UnixMilli())
 }

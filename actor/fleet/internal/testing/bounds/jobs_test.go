@@ -2,6 +2,7 @@ package bounds
 
 import (
 	"cmp"
+	"context"
 	"flag"
 	"fmt"
 	"runtime"
@@ -10,18 +11,24 @@ import (
 	"testing"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	format "github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
 )
 
-var manyJobs = flag.Int("jobs", 0, "the larger number of jobs for the tests of pages and retries")
+var manyJobs = flag.Int("jobs", 0, "the larger number of jobs for the tests of pages and actions")
 
 // onMeteredFleets runs a test with a fleet whose rows are counted. add stores so many jobs of a tenant in each of some states.
 func onMeteredFleets(t *testing.T, test func(t *testing.T, r *record, f *fleet.Fleet, add func(tenant string, n int, states ...string))) {
@@ -98,33 +105,84 @@ func wantFlatPages(t testing.TB, r *record, f *fleet.Fleet, add func(string, int
 	}
 }
 
-func TestRetryTakesLinearWorkAndBoundedMemory(t *testing.T) {
+func TestActionsTakeLinearWorkAndBoundedMemory(t *testing.T) {
 	testkit.LongOnly(t)
-	large := cmp.Or(*manyJobs, 10_000)
-	onMeteredFleets(t, func(t *testing.T, r *record, f *fleet.Fleet, add func(string, int, ...string)) {
-		retry := func(jobs int) (rows int, heap uint64) {
-			add(fmt.Sprint(jobs, "/"), jobs/2, "parked", "failed", "queued")
-			action := hidden.Of(f).OnJobs(jobaction.Retry, joblist.Query{States: []jobrows.State{jobrows.Parked, jobrows.Failed}})
-			sampleAt := 0
-			action.Progress = func(changed int) {
-				if changed >= sampleAt {
-					heap = max(heap, liveHeap())
-					sampleAt += jobs / 4
-				}
-			}
-			before := r.total()
-			if got := must(action.Do(t.Context())); got.Changed != jobs {
-				t.Errorf("%d jobs were retried, want %d: %v", got.Changed, jobs, got.LeftOut)
-			}
-			rows = r.total() - before
-			t.Logf("%d jobs: %d rows, a heap of %d KiB", jobs, rows, heap>>10)
-			return rows, heap
-		}
-		fewRows, smallHeap := retry(large / 10)
-		if rows, heap := retry(large); rows > 12*fewRows || heap > 2*smallHeap {
-			t.Error("ten times the jobs take over twelve times the rows, or twice the memory")
-		}
+	for verb, states := range map[jobaction.Verb][]jobrows.State{
+		jobaction.Retry:  {jobrows.Parked, jobrows.Failed},
+		jobaction.Delete: {jobrows.Parked, jobrows.Failed},
+		jobaction.Rerun:  {jobrows.Failed},
+	} {
+		t.Run(string(verb), func(t *testing.T) {
+			onMeteredFleets(t, func(t *testing.T, r *record, f *fleet.Fleet, add func(string, int, ...string)) {
+				wantLinear(t, r, func(jobs int) jobaction.Action {
+					add(fmt.Sprint(jobs, "/"), jobs/len(states), "parked", "failed", "queued")
+					return hidden.Of(f).OnJobs(verb, joblist.Query{States: states})
+				})
+			})
+		})
+	}
+	t.Run("cancel", func(t *testing.T) {
+		onMeteredFleets(t, func(t *testing.T, r *record, f *fleet.Fleet, _ func(string, int, ...string)) {
+			fleet.Job(f, "mail", func(context.Context, int) (int, error) { return 0, nil })
+			wantLinear(t, r, func(jobs int) jobaction.Action {
+				tenant := fmt.Sprint(jobs, "/")
+				r.begin("")
+				defer r.begin("jobs")
+				addTrees(t, f, tenant, jobs)
+				return hidden.Of(f).OnJobs(jobaction.Cancel, joblist.Query{Prefix: tenant})
+			})
+		})
 	})
+}
+
+// addTrees stores trees of a run, its child run, and two child jobs of that. The members of a tree have unrelated ids.
+func addTrees(t *testing.T, f *fleet.Fleet, tenant string, jobs int) {
+	var commits errgroup.Group
+	commits.SetLimit(250)
+	for range jobs / 4 {
+		top := &store.Commit{Execution: format.New("order", tenant+ids.Random())}
+		middle := &store.Commit{Execution: format.New("order", tenant+ids.Random())}
+		format.SetParent(middle.Execution, format.Parent{Definition: "order", ID: top.Execution.ID})
+		for range 2 {
+			start := must(store.NewEvent(fleet.Start, nil))
+			harness.Must(t, format.NameParent(&start, format.Parent{Definition: "order", ID: middle.Execution.ID}))
+			middle.Sends = append(middle.Sends, store.Send{DefinitionID: "mail", ExecutionID: tenant + ids.Random(), Event: start})
+		}
+		for _, c := range []*store.Commit{top, middle} {
+			harness.Must(t, format.SetRunHeader(c.Execution, runlog.Header{Entries: 1}))
+			commits.Go(func() error {
+				_, err := f.Store().Commit(t.Context(), c).Await(t.Context())
+				return err
+			})
+		}
+	}
+	harness.Must(t, commits.Wait())
+}
+
+// wantLinear compares an action on many jobs with one on a tenth of them. prepare stores the jobs.
+func wantLinear(t *testing.T, r *record, prepare func(jobs int) jobaction.Action) {
+	measure := func(jobs int) (rows int, heap uint64) {
+		action := prepare(jobs)
+		sampleAt := 0
+		action.Progress = func(changed int) {
+			if changed >= sampleAt {
+				heap = max(heap, liveHeap())
+				sampleAt += jobs / 4
+			}
+		}
+		before := r.total()
+		if got := must(action.Do(t.Context())); got.Changed != jobs {
+			t.Errorf("%d jobs were changed, want %d: %v", got.Changed, jobs, got.LeftOut)
+		}
+		rows = r.total() - before
+		t.Logf("%d jobs: %d rows, a heap of %d KiB", jobs, rows, heap>>10)
+		return rows, heap
+	}
+	large := cmp.Or(*manyJobs, 10_000)
+	fewRows, smallHeap := measure(large / 10)
+	if rows, heap := measure(large); rows > 12*fewRows || heap > 2*smallHeap {
+		t.Error("ten times the jobs take over twelve times the rows, or twice the memory")
+	}
 }
 
 func liveHeap() uint64 {

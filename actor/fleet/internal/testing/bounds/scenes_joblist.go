@@ -40,6 +40,7 @@ func listOfJobs() []bound {
 		is("count jobs exactly", 2_500_000, 0, "counts to 100,000, and only as often as its cost allows"),
 		is("outlines of events", few, 0, "its keys"),
 		is("requests to cancel", 2500, 0, "up to 250 urgent events"),
+		is("cancels at ids", few, 0, "the delayed and urgent events of its ids"),
 		is("errors of jobs", 8000, 0, "the latest 1,000, each with its labels"),
 		is("count on a shelf", 6000, 0, "counts to 1,000"),
 	}
@@ -82,6 +83,7 @@ func (w *world) playJobsByID(f *fleet.Fleet) {
 			must(joblist.ReadByID(w.ctx, s, q))
 		}
 	}
+	must(tables.Inbox{Store: s}.CancelsAt(w.ctx, []string{"post/scheduled/70", "order/5"}))
 	scheduled := must(joblist.Read(w.ctx, s, joblist.Query{IDs: []string{"post/scheduled/70"}})).Rows[0]
 	w.ok(tables.Inbox{Store: s}.MakeDue(w.ctx, []int64{scheduled.Seq}, time.Now()))
 	if err := (tables.History{Store: s}).Delete(w.ctx, "delivery/busy", true, 7, time.Now()); !errors.Is(err, store.ErrNotFound) {

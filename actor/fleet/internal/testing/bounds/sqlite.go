@@ -3,6 +3,7 @@ package bounds
 import (
 	"context"
 	"crypto/rand"
+	"hash/maphash"
 	"path/filepath"
 	"sync"
 	"testing"
@@ -41,11 +42,15 @@ var traceConnections = sync.OnceFunc(func() {
 })
 
 func openSQLite(t testing.TB, r *record) engine.Engine {
-	var sent sync.Map // the latest statement of each text
+	// sent has the latest statement for the hash of each text. It keeps neither texts nor arguments, since some tests measure the heap.
+	var sent sync.Map
+	seed := maphash.MakeSeed()
 	name := rand.Text() + ".db"
 	meters.Store(name, func(sql string, w work) {
-		if st, ok := sent.Load(sql); ok {
-			r.add(st.(engine.Statement), w)
+		if found, ok := sent.Load(maphash.String(seed, sql)); ok {
+			st := found.(engine.Statement)
+			st.SQL = sql
+			r.add(st, w)
 		}
 	})
 	t.Cleanup(func() { meters.Delete(name) })
@@ -53,7 +58,7 @@ func openSQLite(t testing.TB, r *record) engine.Engine {
 	eng := open(t, sqlite.File(filepath.Join(t.TempDir(), name), sqlite.WithDurability(sqlite.Normal)))
 	return &wrapped{eng, func(ctx context.Context, stmts []engine.Statement, next request) ([]engine.Result, error) {
 		for _, st := range stmts {
-			sent.Store(st.SQL, st)
+			sent.Store(maphash.String(seed, st.SQL), engine.Statement{Name: st.Name, Rows: st.Rows})
 		}
 		return next(ctx, stmts)
 	}, directly}

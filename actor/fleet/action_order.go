@@ -1,0 +1,45 @@
+package fleet
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/admin/ancestry"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/store"
+)
+
+// cancelAncestorsFirst cancels a list one generation at a time, so that no run in it takes a fallback for a cancelled child.
+// waiting holds the executions of the list that are queued.
+func (f *Fleet) cancelAncestorsFirst(ctx context.Context, found []store.Summary, waiting map[string]*queued.Execution) (cancelled int, _ error) {
+	waiters := make([][]string, len(found))
+	for i, it := range found {
+		if q := waiting[it.ID]; q != nil {
+			waiters[i] = record.WaitersIn(&q.First.Event)
+		} else if it.ParentID != "" {
+			waiters[i] = []string{it.ParentID}
+		}
+	}
+	tree, err := ancestry.Read(ctx, f.control, slices.Concat(waiters...))
+	if err != nil {
+		return 0, err
+	}
+	generations := make([][]store.Summary, len(tree.Generations)+1)
+	for i, it := range found {
+		depth := tree.DepthBelow(waiters[i])
+		generations[depth] = append(generations[depth], it)
+	}
+	for depth, generation := range generations {
+		n, err := f.doEach(ctx, ActionCancel, generation, waiting, f.control)
+		cancelled += n
+		if err == nil && depth < len(tree.Generations) {
+			err = ancestry.AwaitCancellations(ctx, f.control, tree.Generations[depth], time.Now().Add(ancestry.Patience))
+		}
+		if err != nil {
+			return cancelled, err
+		}
+	}
+	return cancelled, nil
+}

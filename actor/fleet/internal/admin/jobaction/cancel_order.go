@@ -1,0 +1,165 @@
+package jobaction
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/admin/ancestry"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+)
+
+// A run must be cancelled before its children: see package ancestry. But it then cancels them itself, and they may leave the list
+// before they are counted. So a cancellation walks through the list twice. The first walk cancels the independent jobs, and
+// counts the children. The second walk cancels runs and children, and looks up the ancestors of each batch to cancel those first.
+
+// families is what a cancellation remembers about runs and their children. A job or run that a run has called counts as a child.
+type families struct {
+	hasAny, isSecondWalk bool
+	// children is how many the first walk has counted that the second has neither cancelled nor left out.
+	children int
+	// sharedIDs have an independent job that is left to the second walk, because a run or a child is at the same id.
+	sharedIDs map[string]bool
+	// hasAskedRuns tells that a run has been asked to cancel. Workers have until the deadline to handle the latest request.
+	hasAskedRuns bool
+	deadline     time.Time
+}
+
+func isChild(job joblist.Row) bool       { return len(job.Waiters) > 0 }
+func isOfFamily(job joblist.Row) bool    { return job.IsRun || isChild(job) }
+func isIndependent(job joblist.Row) bool { return !isOfFamily(job) }
+
+func (w *work) cancelInOrder(ctx context.Context) error {
+	w.families.sharedIDs = make(map[string]bool)
+	if err := w.eachBatch(ctx, w.Query, w.cancelIndependentJobs); err != nil || !w.families.hasAny {
+		return err
+	}
+	w.families.isSecondWalk = true
+	w.families.deadline = time.Now().Add(ancestry.Patience) // An interrupted action may just have asked some runs.
+	if len(w.Query.States) == 0 {
+		w.Query.States = Cancel.states()
+	}
+	if err := w.eachBatch(ctx, w.Query, w.cancelFamilies); err != nil {
+		return err
+	}
+	if w.families.hasAskedRuns { // The remaining children were cancelled by their runs.
+		w.outcome.Changed += max(0, w.families.children)
+		w.reportProgress()
+	}
+	return nil
+}
+
+// cancelIndependentJobs handles a batch of the first walk. It includes the runs that were cancelled before, whose order is settled.
+func (w *work) cancelIndependentJobs(ctx context.Context, groups []joblist.Group) error {
+	settled, open, err := w.splitOffCancelledRuns(ctx, w.sift(groups))
+	if err != nil {
+		return err
+	}
+	for _, p := range open {
+		if !slices.ContainsFunc(p.Selected, isOfFamily) {
+			settled = append(settled, p)
+			continue
+		}
+		w.families.hasAny = true
+		w.families.children += len(those(p.Selected, isChild))
+		if slices.ContainsFunc(p.Selected, isIndependent) {
+			w.families.sharedIDs[p.ID] = true
+		}
+	}
+	return w.planAndCarryOut(ctx, settled)
+}
+
+// cancelFamilies handles a batch of the second walk.
+func (w *work) cancelFamilies(ctx context.Context, groups []joblist.Group) error {
+	groups = slices.DeleteFunc(groups, func(g joblist.Group) bool {
+		return !slices.ContainsFunc(g.Selected, isOfFamily) && !w.families.sharedIDs[g.ID]
+	})
+	var ids, waiters []string
+	for _, g := range groups {
+		ids = append(ids, g.ID)
+		for _, job := range g.Selected {
+			waiters = append(waiters, job.Waiters...)
+		}
+	}
+	if len(waiters) == 0 {
+		return w.cancelOnce(ctx, groups)
+	}
+	tree, err := ancestry.Read(ctx, w.Mender.Operator, waiters)
+	if err != nil {
+		return err
+	}
+	for _, generation := range tree.Generations {
+		if err := w.eachBatchAt(ctx, generation, w.cancelAncestors); err != nil {
+			return err
+		}
+		if err := ancestry.AwaitCancellations(ctx, w.Mender.Operator, generation, w.families.deadline); err != nil {
+			return err
+		}
+	}
+	return w.eachBatchAt(ctx, ids, w.cancelOnce) // The batch has changed meanwhile, so it is read again.
+}
+
+// cancelAncestors cancels runs ahead of their turn in the walk. A run that it leaves out is reported only when that turn comes.
+func (w *work) cancelAncestors(ctx context.Context, groups []joblist.Group) error {
+	w.isQuiet = true
+	defer func() { w.isQuiet = false }()
+	// A run that compensates takes no fallback any more.
+	return w.cancelOnce(ctx, slices.DeleteFunc(groups, func(g joblist.Group) bool {
+		return slices.ContainsFunc(g.Selected, func(job joblist.Row) bool { return job.IsCompensating })
+	}))
+}
+
+// cancelOnce skips the runs that have been asked to cancel, since the second walk can meet a run several times.
+func (w *work) cancelOnce(ctx context.Context, groups []joblist.Group) error {
+	wasQuiet := w.isQuiet
+	w.isQuiet = true // The first walk has reported these reasons.
+	plans := w.sift(groups)
+	w.isQuiet = wasQuiet
+	_, open, err := w.splitOffCancelledRuns(ctx, plans)
+	if err != nil {
+		return err
+	}
+	return w.planAndCarryOut(ctx, open)
+}
+
+// splitOffCancelledRuns separates the plans whose run has been asked to cancel from the other plans.
+func (w *work) splitOffCancelledRuns(ctx context.Context, plans []*plan) (cancelled, others []*plan, _ error) {
+	var runs []string
+	for _, p := range plans {
+		if slices.ContainsFunc(p.Selected, isRun) {
+			runs = append(runs, p.ID)
+		}
+	}
+	asked, err := ancestry.AskedToCancel(ctx, w.Mender.Operator, runs)
+	for _, p := range plans {
+		isEnding := slices.ContainsFunc(p.Selected, func(job joblist.Row) bool { return job.IsRun && job.IsEnding })
+		if isEnding || asked[p.ID] != nil {
+			cancelled = append(cancelled, p)
+		} else {
+			others = append(others, p)
+		}
+	}
+	return cancelled, others, err
+}
+
+// noteCancelled follows each job or run that the action has cancelled itself.
+func (f *families) noteCancelled(job joblist.Row) {
+	if f.isSecondWalk && isChild(job) {
+		f.children--
+	}
+	if job.IsRun {
+		f.hasAskedRuns = true
+		f.deadline = time.Now().Add(ancestry.Patience)
+	}
+}
+
+// noteLeftOut reports whether a job really was left out. It was not if it has changed because of this very cancellation.
+func (f *families) noteLeftOut(job joblist.Row, why string) bool {
+	if f.isSecondWalk && f.hasAskedRuns && why == hasChanged {
+		return false
+	}
+	if f.isSecondWalk && isChild(job) {
+		f.children--
+	}
+	return true
+}

@@ -1,0 +1,37 @@
+package joblist
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/store"
+)
+
+// mostStranded is how many waiting events are read, which is as many as the fleet's status counts.
+const mostStranded = 5000
+
+// Stranded tells which runs of one list wait for other code. Its zero value is ready for use, and reads the database at most once.
+type Stranded struct{ reasons map[string]string }
+
+// Mark sets [Row.AwaitedCode].
+func (st *Stranded) Mark(ctx context.Context, s *store.Store, row *Row) error {
+	if !row.IsRun {
+		return nil
+	}
+	if st.reasons == nil {
+		events, err := tables.Inbox{Store: s}.Delegated(ctx, mostStranded)
+		if err != nil {
+			return fmt.Errorf("look for runs that wait for code: %w", err)
+		}
+		st.reasons = make(map[string]string)
+		for _, e := range events {
+			if reason := record.CodeAwaited(e.Error); reason != "" && !e.HasBegun {
+				st.reasons[e.Execution] = reason
+			}
+		}
+	}
+	row.AwaitedCode = st.reasons[row.ID]
+	return nil
+}

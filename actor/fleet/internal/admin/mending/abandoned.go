@@ -1,0 +1,114 @@
+package mending
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// A child is abandoned if a run above it has compensated or was cancelled. Retrying the child would do work that the run has
+// given up, such as shipping an order that it has refunded.
+
+// ancestor is a run above a child.
+type ancestor struct {
+	*store.Execution
+	header  runlog.Header
+	hasUndo bool
+}
+
+// Ancestors remembers the runs above some children. It is for one goroutine.
+type Ancestors struct {
+	mender Mender
+	// runs were read for the current batch of a list, and earlier for the batch before it.
+	runs, earlier map[string]*ancestor
+}
+
+// Ancestors returns an empty set.
+func (m Mender) Ancestors() *Ancestors {
+	return &Ancestors{mender: m, runs: make(map[string]*ancestor)}
+}
+
+// EndBatch makes the next batch load the runs again. The journal of an unchanged run is not read again, which would take
+// quadratic time for a run with many children.
+func (a *Ancestors) EndBatch() { a.earlier, a.runs = a.runs, make(map[string]*ancestor) }
+
+// WhyAbandoned returns why a retry by filters must leave out a child of a parent, or "". failedAt is zero for an unfinished child.
+func (a *Ancestors) WhyAbandoned(ctx context.Context, parent string, failedAt time.Time) (string, error) {
+	hasFailed := !failedAt.IsZero()
+	seen := make(map[string]bool) // Reused ids can form a cycle.
+	for parent != "" && !seen[parent] {
+		seen[parent] = true
+		run, err := a.read(ctx, parent)
+		switch {
+		case run == nil:
+			return "", err
+		case run.header.Cancelled, run.Status == store.StatusCancelled:
+			return "its run was cancelled", nil
+		case run.hasUndo && run.header.Failure != nil:
+			return "its run has compensated", nil
+		case hasFailed && run.CreatedAt.After(failedAt): // The journal of the child's own run is gone.
+			return "its run has been started anew since", nil
+		case hasFailed && run.hasUndo && !run.Status.Finished(): // The run would not hear of the child's second outcome.
+			return "its run may still compensate for this failure", nil
+		}
+		parent = run.ParentID
+	}
+	return "", nil
+}
+
+// read returns nil if the id has no readable run.
+func (a *Ancestors) read(ctx context.Context, id string) (*ancestor, error) {
+	if run, isKnown := a.runs[id]; isKnown {
+		return run, nil
+	}
+	run, err := a.mender.readAncestor(ctx, id, a.earlier[id])
+	isMissing := errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrInvalidData) || errors.Is(err, store.ErrInvalid)
+	if err != nil && !isMissing {
+		return nil, err
+	}
+	a.runs[id] = run
+	return run, nil
+}
+
+// readAncestor returns known, which may be nil, if the run has not changed since.
+func (m Mender) readAncestor(ctx context.Context, id string, known *ancestor) (*ancestor, error) {
+	x, err := m.Store.Load(ctx, id).Await(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if known != nil && known.Version == x.Version && known.CreatedAt.Equal(x.CreatedAt) {
+		return known, nil
+	}
+	h, isRun, err := runlog.HeaderOf(x)
+	isRestarting := record.PhaseOf(x) == record.Queued
+	if err != nil || !isRun && !isRestarting { // A handler may spawn children to clean up after its cancellation.
+		return nil, err
+	}
+	run := &ancestor{Execution: x, header: h}
+	mayCompensate := x.Status != store.StatusDone && len(h.Reopens) == 0 // A run that can be reopened has no Undo.
+	if !mayCompensate || h.Cancelled {
+		return run, nil
+	}
+	journal, err := runlog.Read(ctx, m.Store.Sync(), x, h.Entries)
+	run.hasUndo = slices.ContainsFunc(journal, func(e *runlog.Entry) bool { return e.Kind == runlog.Undo && !e.Final })
+	return run, err
+}
+
+// MendNotingAbandoned is an [Action]. It is [Mend], and also sets [Plan.IsAbandoned].
+func (a *Ancestors) MendNotingAbandoned(m Mender, ctx context.Context, s *Subject) Plan {
+	p := Mend(m, ctx, s)
+	if !p.HasFailedJob {
+		return p
+	}
+	why, err := a.WhyAbandoned(ctx, s.x.ParentID, s.x.FinishedAt)
+	if err != nil {
+		return Plan{Err: err}
+	}
+	p.IsAbandoned = why != ""
+	return p
+}

@@ -60,6 +60,7 @@ func run(ctx context.Context, where string, users int, out io.Writer) error {
 		return err
 	}
 	defer db.Close()
+	db.SetMaxOpenConns(2) // Each job reads from this pool, and many jobs run at once.
 	f, err := fleet.Open(ctx, source)
 	if err != nil {
 		return err

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"log/slog"
 	"path"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 )
@@ -28,8 +29,9 @@ func newService(f *fleet.Fleet, db *sql.DB, o outside) *service {
 	s := &service{outside: o, db: db, fleet: f}
 	// No tenant sends more than twenty invoices at a time, so none has to wait for another's backlog.
 	perTenant := fleet.WithLimit(fleet.Limit{Running: 20, By: path.Dir})
-	s.invoice = fleet.Job(f, "invoice", s.sendInvoice, perTenant, fleet.WithMiddleware(s.reportErrors))
-	s.booking = fleet.Job(f, "booking", s.bookInvoice, fleet.WithMiddleware(s.reportErrors))
+	hold := fleet.WithMiddleware(s.holdIfClosed)
+	s.invoice = fleet.Job(f, "invoice", s.sendInvoice, perTenant, fleet.WithMiddleware(s.reportErrors), hold)
+	s.booking = fleet.Job(f, "booking", s.bookInvoice, fleet.WithMiddleware(s.reportErrors), hold)
 	return s
 }
 
@@ -112,11 +114,37 @@ func (s *service) retry(ctx context.Context, tenant string) error {
 	return err
 }
 
-// cancel stops all work for a tenant that has given notice.
+// holdIfClosed keeps the jobs of a closed tenant from running, and so from enqueuing further jobs.
+func (s *service) holdIfClosed(ctx context.Context, next func(context.Context) error) error {
+	closed, err := isClosed(ctx, s.db, path.Dir(fleet.Current(ctx).ID))
+	if err != nil {
+		return err
+	}
+	if closed {
+		return fleet.Again(time.Hour)
+	}
+	return next(ctx)
+}
+
+// cancel stops all work for a tenant that has given notice. One call of CancelJobs is not enough, because a running job may
+// still succeed and enqueue its successor.
 func (s *service) cancel(ctx context.Context, tenant string) error {
-	done, err := s.fleet.CancelJobs(ctx, fleet.JobQuery{Prefix: tenant + "/"})
-	s.log(ctx).Info("cancelled", "jobs", done.Count)
-	return err
+	if err := closeTenant(ctx, s.db, tenant); err != nil {
+		return err
+	}
+	// A call can miss a job that is enqueued meanwhile, so the loop ends only when two calls in a row have found nothing.
+	for quiet := 0; quiet < 2; time.Sleep(100 * time.Millisecond) {
+		done, err := s.fleet.CancelJobs(ctx, fleet.JobQuery{Prefix: tenant + "/"})
+		if err != nil {
+			return err
+		}
+		quiet++
+		if done.Count > 0 {
+			quiet = 0
+			s.log(ctx).Info("cancelled", "jobs", done.Count)
+		}
+	}
+	return nil
 }
 
 // erase removes a customer: first its jobs with all that they have stored, so that none writes a row again.

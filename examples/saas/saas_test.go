@@ -170,3 +170,29 @@ func TestProgram(t *testing.T) {
 	t.Run("sqlite", func(t *testing.T) { program(t, "") })
 	t.Run("postgres", func(t *testing.T) { program(t, postgrestest.Database(t)) })
 }
+
+func TestCancelStopsChainsOfJobs(t *testing.T) {
+	withService(t, outside{logger: slog.New(slog.DiscardHandler)}, func(t *testing.T, f *fleettest.Fleet, s *service) {
+		var pages atomic.Int64
+		var export *fleet.Method[int, none]
+		export = fleet.Job(f.Fleet, "export", func(ctx context.Context, page int) (none, error) {
+			time.Sleep(time.Second)
+			pages.Add(1)
+			_, err := fleet.EnqueueTo(ctx, export, page+1)
+			return none{}, err
+		}, fleet.WithMiddleware(s.holdIfClosed))
+		f.Wait()
+		for range 40 {
+			_, err := export.Enqueue(t.Context(), 1, fleet.Under("acme/")).Await(t.Context())
+			must(t, err)
+		}
+		time.Sleep(2500 * time.Millisecond)
+		must(t, s.cancel(t.Context(), "acme"))
+		before := pages.Load()
+		time.Sleep(5 * time.Second)
+		left, err := f.Jobs(t.Context(), fleet.JobQuery{States: []fleet.JobState{fleet.JobScheduled, fleet.JobQueued, fleet.JobRunning}})
+		if before < 80 || pages.Load() != before || len(left.Jobs) > 0 || err != nil {
+			t.Fatalf("%d pages were exported, and then %d; %d jobs are left: %v", before, pages.Load(), len(left.Jobs), err)
+		}
+	})
+}

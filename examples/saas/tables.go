@@ -16,6 +16,7 @@ func fill(ctx context.Context, db *sql.DB, tenant string, users int) error {
 		"CREATE TABLE IF NOT EXISTS users(tenant TEXT, id INTEGER, email TEXT, PRIMARY KEY(tenant,id))",
 		"CREATE TABLE IF NOT EXISTS invoices(tenant TEXT, id INTEGER, month TEXT, email TEXT, sent INTEGER DEFAULT 0, PRIMARY KEY(tenant,email,month)," +
 			" FOREIGN KEY(tenant,id) REFERENCES users ON DELETE CASCADE)",
+		"CREATE TABLE IF NOT EXISTS closed_tenants(tenant TEXT PRIMARY KEY)",
 		"CREATE INDEX IF NOT EXISTS invoices_of_user ON invoices(tenant,id)",
 		fmt.Sprintf("WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i+1 FROM n WHERE i<%d) INSERT INTO users SELECT '%s',i,'user'||i||'@%[2]s.example' FROM n", users, tenant),
 	} {
@@ -48,8 +49,21 @@ func markSent(ctx context.Context, tenant string, in Invoice) error {
 	return fleet.Exec(ctx, "UPDATE invoices SET sent=sent+1 WHERE tenant=$1 AND email=$2 AND month=$3", tenant, in.Email, in.Month)
 }
 
-// deleteUsers deletes their invoices too.
+func closeTenant(ctx context.Context, db *sql.DB, tenant string) error {
+	_, err := db.ExecContext(ctx, "INSERT INTO closed_tenants(tenant) VALUES($1) ON CONFLICT DO NOTHING", tenant)
+	return err
+}
+
+func isClosed(ctx context.Context, db *sql.DB, tenant string) (closed bool, err error) {
+	err = db.QueryRowContext(ctx, "SELECT EXISTS(SELECT 1 FROM closed_tenants WHERE tenant=$1)", tenant).Scan(&closed)
+	return closed, err
+}
+
+// deleteUsers deletes their invoices too, and the mark that their tenant is closed.
 func deleteUsers(ctx context.Context, db *sql.DB, tenant string) error {
-	_, err := db.ExecContext(ctx, "DELETE FROM users WHERE tenant=$1", tenant)
+	if _, err := db.ExecContext(ctx, "DELETE FROM users WHERE tenant=$1", tenant); err != nil {
+		return err
+	}
+	_, err := db.ExecContext(ctx, "DELETE FROM closed_tenants WHERE tenant=$1", tenant)
 	return err
 }

@@ -3329,6 +3329,29 @@ DELETE
 FROM timers t USING w
 WHERE t.execution_id=ANY(ARRAY[w.id]) AND t.path=w.path AND true;
 
+-- cancels at ids
+WITH v(x) AS (VALUES (substr(?,2)))
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors,was_due AS was_due
+FROM v
+  CROSS JOIN LATERAL (
+    SELECT *
+    FROM quorate_inbox q
+    WHERE q.execution_id=v.x
+      AND (name IS NOT NULL OR due>0 OR parked=1)
+      AND q.parked+0=0
+      AND q.due+0=1
+      AND CASE
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"fleet:cancel",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123))
+          THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"fleet:cancel"')>0
+          THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='fleet:cancel',false)
+        ELSE false
+      END OFFSET 0
+  ) q;
+
 -- changed executions
 DELETE FROM quorate_labels WHERE execution_id=? AND name=? AND value=?;
 

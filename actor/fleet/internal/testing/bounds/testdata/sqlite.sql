@@ -2194,6 +2194,26 @@ DELETE
 FROM timers
 WHERE (execution_id,path) IN (SELECT w.id,w.path FROM w WHERE NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id));
 
+-- cancels at ids
+WITH v(x) AS (VALUES (substr(?,2)))
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors,was_due AS was_due
+FROM v CROSS JOIN quorate_inbox q
+WHERE q.execution_id=v.x
+  AND (name IS NOT NULL OR due>0 OR parked=1)
+  AND q.parked+0=0
+  AND q.due+0=1
+  AND CASE
+    WHEN q.slot>=0 AND instr(q.event,',"kind":"fleet:cancel",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+    WHEN instr(CAST(q.event AS TEXT),'"fleet:cancel"')>0
+      THEN coalesce(
+        CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='fleet:cancel',false
+      )
+    ELSE false
+  END;
+
 -- changed executions
 DELETE FROM quorate_labels WHERE execution_id=? AND name=? AND value=?;
 

@@ -1,12 +1,14 @@
-// Package quorate is the front page of Quorate, a library for work that must outlive its process: background jobs,
-// workflows, and long-lived records such as orders. It keeps them in SQLite, PostgreSQL or rqlite. It retries what
-// fails, and when a process dies, the others take over.
+// Package quorate is the overview of Quorate, a library for work that must outlive its process: background
+// jobs, workflows, and long-lived records such as orders. Quorate stores this work in SQLite, PostgreSQL or
+// rqlite and retries it when it fails. When a process dies, the remaining processes take over its work.
 //
-// This package has no code. Most programs import package fleet and one engine.
+// This package has no code. Most programs import package fleet and one engine, which is the adapter for their
+// database.
 //
 // # A job
 //
-// Open a fleet, define the job, and call Run in each process that should do the work. Any process can send.
+// Open a fleet, define the job, and call Run in each process that should do the work. Any process can enqueue
+// jobs.
 //
 //	f, err := fleet.Open(ctx, sqlite.File("fleet.db"))
 //	if err != nil {
@@ -19,12 +21,13 @@
 //	go func() { log.Print(f.Run(ctx)) }()
 //	_, err = welcome.Enqueue(ctx, "ann").Await(ctx)
 //
-// The job is stored when Await returns. It runs at least once, so it passes its idempotency key on.
+// The job is stored once Await returns without an error. It can run more than once, for example after a
+// crash, so it passes its idempotency key to the mail service.
 //
 // # A workflow
 //
-// A workflow is a sequence of steps and waits, written as one function. After a crash or a deployment it goes on
-// behind the last step that was stored.
+// A workflow is a sequence of steps and waits, written as one function. After a crash or a deployment, it
+// continues after the last step whose result was stored.
 //
 //	trials := flow.Define(f, "trial", func(r *flow.Run, user string) (string, error) {
 //		if err := flow.Sleep(r, "free month", 30*24*time.Hour); err != nil {
@@ -37,26 +40,26 @@
 //
 // # Packages
 //
-// To write the work:
+// To define the work:
 //
 //   - [github.com/quorate/quorate/actor/fleet] has jobs, handlers, calls, timers, schedules and limits.
 //   - [github.com/quorate/quorate/actor/fleet/flow] has workflows.
-//   - [github.com/quorate/quorate/actor/fleet/fleettest] runs both in fake time, for your tests.
+//   - [github.com/quorate/quorate/actor/fleet/fleettest] tests jobs and workflows in fake time.
 //   - [github.com/quorate/quorate/actor/fleet/fleethttp] serves them over HTTP.
 //
-// To store it, choose an engine:
+// To store the work, choose an engine:
 //
 //   - [github.com/quorate/quorate/store/sqlite] needs neither a server nor cgo.
 //   - [github.com/quorate/quorate/store/postgres] is for PostgreSQL 14 or later.
-//   - [github.com/quorate/quorate/client] is for a cluster of rqlite.
+//   - [github.com/quorate/quorate/client] is for an rqlite cluster.
 //
-// To operate it:
+// To operate a fleet:
 //
 //   - [github.com/quorate/quorate/client/quorate] is the CLI, which also serves the web UI.
-//   - [github.com/quorate/quorate/actor/fleet/monitor] is that web UI, for a server of your own.
-//   - [github.com/quorate/quorate/actor/fleet/health] answers probes.
-//   - [github.com/quorate/quorate/actor/telemetry] reports to OpenTelemetry.
-//   - [github.com/quorate/quorate/client/quoratevet] checks the code of workflows.
+//   - [github.com/quorate/quorate/actor/fleet/monitor] embeds the web UI in your own HTTP server.
+//   - [github.com/quorate/quorate/actor/fleet/health] answers health probes.
+//   - [github.com/quorate/quorate/actor/telemetry] reports metrics and traces to OpenTelemetry.
+//   - [github.com/quorate/quorate/client/quoratevet] is a vet check for workflow code.
 //
 // The layers below the fleet also work on their own:
 //
@@ -67,6 +70,6 @@
 //
 // # The manual
 //
-// The repository's README has a whole program, and docs/README.md is the index of the guides. Read docs/traps.md before
-// you go to production.
+// The repository's README has a complete program, and docs/README.md is the index of the guides. Read
+// docs/traps.md before you go to production.
 package quorate

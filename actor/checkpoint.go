@@ -7,12 +7,14 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// SaveCheckpoint stores a checkpoint of an event, and returns the one that is stored afterwards: c,
-// or an earlier one that c does not replace. It travels with the commits of its time, but the call
-// blocks. After any error it may be called again. The error matches [store.ErrGone] if the event is
-// not in the inbox; others are those of [Store.Send].
+// SaveCheckpoint stores a checkpoint for an event in the inbox. It returns the checkpoint that is in the
+// database afterwards, which is either c or an earlier checkpoint that c does not replace. The write is
+// batched with commits, and the call blocks until it has finished.
 //
-// It serves the fleet. An application calls fleet.Memo or fleet.Progress.
+// SaveCheckpoint is safe to call again after any error. The error matches [store.ErrGone] if the event is no
+// longer in the inbox. See [Store.Send] for the other errors.
+//
+// This method exists for package fleet. Applications call fleet.Memo or fleet.Progress instead.
 func (s *Store) SaveCheckpoint(ctx context.Context, e store.InboxEntry, c store.Checkpoint) (store.Checkpoint, error) {
 	w, err := s.st.PrepareCheckpoint(e, c)
 	if _, err := s.done(ctx, "checkpoint", w, err).Await(ctx); err != nil {

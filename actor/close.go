@@ -9,14 +9,15 @@ import (
 	"github.com/quorate/quorate/internal/base/retry"
 )
 
-// CloseError says that Close gave up waiting, and how many operations it left: of those
-// that were not sent, the futures failed with [store.ErrClosed]; of those in flight, the
-// futures of writes failed with [store.ErrOutcomeUnknown] and of reads with
-// [store.ErrClosed]. Equal reads that share a request count once.
+// CloseError is returned by Close when its context ends before all operations have finished. It counts the
+// abandoned operations. Identical reads that share a request count as one.
+//
+// The futures of abandoned reads and of unsent writes fail with [store.ErrClosed]. The futures of writes that
+// were in flight fail with [store.ErrOutcomeUnknown].
 type CloseError = batcher.CloseError
 
-// Done returns a channel that is closed when the store begins to close, for use
-// in a select beside [Store.Mailbox].
+// Done returns a channel that is closed when the store begins to close. Use it in a select statement that
+// sends to [Store.Mailbox].
 func (s *Store) Done() <-chan struct{} { return s.closing }
 
 // refusal returns the error of a call that comes after Close, or nil. The lanes
@@ -30,11 +31,15 @@ func (s *Store) refusal(op string) error {
 	}
 }
 
-// Close takes no more operations and waits until all that were taken are done.
-// If ctx ends first, those not sent fail with [store.ErrClosed], those in flight are
-// cut short, and the error is a [*CloseError]. So do not pass a context that a signal
-// has ended already. Every future is resolved when Close returns. Closing again waits
-// in the same way. What [Open] opened is closed too; a store given to [New] stays open.
+// Close stops accepting operations and waits for the accepted ones to finish. Every future is resolved when
+// Close returns. A second call waits in the same way.
+//
+// If ctx ends first, unsent operations fail with [store.ErrClosed], requests in flight are interrupted, and
+// Close returns a [*CloseError]. For that reason, do not pass a context that a shutdown signal has already
+// cancelled.
+//
+// Close also closes the database if [Open] opened it. A synchronous store that was passed to [New] stays
+// open.
 func (s *Store) Close(ctx context.Context) error {
 	s.closeOnce.Do(func() { close(s.closing) })
 	unsent := s.updates.drain(ctx)

@@ -1,5 +1,6 @@
-// Package actor is the asynchronous store: it takes commits and loads, returns a
-// future for each at once, and sends what many callers hand in together.
+// Package actor is an asynchronous store for versioned records, which are called executions. Each read or
+// write returns a future immediately, and the store batches the operations of concurrent callers into few
+// database requests.
 //
 //	s, err := actor.Open(ctx, sqlite.File("fleet.db"))
 //	if err != nil {
@@ -7,67 +8,61 @@
 //	}
 //	defer s.Close(ctx)
 //
-//	future := s.Save(ctx, store.NewExecution("order"))
-//	// ... do something else ...
-//	done, err := future.Await(ctx)
+// Commits that queue up while a request is in flight are merged into one transaction, but each commit still
+// succeeds or fails on its own. Queued loads share one request in the same way. An idle store sends an
+// operation immediately, without waiting for a batch to fill.
 //
-// Commits of different executions that wait together are merged into one
-// transaction, and each still gets its own verdict; loads that wait together share
-// one request. An idle store sends at once.
-//
-// Use this package to keep versioned records under a runtime of your own. For handlers,
-// retries and timers that fire by themselves, use [github.com/quorate/quorate/actor/fleet],
-// which is built on it.
+// Use this package to build your own runtime on versioned records. For background jobs, event handlers,
+// retries and timers, use [github.com/quorate/quorate/actor/fleet], which is built on this package.
 //
 // # Writing
 //
-// [Store.Save] stores an execution. [Store.Commit] stores it together with outbox entries,
-// timers and spawns, all or nothing. Both succeed only if the execution is still as it was
-// loaded; otherwise the error matches [store.ErrConflict]. [Store.Update] loads, applies your
-// function and commits, and starts again after a conflict. [CommitFuture.Next] lets you build
-// the next commit without waiting for the last one.
+// [Store.Save] stores an execution. [Store.Commit] stores it atomically with outbox entries, timers and
+// requests to spawn children. Both use optimistic locking: if the execution has changed since it was loaded,
+// the error matches [store.ErrConflict]. [Store.Update] loads an execution, applies your function, commits
+// the result, and retries after a conflict. [CommitFuture.Next] lets you build the next commit without
+// waiting for the previous one.
 //
 // # Reading
 //
-// [Store.Load] sees every commit that was acknowledged before it began. [Store.List] and
-// [Store.Count] find executions by status, definition, label or time. [Store.PendingOutbox],
-// [Store.DueTimers] and [Store.PendingSpawns] return the work that commits have left for
-// your own loops.
+// [Store.Load] sees every commit that was acknowledged before the load began. [Store.List] and [Store.Count]
+// find executions by status, definition, label or time. The store does not deliver messages, fire timers or
+// create children itself. Your runtime polls for that work with [Store.PendingOutbox], [Store.DueTimers] and
+// [Store.PendingSpawns].
 //
 // # Futures
 //
-// [Future.Await] waits for one result, and [AwaitAll] for many. [Future.Done] suits a select,
-// and [Future.Poll] never blocks. Submit first and await afterwards: a goroutine that awaits
-// each commit before the next pays a round trip for each.
+// [Future.Await] waits for one result, and [AwaitAll] waits for many. [Future.Done] returns a channel for a
+// select statement, and [Future.Poll] never blocks. Submit all your operations before you await any of them.
+// A goroutine that awaits each commit before submitting the next needs one round trip per commit.
 //
 // # Backpressure
 //
-// The store holds up to 65,536 writes or 256 MiB, and as many loads: see [WithMaxPending].
-// When it is full, calls block until their context ends. Those of [Store.Try] fail with
-// [store.ErrOverloaded] instead, and [Store.Mailbox] lets a select wait for room.
-// [Store.Close] waits for what was accepted.
+// By default the store queues up to 65,536 writes or 256 MiB, and the same amount of loads (see
+// [WithMaxPending]). When a queue is full, calls block until there is room or their context ends. To fail
+// with [store.ErrOverloaded] instead, use [Store.Try]. To wait for room in a select statement, use
+// [Store.Mailbox]. [Store.Close] waits for all accepted operations to finish.
 //
 // # Guarantees
 //
-//   - A write that was accepted is tried until it has a verdict, the store's time
-//     limit passes (30 s by default) or Close gives up, whatever becomes of the
-//     context of its call. Cancel takes it back, until it is sent.
-//   - Every future resolves, at the latest a moment after the time limit; for an
-//     update, whose commit has a time limit of its own, after twice as long.
-//   - A commit that resolved without an error is durable and was applied once, with
-//     everything that belongs to it.
-//   - An error that matches [store.ErrOutcomeUnknown] says that a write may have been
-//     applied, or may yet be. With any other error it was not and never will be.
-//     [Store.Settle] finds out what became of such a commit.
-//   - A write that fails is reported: see [WithOnFailure].
+//   - An accepted write is retried until its outcome is known, the store's time limit passes (30 s by
+//     default), or Close gives up. Cancelling the caller's context does not stop it. [Future.Cancel]
+//     withdraws a write that has not been sent yet.
+//   - Every future resolves, at the latest shortly after the time limit. An update can take twice as long,
+//     because its commit has a separate time limit.
+//   - A commit that resolves without an error is durable, and was applied completely and exactly once.
+//   - If the error of a write matches [store.ErrOutcomeUnknown], the write may have been applied or may still
+//     be. [Store.Settle] determines the outcome of such a commit. After any other error, the write was not
+//     applied and never will be.
+//   - A failed write is reported even if nobody awaits its future (see [WithOnFailure]).
 //
-// A crash of the process loses what was accepted and has not resolved. Await before
-// you answer for what must survive one; examples/http does both.
+// If the process crashes, writes whose futures have not resolved can be lost. Await a write before you tell a
+// client that it is stored. The program in examples/http shows both responding before and responding after a
+// write is stored.
 //
 // # What the fleet calls
 //
-// Some methods exist so that package fleet can keep its inbox: [Store.Defer], [Store.Drop],
-// [Store.DropEntries], [Store.RejectSend], [Store.Reply], [Store.SaveCheckpoint] and
-// [Store.WatchSends]. An application does not need them, unless it builds a runtime of its own
-// on the inbox.
+// Some methods exist so that package fleet can manage the inbox, which is the table of waiting events:
+// [Store.Defer], [Store.Drop], [Store.DropEntries], [Store.RejectSend], [Store.Reply], [Store.SaveCheckpoint]
+// and [Store.WatchSends]. You need them only if you build your own runtime on the inbox.
 package actor

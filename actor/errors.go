@@ -10,24 +10,23 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Errors of futures, for errors.Is.
+// Errors that futures return. Test for them with [errors.Is].
 var (
-	// ErrPending: Await gave up, and the operation goes on. For a write the error
-	// matches [store.ErrOutcomeUnknown] too, since it may yet be applied.
+	// ErrPending means that the context of Await ended while the operation was still in progress. For a write,
+	// the error also matches [store.ErrOutcomeUnknown], because the write may still be applied.
 	ErrPending = errors.New("still pending")
-	// ErrCancelled: the operation was cancelled by its future, and never sent.
+	// ErrCancelled means that [Future.Cancel] withdrew the operation. A cancelled write was never sent.
 	ErrCancelled = errors.New("cancelled")
 )
 
-// PanicError says that code of this process panicked while it handled an
-// operation: an engine, or the function given to [Store.Update]. It comes inside an
-// error that says what became of the operation.
+// PanicError reports a panic in code that ran for an operation, such as an engine or the function passed to
+// [Store.Update]. It is wrapped in an error that tells whether the operation may have been applied.
 type PanicError struct {
 	// Value is what was passed to panic; nil if the goroutine was ended by
 	// runtime.Goexit.
 	Value any
-	// Stack is where the function of an update, a handler or a publisher panicked, nil
-	// for other code.
+	// Stack is the stack trace of a panic in an update function, a handler or a publisher. It is nil for panics
+	// in other code.
 	Stack []byte
 }
 

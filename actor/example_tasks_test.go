@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/store/sqlite"
 )
 
-// Without a wait between them, commits share requests and disk syncs.
+// Commits that are submitted without waiting for each other share requests and disk syncs.
 func Example_saveManyAtOnce() {
 	ctx := context.Background()
 	s, err := actor.Open(ctx, sqlite.File(":memory:"))
@@ -28,7 +28,7 @@ func Example_saveManyAtOnce() {
 	// Output: 20 <nil>
 }
 
-// Updates of one execution take turns, so none is lost.
+// Concurrent updates of one execution run one at a time, so no increment is lost.
 func ExampleStore_Update_countVisits() {
 	ctx := context.Background()
 	s, err := actor.Open(ctx, sqlite.File(":memory:"))

@@ -25,7 +25,7 @@ func open(ctx context.Context) (*actor.Store, func()) {
 	}
 }
 
-// A commit returns at once; its future tells the verdict.
+// Commit returns immediately, and its future reports whether the commit succeeded.
 func ExampleStore_Commit() {
 	ctx := context.Background()
 	s, closeStore := open(ctx)
@@ -78,8 +78,7 @@ func ExampleStore_Mailbox() {
 	// order-1 1 <nil>
 }
 
-// Steps are built one on the other without waiting. If one loses, all that were
-// built on it lose too.
+// Each commit builds on the previous one without waiting for it. If one fails, all later commits fail too.
 func ExampleCommitFuture_Next() {
 	ctx := context.Background()
 	s, closeStore := open(ctx)
@@ -100,8 +99,7 @@ func ExampleCommitFuture_Next() {
 	// 3 DONE <nil>
 }
 
-// Many futures, one wait: the values of those that succeeded, and the errors of
-// the others.
+// AwaitAll returns the values of the futures that succeeded, and one error that joins all failures.
 func ExampleAwaitAll() {
 	ctx := context.Background()
 	s, closeStore := open(ctx)
@@ -145,7 +143,7 @@ func ExampleStore_Try() {
 	// 1 <nil>
 }
 
-// Close waits for what was handed in, for a while, and says what it left.
+// Close waits for accepted operations until its context ends, and reports how many it abandoned.
 func ExampleStore_Close() {
 	ctx := context.Background()
 	s, closeStore := open(ctx)

@@ -14,10 +14,9 @@ type Failure struct {
 	// Op is the operation: "commit", "update", "acknowledge", "delete timer",
 	// "append trace", "append", "send", "defer".
 	Op string
-	// ID is the execution or workspace; empty for acknowledgements and for input
-	// that was refused.
+	// ID identifies the execution or workspace. It is empty for acknowledgements and for invalid input.
 	ID string
-	// Err is what the future says.
+	// Err is the error that the write's future returns.
 	Err error
 }
 

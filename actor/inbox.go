@@ -9,17 +9,18 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Inbox returns the future of events that wait for executions: see [store.Store.Inbox] and
-// [Store.List].
+// Inbox returns a future for the waiting events that match q (see [store.Store.Inbox]). It is queued in the
+// same way as [Store.List].
 func (s *Store) Inbox(ctx context.Context, q store.InboxQuery) *Future[[]store.InboxEntry] {
 	return submitScan(ctx, s, fmt.Sprintf("inbox\x00%+v", q), slices.Clone[[]store.InboxEntry],
 		func(ctx context.Context) ([]store.InboxEntry, error) { return s.st.Inbox(ctx, q) })
 }
 
-// Send puts events into the inbox: see [store.Commit]'s Takes for how they take effect.
-// Events travel with the commits of their time. Those that one goroutine sends to one
-// execution, call after call, arrive in that order. The context, the future and its errors
-// are as for [Store.Commit].
+// Send adds events to the inbox, which is the table of waiting events. An event stays there until a commit
+// consumes it (see the Takes field of [store.Commit]).
+//
+// Sends are batched with commits. Events that one goroutine sends to one execution in successive calls are
+// stored in that order. See [Store.Commit] for how ctx is used and which errors can occur.
 func (s *Store) Send(ctx context.Context, sends ...store.Send) *DoneFuture {
 	w, err := s.st.PrepareSend(sends...)
 	to := ""
@@ -29,8 +30,8 @@ func (s *Store) Send(ctx context.Context, sends ...store.Send) *DoneFuture {
 	return s.sendTo(ctx, to, true, w, err)
 }
 
-// SendOnce is [Store.Send] for an event that is accepted once by its key: see
-// [store.Store.PrepareSendOnce].
+// SendOnce is like [Store.Send], but ignores the event if its execution has recently accepted another event
+// with the same key. See [store.Store.PrepareSendOnce].
 func (s *Store) SendOnce(ctx context.Context, key string, e store.Send) *DoneFuture {
 	w, err := s.st.PrepareSendOnce(key, e)
 	return s.sendTo(ctx, e.ExecutionID, false, w, err)
@@ -46,48 +47,55 @@ func (s *Store) sendTo(ctx context.Context, id string, joins bool, w *store.Writ
 // sendKey keeps the sends to an execution in order.
 func sendKey(id string) string { return "send/" + id }
 
-// Drop removes entries of the inbox that take no effect. The rest is as for [Store.Send].
+// Drop removes events from the inbox without handling them. It is batched like [Store.Send] and returns the
+// same errors.
 //
-// It serves the fleet. An application calls fleet.Fleet.Discard, which also tells a child's parent.
+// This method exists for package fleet. Applications call fleet.Fleet.Discard, which also notifies the parent
+// of a discarded child.
 func (s *Store) Drop(ctx context.Context, seqs ...int64) *DoneFuture {
 	w, err := s.st.PrepareDrop(seqs...)
 	return s.acknowledge(ctx, len(seqs), w, err)
 }
 
-// DropEntries is [Store.Drop], but leaves a row alone that holds another event by now: see
-// [store.Commit.Take].
+// DropEntries is like [Store.Drop], but skips a row that now holds a different event than when it was read.
+// See [store.Commit.Take].
 //
-// It serves the fleet. An application calls fleet.Fleet.Discard.
+// This method exists for package fleet. Applications call fleet.Fleet.Discard instead.
 func (s *Store) DropEntries(ctx context.Context, entries ...*store.InboxEntry) *DoneFuture {
 	w, err := s.st.PrepareDropEntries(entries...)
 	return s.acknowledge(ctx, len(entries), w, err)
 }
 
-// Reply removes an entry of the inbox and answers it: see [store.Store.PrepareReply]. The rest is as
-// for [Store.Send].
+// Reply removes an event from the inbox and stores a reply to it (see [store.Store.PrepareReply]). It is
+// batched like [Store.Send] and returns the same errors.
 //
-// It serves the fleet. An application returns its reply from a handler of fleet.OnCall.
+// This method exists for package fleet. Applications return their reply from a handler registered with
+// fleet.OnCall.
 func (s *Store) Reply(ctx context.Context, e *store.InboxEntry, r store.Reply) *DoneFuture {
 	w, err := s.st.PrepareReply(e, r)
 	return s.done(ctx, "reply", w, err)
 }
 
-// Defer notes that handling an entry of the inbox has failed: see [store.Store.PrepareDefer].
-// An entry that another process has tried more often stays as it is. The rest is as for
-// [Store.Send].
+// Defer records a failed attempt to handle an event in the inbox (see [store.Store.PrepareDefer]). It changes
+// nothing if another process has already recorded more attempts. It is batched like [Store.Send] and returns
+// the same errors.
 //
-// It serves the fleet. An application's handler returns an error, or fleet.Again.
+// This method exists for package fleet. Applications return an error or fleet.Again from their handler
+// instead.
 func (s *Store) Defer(ctx context.Context, e store.InboxEntry) *DoneFuture {
 	w, err := s.st.PrepareDefer(e)
 	return s.done(ctx, "defer", w, err)
 }
 
-// WatchSends calls f with the events that this store puts into the inbox, by themselves or
-// with a commit, as soon as they are there and before the sender's future resolves. A
-// sequence number is 0 if it is not known. f runs on goroutines of the store, must return
-// soon, and must not call the store. The function that is returned ends that.
+// WatchSends registers f to be called with the events that this Store adds to the inbox, whether by a send or
+// as part of a commit. Call the returned function to unregister f.
 //
-// It serves the fleet, which learns of its own process's events without a read.
+// The store calls f after the events are stored and before the sender's future resolves. An event's sequence
+// number is 0 if it is unknown. f runs on the store's goroutines, so it must return quickly and must not call
+// the store.
+//
+// This method exists for package fleet, which uses it to learn of locally sent events without querying the
+// database.
 func (s *Store) WatchSends(f func([]store.InboxEntry)) (stop func()) {
 	w := &sendWatcher{f}
 	s.watchers.mu.Lock()

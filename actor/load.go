@@ -43,28 +43,28 @@ func takeExecution(r *store.Read) *store.Execution { return r.Loaded().Execution
 func takeLoaded(r *store.Read) store.Loaded        { return r.Loaded() }
 func takeProcessed(r *store.Read) bool             { return r.Loaded().Processed }
 
-// Load returns the future of an execution. Loads that wait together travel in
-// one request, and loads of the same execution share its row; each caller gets a
-// copy of its own. A load sees every commit that was acknowledged before it
-// began. Load blocks only while the store is full. The future's errors are as for
-// [store.Store.Load], and [store.ErrOverloaded].
+// Load returns a future for the execution with the given id. It sees every commit that was acknowledged
+// before Load was called.
 //
-// When ctx ends, a load that was not sent is left out.
+// Queued loads are batched into one request. Several loads of the same execution read its row once, and each
+// caller gets its own copy.
+//
+// Load blocks only while the store's queue is full. If ctx ends before the load is sent, the load is dropped.
+// The future fails with the same errors as [store.Store.Load], or with [store.ErrOverloaded].
 func (s *Store) Load(ctx context.Context, id string) *Future[*store.Execution] {
 	value, err := s.st.PrepareLoad(id)
 	return submitLoad(ctx, s, readKey{load, id, ""}, newRead(ctx, s.loads.trouble, takeExecution), value, err)
 }
 
-// LoadForEvent returns the future of an execution and of whether it has
-// processed an event, both from one state: see [store.Store.LoadForEvent] and
-// [Store.Load].
+// LoadForEvent is like [Store.Load], but also reports whether the execution has processed the given event.
+// Both results come from the same snapshot. See [store.Store.LoadForEvent].
 func (s *Store) LoadForEvent(ctx context.Context, id, event string) *Future[store.Loaded] {
 	value, err := s.st.PrepareLoadForEvent(id, event)
 	return submitLoad(ctx, s, readKey{loadForEvent, id, event}, newRead(ctx, s.loads.trouble, takeLoaded), value, err)
 }
 
-// IsProcessed returns the future of whether an execution has processed an event:
-// see [store.Store.IsProcessed] and [Store.Load].
+// IsProcessed returns a future that reports whether an execution has processed the given event (see
+// [store.Store.IsProcessed]). It is batched in the same way as [Store.Load].
 func (s *Store) IsProcessed(ctx context.Context, id, event string) *Future[bool] {
 	value, err := s.st.PrepareIsProcessed(id, event)
 	return submitLoad(ctx, s, readKey{isProcessed, id, event}, newRead(ctx, s.loads.trouble, takeProcessed), value, err)

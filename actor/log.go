@@ -8,21 +8,20 @@ import (
 	"github.com/quorate/quorate/store/workspace"
 )
 
-// Log is the asynchronous form of the logs of a [workspace.Store]: appends of many
-// callers, to one workspace or to many, share a request, and each gets its own
-// verdict. Its methods are safe for concurrent use. Make one with [NewLog].
+// Log appends asynchronously to the event logs of a [workspace.Store]. Appends from concurrent callers are
+// batched into one request, even across workspaces, and each append succeeds or fails on its own. Create a
+// Log with [NewLog]. Its methods are safe for concurrent use.
 type Log struct {
 	ws      *workspace.Store
 	appends *writes[*workspace.Append]
 	try     bool
 }
 
-// NewLog returns an asynchronous log on top of a synchronous store, which may be
-// used beside it. Close it before ws. Of the options, those about reads have no
-// meaning. The errors are [store.ErrInvalid].
+// NewLog returns an asynchronous log that wraps ws. You may keep using ws directly. Close the log before you
+// close ws. Options that concern reads are ignored. Any error matches [store.ErrInvalid].
 //
-// One request is under way at a time unless [WithInFlight] says otherwise. The
-// appends of one goroutine to one workspace land in their order.
+// By default the log has one request in flight at a time (see [WithInFlight]). Appends from one goroutine to
+// one workspace are stored in order.
 func NewLog(ws *workspace.Store, opts ...Option) (*Log, error) {
 	if ws == nil {
 		return nil, &store.InvalidError{Field: "store", Reason: "is nil"}
@@ -46,7 +45,7 @@ func NewLog(ws *workspace.Store, opts ...Option) (*Log, error) {
 	return &Log{ws: ws, appends: appends}, err
 }
 
-// AppendFuture is the future of an append: the entries as they are in the log.
+// AppendFuture is the future of an append. Its value is the entries as they were stored in the log.
 type AppendFuture = Future[[]workspace.Envelope]
 
 type appendFuture struct {
@@ -61,19 +60,19 @@ func (f *appendFuture) settle(err error, unseen *round) bool {
 	return f.resolve(f.sent.w.Envelopes(), nil, nil)
 }
 
-// Try returns a view of the log whose calls never block: where it is full, their
-// future fails with [store.ErrOverloaded] at once.
+// Try returns a view of the log whose methods never block. If the queue is full, their futures fail
+// immediately with [store.ErrOverloaded].
 func (l *Log) Try() *Log { return &Log{ws: l.ws, appends: l.appends, try: true} }
 
-// Sync returns the synchronous store below.
+// Sync returns the underlying synchronous store.
 func (l *Log) Sync() *workspace.Store { return l.ws }
 
-// Append adds entries to the end of a log, in order and all or none, and returns
-// the future of the verdict. It blocks only while the log is full, until ctx ends.
-// The entries are encoded before Append returns. The future's errors are as for
-// [workspace.Store.Append], [store.ErrOverloaded] and [ErrCancelled].
+// Append atomically adds entries to the end of a log, in order, and returns a future for the outcome. It
+// encodes the entries before returning. The future fails with the same errors as [workspace.Store.Append], or
+// with [store.ErrOverloaded] or [ErrCancelled].
 //
-// ctx limits only that wait: see [Store.Commit].
+// Append blocks only while the queue is full, until there is room or ctx ends. Once the append is accepted,
+// ctx no longer affects it.
 func (l *Log) Append(ctx context.Context, ref workspace.Ref, entries ...workspace.Entry) *AppendFuture {
 	a, err := l.ws.PrepareAppend(ref, entries...)
 	if err == nil {
@@ -96,8 +95,8 @@ func (l *Log) Append(ctx context.Context, ref workspace.Ref, entries ...workspac
 	return &f.AppendFuture
 }
 
-// Close takes no more appends and waits until all that were taken are done: see
-// [Store.Close]. The synchronous store stays open.
+// Close stops accepting appends and waits for the accepted ones to finish, like [Store.Close]. The underlying
+// synchronous store stays open.
 func (l *Log) Close(ctx context.Context) error {
 	defer l.appends.failures.flush()
 	return closeError(ctx, 0, l.appends.b.Close(ctx))

@@ -7,16 +7,14 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Request is an operation that was validated and encoded and can be sent to the
-// store's mailbox. Its future resolves only if it is sent. Sending it a second
-// time does nothing.
+// Request is a validated and encoded operation that is ready to be sent to [Store.Mailbox]. Its future
+// resolves only if the request is sent. Sending a request a second time has no effect.
 type Request struct {
 	submit func(*Store)
 	sent   atomic.Bool
 }
 
-// Mailbox returns the channel that takes requests, for callers that want to
-// select between sending and something else:
+// Mailbox returns a channel that accepts requests. Use it to submit an operation in a select statement:
 //
 //	req, future, err := s.PrepareCommit(ctx, commit)
 //	...
@@ -26,11 +24,11 @@ type Request struct {
 //	case <-other:
 //	}
 //
-// The channel has no buffer, so that a send succeeds only if the store took the
-// request. Requests are queued one after the other: one that finds the store full
-// is held until there is room, its context ends, or the store closes, and until
-// then no other is taken. The channel is never closed; a store that closes says so
-// by its Done channel.
+// The channel is unbuffered, so a send succeeds only when the store has taken the request. The store takes
+// one request at a time. If its queue is full, it holds that request and takes no other until there is room,
+// the request's context ends, or the store closes.
+//
+// The mailbox channel is never closed. Use [Store.Done] to detect that the store is closing.
 func (s *Store) Mailbox() chan<- *Request { return s.mailbox }
 
 // serveMailbox queues one request after the other, until the store closes.
@@ -48,9 +46,9 @@ func (s *Store) serveMailbox() {
 	}
 }
 
-// PrepareCommit validates and encodes a commit for the mailbox. It does not
-// block. The context limits how long the request waits for room, as for
-// [Store.Commit]. The errors are [*store.InvalidError].
+// PrepareCommit validates and encodes a commit, and returns a request to send to [Store.Mailbox] together
+// with its future. It does not block. ctx limits how long the request waits for room in the queue, as in
+// [Store.Commit]. Any error is a [*store.InvalidError].
 func (s *Store) PrepareCommit(ctx context.Context, c *store.Commit) (*Request, *CommitFuture, error) {
 	w, err := s.st.PrepareCommit(c)
 	if err != nil {
@@ -60,15 +58,13 @@ func (s *Store) PrepareCommit(ctx context.Context, c *store.Commit) (*Request, *
 	return &Request{submit: func(s *Store) { f.sent.submit(ctx, false) }}, f, nil
 }
 
-// PrepareLoad validates a load for the mailbox, as [Store.PrepareCommit] does a
-// commit.
+// PrepareLoad is like [Store.PrepareCommit], but prepares a [Store.Load].
 func (s *Store) PrepareLoad(ctx context.Context, id string) (*Request, *Future[*store.Execution], error) {
 	value, err := s.st.PrepareLoad(id)
 	return prepareRead(ctx, s, readKey{load, id, ""}, takeExecution, value, err)
 }
 
-// PrepareLoadForEvent validates a load for an event for the mailbox, as
-// [Store.PrepareCommit] does a commit.
+// PrepareLoadForEvent is like [Store.PrepareCommit], but prepares a [Store.LoadForEvent].
 func (s *Store) PrepareLoadForEvent(ctx context.Context, id, event string) (*Request, *Future[store.Loaded], error) {
 	value, err := s.st.PrepareLoadForEvent(id, event)
 	return prepareRead(ctx, s, readKey{loadForEvent, id, event}, takeLoaded, value, err)

@@ -22,47 +22,48 @@ type options struct {
 	store                       []store.Option
 }
 
-// WithMaxBatch bounds the operations that share a request. 0 means the default of
-// 1,024. The size of a batch of writes is also bounded in bytes, by what the engine
-// handles well.
+// WithMaxBatch sets the maximum number of operations in one database request. Zero means the default of
+// 1,024. A batch of writes also has a maximum size in bytes, which depends on the engine.
 func WithMaxBatch(operations int) Option {
 	return func(o *options) { o.maxBatch = operations }
 }
 
-// WithMaxPending bounds the operations of each lane (writes, loads, scans, updates)
-// that are queued or in flight, and the bytes they hold. 0 means the defaults of
-// 65,536 and 256 MiB. When either is reached, calls block, or fail with
-// [store.ErrOverloaded] on a store made by [Store.Try].
+// WithMaxPending limits the number and the total size of the operations that are queued or in flight. Writes,
+// loads, scans and updates each have their own queue. Zero means the default, which is 65,536 operations and
+// 256 MiB.
+//
+// When a queue reaches either limit, calls block. On a store returned by [Store.Try], they fail with
+// [store.ErrOverloaded] instead.
 func WithMaxPending(operations, bytes int) Option {
 	return func(o *options) { o.maxPending, o.maxPendingBytes = operations, bytes }
 }
 
-// WithInFlight bounds the requests that are under way at the same time. Fewer
-// requests carry more operations each. 0 means what suits the engine; a
-// near rqlite then gets small writes one at a time.
+// WithInFlight limits the number of concurrent database requests for writes and for reads. A lower limit
+// leads to larger batches. Zero selects a default that suits the engine. With that default, small batches of
+// writes to a low-latency rqlite cluster are sent one at a time.
 func WithInFlight(writes, reads int) Option {
 	return func(o *options) { o.writeInFlight, o.readInFlight = writes, reads }
 }
 
-// WithOnFailure sets a function that is called with each write that did not
-// succeed, whether or not its future is looked at, unless it was cancelled. Its
-// context has the values of the write's context and never ends. The function may be
-// called by several goroutines at once; it holds up other writes, so it must return
-// soon, and must not close the store. Default: none.
+// WithOnFailure sets a function to be called for each failed write, whether or not anyone awaits its future.
+// It is not called for writes that [Future.Cancel] withdrew. By default there is no such function.
 //
-// Failures whose futures are not looked at are also logged: one line for those
-// of 10 seconds, and one when the store closes.
+// The function's context has the values of the write's context, and is never cancelled. The function may be
+// called concurrently. It delays other writes, so it must return quickly, and it must not close the store.
+//
+// Failures that no caller has read from a future are logged with or without this option. The store logs one
+// summary line per 10 seconds, and one when it closes.
 func WithOnFailure(f func(ctx context.Context, failure Failure)) Option {
 	return func(o *options) { o.onFailure = f }
 }
 
-// WithLogger sets where the store logs what an operator must know; with [Open] also
-// the store beneath. Nil means the default, [slog.Default].
+// WithLogger sets the logger for problems that operators need to know about. With [Open], it also applies to
+// the underlying synchronous store. Nil means [slog.Default].
 func WithLogger(l *slog.Logger) Option {
 	return func(o *options) { o.log = l }
 }
 
-// WithStore sets up the synchronous store that [Open] opens beneath.
+// WithStore passes options to the underlying synchronous store that [Open] creates.
 func WithStore(opts ...store.Option) Option {
 	return func(o *options) { o.store = append(o.store, opts...) }
 }

@@ -37,8 +37,9 @@ func submitScan[T any](ctx context.Context, s *Store, query string, clone func(T
 	return &r.Future
 }
 
-// List returns the future of a page of summaries: see [store.Store.List]. Equal
-// queries that wait together share one request. The rest is as for [Store.Load].
+// List returns a future for one page of execution summaries (see [store.Store.List]). Identical queries that
+// are queued at the same time share one request. See [Store.Load] for when the call blocks and how ctx is
+// used.
 func (s *Store) List(ctx context.Context, q store.ListQuery) *Future[store.Page] {
 	q.Status, q.Labels = slices.Clone(q.Status), slices.Clone(q.Labels)
 	return submitScan(ctx, s, fmt.Sprintf("list\x00%#v", q), func(p store.Page) store.Page {
@@ -47,8 +48,8 @@ func (s *Store) List(ctx context.Context, q store.ListQuery) *Future[store.Page]
 	}, func(ctx context.Context) (store.Page, error) { return s.st.List(ctx, q) })
 }
 
-// Count returns the future of a number of executions: see [store.Store.Count] and
-// [Store.List].
+// Count returns a future for the number of executions that match q (see [store.Store.Count]). It is queued in
+// the same way as [Store.List].
 func (s *Store) Count(ctx context.Context, q store.ListQuery) *Future[store.Count] {
 	q.Status, q.Labels = slices.Clone(q.Status), slices.Clone(q.Labels)
 	return submitScan(ctx, s, fmt.Sprintf("count\x00%#v", q), func(c store.Count) store.Count { return c },

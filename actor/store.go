@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Store is the asynchronous store. Its methods return futures and are safe for
-// concurrent use. Make one with [Open] or [New].
+// Store is the asynchronous store: it batches reads and writes, and returns a future for each. Create one
+// with [Open] or [New]. Its methods are safe for concurrent use.
 type Store struct {
 	*core
 	try bool
@@ -35,8 +35,8 @@ type core struct {
 	closeOnce   sync.Once
 }
 
-// Open opens an engine, creates what is missing of its schema, and returns an
-// asynchronous store on it, whose Close ends all of that in order:
+// Open connects to a database, creates any missing parts of the schema, and returns an asynchronous store.
+// Closing the store also closes the database.
 //
 //	s, err := actor.Open(ctx, sqlite.File("fleet.db"))
 //	if err != nil {
@@ -44,8 +44,8 @@ type core struct {
 //	}
 //	defer s.Close(ctx)
 //
-// It blocks until the schema is there or ctx ends. The errors are as for
-// [store.Open]. Options for the store beneath are given by [WithStore].
+// Open blocks until the schema is ready or ctx ends. It returns the same errors as [store.Open]. Use
+// [WithStore] to configure the underlying synchronous store.
 func Open(ctx context.Context, source engine.Source, opts ...Option) (*Store, error) {
 	o, err := newOptions(opts)
 	if err != nil {
@@ -64,8 +64,8 @@ func Open(ctx context.Context, source engine.Source, opts ...Option) (*Store, er
 	return s, nil
 }
 
-// New returns an asynchronous store on top of a synchronous one, which may be
-// used beside it. Close it before st. The errors are [store.ErrInvalid].
+// New returns an asynchronous store that wraps st. You may keep using st directly. Close the asynchronous
+// store before you close st. Any error matches [store.ErrInvalid].
 func New(st *store.Store, opts ...Option) (*Store, error) {
 	if st == nil {
 		return nil, &store.InvalidError{Field: "store", Reason: "is nil"}
@@ -99,23 +99,23 @@ func start(st *store.Store, o *options) (*Store, error) {
 	return s, nil
 }
 
-// Try returns a view of the store whose calls never block: where the store is
-// full, their future fails with [store.ErrOverloaded] at once.
+// Try returns a view of the store whose methods never wait for room. If the queue is full, their futures fail
+// immediately with [store.ErrOverloaded].
 func (s *Store) Try() *Store { return &Store{core: s.core, try: true} }
 
-// Sync returns the synchronous store below.
+// Sync returns the underlying synchronous store.
 func (s *Store) Sync() *store.Store { return s.st }
 
-// LaneStats is a snapshot of one lane: its items are operations, its batches the requests
-// that carry them.
+// LaneStats is a snapshot of one of the store's queues. In its fields, an item is an operation and a batch is
+// a database request.
 type LaneStats = batcher.Stats
 
-// Stats is a snapshot of a store.
+// Stats is a snapshot of a store's queues and counters.
 type Stats struct {
-	// Writes are commits and the writes that travel with them, Reads the loads,
-	// Scans the lists and other reads over many rows.
+	// Writes describes the queue of commits and other writes, and Reads the queue of loads. Scans describes the
+	// queue of lists and other reads of many rows.
 	Writes, Reads, Scans LaneStats
-	// Updates is the number of calls of Update that are not settled.
+	// Updates is the number of [Store.Update] calls whose futures have not resolved.
 	Updates int
 	// Outcomes counts what happened to writes.
 	Outcomes store.Stats

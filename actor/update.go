@@ -27,26 +27,22 @@ import (
 // UpdateFuture is the future of an update.
 type UpdateFuture = Future[store.Committed]
 
-// Update changes an execution as it is when its turn comes: fn gets a commit that
-// holds the loaded execution, changes it, and adds what else is to happen. If
-// another commit comes in between, fn runs again on the new state, until the store's
-// time limit has passed. It returns the future of the result; it blocks as
-// [Store.Commit] does, and ctx limits only that wait.
+// Update loads an execution, lets fn modify it, and commits the result. fn receives a commit that holds the
+// loaded execution, and may also add timers, outbox entries and other effects. If another writer changes the
+// execution first, Update calls fn again with the new state, until the store's time limit passes. Like
+// [Store.Commit], Update blocks only while the queue is full, and ctx limits only that wait.
 //
-// The updates of one execution take turns. Those that wait together land together,
-// as one commit that has one version; each sees the changes of those before it. An
-// update that marks an event as processed or adds a step to the trace is the last of
-// its commit, which has room for one of each. One that fires a timer which is gone
-// fails with [store.ErrGone].
+// Updates of one execution run one at a time, and each sees the changes of the previous ones. Updates that
+// are queued together are stored as one commit, with one new version. A commit can hold only one processed
+// event and one trace step, so an update that sets either is the last one in its commit. An update that fires
+// a timer which no longer exists fails with [store.ErrGone].
 //
-// fn runs on a goroutine of the store, never beside another one of the same
-// execution. It may run several times, so it must not keep anything from one call to
-// the next; it must return soon, and must not wait for another update of the same
-// execution. If it panics, its own future alone fails, with a [*PanicError].
+// fn runs on one of the store's goroutines. It may run several times, so it must not keep state between
+// calls. It must return quickly, and must not wait for another update of the same execution. If fn panics,
+// its future fails with a [*PanicError], and other updates are not affected.
 //
-// The future returns fn's error as it is, except [store.ErrSkip]: then it returns a
-// zero Committed and no error. Other errors are as for [Store.Load] and
-// [Store.Commit].
+// If fn returns an error, the future fails with that error. The exception is [store.ErrSkip], which resolves
+// the future with a zero Committed and no error. See [Store.Load] and [Store.Commit] for the other errors.
 func (s *Store) Update(ctx context.Context, id string, fn func(*store.Commit) error) *UpdateFuture {
 	u := &update{all: s.updates, id: id, fn: fn, ctx: ctx}
 	u.op = u

@@ -18,93 +18,119 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// StatusQueued is the status of an execution that was accepted and has handled no event: its first one waits,
-// runs, is tried again or is parked. So is the next run of a finished id. It is never stored. [Fleet.List],
-// [Fleet.Count] and [Fleet.Find] select these only if their query names it, and then show each id once.
+// StatusQueued is the status of an execution that has been accepted but has not completed its first event.
+// That event may be waiting, running, retrying or parked. A finished id that is about to be reused has this
+// status too.
 //
-// The times of such an execution are when its first event was sent, and its Error is that event's. It has no
-// labels, and a filter by Error is refused. Each page goes through the due events of the definitions
-// concerned, so ask for large pages; a list by time also reads the events.
+// StatusQueued is derived from the waiting events, and is never stored. [Fleet.List], [Fleet.Count] and
+// [Fleet.Find] include queued executions only if the query names this status, and then report each id once.
+// Each page scans the due events of the selected definitions, so request large pages. A list by time also
+// reads the events' contents.
+//
+// The timestamps of a queued execution are the time when its first event was sent, and its Error is that
+// event's error. It has no labels. A query that combines StatusQueued with a filter on Error is rejected.
 const StatusQueued store.Status = record.StatusQueued
 
-// Action is what people do to executions, one by one or all that a filter selects.
+// Action is an operator's action on an execution, such as cancel or restart. Apply it to one execution with
+// [Fleet.Do], or to many with [Fleet.DoAll]. To retry or cancel jobs and workflow runs, [Fleet.RetryJobs] and
+// [Fleet.CancelJobs] are simpler.
 //
 // # What ActionMend does in rare cases
 //
-//   - A run first finishes the steps that it is executing. A hung step runs again, and the result of the hung attempt is
-//     dropped. Of a hung job or handler, the first attempt to finish counts.
-//   - A hung attempt keeps its permits of [WithLimit]. If that keeps the new attempt from starting, restart the process of
-//     the hung one.
-//   - A caller that got the error of a failed job or run gets the new outcome if it repeats the call.
-//   - Cancelling the parent of a failed job that was mended no longer cancels that job.
-//   - The latest errors stay. A failed run loses the labels and the status that it has set after the failed step.
-//   - A run whose timer is gone, as "quorate check" and "quorate show" report, gets it anew.
+//   - A workflow run first finishes the steps that it is executing. A hung step runs again, and the result of
+//     the hung attempt is dropped. For a hung job or handler, whichever attempt finishes first is committed.
+//   - A hung attempt still counts against its [WithLimit] limits. If that prevents the new attempt from
+//     starting, restart the process that runs the hung attempt.
+//   - A caller that received the error of a failed job or run gets the new outcome if it repeats the call.
+//   - After a failed child job has been retried, cancelling its parent no longer cancels the job.
+//   - The most recent errors are kept. A failed run loses any labels and status that it set after the failed
+//     step.
+//   - If a run has lost its timer, the timer is recreated. "quorate check" and "quorate show" report such
+//     runs.
 //
-// It is refused for these too:
+// ActionMend is also refused in these cases:
 //
-//   - A failed run with a call that it has given up. Its own failure also cancels the children that still run, which then
-//     stand in the way. Restart such a run.
-//   - A failed job whose id a later job is about to take. Use [Fleet.MendJob].
-//   - A failed job whose input was too large to keep, and an execution that has ended in any other way. Send the work
-//     again.
-//   - A hung handler whose event was delegated, while a worker of release 0.5 runs its definition. Restart the process that
-//     the error names.
+//   - A failed run has abandoned a call, or its failure cancelled children that were still running. Restart
+//     the run instead.
+//   - A later job is about to reuse the id of the failed job. Use [Fleet.MendJob] instead.
+//   - The input of a failed job was too large to keep, or the execution ended other than as a failed job or
+//     run. Send the work again.
+//   - A hung handler runs in a process that does not own its execution, and a worker of release 0.5 runs the
+//     same definition. Restart the process that the error names.
 //
 // # What a failed run keeps
 //
-// After a mend or a restart, the run receives the messages that it had not read, also those that came after its failure.
-// It keeps up to 1,024 further messages for its second try, of 1 MiB in all. Later ones are parked, and with
-// [WithStraysParked] all are. A child keeps none, since it gets no second try.
+// When a failed workflow run is retried or restarted, it receives the messages that it had not read,
+// including those that arrived after it failed. A failed run buffers up to 1,024 further messages, with a
+// total of 1 MiB. Messages beyond that are parked, and with [WithStraysParked] all of them are. A failed
+// child run buffers no messages.
 //
-// A mend also keeps the messages that the run has received, and its children. A restart drops those messages, removes the
-// run's labels and the status that it shows, and deletes its finished children at chosen ids, so that they run again.
+// ActionMend also keeps the run's children and the messages that it has already received. ActionRestart drops
+// those messages, and removes the run's labels and displayed status. It also deletes finished children whose
+// ids the workflow chose, so that they run again.
 //
 // # What ActionRestart does in rare cases
 //
-//   - Descendants are deleted in all generations, but messages that they have published are still delivered. Ids that can
-//     be reused need no deletion.
-//   - Runs that a descendant has begun at chosen ids are not found if that descendant is gone or has continued as new.
-//     Delete them yourself; the log warns if the run has compensated.
-//   - After ContinueAsNew it repeats only the last round, with that round's input. The children, stream entries and labels
-//     of earlier rounds stay, and so do those of earlier runs under [WithReuse]. Children from before a ContinueAsNew stay
-//     cancelled, and the log warns of that.
-//   - Sleeps, timeouts and the cursors of steps begin anew.
-//   - Delayed events stay, so a delayed request to cancel holds for the second try too.
-//   - The [Once] keys of the messages that the run has received are freed. They are kept where a repeated message would
-//     arrive twice: if the failed run leaves unread messages or waiting events to the new one, if it has continued as new,
-//     or if the workflow has WithReuse. A call that the failed try has answered is decided anew in any case.
+//   - Descendants are deleted at every depth, but messages that they have published are still delivered.
+//     Descendants whose ids are reusable need no deletion.
+//   - If a descendant has been removed or has called ContinueAsNew, the restart cannot find the runs that it
+//     started at explicit ids. Delete those runs yourself. A warning is logged if the restarted run had
+//     compensated.
+//   - If the run has called ContinueAsNew, only the part since the last such call is repeated, with that
+//     call's input. Earlier children, stream entries and labels are kept, as are those of earlier runs under
+//     [WithReuse]. Cancelled children from before the ContinueAsNew stay cancelled, and a warning is logged.
+//   - Sleeps, timeouts and step cursors start over.
+//   - Delayed events are kept, so a delayed cancellation request also applies to the restarted run.
+//   - The [Once] keys of messages that the run has received are released, so that the messages can be sent
+//     again. The keys are kept in three cases where a message could arrive twice: the failed run left unread
+//     messages or waiting events, it called ContinueAsNew, or the workflow uses WithReuse.
+//   - If a call that the failed run answered is repeated, the restarted run answers it afresh.
 type Action string
 
-// The actions. The first four are methods of [Fleet], which say more.
+// The available actions. For the first four, see [Fleet.Cancel], [Fleet.Terminate], [Fleet.Suspend] and
+// [Fleet.Resume].
 const (
 	ActionCancel    Action = "cancel"
 	ActionTerminate Action = "terminate"
 	ActionSuspend   Action = "suspend"
 	ActionResume    Action = "resume"
-	// ActionDelete removes an execution: see [store.Store.Delete]. [Fleet.Do] removes it in any status, also
-	// while it runs, without cleanup or compensation. [Fleet.DoAll], the CLI and the web UI remove only those that have
-	// finished or are queued. A parent that still waits for it hears of its end.
-	// The earlier jobs of its id go too, also if retention has left nothing else there; no Version is needed then.
-	// One that was listed with [StatusQueued] is removed with its events and the run before it, unless it has begun since.
+	// ActionDelete removes an execution (see [store.Store.Delete]). A parent that is still waiting for it is
+	// notified. [Fleet.Do] removes an execution in any status, even while it runs, without cleanup or
+	// compensation. [Fleet.DoAll], the CLI and the web UI remove only finished or queued executions.
+	//
+	// The id's job history is removed too. If retention has left nothing but that history, no Version is needed.
+	// An execution that was listed with [StatusQueued] is removed together with its events and the previous run
+	// at its id, unless it has started since it was listed.
 	ActionDelete Action = "delete"
-	// ActionRetryStep lets the run of a workflow go on from the step that failed, whether that waits for
-	// another attempt, has parked the run or has failed it. Steps that have succeeded do not run again.
-	// Where that cannot be done, the error matches [store.ErrConflict] and says why.
+	// ActionRetryStep continues a workflow run from its failed step. The step may be waiting for another attempt,
+	// or may have parked or failed the run. Steps that succeeded do not run again. If the run cannot be
+	// continued, the error matches [store.ErrConflict] and gives the reason.
 	//
 	// Deprecated: Use [ActionMend], which does this too, and also works for jobs and handlers.
 	ActionRetryStep Action = "retry-step"
-	// ActionMend retries whatever holds an execution up: its parked events, those that wait for another attempt,
-	// the step that has parked or failed a workflow's run, and steps and handlers that ignore their timeout, whose goroutines are left behind.
-	// A job that has ended as failed runs again with its input and without its checkpoints, unless a workflow has called it.
-	// Its parent hears nothing more. Apart from that, nothing that has succeeded runs again, and idempotency keys stay.
-	// With the definition of a publisher (see [Fleet.Pause]) it retries the execution's messages. If nothing can be
-	// retried, or an operator has suspended the execution, the error matches [store.ErrConflict] and says why.
+	// ActionMend immediately retries whatever is blocking an execution: parked events, events waiting for their
+	// next attempt, or the step that parked or failed a workflow run. It also retries a step or handler that
+	// hangs past its timeout, and abandons the hung goroutine. If the DefinitionID names a publisher (see
+	// [Fleet.Pause]), it retries the execution's undelivered messages.
+	//
+	// A job that has ended as failed runs again with its original input and without its checkpoints, and its
+	// parent is not notified a second time. This does not apply to a job that a workflow has called. Apart from
+	// such a job's checkpoints, work that has succeeded is not repeated. Idempotency keys do not change.
+	//
+	// If there is nothing to retry, or an operator has suspended the execution, the error matches
+	// [store.ErrConflict] and gives the reason.
 	ActionMend Action = "mend"
-	// ActionRestart begins a workflow's run that has failed anew, compensated or not: under its id, with its input and
-	// an empty journal. All steps run again, with new idempotency keys. It gets the messages that it has not received.
-	// Its finished children at chosen ids are deleted with their own, and so are the runs that only its calls have started. After
-	// ContinueAsNew, all this concerns only the last round. For anything else, for a child, while one of those descendants runs
-	// or has an event, and if the Version is not the stored one, the error matches [store.ErrConflict] and says why.
+	// ActionRestart starts a failed workflow run over, whether or not it has compensated. The run keeps its id,
+	// its input and its unread messages. Its journal is cleared, so all steps run again, with new idempotency
+	// keys.
+	//
+	// The restart deletes finished children whose ids the workflow chose, their descendants, and runs that were
+	// started only by this run's calls. If the run has called ContinueAsNew, only the part since the last such
+	// call is restarted.
+	//
+	// The error matches [store.ErrConflict] and gives the reason if the execution is not a failed run, if it is a
+	// child, if a descendant to be deleted is running or has a waiting event, or if the given Version is out of
+	// date.
 	ActionRestart Action = "restart"
 )
 
@@ -127,13 +153,13 @@ var actions = map[Action]struct {
 	ActionRestart:   {[]store.Status{store.StatusFailed}, false, mending.Restart},
 }
 
-// Statuses returns in which stored statuses executions are that [Fleet.DoAll] can change with the action. So for
-// [ActionDelete] it has those that have finished, although [Fleet.Do] deletes in any. It is empty for
-// an action that does not exist.
+// Statuses returns the stored statuses of the executions to which [Fleet.DoAll] applies the action. For
+// [ActionDelete] these are the finished statuses, although [Fleet.Do] deletes in any status. The result is
+// empty for an unknown action.
 func (a Action) Statuses() []store.Status { return slices.Clone(actions[a].statuses) }
 
-// Narrow returns q without the statuses in which [Fleet.DoAll] can change nothing. If q names [StatusQueued],
-// that stays for all actions but [ActionRetryStep] and [ActionRestart].
+// Narrow returns a copy of q that selects only the statuses to which [Fleet.DoAll] applies the action. If q
+// names [StatusQueued], that status is kept for all actions except [ActionRetryStep] and [ActionRestart].
 func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 	fitting := a.Statuses()
 	if q.Status != nil {
@@ -146,11 +172,15 @@ func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 	return q
 }
 
-// Do does something to one execution, of which it needs the ID, the DefinitionID and the Version, and the Status if
-// that is [StatusQueued]. It blocks until that is stored. The errors are those of the action's method.
-// Unlike [Fleet.DoAll], it applies [ActionDelete] also to an execution that has not finished.
+// Do applies an operator's action, such as cancel or restart, to one execution, and blocks until the change
+// is stored. To retry or cancel jobs and workflow runs, use [Fleet.RetryJobs] or [Fleet.CancelJobs] instead.
 //
-// A parked job has StatusQueued until it is cancelled. After that, [Fleet.Discard] removes it.
+// The summary must have the execution's ID, DefinitionID and Version. It must also have the Status if that is
+// [StatusQueued]. See each action for its errors. Unlike [Fleet.DoAll], Do applies [ActionDelete] even to an
+// unfinished execution.
+//
+// A parked job has StatusQueued until it is cancelled. To remove its parked event after that, use
+// [Fleet.Discard].
 func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
 	if plan := actions[a].plan; plan != nil {
 		return f.mender().Do(ctx, plan, it)
@@ -201,10 +231,13 @@ func (f *Fleet) cancelQueued(ctx context.Context, q *queued.Execution) error {
 	return nil
 }
 
-// DoAll does something to many executions, and returns how many were changed. Those that have
-// moved on meanwhile, so that it does not apply any more, are skipped; [ActionDelete] skips those that
-// have not finished, or whose next run waits, unless they are listed as queued. It blocks until all is
-// stored. After an error, which is the first one, others may have been changed.
+// DoAll applies an action to many executions, such as the result of [Fleet.Find], and returns how many it
+// changed. It blocks until all changes are stored. If some changes fail, it returns the first error, and
+// other executions may still have been changed.
+//
+// DoAll skips executions that have changed since they were listed so that the action no longer applies.
+// [ActionDelete] also skips unfinished executions and ids whose next run is waiting, unless they were listed
+// with [StatusQueued].
 func (f *Fleet) DoAll(ctx context.Context, a Action, found []store.Summary) (n int, err error) {
 	if plan := actions[a].plan; plan != nil {
 		n, err = f.mender().DoAll(ctx, plan, found)
@@ -269,8 +302,11 @@ func (f *Fleet) doEach(ctx context.Context, a Action, found []store.Summary, wai
 	return int(n.Load()), err
 }
 
-// List returns a page of executions, without what the fleet keeps for itself, and with those that
-// have not begun if q names [StatusQueued]. The rest is as for [store.Store.List].
+// List returns one page of the executions that match q. It is meant for executions with handlers. To list
+// jobs and workflow runs with their states and errors, use [Fleet.Jobs].
+//
+// Executions that have not completed their first event are included only if q names [StatusQueued]. The
+// fleet's internal records are omitted. In other respects List behaves like [store.Store.List].
 func (f *Fleet) List(ctx context.Context, q store.ListQuery) (store.Page, error) {
 	if queued.IsSelected(q) {
 		return f.queued.List(ctx, q)
@@ -280,7 +316,8 @@ func (f *Fleet) List(ctx context.Context, q store.ListQuery) (store.Page, error)
 	return page, err
 }
 
-// Count counts the executions that [Fleet.List] returns. The rest is as for [store.Store.Count].
+// Count counts the executions that [Fleet.List] would return for q. In other respects it behaves like
+// [store.Store.Count].
 func (f *Fleet) Count(ctx context.Context, q store.ListQuery) (store.Count, error) {
 	if queued.IsSelected(q) {
 		return f.queued.Count(ctx, q)
@@ -296,9 +333,11 @@ func (f *Fleet) Count(ctx context.Context, q store.ListQuery) (store.Count, erro
 	return n, err
 }
 
-// Find returns the executions that q selects, up to limit, and whether there are more. Its Limit
-// and Cursor mean nothing. It blocks for a read per thousand. The errors are those of
-// [store.Store.List].
+// Find pages through [Fleet.List] and returns up to limit executions that match q. It also reports whether
+// there are more. To find jobs and workflow runs, use [Fleet.Jobs] instead.
+//
+// Find ignores q.Limit and q.Cursor, and makes one query per thousand executions. It returns the same errors
+// as [store.Store.List].
 func (f *Fleet) Find(ctx context.Context, q store.ListQuery, limit int) (found []store.Summary, more bool, err error) {
 	if limit < 0 {
 		return nil, false, &store.InvalidError{Field: "limit", Reason: "is negative"}

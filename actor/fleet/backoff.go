@@ -8,12 +8,16 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
 )
 
-// WithBackoff sets the pause after each failed attempt by a function. attempt is the one that has failed, from 1, and
-// err is its error, so the pause can follow a Retry-After. The pause is kept as given, without jitter or an upper
-// bound, and also across restarts. [WithMaxAttempts] still says when the attempts end.
+// WithBackoff sets a function that computes the delay after each failed attempt. It receives the number of
+// the failed attempt, starting at 1, and the attempt's error, so it can honour a Retry-After header. The
+// delay is used exactly as returned, without jitter or an upper bound, and survives restarts.
+// [WithMaxAttempts] still limits the number of attempts.
 //
-// The function must only compute, and may be called concurrently. If it panics or returns a negative pause, that is
-// logged, and the pause is that of [WithRetryPause]. Of these two options, the closer or later one counts. For all levels.
+// The function must not block or have side effects, and may be called concurrently. If it panics or returns a
+// negative delay, an error is logged and the delay of [WithRetryPause] is used.
+//
+// WithBackoff can be set at any level (see [Option]). If WithRetryPause is set too, the option at the more
+// specific level wins. At the same level, the later option wins.
 func WithBackoff(pause func(attempt int, err error) time.Duration) Option {
 	return func(o *options) {
 		o.at(anywhere, "WithBackoff", pause != nil)

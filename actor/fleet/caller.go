@@ -23,18 +23,20 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Errors of [Method.Call], for errors.Is.
+// Errors that [Method.Call] returns. Test for them with [errors.Is].
 var (
-	// ErrParked means that the call's event is parked, or a child that its run waits for. It matches
-	// [store.ErrOutcomeUnknown] too, since [Fleet.Replay] may still let it take effect.
+	// ErrParked means that the call's event is parked as a dead letter, or that the called workflow run is
+	// waiting for a parked child. The call's error also matches [store.ErrOutcomeUnknown], because the call can
+	// still take effect if someone retries it.
 	ErrParked = errors.New("the call is parked")
-	// ErrDiscarded means that the call's event was discarded, or its job cancelled. No step was stored.
+	// ErrDiscarded means that the call's event was discarded or its job was cancelled. None of the handler's
+	// changes were stored.
 	ErrDiscarded = errors.New("the call was discarded or cancelled")
-	// ErrFailed means that the call's handler failed for the last time, and the step of [OnFailure] was
-	// stored instead; or that a workflow's run has failed or was cancelled.
+	// ErrFailed means that the call's handler failed permanently, and that [OnFailure] or [WithoutParking] dealt
+	// with the failure. For a workflow, it means that the run failed or was cancelled.
 	ErrFailed = errors.New("the call has failed")
-	// ErrNoReply means that no reply will come: it has expired, the execution was deleted, or the [Once]
-	// key belongs to another event. It matches [store.ErrOutcomeUnknown] too.
+	// ErrNoReply means that no reply will arrive: the reply has expired, the execution was deleted, or the [Once]
+	// key was used by a different event. The call's error also matches [store.ErrOutcomeUnknown].
 	ErrNoReply = errors.New("there is neither the call nor its reply")
 )
 
@@ -47,23 +49,30 @@ func errInHandler(ctx context.Context) error {
 	return Permanent(&store.InvalidError{Field: "ctx", Reason: reason})
 }
 
-// Call sends the event, and returns a future that resolves with the handler's reply once that is durable.
-// Calls with the same [Once] key get the same reply, in any process, for 24 hours after the first. Only a workflow's
-// "too_early" and "too_late" are not kept: a repetition is decided anew.
+// Call sends an event to the execution with the given id, and returns a future for the handler's reply or the
+// job's result. The future resolves once the reply is durable. To start a job without waiting for its result,
+// use [Method.Enqueue].
 //
-// When ctx ends or the fleet closes, the future fails with [store.ErrOutcomeUnknown], and the event stays.
-// The other errors are a [*RejectedError], [ErrStray], [ErrDiscarded], [ErrFailed], [ErrParked],
-// [ErrNoReply], and those of [Fleet.Send]. A handler's context is refused with [store.ErrInvalid].
+// Calls with the same [Once] key get the same reply, in any process, for 24 hours after the first call. The
+// exceptions are a workflow's "too_early" and "too_late" rejections, after which a repeated call is evaluated
+// again. Without Once, a reply is stored for 10 minutes. [Fleet.Inspect] lists up to ten stored replies.
 //
-// [ErrParked] and ErrNoReply match store.ErrOutcomeUnknown too. The error of ctx or of a closed fleet does not if the call
-// was certainly not sent, as on a fleet that was closed before. [Method.Send] stores no reply, so a Call with the Once key
-// of a Send gets ErrNoReply.
+// If the handler runs in another process, the caller polls for the reply. Polling adds up to a quarter of the
+// call's duration, between 2 and 500 ms. It adds less to a quick call when no other call is waiting.
 //
-// Without Once, a reply is kept for 10 minutes. [Fleet.Inspect] lists up to ten. If another process has the handler, the
-// caller polls for the reply. That adds up to a quarter of the call's time, between 2 and 500 ms, and less for a quick call
-// that waits alone.
+// # Errors
 //
-// After ErrParked, repeat the call with the same Once key: it gets the reply once the event has been mended.
+// If ctx ends or the fleet closes, the future fails with [store.ErrOutcomeUnknown], and a stored event is
+// still handled. The error does not match store.ErrOutcomeUnknown if the call was certainly not sent, for
+// example because the fleet was already closed.
+//
+// The future can also fail with a [*RejectedError], [ErrStray], [ErrDiscarded], [ErrFailed], [ErrParked],
+// [ErrNoReply], or any error of [Fleet.Send]. A call with the context of a job, handler or workflow step
+// fails with [store.ErrInvalid], because waiting there could deadlock.
+//
+// Errors that match ErrParked or ErrNoReply also match store.ErrOutcomeUnknown. After ErrParked, repeat the
+// call with the same Once key to get the reply once the event has been retried. [Method.Send] stores no
+// reply, so a Call that reuses the Once key of a Send fails with ErrNoReply.
 func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...SendOption) *CallFuture[Out] {
 	future := new(CallFuture[Out])
 	_, expectsNothing := any((*Out)(nil)).(*struct{})
@@ -177,8 +186,8 @@ type pendingCall struct {
 func (f *CallFuture[T]) Done() <-chan struct{} { return f.pending.call.Done() }
 
 // Await waits for the reply. If ctx ends first, the error matches [actor.ErrPending] and
-// [store.ErrOutcomeUnknown], and the future can be awaited again. With a handler's context it gives up
-// at once.
+// [store.ErrOutcomeUnknown], and the future can be awaited again. If ctx belongs to a job, handler or
+// workflow step, Await never waits: it returns that error unless the reply has already arrived.
 func (f *CallFuture[T]) Await(ctx context.Context) (reply T, err error) {
 	if err := f.pending.await(ctx, &reply); err != nil {
 		return *new(T), err

@@ -7,32 +7,43 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 )
 
-// Memo calls do and stores its result as a checkpoint of the event that is handled. Later attempts
-// get that result without a call, also in other processes and after [Fleet.Replay]. Errors of do are
-// returned as they are, and not stored. ctx is the handler's, or derived from it; several goroutines
-// of a handler may use it at once, if the handler waits for them.
+// Memo calls do and stores its result as a checkpoint of the current job or event. Later attempts get the
+// stored result without calling do, even in another process. If do fails, Memo returns its error unchanged
+// and stores nothing.
 //
-// What do asks for, with [Exec], [SendTo] or the methods of a [Step], is stored with the result. An attempt that skips do
-// gets it back, so it takes effect once, with the commit of the attempt that succeeds. Changes of the state are not kept.
+// ctx must be the context of a job or handler, or be derived from it. Memo returns an error in a workflow
+// step. Several goroutines may call Memo concurrently, provided that the handler waits for them.
 //
-// If the process dies or loses its lease before the result is stored, do runs again. Its key is the same each time, so
-// that another service can tell: [Step.Key], a slash and the name. The first stored result wins.
+// If the process dies or loses its lease before the result is stored, do runs again, and the first result to
+// be stored wins. Pass the key argument to other services as an idempotency key. It is the same in every
+// attempt, and consists of [Step.Key], a slash and the name.
 //
-// A name may succeed once in an attempt, so number the names in a loop. It has at most 200 bytes,
-// and a result 1 MiB of JSON that decodes to the same value. An event has at most 10,000 checkpoints
-// with 16 MiB in all. Breaking these rules is a [Permanent] error. If the handler returns an error
-// that says that the database is unreachable, no attempt is counted.
+// Effects that do requests through [Exec], [SendTo] or the methods of a [Step] are saved with the result. An
+// attempt that skips do restores them, so they are applied exactly once, when an attempt succeeds. Changes
+// that do makes to the execution's state are not saved.
 //
-// Results are found by name, not by order or input. A stored one that does not fit T is a Permanent error too. In a
-// workflow's step, Memo is refused.
+// # Names and limits
 //
-// Checkpoints belong to one event. They survive retries, [Again], parking and [Fleet.Replay], and are deleted in the
-// transaction that removes the event, even by plain SQL. One that keeps requests takes a second write, and is refused if
-// one of them is invalid. A deployment does not change the requests that are kept. So if the database refuses a kept
-// statement, remove the cause in the database, or discard the event.
+// Results are looked up by name, not by call order or input. Each name can succeed only once per attempt, so
+// include the index in the name when you call Memo in a loop. Use a new name when the type or meaning of a
+// result changes.
 //
-// Use a new name when the type or the meaning of a result changes. To begin without the checkpoints, discard the event
-// and send a new one.
+// A name can have up to 200 bytes. A result can have up to 1 MiB of JSON, and must decode back to the same
+// value. One event can have up to 10,000 checkpoints, with a total of 16 MiB. Memo returns a [Permanent]
+// error if a limit is exceeded, a name is reused, or a stored result cannot be decoded into T.
+//
+// If Memo fails because the database is unreachable and the handler returns that error, the attempt is not
+// counted.
+//
+// # Lifetime
+//
+// Checkpoints belong to one event. They survive retries, [Again], parking and [Fleet.Replay]. They are
+// deleted in the transaction that removes the event, even if you remove it with plain SQL. To start over
+// without the checkpoints, discard the event and send a new one.
+//
+// A checkpoint with saved effects costs a second write, and is rejected if any effect is invalid. Deploying
+// new code does not change effects that are already saved. If the database rejects a saved SQL statement, fix
+// the cause in the database or discard the event.
 func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, key string) (T, error)) (T, error) {
 	var zero T
 	j, err := invoke.JournalOf(ctx, name)
@@ -61,18 +72,20 @@ func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, 
 	return invoke.DecodeCheckpoint[T](name, text) // also the first time, so that all attempts see the same
 }
 
-// Progress stores how far a handler has come, in place of the last cursor of that name, and restarts
-// the handler's timeout. The next attempt reads it with [Recall], and operators see it in
-// [Fleet.Inspect]. If ctx has ended, Progress still tries to store the cursor, and returns the
-// context's cause. Limits and other errors are as for [Memo], which does not restart the timeout. Neither resets the
-// count of attempts.
+// Progress stores a cursor that records how far a job or handler has got, replacing the previous cursor of
+// that name. The next attempt reads the cursor with [Recall], and [Fleet.Inspect] shows it to operators.
+// Unlike [Memo], Progress restarts the attempt's timeout. Neither resets the attempt count.
 //
-// What the code has asked for since it read the cursor with Recall is stored with it, as for the function of a Memo.
-// So ask before Recall for what each attempt repeats. What it emits next has a new key: see [Entry].
+// If ctx has ended, Progress still tries to store the cursor, and then returns the context's cause. See Memo
+// for the size limits and the other errors.
 //
-// In a workflow's step it commits the run. The journal keeps the step's cursors until it succeeds, up to 1 MiB in all, and
-// its timeout stays as it is. They keep another 768 KiB of requests. Beyond that a warning is logged, and the stored cursor
-// stays behind, so that another attempt repeats the work since then.
+// Effects that the code has requested since calling Recall, such as [Exec], are saved with the cursor and
+// restored in later attempts. If every attempt requests a certain effect regardless of the cursor, request it
+// before calling Recall. Stream entries that are emitted after Progress get a new key (see [Entry]).
+//
+// In a workflow step, Progress commits the run and does not restart the timeout. Until the step succeeds, the
+// journal keeps up to 1 MiB of its cursors and 768 KiB of its saved effects. If the effects exceed that size,
+// a warning is logged and the stored cursor stops advancing, so a retry repeats the work from that point.
 func Progress[T any](ctx context.Context, name string, cursor T) error {
 	j, err := invoke.CursorsOf(ctx, name)
 	if err != nil {
@@ -89,23 +102,30 @@ func Progress[T any](ctx context.Context, name string, cursor T) error {
 	return context.Cause(ctx)
 }
 
-// Recall returns what [Progress] or [Memo] has stored under a name for the event that is handled, in
-// this attempt or an earlier one. The attempt gets back the requests that were stored with it, but [OnFailure] none
-// of the handler's. The errors are as for Memo.
+// Recall returns the value that [Progress] or [Memo] stored under name for the current job or event, in this
+// attempt or an earlier one. It also restores the effects, such as [Exec], that were saved with the value. In
+// an [OnFailure] handler, it does not restore the failed handler's effects. Recall returns the same errors as
+// Memo.
 //
-// The work from one cursor to the next is a page. A Progress with the value that the cursor already has ends none.
+// # Effects before the first Progress
 //
-// Between Recall and the first Progress, the fleet cannot tell a request that each attempt repeats from one for the first
-// page. So it has to guess, and logs a warning when it does:
+// A loop typically calls Recall once, and then Progress after each page of work. A call of Progress that
+// leaves the cursor unchanged does not end a page.
 //
-//   - If several attempts make the very same request there, and the other pages give no sign that it belongs to the loop, it
-//     takes effect once. That is wrong for a loop whose pages all ask for the same, such as "n = n + 1". Put the page into
-//     such a request, or make it in a Memo.
-//   - If the requests differ, say by a new random id, each takes effect. The warning comes only if there were later pages.
-//   - An entry of a stream is shown once for each attempt that has stored a cursor after it, and once for the last attempt.
+// An effect that is requested between Recall and the first Progress is ambiguous: it may belong to the first
+// page, or be setup that every attempt repeats. The fleet applies the following rules, and logs a warning
+// when it has to guess:
 //
-// The same goes for a request from another goroutine that has neither a cursor of its own nor the context of a Memo.
-// A request in a Memo is never in doubt.
+//   - If several attempts request an identical effect there, and the other pages do not suggest that it is
+//     part of the loop, it is applied once. That is wrong if every page requests the same effect, such as "n
+//     = n + 1". Include the page number in such a request, or make the request inside a Memo.
+//   - If the effects differ between attempts, for example by a random id, all of them are applied. The
+//     warning is logged only if there were later pages.
+//   - A stream entry is shown once for each attempt that stored a cursor after emitting it, and once for the
+//     last attempt.
+//
+// These rules also apply to an effect requested by another goroutine, unless that goroutine has its own
+// cursor or uses the context of a Memo. An effect requested inside a Memo is never ambiguous.
 func Recall[T any](ctx context.Context, name string) (value T, found bool, err error) {
 	j, err := invoke.CursorsOf(ctx, name)
 	if err != nil {
@@ -124,11 +144,11 @@ func Recall[T any](ctx context.Context, name string) (value T, found bool, err e
 
 // CheckpointSummary describes what [Memo] or [Progress] has stored.
 type CheckpointSummary struct {
-	// Seq is the sequence number of its event.
+	// Seq is the sequence number of the event that the checkpoint belongs to.
 	Seq int64
 	// Name is the checkpoint's name.
 	Name string
-	// Progress tells a cursor from a result.
+	// Progress is true for a cursor stored by [Progress], and false for a result stored by [Memo].
 	Progress bool
 	// StoredAt is when it was last written.
 	StoredAt time.Time

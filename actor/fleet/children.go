@@ -6,71 +6,80 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Start is the kind of the event that a child begins with: see [Step.Spawn].
+// Start is the kind of the event that starts a job, a workflow run or a child execution. See [NewMethod] and
+// [Step.Spawn].
 const Start = "start"
 
-// Child is what an execution knows of one of its children.
+// Child describes a child execution to its parent. See [Step.Spawn] and [OnChild].
 //
-// A child that has failed has the outcome "failed". One that was ended from outside has the status cancelled, also if it
-// had not started. Its outcome is "cancelled" or "terminated", "discarded" if its [Start] was discarded, or "deleted" after
-// [ActionDelete].
+// A child that failed has the outcome "failed". A child that was stopped from outside has the status
+// cancelled, even if it never started. Its outcome is then "cancelled", "terminated", "discarded" (its
+// [Start] event was discarded) or "deleted" (by [ActionDelete]).
 //
-// A child that is ended or deleted with package store alone, or with SQL, tells nobody: see [Fleet.Resume]. [Fleet.Inspect]
-// of the parent names such children and parked ones, but checks only the ten oldest unfinished ones.
+// If you end or delete a child directly through package store or SQL, its parent is not notified until you
+// call [Fleet.Resume] on the parent. [Fleet.Inspect] on the parent reports such children and parked children,
+// but checks only the ten oldest unfinished ones.
 //
-// A child whose event is parked has not ended, so its parent goes on waiting. To let the parent go on without it, end
-// the child as failed in [OnFailure], or give a job [WithoutParking].
+// A child whose event is parked has not ended, so its parent keeps waiting. To let the parent continue, fail
+// the child in [OnFailure], or define the child job with [WithoutParking].
 //
 // # Storage
 //
-// Children are in their parent's JSON, [store.Execution.Children], while they fit into 16 KiB, which is about 130 without
-// results. Beyond that, or once an id is used twice, all of them move to the table quorate_children, and that field is
-// empty from then on. [store.Store.Children] reads the rows. A commit writes only those that it changes, and they are
-// removed with the parent.
+// The list of children is stored in the parent's JSON, in [store.Execution.Children], while it fits in 16
+// KiB. That is about 130 children without results. Beyond that size, or once a child id is used twice, the
+// whole list moves to the table quorate_children and the field stays empty. [store.Store.Children] reads that
+// table. A commit writes only the rows that it changes, and the rows are removed with the parent.
 //
-// One commit cancels up to 20,000 children, and the parent's owner does the rest in further commits. Until then the CLI and
-// [Fleet.Do] refuse to delete the parent.
+// One commit cancels up to 20,000 children. The process that owns the parent cancels the rest in further
+// commits. Until it has finished, the CLI and [Fleet.Do] refuse to delete the parent.
 type Child struct {
-	// ID and Definition say which it is.
+	// ID and Definition identify the child.
 	ID, Definition string
-	// Finished tells that it has ended.
+	// Finished reports whether the child has ended.
 	Finished bool
-	// Outcome is what it gave to [Step.Finish], Result what to [Step.Result].
+	// Outcome is the value that the child passed to [Step.Finish], and Result the value it passed to
+	// [Step.Result].
 	Outcome string
 	Result  store.Object
-	// Status is done, failed or cancelled, and Error why it failed. Only the handler of its end gets them.
+	// Status is done, failed or cancelled, and Error is the reason for a failure. Both are set only in the Child
+	// that an [OnChild] handler receives.
 	Status store.Status `json:",omitempty"`
 	Error  string       `json:",omitempty"`
 }
 
-// Spawn starts a child: an execution of another definition, or of this one. It gets data with
-// an event of the kind [Start], and its id is returned. When it ends, this execution gets an
-// event: see [OnChild]. A child goes on when its parent has finished, unless that was
-// cancelled.
+// Spawn starts a child execution of the named definition when this step is committed, and returns the child's
+// id. The child receives data in an event of kind [Start]. When the child ends, the parent's [OnChild]
+// handler runs. A child keeps running after its parent finishes, unless the parent was cancelled.
 func (s step) Spawn(definition string, data any) (id string) { return s.to.Spawn(definition, data) }
 
-// SpawnAs is [Step.Spawn] for a job or workflow, or a method of the kind [Start], with an id of one's own. If that is in use, no child starts,
-// and [OnChild] gets a failed one with the outcome "taken". A finished execution frees its id if it is of the same definition, and that is a job
-// or has [WithReuse]. The id of a child that still runs is a [Permanent] error.
+// SpawnAs is like [Step.Spawn], but lets you choose the child's id. child must be a job, a workflow, or
+// another method of kind [Start].
 //
-// A child job waits behind the jobs that were sent to its id before. Cancelling its parent does not cancel those.
+// If the id is in use, no child starts, and [OnChild] receives a failed child with the outcome "taken". The
+// id of a finished execution is free only if that execution has the same definition, and the definition is a
+// job or uses [WithReuse]. Passing the id of one of this execution's running children is a [Permanent] error.
+//
+// A child job waits behind any jobs that were sent to the same id earlier. Cancelling the parent does not
+// cancel those earlier jobs.
 func SpawnAs[S, In, Out any](s *Step[S], child *Method[In, Out], id string, in In) {
 	to := hidden.Of(child)
 	s.to.SpawnTyped(&to.Fleet.process, effects.Address{Definition: to.Definition, ID: id, Kind: to.Kind}, in)
 }
 
-// Running returns how many children have not ended yet. To wait for all of them, go on in the
-// handler of [OnChild] when it is 0.
+// Running returns the number of children that have not ended. To wait for all children, check in the
+// [OnChild] handler whether Running is 0.
 func (s step) Running() (n int) {
 	s.to.CatchUp()
 	return s.to.Running()
 }
 
-// Children returns all children, in the order in which they were spawned. Where there are many, it
-// reads them and their results from the database: prefer [Step.Running] to wait for them.
+// Children returns all children of the execution, in the order in which they were spawned. If there are many,
+// it reads them and their results from the database, so prefer [Step.Running] to check whether they have
+// finished.
 //
-// Call it on the handler's goroutine. If that read fails, it does not return: the handler is
-// unwound, and runs again when the database answers, which does not count as an attempt.
+// Call Children only on the handler's own goroutine, because it aborts the handler with a panic if the
+// database read fails. The fleet recovers the panic and runs the handler again once the database responds.
+// This does not count as an attempt.
 func (s step) Children() []Child {
 	s.to.CatchUp()
 	rows, err := s.to.Family.All(s.to.Changed)

@@ -9,84 +9,108 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Cancel asks an execution to end. The request goes before the execution's other events, but waits until a running
-// handler has returned; [Fleet.Terminate] does not wait. A running [Job], and the running steps of a workflow, have
-// their contexts cancelled. A job is cancelled during a [Fleet.Pause] too, within seconds.
+// Cancel asks an execution to stop. The future resolves when the request is stored, and fails with the same
+// errors as [actor.Store.Send]. To cancel all jobs that match a query, use [Fleet.CancelJobs].
 //
-// The definition may handle the request, see [OnCancel]; otherwise the execution is cancelled, and so are its
-// children. Where there is no such execution, nor an event that was sent to create it, the request does nothing, and
-// the worker logs the id. The future resolves when the request is stored. The errors are those of [actor.Store.Send].
+// A running [Job] or workflow step has its context cancelled. A running handler is not interrupted: the
+// request is handled after the handler returns, ahead of the execution's other events. Use [Fleet.Terminate]
+// if you cannot wait. A job is cancelled within seconds even while its definition is paused.
 //
-// A workflow's run that is parked compensates and ends, with these exceptions:
+// If the definition has an [OnCancel] handler, that handler decides what happens. Otherwise the execution and
+// its children are cancelled. If the execution does not exist and no event is waiting to create it, the
+// request has no effect and the worker logs the id.
 //
-//   - After a panic outside a step it is parked again, since code behind the panic may register a compensation. It compensates
-//     after the fix, or at a second Cancel, with what is registered.
-//   - If its code does not match its journal, or a compensation fails, it stays parked. It compensates after the fix.
+// Cancelling a parked workflow run makes it run its compensations and end, with two exceptions:
 //
-// An event that you send with the kind "fleet:cancel" is such a request too, and with [At] a deadline. But it waits behind
-// earlier events, for the steps that a run executes, and for the mend of a parked run. With [WithReuse] it may hit a later run of the id.
+//   - If the workflow panics outside a step, the run is parked again, because the code after the panic might
+//     register another compensation. The run compensates once you deploy a fix. A second Cancel makes it run
+//     the compensations registered so far.
+//   - If the workflow's code does not match the run's journal, or a compensation fails, the run stays parked.
+//     It compensates after the cause is fixed.
+//
+// You can also request cancellation by sending an event of kind "fleet:cancel". With [At], that event acts as
+// a deadline. Unlike Cancel, it waits for earlier events, for a run's executing steps, and for a parked run
+// to be retried. With [WithReuse], it may cancel a later run at the same id.
 func (f *Fleet) Cancel(ctx context.Context, definition, id string) *actor.DoneFuture {
 	return f.process.SendUrgent(ctx, definition, id, record.CancelKind, nil)
 }
 
-// Terminate ends an execution now, without asking it: whatever handles it at this moment can
-// store nothing any more. That works also while its first event waits, runs or is parked, and if
-// its JSON is broken. Its children are cancelled, its parent hears of it. One that has finished stays
-// as it is. It blocks until that is stored. The errors are those of [actor.Store.Update].
+// Terminate ends an execution immediately, without running its cancellation handler or compensations. A
+// handler that is still running can no longer commit. The execution's children are cancelled, and its parent
+// is notified. A finished execution is left unchanged.
 //
-// On PostgreSQL it passes a step whose SQL waits for a lock. But it waits for SQL that is slow, and that step may be stored first.
+// Terminate also works while the execution's first event is waiting, running or parked. It blocks until the
+// change is stored, and returns the same errors as [actor.Store.Update].
 //
-// Broken JSON is kept in the execution's History under "unreadable", as far as it fits. The parent hears of the end if
-// that text still names it.
+// On PostgreSQL, Terminate does not wait for a commit whose SQL is blocked on a lock. It does wait for a
+// commit whose SQL is merely slow, and that commit may be stored first.
+//
+// Terminate works even if the execution's stored JSON is corrupt. As much of the JSON as fits is preserved in
+// the execution's History under the key "unreadable". The parent is notified if its id can still be found in
+// that JSON.
 func (f *Fleet) Terminate(ctx context.Context, id string) error { return f.control.Terminate(ctx, id) }
 
-// Suspend holds an execution, also one that has not handled its first event yet: its events and timers
-// wait until [Fleet.Resume], except those that are replayed. It can be cancelled meanwhile. It blocks
-// until that is stored. The errors are those of [actor.Store.Update].
+// Suspend pauses one execution. Its events and timers wait until [Fleet.Resume], except for events that you
+// retry with [Fleet.Replay]. A suspended execution can still be cancelled. Suspend blocks until the change is
+// stored, and returns the same errors as [actor.Store.Update].
 //
-// Before the first event, Suspend stores an execution without a state. If no event is left that could start it, Resume
-// removes it. Under a reused id it ends as cancelled instead, with the outcome "discarded".
+// If the execution has not handled its first event, Suspend stores a placeholder execution without a state.
+// Resume removes the placeholder if no event is left to start it. At a reused id, the placeholder instead
+// ends as cancelled, with the outcome "discarded".
 func (f *Fleet) Suspend(ctx context.Context, id string) error { return f.control.Suspend(ctx, id) }
 
-// Resume lets a suspended execution go on, and one that waits for another attempt try now, even if
-// it is its first event that has failed. A parked run of a workflow has its event replayed.
-// It blocks until that is stored. The errors are those of [actor.Store.Update].
+// Resume continues a suspended execution. It also immediately retries an execution that is waiting for its
+// next attempt, even of its first event, and a parked workflow run. Resume blocks until the change is stored,
+// and returns the same errors as [actor.Store.Update].
 //
-// A parent hears of children that were ended or deleted without the fleet. For that, Resume reads all of its unfinished
-// children, 500 at a time. Of a suspended or halted parent it checks only the ten oldest, and more while it finds
-// such ends: call it again once the parent runs.
+// Resume also notifies a parent of children that were ended or deleted outside the fleet, for example with
+// SQL. To find them, it reads all unfinished children, 500 at a time. If the parent is suspended or halted,
+// it checks only the ten oldest children, and continues only while it finds ended ones. In that case, call
+// Resume again once the parent is running.
 func (f *Fleet) Resume(ctx context.Context, id string) error { return f.control.Resume(ctx, id) }
 
-// Parked returns events that were given up, oldest first, each with its last error: at most
-// limit, 100 if it is 0, behind the one with the sequence number after. The errors are those
-// of [store.Store.Inbox].
+// Parked returns parked events (dead letters), oldest first, each with its last error. It is meant for the
+// events of handlers. To list parked jobs and workflow runs, use [Fleet.Jobs] with the state [JobParked].
+//
+// Parked returns up to limit events whose sequence number is greater than after. A limit of 0 means 100. It
+// returns the same errors as [store.Store.Inbox].
 func (f *Fleet) Parked(ctx context.Context, after int64, limit int) ([]store.InboxEntry, error) {
 	return f.store.Inbox(ctx, store.InboxQuery{Parked: true, After: after, Limit: limit}).Await(ctx)
 }
 
-// Replay lets parked events be handled again, before all others of their executions, and tries
-// those now that wait for another attempt: 500 at a time. It drops, with a warning, what was cancelled,
-// and the timers and requests to cancel of a run that is over. The errors are those of [store.Store.Replay].
-// Events that are replayed together keep their order, and come behind those that were replayed before.
+// Replay retries the events with the given sequence numbers, such as those from [Fleet.Parked]. It has
+// nothing to do with the replay of a workflow's function. To retry jobs and workflow runs, use
+// [Fleet.RetryJobs] instead.
+//
+// A parked event is handled ahead of its execution's other waiting events. Events that are replayed together
+// keep their order, and follow any that were replayed earlier. An event that is waiting for its next attempt
+// is tried immediately.
+//
+// Replay drops cancelled events, and the timers and cancellation requests of a run that has ended, and logs a
+// warning about them. It works in batches of 500, and returns the same errors as [store.Store.Replay].
 func (f *Fleet) Replay(ctx context.Context, seqs ...int64) error {
 	return f.control.Replay(ctx, seqs...)
 }
 
-// Discard removes parked events for good, or others that wait, in transactions of 500. What waited
-// behind one that was to be tried again goes on at once. An execution that is suspended stays so: see
-// [Fleet.Resume]. A repeating timer goes on with its next tick.
+// Discard permanently removes the parked or waiting events with the given sequence numbers, 500 per
+// transaction. It returns the same errors as [actor.Store.Drop].
 //
-// A child whose [Start] is discarded ends as cancelled, with the outcome "discarded". A child whose end
-// is discarded counts as finished, without a result, and the handler of [OnChild] does not run.
-// The errors are those of [actor.Store.Drop].
+// If a discarded event was waiting for a retry, the events behind it are handled immediately. A suspended
+// execution stays suspended until [Fleet.Resume]. A repeating timer continues with its next tick.
+//
+// Discarding a child's [Start] event ends the child as cancelled, with the outcome "discarded". Discarding
+// the event that tells a parent of a child's end marks the child as finished without a result, and the
+// [OnChild] handler does not run.
 func (f *Fleet) Discard(ctx context.Context, seqs ...int64) error {
 	return f.control.Discard(ctx, seqs...)
 }
 
-// Pause stops a definition in all processes, within a few seconds: handlers that run may finish, see
-// [WithGrace], and events wait. It holds through restarts, until [Fleet.Unpause]. For the messages to a publisher
-// the definition is "publisher:" with the target's name. It blocks until that is stored. The
-// errors are those of [actor.Store.Update].
+// Pause stops all processes from working on a definition, within a few seconds. Running jobs and handlers get
+// the grace period of [WithGrace] to finish, and other events wait. The pause survives restarts and lasts
+// until [Fleet.Unpause].
+//
+// To pause a publisher, pass "publisher:" followed by its target as the definition. Pause blocks until the
+// change is stored, and returns the same errors as [actor.Store.Update].
 func (f *Fleet) Pause(ctx context.Context, definition string) error {
 	if err := names.Check("definition", definition, names.Longest); err != nil {
 		return err
@@ -94,10 +118,11 @@ func (f *Fleet) Pause(ctx context.Context, definition string) error {
 	return f.process.SetPaused(ctx, definition, true)
 }
 
-// Unpause lets a definition go on that was paused. The rest is as for [Fleet.Pause].
+// Unpause resumes a definition that [Fleet.Pause] has paused. It blocks until the change is stored, and
+// returns the same errors as Pause.
 func (f *Fleet) Unpause(ctx context.Context, definition string) error {
 	return f.process.SetPaused(ctx, definition, false)
 }
 
-// Paused returns the definitions that are paused. The errors are those of [actor.Store.Load].
+// Paused returns the names of the paused definitions. It returns the same errors as [actor.Store.Load].
 func (f *Fleet) Paused(ctx context.Context) ([]string, error) { return f.process.Paused(ctx) }

@@ -10,52 +10,58 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// NextTick returns the first time after t that a schedule of [Step.Cron] names. Use it to check
-// what a user has entered. Its errors match [store.ErrInvalid].
+// NextTick returns the first time after t at which a cron expression fires. Use it to validate user input
+// before passing it to [Step.Cron]. Any error matches [store.ErrInvalid].
 //
-// An expression has at most 1,024 bytes, and the zone "Local" is refused. "@every" takes an interval from 1 ms to a year,
-// and names its multiples since 1970.
+// An expression can have up to 1,024 bytes. The zone "Local" is rejected. "@every" accepts an interval
+// between 1 ms and a year, and fires at multiples of that interval since the Unix epoch.
 //
-// If both day fields are restricted, either is enough: "0 0 13 * FRI" ticks on each 13th and on each Friday. If one begins
-// with a star, both must match: "0 0 */2 * FRI" ticks on Fridays with an odd date.
+// If both the day of the month and the day of the week are restricted, either may match: "0 0 13 * FRI" fires
+// on every 13th and on every Friday. If one of the two begins with a star, both must match: "0 0 */2 * FRI"
+// fires on Fridays with an odd date.
 //
-// When clocks change, a skipped time fires right after the gap, and a repeated one fires once. An expression for every
-// hour, such as "0 * * * *", follows elapsed time instead.
+// When daylight saving time skips a scheduled time, the tick fires right after the gap. When it repeats a
+// scheduled time, the tick fires once. An expression that matches every hour, such as "0 * * * *", follows
+// elapsed time instead.
 func NextTick(expr, zone string, t time.Time) (time.Time, error) {
 	return effects.NextTick(expr, zone, t)
 }
 
-// Cron sets a timer that repeats until [Step.Stop] or the end of the execution: its handler, see
-// [OnTimer], runs at each tick of a cron expression such as "0 9 * * MON-FRI" or "@every 5m". zone
-// is a name such as "Europe/Berlin"; "" means UTC. A wrong one, or a wrong expression, fails the step
-// for good: see [NextTick].
+// Cron sets a repeating timer. The [OnTimer] handler of that name runs at each tick of a cron expression,
+// such as "0 9 * * MON-FRI" or "@every 5m", until you call [Step.Stop] or the execution ends. zone is a time
+// zone such as "Europe/Berlin", or "" for UTC. An invalid expression or zone is a [Permanent] error, so
+// validate user input with [NextTick].
 //
-// Missed ticks become one, and a tick that is parked or discarded does not end the schedule. Setting
-// the same schedule again changes nothing. Any other timer of that name is replaced, with its parked
-// ticks.
+// Setting the same schedule again has no effect. Any other timer of that name is replaced, and its parked
+// ticks are removed.
 //
 // # Missed and failed ticks
 //
-// These rules hold for [Periodic] too, unless its ticks are jobs.
+// The following rules also apply to [Periodic], unless it is configured to run its ticks as jobs.
 //
-//   - Ticks that are missed, as in an outage, a suspension or a slow handler, become one with the time of the first.
-//   - When a tick succeeds after retries, the ticks that passed meanwhile are skipped.
-//   - When a tick is parked, those that passed during its retries become one, which runs next. [WithHalt] holds that tick
-//     too. If [OnFailure] takes a tick, the schedule goes on.
-//   - A parked tick that is mended runs with its old time, and the schedule stays as it is.
-//   - After a tick is discarded, even before it is due, the schedule goes on with the next.
-//   - Another expression or zone, [Step.After], [Step.At] and Stop remove the old schedule with its pending and parked
-//     ticks. The log names each that was parked or overdue, with its time and error.
+//   - Ticks that are missed because of an outage, a suspension or a slow handler are merged into one tick,
+//     which has the time of the first.
+//   - When a tick succeeds after retries, the ticks that fell due during the retries are skipped.
+//   - When a tick is parked, the schedule continues. The ticks that fell due during its retries are merged
+//     into one, which runs next. With [WithHalt], that tick waits too.
+//   - When [OnFailure] handles a failed tick, the schedule continues.
+//   - A parked tick that you retry runs with its original time, and does not affect the schedule.
+//   - When a tick is discarded, even before it is due, the schedule continues with the next tick.
+//   - Changing the expression or zone removes the old schedule with its pending and parked ticks. So does
+//     calling [Step.After], [Step.At] or Stop with the timer's name. Each removed tick that was parked or
+//     overdue is logged with its time and error.
 //
-// The next tick follows from the clock of the process that handles this one, so a clock that is ahead skips ticks. A
-// process that does not know a stored zone leaves its ticks to others.
+// The next tick is computed from the clock of the process that handles the current one, so a clock that runs
+// ahead skips ticks. A process that lacks the data for a schedule's time zone leaves its ticks to other
+// processes.
 //
-// A schedule stands still if its pending tick is deleted by SQL, or discarded while the execution's JSON is broken. Calling
-// Cron again after that tick's time restarts it.
+// A schedule stops if its pending tick is deleted with SQL, or is discarded while the execution's JSON is
+// corrupt. To restart it, call Cron again after that tick's time has passed.
 func (s step) Cron(name, expr, zone string) { s.to.Cron(name, expr, zone) }
 
-// Tick returns, in UTC, the time for which a tick of [Step.Cron] was scheduled: the first, if several
-// were missed. It is the same in each attempt and after a replay. For other events it is zero.
+// Tick returns the scheduled time, in UTC, of the [Step.Cron] tick being handled. If several missed ticks
+// were merged, it returns the time of the first. The value is the same in every attempt, even after parking.
+// For other events, Tick returns the zero time.
 func (s step) Tick() (t time.Time) { return record.TickOf(&s.to.Event) }
 
 // describeSchedules returns a sentence for each repeating timer, each with a space in front.

@@ -12,26 +12,36 @@ import (
 	"github.com/quorate/quorate/internal/base/hidden"
 )
 
-// Work is one attempt of a handler, a job or a workflow's step.
+// Work describes the current attempt of a job, handler or workflow step. See [Current].
 type Work struct {
-	// Definition and ID name the execution, and Kind is [Step.Kind]. A workflow's step has a Step, and the kind [Start].
-	// Key is the same in each attempt: an idempotency key.
+	// Definition and ID identify the execution, and Kind is the kind of the event. In a workflow step, Step is
+	// the step's name and Kind is [Start]. Key is an idempotency key, which is the same in every attempt.
 	Definition, ID, Kind, Step, Key string
-	// Attempt is 1 the first time. Tries that were cut short by a crash or a shutdown do not count.
+	// Attempt is the attempt number, starting at 1. Attempts interrupted by a crash or a shutdown are not
+	// counted.
 	Attempt int
 }
 
-// Current returns the work that ctx belongs to. It is zero for any other context, also a [Publisher]'s.
+// Current describes the job, handler or workflow step that ctx belongs to. It returns the zero Work for any
+// other context, including a [Publisher]'s.
 func Current(ctx context.Context) Work { return Work(invoke.CodeOf(ctx).Work()) }
 
-// WithMiddleware wraps each attempt of a handler, job or workflow's step; the first one given is outermost. next returns
-// the code's error, and its panic as an [*actor.PanicError]. Call it once, with ctx or a context derived from it. A middleware
-// may fail an attempt or replace its error. It cannot make one succeed: if it returns nil, the error of next stands, or there is
-// a [Permanent] one if next was not called. For [Open], [Define] and [On], whose middleware adds up.
+// WithMiddleware wraps each attempt of a job, handler or workflow step. The middleware must call next at most
+// once, with ctx or a context derived from it. next returns the wrapped code's error, or an
+// [*actor.PanicError] if the code panicked.
 //
-// The fleet's is outermost, then comes the definition's, and then the handler's. Publishers have none. A middleware does
-// not see the commit: the [Observer] hears if that is refused. Calling next with an unrelated context is a Permanent error.
-// So is a second call, which runs nothing.
+// Pass the option to [Open], [Job], [Define] or [On]. Middleware from all levels is combined: the fleet's is
+// outermost, followed by the definition's and then the handler's. Within a level, the first one given is
+// outermost. Middleware does not apply to publishers.
+//
+// A middleware can fail an attempt or replace its error, but cannot turn a failure into a success. If it
+// returns nil after next has failed, the attempt still fails with the error of next.
+//
+// Three mistakes in a middleware cause a [Permanent] error: returning nil without calling next, calling next
+// with an unrelated context, and calling next twice. The second call runs nothing.
+//
+// Middleware returns before the attempt is committed, so it does not see a commit that the database rejects.
+// An [Observer] is notified of that.
 func WithMiddleware(m func(ctx context.Context, next func(context.Context) error) error) Option {
 	return func(o *options) {
 		o.at(ofFleet|ofDefinition|ofHandler, "WithMiddleware", m != nil)
@@ -39,37 +49,50 @@ func WithMiddleware(m func(ctx context.Context, next func(context.Context) error
 	}
 }
 
-// Carry returns a context with a value, such as a tenant, for the code that handles the events which are sent under it. What
-// that code sends, sets and spawns carries it on, and a workflow's run keeps the values of its start. An empty value removes the name.
-// Sends fail with [store.ErrInvalid] after an empty name, a text that is not UTF-8, or more than 4 KiB in all as a JSON object.
+// Carry returns a context with a named value, such as a request id, that is stored with every job or event
+// sent with that context. The job or handler reads the value with [Carried], and passes it on to the events,
+// timers and children that it creates. A workflow run keeps the values that it was started with. An empty
+// value removes the name.
 //
-// What a middleware adds is carried on too. [OnChild] gets the values of the code that has spawned the child, and those of
-// the event that has ended the child replace any of the same name. A publisher gets none.
+// A send with the returned context fails with [store.ErrInvalid] if a name is empty, a name or value is not
+// valid UTF-8, or all values together exceed 4 KiB as a JSON object.
+//
+// Values that a middleware adds are passed on too. An [OnChild] handler receives the values of the code that
+// spawned the child, overridden by the values of the event that ended the child. A publisher receives no
+// values.
 func Carry(ctx context.Context, name, value string) context.Context {
 	return process.Carry(ctx, name, value)
 }
 
-// Carried returns the value of that name, or "": see [Carry].
+// Carried returns the value that [Carry] set for name, or "" if there is none.
 func Carried(ctx context.Context, name string) string { return process.Carried(ctx, name) }
 
-// Exec is [Step.Exec] for the work that ctx belongs to. The statement takes effect once, with the handler's step, the job's end
-// or the outcome of the workflow's step, and not at all if the attempt fails. An error is [Permanent], and fails the attempt
-// even if it is ignored. Goroutines of the work may call it at once until that returns, but not beside the methods of a [Step].
+// Exec adds an SQL statement to the commit of the job, handler or workflow step that ctx belongs to. It does
+// not run the statement immediately. The statement takes effect exactly once if the attempt succeeds, and not
+// at all if the attempt fails. See [Step.Exec] for details.
+//
+// Any error from Exec is [Permanent], and fails the attempt even if you ignore it. Several goroutines may
+// call Exec concurrently until the job, handler or step returns, but not concurrently with the methods of a
+// [Step].
 func Exec(ctx context.Context, sql string, args ...any) error {
 	return invoke.Ask(ctx, func(s *effects.Step) { s.Exec(sql, args...) })
 }
 
-// Label is [Step.Label] for the work that ctx belongs to: see [Exec].
+// Label sets a searchable label on the execution that ctx belongs to (see [Step.Label]). Like [Exec], it
+// takes effect only when the current attempt succeeds.
 func Label(ctx context.Context, name, value string) error {
 	return invoke.Ask(ctx, func(s *effects.Step) { s.Label(name, value) })
 }
 
-// Publish is [Step.Publish] for the work that ctx belongs to: see [Exec].
+// Publish passes a message to the publisher of target (see [Step.Publish]). Like [Exec], it takes effect only
+// when the job, handler or workflow step that ctx belongs to succeeds.
 func Publish(ctx context.Context, target string, data any) error {
 	return invoke.Ask(ctx, func(s *effects.Step) { s.Publish(target, data) })
 }
 
-// SendTo is [Method.Send] with the commit of the work that ctx belongs to: see [Exec]. It refuses [Once].
+// SendTo is like [Method.Send], but adds the event to the commit of the job, handler or workflow step that
+// ctx belongs to. As with [Exec], the event is sent only if the attempt succeeds. SendTo rejects the [Once]
+// option. To start a job without choosing its id, use [EnqueueTo].
 func SendTo[In, Out any](ctx context.Context, m *Method[In, Out], id string, in In, opts ...SendOption) error {
 	return hidden.Of(&m.addressed).sendTo(ctx, id, in, opts)
 }

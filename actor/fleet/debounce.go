@@ -9,11 +9,16 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Debounce defines executions that run a function once nothing has been sent to their id for the time
-// quiet, with the last payload. One that is sent during or after the run begins a new wait. A
-// [Method.Call] is answered when the wait has begun. A run that has failed is replaced by the next payload.
+// Debounce defines work that runs after a burst of requests has ended. Send payloads to an id with the
+// returned method. Once the id has received nothing for the duration quiet, run is called with the last
+// payload.
 //
-// The options and panics are those of [Define]; it also panics unless quiet is positive. [WithLimit] counts only the runs.
+// A payload that is sent during or after a call of run starts a new quiet period. If run has failed, the next
+// payload replaces the failed one. [Method.Call] resolves when the quiet period starts, without waiting for
+// run. [WithLimit] counts only the calls of run, not the sends.
+//
+// Debounce accepts the same options as [Define], and panics in the same cases. It also panics if quiet is not
+// positive.
 func Debounce[In any](f *Fleet, name string, quiet time.Duration, run func(ctx context.Context, last In) error, opts ...Option) *Method[In, struct{}] {
 	if quiet <= 0 {
 		must("define "+name, &store.InvalidError{Field: "quiet", Reason: "is not positive"})

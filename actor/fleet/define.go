@@ -20,79 +20,98 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Definition is a kind of execution whose state is a Go type: see [Define].
+// Definition is a type of execution whose state has the Go type S. Create one with [Define]. The sections
+// below describe how states are stored as JSON.
 //
 // # What is refused
 //
-// A refused step counts as a [Permanent] error, so its event is parked or goes to [OnFailure]. The rules for a state also
-// hold for checkpoints, for the results of workflows and their steps, and for the inputs of a workflow's children and
-// calls. Events, messages, replies and the results of jobs have milder ones.
+// If a handler leaves a state that cannot be stored faithfully, its attempt fails with a [Permanent] error.
+// The event is then parked or passed to [OnFailure].
 //
-//   - NaN, a channel, a function, a cycle and text that is not UTF-8 are refused everywhere. So is a non-zero struct
-//     without exported fields or a marshal method, such as most errors.
-//   - A non-nil interface with methods, such as error, is refused in a state, unless an enclosing UnmarshalJSON restores
-//     it. Elsewhere it is encoded as its value.
-//   - A non-zero unexported field is refused in a state, and so is a field whose JSON name another one takes. Elsewhere
-//     they are left out, which the log says once for each definition.
-//   - A value that its own JSON or text methods do not read back is refused in a state. Elsewhere it is encoded by its
-//     method.
+// The strict rules for states also apply to checkpoints, to the results of workflows and their steps, and to
+// the inputs of a workflow's children and calls. Looser rules apply to payloads, which here means events,
+// messages, replies and job results.
 //
-// Locks, the internals of protobuf messages, and unexported fields inside a type with an unmarshal method are never a
-// reason to refuse.
+//   - NaN, channels, functions, cycles and invalid UTF-8 are always refused. So is a non-zero struct that has
+//     neither exported fields nor a marshal method, which includes most errors.
+//   - A non-nil interface with methods, such as error, is refused in a state, unless the UnmarshalJSON method
+//     of an enclosing type restores it. In a payload, its concrete value is encoded.
+//   - A non-zero unexported field is refused in a state, and so is a field whose JSON name is shadowed by
+//     another field. In a payload these fields are omitted, which is logged once per definition.
+//   - A value that does not survive a round trip through its own JSON or text methods is refused in a state.
+//     In a payload, it is encoded by its method.
+//
+// Mutexes, the internal fields of protobuf messages, and unexported fields of a type with an unmarshal method
+// never cause a value to be refused.
 //
 // # What counts as the same value
 //
-//   - Nil and empty slices and maps are the same. So are a nil pointer and a pointer to a nil pointer.
-//   - A [time.Time] keeps its instant and offset, not its location. If the offset has seconds, it is stored in UTC.
-//   - An any keeps its JSON, not its Go type. A number that float64 would round, such as 9007199254740993, comes back as a
-//     json.Number. That holds for a handler's state and event and for [Definition.Load]; [store.Object.Decode] rounds as
-//     encoding/json does.
-//   - A type with both a marshal and an unmarshal method is trusted if the decoded value encodes to the same JSON again.
-//     Some write other JSON each time, as with an encryption's nonce. Those are trusted if no exported field comes back
-//     zero, and the decoded value decodes to itself again. Such a state costs one more decode for each step.
-//   - Methods with pointer receivers are called everywhere, also on map values.
+//   - Nil and empty slices and maps are considered equal. So are a nil pointer and a pointer to a nil
+//     pointer.
+//   - A [time.Time] keeps its instant and offset, but not its location. If the offset is not a whole number
+//     of minutes, the time is stored in UTC.
+//   - A value of type any keeps its JSON, but not its Go type. A number that float64 would round, such as
+//     9007199254740993, is decoded as a json.Number in a handler's state and event, and by [Definition.Load].
+//     [store.Object.Decode] rounds it, as encoding/json does.
+//   - A type with both a marshal and an unmarshal method is accepted if the decoded value encodes to the same
+//     JSON again. Some types produce different JSON each time, for example because they encrypt with a nonce.
+//     Such a type is accepted if no exported field is decoded as zero and a second round trip gives the same
+//     value. This costs one extra decode per event.
+//   - Marshal methods with pointer receivers are always called, even on map values.
 //
 // # Fields that the type does not declare
 //
-// They stay under their name when a handler changes a struct field or map entry, even if it assigns the whole value. They
-// stay with their elements when it appends to a list, and with the original when it copies a value. They are deleted with a
-// map entry, a pointer that is set to nil, or a list that is emptied.
+// Stored fields that S does not declare, called unknown fields, are preserved. They keep their place when a
+// handler changes the struct field or map entry that contains them, even by assigning a whole new value. They
+// stay with their elements when it appends to a list, and with the original when it copies a value. They are
+// deleted when the handler deletes their map entry, sets their pointer to nil, or empties their list.
 //
-// The event waits for a program that declares them if the handler:
+// After some changes, the fleet cannot tell where the unknown fields belong. The change is then not stored,
+// and the event waits for a version of the program that declares the fields. This happens if the handler:
 //
 //   - edits, inserts, reorders or removes some elements of a list that holds unknown fields;
 //   - appends an element that looks the same as one with unknown fields;
 //   - removes a value with unknown fields and writes another of its type, as in renaming a map key;
 //   - changes a value with unknown fields and writes its old content elsewhere.
 //
-// The reason is that only the values before and after the handler are compared. From [1, 2] to [2, 3], both elements may
-// have changed, or the second may have moved to the front. An element with the same declared fields at the same index
-// counts as unchanged. The handler has already run when such a change is found, and runs again on each try, so its external
-// calls need [Step.Key]. The event's error gives the call of [Definition.RetireFields] that would end the wait.
+// Such changes are ambiguous because the fleet only compares the state before and after the handler. If [1,
+// 2] becomes [2, 3], both elements may have changed, or the second may have moved to the front. An element
+// with the same declared fields at the same index counts as unchanged.
 //
-// A type with JSON methods of its own is replaced as a whole when it changes. That includes the state's type. If it writes
-// an object and drops a stored field, the log names the type. A [store.Object] or json.RawMessage keeps everything.
+// An ambiguous change is detected only after the handler has run, and the handler runs again each time the
+// event is tried. Its calls to other services therefore need [Step.Key] as an idempotency key. The event's
+// error shows the [Definition.RetireFields] call that would unblock it.
 //
-// An event that waits for another program uses up no attempts, and the later events of its execution wait behind it. Any
-// process whose type fits handles it. Tag a new field omitzero: it then stays out of the states that do not use it, so
-// fewer events wait during a rollout.
+// A value whose type has its own JSON methods is replaced as a whole when it changes, even if that type is S
+// itself. If such a type encodes an object and drops a stored field, a warning names the type. A
+// [store.Object] or json.RawMessage preserves all fields.
+//
+// An event that is waiting for another version of the program uses no attempts, and blocks the later events
+// of its execution. Any process with a suitable state type can handle it. Tag new fields with omitzero, so
+// that they are stored only in states that use them and fewer events wait during a rollout.
 //
 // # Types that hold less than is stored
 //
-// If a state cannot be decoded, as with 1.5 for an int, the event waits. null decodes as zero. A float32 rounds, and a
-// short array drops elements: the handler gets the reduced value, and the log names the field. The loss is stored when a
-// handler changes that number, or a list element that contains the number or array. If it changes such an array outside a
-// list, the event waits.
+// If a stored state cannot be decoded into S, for example 1.5 into an int, the event waits for a program that
+// can decode it. JSON null decodes as the zero value.
+//
+// Decoding into a float32 can round a number, and decoding into a short array drops elements. The handler
+// then receives the reduced value, and a warning names the field. The loss becomes permanent when a handler
+// changes that number, or changes a list element that contains the number or array. If a handler changes such
+// an array outside a list, the event waits for another version of the program.
 type Definition[S any] struct {
 	f     *Fleet
 	d     *definition
 	codec *statejson.Codec
 }
 
-// Load returns the state of an execution, and what else is stored of it, such as its status and
-// outcome. It blocks until ctx ends at most. The errors are those of [actor.Store.Load], above
-// all [store.ErrNotFound]. The state is migrated, see [Definition.Migrate]; x is as it is stored, so a
-// queued execution is not found, or is the run before it: see [Fleet.Inspect].
+// Load returns an execution's state, and its stored record x with fields such as the status and outcome.
+// Migrations are applied to the state (see [Definition.Migrate]), but not to x. Load returns the same errors
+// as [actor.Store.Load], most notably [store.ErrNotFound].
+//
+// An execution is stored only after it has handled its first event. Until then, Load returns
+// store.ErrNotFound, or the previous execution if the id is being reused. Use [Fleet.Inspect] to see an
+// execution that is still queued.
 func (d *Definition[S]) Load(ctx context.Context, id string) (state S, x *store.Execution, err error) {
 	if queued.ShallTell(ctx, id) {
 		if x, err = d.f.queued.Latest(ctx, d.d.name, id); err == nil && x.Status == StatusQueued {
@@ -111,13 +130,13 @@ func (d *Definition[S]) Load(ctx context.Context, id string) (state S, x *store.
 	return state, x, err
 }
 
-// Wait loads an execution until what is stored of it meets a condition, and returns that as
-// [Definition.Load] does. A web service answers like that when an event has been handled, rather than
-// sent. There may be no execution yet.
+// Wait polls an execution until the function until returns true, and then returns the same values as
+// [Definition.Load]. The execution need not exist yet. An HTTP handler can use Wait to respond after its
+// event has been handled, rather than merely stored.
 //
-// It blocks until ctx ends at most; then the event still waits, or has failed, and [Fleet.Inspect] says
-// why. Its looks are a millisecond apart at first and half a second in the end, so it is for moments,
-// not for days. Errors are the context's, and those of [actor.Store.Load].
+// The polling interval grows from a millisecond to half a second, so Wait is meant for short waits. It
+// returns the context's error if ctx ends first, or an error of [actor.Store.Load]. After a timeout,
+// [Fleet.Inspect] shows whether the event is still waiting or has failed.
 func (d *Definition[S]) Wait(ctx context.Context, id string, until func(state S, x *store.Execution) bool) (state S, x *store.Execution, err error) {
 	for pause := time.Millisecond; ; pause = min(2*pause, 500*time.Millisecond) {
 		state, x, err = d.Load(ctx, id)
@@ -176,22 +195,24 @@ func (f *Fleet) rulesOf(name string) *lifecycle.Rules {
 	return nil
 }
 
-// AnyKind stands for all kinds of events that have no handler of their own: see [On]. Those are also
-// timers and the ends of children, but not the request to cancel, which [OnCancel] is for.
+// AnyKind, when passed to [On], registers a fallback handler for all kinds of events that have no handler of
+// their own. That includes timers and notifications that a child has ended. It does not include cancellation
+// requests, which only [OnCancel] handles.
 const AnyKind = "*"
 
-// Define adds a definition to a fleet. Its executions keep their state as JSON, as package
-// encoding/json encodes S. A step whose state would not decode to the same value again, such as one
-// with data in an unexported field, is refused: its event is parked with the field's name.
+// Define registers a type of execution whose state has the Go type S. Add its handlers with [On]. To work
+// with untyped JSON, use [store.Object] as the type of the state and the events.
 //
-// Stored fields that S does not declare are kept, so an old program does not erase what a new one
-// wrote. Where that takes a guess, as when a handler edits a list whose elements have such fields,
-// or where S cannot decode the state, the event waits for a program that can handle it. See
-// [Definition.RetireFields] for fields that are gone for good. Types with JSON methods of their own
-// have to keep unknown fields themselves.
+// The state is stored as JSON, following the rules of encoding/json. If a handler leaves a state that would
+// not decode back to the same value, for example with data in an unexported field, nothing is stored. The
+// event is parked with an error that names the field.
 //
-// A generic machine takes [store.Object] for S, and for its events. Define panics if the name is
-// empty or taken, an option is wrong, or [Fleet.Run] is under way.
+// Stored fields that S does not declare are preserved, so an old version of your program does not erase what
+// a newer one wrote. If they cannot be preserved unambiguously, or the state cannot be decoded into S, the
+// event waits for a version that can handle it (see [Definition]). Types with their own JSON methods must
+// preserve unknown fields themselves. To remove a field permanently, use [Definition.RetireFields].
+//
+// Define panics if the name is empty or already defined, an option is invalid, or [Fleet.Run] is running.
 func Define[S any](f *Fleet, name string, opts ...Option) *Definition[S] {
 	o, err := f.options.with(ofDefinition, opts)
 	must("define "+name, err)
@@ -235,17 +256,21 @@ func (f *Fleet) define(d *definition) *definition {
 	return d
 }
 
-// On sets the handler of a kind of event. It runs on a goroutine of its own, never beside
-// another one of the same execution, and may run several times for one event. Everything it
-// asks for happens if it returns nil, and nothing otherwise: then it runs again, after a
-// pause. See [Permanent] and [Again] for errors that say more. On panics if handle is nil, the kind
-// has a handler already, or [Fleet.Run] is under way.
+// On registers the handler for one kind of event. Handlers of the same execution run one at a time, and a
+// handler may run more than once for the same event.
 //
-// Fields of the event's data that E does not declare are ignored. If it declares none of them, as after a rename, the
-// handler runs on the zero value. Each process logs that once for each set of lost fields, up to 16 sets for a handler.
+// If the handler returns nil, its new state and all effects that it requested are committed atomically. If it
+// returns an error, they are discarded and the event is retried with backoff. Return [Permanent] to stop the
+// retries, or [Again] to snooze the event.
 //
-// Data that E cannot decode is a [Permanent] error, so that bad input does not block the execution. Give an event whose
-// type changes a new kind.
+// Fields of the event's data that E does not declare are ignored. If E declares none of them, for example
+// after a rename, the handler receives the zero value. Each process logs a warning once per distinct set of
+// ignored fields, for up to 16 sets per handler.
+//
+// Data that cannot be decoded into E causes a Permanent error, so that bad input does not block the
+// execution. When you change an event's type incompatibly, give the event a new kind.
+//
+// On panics if handle is nil, the kind already has a handler, or [Fleet.Run] is running.
 func On[S, E any](d *Definition[S], kind string, handle func(ctx context.Context, s *Step[S], event E) error, opts ...Option) {
 	mustHaveFunction(d.d.name, handle != nil)
 	read := d.f.newPayloadReader(d.d, decode)
@@ -258,8 +283,8 @@ func On[S, E any](d *Definition[S], kind string, handle func(ctx context.Context
 	})
 }
 
-// OnTimer sets the handler of a timer: see [Step.After]. It panics if the name is empty or has a
-// handler already.
+// OnTimer registers the handler that runs when the named timer fires (see [Step.After]). It panics if the
+// name is empty or already has a handler.
 func OnTimer[S any](d *Definition[S], name string, handle func(ctx context.Context, s *Step[S]) error, opts ...Option) {
 	if name == "" {
 		panic(fmt.Sprintf("fleet: a timer of %s has no name", d.d.name))
@@ -267,7 +292,8 @@ func OnTimer[S any](d *Definition[S], name string, handle func(ctx context.Conte
 	d.on(record.TimerPrefix+name, opts, handle)
 }
 
-// OnChild sets the handler for the end of a child of another definition: see [Step.Spawn].
+// OnChild registers the handler that runs in a parent execution when one of its children ends. definition is
+// the name of the child's definition. See [Step.Spawn].
 func OnChild[S any](d *Definition[S], definition string, handle func(ctx context.Context, s *Step[S], c Child) error, opts ...Option) {
 	mustHaveFunction(d.d.name, handle != nil)
 	On(d, record.ChildPrefix+definition, func(ctx context.Context, s *Step[S], c record.Child) error {
@@ -279,14 +305,14 @@ func OnChild[S any](d *Definition[S], definition string, handle func(ctx context
 	}, opts...)
 }
 
-// OnCancel sets the handler for [Fleet.Cancel]. The execution goes on until a handler ends it, most
-// of the time with [Step.Cancel], which cancels its children too. Without this handler that happens
-// at once.
+// OnCancel registers the handler for cancellation requests from [Fleet.Cancel]. With this handler, the
+// execution keeps running until a handler ends it, usually with [Step.Cancel], which also cancels its
+// children. Without this handler, the execution and its children are cancelled immediately.
 //
-// If the first event has not been handled yet, the handler gets the zero State, since an attempt
-// may have left something to undo. Unless it ends the execution, its step is not stored, and it runs
-// again after the events that wait. Where the first event cannot run, because it is parked, suspended
-// or not due, the execution ends as cancelled with this step.
+// The handler runs even if the execution's first event has not succeeded yet, because a failed attempt may
+// have left something to undo. It then receives the zero State. If it does not end the execution, its changes
+// are discarded, and it runs again after the waiting events. However, if the first event is parked, suspended
+// or not yet due, the handler's changes are stored and the execution ends as cancelled.
 func OnCancel[S any](d *Definition[S], handle func(ctx context.Context, s *Step[S]) error, opts ...Option) {
 	d.on(record.CancelKind, opts, handle)
 }

@@ -1,5 +1,5 @@
-// Package fleet runs background jobs that are stored in your database, so that they survive a crash
-// and are retried if they fail.
+// Package fleet runs background jobs that are stored in your database, so that they survive a crash and are
+// retried if they fail.
 //
 //	f, err := fleet.Open(ctx, sqlite.File("app.db")) // or postgres.Server, client.Cluster
 //	resize := fleet.Job(f, "resize", func(ctx context.Context, in Image) (Image, error) {
@@ -8,25 +8,47 @@
 //	go func() { log.Print(f.Run(ctx)) }() // works until ctx ends; any number of processes may do so
 //	receipt, err := resize.Enqueue(ctx, Image{4000, 3000}).Await(ctx)
 //
-// Use a [Job] for one function that runs to its end, package
-// [github.com/quorate/quorate/actor/fleet/flow] for a sequence of steps and waits, and handlers for a
-// record that takes events in any order.
+// Use a [Job] for a single function that runs to completion. Use package
+// [github.com/quorate/quorate/actor/fleet/flow] for a workflow, which is a sequence of steps and waits. Use
+// handlers for a long-lived record that receives events in any order.
 //
 // # Jobs
 //
-// [Method.Enqueue] returns a future that resolves when the job is stored. [Under] gives the job to a
-// tenant, [Once] avoids duplicates, and [At] delays it. [Method.EnqueueTx] enqueues within your own
-// transaction, and [EnqueueTo] with the end of another job. [Method.Info] tells how a job stands.
-// [Fleet.Jobs] lists jobs, and [Fleet.RetryJobs] and [Fleet.CancelJobs] act on such a list.
-// A process without the function gets its method from [NewMethod].
+// [Method.Enqueue] adds a job, and returns a future that resolves when the job is stored. Its most common
+// options are:
 //
-// [Periodic] runs a function on a cron schedule, and [Debounce] once sends have paused. Jobs that
-// [Method.Send] sends to one id run one after the other, and [Unique] merges those that wait.
+//   - [Under] assigns the job to a tenant.
+//   - [For] allows only one unfinished job per subject, such as an order or an account.
+//   - [Once] ignores a repeated request, even after the first job has finished.
+//   - [At] schedules the job for later.
+//
+// [Method.EnqueueTx] enqueues a job in your own database transaction. Inside a job, [EnqueueTo] enqueues
+// another job atomically with the first job's success. A process that only enqueues does not need the job's
+// function: it calls [NewMethod] instead of Job.
+//
+// [Method.Info] returns the state of one job. [Fleet.Jobs] lists the jobs that match a query, and
+// [Fleet.RetryJobs] and [Fleet.CancelJobs] retry or cancel them.
+//
+// [Periodic] runs a function on a cron schedule, and [Debounce] runs one after a burst of requests has ended.
+// To run jobs in order, send them all to one id with [Method.Send].
+//
+// # Terms
+//
+//   - A fleet is the set of processes that share one database. A [Fleet] is one process's handle on it.
+//   - An execution is a durable record with an id and a state. Jobs, workflow runs and records such as orders
+//     are all executions.
+//   - A definition is a named type of execution, with its code and options.
+//   - An event is a message to one execution. It waits in a table called the inbox until it is handled. A job
+//     is an execution with a single event, so what this reference says about events and handlers generally
+//     applies to jobs too.
+//   - A parked event is a dead letter. It is not retried automatically, and is kept until you retry or remove
+//     it.
+//   - A run is one execution of a workflow, and its journal holds the stored results of its steps.
 //
 // # Handlers
 //
-// An execution is a durable record, such as an order, that changes by events. The fleet hands each
-// event to its handler, one at a time and in order. A job is an execution with one event.
+// Handlers manage a long-lived execution, such as an order, that is changed by events. The fleet passes each
+// execution's events to your handlers one at a time and in order.
 //
 //	orders := fleet.Define[Order](f, "order")
 //	fleet.On(orders, "placed", func(ctx context.Context, s *fleet.Step[Order], placed Order) error {
@@ -40,29 +62,31 @@
 //	})
 //	_, err = f.Send(ctx, "order", "o-17", "placed", Order{Item: "teapot"}).Await(ctx)
 //
-// [Define] names a kind of execution and the type of its state. [On] sets the handler for one kind of
-// event. Register all of them before [Fleet.Run]. A handler gets a [Step]: it changes s.State, and
-// records what else should happen.
+// [Define] declares a type of execution and the Go type of its state. [On] registers the handler for one kind
+// of event. Register everything before you call [Fleet.Run]. A handler receives a [Step], through which it
+// changes the state and requests other effects:
 //
 //   - [Step.Send] sends an event to another execution.
-//   - [Step.After] and [Step.Cron] set timers for [OnTimer], and [Step.Stop] removes one.
-//   - [Step.Spawn] starts a child, whose end comes to [OnChild].
-//   - [Step.Publish] hands a message to a [Publisher], which delivers it after the commit.
-//   - [Step.Exec] writes your own tables in the same transaction.
+//   - [Step.After] and [Step.Cron] set timers, which [OnTimer] handles. [Step.Stop] removes a timer.
+//   - [Step.Spawn] starts a child execution. [OnChild] handles the child's completion.
+//   - [Step.Publish] passes a message to a [Publisher], which delivers it after the commit.
+//   - [Step.Exec] writes to your own tables in the same transaction.
 //   - [Step.Finish] and [Step.Fail] end the execution.
 //
-// If the handler returns nil, all of that and the removal of the event are one commit. Otherwise none
-// of it happens. So an event takes effect once, but its handler may run again, as after a crash. Give
-// other services [Step.Key] as an idempotency key. Handlers need not be deterministic.
+// If the handler returns nil, one atomic commit stores the new state, applies the requested effects and
+// removes the event. If it returns an error, none of that happens. An event therefore takes effect once, but
+// its handler may run more than once, for example after a crash. Pass [Step.Key] to other services as an
+// idempotency key. Handlers need not be deterministic.
 //
 // # Sending and reading
 //
-// Any process can send, whether or not it calls Run. The first event for an id creates its execution;
-// ids are shared by all definitions. [Fleet.Send] returns a future that resolves when the event is
-// stored, which is before it is handled. Await it before you acknowledge anything. [Once] makes it safe
-// to repeat a send, [At] delays the event, and [Fleet.SendTx] sends within your own transaction.
+// Any process can send events, whether or not it calls Run. The first event for an id creates its execution,
+// and all definitions share one namespace of ids. [Fleet.Send] returns a future that resolves when the event
+// is stored, without waiting for its handler. Await the future before you acknowledge a request. [Once] makes
+// it safe to repeat a send, [At] delays the event, and [Fleet.SendTx] sends it in your own transaction.
 //
-// [Definition.Load] reads a state, and [Definition.Wait] waits until it meets a condition.
+// [Definition.Load] reads an execution's state, and [Definition.Wait] waits until the state meets a
+// condition.
 //
 // # Calls
 //
@@ -74,45 +98,52 @@
 //
 // # The context
 //
-// Handlers, jobs and the steps of workflows get a context that knows their work. [Current] returns its id, attempt and
-// idempotency key. [Exec], [Label], [Publish] and [SendTo] take effect with its commit. [Carry] lets a value
-// such as a request id travel with a send, and [WithMiddleware] wraps each attempt.
-// [Emit] appends to the execution's stream at once, and [Follow] reads that in any process.
+// The context that a job, handler or workflow step receives identifies the work in progress. [Current]
+// returns its id, attempt number and idempotency key. [Exec], [Label], [Publish], [EnqueueTo] and [SendTo]
+// request effects that are committed only if the attempt succeeds.
+//
+// [Carry] passes a value, such as a request id, from the sender's context to the job's. [WithMiddleware]
+// wraps each attempt. [Emit] streams progress from running work, and [Follow] reads that stream in any
+// process.
 //
 // # Failures
 //
-// An event whose handler returns an error or panics is retried with exponential backoff. Later events
-// of its execution wait; other executions go on. After 25 attempts, about an hour, the event is parked:
-// kept as a dead letter until [ActionMend] tries it again or [Fleet.Discard] removes it. Later events
-// then pass it, unless the definition has [WithHalt].
+// If a job or handler returns an error or panics, it is retried with exponential backoff. Later events of the
+// same execution wait in the meantime, and other executions are not affected. After 25 attempts, which take
+// about an hour, the event is parked as a dead letter. The execution's later events are then handled, unless
+// the definition uses [WithHalt].
 //
-//   - [WithMaxAttempts], [WithRetryPause], [WithBackoff] and [WithTimeout] set the policy.
-//   - [Permanent] parks the event at once, and [Again] defers it without using an attempt.
-//   - [OnFailure] runs in place of parking, for example to compensate.
+//   - [WithMaxAttempts], [WithRetryPause], [WithBackoff] and [WithTimeout] set the retry policy.
+//   - [Permanent] skips the remaining attempts, and [Again] snoozes the work without using an attempt.
+//   - [OnJobFailure] and [OnFailure] register a function that runs instead of parking, for example to
+//     compensate.
 //   - [Memo] and [Progress] store checkpoints, so that the next attempt can skip finished work.
+//   - [Fleet.RetryJobs] retries parked jobs. [ActionMend] retries a handler's parked event, and
+//     [Fleet.Discard] removes it.
 //
 // # Processes and limits
 //
-// The processes that run a definition share its executions, and need no connection to each other. Each
-// execution has one owner, which caches its state. When a process stops, the others take over at once;
-// when it dies, after [WithLease] at the latest.
+// The processes that run a definition divide its executions among themselves, and communicate only through
+// the database. Each execution is owned by one process, which caches its state. When a process shuts down,
+// the others take over immediately. When it dies, they take over at the latest when its lease expires (see
+// [WithLease]).
 //
-// [WithConcurrency] bounds the handlers of one process, 256 by default. [WithLimit] bounds their number
-// or rate over all processes, in total or for each tenant. [WithPriority] gives a definition a larger
-// share of the workers, and [Priority] does so for one job or event.
+// [WithConcurrency] limits how many jobs and handlers run at once in one process, 256 by default. [WithLimit]
+// limits concurrency or rate across all processes, in total or per tenant. [WithPriority] gives a definition
+// a larger share of the workers, and [Priority] does the same for one job or event.
 //
 // # Deploying new code
 //
-// An event whose kind no process knows waits for one that does. A program keeps the stored fields that
-// its type does not declare, so two versions can run side by side. [Definition.Migrate] converts old
-// states, and [Definition.RetireFields] removes fields for good.
+// If no process has a handler for an event, the event waits until such a process is deployed. A program
+// preserves stored fields that its state type does not declare, so two versions can run side by side.
+// [Definition.Migrate] converts old states, and [Definition.RetireFields] removes fields permanently.
 //
 // # Operating
 //
-// [Fleet.Status] reports the backlog of each definition, and [Fleet.Inspect] what one execution waits
-// for. [Fleet.Cancel], [Fleet.Terminate] and [Fleet.Suspend] act on an execution, and [Fleet.Pause] on a
-// definition. The command quorate and the web UI do the same. Finished executions stay until you set
-// [WithRetention], or call [Fleet.Erase].
+// [Fleet.Status] reports the backlog of each definition, and [Fleet.Inspect] explains what one execution is
+// waiting for. [Fleet.Cancel], [Fleet.Terminate] and [Fleet.Suspend] act on one execution, and [Fleet.Pause]
+// stops a whole definition. The quorate command and the web UI offer the same operations. Finished executions
+// are kept forever unless you set [WithRetention] or delete them, for example with [Fleet.Erase].
 //
 // # Related packages
 //
@@ -121,6 +152,6 @@
 //   - [github.com/quorate/quorate/actor/fleet/monitor] is the web UI.
 //   - [github.com/quorate/quorate/actor/telemetry] reports to OpenTelemetry.
 //
-// The folder docs of the repository has the manual; guarantees.md lists the exceptions to order and
-// durability.
+// The manual is in the repository's docs folder. docs/guarantees.md describes the ordering and durability
+// guarantees, and their exceptions.
 package fleet

@@ -7,49 +7,59 @@ import (
 	"github.com/quorate/quorate/internal/sql/cleanup"
 )
 
-// Erased counts what an erasure has removed: stored executions, with their descendants; events, timers and messages that
-// waited or were parked, such as the one of a job that had not ended; and replies to calls.
+// Erased counts what [Fleet.Erase] or [Fleet.ErasePrefix] removed. Executions includes descendants. Events
+// counts waiting and parked events, timers and messages, including unfinished jobs. Replies counts stored
+// replies to calls.
 type Erased struct{ Executions, Events, Replies int }
 
-// Erase removes an execution in any phase, with its descendants. Their events, timers, undelivered messages, checkpoints,
-// journals, streams, replies, timelines, labels and [Once] keys go too, also where no execution is stored. It returns nil once
-// it finds nothing, also if there never was anything. docs/cleanup.md lists what remains.
+// Erase deletes an execution and its descendants, whether or not they have finished. It also deletes their
+// events, timers, undelivered messages, checkpoints, journals, streams, replies, timelines, labels and [Once]
+// keys, even if no execution is stored at the id. Erasing an unknown id is not an error. docs/cleanup.md
+// lists the data that remains.
 //
-// No cleanup and no compensation runs. Handlers that run are cancelled, and can store nothing. A parent that stays hears that
-// its child was deleted, and a caller gets [ErrNoReply]. The erasure is recorded in the audit log.
+// Erase runs no cancellation handlers or compensations. Running handlers are cancelled and can no longer
+// commit. A surviving parent is notified that its child was deleted, and a waiting caller gets [ErrNoReply].
+// The erasure is recorded in the audit log.
 //
-// After any error, call it again to finish. The error matches [store.ErrConflict] if events keep arriving.
+// After any error, call Erase again to finish. The error matches [store.ErrConflict] if new events keep
+// arriving.
 //
-// A handler, job, step or publisher may erase its own execution, if it passes its context. That execution goes last, so it is
-// there to try again after an error. Once the call has returned nil, the context has ended and nothing more is stored of it.
+// A job, handler, workflow step or publisher can erase its own execution by passing its own context. That
+// execution is deleted last, so it can be retried if Erase fails. After Erase succeeds, the context is
+// cancelled and nothing more is stored for the execution.
 //
-// Erase takes a fifth of the database's time. It works in passes until one finds nothing, and each pass goes through all due
-// and parked events. A pass takes 10,000 ids, or up to 500,000 beside a large backlog. It holds them in memory, with their
-// events and descendants.
+// Erase throttles itself to a fifth of the database's time. It makes passes until one finds nothing to
+// delete, and each pass scans all due and parked events. A pass covers 10,000 ids, or up to 500,000 if the
+// backlog is large, and holds them in memory with their events and descendants.
 //
-// A descendant is missed if its link to the execution is gone: retention has removed its parent, and no stored execution names
-// that parent by an id from Spawn. Erase it by its own id.
+// Erase misses a descendant whose link to the execution is lost. That happens when retention has removed the
+// descendant's parent, and no stored execution refers to that parent by an id that Spawn generated. Erase
+// such a descendant by its own id.
 //
-// Others may also use an id that was chosen for a descendant, as by [SpawnAs]. Then some of what is at that id stays:
+// If a descendant has an explicit id, as with [SpawnAs], unrelated work may use the same id. Some data at
+// that id is then kept:
 //
-//   - Their jobs, messages, children and stream entries stay.
-//   - If the descendant is a job, so do the replies and Once keys. If it is a workflow's run, nothing tells whose those
-//     are. They stay if there is any other sign that the id is shared.
-//   - The descendant's labels, timeline and journal stay once another has reused the id. So do messages and children that do
-//     not record which parent's child made them. A warning names such an id, in the log or from "quorate erase": erase it too.
+//   - The jobs, messages, children and stream entries of the unrelated work are kept.
+//   - If the descendant is a job, the id's replies and Once keys are kept. If it is a workflow run, their
+//     owner is not recorded, so they are kept only if something else shows that the id is shared.
+//   - Once other work has reused the id, the descendant's labels, timeline and journal are kept. So are
+//     messages and children that do not record which use of the id created them. A warning in the log or from
+//     "quorate erase" names such an id, so that you can erase it too.
 //
-// The name of a limit's group goes about two hours after its last use, but only while a worker with limits runs.
+// The name of a [Limit] group, such as a tenant, is removed about two hours after its last use, provided that
+// a worker with limits is running.
 func (f *Fleet) Erase(ctx context.Context, id string) (Erased, error) {
 	n, err := f.erasure(id, false).Audited(ctx, f.tables())
 	return Erased(n), err
 }
 
-// ErasePrefix is [Fleet.Erase] for all ids that begin with a text. End that with a separator: "customer/1" also covers
-// "customer/17". The empty prefix is refused.
+// ErasePrefix is like [Fleet.Erase], but erases all ids that begin with prefix. End the prefix with a
+// separator, because "customer/1" also matches "customer/17". An empty prefix is rejected.
 //
-// It finds the work that was enqueued with [Under], and all that this has enqueued with [EnqueueTo]. Other generated ids have
-// no prefix. If the database may have any, the log says so once. Find them by their input, in the view quorate_jobs or with
-// "quorate jobs", and give them to Erase.
+// ErasePrefix finds work that was enqueued with [Under], and everything that this work enqueued with
+// [EnqueueTo]. It cannot find jobs that were enqueued without a prefix, and logs one warning if the database
+// may contain any. Search for those jobs by their input, in the view quorate_jobs or with "quorate jobs", and
+// pass their ids to Erase.
 func (f *Fleet) ErasePrefix(ctx context.Context, prefix string) (Erased, error) {
 	n, err := f.erasure(prefix, true).Audited(ctx, f.tables())
 	return Erased(n), err

@@ -11,27 +11,27 @@ import (
 )
 
 var (
-	// ErrTimeout is the cause with which the context of a handler ends that ran for too
-	// long: see [WithTimeout].
+	// ErrTimeout is the [context.Cause] of a job's or handler's context after the attempt has timed out. See
+	// [WithTimeout].
 	ErrTimeout = fault.ErrTimeout
-	// ErrStopped is the cause with which the context of a handler ends when its process
-	// does not own the execution any more or is to stop, or the execution was terminated.
+	// ErrStopped is the [context.Cause] of a job's or handler's context when its process is shutting down, the
+	// process no longer owns the execution, the job was cancelled, or the execution was terminated.
 	ErrStopped = fault.ErrStopped
-	// ErrStray is why an event is parked whose execution has finished or was never there: see
-	// [WithStraysParked].
+	// ErrStray is the error of an event that cannot be delivered, because its execution has finished or does not
+	// exist. See [WithStraysParked].
 	ErrStray = record.ErrStray
-	// ErrNotRunning is what [Fleet.Ready] returns while [Fleet.Run] is not under way, or is to
-	// end.
+	// ErrNotRunning is returned by [Fleet.Ready] when [Fleet.Run] is not running or is shutting down.
 	ErrNotRunning = errors.New("fleet: this process does not run the fleet")
 )
 
-// Permanent marks an error of a handler that would come again each time: the event is parked
-// at once.
+// Permanent marks an error as not retryable. When a job or handler returns it, the remaining attempts are
+// skipped. By default the job or event is then parked as a dead letter. See [OnJobFailure], [OnFailure] and
+// [WithoutParking] for alternatives.
 func Permanent(err error) error { return fault.Permanent(err) }
 
-// Delivered is returned by a [Publisher] that fails on its way: the first n messages were delivered
-// and do not come again, and err is why the next one was not. If err is nil it returns nil, so all
-// messages count as delivered, whatever n is.
+// Delivered returns an error with which a [Publisher] reports partial success: the first n messages were
+// delivered and are not retried, and the next one failed with err. If err is nil, Delivered returns nil, so
+// all messages count as delivered regardless of n.
 func Delivered(n int, err error) error {
 	if err == nil {
 		return nil
@@ -39,14 +39,16 @@ func Delivered(n int, err error) error {
 	return publishing.Partial{N: n, Err: err}
 }
 
-// Again is returned by a handler that wants its event again after a pause. That does not
-// count as an attempt. Later events of the execution wait. For errors.Is, Again(0) matches any pause.
-// [Fleet.Status] counts the event as delayed meanwhile, or as retrying if an earlier attempt has failed.
+// Again returns an error that snoozes the current job or event: it runs again after the given delay, without
+// using up an attempt. Later events of the same execution wait in the meantime.
+//
+// errors.Is(err, Again(0)) matches an Again error with any delay. [Fleet.Status] counts a snoozed event as
+// delayed, or as retrying if an earlier attempt has failed.
 func Again(after time.Duration) error { return fault.Again(after) }
 
 // RejectedError is a handler's refusal of a call: see [Reject].
 type RejectedError struct {
-	// Code is for programs, such as "seat_taken", and Message for people.
+	// Code is a machine-readable reason, such as "seat_taken". Message is a human-readable explanation.
 	Code    string `json:"code"`
 	Message string `json:"message"`
 }
@@ -54,10 +56,12 @@ type RejectedError struct {
 // Error returns the code and the message.
 func (e *RejectedError) Error() string { return "rejected: " + e.Code + ": " + e.Message }
 
-// Reject returns the error with which a handler refuses a call. The event is removed, nothing of the step
-// is stored, and the caller gets a [*RejectedError]. If the event was only sent, nobody would hear of
-// that, so the error is [Permanent].
-// If the call was the first event of its id, no execution is created.
+// Reject returns an error with which a handler refuses a call. The event is removed, none of the handler's
+// changes are stored, and the caller gets a [*RejectedError]. If the call was the first event for its id, no
+// execution is created.
+//
+// If the event came from Send rather than Call, no caller could see the rejection, so it is treated as a
+// [Permanent] error.
 func Reject(code, message string) error { return Permanent(&RejectedError{code, message}) }
 
 // rejection finds the refusal in a handler's error, or returns nil.

@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/store/sqlite"
 )
 
-// Three edits ask for a new index before a worker gets to it, and one run serves them all.
+// Three edits request a reindex before a worker starts it, so the job runs only once.
 func ExampleUnique_reindexOnce() {
 	ctx := context.Background()
 	f, err := fleet.Open(ctx, sqlite.File(":memory:"))
@@ -75,7 +75,7 @@ func ExampleWithMiddleware_logTenant() {
 	// march.pdf <nil>
 }
 
-// If ids begin with their customer, one call removes all of that customer's executions.
+// Each customer's jobs are enqueued with Under, so one call erases all jobs of one customer.
 func ExampleFleet_ErasePrefix_forgetCustomer() {
 	ctx := context.Background()
 	f, err := fleet.Open(ctx, sqlite.File(":memory:"))
@@ -95,7 +95,8 @@ func ExampleFleet_ErasePrefix_forgetCustomer() {
 	// Output: 2 <nil>
 }
 
-// The run has failed for a cause that is gone. A restart begins it anew, with its input.
+// A workflow run has failed, and the cause has since been fixed. ActionRestart starts it over with the same
+// input. To continue from the failed step instead, use RetryJobs.
 func ExampleFleet_Do_restartFailedRun() {
 	var open atomic.Bool
 

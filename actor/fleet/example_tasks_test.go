@@ -57,7 +57,8 @@ func Example_expireUnpaidOrder() {
 	// Output: teapot expired
 }
 
-// Call waits for a job's result. Send would return as soon as the job is stored.
+// Call waits for a job's result. Most programs use Enqueue instead, whose future resolves as soon as the job
+// is stored.
 func ExampleJob_resizeImage() {
 	type Image struct{ Width, Height int }
 
@@ -80,7 +81,8 @@ func ExampleJob_resizeImage() {
 	// Output: {400 300} <nil>
 }
 
-// The calls to one show take turns, so no seat is sold twice. A repeated call gets its first reply.
+// Calls to one show are handled one at a time, so no seat is sold twice. A call that repeats a Once key gets
+// the original reply.
 func ExampleOnCall_reserveSeat() {
 	type Show struct{ Taken []int }
 
@@ -251,7 +253,8 @@ func ExampleMemo_skipFinishedWork() {
 	// Output: flight 1 and a hotel in Rome <nil>
 }
 
-// A payment that cannot succeed ends the order, where it would otherwise be parked.
+// When the payment fails permanently, the failure handler ends the order. Without that handler, the event
+// would be parked.
 func ExampleOnFailure_giveUpOrder() {
 	ctx := context.Background()
 	f, err := fleet.Open(ctx, sqlite.File(":memory:"))
@@ -329,7 +332,8 @@ func ExampleDebounce_indexAfterEdits() {
 	// Output: Hello
 }
 
-// Each tenant runs one report at a time, over all processes. The id names the tenant.
+// Each tenant runs one report at a time, across all processes. Under puts the tenant at the start of the
+// job's id.
 func ExampleWithLimit_oneReportPerTenant() {
 	ctx := context.Background()
 	f, err := fleet.Open(ctx, sqlite.File(":memory:"))

@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/store/sqlite"
 )
 
-// A web service would answer like that when both payments are handled.
+// Wait blocks until both payments have been handled, as an HTTP handler might before it responds.
 func ExampleDefinition_Wait() {
 	type Order struct{ Paid int }
 	type Payment struct{ Amount int }
@@ -86,7 +86,7 @@ func ExampleStep_Spawn() {
 	// Output: 2 sent <nil>
 }
 
-// What a bank says decides whether and when a payment is tried again.
+// The bank's response determines whether and when a payment is retried.
 func ExampleAgain() {
 	type Payment struct{ Done bool }
 	errDeclined, errBusy := errors.New("declined"), errors.New("busy")

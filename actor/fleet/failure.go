@@ -9,11 +9,12 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Failure says why the handler of an event was given up: see [OnFailure].
+// Failure describes why a job or event failed permanently. See [OnFailure] and [OnJobFailure].
 type Failure struct {
-	// Reason is the text of the last error. The error itself may have occurred in another process.
+	// Reason is the text of the last error. The error value is not available, because it may have occurred in
+	// another process.
 	Reason string
-	// Attempts is how often the handler has failed.
+	// Attempts is the number of failed attempts.
 	Attempts int
 	// Data is the event's data.
 	Data store.Object
@@ -22,28 +23,31 @@ type Failure struct {
 // Error returns the Reason.
 func (f Failure) Error() string { return f.Reason }
 
-// OnFailure sets the handler that runs in place of parking: after an event's last attempt, a
-// [Permanent] error or a crash loop. It gets the state from before the event, and the event's Kind,
-// Key and checkpoints. If it returns nil, its step takes the event, and the execution goes on unless
-// the step ends it, as s.Fail(failure) does.
+// OnFailure registers a failure handler, which runs instead of parking an event: after the event's last
+// attempt, a [Permanent] error or a crash loop. The failure handler sees the state from before the event, and
+// the event's Kind, Key and checkpoints. What it returns decides what happens next:
 //
-// If it returns failure itself, it declines: the event is parked as without this handler. If it
-// fails in any other way, the event is parked too, but [Fleet.Replay] calls this handler again, since
-// it may have undone part of the work. It has one attempt, unless opts has [WithMaxAttempts].
+//   - If it returns nil, its changes are committed and the event is removed. The execution continues unless
+//     the handler ends it, for example with s.Fail(failure).
+//   - If it returns failure itself, the event is parked as if there were no failure handler.
+//   - If it returns [Reject] for a call, the event is removed, nothing changes, and the caller gets the
+//     rejection.
+//   - If it returns any other error, the event is parked with both errors. [Fleet.Replay] then runs the
+//     failure handler again rather than the original handler, because part of the work may have been undone.
 //
-// OnFailure panics if the definition has such a handler already, an option is wrong, or [Fleet.Run]
-// is under way.
+// The failure handler has one attempt, unless opts includes [WithMaxAttempts]. It runs under the limits of
+// the event's own handler, and the execution's later events wait until it has finished.
 //
-// It runs whether the last attempt ended in an error, a panic, a timeout or a commit that the database refused, and under
-// the limits of the event's handler. It does not run for strays, unreadable rows or published messages, nor once the
-// execution has ended. If it returns [Reject] for a call, the event is done and changes nothing, and the caller gets the
-// rejection.
+// The failure handler runs whether the last attempt ended with an error, a panic, a timeout or a commit that
+// the database rejected. It does not run for undeliverable events (see [WithStraysParked]), unreadable rows
+// or published messages, or after the execution has ended.
 //
-// The event is marked as given up before this handler begins. So after a crash this handler runs again, and the event's own
-// does not. The event is parked if this handler keeps crashing the process, or by a version of the program that has no such
-// handler.
+// The event is marked as failed before the failure handler starts, so after a crash only the failure handler
+// runs again. The event is parked if the failure handler keeps crashing the process, or if a version of the
+// program without a failure handler picks it up.
 //
-// Later events of the execution wait until this handler is done. If it fails, the event is parked with both errors.
+// OnFailure panics if the definition already has a failure handler, an option is invalid, or [Fleet.Run] is
+// running.
 func OnFailure[S any](d *Definition[S], handle func(ctx context.Context, s *Step[S], failure Failure) error, opts ...Option) {
 	mustHaveFunction(d.d.name, handle != nil)
 	inherited := d.d.options

@@ -27,8 +27,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Fleet sends events to executions and, while [Fleet.Run] is under way, handles them. Make
-// one with [Open] or [New]. Its methods are safe for concurrent use.
+// Fleet is a process's handle on the work in one database. It enqueues jobs and sends events, and processes
+// them while [Fleet.Run] is running. Create one with [Open] or [New]. Its methods are safe for concurrent
+// use.
 type Fleet struct {
 	inside
 	options options
@@ -50,8 +51,8 @@ type Fleet struct {
 	closed      bool
 }
 
-// Open opens an engine, creates what is missing of its schema, and returns a fleet on it,
-// whose Close ends all of that. The errors are those of [actor.Open].
+// Open connects to a database, creates or upgrades Quorate's tables, and returns a fleet. [Fleet.Close]
+// closes the database again. Open returns the same errors as [actor.Open].
 func Open(ctx context.Context, source engine.Source, opts ...Option) (*Fleet, error) {
 	o, err := presets.with(ofFleet, opts)
 	if err != nil {
@@ -85,7 +86,7 @@ func checkMigrated(ctx context.Context, eng engine.Engine) error {
 	return sequences.Prompt(ctx, eng)
 }
 
-// New returns a fleet on a store that is open, which stays the caller's to close.
+// New returns a fleet that uses an already open store. The caller remains responsible for closing the store.
 func New(s *actor.Store, opts ...Option) (*Fleet, error) {
 	if s == nil {
 		return nil, &store.InvalidError{Field: "store", Reason: "is nil"}
@@ -111,13 +112,15 @@ func newFleet(s *actor.Store, o options, owned bool) *Fleet {
 	return f
 }
 
-// Store returns the store beneath.
+// Store returns the underlying asynchronous store.
 func (f *Fleet) Store() *actor.Store { return f.store }
 
-// Close ends [Fleet.Run], if it is under way, waits for it, and closes what [Open] has opened: see
-// [actor.Store.Close]. When ctx ends, it waits no longer, and returns an error. The fleet can do
-// nothing after that.
-// On PostgreSQL it also waits for writes that a lock holds up, until ctx ends or [store.WithTimeLimit] has passed.
+// Close stops [Fleet.Run] if it is running, and waits for it to return. It then closes the store if [Open]
+// opened it (see [actor.Store.Close]). The fleet cannot be used afterwards.
+//
+// If ctx ends first, Close stops waiting and returns an error, so do not pass a context that a shutdown
+// signal has already cancelled. On PostgreSQL, Close also waits for writes that are blocked on a lock, until
+// ctx ends or [store.WithTimeLimit] passes.
 func (f *Fleet) Close(ctx context.Context) error {
 	f.mu.Lock()
 	stop, ended := f.stop, f.ended
@@ -143,7 +146,7 @@ func (f *Fleet) Close(ctx context.Context) error {
 // NewID returns an id for a new execution: see [store.NewID].
 func NewID() string { return store.NewID() }
 
-// SendOption changes how an event is sent.
+// SendOption configures how a job is enqueued or an event is sent.
 type SendOption func(*sending)
 
 type sending struct {
@@ -158,58 +161,66 @@ type sending struct {
 	invalid error
 }
 
-// At makes an event due later. Until then it holds up no others. A time that has passed means
-// now, and one beyond the year 9999 the end of that year.
+// At schedules a job or event for the time t. Until then, it does not block other events of its execution. A
+// time in the past means now. A time after the year 9999 is treated as the end of that year.
 func At(t time.Time) SendOption { return func(s *sending) { s.At = record.DueAt(t) } }
 
-// Once gives an event a key of your own, such as the number of a payment: an execution accepts
-// one event with that key, however often it is sent within 24 hours. Sending it again is no
-// error, and lets the time begin again. After 60 hours without it the key is free for certain.
-// That also holds while its job or run is not over. Deleting the execution frees its keys at once; retention does not.
-// The empty key is no key, so an optional header can be passed as it is.
+// Once deduplicates requests by a key from your own data, such as a payment number. A repeated request with
+// the same key stores nothing and is not an error, even if the first job has already finished. To deduplicate
+// only while a job is unfinished, use [For] instead.
 //
-// With [Method.Enqueue], the key counts within the definition and the prefix of [Under] instead.
+// With [Method.Enqueue], the key is scoped to the definition and the prefix of [Under]. With Send and Call,
+// it is scoped to the execution's id. Only the key is compared, so the payload of a repeated request is
+// ignored. An empty key disables deduplication, so you can pass an optional header unchecked.
 //
-// Only the key is compared, so the data of a repetition is ignored. The times are fixed: for one event each day, put the
-// date into the key.
+// A key expires between 24 and 60 hours after its last use, even if its job or run has not finished. Each
+// repeated request counts as a use, so a key that is sent every day never expires. To run something once a
+// day, include the date in the key. These times are not configurable. Deleting the execution releases its
+// keys immediately, but removal by [WithRetention] does not.
 func Once(key string) SendOption { return func(s *sending) { s.once = key } }
 
-// Unique merges the sends that wait for a [Job]'s id into one run, which gets the payload and the carried values of
-// the send that is due first. If you send while the job is running, it runs once more afterwards.
+// Unique merges the waiting requests for one [Job] id, so that the job runs once for all of them. It runs
+// with the payload and the [Carry] values of the request that is due first. Use it with [Method.Enqueue] and
+// [For], or with [Method.Send].
 //
-// A send with [At] that is not due yet keeps its own run, unless it has the same delay as the one that runs, to within a second.
-// So if every send is due a minute ahead, the job runs at most once a minute.
+// If a request arrives while the job is running or waiting for a retry, the job runs once more afterwards.
+// The job therefore always starts at least once after each request is committed, which suits a refresh that
+// must see the latest change.
 //
-// Until the job begins, each send counts as a queued job. The last of them stays stored as a spare until the job has
-// succeeded. If the job is parked or fails for good, that send gets a run of its own.
+// A request that [At] has scheduled for later is not merged before it is due, unless its delay equals that of
+// the starting job to within a second. For example, if every request is scheduled one minute ahead, the job
+// runs at most once a minute.
 //
-// Unique is refused for [Method.Enqueue], for calls, and for definitions that are not jobs. A sender that has not registered
-// the definition can check only that the kind is [Start]. If the definition is no job, the option then has no effect.
+// Until the job starts, each request is counted as a queued job. The last of the merged requests stays stored
+// until the job succeeds. If the job is parked or fails permanently, that request runs as a separate job.
 //
-// A job that waits for its next attempt counts as running. So a run begins after each send, and after each commit of
-// [Method.SendTx].
+// Unique is rejected for Enqueue without For, for calls, and for definitions that are not jobs. A sender that
+// has not registered the definition can only check that the event's kind is [Start]. If the definition turns
+// out not to be a job, the option has no effect.
 func Unique() SendOption { return func(s *sending) { record.MarkUnique(&s.Event) } }
 
-// Try makes Send never block: where the store is full, the future fails with
-// [store.ErrOverloaded].
+// Try prevents Enqueue or Send from blocking when the store's in-memory queue is full. The future fails with
+// [store.ErrOverloaded] instead.
 func Try() SendOption { return func(s *sending) { s.try = true } }
 
-// Traceparent tells which span has sent an event, as W3C Trace Context writes it. By default the
-// fleet's [Observer] does so.
+// Traceparent records the span that sends an event, in the format of the W3C traceparent header. By default,
+// the fleet's [Observer] takes the span from the sender's context.
 func Traceparent(span string) SendOption {
 	return func(s *sending) { _ = record.SetTrace(&s.Event, span) }
 }
 
-// Send sends an event to an execution of a definition, which is created by its first event,
-// and returns a future that resolves when the event is durable. It is handled after that, so an
-// execution may not be there yet when its first event is. Any process may send, whether or not it
-// runs the fleet.
+// Send sends an event to the execution with the given id, for a handler registered with [On]. To start a job
+// or a workflow, use [Method.Enqueue] instead. Any process can send, whether or not it calls [Fleet.Run].
 //
-// An id names one execution in the whole database, whatever its definition, such as "order/17". An event for
-// the id of another definition is accepted, since that execution may be gone when its turn comes. Otherwise it is parked.
+// The future resolves when the event is durably stored, without waiting for its handler. An execution is
+// created when its first event is handled, so it may not exist yet when the future resolves.
 //
-// data is encoded as a JSON object; nil means {}. Send blocks only while the store is full, until
-// ctx ends. The errors are those of [actor.Store.Send].
+// An id, such as "order/17", identifies one execution across all definitions. Send does not check whether the
+// id belongs to another definition, because that execution might be removed in the meantime. If it still
+// exists when the event is handled, the event is parked.
+//
+// data must encode to a JSON object, and nil means {}. Send blocks only while the store's in-memory queue is
+// full, until there is room or ctx ends. The future fails with the same errors as [actor.Store.Send].
 func (f *Fleet) Send(ctx context.Context, definition, id, kind string, data any, opts ...SendOption) *actor.DoneFuture {
 	s, err := f.newSending(ctx, definition, id, kind, data, opts)
 	return f.send(ctx, &s, err)
@@ -261,43 +272,51 @@ func (f *Fleet) prepare(ctx context.Context, definition, id, kind string, data a
 	return s, err
 }
 
-// Run handles events, publishes what handlers published, and goes on until ctx ends. Then it
-// takes no more events, lets the handlers that run finish, and gives its executions back, so
-// that other processes take them over at once. It returns the context's cause, [store.ErrClosed]
-// after [Fleet.Close], or why it could not go on.
+// Run processes jobs and events, and delivers published messages, until ctx ends. It then shuts down
+// gracefully: it starts no new work, gives running work the time set by [WithGrace] to finish, and releases
+// its executions so that other processes take them over immediately.
 //
-// Define the definitions, handlers and publishers before. Run may be called once at a time.
+// Run never returns nil. Its error matches the context's cause or, after [Fleet.Close], [store.ErrClosed].
+// Any other error explains why Run could not continue.
+//
+// Register all jobs, handlers and publishers before calling Run. Only one call of Run can be active on a
+// Fleet at a time.
 //
 // # Rare failures
 //
-//   - If the database refuses a step's commit for reasons of its own, such as a full disk, the commit is repeated for up to
-//     2 minutes while the lease holds. Only then does the handler run again.
-//   - A handler's context ends within about 2 s of a [Fleet.Terminate] from any process. One that goes on for a second
-//     after its timeout no longer counts towards [WithConcurrency].
-//   - Two handlers of one execution can overlap if one ignores its cancelled context, if a process stalls beyond its lease,
-//     or if an event is discarded while another process than the owner handles it. Each event still takes effect once and
-//     in order.
-//   - Nothing tells a crash from kill -9. So a long handler whose process is killed twelve times in a row is parked, like
-//     one that crashes the process.
+//   - If the database rejects a commit for a reason unrelated to its content, such as a full disk, the commit
+//     is retried for up to 2 minutes while the process holds its lease. Only after that does the handler run
+//     again.
+//   - A handler's context is cancelled within about 2 s of a [Fleet.Terminate] from any process.
+//   - A handler that is still running a second after its timeout no longer counts towards [WithConcurrency].
+//   - Two handlers of one execution can overlap in three cases: a handler ignores its cancelled context, a
+//     process stalls for longer than its lease, or an event is discarded while a process other than the
+//     execution's owner handles it. Each event still takes effect once and in order.
+//   - The fleet cannot distinguish a crash from kill -9. If the process running a long handler is killed
+//     twelve times in a row, the event is parked as if the handler had crashed the process.
 //
 // # Memory
 //
-// These bounds are fixed. What is beyond them stays in the database.
+// The following limits on a process's memory are not configurable. Work beyond them stays in the database
+// until it is needed.
 //
-//   - Events take up to 64 MiB in a process. Each further one takes about 6 bytes, or over 100 if it has a due time, and is
-//     read when its turn comes.
-//   - Timers are read before they are due if their execution is in memory. So are up to 50,000 others of the next 10 s.
-//   - Up to 20,000 states of executions without events are cached, in up to 64 MiB.
-//   - Of each definition, a process holds up to 100,000 executions that are ready or running, or 5,000 while it reads a
-//     backlog. With those in backoff or suspended it holds up to 1,000,000, and logs when it reaches that.
-//   - A commit takes up to 100 events, or those that were handled in 100 ms.
-//   - Up to 2,048 commits are in flight, or as many as [WithConcurrency] says if that is more. As many runs may have lent
-//     their worker, with journals of 64 MiB in all.
-//   - The executions of the next half second are loaded before their turn, up to that same number for each definition and
-//     priority.
+//   - A process buffers up to 64 MiB of events. For each further event it keeps about 6 bytes, or over 100
+//     bytes if the event has a due time, and reads the event when its turn comes.
+//   - Timers are prefetched if their execution is in memory. So are up to 50,000 other timers that are due
+//     within 10 s.
+//   - The states of up to 20,000 idle executions are cached, in up to 64 MiB.
+//   - For each definition, a process tracks up to 100,000 ready or running executions, or 5,000 while it
+//     reads a backlog. Including executions that are in backoff or suspended, it tracks up to 1,000,000, and
+//     logs when it reaches that number.
+//   - One commit covers up to 100 events of an execution, or as many as were handled in 100 ms.
+//   - Up to 2,048 commits are in flight, or the value of [WithConcurrency] if that is higher. The same number
+//     of workflow runs, with 64 MiB of journals in total, can wait for a commit without occupying a worker.
+//   - Executions that are expected to run within half a second are prefetched. The limit on commits in flight
+//     also applies to these, per definition and priority.
 //
-// While a process reads a definition's backlog, timers and delayed events can be late. Newer events of their executions do
-// not overtake them, provided that the senders' clocks are right. Requests to cancel do not wait for the reading.
+// While a process reads a definition's backlog, timers and delayed events can be late. Newer events of the
+// same execution do not overtake them, provided that the senders' clocks are correct. Cancellation requests
+// do not wait for the backlog to be read.
 func (f *Fleet) Run(ctx context.Context) error {
 	f.mu.Lock()
 	if f.life != nil || len(f.definitions) == 0 || f.closed {
@@ -348,9 +367,12 @@ func (f *Fleet) Run(ctx context.Context) error {
 	return errors.Join(err, p.Close(context.WithoutCancel(ctx)))
 }
 
-// Ready reports whether this process can handle events: nil if [Fleet.Run] is under way and the
-// database accepts its writes. Otherwise it returns [ErrNotRunning] or the engine's error, which is
-// [engine.ErrFull] for 10 seconds after a write of this process has met that. It blocks for two requests, until ctx ends. Package actor/fleet/health makes an HTTP handler of it.
+// Ready is a readiness check. It returns nil if [Fleet.Run] is running and the database accepts writes from
+// this process. Otherwise it returns [ErrNotRunning] or the database's error. After a write has failed
+// because the database is full, it returns [engine.ErrFull] for 10 seconds.
+//
+// Ready makes two database requests, and gives up when ctx ends. Package actor/fleet/health serves the check
+// over HTTP.
 func (f *Fleet) Ready(ctx context.Context) error {
 	f.mu.Lock()
 	life := f.life

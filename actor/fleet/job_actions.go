@@ -8,20 +8,20 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/report/auditlog"
 )
 
-// JobsChanged is what [Fleet.RetryJobs] or [Fleet.CancelJobs] has done.
+// JobsChanged is the result of [Fleet.RetryJobs] or [Fleet.CancelJobs].
 type JobsChanged struct {
-	// Count is how many jobs and runs it has changed.
+	// Count is the number of jobs and workflow runs that were changed.
 	Count int
-	// LeftOut are the others that its query has selected.
+	// LeftOut describes the jobs and runs that matched the query but were skipped, grouped by reason.
 	LeftOut []JobsLeftOut
 }
 
-// JobsLeftOut are the jobs that were left as they were for one reason.
+// JobsLeftOut describes a group of jobs that were skipped for the same reason.
 type JobsLeftOut struct {
-	// Reason is for people, and its words may change.
+	// Reason is a human-readable explanation. Its wording may change between releases.
 	Reason string
 	Count  int
-	// IDs are those of the first ten.
+	// IDs holds the ids of the first ten jobs in the group.
 	IDs []string
 }
 

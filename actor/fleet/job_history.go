@@ -20,17 +20,19 @@ import (
 // maxHistory bounds the rows that the deletion of an id takes along.
 const maxHistory = 10_000
 
-// WithHistory keeps the latest n finished jobs of each id, up to 10,000, for [Method.History] and the view
-// quorate_job_history. With 0 or 1, as by default, a job goes when the next one at its id ends. Earlier jobs go by
-// [WithRetention] too, each by its own end. A job that is mended takes a further place.
+// WithHistory keeps the latest n finished jobs of each id, where n is at most 10,000. Read them with
+// [Method.History] or from the view quorate_job_history. By default, and if n is 0 or 1, a finished job is
+// replaced when the next job at its id ends. [WithRetention] also applies to the history, based on when each
+// job ended. A failed job that you retry takes up another of the n entries.
 //
-// A failed job stays with or without this option. If failed jobs have no retention, an id keeps the latest hundred, or n if
-// that is more, and the log says when one goes.
+// Failed jobs are kept with or without this option, for their retention period. If none is set, each id keeps
+// its latest 100 failed jobs, or n if that is more, and the removal of an older one is logged.
 //
-// Workers of release 0.5 keep no earlier jobs. [Fleet.Run] warns in the log if it finds one beside it.
+// Workers of release 0.5 keep no job history. [Fleet.Run] logs a warning if it finds such a worker in the
+// fleet.
 //
-// For [Job], which panics if it also has [WithoutRecord]. For [Open] and [New] it is the default of all jobs but those.
-// [Periodic] takes it too.
+// Pass the option to [Job] or [Periodic]. Job panics if it is combined with [WithoutRecord]. Passed to [Open]
+// or [New], it sets the default for all jobs that do not use WithoutRecord.
 func WithHistory(n int) Option {
 	return func(o *options) {
 		o.at(ofFleet|ofDefinition|ofPeriodic, "WithHistory", n >= 0 && n <= maxHistory)
@@ -38,12 +40,16 @@ func WithHistory(n int) Option {
 	}
 }
 
-// WithoutParking lets a job that has failed for good end as failed, instead of being parked. Its parent hears of that and goes
-// on, a caller gets [ErrFailed], and [ActionMend] or [Fleet.MendJob] runs it again. With [OnJobFailure], it applies where that
-// declines. A job is still parked if that handler fails, or if its id belongs to another definition.
+// WithoutParking makes a job end as failed after its last attempt or a [Permanent] error, instead of being
+// parked as a dead letter. Its parent is notified and continues, and a waiting caller gets [ErrFailed]. You
+// can still retry the job with [Fleet.RetryJobs].
 //
-// For [Job], which panics if it also has [WithHalt]. For [Open] and [New] it is the default of all jobs but those.
-// [Periodic] takes it too.
+// If the job has an [OnJobFailure] handler, the option applies when that handler returns its failure
+// argument. The job is still parked if that handler itself fails, or if the job's id belongs to another
+// definition.
+//
+// Pass the option to [Job] or [Periodic]. Job panics if it is combined with [WithHalt]. Passed to [Open] or
+// [New], it sets the default for all jobs that do not use WithHalt.
 func WithoutParking() Option {
 	return func(o *options) { o.at(ofFleet|ofDefinition|ofPeriodic, "WithoutParking", true); o.unparked = true }
 }
@@ -93,9 +99,9 @@ func (f *Fleet) warnOfWorkersWithoutHistory(ctx context.Context) {
 	}
 }
 
-// History returns the finished jobs that an id has kept, the newest first: the one that has ended last, those that have
-// failed, and those of [WithHistory]. It is empty if there are none. The errors are those of [Method.Info], but for
-// [store.ErrNotFound].
+// History returns the finished jobs that are stored for an id, newest first. These are the most recent job,
+// earlier failed jobs, and any jobs kept by [WithHistory]. If there are none, it returns an empty result
+// rather than [store.ErrNotFound]. Its other errors are the same as for [Method.Info].
 func (m *Method[In, Out]) History(ctx context.Context, id string) ([]JobInfo, error) {
 	return hidden.Of(&m.addressed).history(ctx, id)
 }
@@ -153,12 +159,16 @@ func executionIn(id string, row tables.EarlierJob) (*store.Execution, error) {
 	return x, x.UnmarshalJSON([]byte(row.Data))
 }
 
-// MendJob runs a failed job again as [ActionMend] does, also if later jobs have followed it at its id. key is its
-// [JobInfo.Key]. The job leaves the id's history, keeps its errors, and waits behind the jobs that are due there.
+// MendJob retries one specific failed job from an id's history, even if later jobs have used the id since.
+// key is the job's [JobInfo.Key]. To retry failed jobs in general, use [Fleet.RetryJobs].
 //
-// The error matches [store.ErrNotFound] if the id has no failed job with that key, as when it was mended already, and
-// [store.ErrConflict] if the job cannot run again, with the reason. One reason passes by itself: the id's last
-// finished job cannot be mended while a later one runs or waits for a worker, since that one might then run twice.
+// The job is removed from the history, keeps its recorded errors, and waits behind any jobs that are due at
+// its id. It then runs as described for [ActionMend].
+//
+// The error matches [store.ErrNotFound] if the id has no failed job with that key, for example because it was
+// already retried. It matches [store.ErrConflict], and gives the reason, if the job cannot run again. One
+// such conflict is temporary: an id's most recently finished job cannot be retried while a later job is
+// running or waiting for a worker, because the later job might then run twice.
 func (f *Fleet) MendJob(ctx context.Context, id, key string) error {
 	return f.mender().MendJob(ctx, id, key)
 }

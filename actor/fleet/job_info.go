@@ -13,71 +13,85 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// JobState is how a job stands: see [Method.Info].
+// JobState is the state of a job, as reported by [Method.Info] and [Fleet.Jobs].
 //
-// A job keeps its state while it is paused or suspended. The functions of [Debounce], and by default of [Periodic], are
-// timers, and have no such state.
+// Pausing or suspending a job does not change its state. Functions defined with [Debounce] run as timers
+// rather than jobs, so they have no JobState. By default the same is true of [Periodic].
 type JobState string
 
 // The states of a job.
 const (
-	// JobScheduled is due later, by [At] or [Again].
+	// JobScheduled means that the job is due later, because of [At] or [Again].
 	JobScheduled = JobState(jobrows.Scheduled)
-	// JobQueued is due, and waits for a worker, a limit, an earlier job of its id, or the end of a pause or suspension.
+	// JobQueued means that the job is due. It is waiting for a worker, a limit, an earlier job at its id, or the
+	// end of a pause or suspension.
 	JobQueued = JobState(jobrows.Queued)
-	// JobRunning has been in its function for a second or more. A shorter attempt is not seen.
+	// JobRunning means that the job's function has been running for at least a second. Shorter attempts are never
+	// reported as running.
 	JobRunning = JobState(jobrows.Running)
-	// JobRetrying has failed, and has a next attempt.
+	// JobRetrying means that an attempt has failed, and the job is waiting for its next attempt.
 	JobRetrying = JobState(jobrows.Retrying)
-	// JobParked has run out of attempts, and waits for an operator.
+	// JobParked means that the job has run out of attempts or returned a [Permanent] error. It has not ended: it
+	// is kept as a dead letter until you retry, cancel or delete it.
 	JobParked = JobState(jobrows.Parked)
-	// JobSuspended is the state in [Fleet.Jobs] of a run that an operator holds. No job has it.
+	// JobSuspended means that an operator has suspended a workflow run. [Fleet.Jobs] reports it only for runs,
+	// never for jobs.
 	JobSuspended = JobState(joblist.Suspended)
-	// JobDone has succeeded.
+	// JobDone means that the job has succeeded.
 	JobDone = JobState(jobrows.Done)
-	// JobFailed has ended through [OnJobFailure] or [WithoutParking], or has failed the call of a workflow.
+	// JobFailed means that the job ended with an error instead of being parked. That happens with [OnJobFailure],
+	// with [WithoutParking], and when a workflow called the job.
 	JobFailed = JobState(jobrows.Failed)
-	// JobCancelled was cancelled or terminated.
+	// JobCancelled means that the job was cancelled or terminated.
 	JobCancelled = JobState(jobrows.Cancelled)
 )
 
-// JobInfo is what there is to know about a job. One that release 0.4 has ended has kept neither its attempts, nor its
-// input, nor SentAt.
+// JobInfo describes a job's state, attempts, input and result. Attempts, Input and SentAt are missing for
+// jobs that finished under release 0.4.
 type JobInfo struct {
 	State JobState
-	// Attempts is how many have ended. A mend begins the count anew.
+	// Attempts is the number of completed attempts. Retrying a parked or failed job resets it.
 	Attempts int
-	// AttemptsLeft is how many more it may have, with one that is running. It is set only between the first failure and the last.
+	// AttemptsLeft is the number of remaining attempts, including one that is running. It is set only after the
+	// first failure and before the last.
 	AttemptsLeft int `json:",omitempty"`
-	// NextAttempt is when a job is due that is scheduled or retrying.
+	// NextAttempt is when a scheduled or retrying job is due.
 	NextAttempt time.Time `json:",omitzero"`
-	// Error is that of the last attempt that has failed, even if a later one has succeeded.
+	// Error is the error of the last failed attempt, even if a later attempt succeeded.
 	Error string `json:",omitempty"`
-	// EarlierErrors are the first lines of up to four errors before that one, the latest last. The very first error
-	// is among them, and repeated ones make room first. A mend keeps them.
+	// EarlierErrors holds the first lines of up to four errors before Error, oldest first. The job's first error
+	// is always kept, and repeated errors are dropped before distinct ones. A manual retry does not clear them.
 	EarlierErrors []string `json:",omitempty"`
-	// Stack is that of the panic by which it has ended as failed. In other states, a stack follows the first line of Error.
+	// Stack is the stack trace if the job ended as failed because of a panic. In other states, a panic's stack
+	// trace is part of Error, after its first line.
 	Stack string `json:",omitempty"`
-	// SentAt is when it was sent, and FinishedAt when it has ended.
+	// SentAt is when the job was enqueued, and FinishedAt is when it ended.
 	SentAt, FinishedAt time.Time `json:",omitzero"`
-	// Input is what it was sent. After an end other than a failure, it is nil if it had over 64 KiB or the job has [WithoutRecord].
+	// Input is the job's input. For a done or cancelled job, it is nil if the input exceeded 64 KiB or the job
+	// uses [WithoutRecord].
 	Input json.RawMessage `json:",omitempty"`
-	// Result is nil unless it is done.
+	// Result is the value that the job returned. It is nil unless the job is done.
 	Result json.RawMessage `json:",omitempty"`
-	// BeganAt, Took and Process tell of the last attempt of a job that has ended. Process is "host:pid". They are stored with the
-	// end, so they are zero if another process has ended the job after that attempt, as by [Fleet.Terminate].
+	// BeganAt, Took and Process describe the last attempt of a finished job. Process has the form "host:pid". All
+	// three are zero if another process ended the job after that attempt, for example with [Fleet.Terminate].
 	BeganAt time.Time     `json:",omitzero"`
 	Took    time.Duration `json:",omitempty"`
 	Process string        `json:",omitempty"`
-	// Key names a failed job for [Fleet.MendJob]. It is empty for other jobs, and for one whose input was too large to keep.
+	// Key identifies a failed job for [Fleet.MendJob]. It is empty in other states, and if the job's input was
+	// too large to keep.
 	Key string `json:",omitempty"`
 }
 
-// Info tells how the job at an id stands, without waiting for it. If several jobs wait there, it is the one whose turn it
-// is, and if none waits, the one that has ended last. A parked job counts as waiting until a later one has ended. The errors are
-// those of [Method.Load], and [store.ErrInvalid] if this process has defined the method as anything but a job.
+// Info returns the current state of the job with the given id. It does not wait for the job to finish.
 //
-// A process that only sends cannot tell a workflow from a job. For a run it reports the same state as [Fleet.Jobs].
+// If several jobs share the id, Info describes the first unfinished job in line, or else the job that ended
+// last. A parked job counts as being in line until a later job at its id has ended.
+//
+// Info returns the same errors as [Method.Load]. The error also matches [store.ErrInvalid] if this process
+// has defined the method as something other than a job.
+//
+// A process that has not registered the definition cannot tell a workflow from a job. For a workflow run,
+// Info then reports the same state as [Fleet.Jobs].
 func (m *Method[In, Out]) Info(ctx context.Context, id string) (JobInfo, error) {
 	return hidden.Of(&m.addressed).info(ctx, id)
 }

@@ -8,61 +8,70 @@ import (
 	"github.com/quorate/quorate/internal/sql/jobrows"
 )
 
-// JobQuery selects jobs and the runs of workflows, for [Fleet.Jobs], [Fleet.RetryJobs] and [Fleet.CancelJobs]. Each field that is
-// set narrows it. "quorate jobs" and the web UI have the same filters.
+// JobQuery selects jobs and workflow runs for [Fleet.Jobs], [Fleet.RetryJobs] and [Fleet.CancelJobs]. A job
+// must match every filter that is set. "quorate jobs" and the web UI offer the same filters.
 type JobQuery struct {
-	// Prefix begins the id, as one that [Under] was given does.
+	// Prefix selects jobs whose id begins with it, such as a tenant's prefix from [Under].
 	Prefix string
-	// States are those of which a job has one.
+	// States selects jobs that are in any of these states.
 	States []JobState
 	// Definition is the name of the job or workflow.
 	Definition string
-	// ID selects all jobs of an id, also the earlier ones that it keeps.
+	// ID selects all jobs with this id, including earlier jobs in the id's history.
 	ID string
-	// Parent selects the children of an execution. Each page reads the ids of them all.
+	// Parent selects the children of the execution with this id. Each page reads the ids of all its children.
 	Parent string
-	// Since selects the jobs whose last attempt or end was at that time or later. A job that has had no attempt counts by when it was
-	// sent, and so does one that a worker of release 0.6 has parked or retries. A run counts by its last step.
+	// Since selects jobs whose last attempt or end was at or after this time. For a workflow run, the time of its
+	// last step is used. The enqueue time is used for a job without attempts, and for a job that a worker of
+	// release 0.6 has parked or is retrying.
 	Since time.Time
-	// Text is words that must each be a part of the id, the definition, an error or the input, in any case, or be a label as
-	// name=value. No index helps with that, so it reads all that the other fields select.
-	// A number of up to five digits does not match the generated part of an id.
+	// Text is a list of words separated by spaces, all of which must match. A word matches if it occurs in the
+	// id, the definition, an error or the input, ignoring case, or if it names a label as name=value. A number of
+	// up to five digits does not match the generated part of an id. The search uses no index, so it reads every
+	// job that the other filters select.
 	Text string
 
-	// NewestFirst orders a list by time instead of by id: by when a job has ended, or else when it was sent. That changes, so such
-	// pages may miss or repeat a job that moves meanwhile.
+	// NewestFirst sorts by time instead of by id, using the end time of finished jobs and the enqueue time of
+	// other jobs. A job that changes state while you page through such a list may be missed or listed twice.
 	NewestFirst bool
-	// Limit is the most jobs that a page has, 50 by default. It does not bound [Fleet.RetryJobs] or [Fleet.CancelJobs].
+	// Limit is the page size, 50 by default. It does not limit how many jobs [Fleet.RetryJobs] or
+	// [Fleet.CancelJobs] changes.
 	Limit int
-	// Cursor is the [JobPage.Next] of the page before, which had the same query.
+	// Cursor is the [JobPage.Next] of the previous page, or "" for the first page. Keep the rest of the query the
+	// same.
 	Cursor string
 }
 
-// JobPage is a part of a list of jobs.
+// JobPage is one page of the results of [Fleet.Jobs].
 type JobPage struct {
 	Jobs []ListedJob
-	// Next is the [JobQuery.Cursor] for the rest, or "" if there is none.
+	// Next is the [JobQuery.Cursor] for the next page, or "" if this is the last page.
 	Next string
 }
 
-// ListedJob is a job or a run in a list.
+// ListedJob is a job or workflow run in a [JobPage].
 type ListedJob struct {
 	ID, Definition string
 	// Parent is the id of the execution that has spawned it, if any.
 	Parent string `json:",omitempty"`
-	// JobInfo has no Result: see [Method.Info]. For a run, SentAt is when it began, and the attempts are those of a step that
-	// holds it up.
+	// JobInfo describes the job, except that Result is not set. Use [Method.Info] to read the result. For a
+	// workflow run, SentAt is when the run began, and the attempts refer to the step that is blocking it.
 	JobInfo
-	// Step is where a run stands.
+	// Step is the name of a workflow run's current step.
 	Step string `json:",omitempty"`
 }
 
-// Jobs returns a page of the jobs and runs that q selects. It needs neither a worker nor their definitions.
+// Jobs returns one page of the jobs and workflow runs that match q. It works in any process, without a
+// running worker and without registering the definitions.
 //
-// They come in descending order of their ids, with the latest job of an id first. The ids of [Method.Enqueue] begin with the time, so
-// a tenant's newest jobs are on its first page. The pages have each job once, also while jobs run, unless one id fills a page.
+// Results are in descending order of id, and jobs that share an id are listed newest first. The ids that
+// [Method.Enqueue] generates begin with a timestamp, so a tenant's newest jobs come first. Ids from [For]
+// sort by definition and subject instead, so set NewestFirst to list those by time.
 //
-// The error matches [store.ErrInvalid] for a query that cannot be used. The others are those of [store.Store.List].
+// In the default order, paging returns each job exactly once, even while jobs are running, unless the jobs of
+// a single id fill a whole page.
+//
+// The error matches [store.ErrInvalid] if the query is invalid. See [store.Store.List] for the other errors.
 func (f *Fleet) Jobs(ctx context.Context, q JobQuery) (JobPage, error) {
 	read := joblist.ReadByID
 	if q.NewestFirst {

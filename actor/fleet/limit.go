@@ -15,68 +15,86 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Limit bounds handlers over all processes: see [WithLimit]. Set Running, Rate, or both.
+// Limit is a concurrency limit or rate limit that applies across all processes. Set Running, Rate or both,
+// and pass the Limit to [WithLimit].
 //
-// Running is never exceeded while leases hold. A handler keeps its permit until it returns, even beyond its timeout, or until
-// [Fleet.Run] returns. The permits of a dead process are free after [WithLease]. On rqlite, clocks must differ by far less than that.
-// The handler that gets a permit next sees what its last holder has written with [Exec].
+// Each running job or handler holds one of Running permits, so the limit is never exceeded while processes
+// keep their leases. A handler holds its permit until it returns, even past its timeout, or until [Fleet.Run]
+// returns. The next holder of a permit sees what the previous holder wrote with [Exec]. The permits of a dead
+// process are released when its lease expires (see [WithLease]). On rqlite, clock skew between processes must
+// be far smaller than the lease.
 //
-// Starts can bunch. A handler may start 0.5 s and a few requests after its reserved time, and then meets the punctual ones.
-// On rqlite, differences between clocks add to that. Each process may also add one start, left over from an event that needed no handler.
+// Rate is an average, and short windows can exceed it. A handler may start 0.5 s plus a few database requests
+// after its reserved time, and so coincide with handlers that start on time. On rqlite, clock skew adds to
+// that delay. Each process may also make one extra start, with a reservation left over from an event that
+// needed no handler.
 //
-// Groups take turns among the executions that a process has in memory, so after its start it has to read the backlog first.
-// Processes share a reached limit evenly. Permits that cannot be divided, such as one for three processes, pass to the next
-// process every 2 s, as handlers return.
+// Groups are served in turn, but only among the executions that a process has in memory. A newly started
+// process is therefore fair only after it has read the backlog. When a limit is reached, processes share its
+// permits evenly. Permits that cannot be divided, such as one permit for three processes, move to the next
+// process every 2 s as handlers return.
 //
-// Processes lease permits in blocks, so most handlers start without a request. The first event of an idle group waits for one
-// read and one write.
+// Processes lease permits in blocks, so most handlers start without a database request. The first event of an
+// idle group waits for one read and one write.
 type Limit struct {
-	// Running is how many handlers may run at the same time.
+	// Running is the maximum number of jobs or handlers that run at the same time.
 	Running int
 
-	// Rate is how many may start in each Per, which is a second by default. Starts are spaced evenly,
-	// and each attempt counts.
+	// Rate is the number of attempts, including retries, that may start in each period Per. Per defaults to one
+	// second. Starts are spaced evenly.
 	Rate int
 	Per  time.Duration
-	// Burst is how many may start at once after a rest. The default is one, plus as many as start in 50 ms.
-	// That is also the minimum: a smaller number has no effect.
+	// Burst is the number of attempts that may start at once after an idle period. The default is one plus the
+	// number that Rate allows in 50 ms. Values below the default have no effect.
 	Burst int
 
-	// By gives each group, such as a tenant, a limit of its own, and lets groups take turns. It returns
-	// the group of an execution. The scheduler waits for it, so it must only compute. For work that is enqueued
-	// with [Under] and a prefix such as "acme/", it is [path.Dir].
+	// By maps an execution's id to a group, such as a tenant. The limit then applies to each group separately,
+	// and groups are served in turn. The scheduler calls By synchronously, so it must be fast and must not block.
+	//
+	// For work enqueued with [Under] and a prefix such as "acme/", return the part of the id before its first
+	// slash. [path.Dir] is correct only if no id has a second slash: it would put "acme/17/1" in a different
+	// group than "acme/17".
 	By func(id string) (group string)
 
-	// Name lets definitions and handlers share the limit, and lets [Fleet.SetLimit] change its numbers at run time. It has
-	// up to 100 bytes. Wherever one name is used, the numbers must be the same, and there must be a By in all places or none.
+	// Name lets several definitions and handlers share one limit, and lets [Fleet.SetLimit] change it at run
+	// time. It can have up to 100 bytes. All limits with the same name must have the same numbers, and either all
+	// or none of them must set By.
 	Name string
 }
 
-// WithLimit sets a limit over all processes: for [Define] on all handlers of the definition together, for [On] on that handler.
-// A definition's limits leave out requests to cancel. Publishers take none.
+// WithLimit sets a concurrency or rate limit that applies across all processes. Passed to [Job] or [Define],
+// it limits all work of the definition together, except cancellation requests. Passed to [On], it limits that
+// handler. Publishers cannot have limits.
 //
-// An event waits until all of its limits admit it. That takes no worker, counts as no attempt, and writes nothing for the
-// event. A stray also waits before it is dropped, and so does its caller. [Fleet.Status], [Fleet.Inspect] and their commands
-// name up to five reached limits of the event's definition, the longest queue first, even if only another group has reached them.
+// An event waits until all of its limits admit it, and the later events of its execution wait behind it.
+// Waiting occupies no worker, uses no attempt, and causes no write for the event. An undeliverable event also
+// waits before it is dropped, which delays the error to its caller.
 //
-// The option may be given several times, in any order, for up to 8 bounds. Each Running and each Rate is one bound, and those
-// of a definition count towards the 8 of each handler. Without a By or a Name there may be one Running, and one Rate for each
-// Per. One more makes the definition panic. Several limits cannot deadlock.
+// [Fleet.Status], [Fleet.Inspect] and the matching CLI commands show up to five of a definition's limits that
+// are currently reached, longest queue first. They show a limit even if it was reached by a different group
+// than the inspected execution's.
 //
-// During a deployment each process goes by the numbers in its own program, and one without the limit is not counted.
-// These changes make a new limit, which counts apart from the old one:
+// You can pass WithLimit several times, in any order, and the limits cannot deadlock. A handler can be
+// subject to 8 Running and Rate values in total, including those of its definition. Among limits without By
+// or Name, there can be only one Running, and one Rate for each Per. Exceeding these numbers causes a panic
+// at registration.
 //
-//   - adding, changing or removing a Name;
-//   - adding or removing a By, or letting it return other groups;
-//   - without a Name: changing a rate's Per, or moving the limit between a definition and a handler.
+// # Changing a limit
 //
-// A new process logs a warning if the old limit is in use when it starts. A rate is in use until it would allow a full burst
-// again. So with one start an hour, the warning can come for about an hour after the old processes have left.
+// During a deployment, each process uses the numbers in its own code, and work in a process without the limit
+// is not counted. The following changes create a new limit, which is counted separately from the old one:
 //
-// There is no warning if By only returns other groups, since functions cannot be compared. Nor is there one if another
-// definition of the new program still uses the old Name, and the old process that used the limit last has stopped.
+//   - adding, changing or removing Name;
+//   - adding or removing By, or changing the groups that it returns;
+//   - for a limit without a Name, changing Per or moving the limit between a definition and a handler.
 //
-// While an event waits at a limit, the later events of its execution wait behind it.
+// A new process logs a warning at startup if the old limit is still in use. A rate limit counts as in use
+// until it would allow a full burst again. With a rate of one per hour, the warning can therefore appear for
+// about an hour after the old processes have stopped.
+//
+// No warning is logged if only the groups returned by By have changed, because functions cannot be compared.
+// There is also no warning if another definition in the new program still uses the old Name, and the old
+// process that last used the limit has stopped.
 func WithLimit(l Limit) Option {
 	return func(o *options) {
 		const levels = ofDefinition | ofHandler

@@ -15,18 +15,22 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// SetLimit changes the numbers of a limit that has a [Limit.Name], in all processes within seconds. They hold for one
-// group, or if group is "" for all that have none of their own, and they outlast restarts and deployments until
-// [Fleet.ResetLimit]. Lowering a limit interrupts no handler.
+// SetLimit overrides the numbers of a named limit (see [Limit.Name]). The change reaches all processes within
+// seconds, and survives restarts and deployments until [Fleet.ResetLimit]. It applies to the given group or,
+// if group is "", to all groups without an override of their own. Lowering a limit does not interrupt running
+// work. To stop all work, use [Fleet.Pause].
 //
-// to has a Running, a Rate with its Per and Burst, or both; the bound that it leaves out stays as it is. Per is a second
-// by default, whatever the program's limit has; a warning tells if those differ. A change is
-// recorded in the audit log. The error matches [store.ErrInvalid] if the limit lacks that bound or has no groups, and
-// if neither this process nor a worker of the last week has a limit of that name. The call is safe to repeat.
+// Set to.Running, to.Rate with its Per and Burst, or both. Whichever of Running and Rate you omit is left
+// unchanged. Per defaults to one second even if the limit in your code uses another period, in which case a
+// warning is logged.
 //
-// "quorate copy" takes the settings along, and [Fleet.Erase] resets no group.
-// A process that waits for a named rate looks for a new setting every 3 s, and less often beyond 1,500 groups.
-// To stop all work, use [Fleet.Pause].
+// SetLimit is safe to repeat, and records each change in the audit log. The error matches [store.ErrInvalid]
+// if you set a Running or Rate that the limit in your code does not have, or name a group for a limit without
+// By. It also does so if neither this process nor any worker in the last week has defined a limit of that
+// name.
+//
+// "quorate copy" copies the overrides, and [Fleet.Erase] does not remove them. A process that is waiting on a
+// named rate limit checks for a new override every 3 s, or less often if there are over 1,500 groups.
 func (f *Fleet) SetLimit(ctx context.Context, name, group string, to Limit) error {
 	changed, err := f.setLimit(ctx, name, group, to)
 	if changed {
@@ -35,8 +39,9 @@ func (f *Fleet) SetLimit(ctx context.Context, name, group string, to Limit) erro
 	return err
 }
 
-// ResetLimit takes back what [Fleet.SetLimit] has set for a group, or with "" for all groups. Groups with numbers of their
-// own keep them. The rest is as for SetLimit.
+// ResetLimit removes the override that [Fleet.SetLimit] set for a group. If group is "", it removes the
+// general override, and groups with their own overrides keep them. Like SetLimit, it takes effect within
+// seconds, is safe to repeat, and is recorded in the audit log.
 func (f *Fleet) ResetLimit(ctx context.Context, name, group string) error {
 	changed, err := f.resetLimit(ctx, name, group)
 	if changed {

@@ -11,20 +11,22 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Method sends one kind of event, with a payload and a reply that the compiler checks. Both may be any
-// JSON value. [OnCall], [Job] and [NewMethod] return one. It is safe for concurrent use.
+// Method is a typed handle for starting a job or workflow, or for sending one kind of event. In is the type
+// of the input and Out the type of the result, and both can be any type that encodes to JSON. [Job], [OnCall]
+// and [NewMethod] return a Method. It is safe for concurrent use.
 //
-// An event's data is always a JSON object, so a method wraps any other value: 4 is stored as {"$value": 4}. Write that form
-// yourself in [Fleet.Send], [Step.Send], [Step.Spawn] and an INSERT. Expect it in [Failure.Data], in [Child.Result] and in
-// a job's state.
+// An event's data is always stored as a JSON object, so a Method wraps other values: 4 is stored as
+// {"$value": 4}. You must wrap such values yourself when you use [Fleet.Send], [Step.Send], [Step.Spawn] or
+// an SQL INSERT. The wrapped form also appears in [Failure.Data], [Child.Result] and a job's stored state.
 type Method[In, Out any] struct {
 	// Go compiles every method again for each pair of types, so the methods only pass their arguments on to the address.
 	addressed
 	job *Definition[store.Object] // if Job has made it
 }
 
-// NewMethod returns a method without its handler, for a process that only sends. The kind of a [Job] is
-// [Start]. It panics if a name is empty or the kind is reserved.
+// NewMethod returns a Method without registering a function for it. Use it in a process that enqueues or
+// sends work but does not run it. For a job or workflow, pass [Start] as the kind. NewMethod panics if
+// definition or kind is empty, or if the kind is reserved.
 func NewMethod[In, Out any](f *Fleet, definition, kind string) *Method[In, Out] {
 	m := new(Method[In, Out])
 	*hidden.Of(&m.addressed) = newAddress(f, definition, kind)
@@ -39,9 +41,12 @@ func newAddress(f *Fleet, definition, kind string) address {
 	return address{Fleet: f, Definition: definition, Kind: kind}
 }
 
-// OnCall is [On] for a handler that replies. The reply, 1 MiB of JSON at most, is stored with the step.
-// An error leads to another attempt while the caller waits, unless it comes from [Reject] or [Permanent].
-// A reply that is too large is a Permanent error too.
+// OnCall is like [On], but registers a handler that returns a reply, and returns the Method for calling it.
+// The reply is committed together with the handler's changes. A reply larger than 1 MiB of JSON is a
+// [Permanent] error.
+//
+// If the handler returns an error, it is retried while the caller keeps waiting. Errors from [Reject] and
+// Permanent are not retried.
 func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx context.Context, s *Step[S], in In) (Out, error), opts ...Option) *Method[In, Out] {
 	mustHaveFunction(d.d.name, handle != nil)
 	m := NewMethod[In, Out](d.f, d.d.name, kind)
@@ -61,23 +66,29 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 	return m
 }
 
-// Job defines executions that run one function and finish, with its result as their state and as what
-// a parent gets. Start one with [Method.Enqueue], or with [Method.Send] at an id of your own. That may be used again,
-// as with [WithReuse]: a job that is sent while its id runs, runs afterwards.
-// [Fleet.Cancel] cancels the function's context. The options and panics are those of [Define].
+// Job registers a background job with the given name, and returns the Method for starting it with
+// [Method.Enqueue]. Each job calls run with its input, and is retried if run returns an error. The result is
+// stored as the job's state, and is passed to the job's parent if it has one. Job accepts the same options as
+// [Define], and panics in the same cases.
 //
-// A job with [At] joins the line of its id when it is due. A cancelled job whose function succeeds all the same ends as
-// done, and one that has already failed still completes its [OnJobFailure].
+// [Method.Send] starts a job at an id that you choose. Job ids are reusable, as with [WithReuse]: a job that
+// is sent while another is running at the same id runs afterwards. A job scheduled with [At] joins its id's
+// queue when it falls due.
 //
-// A job that waits may have been sent before the fields of In were renamed. So that it does not run on zero values,
-// it is parked if both of these hold:
+// [Fleet.Cancel] cancels the context of a running job. If run still succeeds, the job ends as done. A job
+// that has already failed permanently still completes its [OnJobFailure] handler.
 //
-//   - In is a struct, and has none of the payload's fields.
-//   - One of the payload's values would suit a required field of In.
+// # Changing the input type
 //
-// A field is required unless it is a pointer or an interface, or has the option omitempty or omitzero.
-// If only the first holds, the job runs on the zero value, since it may not need the data. Each process logs that once
-// for each set of lost fields, up to 16 sets.
+// A waiting job may have been enqueued before the fields of In were renamed. To keep it from running with an
+// empty input, it fails with a [Permanent] error if both of these are true:
+//
+//   - In is a struct that has none of the stored input's fields.
+//   - One of the stored values would fit a required field of In.
+//
+// A field counts as required unless it is a pointer or an interface, or is tagged omitempty or omitzero. If
+// no stored value would fit a required field, the job runs with the zero value, because it may no longer need
+// the data. Each process logs a warning once per distinct set of ignored fields, for up to 16 sets.
 func Job[In, Out any](f *Fleet, name string, run func(ctx context.Context, in In) (Out, error), opts ...Option) *Method[In, Out] {
 	mustHaveFunction(name, run != nil)
 	job := f.defineJob(name, opts, func(ctx context.Context, start *store.Event, read payloadReader) (any, error) {
@@ -117,9 +128,12 @@ func (f *Fleet) defineJob(name string, opts []Option, run jobFunc) *Definition[s
 	return d
 }
 
-// OnJobFailure is [OnFailure] for a method that [Job] has returned, and panics for any other. If handle
-// returns nil, the job ends as failed, which its parent hears, and a caller gets [ErrFailed]. A job
-// whose payload cannot be decoded is parked without a call of handle.
+// OnJobFailure registers a function that runs when a job has failed permanently, instead of the job being
+// parked. If handle returns nil, the job ends as failed, its parent is notified, and a waiting caller gets
+// [ErrFailed]. See [OnFailure] for the other return values and for retries.
+//
+// If the job's input cannot be decoded, handle is not called, and the job is treated as if it had no failure
+// handler. OnJobFailure panics if job was not returned by [Job].
 func OnJobFailure[In, Out any](job *Method[In, Out], handle func(ctx context.Context, in In, failure Failure) error, opts ...Option) {
 	if job.job == nil {
 		panic(fmt.Sprintf("fleet: OnJobFailure of %s: the method is not from Job", hidden.Of(job).Definition))
@@ -135,7 +149,11 @@ func OnJobFailure[In, Out any](job *Method[In, Out], handle func(ctx context.Con
 	}, opts...)
 }
 
-// Send sends the event without asking for a reply: see [Fleet.Send].
+// Send sends the method's event to an id that you choose, without waiting for a reply. Jobs that are sent to
+// the same id run one at a time, in order. See [Fleet.Send] for the future and its errors.
+//
+// The usual way to start a job or workflow is [Method.Enqueue]. It supports tenants with [Under], and can
+// derive the id from your data with [For].
 func (m *Method[In, Out]) Send(ctx context.Context, id string, in In, opts ...SendOption) *actor.DoneFuture {
 	return hidden.Of(&m.addressed).send(ctx, id, in, opts)
 }
@@ -145,10 +163,15 @@ func (a *address) send(ctx context.Context, id string, in any, opts []SendOption
 	return a.Fleet.send(ctx, &s, err)
 }
 
-// Load returns the state of the latest job or workflow run that was sent to an id, without waiting for its end. The
-// Status of x is [StatusQueued] until the first step is stored, which for a job is its end. result is zero unless the
-// job or run is done. Load may go through the due events of the definition. The errors are those of [Definition.Load],
-// and [store.ErrInvalid] unless the method's kind is [Start].
+// Load returns the result and the stored record of the latest job or workflow run at an id, without waiting
+// for it to finish. result is the zero value unless the job or run is done. For a job's attempts and errors,
+// use [Method.Info].
+//
+// x.Status is [StatusQueued] until the execution's first commit. A job commits only when it ends, so even a
+// running job has that status. To find a queued execution, Load may scan the definition's due events.
+//
+// Load returns the same errors as [Definition.Load]. The error also matches [store.ErrInvalid] if the
+// method's kind is not [Start].
 func (m *Method[In, Out]) Load(ctx context.Context, id string) (result Out, x *store.Execution, err error) {
 	x, err = hidden.Of(&m.addressed).load(ctx, id, &result)
 	return result, x, err

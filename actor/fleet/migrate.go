@@ -20,22 +20,21 @@ type migrations struct {
 	heeded atomic.Bool
 }
 
-// Migrate adds the migration that brings a stored state to a version from the one before. States
-// have version 0 until there is a migration, and new executions begin at the latest.
+// Migrate registers a function that converts a stored state from version-1 to version. States have version 0
+// until you add a migration, and new executions start at the latest version.
 //
-// Migrations run whenever an older state is read, by a handler or by [Definition.Load], and the result
-// is stored with the execution's next step. So change must depend on nothing but the state. If it fails,
-// or the state is newer than the program, the event waits for a program that can handle it, and Load
-// returns an error.
+// Migrations run whenever a handler or [Definition.Load] reads an older state, so change may run many times
+// and must depend only on the state. The result is stored with the execution's next commit. Until then, SQL
+// queries, [Fleet.Inspect] and "quorate show" see the old JSON. The data of waiting events is not migrated.
 //
-// Call Migrate right after [Define]. It panics unless the versions are 1, 2, 3 and so on, in that
-// order, or if [Fleet.Run] is under way.
+// If a migration fails or panics, or the state's version is newer than the program knows, Load returns an
+// error. The execution's events then wait, without using attempts, for a program that can handle the state.
 //
-// A migration that panics counts as one that fails. The version is stored as state_version in the execution's history.
-// Without it, as in rows that other services create, it is 0. The data of waiting events is not migrated.
+// The version is stored under the key state_version in the execution's History. A row without that key, such
+// as one created by another service, has version 0.
 //
-// Until the next step has stored the result, SQL, [Fleet.Inspect] and "quorate show" see the old JSON. An event that
-// waits for a migration uses up no attempts.
+// Call Migrate right after [Define], with the versions 1, 2, 3 and so on. It panics if a version is out of
+// sequence or [Fleet.Run] is running.
 func (d *Definition[S]) Migrate(version int, change func(state *store.Object) error) {
 	defer d.f.defining(d.d.name)()
 	m := &d.d.migrations
@@ -48,8 +47,9 @@ func (d *Definition[S]) Migrate(version int, change func(state *store.Object) er
 	m.steps = append(m.steps, change)
 }
 
-// RenameField returns a migration that renames a top-level field, by its exact JSON name. It leaves
-// a state without that field alone, and fails on one that has both.
+// RenameField returns a migration for [Definition.Migrate] that renames a top-level field. from and to are
+// exact JSON names. The migration does nothing if the state lacks the old field, and fails if the state has
+// both fields.
 func RenameField(from, to string) func(state *store.Object) error {
 	return func(state *store.Object) error {
 		var value json.RawMessage

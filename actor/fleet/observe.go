@@ -15,60 +15,63 @@ import (
 // Each process tells its observer what it does itself. The backlog is in the database and the same for all, so one
 // elected process reports it. The owners could not, since a paused definition has none.
 
-// Observer is told what a fleet does: metrics and traces are made from it. Package
-// actor/telemetry has one for OpenTelemetry. Embed [NoObserver] in your own, so that your type
-// stays an Observer when a method is added. The methods are called by many goroutines at the
-// same time and must return soon.
+// Observer receives callbacks about a fleet's activity, for metrics and tracing. Package actor/telemetry
+// provides one for OpenTelemetry. Embed [NoObserver] in your own implementation, so that it keeps compiling
+// if a method is added. The methods are called concurrently and must return quickly.
 type Observer interface {
-	// Begin is called before an event is handled. The handler gets the context that it
-	// returns, which must be ctx or made from it.
+	// Begin is called before an event is handled. It returns the context for the handler, which must be ctx or
+	// derived from it.
 	Begin(ctx context.Context, e Handling) context.Context
 	// End is called when the handler has returned, with the context from Begin.
 	End(ctx context.Context, e Handling)
-	// Failed is called when an event whose handling failed is to be tried again, or was parked.
-	// That may be without a Begin, as for an event whose execution has finished. It is also
-	// called for each step of a workflow that is to be tried again.
+	// Failed is called when a failed event or workflow step is scheduled for a retry, and when an event is
+	// parked. It can be called without a preceding Begin, for example for an event whose execution has finished.
 	Failed(e Handling, parked bool)
-	// Traceparent returns the span of a context, as W3C Trace Context writes it, or "". Events
-	// that are sent under that context carry it: by [Fleet.Send], or by the handler that got it
-	// from Begin. If the Observer has a method Tracestate of the same form, they carry its result too.
+	// Traceparent returns the span in ctx as a W3C traceparent header, or "". The value is stored with each event
+	// that is sent with that context, whether by [Fleet.Send] or by a handler. If the Observer also has a
+	// Tracestate method with the same signature, its result is stored too.
 	Traceparent(ctx context.Context) string
-	// Request is called after each request to the database, as [store.WithOnRequest] says. A
-	// store that was given to [New] needs that option itself.
+	// Request is called after each database request (see [store.WithOnRequest]). If you create the fleet with
+	// [New], you must set that option on the store yourself.
 	Request(r store.Request)
-	// Status is called every 15 seconds with what [Fleet.Status] returns. Of the processes that run the fleet with an
-	// Observer, only one is elected to get these calls. When its term ends, it gets a last call with nil.
+	// Status is called every 15 seconds with the result of [Fleet.Status]. Among the running processes that have
+	// an Observer, one is elected to receive these calls. When it stops being the leader, it receives a final
+	// call with nil.
 	Status(all []Status)
-	// Lost is called when this process has lost executions of a definition to others,
-	// because it did not renew its lease in time.
+	// Lost is called when this process has lost ownership of some of a definition's executions, because it did
+	// not renew its lease in time.
 	Lost(definition string)
 }
 
-// Handling is one try to handle an event.
+// Handling describes one attempt to handle an event. It is passed to an [Observer].
 type Handling struct {
-	// Definition, Execution and Kind say what is handled. Key is as for [Step.Key].
+	// Definition, Execution and Kind are the definition's name, the execution's id and the event's kind. Key is
+	// the event's idempotency key (see [Step.Key]).
 	Definition, Execution, Kind, Key string
-	// Handler is the kind for which the handler was set: Kind, [AnyKind] or "OnFailure". Unlike Kind it has few
-	// values, whatever is sent, so it suits the label of a metric. It is set for Begin and End.
+	// Handler is the kind that the handler was registered for: the value of Kind, [AnyKind] or "OnFailure".
+	// Unlike Kind, it has low cardinality whatever is sent, so it is suitable as a metric label. It is set for
+	// Begin and End.
 	Handler string
-	// Attempt is 1 for the first try.
+	// Attempt is the attempt number, starting at 1.
 	Attempt int
-	// Traceparent is the span that has sent the event, as W3C Trace Context writes it.
+	// Traceparent is the span that sent the event, as a W3C traceparent header.
 	Traceparent string
-	// First tells that the event was not tried before, not even by a handler that asked for it
-	// [Again]. Waited is how long it was due until then; 0 for later tries.
+	// First reports whether this is the first time that the event is handled. It is false after a retry or
+	// [Again]. Waited is how long the event had been due when it was first handled, and is 0 if First is false.
 	First  bool
 	Waited time.Duration
-	// Took is how long the handler ran; for End.
+	// Took is how long the handler ran. It is set for End.
 	Took time.Duration
-	// Err is why it failed, or nil; for End and Failed.
+	// Err is the attempt's error, or nil. It is set for End and Failed.
 	Err error
-	// Final tells End that the execution ends as failed, with Err: by [Step.Fail], or as a run whose function
-	// has returned an error. That is not committed yet, so after a crash it is told again.
+	// Final reports, in End, that the execution is ending as failed with Err. That happens when a handler calls
+	// [Step.Fail] or a workflow function returns an error. The failure is not committed yet, so it can be
+	// reported again after a crash.
 	Final bool
-	// Within is the span of the first turn of a workflow's run, for Begin of its later ones. Otherwise it is "".
+	// Within is the span in which a workflow run handled its first event. It is set in Begin for the run's later
+	// events, and is "" otherwise.
 	Within string
-	// Tracestate goes with Traceparent, and WithinTracestate with Within, as W3C Trace Context writes it.
+	// Tracestate and WithinTracestate are the W3C tracestate headers that belong to Traceparent and Within.
 	Tracestate, WithinTracestate string
 }
 

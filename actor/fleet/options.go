@@ -15,9 +15,11 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Option sets up a fleet, a definition or a handler: [Open], [Define] and [On] take
-// options. Where several say something of the same kind, the one closest to the handler
-// counts. A nil Option is skipped.
+// Option configures a fleet, a definition or a handler. A nil Option is ignored.
+//
+// Options can be set at three levels: for the fleet in [Open] or [New], for a definition in [Job], [Define],
+// flow.Define or [Fleet.Publisher], and for a single handler or workflow step. Each option documents where it
+// is allowed. If it is set at several levels, the most specific level wins.
 type Option func(*options)
 
 type options struct {
@@ -87,32 +89,36 @@ func (o *options) at(levels level, name string, valid bool) {
 	}
 }
 
-// WithLogger sets where the fleet says what an operator must know, [slog.Default] by
-// default. Nothing is logged per event. For [Open] and [New].
+// WithLogger sets the logger for problems that operators need to know about. The default is [slog.Default].
+// The fleet does not log a line for each job or event. Pass the option to [Open] or [New].
 func WithLogger(l *slog.Logger) Option {
 	return func(o *options) { o.at(ofFleet, "WithLogger", true); o.log = l }
 }
 
-// WithObserver sets who is told of each event that was handled. For [Open] and [New].
+// WithObserver sets the [Observer] that is notified of each handled event. Pass the option to [Open] or
+// [New].
 func WithObserver(b Observer) Option {
 	return func(o *options) { o.at(ofFleet, "WithObserver", true); o.observer = b }
 }
 
-// WithLease sets how long the executions of a process that dies stay without an owner, if
-// no other one on its host notices before. 0 means the default of 15 s. For [Open] and [New].
+// WithLease sets the duration of a process's lease on its executions. If the process dies, other processes
+// take over its work when the lease expires, or sooner if a process on the same host notices. Zero means the
+// default of 15 s. Pass the option to [Open] or [New].
 func WithLease(d time.Duration) Option {
 	return func(o *options) { o.at(ofFleet, "WithLease", d >= 0); o.lease = d }
 }
 
-// WithGrace sets how long handlers may go on when their definition is paused or [Fleet.Run] is to end.
-// Then their contexts are cancelled, and their events are handled again, which does not count as an
-// attempt. Other executions move to other processes at once, and a process that joins interrupts no
-// handler. 0 means the default of 20 s. For [Open] and [New].
+// WithGrace sets how long running jobs and handlers may continue after [Fleet.Run] begins to shut down or
+// their definition is paused. After that, their contexts are cancelled and they run again later, without
+// using up an attempt. Zero means the default of 20 s. Pass the option to [Open] or [New].
+//
+// At shutdown, executions without a running handler move to other processes immediately. A process that joins
+// the fleet never interrupts running handlers.
 func WithGrace(d time.Duration) Option {
 	return func(o *options) { o.at(ofFleet, "WithGrace", d >= 0); o.grace = d }
 }
 
-// WithStore sets up the store that [Open] opens beneath.
+// WithStore passes options to the underlying store that [Open] creates.
 func WithStore(opts ...actor.Option) Option {
 	return func(o *options) { o.at(ofFleet, "WithStore", true); o.store = append(o.store, opts...) }
 }
@@ -124,12 +130,14 @@ func WithoutMigration() Option {
 	return func(o *options) { o.at(ofFleet, "WithoutMigration", true); o.unmigrated = true }
 }
 
-// WithConcurrency bounds the handlers that run at the same time in this process: for [Open]
-// and [New] all of them, 256 by default; for [Define] those of the definition, as many as
-// the fleet allows by default. 0 means the default.
+// WithConcurrency limits how many jobs and handlers run at the same time in this process. Passed to [Open] or
+// [New], it sets the total number of workers, which is 256 by default. Passed to [Job] or [Define], it limits
+// that definition, which by default may use all workers. Zero means the default. For a limit across all
+// processes, use [WithLimit].
 //
-// It bounds a workflow's turns, not a turn's parallel steps. If half of the workers are busy, a workflow without a
-// concurrency or limit of its own lends its worker during the commit before each step.
+// An active workflow run counts as one, however many steps it runs in parallel. When half of the workers are
+// busy, a run releases its worker while it waits for the commit before each step. It does not do so if the
+// workflow has its own WithConcurrency or WithLimit.
 func WithConcurrency(handlers int) Option {
 	return func(o *options) {
 		o.at(ofFleet|ofDefinition|ofPublisher, "WithConcurrency", handlers >= 0)
@@ -137,15 +145,19 @@ func WithConcurrency(handlers int) Option {
 	}
 }
 
-// WithPriority sets which executions go first where some have to wait: 0 to 4, 0 by default,
-// and a higher one is more urgent. The others get their share all the same. For [Define] and [Periodic].
+// WithPriority sets the priority of a definition's work, from 0 (the default) to 4 (the most urgent). Pass
+// the option to [Job], [Define] or [Periodic]. To set the priority of a single job, use [Priority].
 //
-// An urgent definition passes a backlog of any size. Cancelling a job, or a run that has not begun, needs no worker.
-// Cleanups, which are [OnCancel], [OnFailure], [OnJobFailure] and a run's compensations, go before all priorities, for up
-// to every other worker. A workflow's priority does not reach its children, unlike the [Priority] of a run.
+// When work has to wait, each priority gets twice as many starts as the one below it, so low priorities slow
+// down but never starve. Definitions with the same priority divide its share in turn, as do the executions of
+// one definition. An urgent definition overtakes a less urgent backlog of any size.
 //
-// Each priority gets twice the starts of the one below it. The definitions of one priority take turns and so divide its
-// share, and the executions of one definition take turns too.
+// Cleanup work runs ahead of all priorities, but alternates with other waiting work so that it cannot starve
+// it. That covers [OnCancel], [OnFailure], [OnJobFailure] and a workflow's compensations. Cancelling a job,
+// or a run that has not started, needs no worker.
+//
+// A workflow's children do not inherit its WithPriority. They do inherit a Priority that the run was started
+// with.
 func WithPriority(p int) Option {
 	return func(o *options) {
 		o.at(ofDefinition|ofPublisher|ofPeriodic, "WithPriority", p >= 0 && p < sched.Priorities)
@@ -153,14 +165,16 @@ func WithPriority(p int) Option {
 	}
 }
 
-// WithCreatedBy names the kinds of events that create an execution. Others find none and are
-// strays: see [WithStraysParked]. One whose kind no process knows waits, since a newer program may
-// know it. By default each event creates its execution, if there is none. For [Define].
+// WithCreatedBy lists the kinds of events that may create an execution. By default any event creates its
+// execution if it does not exist. An event of kind [Start] always does so, whether or not it is listed. Pass
+// the option to [Define].
 //
-// An event of the kind [Start] always creates its execution, whether or not it is named.
+// An event of an unlisted kind whose execution does not exist is dropped, or parked with [WithStraysParked].
+// If no process has a handler for its kind, it waits instead, because a newer version of the program may have
+// one.
 //
-// While the event that was to create an execution is parked, those that cannot create it are parked too, and not
-// dropped. Replay them together, and they run in order.
+// While the event that would create an execution is parked, events that cannot create it are parked too,
+// rather than dropped. Pass them all to one call of [Fleet.Replay] to run them in order.
 func WithCreatedBy(kinds ...string) Option {
 	return func(o *options) {
 		o.at(ofDefinition, "WithCreatedBy", len(kinds) > 0)
@@ -168,81 +182,98 @@ func WithCreatedBy(kinds ...string) Option {
 	}
 }
 
-// WithStraysParked parks events for an execution that has finished or is not there, in place
-// of dropping them. For [Define].
-// Timers and ends of children that come too late are no strays: they are removed silently.
+// WithStraysParked parks stray events as dead letters instead of dropping them. A stray is an event whose
+// execution has finished or does not exist. Pass the option to [Define].
+//
+// Timers and notifications from children that arrive after the execution has finished are not strays. They
+// are always removed silently.
 func WithStraysParked() Option {
 	return func(o *options) { o.at(ofDefinition, "WithStraysParked", true); o.parkStrays = true }
 }
 
-// WithHalt suspends an execution when an event of its own is parked. Later ones wait until that one
-// is handled after all, which [Fleet.Replay] is for, or [Fleet.Resume] goes on without it. By
-// default they go on. For [Define], and for workflows and their steps: see package flow.
+// WithHalt suspends an execution when one of its events is parked, so that later events cannot overtake that
+// event. They wait until the parked event is retried successfully (see [Fleet.Replay]), or until
+// [Fleet.Resume] continues without it. By default, later events are handled while the event stays parked.
 //
-// A parked call that is rejected when it is tried again counts as handled.
+// A parked call that the handler rejects on retry counts as handled, so the execution continues.
+//
+// Pass the option to [Define]. Package flow describes its effect on workflows and their steps.
 func WithHalt() Option {
 	return func(o *options) { o.at(ofDefinition|ofStep, "WithHalt", true); o.halt = true }
 }
 
-// WithReuse lets an event that could create an execution start a finished one afresh: with the zero
-// state, and without the timers, children and parent of its last run. Labels, the trace and [Once] keys
-// stay. Events that were sent before a [Fleet.Cancel] or [Fleet.Terminate] ended it start nothing.
-// For [Define].
+// WithReuse allows the id of a finished execution to be used again. Any event that may create an execution
+// then starts a new one at that id, with the zero state and without the previous execution's timers, children
+// and parent. Labels, the trace and [Once] keys are kept. Pass the option to [Define] or flow.Define.
 //
-// An event from before such an end is dropped when it is due or replayed, and counted in the log. A delayed call is dropped
-// at once. Parked requests to cancel do not carry over to the new run. During a rollout, a process that does not have the
-// option yet treats events for finished executions as strays.
+// An event that was sent before [Fleet.Cancel] or [Fleet.Terminate] ended the execution does not start a new
+// one. It is dropped when it falls due or is replayed, and the log reports how many were dropped. A delayed
+// call is dropped immediately. Parked cancellation requests do not apply to the new execution.
+//
+// During a rollout, a process that does not have the option yet treats events for finished executions as
+// undeliverable (see [WithStraysParked]).
 func WithReuse() Option {
 	return func(o *options) { o.at(ofDefinition, "WithReuse", true); o.reuse = true }
 }
 
-// WithoutRecord lets a [Job] that succeeds store no execution: only its event is removed, and a caller gets its reply.
-// [Method.Load] and lists do not know it afterwards; the share of failures in [Status] counts it. It has no stream: [Emit] fails, and [Follow] waits
-// in vain. An operator who acts while it runs may come too late, and record its id as cancelled or suspended although it succeeds.
+// WithoutRecord saves writes by storing no record of a [Job] that succeeds. The job's event is simply
+// removed, and a waiting caller still gets the result. [Method.Load] and job lists do not find the job
+// afterwards, but it still counts towards the failure ratio in [Status].
 //
-// A job is recorded as usual if it fails, is interrupted, is a child or called by a run, or writes with its end, as by [Exec].
-// So are all jobs at an id that has a record. [Job] panics if it also has [WithTrace].
+// A job without a record has no stream, so [Emit] fails and [Follow] keeps waiting. If an operator cancels or
+// suspends the job while it runs, its id may be recorded as cancelled or suspended even though the job
+// succeeded.
+//
+// A job is still recorded if it fails, is interrupted, is a child, is called by a workflow, or requests
+// effects such as [Exec]. So is any job at an id that already has a record. Job panics if the option is
+// combined with [WithTrace].
 func WithoutRecord() Option {
 	return func(o *options) { o.at(ofDefinition, "WithoutRecord", true); o.unrecorded = true }
 }
 
-// WithTrace records the timeline of each execution: for each event its wait, duration, attempts and
-// last error, and what it sent, scheduled and spawned. The web UI and "quorate show" draw it. It costs a
-// row, called a step, for each commit and each parked event. [actor.Store.ReadTrace] returns the latest
-// 200 steps, or as many as [store.WithTraceMax] says. For [Define].
+// WithTrace records a timeline for each execution, which the web UI and "quorate show" display. It costs one
+// row, called a trace step, for each commit and each parked event. [actor.Store.ReadTrace] returns the latest
+// 200 trace steps, or the number set by [store.WithTraceMax]. Pass the option to [Define].
 //
-// A step has to fit into the store's limit for a state. Its parts are:
+// A trace step must fit within the store's size limit for a state. For each event, it records:
 //
-//   - The time: when the committed attempt began, or when the event was parked.
-//   - The wait: from when the event was sent or due until then. It compares the sender's clock with the worker's.
-//   - The duration: that of the committed attempt, without its commit.
-//   - The attempts since the event was sent or replayed; with [OnFailure], those of both handlers. Of the last error only
-//     the first line is kept, up to 500 bytes.
-//   - The first 20 things that it has sent, published, scheduled, stopped and spawned, and a count of the rest. Labels and
-//     SQL are not recorded.
+//   - The time when the committed attempt began, or when the event was parked.
+//   - How long the event waited after it was sent or fell due. This compares the sender's clock with the
+//     worker's.
+//   - The duration of the committed attempt, excluding its commit.
+//   - The number of attempts since the event was sent or replayed, including those of [OnFailure].
+//   - The first line of the last error, up to 500 bytes.
+//   - The first 20 events, messages, timer changes and children that the handler requested, and a count of
+//     the rest. Labels and SQL statements are not recorded.
 //
-// Its bar shows the wait and the duration to scale. Time in which no event waited or ran is shortened. Package monitor
-// lists the events that leave no step.
+// The timeline draws each event's wait and duration to scale, and compresses idle periods. Package monitor
+// lists the events that leave no trace step.
 func WithTrace() Option {
 	return func(o *options) { o.at(ofDefinition, "WithTrace", true); o.trace = true }
 }
 
-// WithTracePayloads is [WithTrace] that also keeps the data of each event, or its size if that is
-// above 4 KiB. For [Define].
+// WithTracePayloads is like [WithTrace], but also records the data of each event. For data larger than 4 KiB,
+// it records only the size. Pass the option to [Define].
 func WithTracePayloads() Option {
 	return func(o *options) { o.at(ofDefinition, "WithTracePayloads", true); o.trace, o.payloads = true, true }
 }
 
-// WithMaxAttempts sets how often an event is tried before it is parked. 0 means the default
-// of 25, which takes about an hour, and of 300, about 18 hours, for a publisher. The [Observer] is told
-// of each event that is parked. For all levels.
+// WithMaxAttempts sets how many times a job or event is attempted, including the first time, before it fails
+// permanently. By default it is then parked as a dead letter, and the [Observer] is notified. The option can
+// be set at any level (see [Option]).
+//
+// Zero means the default of 25 attempts, which take about an hour. For a publisher the default is 300
+// attempts, or about 18 hours. The first retries come quickly, so four attempts are used up in under a
+// second. If you allow few attempts, set [WithRetryPause] too.
 func WithMaxAttempts(n int) Option {
 	return func(o *options) { o.at(anywhere, "WithMaxAttempts", n >= 0); o.maxAttempts = n }
 }
 
-// WithRetryPause sets the backoff after the first failure of an event. It doubles up to 5 minutes; a
-// longer one stays as it is. Jitter shortens each by up to half, and by 2.5 minutes at most. 0 means
-// the default of 100 ms. [WithBackoff] sets any other schedule. For all levels.
+// WithRetryPause sets the delay before the first retry. Zero means the default of 100 ms. The delay doubles
+// after each failure, up to 5 minutes. If d is longer than 5 minutes, the delay stays constant. Random jitter
+// shortens each delay by up to half, but by no more than 2.5 minutes.
+//
+// The option can be set at any level (see [Option]). For a different retry schedule, use [WithBackoff].
 func WithRetryPause(d time.Duration) Option {
 	return func(o *options) {
 		o.at(anywhere, "WithRetryPause", d >= 0)
@@ -253,26 +284,34 @@ func WithRetryPause(d time.Duration) Option {
 	}
 }
 
-// WithTimeout sets how long a handler may run before its context ends, with the cause
-// [ErrTimeout]. One that goes on all the same holds up its own execution alone. 0 means the
-// default of 5 minutes. For all levels.
+// WithTimeout sets how long one attempt may run before its context is cancelled with the cause [ErrTimeout].
+// Zero means the default of 5 minutes. The option can be set at any level (see [Option]).
 //
-// The timeout also holds during the grace of a shutdown.
-// An attempt that returns an error after its timeout is retried like any other.
+// An attempt that returns an error after its timeout is retried like any other failed attempt. An attempt
+// that ignores the cancellation blocks its own execution, but frees its worker for others. The timeout also
+// applies during the grace period of a shutdown.
 func WithTimeout(d time.Duration) Option {
 	return func(o *options) { o.at(anywhere, "WithTimeout", d >= 0); o.timeout = d }
 }
 
-// WithDirectCalls promises that a handler and its middleware have no effect but their step. Then a [Method.Call]
-// without [Once] takes one commit instead of two, if the caller's process has the execution in memory and nothing
-// waits for it. It is handled before it is stored, in order. For [OnCall]. What you give up:
-//   - If its process dies, the call may be lost although its handler ran. Conflicts on rqlite may leave its outcome unknown.
-//   - A run that fails, conflicts, takes over a second, or uses checkpoints or [Emit] is thrown away. It is no attempt,
-//     though the [Observer] sees it, and the call goes through the inbox. This process's later sends and Cancel for that id wait.
-//   - Operators see neither call nor reply. After their Terminate or Erase it may begin the id anew.
+// WithDirectCalls lets a [Method.Call] take one commit instead of two, by running the handler without first
+// storing the call's event. Calls are still handled in order. Use it only if the handler and its middleware
+// have no side effects other than through their [Step]. Pass the option to [OnCall].
 //
-// A call also goes through the inbox if it has [At], if a limit applies to it, or if the handler took 100 ms or more when
-// it last ran in this process. A run that takes over a second is cancelled, and runs again once it has returned.
+// A call is handled directly only if the caller's process has the execution in memory and no other event is
+// waiting for it. The call is stored as usual if it uses [Once] or [At], if a limit applies to it, or if the
+// handler took 100 ms or more when it last ran in this process.
+//
+// Direct calls have these drawbacks:
+//
+//   - If the process dies, the call may be lost even though its handler ran. On rqlite, a conflict may leave
+//     the call's outcome unknown.
+//   - A direct attempt is discarded if it fails, conflicts, or uses checkpoints or [Emit]. One that takes
+//     over a second is cancelled and discarded too. Once the handler has returned, the call is stored and
+//     handled as usual. The discarded attempt is not counted, although the [Observer] sees it. Later sends
+//     and cancellations from this process to the same id wait in the meantime.
+//   - Operators see neither the call nor its reply. A call in progress may recreate an execution that an
+//     operator has just terminated or erased.
 func WithDirectCalls() Option {
 	return func(o *options) { o.at(ofHandler, "WithDirectCalls", true); o.direct = true }
 }

@@ -10,31 +10,37 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Periodic defines a job that one process of the fleet runs at each tick of a cron expression: see
-// [Step.Cron]. The zone is UTC, unless expr begins like "CRON_TZ=Europe/Berlin ". Like any handler
-// the job may run again for the same tick, and "quorate run-now" adds a tick for the present time.
+// Periodic runs a function on a cron schedule. At each tick, one process of the fleet calls job with the
+// tick's scheduled time. Times are in UTC, unless expr begins with a zone such as "CRON_TZ=Europe/Berlin ".
+// See [Step.Cron] for expressions and missed ticks.
 //
-// name is its definition, and "periodic/" + name its execution. A deployment may change expr; "off"
-// removes the schedule. Periodic panics if expr is wrong, or where [Define] would.
+// Like any job, the function may run more than once for the same tick. "quorate run-now" adds a tick for the
+// current time. Only the processes that should run the function need to call Periodic, and one is enough.
 //
-// opts are those of [On], and [WithPriority], [WithOwnTransaction], [WithHistory] and [WithoutParking]. It panics on any
-// other option for a whole definition, such as [WithHalt] or [WithRetention].
+// Periodic accepts the options of [On], plus [WithPriority], [WithOwnTransaction], [WithHistory] and
+// [WithoutParking]. It panics on any other definition-level option, such as [WithHalt] or [WithRetention]. It
+// also panics if expr is invalid, and in the same cases as [Define].
 //
-// The process that owns the execution decides on the expression, so during a rollout either may apply. Cancelling or
-// terminating the execution does not end the schedule, and a deleted one comes back when a process next becomes its owner.
-// If the call of Periodic is deleted without "off", the last tick stays. It shows as due, with no process to run it, until
-// the execution is terminated and its events are discarded.
+// # Changing or removing a schedule
 //
-// Only the processes that should run the job need to call Periodic, and one is enough.
+// The schedule is stored as an execution of the definition name, with the id "periodic/" + name. To change
+// it, deploy a new expr. The process that owns the execution applies its own expression, so either one may be
+// in effect during a rollout.
+//
+// To remove a schedule, deploy it once with the expression "off". Cancelling or terminating its execution
+// does not stop it, and a deleted execution is recreated when a process next takes ownership. If you just
+// delete the Periodic call, the pending tick remains and shows as overdue, until you terminate the execution
+// and discard its events.
 //
 // # Ticks as jobs
 //
-// If opts has WithHistory or WithoutParking, each tick is a [Job] at the id "periodic/" + name + ":ticks", and is listed,
-// retried and cancelled like any other. The defaults of the fleet do not have that effect. Such jobs are [Unique]: the ticks
-// that fall due while one runs or is retried become one, which runs next.
+// If opts includes WithHistory or WithoutParking, each tick runs as a [Job] with the id "periodic/" + name +
+// ":ticks", which you can list, retry and cancel like any other job. Setting those options only on the fleet
+// does not have this effect. The jobs are [Unique]: ticks that fall due while one is running or retrying are
+// merged into one job, which runs next.
 //
-// During the rollout that adds or removes these options, two ticks may overlap. Jobs that are left after their removal wait
-// until they are deleted.
+// During the rollout that adds or removes WithHistory or WithoutParking, two ticks may overlap. Tick jobs
+// that remain after you remove the options never run, so delete them.
 func Periodic(f *Fleet, name, expr string, job func(ctx context.Context, tick time.Time) error, opts ...Option) {
 	p := &periodic{name: name, expr: expr, run: job}
 	if !p.isOff() {

@@ -5,16 +5,21 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Priority gives an event a priority from 0 to 4 in place of its definition's: see [WithPriority]. It holds for
-// workers and for the permits of limits, also after a delay or a failed attempt. The events of one id keep their order, so
-// those that wait before it are taken along. A workflow's run keeps the priority of its start, and gives it to
-// the children and calls that it starts, and to their answers. A message to the run that has none gets the run's once
-// it has waited for half a second. Any other number fails the send with [store.ErrInvalid].
+// Priority sets the priority of one job or event, from 0 to 4 (the most urgent), overriding the definition's
+// [WithPriority]. Any other number fails the send with [store.ErrInvalid]. The priority applies when waiting
+// for a worker or a limit, including after a delay or a failed attempt. Events for one id stay in order, so
+// earlier events for that id are expedited too.
 //
-// A process holds about 100,000 executions of a definition that only wait for a worker. Of a larger backlog it reads ahead
-// only what was sent with a priority above 0 and cannot overtake an event of its id: jobs, and the starts of runs that
-// [Method.Enqueue] has made without [At]. Other events count from when they have been read, also the answers to such a run.
-// A worker of release 0.5 ignores the option.
+// A workflow run keeps the priority that it was started with, and passes it to its children, its calls and
+// their replies. A message to the run that has no priority inherits the run's after waiting for half a
+// second.
+//
+// A process keeps about 100,000 ready executions per definition in memory. In a larger backlog, it looks
+// ahead only for work with a priority above 0 that cannot overtake another event for its id: jobs, and runs
+// started by [Method.Enqueue] without [At]. Runs that combine [For] with [WithReuse] are excluded. The
+// priority of other events, including replies to such a run, takes effect once the process has read them.
+//
+// Workers of release 0.5 ignore this option.
 func Priority(n int) SendOption {
 	return func(s *sending) {
 		priority := record.NewPriority(n)

@@ -8,30 +8,37 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Message is what a handler published.
+// Message is a message that was published with [Publish] or [Step.Publish].
 type Message struct {
 	// ID is the same each time the message is delivered.
 	ID string
-	// Execution is the one that published it.
+	// Execution is the id of the execution that published the message.
 	Execution string
 	// Data is what was published.
 	Data store.Object
 }
 
-// Publisher delivers messages to the world outside: a mail server, a broker. If it returns no error,
-// they are done with. Otherwise all of them come again, but for those that [Delivered] tells of.
-// Whoever must not get a message twice has to know it by its ID: after a crash it may come again too.
+// Publisher is a function that delivers messages to an external system, such as a mail server or a message
+// broker. If it returns nil, all messages count as delivered. If it returns an error, all are retried, unless
+// it reports partial success with [Delivered].
+//
+// Delivery is at least once, and a crash can also cause a repeat. Receivers that must not process a message
+// twice should deduplicate by its ID.
 type Publisher func(ctx context.Context, messages []Message) error
 
-// Publisher sets what delivers the messages for a target. In each process one call runs at a
-// time, unless it takes more than a second, with all messages that wait. Those of one execution
-// come in order, and each from one process at a time. Where a call fails, each execution's messages are delivered one by one, in
-// calls beside each other; what fails then is tried again after a pause, and holds up only those
-// that the same execution published later. Of the options of [Define], those mean nothing here that
-// are about an execution's state; [WithConcurrency] bounds the executions whose messages are under
-// way, 256 by default. Publisher panics if the target is empty or taken, or an option is wrong.
+// Publisher registers the function that delivers the messages published to target. Each process calls it with
+// a batch of all waiting messages. A process makes one call at a time, unless a call takes more than a
+// second.
 //
-// The order holds for each target by itself. Once a message is parked, the later ones of its execution pass it.
+// Messages from one execution to one target are delivered in order, by one process at a time. If a message is
+// parked, the execution's later messages are delivered without it.
+//
+// If a batch fails, its messages are delivered one per call, concurrently for different executions. A message
+// that fails again is retried with backoff, and blocks only the later messages of the same execution.
+//
+// Publisher accepts the options for retries, timeouts and priority. [WithConcurrency] limits the number of
+// executions whose messages are being delivered, 256 by default. Publisher panics if the target is empty or
+// already registered, or if an option is invalid.
 func (f *Fleet) Publisher(target string, publish Publisher, opts ...Option) {
 	inherited := f.options
 	inherited.maxAttempts = 300

@@ -15,29 +15,38 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// WithRetention removes executions some time after they have finished, with their journals, streams, timelines and labels:
-// done is for those that were done or cancelled, failed for those that failed. 0 keeps them, as is the default. Each
-// earlier job of an id goes by its own end: see [WithHistory].
+// WithRetention removes finished executions after a retention period, together with their journals, streams,
+// timelines and labels. done is the period for executions that succeeded or were cancelled, and failed is the
+// period for those that failed. Zero, the default, keeps them forever. Each job in an id's history expires
+// based on its own end time (see [WithHistory]). A parked job has not finished, so it is never removed.
 //
-// For [Define]. For [Open] and [New] it is the default of all jobs, workflows and other definitions, apart from those of
-// [Periodic]. One whose finished executions have to stay, say to keep their ids taken, needs WithRetention(0, 0) then.
+// Pass the option to [Job], [Define] or flow.Define. Passed to [Open] or [New], it sets the default for all
+// definitions except those of [Periodic]. To exempt a definition from that default, for example so that its
+// ids cannot be used again, give it WithRetention(0, 0).
 //
-// An execution has to be old enough both by the clock of the process and by the database's. rqlite has no such clock, so
-// there a process that is ahead removes too early. Retention takes about a tenth of the database's time while it has rows to
-// remove, and more if it would otherwise fall behind.
+// An execution is removed only when it has expired by both the process's clock and the database's. On rqlite
+// only the process's clock is used, so a clock that runs ahead removes executions early. While there are rows
+// to remove, retention uses about a tenth of the database's time, or more if it would otherwise fall behind.
 //
-// Something may still wait at the id of a finished execution. Retention and the commands "quorate purge" and "quorate delete"
-// then do this:
+// # Events that wait at a finished id
 //
-//   - An event of a job, or of a definition with [WithReuse], whether due or not: retention waits until it is handled. purge
-//     leaves both, unless the execution finished before the definition had WithReuse. delete by id asks, and removes both.
-//     delete by a filter leaves both, unless it has "-status queued".
-//   - Another event that is due: retention waits until it is handled. The commands remove both.
-//   - A timer, parked or not, or another event for later: all three remove both.
-//   - A parked request to cancel, or a parked first event that was cancelled: only delete removes anything, and it removes both.
-//   - Other parked events, the keys of [Once], and replies: retention and purge remove only the execution. delete removes all.
+// If an event is still waiting at the id of a finished execution, retention and the commands "quorate purge"
+// and "quorate delete" behave as follows:
 //
-// An event that arrives during the removal is not lost, but its handler may run twice.
+//   - For any event of a job or of a definition with [WithReuse], retention waits until the event is handled.
+//     Purge keeps the execution and the event, unless the execution finished before the definition had
+//     WithReuse. Delete by id asks for confirmation and removes both. Delete by filter keeps both, unless the
+//     filter has "-status queued".
+//   - For any other due event, retention waits until it is handled. Purge and delete remove the execution and
+//     the event.
+//   - For a timer, even a parked one, or any other delayed event, all three remove the execution and the
+//     event.
+//   - For a parked cancellation request, or a parked first event that was cancelled, retention and purge
+//     remove nothing. Delete removes the execution and the event.
+//   - For other parked events, [Once] keys and replies, retention and purge remove only the execution. Delete
+//     removes everything.
+//
+// An event that arrives while its execution is being removed is not lost, but its handler may run twice.
 func WithRetention(done, failed time.Duration) Option {
 	return func(o *options) {
 		o.at(ofFleet|ofDefinition, "WithRetention", done >= 0 && failed >= 0)
@@ -45,33 +54,36 @@ func WithRetention(done, failed time.Duration) Option {
 	}
 }
 
-// Cleanup is how the removal of old rows stands: see docs/cleanup.md.
+// Cleanup reports whether the removal of old rows is keeping up. See docs/cleanup.md.
 //
-// Workers remove executions, replies and [Once] keys in small transactions of their own, so no send or commit waits for a large
-// deletion. Processes that only send also remove expired rows, so the tables stay steady where no fleet runs.
+// Workers remove expired executions, replies and [Once] keys in small separate transactions, so sends and
+// commits never wait for a large deletion. Processes that only send also remove expired rows, so those rows
+// do not accumulate when no worker is running.
 //
-// Each process goes by its own clock. One that is over 10 minutes ahead removes replies at once, and a caller that has not
-// read its reply yet gets [ErrNoReply].
+// Each process decides by its own clock which rows have expired. If its clock is more than 10 minutes ahead,
+// it removes replies immediately, and a caller that has not read its reply yet gets [ErrNoReply].
 //
-// "quorate status" reports retention once it is over ten minutes late, and Unswept or Kept beyond 1,000 rows. On SQLite,
-// Pinned is set once the write-ahead log has passed 128 MiB; the log shrinks with the writes after the reader has ended.
-// rqlite reports no readers. On PostgreSQL, grant pg_read_all_stats, or the transactions of other roles are noticed later.
+// "quorate status" reports retention once it is more than ten minutes late, and reports Unswept or Kept above
+// 1,000 rows.
 //
-// If the database refuses the reads, say to a role without the right for quorate_cache, "quorate status" says that it
-// does not tell how clean-up stands. The metrics of clean-up are missing then, and no alarm is raised.
+// On SQLite, Pinned is set once the write-ahead log exceeds 128 MiB. The log shrinks with the first writes
+// after the long reader has finished. On rqlite, long readers are not detected. On PostgreSQL, an open
+// transaction, a prepared transaction or a replication slot can hold an old snapshot. Grant pg_read_all_stats
+// to detect the transactions of other roles sooner.
 //
-// On PostgreSQL, an old snapshot may be held by an open transaction, a prepared transaction or a replication slot.
+// If the database refuses the queries for this report, for example because the role cannot read
+// quorate_cache, "quorate status" says so. The cleanup metrics are then missing, and no alarm is raised.
 type Cleanup struct {
-	// RetentionLate is for how long the oldest finished execution should have been gone. Up to a few
-	// minutes are usual.
+	// RetentionLate is how long the oldest finished execution is overdue for removal. A few minutes is normal.
 	RetentionLate time.Duration
 	// Kept counts the executions that finished over a day ago, and that no retention will remove.
 	Kept store.Count
-	// Unswept names what has expired and should long be gone, such as "replies, Once keys". Pinned says what
-	// keeps the database from reusing space: an old snapshot or a long reader. Both are about the whole
-	// database, and empty if all is well.
+	// Unswept names the kinds of expired rows that are long overdue for removal, such as "replies, Once keys".
+	// Pinned describes the old snapshot or long-running reader that prevents the database from reusing space.
+	// Both apply to the whole database, and are empty if there is no problem.
 	Unswept, Pinned string
-	// Error is why the database would not tell, such as a missing right. The rest is unknown then.
+	// Error explains why this report could not be read, such as a missing privilege. If it is set, the other
+	// fields are unknown.
 	Error string `json:",omitempty"`
 }
 

@@ -11,43 +11,51 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Exec writes to the application's own tables when this step is stored, exactly once: see
-// [store.Commit.Exec] for what sql and args may be. The handler itself does not see the write, the
-// execution's next one does. If the database refuses it, the attempt has failed; an invalid statement
-// is a [Permanent] error.
+// Exec adds an SQL statement on your own tables to this step's commit, so that it takes effect exactly once.
+// The statement runs after the handler returns, so the handler cannot see its effect, but the execution's
+// next handler can. See [store.Commit.Exec] for the allowed statements and arguments.
 //
-// A commit that is repeated because a row is locked, or because it was too slow for its batch, uses up no attempt.
+// If the database rejects the statement, the attempt fails and is retried. A statement that is not allowed is
+// a [Permanent] error. If the commit has to be repeated because a row is locked or the statement was too slow
+// for its batch, no attempt is used up.
 func (s step) Exec(sql string, args ...any) { s.to.Exec(sql, args...) }
 
-// WithOwnTransaction gives each step with SQL a real transaction, so that its statements mean what they mean in pgx. By
-// default the steps of many executions share one, which is several times as fast, but has one id, one now() and one end.
-// It covers [Exec], [Step.Exec] and a workflow's Exec. Steps without SQL still share batches. For [Open], [New], [Define],
-// [Job] and workflows.
+// WithOwnTransaction commits each job, handler or workflow step that has SQL statements in a separate
+// database transaction. By default, the commits of many executions are batched into one transaction. That is
+// several times faster, but their statements share one transaction id, one value of now() and one COMMIT.
 //
-// The transaction stores the step too, so the statements still take effect exactly once, after the code has returned.
-// A workflow's calls of Exec that go into one commit share it.
+// The option applies to statements from [Exec], [Step.Exec] and a workflow's Exec. Commits without SQL
+// statements are still batched. Pass the option to [Open], [New], [Define], [Job], [Periodic] or flow.Define.
+//
+// The separate transaction also stores the work's result, so the statements still take effect exactly once,
+// after your function has returned. A workflow's Exec calls that belong to one commit share one transaction.
 //
 // # On PostgreSQL
 //
-// These transactions run side by side, on up to half of the pool's connections. The others are left for leases, sends
-// and steps without SQL. So the steps meet each other as an application's transactions do: a statement that reads a row
-// and writes what it has read needs FOR UPDATE. A transaction that loses a deadlock, or fails to serialize, is repeated
-// without its code.
+// The separate transactions run concurrently, on up to half of the pool's connections. The other connections
+// are reserved for leases, sends and commits without SQL. As in any concurrent transaction, a statement that
+// reads a row and writes a value based on it needs FOR UPDATE. After a deadlock or serialization failure, the
+// transaction is retried without running your function again.
 //
-// A step that waits for a lock, or takes long, must not keep a connection that others need. So its transaction begins with
-// limits like a batch, as lock_timeout and statement_timeout: about 200 ms for a lock, and 600 ms for a statement. If
-// one may have struck, even where a trigger has caught its error, the transaction is undone and repeated without its code.
-// It then looks from time to time whether the lock is free. A slow one runs on a quarter of the pool, with the timeouts of
-// the connection string, the role or the database, up to [store.WithTimeLimit]. It keeps its connection and its
-// execution's row meanwhile, also if it meets a lock. Only behind a pooler does it get a lock_timeout from postgresql.conf.
+// To keep blocked or slow transactions from exhausting the pool, each starts with a lock_timeout of about 200
+// ms and a statement_timeout of about 600 ms. If either may have fired, even if a trigger caught the error,
+// the transaction is rolled back and retried without running your function again. A transaction that was
+// blocked is retried periodically until the lock is free.
 //
-// The transaction has no pg_notify, which would make it commit in turn with all others. Other processes hear of its events
-// as they do after [Fleet.SendTx], within about 10 ms. Afterwards the session is reset as after a batch: see [store.Commit.Exec].
+// A transaction that was too slow is retried on a quarter of the pool, with the timeouts of the connection
+// string, the role or the database, up to [store.WithTimeLimit]. It holds its connection and its execution's
+// row for that time, even if it blocks on a lock. A lock_timeout from postgresql.conf applies to it only
+// behind a connection pooler.
+//
+// The transaction does not call pg_notify, because that would serialize the commits. Other processes learn of
+// its events within about 10 ms, as described for [Fleet.SendTx]. Afterwards the session is reset as
+// described for [store.Commit.Exec].
 //
 // # On SQLite and rqlite
 //
-// Each step's deferred foreign keys are checked at its own end. These engines have one writer, so the transactions follow
-// each other, each with its own flush. Other writes wait for no more than those under way.
+// Deferred foreign keys are checked at the end of each separate transaction. These databases have a single
+// writer, so the transactions run one after another, each with its own disk flush. Other writes wait only for
+// the transactions that are already in progress.
 func WithOwnTransaction() Option {
 	return func(o *options) {
 		o.at(ofFleet|ofDefinition|ofPeriodic, "WithOwnTransaction", true)
@@ -55,42 +63,49 @@ func WithOwnTransaction() Option {
 	}
 }
 
-// SendTx is [Fleet.Send] within a transaction of the application on the fleet's database: the event
-// is sent if, and only if, tx commits. tx is a *sql.Tx, or postgres.Pgx of a pgx.Tx; for rqlite see
-// [Fleet.SendStatements]. [Try] has no effect. Roll tx back after an error: see [store.Store.SendTx].
+// SendTx is like [Fleet.Send], but runs in your own transaction on the fleet's database. The event is sent if
+// and only if tx commits. To start a job or workflow in a transaction, use [Method.EnqueueTx].
 //
-// A pool, or a connection with no open transaction, is refused with [store.ErrInvalid]. SendTx has to ask the database about
-// that, unless tx is a *sql.Tx, embeds one or comes from postgres.Pgx. On SQLite it asks with VACUUM INTO NULL, which fails by
-// design and changes nothing.
+// tx is a *sql.Tx, or a pgx.Tx wrapped with postgres.Pgx. For rqlite, use [Fleet.SendStatements]. Roll tx
+// back if SendTx returns an error (see [store.Store.SendTx]). The [Try] option has no effect.
 //
-// A key of [Once] counts for Send and SendTx alike, and a rollback leaves it unused.
+// Passing a pool, or a connection without an open transaction, fails with [store.ErrInvalid]. That check
+// costs a query, unless tx is a *sql.Tx, embeds one, or comes from postgres.Pgx. On SQLite the query is
+// VACUUM INTO NULL, which is meant to fail and changes nothing.
+//
+// Send and SendTx share their [Once] keys. If tx rolls back, the key remains unused.
 //
 // # On PostgreSQL
 //
-// The connection of tx needs no search path. The event counts as sent at the commit, so events that others commit meanwhile may
-// be handled first. A Cancel or Terminate that is stored before the commit leaves the event alone.
+// The connection of tx does not need Quorate's schema on its search path. The event counts as sent when tx
+// commits, so events that other senders commit earlier may be handled first. A Cancel or Terminate that is
+// stored before tx commits does not affect the event.
 //
-// A Send with the same Once key waits for tx, and holds up its process's later sends to that execution. Two transactions that
-// use the same keys in different orders can deadlock, as with rows, and PostgreSQL then aborts one. If it does so in a send,
-// the error matches [engine.ErrNotApplied]: roll back, and run the transaction again.
+// A Send with the same Once key waits for tx to end, and delays later sends from its process to the same
+// execution. Two transactions that use the same keys in different orders can deadlock, and PostgreSQL then
+// aborts one of them. If that happens in SendTx, the error matches [engine.ErrNotApplied]. Roll back and
+// retry the transaction.
 //
-// Transactions that call pg_notify commit one after the other, each with its own flush. So SendTx puts none into tx. Instead
-// this process polls every 10 ms for transactions that have ended, and then notifies the workers. It does so whether or not
-// it runs any workers itself, but only once SendTx has been called.
+// SendTx does not call pg_notify in tx, because transactions that notify commit one at a time, each with its
+// own disk flush. Instead, the sending process polls every 10 ms for finished transactions and then notifies
+// the workers. Polling starts only when SendTx is called, and does not require [Fleet.Run].
 //
-// That takes up to 100 polls and 100 notifications a second, however many events there are, and each takes a transaction id.
-// None waits for the disk, but a notification waits for a synchronous standby.
+// The polling costs up to 100 queries and 100 notifications per second, regardless of the number of events,
+// and each of them consumes a transaction id. None of them waits for a disk flush, but a notification does
+// wait for a synchronous standby.
 //
-// The workers hear of the commit later in these cases:
+// Workers learn of the commit later in these cases:
 //
-//   - A transaction that was open at the last SendTx stays open. The pause between polls grows to a fiftieth of the time since
-//     that call, and they end after a minute.
-//   - The commit comes after that minute, or the process exits without [Fleet.Close], which notifies. The workers then find the
-//     event at their next poll, within 2 s.
-//   - The workers are behind a pooler in transaction mode. They get no notifications, and find the event within 0.5 s.
+//   - A transaction that was open at the last SendTx stays open. The polling interval grows to a fiftieth of
+//     the time since that call, and polling stops after a minute.
+//   - The transaction commits after polling has stopped, or the process exits without calling [Fleet.Close].
+//     Workers then find the event at their own next poll, within 2 s.
+//   - The workers connect through a pooler in transaction mode. They receive no notifications, and find the
+//     event within 0.5 s.
 //
-// Under REPEATABLE READ or SERIALIZABLE, the send fails with SQLSTATE 40001 if another transaction has used its Once key
-// since the snapshot of tx. Run the transaction again, and the key counts as used.
+// Under REPEATABLE READ or SERIALIZABLE, SendTx fails with SQLSTATE 40001 if another transaction has used the
+// same Once key since tx took its snapshot. Retry the transaction, and the send is then treated as a
+// duplicate.
 func (f *Fleet) SendTx(ctx context.Context, tx engine.Execer, definition, id, kind string, data any, opts ...SendOption) error {
 	s, err := f.newSending(ctx, definition, id, kind, data, opts)
 	if err != nil {
@@ -110,9 +125,13 @@ func (f *Fleet) sendTx(ctx context.Context, tx engine.Execer, once string, sends
 	return nil
 }
 
-// SendStatements returns statements that send an event as [Fleet.Send] does, to be run with the
-// application's own in one [engine.Engine.Exec]. Running them again within 24 hours sends nothing. Whether the
-// application's own may be repeated after an unknown outcome is up to it. On PostgreSQL they end with pg_notify.
+// SendStatements returns SQL statements that send an event like [Fleet.Send]. Run them together with your own
+// statements in one [engine.Engine.Exec] to make both atomic. This is the alternative to [Fleet.SendTx] on
+// rqlite, which has no interactive transactions.
+//
+// Running the returned statements again within 24 hours does not send a second event. If you repeat the
+// request after an unknown outcome, your own statements must be safe to repeat too. On PostgreSQL, the
+// returned statements end with pg_notify.
 func (f *Fleet) SendStatements(ctx context.Context, definition, id, kind string, data any, opts ...SendOption) ([]engine.Statement, error) {
 	s, err := f.newSending(ctx, definition, id, kind, data, opts)
 	if err != nil {
@@ -126,7 +145,8 @@ func (f *Fleet) SendStatements(ctx context.Context, definition, id, kind string,
 	return stmts, err
 }
 
-// SendTx sends the event within a transaction of the application: see [Fleet.SendTx].
+// SendTx is like [Method.Send], but runs in your own transaction (see [Fleet.SendTx]). To start a job or
+// workflow without choosing its id, use [Method.EnqueueTx].
 func (m *Method[In, Out]) SendTx(ctx context.Context, tx engine.Execer, id string, in In, opts ...SendOption) error {
 	return hidden.Of(&m.addressed).sendTx(ctx, tx, id, in, opts)
 }
@@ -139,10 +159,12 @@ func (a *address) sendTx(ctx context.Context, tx engine.Execer, id string, in an
 	return a.Fleet.sendTx(ctx, tx, s.once, []store.Send{s.Send})
 }
 
-// SendAllTx is [Method.SendTx] for many ids and payloads, such as maps.All returns, in their order. It writes none unless all
-// are valid. The options apply to each. They share statements, unless there is [Once] on SQLite.
+// SendAllTx is like [Method.SendTx], but sends an event for each id and payload that all yields, in order. If
+// any of them is invalid, nothing is written. The options apply to every event. The events are inserted in
+// bulk, except when [Once] is used on SQLite.
 //
-// It sorts the Once keys of each 64 MiB of events, so two calls below that size do not deadlock each other.
+// SendAllTx sorts the Once keys within each 64 MiB of events, so two concurrent calls below that size cannot
+// deadlock with each other.
 func (m *Method[In, Out]) SendAllTx(ctx context.Context, tx engine.Execer, all iter.Seq2[string, In], opts ...SendOption) (err error) {
 	untyped := func(yield func(string, any) bool) {
 		all(func(id string, in In) bool { return yield(id, in) })

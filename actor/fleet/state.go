@@ -11,17 +11,18 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// RetireFields declares that fields were removed from the state's type for good. They are deleted
-// from each execution at its next step, and no event waits for a program that knows them: see
-// [Define].
+// RetireFields declares that fields have been permanently removed from the state's type. By default, stored
+// fields that the type does not declare are preserved (see [Define]). Retired fields are instead deleted at
+// each execution's next commit, and never make an event wait for another version of the program.
 //
-// A path is the JSON names that lead to the field, joined by dots, without list indexes and map
-// keys, such as "Items.Size". It applies wherever that struct type occurs in the state.
-// Call RetireFields right after Define. It panics if the type still declares the field, the path
-// leads to no struct, or [Fleet.Run] is under way.
+// A path consists of the JSON names that lead to the field, joined by dots and without list indexes or map
+// keys, such as "Items.Size". The field is retired wherever its struct type occurs in the state.
 //
-// Retire the fields of a version that you have rolled back too. To keep the data of a field instead, declare it as a
-// json.RawMessage with the option omitempty.
+// After rolling back a deployment, also retire the fields that it added. To keep a field's data instead,
+// declare the field as a json.RawMessage tagged omitempty.
+//
+// Call RetireFields right after Define. It panics if the type still declares the field, the path does not
+// lead to a struct, or [Fleet.Run] is running.
 func (d *Definition[S]) RetireFields(paths ...string) {
 	defer d.f.defining(d.d.name)()
 	for _, path := range paths {

@@ -25,39 +25,47 @@ import (
 	"github.com/quorate/quorate/store/coordination"
 )
 
-// Status is how a definition stands. Messages for a publisher have one too: see [Fleet.Pause]
-// for its name.
+// Status describes the backlog and health of one definition. Each publisher has a Status too, named
+// "publisher:" followed by its target.
 type Status struct {
-	// Backlog is its name, the events that wait, and its executions.
+	// Backlog holds the definition's name and the counts of its waiting events and executions.
 	store.Backlog
-	// Processes is how many processes run it, and Slots how many of its [store.Slots] parts
-	// have an owner among them. A process that died is counted until its lease ends.
+	// Processes is the number of processes that run the definition. Slots is how many of the definition's
+	// [store.Slots] shards have an owner. A dead process is counted until its lease expires.
 	Processes, Slots int
-	// Paused tells that [Fleet.Pause] holds it.
+	// Paused reports whether [Fleet.Pause] has paused the definition.
 	Paused bool
-	// Full tells that a worker, or this process, has lately had writes refused because the database is full.
+	// Full reports whether the database has recently rejected writes from a worker or from this process because
+	// it is full.
 	Full bool `json:",omitempty"`
-	// Cleanup is how the removal of old rows stands. Only [Fleet.Status] fills it in, and what follows.
+	// Cleanup reports whether the removal of old rows is keeping up. This field and the following ones are set
+	// only by [Fleet.Status], not by [Fleet.Inspect].
 	Cleanup Cleanup `json:",omitzero"`
-	// FailingSteps are up to 20, those that hang first. The runs of the others count among Retrying.
+	// FailingSteps lists up to 20 workflow steps that are hung or being retried, hung steps first. Runs whose
+	// step is being retried are also counted in Retrying.
 	FailingSteps *FailingSteps `json:",omitempty"`
-	// EndedLately counts the latest 200 executions that were done or failed within an hour, FailedLately the failed ones.
-	// Those that ended before one that retention has removed do not count. Each job counts, however many share an id.
+	// EndedLately is the number of executions that succeeded or failed in the last hour, up to the latest 200.
+	// FailedLately is how many of those failed. Jobs that share an id are counted separately. If retention has
+	// removed an execution, all executions that ended before it are excluded.
 	EndedLately, FailedLately int `json:",omitempty"`
-	// Jobs is nil unless the definition is a [Job]. A process that lacks it knows that once a worker has run with it.
+	// Jobs counts the definition's jobs by state. It is nil unless the definition is a [Job]. In a process that
+	// has not registered the job, it is also nil until a worker with that job has started.
 	Jobs *JobCounts `json:",omitempty"`
-	// Limited names the limits that are reached while events are late, and how many wait in each group.
+	// Limited lists the limits that are currently reached, and how many events wait in each group. It is set only
+	// while events are late.
 	Limited string `json:",omitempty"`
-	// Stranded is zero unless runs wait for other code.
+	// Stranded describes the workflow runs that no running version of the code can continue. It is zero if there
+	// are none.
 	Stranded StrandedRuns `json:",omitzero"`
-	// Waits tells whether another worker would help.
+	// Waits breaks down why events are waiting, which shows whether more workers would help.
 	Waits Waits `json:",omitzero"`
 }
 
-// Late returns for how long the oldest due event has waited to be handled. One whose handler runs within its
-// timeout does not wait.
-// Neither does one behind a backoff of its execution. Once that is over, what has piled up there is late until it has
-// been handled.
+// Late returns how long the oldest due event has been waiting to be handled.
+//
+// An event does not count as waiting while its handler is running within its timeout. Nor does it count while
+// an earlier event of its execution is in backoff. When the backoff ends, the events that queued up behind it
+// count as late until they are handled.
 func (s *Status) Late() time.Duration {
 	if s.DueSince.IsZero() {
 		return 0
@@ -65,8 +73,9 @@ func (s *Status) Late() time.Duration {
 	return max(0, time.Since(s.DueSince))
 }
 
-// Stuck says why events of the definition have to wait; "" if they do not, or for less than late.
-// detail is what is known of the oldest of them, such as its error, or "".
+// Stuck explains why the definition's events are not being handled: it is paused, the database is full, no
+// process runs it, a handler hangs, or an event has waited for longer than late. why is "" if none of these
+// applies. detail is additional information about the oldest event, such as its error, and may be "".
 func (s *Status) Stuck(late time.Duration) (why, detail string) {
 	failure, note := inboxrow.SplitNote(s.DueError)
 	switch {
@@ -88,9 +97,9 @@ func (s *Status) Stuck(late time.Duration) (why, detail string) {
 	return why, detail
 }
 
-// Status returns how all definitions stand, by name, whether or not this process defines
-// them. It only reads, and costs little however many executions and events there are: see
-// [store.Backlog]. It blocks for a few reads. The errors are those of [store.Store.List].
+// Status returns the status of every definition in the database, sorted by name, including definitions that
+// this process has not registered. It makes a few read-only queries, which stay cheap however many executions
+// and events there are (see [store.Backlog]). It returns the same errors as [store.Store.List].
 func (f *Fleet) Status(ctx context.Context) ([]Status, error) {
 	all, err := f.standing(ctx)
 	if err == nil && len(all) > 0 {
@@ -137,48 +146,51 @@ func (f *Fleet) standing(ctx context.Context) ([]Status, error) {
 	return all, nil
 }
 
-// Inspection is what there is to know about one execution.
+// Inspection is a detailed report on one execution. See [Fleet.Inspect].
 type Inspection struct {
-	// Execution is its state; nil if there is none yet.
+	// Execution is the stored record, or nil if none has been stored yet.
 	Execution *store.Execution
-	// Phase is where it stands: queued (see [StatusQueued]), running, suspended, halted by a parked event, or finished.
-	// It is cancelling while a request of [Fleet.Cancel] waits, and empty if only events wait that cannot begin it.
-	// A parked job keeps its id queued even after a later one has ended there, so take a job's state from Job.
+	// Phase is queued (see [StatusQueued]), running, suspended, halted (by a parked event) or finished. It is
+	// cancelling while a request from [Fleet.Cancel] is waiting. It is empty if the id only has events that
+	// cannot create the execution.
+	//
+	// For the state of a job, use the Job field instead. An id with a parked job stays in the phase queued even
+	// after a later job at that id has ended.
 	Phase string `json:",omitempty"`
-	// Job is what [Method.Info] tells, if it is a job. A process without the definition also sets it for any other
-	// execution whose [Start] has not been handled.
+	// Job is the result of [Method.Info] if the execution is a job. A process that has not registered the
+	// definition also sets it for any other execution whose [Start] event has not been handled.
 	Job *JobInfo `json:",omitempty"`
-	// Why says in a few sentences why it does not move at this moment.
+	// Why explains in a few sentences what the execution is waiting for, or how it ended.
 	Why string
-	// Definition is how its definition stands.
+	// Definition is the status of the execution's definition.
 	Definition Status
-	// Waiting are the events and timers that wait for it, in the order in which they will be
-	// handled, and then those that were parked. Messages that it has published and that are not
-	// delivered are among them: their definition is the publisher's.
+	// Waiting lists the execution's pending events and timers in the order in which they will be handled,
+	// followed by its parked events. It includes published messages that are not yet delivered, which have the
+	// publisher's name as their definition.
 	Waiting []store.InboxEntry
-	// MoreWaiting tells that there may be others: Waiting has 1,000 at most of the parked events, of those that were
-	// sent for later, and of the rest.
+	// MoreWaiting reports whether Waiting may be incomplete. Waiting holds up to 1,000 parked events, 1,000
+	// delayed events and 1,000 other events.
 	MoreWaiting bool `json:",omitempty"`
-	// Children are its children, with theirs that have begun: up to a hundred in all. Those that
-	// have not begun are pending.
+	// Children lists the execution's children and their started descendants, up to 100 in total. A child that has
+	// not started has the status pending.
 	Children []Relative
-	// MoreChildren tells that there are others.
+	// MoreChildren reports whether Children is incomplete.
 	MoreChildren bool
-	// Checkpoints are up to 20 of those that the events in Waiting have: cursors, and then results, the
-	// latest first. MoreCheckpoints counts the others.
+	// Checkpoints lists up to 20 checkpoints of the events in Waiting: first cursors and then results, newest
+	// first. MoreCheckpoints is the number of checkpoints that were omitted.
 	Checkpoints     []CheckpointSummary `json:",omitempty"`
 	MoreCheckpoints int                 `json:",omitempty"`
-	// Replies are up to ten of its replies to calls, those that expire last first. If it has more
-	// than a thousand, later ones may be missing.
+	// Replies lists up to ten of the execution's stored replies to calls, latest expiry first. If it has more
+	// than a thousand replies, the latest ones may be missing.
 	Replies []store.Reply `json:",omitempty"`
-	// Stream has the last 20 entries of its stream: see [Emit].
+	// Stream holds the last 20 entries of the execution's stream. See [Emit].
 	Stream []Entry[json.RawMessage] `json:",omitempty"`
-	// Journal has up to 200 steps if it is the run of a workflow: see [Fleet.Journal].
+	// Journal holds up to 200 journal entries if the execution is a workflow run. See [Fleet.Journal].
 	Journal *Journal `json:",omitempty"`
 }
 
-// Restarts reports whether the execution has finished, and an event for its next run waits, runs or is
-// parked: see [WithReuse].
+// Restarts reports whether the execution has finished and its id is about to be reused (see [WithReuse]).
+// That is the case if an event that starts a new execution at the id is waiting, running or parked.
 func (in *Inspection) Restarts() bool {
 	x := in.Execution
 	reusable := x != nil && x.Status.Finished() && record.IsReusable(x)
@@ -191,9 +203,9 @@ type Relative struct {
 	Children []Relative
 }
 
-// Inspect returns what there is to know about an execution, and why it does not move. It only
-// reads, and blocks for some reads. If there is neither an execution with this id nor an event
-// for one, the error matches [store.ErrNotFound]; others are those of [Fleet.Status].
+// Inspect returns a detailed report on an execution, including what it is waiting for. It makes several
+// read-only queries. The error matches [store.ErrNotFound] if the id has neither an execution nor a waiting
+// event. See [Fleet.Status] for the other errors.
 func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	all, err := f.standing(ctx)
 	if err != nil {

@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// JobCounts counts the jobs of a definition by their [JobState], each up to a thousand. Of the jobs that have ended, only
-// those count whose record is still stored.
+// JobCounts counts a definition's jobs by [JobState]. Each count is capped at 1,000. Finished jobs are
+// counted only while their record is stored.
 type JobCounts struct {
 	Scheduled, Queued, Running, Retrying, Parked, Done, Failed, Cancelled store.Count
 }

@@ -15,56 +15,62 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Journal is what the run of a workflow has done: see package flow.
+// Journal is the recorded history of a workflow run. See package flow.
 //
-// An entry begins when the run comes to its step, a message arrives, or a compensation starts. Its attempts leave out those
-// that a crash or shutdown has interrupted.
+// An entry is added when the run reaches a step, a message arrives, or a compensation starts. An entry's
+// attempt count excludes attempts that were interrupted by a crash or a shutdown.
 //
-// "quorate show" and the web UI shorten long values, but -json does not. In the web UI more than ten children share one row,
-// and so do the waits for the first of them.
+// "quorate show" and the web UI truncate long values, but "quorate show -json" does not. If a run has more
+// than ten children, the web UI collapses them into one row, and does the same with the flow.First calls that
+// wait for them.
 type Journal struct {
-	// Version is the one that flow.WithVersion has given the run, or 0.
+	// Version is the run's version from flow.WithVersion, or 0.
 	Version int `json:",omitempty"`
-	// Entries are in the order in which the run came to them. Omitted counts those beyond the limit,
-	// which keeps what holds up the run, and then the latest.
+	// Entries are in the order in which the run reached them. If the journal exceeds the requested limit, the
+	// entries that block the run are included first, and then the most recent ones. Omitted is the number of
+	// entries left out.
 	Entries []JournalEntry
 	Omitted int `json:",omitempty"`
-	// Unreadable says which stored entry is broken. It and all later ones are missing.
+	// Unreadable identifies a corrupt stored entry, if there is one. That entry and all later ones are missing
+	// from Entries.
 	Unreadable string `json:",omitempty"`
-	// NoRetry says why [ActionMend] can retry no step of the run, or is empty. RetryFrom is the step that it
-	// would run again; a run that is parked between steps has none.
+	// NoRetry explains why [ActionMend] cannot retry the run, and is empty if it can. RetryFrom is the name of
+	// the step that would run again. It is empty for a run that is parked between steps.
 	NoRetry   string `json:",omitempty"`
 	RetryFrom string `json:",omitempty"`
 }
 
-// JournalEntry is a step of a run, its input, or a message that it got.
+// JournalEntry is one entry in a workflow run's journal: the run's input, a step or a received message.
 type JournalEntry struct {
-	// Index counts from 0, which is the input.
+	// Index is the entry's position in the journal. Entry 0 is the run's input.
 	Index int
 	Name  string
 	// Kind is input, step, undo, sleep, message, receive, answer, child, call, exec, publish, first or change.
 	Kind string
-	// State is waiting, running, retrying, parked, done, failed or cancelled. An undo that has not begun
-	// is registered. Anything else that was open when the run ended is abandoned.
+	// State is "waiting", "running", "retrying", "parked", "done", "failed" or "cancelled". It is "registered"
+	// for a compensation that has not started, and "abandoned" for any other entry that was unfinished when the
+	// run ended.
 	State string
-	// Began and Ended span all attempts. Due is the end of an open sleep, timeout or backoff.
+	// Began and Ended span all attempts. Due is when a pending sleep, timeout or backoff ends.
 	Began      time.Time
 	Ended, Due time.Time `json:",omitzero"`
-	// Attempts counts those that have ended. Error is the last one, even if a later attempt succeeded.
+	// Attempts is the number of completed attempts. Error is the most recent error, even if a later attempt
+	// succeeded.
 	Attempts int    `json:",omitempty"`
 	Error    string `json:",omitempty"`
-	// Child is the id of a child's execution, or of the one that is called.
+	// Child is the id of the spawned child or the called execution.
 	Child string `json:",omitempty"`
-	// Value is the result, the input or the message. A step that has not succeeded has its cursors.
+	// Value is the step's result, the run's input or the message. For a step that has not succeeded, it holds the
+	// cursors stored by [Progress].
 	Value json.RawMessage `json:",omitempty"`
 }
 
 // inspectedEntries is the limit of [Inspection.Journal].
 const inspectedEntries = 200
 
-// Journal returns up to limit entries of a workflow's run, or nil if the execution has no journal. It
-// reads the whole journal, as a replay does. The errors are those of [store.Store.Load], and
-// [store.ErrInvalid] for a negative limit.
+// Journal returns up to limit entries of a workflow run's journal, or nil if the execution has no journal. It
+// reads the whole journal regardless of limit. It returns the same errors as [store.Store.Load], and
+// [store.ErrInvalid] if limit is negative.
 func (f *Fleet) Journal(ctx context.Context, id string, limit int) (*Journal, error) {
 	if limit < 0 {
 		return nil, &store.InvalidError{Field: "limit", Reason: "is negative"}

@@ -10,24 +10,28 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// FailingStep is runs of a workflow that are held up at one step, with errors that differ only in ids and the like.
+// FailingStep describes a group of workflow runs that are stuck at the same step with the same error. Errors
+// that differ only in details such as ids count as the same.
 type FailingStep struct {
 	DefinitionID, Step, Error string
-	// Hung tells that the step goes on after its timeout. Otherwise it is tried again.
+	// Hung reports whether the step is still running after its timeout. If it is false, the step is being
+	// retried.
 	Hung bool
-	// Runs counts to a thousand. The rest is about those that were counted.
+	// Runs is the number of runs in the group, capped at 1,000. The following fields cover only the counted runs.
 	Runs store.Count
-	// Since is when the first of them came to the step, AttemptsLeft the fewest that any has.
+	// Since is when the first of the runs reached the step. AttemptsLeft is the lowest number of remaining
+	// attempts among the runs.
 	Since        time.Time
 	AttemptsLeft int
-	// Example is the id of that first run.
+	// Example is the id of the run that reached the step first.
 	Example string
 }
 
-// FailingSteps is a list that [Status] has behind a pointer, so that it can be compared.
+// FailingSteps is a list of failing steps. [Status] holds it by pointer so that Status remains comparable
+// with ==.
 type FailingSteps []FailingStep
 
-// All returns the steps; none if l is nil.
+// All returns the steps, or nil if l is nil.
 func (l *FailingSteps) All() FailingSteps {
 	if l == nil {
 		return nil
@@ -35,8 +39,8 @@ func (l *FailingSteps) All() FailingSteps {
 	return *l
 }
 
-// OftenFails reports whether more executions have failed lately than declined cards and the like explain: over
-// a fifth of those that ended, and three more.
+// OftenFails reports whether the definition's recent failure ratio is unusually high: FailedLately exceeds a
+// fifth of EndedLately by more than three. The threshold allows for routine failures, such as declined cards.
 func (s *Status) OftenFails() bool { return 5*(s.FailedLately-3) > s.EndedLately }
 
 // lookAtTrouble fills in what the backlog does not tell.

@@ -10,12 +10,14 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// StrandedRuns are the runs of a workflow that should go on, but wait for code that fits them: see flow.WithVersion.
-// During a rollout a run may do so for some seconds. One that sleeps is not among them until it wakes.
+// StrandedRuns describes workflow runs that are ready to continue, but for which no process has compatible
+// code (see flow.WithVersion). During a rollout, it is normal for a run to be stranded for a few seconds. A
+// sleeping run is not counted until it wakes.
 type StrandedRuns struct {
-	// Runs counts to 5,000, for all workflows together.
+	// Runs is the number of stranded runs. Counting stops at 5,000 across all workflows.
 	Runs store.Count
-	// Example is the id of one. Reason names its version or the step that does not fit, and the cure.
+	// Example is the id of one stranded run. Reason names that run's version or mismatched step, and explains the
+	// fix.
 	Example, Reason string
 }
 

@@ -9,19 +9,22 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Waits divides [Status.Late] by what the events wait for. Workers report that every 15 s, of events that have waited as
-// long. A wait that no report explains counts as one for a worker, as do those of a paused definition, of a handler that
-// hangs, and of an event that no program knows.
+// Waits breaks [Status.Late] down by what the events are waiting for. Every 15 s, workers report the cause
+// for events that have waited at least 15 s. Any wait without a reported cause counts as waiting for a
+// worker. So do waits caused by a paused definition, a hung handler, or an event for which no process has a
+// handler.
 //
-// After a crash, a handler may count as running for two more minutes. Behind a thousand events that do not wait, the rest
-// are sampled: the figures may then be half the true ones, or miss a few events.
+// After a crash, a handler may be counted as running for two more minutes. If the first thousand due events
+// are not waiting, for example because they are behind a backoff, the remaining events are only sampled. The
+// figures may then be as low as half the true values, or miss a few events.
 type Waits struct {
-	// ForWorker is the longest wait but for those of HeldBack. It is the figure to alert on.
+	// ForWorker is the longest wait that HeldBack does not cover. Use this value for alerts.
 	ForWorker time.Duration `json:",omitempty"`
-	// HeldBack is the longest wait at a limit that is reached, or behind a healthy handler of the same id.
+	// HeldBack is the longest wait that more workers would not shorten: at a limit, or behind a healthy handler
+	// of the same id.
 	HeldBack time.Duration `json:",omitempty"`
-	// AtLimits counts the executions that wait at such a limit, and Active the others that have or lack a worker in the
-	// processes that have reported.
+	// AtLimits is the number of executions waiting at a limit. Active is the number of other executions that are
+	// running or waiting for a worker. Both cover only the processes that have reported.
 	AtLimits, Active int `json:",omitempty"`
 }
 

@@ -9,15 +9,16 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Step is one event on its way through a handler. What its methods ask for happens together
-// with the new State, if the handler returns nil.
+// Step is passed to a handler, and represents the handling of one event. Its methods request effects, such as
+// sending an event or setting a timer. If the handler returns nil, those effects are committed atomically
+// with the new State. A Step is not the same as a workflow step.
 type Step[S any] struct {
-	// State is the execution's. Change it in place.
+	// State is the execution's state. Modify it in place.
 	State S
-	// ID is the execution, Kind the event's kind.
+	// ID is the execution's id, and Kind is the event's kind.
 	ID, Kind string
-	// Attempt is 1 the first time that the event is handled. It does not count tries that
-	// were cut short by a crash or a shutdown.
+	// Attempt is the attempt number, starting at 1. Attempts interrupted by a crash or a shutdown are not
+	// counted.
 	Attempt int
 	step
 }
@@ -25,10 +26,12 @@ type Step[S any] struct {
 // step has the methods of a Step, and hides all others of what it leads to.
 type step struct{ to *effects.Step }
 
-// Key identifies the event that is handled. It is the same each time the handler runs for
-// it, so it can make calls to the outside idempotent. Let what you send with it be the same too:
-// an amount that is in the event or the state, not one that is looked up at the time of the call.
-// What several events may ask for, such as the payment of a month, needs a key that names that.
+// Key returns an idempotency key for the current event, to pass to other services. It is the same in every
+// attempt. The request that you send with the key should be the same in every attempt too, so take values
+// such as an amount from the event or the state, rather than looking them up.
+//
+// Different events have different keys. If several events can trigger the same operation, such as one month's
+// payment, build your own key that identifies the operation.
 func (s step) Key() string { return s.to.Event.ID }
 
 // Send sends an event to another execution, or to this one, once this step is stored.
@@ -36,47 +39,50 @@ func (s step) Send(definition, id, kind string, data any) {
 	s.SendAt(time.Time{}, definition, id, kind, data)
 }
 
-// SendAt is Send for an event that is due later: see [At].
+// SendAt is like [Step.Send], but schedules the event for the given time. See [At].
 func (s step) SendAt(at time.Time, definition, id, kind string, data any) {
 	s.to.SendAt(at, definition, id, kind, data)
 }
 
-// SetTraceparent makes span the one that events belong to which this step sends from now on.
-// By default they belong to the span of the handler, if the fleet's [Observer] makes one, and
-// otherwise to the one that sent the event that is handled.
+// SetTraceparent sets the parent span, as a W3C traceparent header, for events that this step sends after the
+// call. The default is the handler's span if the fleet's [Observer] creates one, and otherwise the span that
+// sent the current event.
 func (s step) SetTraceparent(span string) { s.to.Check(record.SetTrace(&s.to.Event, span)) }
 
-// After sets the timer of that name, in place of one that is set: its handler runs after d.
+// After sets the named timer to fire after d, replacing any timer of that name. Register its handler with
+// [OnTimer].
 func (s step) After(name string, d time.Duration) { s.At(name, time.Now().Add(d)) }
 
-// At sets the timer of that name, in place of one that is set: its handler runs at t, or now if
-// that has passed.
+// At sets the named timer to fire at t, replacing any timer of that name. If t is in the past, the timer
+// fires immediately.
 func (s step) At(name string, t time.Time) { s.to.At(name, t) }
 
-// Stop stops the timer of that name, if it is set. It does not run then, even if it was due.
+// Stop removes the named timer, if it is set. The timer's handler does not run, even if the timer was already
+// due.
 func (s step) Stop(name string) { s.to.Stop(name) }
 
-// Publish hands data to a publisher of the fleet, at least once: see [Fleet.Publisher].
+// Publish stores a message with this step's commit. The publisher for target then delivers it at least once
+// (see [Fleet.Publisher]).
 func (s step) Publish(target string, data any) { s.to.Publish(target, data) }
 
-// Label gives the execution a label by which [store.ListQuery] finds it, such as its customer, in
-// place of one of the same name. An empty value removes it. Name and value together have at most
-// 1,024 bytes by default: see [store.Limits].
+// Label sets a label on the execution, such as its customer, by which a [store.ListQuery] can find it. It
+// replaces any label of the same name, and an empty value removes the label. By default the name and value
+// together can have up to 1,024 bytes (see [store.Limits]).
 func (s step) Label(name, value string) { s.to.Label(name, value) }
 
-// Finish ends the execution. Its children go on. Later events for it are strays: see
-// [WithStraysParked]. Its timers do not fire any more, but are listed until they are due.
+// Finish ends the execution as done. outcome is your own word for how it ended, such as "paid". The
+// execution's children keep running. By default, later events for it are dropped (see [WithStraysParked]).
+// Its timers no longer fire, but remain listed until their due time.
 func (s step) Finish(outcome string) { s.to.End(store.StatusDone, outcome, "") }
 
-// Fail ends the execution as failed, with the outcome "failed" and the error. This is about
-// the work itself: a handler that could not do its part returns an error and runs again. The first
-// 16 KiB of the error's text are kept.
+// Fail ends the execution as failed, with the outcome "failed" and the first 16 KiB of the error's text. Use
+// it for a final business failure. To have the event retried, return an error from the handler instead.
 func (s step) Fail(err error) { s.to.End(store.StatusFailed, record.Failed, fmt.Sprint(err)) }
 
-// Cancel ends the execution as cancelled, and asks its children to end too. This is how a handler of
-// [OnCancel] does what happens without one.
+// Cancel ends the execution as cancelled, and requests the cancellation of its children. An [OnCancel]
+// handler calls it to get the default behaviour of [Fleet.Cancel].
 func (s step) Cancel(outcome string) { s.to.End(store.StatusCancelled, outcome, "") }
 
-// Result sets what the parent gets when this execution ends, now or in a later step, encoded as a JSON
-// object.
+// Result sets the value that the parent receives when this execution ends, whether in this step or a later
+// one. v must encode to a JSON object.
 func (s step) Result(v any) { s.to.Result(v) }

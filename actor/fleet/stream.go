@@ -16,65 +16,79 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Emit appends a value to the stream of the execution whose handler, job or step ctx belongs to, and returns
-// when it is stored. It does not wait for the commit, so it stays if the attempt fails: see [Entry].
-// A value has at most 64 KiB of JSON, or the error is [Permanent]. A stream keeps about its last 16,000 entries, where
-// a large one counts once for each KiB, and is removed with its execution.
+// Emit appends a value to the stream of the job, handler or workflow run that ctx belongs to, and returns
+// when the value is stored. Read the stream with [Follow]. Emit is not part of the attempt's commit, so the
+// value remains if the attempt fails (see [Entry]).
 //
-// Emit waits through an outage until ctx ends. Its error matches [store.ErrOutcomeUnknown] if the entry may be stored.
+// A value larger than 64 KiB of JSON causes a [Permanent] error. A stream keeps about its last 16,000
+// entries, and a large entry counts as one entry per KiB.
 //
-// A stream belongs to an id, so a child has its own. It is also removed with a first event that is discarded or rejected.
-// The restart of a failed run removes what the failed try has emitted.
+// If the database is unavailable, Emit keeps trying until ctx ends. Its error matches
+// [store.ErrOutcomeUnknown] if the entry may have been stored.
+//
+// Each id has its own stream, so a child does not write to its parent's. A stream is removed with its
+// execution, or when the execution's first event is discarded or rejected. Restarting a failed workflow run
+// removes the entries that the failed run emitted.
 func Emit[T any](ctx context.Context, value T) error { return invoke.Emit(ctx, value) }
 
-// Entry is a value of a stream.
+// Entry is one value in an execution's stream. See [Emit] and [Follow].
 //
-// Code that is retried emits its entries again, under the same Key and a new Attempt. Show the new ones where the old ones
-// stood. A retry that emits nothing leaves the old ones, since it may have found the work done.
+// Retried code emits its entries again, with the same Key and a new Attempt. A reader should replace the old
+// entries of that Key with the new ones. If a retry emits nothing, the old entries remain valid, because the
+// retry may have found the work already done.
 //
-// Code that reads a cursor with [Recall] emits each page under a Key of its own, so the pages that a retry skips stay.
-// All that it emits after Recall belongs to a page, so emit a heading before Recall.
+// Code that resumes from a cursor with [Recall] gets a separate Key for each page of work, so the entries of
+// pages that a retry skips remain valid. Everything emitted after Recall belongs to a page. Emit entries that
+// every attempt repeats, such as a heading, before calling Recall.
 //
-// A Void entry follows a workflow's step that has emitted and then fails for good, so that its entries are dropped before a
-// fallback emits. One also follows a step whose future is cancelled, and a step that is unfinished when its run ends, such as
-// the loser of flow.First. If a mend could resume the step at its last cursor, the entries from before that cursor stay.
+// If a workflow step emits entries and then fails permanently, a Void entry tells readers to drop them before
+// a fallback step emits its own. A Void entry is also added when a step's future is cancelled, and when a
+// step is unfinished at the end of its run, such as the loser of flow.First. If a retry could resume the step
+// from its last cursor, the entries before that cursor remain valid.
 //
-// Steps that [Fleet.Cancel] or [Fleet.Terminate] stops keep their entries, so a stopped answer shows how far it has come.
+// Steps that are stopped by [Fleet.Cancel] or [Fleet.Terminate] keep their entries, so readers can still show
+// the partial output.
 type Entry[T any] struct {
-	// Cursor lets [Follow] go on behind it.
+	// Cursor is the entry's position. Pass it to [Follow] to resume after this entry.
 	Cursor string `json:"cursor"`
-	// Key is the idempotency key of the handler, job, step or [Memo] that has emitted it. Attempt is another text each time
-	// that code runs, also after a crash. When it changes, drop the earlier entries of that Key: no more of them will come.
-	// After [Recall], each stretch up to the next [Progress] has a Key of its own, which begins with that one.
+	// Key is the idempotency key of the job, handler, step or [Memo] that emitted the entry. After [Recall], each
+	// page of work up to the next [Progress] has its own Key, which begins with that idempotency key.
+	//
+	// Attempt is an opaque string that changes each time the code runs, including after a crash. When it changes,
+	// drop the earlier entries with the same Key. No further entries of the old attempt will arrive.
 	Key     string `json:"key"`
 	Attempt string `json:"attempt"`
 	// At is when it was emitted.
 	At   time.Time `json:"at"`
 	Data T         `json:"data"`
-	// Void tells that a workflow's step has failed for good, or that its run has given it up. The entry has no Data, and
-	// only a new Attempt to drop the step's entries.
+	// Void marks an entry that only invalidates the earlier entries of its Key, because the workflow step failed
+	// permanently or was abandoned. Such an entry has a new Attempt and no Data.
 	Void bool `json:"void,omitempty"`
 }
 
-// ErrGap tells that [Follow] cannot go on without leaving entries out: the follower is behind what the stream keeps,
-// the execution was deleted, or the database has lost commits. Drop what you have, and follow from "".
+// ErrGap means that [Follow] cannot continue without skipping entries: the reader has fallen behind the
+// entries that the stream keeps, the execution was deleted, or the database has lost commits. Drop the
+// entries that you have, and call Follow again with the cursor "".
 var ErrGap = stream.ErrGap
 
-// Follow yields the entries of an execution's stream in order, in any process: those behind the cursor after, or with ""
-// all that are kept. It waits for more, also for an execution that is not there yet, and ends when that has finished.
-// The stream of a reused id goes on through its runs. A slow follower holds up nobody.
+// Follow yields the entries of an execution's stream in order, and works in any process. It starts after the
+// cursor after, or at the oldest stored entry if after is "". It waits for new entries, even if the execution
+// does not exist yet, and stops when the execution has finished. If an id is reused, its executions share one
+// stream. A slow reader does not delay the writer or other readers.
 //
-// It ends without an error however the execution has finished: use [Watch] to learn of a failure.
+// Follow stops without an error even if the execution failed or was cancelled. Use [Watch] to detect that.
 //
-// An error is yielded last: [ErrParked] if the execution cannot go on before an operator acts, after which you may follow
-// again from the last cursor; [ErrGap], [store.ErrInvalid], [store.ErrClosed], the context's, or that an entry does not fit T.
-// An outage is none. In package fleettest it gives up after a minute without an entry, unless ctx has a deadline.
+// An error ends the iteration. It is [ErrParked], [ErrGap], [store.ErrInvalid], [store.ErrClosed], the
+// context's error, or an error decoding an entry into T. A database outage is not an error: Follow waits for
+// it to end. Discarding an execution's first event after it has emitted entries causes ErrGap. Under package
+// fleettest, Follow gives up after a minute without an entry, unless ctx has a deadline.
 //
-// ErrParked is for an execution that is halted, has a parked first event, or is a workflow's run that waits for a parked child.
-// Such a child is noticed after some seconds, or up to a minute in a stream that has long been quiet. An execution that goes
-// on beside a parked event is followed further. Discarding a first event that has emitted gives ErrGap.
+// ErrParked means that the execution cannot continue until an operator acts: it is halted, its first event is
+// parked, or it is a workflow run waiting for a parked child. You can follow again from the last cursor
+// afterwards. A parked child is detected within seconds, or within a minute if the stream has long been
+// quiet. A parked event that does not block its execution does not stop Follow.
 //
-// A follower in another process than the writer's polls every 20 ms, or every 250 ms for a quiet stream.
+// A reader in a different process than the writer polls every 20 ms, or every 250 ms if the stream is quiet.
 func Follow[T any](ctx context.Context, f *Fleet, id, after string) iter.Seq2[Entry[T], error] {
 	from := stream.Follower{Hub: &f.process.Streams, Store: f.store.Sync(), IsOver: f.control.IsOver, Standstill: f.control.Standstill, Impatient: hidden.Of(&f.options).Verify}
 	return func(yield func(Entry[T], error) bool) {
@@ -87,9 +101,9 @@ func Follow[T any](ctx context.Context, f *Fleet, id, after string) iter.Seq2[En
 	}
 }
 
-// Watch is [Follow] that also tells how the execution has finished, as [Method.Call] would. Its last error matches
-// [ErrDiscarded] for a job or another execution that was cancelled or terminated, and [ErrFailed] for one that has failed,
-// or for the run of a workflow that has not succeeded.
+// Watch is like [Follow], but yields a final error if the execution did not succeed. The error matches
+// [ErrFailed] if the execution failed, or if it is a workflow run that was cancelled or terminated. It
+// matches [ErrDiscarded] if a job or another execution was cancelled or terminated.
 func Watch[T any](ctx context.Context, f *Fleet, id, after string) iter.Seq2[Entry[T], error] {
 	return func(yield func(Entry[T], error) bool) {
 		for cursor := after; ; {

@@ -9,17 +9,24 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Under lets [Method.Enqueue] make an id that begins with a prefix, such as "acme/". By that, [Limit.By], lists and
-// [Fleet.ErasePrefix] know whose work it is. End the prefix with a separator, since hexadecimal digits follow it.
+// Under assigns a job or workflow run to a tenant, by making [Method.Enqueue] begin its id with a prefix such
+// as "acme/". You can then limit the tenant's work with [Limit.By], list it with [JobQuery.Prefix], and
+// delete it with [Fleet.ErasePrefix]. End the prefix with a separator, because the rest of the id follows it
+// directly.
 //
-// A [Once] key then counts within the definition and the prefix, so two tenants may use the same key.
+// [Once] keys and [For] subjects are scoped to the prefix, so two tenants can use the same ones.
 //
-// What such work starts with [EnqueueTo] or spawns gets the prefix too, in all generations. EnqueueTo may name another
-// one. A child at an id of your own keeps that id, and passes the prefix on. A worker of release 0.6 passes nothing on.
+// The prefix is inherited, at any depth, by jobs started with [EnqueueTo] and by spawned children. To
+// override it, pass another Under to EnqueueTo. A child with an explicit id keeps that id, but still passes
+// the prefix on. Workers of release 0.6 do not pass prefixes on.
 //
-// It serves all forms of Enqueue. Where the caller gives an id, as to [Method.Send], the error is [store.ErrInvalid]. So
-// it is for a prefix that is empty, that is no valid text, or that leaves less than 32 bytes of an id: see [store.Limits].
-// And so it is for "periodic/", with which the ids of [Periodic] begin.
+// Under works with all forms of Enqueue. The error matches [store.ErrInvalid] in these cases:
+//
+//   - The caller supplies the id, as with [Method.Send]. Use Enqueue with For instead.
+//   - The prefix is empty or is not valid text.
+//   - The prefix leaves too little of the maximum id length (see [store.Limits]). A generated id needs 32
+//     more bytes.
+//   - The prefix is "periodic/", which is reserved for [Periodic].
 func Under(prefix string) SendOption {
 	return func(s *sending) {
 		s.prefix = prefix

@@ -3,6 +3,9 @@
 // A fixed limit would not do: one server is fastest with four concurrent requests, and a distant one needs hundreds.
 // So a [Window] measures the mean response time of requests that were sent at most four at a time. The limit rises
 // while a larger crowd is answered sooner than it would be in groups of four, and falls otherwise.
+//
+// After a pause of the server or a slow first answer, the limit stays too high for some thousands of requests. That is
+// the safer error: it only forgoes the gain, whereas a limit that is too low lets the queue grow without bound.
 package congestion
 
 import (

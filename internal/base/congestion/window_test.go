@@ -360,3 +360,27 @@ func TestSlowAnswersAreNotMistakenForCrowding(t *testing.T) {
 		})
 	}
 }
+
+// The gain must also return after the server has paused, as it does during an election.
+func TestASwampedServerGainsThroughput(t *testing.T) {
+	for _, pause := range []time.Duration{0, 30 * time.Millisecond, 2 * time.Second} {
+		faketime.Test(t, func(t *testing.T) {
+			// As in rqlite, some requests find an idle connection and are quick even in a crowd.
+			random := rand.New(rand.NewPCG(1, 2))
+			uneven := func(underWay int) time.Duration {
+				if random.IntN(2) == 0 {
+					return swamped(narrowest)
+				}
+				return swamped(underWay)
+			}
+			w := NewWindow()
+			crowd(w, narrowest, uneven)
+			crowd(w, narrowest, func(n int) time.Duration { return pause + uneven(n) })
+			crowd(w, 10_000, uneven)
+			with, without := crowd(w, 2000, uneven), crowd(nil, 2000, uneven)
+			if with > without/2 {
+				t.Errorf("after a pause of %v the requests took %v, and %v without a window", pause, with, without)
+			}
+		})
+	}
+}

@@ -32,10 +32,10 @@ func TestCost(t *testing.T) {
 		for _, load := range slices.Sorted(maps.Keys(loads)) {
 			t.Run(engine+"/"+load, func(t *testing.T) {
 				was, is := measure(t, earlier, engine, load), measure(t, later, engine, load)
-				report(t, "allocations", was.allocations, is.allocations)
-				report(t, "bytes", was.bytes, is.bytes)
+				report(t, load, "allocations", was.allocations, is.allocations)
+				report(t, load, "bytes", was.bytes, is.bytes)
 				if *countsInstructions {
-					report(t, "instructions", was.instructions, is.instructions)
+					report(t, load, "instructions", was.instructions, is.instructions)
 				}
 				if is.allocations > allowedGrowth*was.allocations || is.bytes > allowedGrowth*was.bytes {
 					t.Errorf("a %s allocates over %v times as much as with %s", load, allowedGrowth, pair.Earlier)
@@ -45,8 +45,9 @@ func TestCost(t *testing.T) {
 	}
 }
 
-func report(t *testing.T, what string, was, is float64) {
-	fmt.Fprintf(t.Output(), "%-12s %10.1f → %10.1f  %.3f\n", what, was/roundSize, is/roundSize, is/was)
+func report(t *testing.T, load, what string, was, is float64) {
+	units := loads[load].units
+	fmt.Fprintf(t.Output(), "%-12s %10.1f → %10.1f  %.3f\n", what, was/units, is/units, is/was)
 }
 
 // build compiles this folder's tests within a release.

@@ -21,6 +21,7 @@ import (
 
 const (
 	roundSize = 500 // jobs, steps or commits at a time
+	singles   = 10  // single jobs or workflows in a round, one after the other
 	rounds    = 31
 )
 
@@ -29,8 +30,17 @@ var (
 	address  = flag.String("db", "", "the empty database of TestLoad")
 )
 
-// A load returns a function that does one round, and fails unless all of it is stored.
-var loads = map[string]func(*testing.T, *network) (round func()){"job": jobs, "step": steps, "commit": commits}
+var loads = map[string]struct {
+	// open returns a function that does one round, and fails unless all of it is stored.
+	open  func(*testing.T, *network) (round func())
+	units float64 // in a round
+}{
+	"job":             {jobs, roundSize},
+	"step":            {steps, roundSize},
+	"commit":          {commits, roundSize},
+	"single-job":      {singleJobs, singles},
+	"single-workflow": {singleWorkflows, singles},
+}
 
 // TestLoad is the process that TestCost measures. It prints the allocations of each round, and their bytes.
 func TestLoad(t *testing.T) {
@@ -44,7 +54,7 @@ func TestLoad(t *testing.T) {
 	now := time.Now()
 	faketime.Test(t, func(t *testing.T) {
 		time.Sleep(time.Until(now))
-		round := loads[*loadName](t, &network{source: source, listeners: make(map[*steady]func())})
+		round := loads[*loadName].open(t, &network{source: source, listeners: make(map[*steady]func())})
 		before := takeReading()
 		for range rounds {
 			round()
@@ -85,19 +95,40 @@ func jobs(t *testing.T, n *network) (round func()) {
 		}
 		_, err := actor.AwaitAll(t.Context(), sent...)
 		check(t, err)
-		compat.Await(t, "0", func() string {
-			return compat.Texts(t, worker.Store().Sync().Engine(), "SELECT CAST(count(*) AS TEXT) AS n FROM quorate_inbox")[0]
-		})
+		awaitEmptyInbox(t, worker)
 	}
 }
 
-// steps return 1 KiB each, in runs of five.
-func steps(t *testing.T, n *network) (round func()) {
-	names := []string{"check", "reserve", "charge", "ship", "notify"}
+func awaitEmptyInbox(t *testing.T, f *fleet.Fleet) {
+	compat.Await(t, "0", func() string {
+		return compat.Texts(t, f.Store().Sync().Engine(), "SELECT CAST(count(*) AS TEXT) AS n FROM quorate_inbox")[0]
+	})
+}
+
+// singleJobs are empty, and are sent by the worker's own process, each after the previous one has ended.
+func singleJobs(t *testing.T, n *network) (round func()) {
+	n.echoes = true
+	worker := openFleet(t, n)
+	job := fleet.Job(worker, "job", func(context.Context, int) (struct{}, error) { return struct{}{}, nil })
+	compat.Run(t, worker)
+	return func() {
+		for i := range singles {
+			_, err := job.Enqueue(t.Context(), i).Await(t.Context())
+			check(t, err)
+			time.Sleep(20 * time.Millisecond)
+		}
+		awaitEmptyInbox(t, worker)
+	}
+}
+
+var stepNames = []string{"check", "reserve", "charge", "ship", "notify"}
+
+// serveOrders runs a workflow of five steps that return 1 KiB each, and returns a function that starts a run.
+func serveOrders(t *testing.T, n *network) (start func(in int) *fleet.CallFuture[int]) {
 	result := strings.Repeat("x", 1024)
 	worker := openFleet(t, n)
 	order := flow.Define(worker, "order", func(r *flow.Run, in int) (int, error) {
-		for _, name := range names {
+		for _, name := range stepNames {
 			if _, err := flow.Do(r, name, func(context.Context, string) (string, error) { return result, nil }); err != nil {
 				return 0, err
 			}
@@ -105,10 +136,28 @@ func steps(t *testing.T, n *network) (round func()) {
 		return in, nil
 	})
 	compat.Run(t, worker)
+	return func(in int) *fleet.CallFuture[int] { return order.Call(t.Context(), fleet.NewID(), in) }
+}
+
+// singleWorkflows run one after the other.
+func singleWorkflows(t *testing.T, n *network) (round func()) {
+	n.echoes = true
+	start := serveOrders(t, n)
 	return func() {
-		calls := make([]*fleet.CallFuture[int], roundSize/len(names))
+		for i := range singles {
+			_, err := start(i).Await(t.Context())
+			check(t, err)
+		}
+	}
+}
+
+// steps belong to workflows that run at the same time.
+func steps(t *testing.T, n *network) (round func()) {
+	start := serveOrders(t, n)
+	return func() {
+		calls := make([]*fleet.CallFuture[int], roundSize/len(stepNames))
 		for i := range calls {
-			calls[i] = order.Call(t.Context(), fleet.NewID(), i)
+			calls[i] = start(i)
 		}
 		for _, call := range calls {
 			_, err := call.Await(t.Context())

@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -12,6 +13,8 @@ import (
 // at which all other goroutines wait. So batches, polls and renewals do not depend on the machine's speed.
 type network struct {
 	source engine.Source
+	// echoes tells that a store hears its own notifications. The polls that follow matter under light load.
+	echoes bool
 
 	mu          sync.Mutex
 	lastArrival time.Time
@@ -34,11 +37,12 @@ func (n *network) travel() {
 	time.Sleep(wait)
 }
 
-func (n *network) wakeOthers(writer *steady) {
+func (n *network) wakeListeners(writer *steady, stmts []engine.Statement) {
+	hearsItself := n.echoes && stmts[len(stmts)-1].SQL == writer.Notification(store.InboxChannel).SQL
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	for listener, wake := range n.listeners {
-		if listener != writer {
+		if listener != writer || hearsItself {
 			wake()
 		}
 	}
@@ -57,7 +61,7 @@ func (s *steady) Query(ctx context.Context, level engine.Consistency, stmts []en
 
 func (s *steady) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	s.travel()
-	defer s.wakeOthers(s)
+	defer s.wakeListeners(s, stmts)
 	return s.Notifier.Exec(ctx, stmts)
 }
 

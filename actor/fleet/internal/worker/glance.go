@@ -18,13 +18,16 @@ func (w *worker) glance(ctx context.Context) {
 	if !inbox.HasCheapGlance() {
 		return
 	}
-	for retry.Sleep(ctx, feed.GlanceInterval) {
+	pause := feed.GlanceInterval
+	for retry.Sleep(ctx, pause) {
 		last, err := inbox.Glance(ctx)
 		if errors.Is(err, dispensable.ErrRationed) {
 			return
 		}
-		if err == nil {
-			w.input(func(c *sched.Core) { c.Glanced(last) })
+		if err != nil {
+			pause = feed.GlanceInterval
+			continue
 		}
+		w.input(func(c *sched.Core) { pause = c.Glanced(last) })
 	}
 }

@@ -6,8 +6,15 @@ import "time"
 // number, which one node tells by itself, and polls when that has moved. The number is never more than a reason to
 // poll: if it is out of date or wrong, an event waits for the next regular poll.
 
-// GlanceInterval is the pause between two glances. An event of another process waits half of it on average.
-const GlanceInterval = 150 * time.Millisecond
+// An event of another process waits half of the pause between two glances on average.
+const (
+	// GlanceInterval is the pause of an idle process.
+	GlanceInterval = 150 * time.Millisecond
+	// ActiveGlanceInterval is the pause for ActivePeriod after a poll has found a new event, since more are likely to come.
+	ActiveGlanceInterval = 40 * time.Millisecond
+	// ActivePeriod is how long a process stays active.
+	ActivePeriod = 30 * time.Second
+)
 
 // glances is what the Feed knows of them.
 type glances struct {
@@ -22,4 +29,12 @@ func (f *Feed) Glanced(now time.Time, last int64) {
 		f.Notify(now)
 	}
 	f.glancing, f.glanced = true, last
+}
+
+// GlancePause returns the pause before the next glance.
+func (f *Feed) GlancePause(now time.Time) time.Duration {
+	if now.Sub(f.lastNews) < ActivePeriod {
+		return ActiveGlanceInterval
+	}
+	return GlanceInterval
 }

@@ -17,6 +17,7 @@ type pace struct {
 	notified    time.Time // first, since the last poll
 	heldSince   time.Time // see shortcut.held
 	lastPoll    time.Time
+	lastNews    time.Time // of the last poll that found a new event
 	lastSend    time.Time
 	interval    time.Duration // between polls that nothing asked for
 	// settle is the pause between a notification and its poll. It grows while notifications are only
@@ -91,7 +92,7 @@ func (f *Feed) SetListening(listening bool) { f.listening = listening }
 func (p *pace) polled(now time.Time, news, more bool) {
 	p.interval, p.settle = min(2*p.interval, maxInterval), min(2*p.settle, maxSettle)
 	if news {
-		p.interval = minInterval
+		p.interval, p.lastNews = minInterval, now
 	}
 	if news || now.Sub(p.lastPoll) > 100*time.Millisecond {
 		p.settle = minSettle
@@ -155,7 +156,7 @@ func (f *Feed) pollDue(now time.Time) time.Time {
 		return f.lastPoll.Add(min(f.interval, wakeInterval))
 	case now.Before(f.briskUntil):
 		return f.lastPoll.Add(min(f.interval, f.briskInterval))
-	case f.glancing && f.interval > GlanceInterval:
+	case f.glancing && f.interval >= f.GlancePause(now):
 		return f.lastPoll.Add(listeningInterval)
 	}
 	return f.lastPoll.Add(f.interval)

@@ -22,16 +22,20 @@ import (
 type glancing struct {
 	engine.Engine
 	polls    atomic.Int64
+	glances  atomic.Int64
 	answered atomic.Int64 // reads of any kind
 	answer   atomic.Pointer[wire.Request]
 
-	sender  *fleet.Fleet
-	started chan time.Time
+	worker, sender *fleet.Fleet
+	started        chan time.Time
 }
 
 func (g *glancing) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
 	if answer := g.answer.Load(); answer != nil && level == engine.Weak {
 		return (*answer)()
+	}
+	if level == engine.Weak && wire.Has(stmts, "last event") {
+		g.glances.Add(1)
 	}
 	if wire.Has(stmts, "inbox") && strings.Contains(stmts[len(stmts)-1].SQL, "is_stored") {
 		g.polls.Add(1)
@@ -49,12 +53,12 @@ func withGlances(t *testing.T, test func(*testing.T, *glancing), opts ...client.
 		must(t, err)
 		t.Cleanup(func() { must(t, eng.Close()) })
 		g := &glancing{Engine: eng, sender: harness.Open(t, eng), started: make(chan time.Time, 1)}
-		worker := harness.Open(t, g)
-		fleet.Job(worker, "job", func(context.Context, int) (int, error) {
+		g.worker = harness.Open(t, g)
+		fleet.Job(g.worker, "job", func(context.Context, int) (int, error) {
 			g.started <- time.Now()
 			return 0, nil
 		})
-		harness.Run(t, worker)
+		harness.Run(t, g.worker)
 		settle()
 		test(t, g)
 	})
@@ -64,12 +68,17 @@ func withGlances(t *testing.T, test func(*testing.T, *glancing), opts ...client.
 func (g *glancing) longestPickup(t *testing.T) (longest time.Duration) {
 	for n := range time.Duration(7) {
 		time.Sleep(time.Second + n*170*time.Millisecond)
-		sent := time.Now()
-		_, err := fleet.NewMethod[int, int](g.sender, "job", fleet.Start).Send(t.Context(), fleet.NewID(), 0).Await(t.Context())
-		must(t, err)
-		longest = max(longest, (<-g.started).Sub(sent))
+		longest = max(longest, g.runJobFrom(t, g.sender))
 	}
 	return longest
+}
+
+// runJobFrom sends a job, and returns how long it took to start.
+func (g *glancing) runJobFrom(t *testing.T, sender *fleet.Fleet) time.Duration {
+	sent := time.Now()
+	_, err := fleet.NewMethod[int, int](sender, "job", fleet.Start).Send(t.Context(), fleet.NewID(), 0).Await(t.Context())
+	must(t, err)
+	return (<-g.started).Sub(sent)
 }
 
 const gathering = 20 * time.Millisecond // before a poll, at most
@@ -79,6 +88,39 @@ func TestAGlanceFindsTheJobOfAnotherProcess(t *testing.T) {
 		if longest := g.longestPickup(t); longest > feed.GlanceInterval+gathering {
 			t.Errorf("a job has waited %v", longest)
 		}
+	})
+}
+
+func TestAnActiveWorkerFindsJobsSooner(t *testing.T) {
+	withGlances(t, func(t *testing.T, g *glancing) {
+		g.runJobFrom(t, g.sender)
+		if longest := g.longestPickup(t); longest > feed.ActiveGlanceInterval+gathering {
+			t.Errorf("a job has waited %v", longest)
+		}
+	})
+}
+
+func TestOnlyRecentJobsOfOtherProcessesCauseMoreGlances(t *testing.T) {
+	testkit.Slow(t)
+	withGlances(t, func(t *testing.T, g *glancing) {
+		wantIdle := func(when string) {
+			t.Helper()
+			glances, polls := g.glances.Load(), g.polls.Load()
+			time.Sleep(6 * time.Second)
+			glances, polls = g.glances.Load()-glances, g.polls.Load()-polls
+			if glances < 35 || glances > 41 || polls > 4 {
+				t.Errorf("%s: %d glances and %d polls in 6 s, want one every 150 ms and one every 2 s", when, glances, polls)
+			}
+		}
+		wantIdle("after the start")
+		g.runJobFrom(t, g.worker)
+		wantIdle("after a job of its own")
+		_, err := g.sender.Send(t.Context(), "unserved", "id", "kind", nil).Await(t.Context())
+		must(t, err)
+		wantIdle("after an event for another worker")
+		g.runJobFrom(t, g.sender)
+		time.Sleep(feed.ActivePeriod)
+		wantIdle("long after a job of another process")
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/quorate/quorate/internal/base/local"
 	"github.com/quorate/quorate/store"
 )
 
@@ -114,6 +115,8 @@ type sendWatcher struct{ tell func([]store.InboxEntry) }
 type watchers struct {
 	mu  sync.Mutex
 	all []*sendWatcher
+
+	receivers local.Receivers // the watchers that handle events
 }
 
 func (ws *watchers) sent(w *store.Write) {

@@ -94,7 +94,7 @@ func start(st *store.Store, o *options) (*Store, error) {
 	}
 	c.updates = newUpdates(c, o)
 	s := &Store{core: c}
-	hidden.Of(&c.inside).s = s
+	*hidden.Of(&c.inside) = bridge{s: s, Receivers: &c.watchers.receivers}
 	go s.serveMailbox()
 	return s, nil
 }

@@ -140,11 +140,13 @@ func (a *applying) run(batch []*Write) {
 		uncertain = uncertain || w.rows.Uncertain // perhaps it has won already, and would lose now
 	}
 	plan.Share(rows)
+	local := localSendOf(a.ctx, rows)
+	rows[0].IsLocal = local != nil
 	apart := plan.Undoable(rows, &a.s.traits) && (a.s.contention.expected() || uncertain)
 	p := plan.Build(rows, &a.s.traits, a.s.traceMax, apart)
 	for {
 		began := time.Now()
-		err := a.send(p, batch[0].isOwn)
+		err := a.send(p, batch[0], local)
 		switch {
 		case err == nil:
 			if p.FoundUnstored() {
@@ -198,27 +200,35 @@ func (a *applying) run(batch []*Write) {
 }
 
 // send sends a plan once. Without an error, each of its commits knows whether it won.
-func (a *applying) send(p *plan.Plan, isOwn bool) error {
+// first is the first write of the batch, and local may be nil.
+func (a *applying) send(p *plan.Plan, first *Write, local *localSend) (err error) {
 	if a.stage.State == heldup.Suspect {
 		p.SkipTurn()
 	}
 	ctx, stmts := a.request, p.Statements
 	isPostgres := a.s.traits.Dialect == engine.PostgreSQL
 	n, notifies := a.s.eng.(engine.Notifier)
+	// The response to a repeated request may lack the event's number, so only a first request can deliver the event.
+	deliversLocally := notifies && isPostgres && local != nil && !first.rows.IsBound()
 	switch {
-	case !notifies || !p.Sends():
-	case isOwn && isPostgres: // transactions that notify would commit one after the other
+	case !notifies || !p.Sends() || deliversLocally:
+	case first.isOwn && isPostgres: // transactions that notify would commit one after the other
 		defer a.s.commitWatch.Sent(n, a.s.log)
 	default:
 		ctx, stmts = topic.With(ctx, p.Topics()), append(stmts, n.Notification(InboxChannel))
 	}
-	if isOwn && !isPostgres {
+	if first.isOwn && !isPostgres {
 		if err := a.s.takeOwnTurn(ctx); err != nil {
 			return err
 		}
 		defer a.s.endOwnTurn()
 	}
-	results, err := a.s.eng.Exec(byindex.Mark(ctx), stmts)
+	var results []engine.Result
+	if deliversLocally {
+		results, err = local.exec(byindex.Mark(ctx), n, stmts, &a.s.localSendTime)
+	} else {
+		results, err = a.s.eng.Exec(byindex.Mark(ctx), stmts)
+	}
 	if err != nil {
 		return err
 	}

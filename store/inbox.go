@@ -118,6 +118,9 @@ func (s *Store) inboxSQL(q InboxQuery, more string) (string, []engine.Value) {
 		args = append(args, query.Args(engine.Int, q.Seqs...)...)
 	}
 	orderAndLimit := " ORDER BY " + order + " LIMIT ?"
+	if s.traits.Dialect == engine.SQLite {
+		orderAndLimit += "+0" // SQLite compiles a statement again each time that a plain LIMIT parameter is bound.
+	}
 	if bySlot {
 		sql, args = slotBySlot("SELECT "+entryColumns+sql, args, &q)
 		return "SELECT e.*" + strings.ReplaceAll(more, "{id}", "e.id") + sql + orderAndLimit, args

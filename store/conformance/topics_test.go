@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/local"
 	"github.com/quorate/quorate/internal/base/topic"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -103,4 +104,62 @@ func eventsWakeTheirOwner(t *testing.T, source engine.Source) {
 		t.Fatal(err)
 	}
 	await(last, "a listener with topics, by a sender without,")
+}
+
+// ownerOfAll stands for a worker in the sender's process.
+type ownerOfAll struct{}
+
+func (ownerOfAll) Owns(_, _ string) bool { return true }
+func (ownerOfAll) Poll()                 {}
+
+func TestPostgresLocalEventsWakeOnlyListenersWithoutTopics(t *testing.T) {
+	s, err := store.Open(t.Context(), postgres.Server(postgrestest.Database(t)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	var listeners sync.WaitGroup
+	defer listeners.Wait()
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	await := func(woken chan struct{}) {
+		t.Helper()
+		select {
+		case <-woken:
+		case <-ctx.Done():
+			t.Fatal("the listener was not woken")
+		}
+	}
+	listen := func(topics ...topic.Topic) chan struct{} {
+		woken := make(chan struct{}, 100)
+		listeners.Go(func() {
+			_ = s.Engine().(engine.Notifier).Listen(topic.With(ctx, topics), store.InboxChannel, func() { woken <- struct{}{} })
+		})
+		await(woken)
+		return woken
+	}
+	owner, application := listen(topic.Of(store.Slot("order", "a"))), listen()
+	var receivers local.Receivers
+	defer receivers.Add(ownerOfAll{})()
+
+	// The first send carries its broadcast. The second follows too closely, so its broadcast is sent later.
+	for range 2 {
+		event, _ := store.NewEvent("go", nil)
+		w, err := s.PrepareSend(store.Send{DefinitionID: "order", ExecutionID: "a", Event: event})
+		if err != nil {
+			t.Fatal(err)
+		}
+		s.Apply(local.With(ctx, &receivers), []*store.Write{w}, func(_ int, err error) {
+			if err != nil {
+				t.Error(err)
+			}
+		})
+		await(application)
+	}
+	if len(owner) > 0 {
+		t.Error("the owner was notified of its own event")
+	}
+	if resent := s.Stats().Resent; resent > 0 {
+		t.Errorf("%d requests were repeated", resent)
+	}
 }

@@ -50,6 +50,7 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	if f := e.forbid(stmts); f != nil {
 		return nil, f.toError("exec")
 	}
+	given := len(stmts)
 	stmts = e.narrow(ctx, stmts)
 	stage, _ := heldup.Of(ctx)
 	if !stage.Waits() && slices.ContainsFunc(stmts, beginsOwnTransaction) {
@@ -108,8 +109,8 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	if err != nil {
 		return nil, err
 	}
-	e.notified(stmts)
-	return results, nil
+	e.notified(ctx, stmts)
+	return results[:given], nil
 }
 
 // runLimited runs the statements of Exec within their allowance.

@@ -27,8 +27,12 @@ const (
 // broadcastTimeout bounds a broadcast that is sent by itself, since Close waits for one.
 const broadcastTimeout = time.Second
 
-// narrow limits a notification at the end of stmts to the topics of ctx.
+// narrow limits a notification at the end of stmts to the topics of ctx. If the write needs only the paced broadcast,
+// and one is due, narrow appends it.
 func (e *Engine) narrow(ctx context.Context, stmts []engine.Statement) []engine.Statement {
+	if topic.IsBroadcastOnly(ctx) && !e.pacer.MayNarrow() {
+		return append(slices.Clip(stmts), engine.Statement{SQL: notifyPaced})
+	}
 	last, topics := len(stmts)-1, topic.In(ctx, topic.Channel)
 	if stmts[last].SQL != notifyAll || topics == nil {
 		return stmts
@@ -42,11 +46,11 @@ func (e *Engine) narrow(ctx context.Context, stmts []engine.Statement) []engine.
 }
 
 // notified tells the pacer how a committed transaction ended.
-func (e *Engine) notified(stmts []engine.Statement) {
-	switch stmts[len(stmts)-1].SQL {
-	case notifyAll, notifyBoth:
+func (e *Engine) notified(ctx context.Context, stmts []engine.Statement) {
+	switch last := stmts[len(stmts)-1].SQL; {
+	case last == notifyAll, last == notifyBoth, last == notifyPaced:
 		e.pacer.SawBroadcast()
-	case notifyTopics:
+	case last == notifyTopics, topic.IsBroadcastOnly(ctx):
 		e.pacer.Narrowed(e.broadcast)
 	}
 }

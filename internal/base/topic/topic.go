@@ -52,3 +52,14 @@ func In(ctx context.Context, channel string) []Topic {
 	topics, _ := ctx.Value(key{}).([]Topic)
 	return topics
 }
+
+type broadcastOnlyKey struct{}
+
+// WithBroadcastOnly returns the context of a write that adds an event but has no notification, because the event's
+// owner needs none. The PostgreSQL engine still provides the paced broadcast for listeners without topics.
+func WithBroadcastOnly(ctx context.Context) context.Context {
+	return context.WithValue(ctx, broadcastOnlyKey{}, true)
+}
+
+// IsBroadcastOnly reports whether ctx comes from [WithBroadcastOnly].
+func IsBroadcastOnly(ctx context.Context) bool { return ctx.Value(broadcastOnlyKey{}) != nil }

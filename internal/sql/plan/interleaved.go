@@ -174,7 +174,7 @@ func (p *Plan) emitInterleaved() {
 	p.emitDecisions(relist, nil)
 	p.emitDecisions(relistAhead, nil)
 	p.emitDecisions(relistTaking, nil)
-	p.emit(deleteTimer, appendTrace, trimAppended, sent, sendAlone, sendOnce, sendKeyed, markEvent, checkpoint, appendStream, trimStream, deferEvent, take, replyDropped, dropEvents,
+	p.emit(deleteTimer, appendTrace, trimAppended, sent, sendAlone, sendOnce, unstored, sendKeyed, markEvent, checkpoint, appendStream, trimStream, deferEvent, take, replyDropped, dropEvents,
 		fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, need, needEnd, journal, earlierJob, trimEarlier)
 }
 

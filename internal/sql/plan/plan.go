@@ -46,7 +46,7 @@ const (
 	sendAlone
 	sendOnce // in place of it, where a request may arrive twice
 	sent
-	unstored  // only on rqlite
+	unstored
 	sendKeyed // with a key that counts within the definition
 	receipt   // of such a key; not on PostgreSQL
 	replyDropped

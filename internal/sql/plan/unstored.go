@@ -2,29 +2,51 @@ package plan
 
 import "github.com/quorate/quorate/store/engine"
 
-// A process that handles an event of its own has to know whether the execution is stored. On rqlite a load is a round
-// of consensus, and one that nobody shares is a tenth of what a job costs the nodes. So an event that travels alone
-// finds that out in its own transaction. A write returns no rows there, so the answer is the count of a statement
-// that changes nothing.
+// A process that handles an event of its own has to know whether the execution is stored. Under light load, no other
+// read shares that request. So an event that is sent alone finds the answer in its own transaction.
 
-var unstoredText = NewText("unstored", `UPDATE quorate_sent SET token=token WHERE {token=? AND NOT EXISTS(SELECT 1 FROM executions WHERE id=?)}`)
+var (
+	// A write returns no rows on rqlite, so the answer is the count of a statement that changes nothing.
+	unstoredByCount = NewText("unstored", `UPDATE quorate_sent SET token=token WHERE {token=? AND NOT EXISTS(SELECT 1 FROM executions WHERE id=?)}`)
+	unstoredByRows  = NewText("unstored", `SELECT 1 AS found FROM executions WHERE {id=?}`)
+)
 
-// addUnstored asks the question, if the batch is one event that is due.
-func (p *Plan) addUnstored() {
-	if len(p.writes) != 1 || !MayBeRepeated(p.traits) {
-		return
+// SingleEvent returns the event of a batch that consists of one due event without a receipt or a claim.
+// For any other batch it returns nil.
+func SingleEvent(batch []*Write) *Send {
+	if len(batch) != 1 {
+		return nil
 	}
-	w := p.writes[0]
+	w := batch[0]
 	isOneEvent := w.Kind == KindSend && len(w.Plain.Sends) == 1 && !w.HasReceipt() && !w.IsClaim()
-	if isOneEvent && w.Plain.Sends[0].Due == 0 {
-		p.addAs(unstoredText, unstored, nil, engine.Text(w.Token), engine.Text(w.Plain.Sends[0].ID))
+	if !isOneEvent || w.Plain.Sends[0].Due != 0 {
+		return nil
+	}
+	return &w.Plain.Sends[0]
+}
+
+// addUnstored asks whether the execution of a single event is stored.
+func (p *Plan) addUnstored() {
+	event := SingleEvent(p.writes)
+	switch {
+	case event == nil || !p.writes[0].IsLocal:
+	case MayBeRepeated(p.traits):
+		p.addAs(unstoredByCount, unstored, nil, engine.Text(p.writes[0].Token), engine.Text(event.ID))
+	default:
+		p.addAs(unstoredByRows, unstored, nil, engine.Text(event.ID))
 	}
 }
 
-// FoundUnstored reports whether the batch was one event, whose execution was not stored when the event was.
+// FoundUnstored reports whether the batch was one event, whose execution was not stored when the event was inserted.
 func (p *Plan) FoundUnstored() bool { return p.foundUnstored }
 
 func (p *Plan) readUnstored(results []engine.Result) {
-	r := p.of(unstored)
-	p.foundUnstored = r.Count == 1 && results[r.First].RowsAffected == 1
+	switch r := p.of(unstored); r.Text {
+	case unstoredByCount:
+		p.foundUnstored = results[r.First].RowsAffected == 1
+	case unstoredByRows:
+		// An engine need not return the rows of a SELECT in a write. Its result then has no columns, and proves nothing.
+		result := &results[r.First]
+		p.foundUnstored = len(result.Columns) > 0 && result.Len() == 0
+	}
 }

@@ -18,8 +18,11 @@ type Write struct {
 	// Undone is set by the sender when a batch that carried this write was undone. If the
 	// database refuses it after that, a copy of that batch may have been applied before.
 	Undone bool
-	ID     string // the execution; empty for acknowledgements
-	Token  string // of a commit, a trace step that is appended, or events that are sent
+	// IsLocal is set by the sender if the write is a [SingleEvent] that its own process will handle.
+	IsLocal bool
+
+	ID    string // the execution; empty for acknowledgements
+	Token string // of a commit, a trace step that is appended, or events that are sent
 
 	*Commit // of a commit
 	*Plain  // of any other write

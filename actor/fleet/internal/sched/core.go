@@ -255,6 +255,9 @@ func (c *Core) Sent(events []store.InboxEntry) {
 	c.feed.Sent(c.now, events)
 }
 
+// MayHaveSent tells that this process may have stored an event of which neither Sent nor Notified has told.
+func (c *Core) MayHaveSent() { c.feed.Notify(c.now) }
+
 // Notified tells that others may have sent events, and whether notifications work from now on.
 func (c *Core) Notified(listening bool) {
 	c.feed.SetListening(listening)

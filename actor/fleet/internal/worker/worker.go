@@ -68,9 +68,15 @@ func (d *Definition) Knows(kind string) bool {
 }
 
 // Owns reports whether this process owns an execution at the moment.
-func (d *Definition) Owns(id string) bool {
+func (d *Definition) Owns(id string) bool { return d.leaseOf(id) != nil }
+
+// leaseOf returns the lease under which this process owns an execution, or nil.
+func (d *Definition) leaseOf(id string) *coordination.Slot {
 	slot := d.tenures[store.Slot(d.Name, id)%store.Slots].Load()
-	return slot != nil && slot.Has(id)
+	if slot == nil || !slot.Has(id) {
+		return nil
+	}
+	return slot
 }
 
 // Config is the options of a worker.
@@ -130,6 +136,7 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 	defer stop(nil)
 	w.startDriver(ctx)
 	defer w.process.Store.WatchSends(w.sent)()
+	defer hidden.Of(w.process.Store).Receivers.Add(receiver{w})()
 	w.tasks.Go(func() { w.reportWaits(ctx) })
 	for _, loop := range cfg.Beside {
 		w.tasks.Go(func() { loop(ctx) })

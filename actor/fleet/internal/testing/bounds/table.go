@@ -36,7 +36,7 @@ func commits() []bound {
 			is("claim", few, 1, "the starts and timers of one id"),
 			is("verdict", few, 1, "the starts of one id").only(onPostgres, onRqlite),
 			is("lock subject", few, 1, "its keys").only(onPostgres),
-			is("unstored", few, 1, "its keys").only(onRqlite),
+			is("unstored", few, 1, "its keys"),
 			is("ahead", 200, 1, "the events that came since the owner's last poll"),
 			is("lose", few, 1, "its keys").rare(),
 			is("free", few, 0, "its keys").rare(),

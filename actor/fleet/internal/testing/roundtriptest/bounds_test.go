@@ -104,7 +104,8 @@ func TestNoMoreIsLoadedAheadThanWillSoonRun(t *testing.T) {
 				sendWork(t, f, 0, 500)
 				d.await(t, 60)
 				begun := d.count()
-				if ahead := link.loads.Load() - int64(begun); ahead < 0 || ahead > most+workers {
+				const sentAlone = 1 // The first job may have a batch to itself, and then needs no load.
+				if ahead := link.loads.Load() - int64(begun); ahead < -sentAlone || ahead > most+workers {
 					t.Errorf("%d executions were loaded ahead", ahead)
 				}
 			})

@@ -74,11 +74,11 @@ func TestRoundTripsInSequence(t *testing.T) {
 			must(t, err)
 			return tripsSince(began)
 		})
-		wantTrips(t, "a job's pickup", 2, func() float64 { return pickup(job) })
+		wantTrips(t, "a job's pickup", 1, func() float64 { return pickup(job) })
 		wantTrips(t, "a call", 2, func() float64 { return call(add, "c", 1) })
 		run := fleet.NewMethod[int, int](worker, "steps", fleet.Start)
-		wantTrips(t, "a run of five steps", 8, func() float64 { return call(run, fleet.NewID(), 5) })
-		wantTrips(t, "a run of six steps", 9, func() float64 { return call(run, fleet.NewID(), 6) })
+		wantTrips(t, "a run of five steps", 7, func() float64 { return call(run, fleet.NewID(), 5) })
+		wantTrips(t, "a run of six steps", 8, func() float64 { return call(run, fleet.NewID(), 6) })
 
 		if eng.Traits().Dialect != engine.PostgreSQL {
 			return // nothing wakes the worker in fake time, so it would be a measure of its polls

@@ -8,14 +8,12 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/actor/fleet/internal/testing/bubble"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
-	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// lateSends is a distant cluster. It may hold back the responses to lone sends.
+// lateSends is a distant database. It may hold back the responses to lone sends.
 type lateSends struct {
 	engine.Engine
 	delay atomic.Int64
@@ -28,18 +26,13 @@ func (s *lateSends) Exec(ctx context.Context, stmts []engine.Statement) ([]engin
 	return s.Engine.Exec(ctx, stmts)
 }
 
-func onDistantCluster(t *testing.T, test func(*testing.T, *lateSends)) {
-	faketime.Test(t, func(t *testing.T) {
-		eng, err := bubble.Calm(t.Context())
-		must(t, err)
-		t.Cleanup(func() { must(t, eng.Close()) })
-		test(t, &lateSends{Engine: distant{eng}})
-	})
+func onDistantDatabases(t *testing.T, test func(*testing.T, *lateSends)) {
+	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) { test(t, &lateSends{Engine: distant{eng}}) })
 }
 
 func TestAProcessNeedNotLoadTheNewJobThatItHasSent(t *testing.T) {
-	onDistantCluster(t, func(t *testing.T, cluster *lateSends) {
-		f := harness.Open(t, cluster)
+	onDistantDatabases(t, func(t *testing.T, db *lateSends) {
+		f := harness.Open(t, db)
 		started := make(chan time.Time, 1)
 		job := fleet.Job(f, "job", func(context.Context, int) (int, error) {
 			started <- time.Now()
@@ -66,10 +59,10 @@ func seenSums(f *fleet.Fleet) (add *fleet.Method[int, int], seen <-chan int) {
 }
 
 func TestAnExecutionThatIsStoredIsLoadedForAnOwnEvent(t *testing.T) {
-	onDistantCluster(t, func(t *testing.T, cluster *lateSends) {
+	onDistantDatabases(t, func(t *testing.T, db *lateSends) {
 		var sums []int
 		for range 2 { // the second process has no cached state
-			f := harness.Open(t, cluster)
+			f := harness.Open(t, db)
 			add, seen := seenSums(f)
 			stop := harness.Run(t, f)
 			settle()
@@ -88,8 +81,8 @@ func TestAnExecutionThatIsStoredIsLoadedForAnOwnEvent(t *testing.T) {
 
 // The second send finds no execution, but the first job has stored one when that response arrives.
 func TestAJobRunsOnceIfAnEarlierOneEndsWhileItIsSent(t *testing.T) {
-	onDistantCluster(t, func(t *testing.T, cluster *lateSends) {
-		f := harness.Open(t, cluster)
+	onDistantDatabases(t, func(t *testing.T, db *lateSends) {
+		f := harness.Open(t, db)
 		d := newDiary()
 		d.defineJobs(f, roundTrip)
 		harness.Run(t, f)
@@ -98,10 +91,10 @@ func TestAJobRunsOnceIfAnEarlierOneEndsWhileItIsSent(t *testing.T) {
 		const pairs = 5 // a poll may be faster than some of the responses
 		for n := 0; n < 2*pairs; n += 2 {
 			id := fleet.NewID()
-			cluster.delay.Store(0)
+			db.delay.Store(0)
 			_, err := work.Send(t.Context(), id, n).Await(t.Context())
 			must(t, err)
-			cluster.delay.Store(int64(2 * roundTrip))
+			db.delay.Store(int64(2 * roundTrip))
 			_, err = work.Send(t.Context(), id, n+1).Await(t.Context())
 			must(t, err)
 			awaitRest(t, f)

@@ -58,6 +58,9 @@ func (w *world) start(old bool) {
 	w.log("%s starts, old: %t", p.name, old)
 	p.input(func() { p.core.Open("order"); p.core.Open("child"); p.core.Notified(w.notifies) })
 	p.input(func() { p.core.OfferTimers("order"); p.core.OfferTimers("child") })
+	if w.glances {
+		p.glance()
+	}
 	p.balance()
 }
 
@@ -214,7 +217,12 @@ type connection struct {
 var errUnavailable = errors.New("unavailable")
 
 // request stores rows if apply succeeds. With concurrent transactions they get their numbers earlier.
-func (c connection) request(rows []row, apply func(*database) error) (err error) {
+func (c connection) request(rows []row, apply func(*database) error) error {
+	return c.requestWith(false, rows, apply)
+}
+
+// requestWith is request. isLocal tells that it is a local send: see local_test.go.
+func (c connection) requestWith(isLocal bool, rows []row, apply func(*database) error) (err error) {
 	w := c.p.w
 	c.p.checkRequest()
 	troubled := func() bool { return c.p.cutUntil > w.now || w.stormy && w.lossy && w.oneIn(40) }
@@ -225,12 +233,19 @@ func (c connection) request(rows []row, apply func(*database) error) (err error)
 	began, wasUnstored := c.p.clock(), false
 	applyAndLook := func(d *database) error {
 		result := apply(d)
-		travelsAlone := len(rows) == 1 && !w.config.Feed.Concurrent
-		wasUnstored = travelsAlone && dueOf(&rows[0].InboxEntry) == 0 && d.executions[rows[0].ExecutionID].version == 0
+		if len(rows) == 1 && !w.config.Feed.Concurrent {
+			wasUnstored = dueOf(&rows[0].InboxEntry) == 0 && d.executions[rows[0].ExecutionID].version == 0
+		}
 		return result
 	}
 	w.after(w.latency(), nil, func() {
-		w.transact(rows, w.latency(), applyAndLook, func(result error) {
+		notify := w.notify
+		if isLocal {
+			// Other transactions may commit between this look and the commit of the event.
+			wasUnstored = w.db.executions[rows[0].ExecutionID].version == 0
+			notify = func() {}
+		}
+		w.transactWith(notify, rows, w.latency(), applyAndLook, func(result error) {
 			if err = result; troubled() {
 				err = store.ErrOutcomeUnknown
 			}

@@ -20,6 +20,7 @@ type world struct {
 	loop
 	config   sched.Config
 	notifies bool
+	glances  bool // in place of notifications, as on rqlite
 	lossy    bool // requests fail, and processes stall
 	jobs     bool // handlers use checkpoints, SQL and schedules
 	// prioritizes tells that sends have priorities, and that "order" counts as a job.
@@ -114,6 +115,7 @@ func simulate(seed uint64, seen map[string]int, trace *strings.Builder) string {
 		w.pause = pick(l, 0, 0, 300*time.Millisecond)
 	}
 	w.chooseLimits(seed%5 >= 3)
+	w.glances = !w.notifies && !w.config.Feed.Concurrent && seed%3 > 0
 	w.resetsTimers = seed%32 == 8
 	w.storm()
 	w.calm()
@@ -201,6 +203,11 @@ func (w *world) endRows(id string) []row {
 
 // transact runs a transaction that inserts rows if apply succeeds.
 func (w *world) transact(rows []row, lasts time.Duration, apply func(*database) error, done func(error)) {
+	w.transactWith(w.notify, rows, lasts, apply, done)
+}
+
+// transactWith is transact, which calls notify when it has inserted rows.
+func (w *world) transactWith(notify func(), rows []row, lasts time.Duration, apply func(*database) error, done func(error)) {
 	d := w.db
 	commit := func() {
 		err := errUnavailable
@@ -216,7 +223,7 @@ func (w *world) transact(rows []row, lasts time.Duration, apply func(*database) 
 			for i := range rows {
 				w.log("accepted #%d %s for %s, due %s", rows[i].Seq, rows[i].Event.Kind, rows[i].ExecutionID, max(0, rows[i].At.Sub(epoch)))
 			}
-			w.notify()
+			notify()
 		}
 		done(err)
 	}
@@ -248,7 +255,7 @@ func always(*database) error { return nil }
 func (w *world) insert(rows ...row) { w.transact(rows, w.latency(), always, func(error) {}) }
 
 func (w *world) sendFrom(p *process, r row) {
-	w.spawn(p, func(th *thread) { _ = connection{p, th}.request([]row{r}, always) }) // then it may not be accepted
+	w.spawn(p, func(th *thread) { _ = connection{p, th}.send(r) }) // then it may not be accepted
 }
 
 func (w *world) send() {

@@ -14290,6 +14290,9 @@ SET value=substr(excluded.value||quorate_cache.value,1,6400),expires=excluded.ex
   written=excluded.written
 WHERE quorate_cache.value NOT LIKE ?5;
 
+-- unstored
+SELECT 1 AS found FROM executions WHERE id=?;
+
 -- verdict
 WITH w(token,target,head) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
 INSERT INTO quorate_sent(token)

@@ -7197,7 +7197,7 @@ WHERE parked=0
   AND due<=?
   AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY due,seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (rqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
@@ -7208,7 +7208,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN (?) AND due+0>0 AND (due,seq)>(?,?) AND due<=?
 ORDER BY due+0,seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (rqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
@@ -7219,7 +7219,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN (?) AND due+0>0 AND due<=?
 ORDER BY due+0,seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (rqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
@@ -7230,7 +7230,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (rqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
@@ -7241,7 +7241,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND due>0
 ORDER BY due,seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (rqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
@@ -7252,7 +7252,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND due>0 AND (due,seq)>(?,?)
 ORDER BY due,seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (rqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
@@ -7263,7 +7263,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND due>0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY due,seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (rqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
@@ -7274,7 +7274,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND seq IN (?)
 ORDER BY seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (rqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
@@ -7285,7 +7285,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND seq>? AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (rqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
@@ -7296,7 +7296,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=1 AND seq IN (?)
 ORDER BY seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (rqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
@@ -7308,7 +7308,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (rqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
@@ -7320,7 +7320,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND seq>? AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (sqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
@@ -7334,7 +7334,7 @@ WHERE parked=0
   AND due<=?
   AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY due,seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (sqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
@@ -7344,7 +7344,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN (?) AND due+0>0 AND (due,seq)>(?,?) AND due<=?
 ORDER BY due+0,seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (sqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
@@ -7354,7 +7354,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN (?) AND due+0>0 AND due<=?
 ORDER BY due+0,seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (sqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
@@ -7364,7 +7364,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (sqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
@@ -7374,7 +7374,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND due>0
 ORDER BY due,seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (sqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
@@ -7384,7 +7384,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND due>0 AND (due,seq)>(?,?)
 ORDER BY due,seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (sqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
@@ -7394,7 +7394,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND due>0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY due,seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (sqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
@@ -7404,7 +7404,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND seq IN (?)
 ORDER BY seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (sqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
@@ -7414,7 +7414,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND seq>? AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (sqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
@@ -7424,7 +7424,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=1 AND seq IN (?)
 ORDER BY seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (sqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
@@ -7435,7 +7435,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inbox (sqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
@@ -7446,7 +7446,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
 FROM quorate_inbox
 WHERE parked=0 AND seq>? AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
-LIMIT ?;
+LIMIT ?+0;
 
 -- inspect checkpoints
 SELECT i.seq AS seq,c.name AS name,c.revision AS revision,c.stored_at AS at,c.bytes AS bytes,substr(c.data,1,200) AS preview,
@@ -11715,6 +11715,9 @@ WHERE quorate_cache.value NOT LIKE ?5;
 
 -- unstored (rqlite)
 UPDATE quorate_sent SET token=token WHERE token=? AND NOT EXISTS(SELECT 1 FROM executions WHERE id=?);
+
+-- unstored (sqlite)
+SELECT 1 AS found FROM executions WHERE id=?;
 
 -- update
 UPDATE executions

@@ -1,0 +1,110 @@
+package store
+
+import (
+	"context"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/local"
+	"github.com/quorate/quorate/internal/base/topic"
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Under light load, a batch is often a single event for an execution that the sending process owns. Its worker gets
+// the event from the response, and a notification would only cause a poll that finds nothing new. So on PostgreSQL such
+// a request does not notify the owner. The store wakes the owner separately when the response cannot deliver the event:
+//
+//   - The slot has moved. Its new owner may have read the inbox before the event was committed. A slot that moves
+//     after the response needs no notification, because each new owner begins by reading the inbox.
+//   - The response is lost or overdue. The event may be committed all the same.
+//
+// SQLite always notifies. It cannot reach an application's listeners on InboxChannel without waking the workers too.
+
+const (
+	// responseJitter is how much longer than twice the usual time a response may take before it is overdue.
+	responseJitter = 5 * time.Millisecond
+	// wakeTimeout bounds a separate notification, since the sender waits for it.
+	wakeTimeout = time.Second
+)
+
+// localSend is a batch of one due event, whose execution a worker of this process owned when the batch was planned.
+type localSend struct {
+	event    *plan.Send
+	receiver local.Receiver
+}
+
+// localSendOf returns nil for any other batch.
+func localSendOf(ctx context.Context, batch []*plan.Write) *localSend {
+	event := plan.SingleEvent(batch)
+	if event == nil {
+		return nil
+	}
+	receiver := local.Owner(ctx, event.Definition, event.ID)
+	if receiver == nil {
+		return nil
+	}
+	return &localSend{event, receiver}
+}
+
+// exec runs statements that have no notification, and wakes the event's owner unless the response delivers the event.
+func (l *localSend) exec(ctx context.Context, eng engine.Notifier, stmts []engine.Statement, usual *responseTime) ([]engine.Result, error) {
+	began := time.Now()
+	stop := repeatAfter(2*usual.get()+responseJitter, func() { l.wakeOwner(ctx, eng) })
+	results, err := eng.Exec(topic.WithBroadcastOnly(ctx), stmts)
+	stop()
+	if err == nil {
+		usual.observe(time.Since(began))
+	}
+	isDelivered := err == nil && l.isStillLocal()
+	mayBeStored := err == nil || engine.OutcomeOf(err) != engine.NotApplied
+	if mayBeStored && !isDelivered {
+		l.wakeOwner(ctx, eng)
+	}
+	return results, err
+}
+
+func (l *localSend) isStillLocal() bool { return l.receiver.Owns(l.event.Definition, l.event.ID) }
+
+// wakeOwner makes the current owner of the event's slot read the inbox.
+func (l *localSend) wakeOwner(ctx context.Context, eng engine.Notifier) {
+	if l.isStillLocal() {
+		l.receiver.Poll()
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, wakeTimeout)
+	defer cancel()
+	ctx = topic.With(ctx, []topic.Topic{topic.Of(Slot(l.event.Definition, l.event.ID))})
+	// A failure does not concern the sender, and the owner's regular poll finds the event.
+	_, _ = eng.Exec(ctx, []engine.Statement{eng.Notification(InboxChannel)})
+}
+
+// repeatAfter calls f after a pause, and again after pauses that double, until stop is called.
+func repeatAfter(pause time.Duration, f func()) (stop func()) {
+	stopped := make(chan struct{})
+	first := time.AfterFunc(pause, func() {
+		for next := pause; ; next *= 2 {
+			f()
+			select {
+			case <-stopped:
+				return
+			case <-time.After(next):
+			}
+		}
+	})
+	return func() {
+		first.Stop()
+		close(stopped)
+	}
+}
+
+// responseTime estimates how long a local send usually takes. The estimate falls at once and rises slowly, so that
+// one slow response does not hide the next. Concurrent updates may overwrite each other, which does no harm.
+type responseTime struct{ estimate atomic.Int64 }
+
+func (r *responseTime) get() time.Duration { return time.Duration(r.estimate.Load()) }
+
+func (r *responseTime) observe(took time.Duration) {
+	usual := r.get()
+	r.estimate.Store(int64(min(took, usual+usual/2+time.Millisecond)))
+}

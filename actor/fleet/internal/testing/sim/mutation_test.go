@@ -62,7 +62,7 @@ var faults = []fault{
 // stormFaults are in code for which this package has models. TestJobsInAStorm has to find them.
 var stormFaults = []fault{
 	{"the statements of a repeated commit are applied", "../../../internal/sql/plan/application.go", "if guard.Text != nil {", "if false {"},
-	{"calls with different keys share a reply", "../caller.go", "to.Kind, s.once))", `to.Kind, ""))`},
+	{"calls with different keys share a reply", "../caller.go", "a.Kind, s.once))", `a.Kind, ""))`},
 	{"a reply expires before its key", "format/record/meta.go", "meta == onceCall &&", `meta == "never" &&`},
 	{"stored checkpoints are not read", "executor/invoke/checkpoints.go", "j.remember(c)", "_ = c"},
 	{"a replaced schedule keeps its tick", "effects/schedule.go", "\ts.stop(name)\n", ""},

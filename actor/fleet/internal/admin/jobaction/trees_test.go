@@ -16,7 +16,9 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 )
 
 // node is a run in a tree, or a job if it has no children. Its path begins with its parent's.
@@ -243,10 +245,13 @@ func TestCancelOfATenantCountsTheChildren(t *testing.T) {
 func TestCancelWaitsForAnUnselectedRunBetweenTwoSelected(t *testing.T) {
 	onEachEngine(t, func(t *testing.T, r *rig) {
 		f := newForest(r)
-		root := f.plant(chain(2))
+		tree := chain(2)
+		tree.Children[0].Children[0].ID = "acme/leaf" // The walk comes to this id first.
+		root := f.plant(tree)
 		f.run()
-		leaf := f.list(fleet.JobQuery{Definition: "leaf"})[0].ID
-		f.wantOutcome(f.on(jobaction.Cancel, joblist.Query{IDs: []string{root, leaf}}), 2)
+		action := f.on(jobaction.Cancel, joblist.Query{IDs: []string{root, "acme/leaf"}})
+		action.Rate = 0.5
+		f.wantOutcome(action, 2)
 		f.wantAllCancelled(3)
 	})
 }
@@ -257,24 +262,34 @@ func TestCancelTakesAnIndependentJobAtTheIDOfAChild(t *testing.T) {
 		f.plant(node{HasFallback: true, Children: []node{{ID: "acme/shared", Fate: "retry"}}})
 		harness.Send(t, t.Context(), fleet.NewMethod[node, string](r.operator, "leaf", fleet.Start), "acme/shared", node{}, tomorrow())
 		f.run()
-		f.cancel(fleet.JobQuery{Prefix: "acme/"}, 3)
+		action := f.on(jobaction.Cancel, joblist.Query{Prefix: "acme/"})
+		action.Rate = 0.5
+		f.wantOutcome(action, 3)
 		f.wantAllCancelled(2)
 	})
 }
 
 func TestDoAllCancelsAncestorsFirst(t *testing.T) {
-	onEachEngine(t, func(t *testing.T, r *rig) {
-		f := newForest(r)
-		for range 10 {
-			f.plant(chain(2))
+	testkit.Slow(t)
+	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
+		f, slow := newForest(newRig(t, eng)), &wire.Wire{Engine: eng}
+		operator := harness.Open(t, slow)
+		root := f.plant(node{HasFallback: true, Children: []node{{ID: "child", Fate: "retry"}}})
+		list := []store.Summary{{ID: "child", DefinitionID: "leaf", Status: fleet.StatusQueued}}
+		for i := range 300 { // These keep the child and its run from sharing a request.
+			f.send(f.mail, fmt.Sprint(i), "ok", tomorrow())
+			list = append(list, store.Summary{ID: fmt.Sprint(i), DefinitionID: "mail"})
 		}
+		list = append(list, store.Summary{ID: root, DefinitionID: "tree"})
 		f.run()
-		found, _, err := r.worker.Find(t.Context(), store.ListQuery{Status: []store.Status{store.StatusRunning, fleet.StatusQueued}}, 100)
-		harness.Must(t, err)
-		if n, err := r.worker.DoAll(t.Context(), fleet.ActionCancel, found); n != 30 || err != nil {
-			t.Errorf("%d were cancelled, want 30: %v", n, err)
+		slow.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			time.Sleep(3 * time.Second)
+			return send()
+		})
+		if n, err := operator.DoAll(t.Context(), fleet.ActionCancel, list); n != len(list) || err != nil {
+			t.Errorf("%d were cancelled, want %d: %v", n, len(list), err)
 		}
-		f.wantAllCancelled(30)
+		f.wantAllCancelled(len(list))
 	})
 }
 

@@ -179,8 +179,9 @@ func wantLinear(t *testing.T, r *record, prepare func(jobs int) jobaction.Action
 		return rows, heap
 	}
 	large := cmp.Or(*manyJobs, 10_000)
+	const statementCache = 3 << 20 // Batches of many sizes fill the engine's bounded cache of prepared statements.
 	fewRows, smallHeap := measure(large / 10)
-	if rows, heap := measure(large); rows > 12*fewRows || heap > 2*smallHeap {
+	if rows, heap := measure(large); rows > 12*fewRows || heap > 2*smallHeap+statementCache {
 		t.Error("ten times the jobs take over twelve times the rows, or twice the memory")
 	}
 }

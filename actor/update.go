@@ -33,9 +33,9 @@ type UpdateFuture = Future[store.Committed]
 // [Store.Commit], Update blocks only while the queue is full, and ctx limits only that wait.
 //
 // Updates of one execution run one at a time, and each sees the changes of the previous ones. Updates that
-// are queued together are stored as one commit, with one new version. A commit can hold only one processed
-// event and one trace step, so an update that sets either is the last one in its commit. An update that fires
-// a timer which no longer exists fails with [store.ErrGone].
+// are queued together are stored as one commit, with one new version. An update that marks an event as processed or
+// adds a trace step closes that shared commit, and later updates go into the next one. An update that fires a timer
+// which no longer exists fails with [store.ErrGone].
 //
 // fn runs on one of the store's goroutines. It may run several times, so it must not keep state between
 // calls. It must return quickly, and must not wait for another update of the same execution. If fn panics,

@@ -37,26 +37,28 @@ const StatusQueued store.Status = record.StatusQueued
 //
 // # What ActionMend does in rare cases
 //
-//   - A workflow run first finishes the steps that it is executing. A hung step runs again, and the result of
-//     the hung attempt is dropped. For a hung job or handler, whichever attempt finishes first is committed.
+//   - Before a workflow run is retried, it finishes the steps that it is executing. A hung step runs again, and the
+//     result of the hung attempt is dropped. For a hung job or handler, whichever attempt finishes first is
+//     committed.
 //   - A hung attempt still counts against its [WithLimit] limits. If that prevents the new attempt from
 //     starting, restart the process that runs the hung attempt.
-//   - A caller that received the error of a failed job or run gets the new outcome if it repeats the call.
+//   - After a failed job or run has been retried, a caller that repeats its call gets the new outcome instead of
+//     the old error.
 //   - After a failed child job has been retried, cancelling its parent no longer cancels the job.
-//   - The most recent errors are kept. A failed run loses any labels and status that it set after the failed
-//     step.
+//   - A retry keeps the most recent errors. A failed run that is retried loses any labels and status that it set
+//     after the failed step.
 //   - If a run has lost its timer, the timer is recreated. "quorate check" and "quorate show" report such
 //     runs.
 //
 // ActionMend is also refused in these cases:
 //
-//   - A failed run has abandoned a call, or its failure cancelled children that were still running. Restart
-//     the run instead.
-//   - A later job is about to reuse the id of the failed job. Use [Fleet.MendJob] instead.
-//   - The input of a failed job was too large to keep, or the execution ended other than as a failed job or
-//     run. Send the work again.
-//   - A hung handler runs in a process that does not own its execution, and a worker of release 0.5 runs the
-//     same definition. Restart the process that the error names.
+//   - A run cannot be retried if it failed while one of its calls was unanswered and abandoned that call, or if its
+//     failure cancelled running children. Restart the run instead.
+//   - ActionMend cannot retry a failed job if a later job is about to reuse its id. Use [Fleet.MendJob] instead.
+//   - A failed job cannot be retried if its input was too large to keep. Nor can a finished execution that is not a
+//     failed job or run. Send the work again.
+//   - While a worker of release 0.5 runs the definition, a hung handler cannot be retried if its process does not
+//     own the execution. Restart the process that the error names.
 //
 // # What a failed run keeps
 //
@@ -71,18 +73,18 @@ const StatusQueued store.Status = record.StatusQueued
 //
 // # What ActionRestart does in rare cases
 //
-//   - Descendants are deleted at every depth, but messages that they have published are still delivered.
-//     Descendants whose ids are reusable need no deletion.
-//   - If a descendant has been removed or has called ContinueAsNew, the restart cannot find the runs that it
-//     started at explicit ids. Delete those runs yourself. A warning is logged if the restarted run had
-//     compensated.
-//   - If the run has called ContinueAsNew, only the part since the last such call is repeated, with that
+//   - When a restart deletes a child, it deletes the child's descendants too, except those whose ids can be reused
+//     anyway. Messages that they have published are still delivered.
+//   - A restart may fail to delete a descendant with an id from SpawnAs. That happens if the descendant's own
+//     parent has been removed or has called ContinueAsNew. Delete such a descendant yourself. A warning is logged
+//     if the restarted run had compensated.
+//   - If the run has called ContinueAsNew, a restart repeats only the part since the last such call, with that
 //     call's input. Earlier children, stream entries and labels are kept, as are those of earlier runs under
 //     [WithReuse]. Cancelled children from before the ContinueAsNew stay cancelled, and a warning is logged.
 //   - Sleeps, timeouts and step cursors start over.
 //   - Delayed events are kept, so a delayed cancellation request also applies to the restarted run.
-//   - The [Once] keys of messages that the run has received are released, so that the messages can be sent
-//     again. The keys are kept in three cases where a message could arrive twice: the failed run left unread
+//   - The [Once] keys of messages that the run has received are released by a restart, so that the messages can be
+//     sent again. The keys are kept in three cases where a message could arrive twice: the failed run left unread
 //     messages or waiting events, it called ContinueAsNew, or the workflow uses WithReuse.
 //   - If a call that the failed run answered is repeated, the restarted run answers it afresh.
 type Action string
@@ -98,9 +100,11 @@ const (
 	// notified. [Fleet.Do] removes an execution in any status, even while it runs, without cleanup or
 	// compensation. [Fleet.DoAll], the CLI and the web UI remove only finished or queued executions.
 	//
-	// The id's job history is removed too. If retention has left nothing but that history, no Version is needed.
-	// An execution that was listed with [StatusQueued] is removed together with its events and the previous run
-	// at its id, unless it has started since it was listed.
+	// Deleting also removes the id's earlier jobs (see [WithHistory]). If only those jobs remain, [Fleet.Do] needs no
+	// Version.
+	//
+	// Deleting an execution that was listed with [StatusQueued] removes its waiting events and any finished run with
+	// the same id. The execution is kept if it has started since it was listed.
 	ActionDelete Action = "delete"
 	// ActionRetryStep continues a workflow run from its failed step. The step may be waiting for another attempt,
 	// or may have parked or failed the run. Steps that succeeded do not run again. If the run cannot be
@@ -114,8 +118,8 @@ const (
 	// [Fleet.Pause]), it retries the execution's undelivered messages.
 	//
 	// A job that has ended as failed runs again with its original input and without its checkpoints, and its
-	// parent is not notified a second time. This does not apply to a job that a workflow has called. Apart from
-	// such a job's checkpoints, work that has succeeded is not repeated. Idempotency keys do not change.
+	// parent is not notified a second time. A failed job that a workflow started with flow.Call cannot be retried in
+	// this way. In all other retries, work that has succeeded is not repeated. Idempotency keys do not change.
 	//
 	// If there is nothing to retry, or an operator has suspended the execution, the error matches
 	// [store.ErrConflict] and gives the reason.
@@ -175,12 +179,12 @@ func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 // Do applies an operator's action, such as cancel or restart, to one execution, and blocks until the change
 // is stored. To retry or cancel jobs and workflow runs, use [Fleet.RetryJobs] or [Fleet.CancelJobs] instead.
 //
-// The summary must have the execution's ID, DefinitionID and Version. It must also have the Status if that is
-// [StatusQueued]. See each action for its errors. Unlike [Fleet.DoAll], Do applies [ActionDelete] even to an
-// unfinished execution.
+// Identify the execution by setting ID, DefinitionID and Version in the [store.Summary]. For a queued execution,
+// also set Status to [StatusQueued]. See each action for its errors. Unlike [Fleet.DoAll], Do applies
+// [ActionDelete] even to an unfinished execution.
 //
-// A parked job has StatusQueued until it is cancelled. To remove its parked event after that, use
-// [Fleet.Discard].
+// To act on a parked job, set the summary's Status to [StatusQueued]. That no longer applies once the job is
+// cancelled. If a cancelled job still has a parked event, remove the event with [Fleet.Discard].
 func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
 	if plan := actions[a].plan; plan != nil {
 		return f.mender().Do(ctx, plan, it)

@@ -57,8 +57,9 @@ func errInHandler(ctx context.Context) error {
 // exceptions are a workflow's "too_early" and "too_late" rejections, after which a repeated call is evaluated
 // again. Without Once, a reply is stored for 10 minutes. [Fleet.Inspect] lists up to ten stored replies.
 //
-// If the handler runs in another process, the caller polls for the reply. Polling adds up to a quarter of the
-// call's duration, between 2 and 500 ms. It adds less to a quick call when no other call is waiting.
+// If the handler runs in another process, the caller polls for the reply. Polling can delay the reply by a quarter
+// of the call's duration. That bound is at least 2 ms and at most 500 ms. A quick call is delayed less if it is the
+// only one waiting.
 //
 // # Errors
 //

@@ -7,20 +7,20 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 )
 
-// Memo calls do and stores its result as a checkpoint of the current job or event. Later attempts get the
-// stored result without calling do, even in another process. If do fails, Memo returns its error unchanged
-// and stores nothing.
+// Memo calls the given function and stores its result as a checkpoint of the current job or event. Later attempts
+// get the stored result without calling the function, even in another process. If the function fails, Memo returns
+// its error unchanged and stores nothing.
 //
 // ctx must be the context of a job or handler, or be derived from it. Memo returns an error in a workflow
 // step. Several goroutines may call Memo concurrently, provided that the handler waits for them.
 //
-// If the process dies or loses its lease before the result is stored, do runs again, and the first result to
-// be stored wins. Pass the key argument to other services as an idempotency key. It is the same in every
-// attempt, and consists of [Step.Key], a slash and the name.
+// If the process dies or loses its lease before the result is stored, the function passed to Memo runs again, and
+// the first result to be stored wins. Pass the key argument to other services as an idempotency key. It is the same
+// in every attempt, and consists of [Step.Key], a slash and the name.
 //
-// Effects that do requests through [Exec], [SendTo] or the methods of a [Step] are saved with the result. An
-// attempt that skips do restores them, so they are applied exactly once, when an attempt succeeds. Changes
-// that do makes to the execution's state are not saved.
+// If the function passed to Memo requests effects through [Exec], [SendTo] or the methods of a [Step], they are
+// saved with its result. A later attempt that skips the function restores those effects, so they are applied
+// exactly once, when an attempt succeeds. The function's changes to the execution's state are not saved.
 //
 // # Names and limits
 //
@@ -41,9 +41,9 @@ import (
 // deleted in the transaction that removes the event, even if you remove it with plain SQL. To start over
 // without the checkpoints, discard the event and send a new one.
 //
-// A checkpoint with saved effects costs a second write, and is rejected if any effect is invalid. Deploying
-// new code does not change effects that are already saved. If the database rejects a saved SQL statement, fix
-// the cause in the database or discard the event.
+// Saving effects, such as the statements of [Exec], with a checkpoint costs a second write. The checkpoint is
+// rejected if any effect is invalid. Deploying new code does not change effects that are already saved. If the
+// database rejects a saved SQL statement, fix the cause in the database or discard the event.
 func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, key string) (T, error)) (T, error) {
 	var zero T
 	j, err := invoke.JournalOf(ctx, name)
@@ -109,23 +109,25 @@ func Progress[T any](ctx context.Context, name string, cursor T) error {
 //
 // # Effects before the first Progress
 //
-// A loop typically calls Recall once, and then Progress after each page of work. A call of Progress that
-// leaves the cursor unchanged does not end a page.
+// A loop typically calls Recall once, and then Progress after each page of work. A page is all the work between two
+// changes of the cursor.
 //
 // An effect that is requested between Recall and the first Progress is ambiguous: it may belong to the first
 // page, or be setup that every attempt repeats. The fleet applies the following rules, and logs a warning
 // when it has to guess:
 //
-//   - If several attempts request an identical effect there, and the other pages do not suggest that it is
-//     part of the loop, it is applied once. That is wrong if every page requests the same effect, such as "n
-//     = n + 1". Include the page number in such a request, or make the request inside a Memo.
-//   - If the effects differ between attempts, for example by a random id, all of them are applied. The
-//     warning is logged only if there were later pages.
-//   - A stream entry is shown once for each attempt that stored a cursor after emitting it, and once for the
-//     last attempt.
+//   - If several attempts request an identical effect before their first Progress, the fleet takes it for setup and
+//     applies it once, unless later iterations suggest that it belongs to the loop. This guess is wrong if every
+//     iteration runs the same statement, such as "n = n + 1". Include the page number in such a statement, or
+//     request it inside a [Memo].
+//   - If each attempt requests a different effect before its first Progress, for example an INSERT with a random
+//     id, all of those effects are applied. A warning is logged only if the loop went beyond its first page.
+//   - A stream entry that is emitted between Recall and the first Progress can appear several times. Readers get a
+//     copy from each attempt that went on to store a cursor, and one from the last attempt.
 //
-// These rules also apply to an effect requested by another goroutine, unless that goroutine has its own
-// cursor or uses the context of a Memo. An effect requested inside a Memo is never ambiguous.
+// An effect that another goroutine requests between Recall and the first Progress is ambiguous too, unless that
+// goroutine has its own cursor. To avoid the ambiguity, request the effect inside a [Memo], with the Memo's
+// context.
 func Recall[T any](ctx context.Context, name string) (value T, found bool, err error) {
 	j, err := invoke.CursorsOf(ctx, name)
 	if err != nil {

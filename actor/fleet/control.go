@@ -54,9 +54,9 @@ func (f *Fleet) Terminate(ctx context.Context, id string) error { return f.contr
 // retry with [Fleet.Replay]. A suspended execution can still be cancelled. Suspend blocks until the change is
 // stored, and returns the same errors as [actor.Store.Update].
 //
-// If the execution has not handled its first event, Suspend stores a placeholder execution without a state.
-// Resume removes the placeholder if no event is left to start it. At a reused id, the placeholder instead
-// ends as cancelled, with the outcome "discarded".
+// You can suspend an execution before it has handled its first event. Suspend then stores an empty execution as a
+// placeholder. If the waiting events are gone by the time you call Resume, the placeholder is deleted. If the id
+// was used before, the placeholder is kept instead, as cancelled with the outcome "discarded".
 func (f *Fleet) Suspend(ctx context.Context, id string) error { return f.control.Suspend(ctx, id) }
 
 // Resume continues a suspended execution. It also immediately retries an execution that is waiting for its
@@ -72,8 +72,8 @@ func (f *Fleet) Resume(ctx context.Context, id string) error { return f.control.
 // Parked returns parked events (dead letters), oldest first, each with its last error. It is meant for the
 // events of handlers. To list parked jobs and workflow runs, use [Fleet.Jobs] with the state [JobParked].
 //
-// Parked returns up to limit events whose sequence number is greater than after. A limit of 0 means 100. It
-// returns the same errors as [store.Store.Inbox].
+// To get the next page of parked events, pass the last event's sequence number as the argument named after. A limit
+// of 0 means 100. It returns the same errors as [store.Store.Inbox].
 func (f *Fleet) Parked(ctx context.Context, after int64, limit int) ([]store.InboxEntry, error) {
 	return f.store.Inbox(ctx, store.InboxQuery{Parked: true, After: after, Limit: limit}).Await(ctx)
 }

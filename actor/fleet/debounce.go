@@ -10,12 +10,12 @@ import (
 )
 
 // Debounce defines work that runs after a burst of requests has ended. Send payloads to an id with the
-// returned method. Once the id has received nothing for the duration quiet, run is called with the last
+// returned method. Once the id has received nothing for the quiet period, your function is called with the last
 // payload.
 //
-// A payload that is sent during or after a call of run starts a new quiet period. If run has failed, the next
-// payload replaces the failed one. [Method.Call] resolves when the quiet period starts, without waiting for
-// run. [WithLimit] counts only the calls of run, not the sends.
+// A payload that is sent while or after the debounced function runs starts a new quiet period. If the function has
+// failed, the next payload replaces the failed one. [Method.Call] resolves when the quiet period starts, without
+// waiting for the function. [WithLimit] limits how often the function runs, not how often you can send.
 //
 // Debounce accepts the same options as [Define], and panics in the same cases. It also panics if quiet is not
 // positive.

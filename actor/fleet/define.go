@@ -35,7 +35,7 @@ import (
 //   - NaN, channels, functions, cycles and invalid UTF-8 are always refused. So is a non-zero struct that has
 //     neither exported fields nor a marshal method, which includes most errors.
 //   - A non-nil interface with methods, such as error, is refused in a state, unless the UnmarshalJSON method
-//     of an enclosing type restores it. In a payload, its concrete value is encoded.
+//     of an enclosing type restores it. In an event or another payload, its concrete value is encoded.
 //   - A non-zero unexported field is refused in a state, and so is a field whose JSON name is shadowed by
 //     another field. In a payload these fields are omitted, which is logged once per definition.
 //   - A value that does not survive a round trip through its own JSON or text methods is refused in a state.
@@ -61,26 +61,30 @@ import (
 //
 // # Fields that the type does not declare
 //
-// Stored fields that S does not declare, called unknown fields, are preserved. They keep their place when a
-// handler changes the struct field or map entry that contains them, even by assigning a whole new value. They
-// stay with their elements when it appends to a list, and with the original when it copies a value. They are
-// deleted when the handler deletes their map entry, sets their pointer to nil, or empties their list.
+// Stored fields that S does not declare, called unknown fields, are preserved. For example, if a newer program has
+// added Address.Zip, the Zip survives when an older handler edits Address or assigns a whole new Address. The same
+// holds for map entries.
+//
+// Appending to a list preserves the unknown fields of its existing elements. Copying a value does not copy its
+// unknown fields. Unknown fields are deleted along with the value that holds them: when the handler deletes the map
+// entry, sets the pointer to nil, or empties the list.
 //
 // After some changes, the fleet cannot tell where the unknown fields belong. The change is then not stored,
 // and the event waits for a version of the program that declares the fields. This happens if the handler:
 //
 //   - edits, inserts, reorders or removes some elements of a list that holds unknown fields;
 //   - appends an element that looks the same as one with unknown fields;
-//   - removes a value with unknown fields and writes another of its type, as in renaming a map key;
+//   - renames a map key whose value has unknown fields, or otherwise removes such a value and adds another of the
+//     same type;
 //   - changes a value with unknown fields and writes its old content elsewhere.
 //
-// Such changes are ambiguous because the fleet only compares the state before and after the handler. If [1,
-// 2] becomes [2, 3], both elements may have changed, or the second may have moved to the front. An element
-// with the same declared fields at the same index counts as unchanged.
+// The fleet cannot track values that a handler moves, because it only compares the state before and after the
+// handler. If [1, 2] becomes [2, 3], both elements may have changed, or the second may have moved to the front. An
+// element with the same declared fields at the same index counts as unchanged.
 //
-// An ambiguous change is detected only after the handler has run, and the handler runs again each time the
-// event is tried. Its calls to other services therefore need [Step.Key] as an idempotency key. The event's
-// error shows the [Definition.RetireFields] call that would unblock it.
+// The fleet finds out that a change would lose unknown fields only after the handler has run. The event then waits,
+// and the handler runs again each time the event is tried. Its calls to other services therefore need [Step.Key] as
+// an idempotency key. The event's error shows the [Definition.RetireFields] call that would unblock it.
 //
 // A value whose type has its own JSON methods is replaced as a whole when it changes, even if that type is S
 // itself. If such a type encodes an object and drops a stored field, a warning names the type. A
@@ -95,10 +99,13 @@ import (
 // If a stored state cannot be decoded into S, for example 1.5 into an int, the event waits for a program that
 // can decode it. JSON null decodes as the zero value.
 //
-// Decoding into a float32 can round a number, and decoding into a short array drops elements. The handler
-// then receives the reduced value, and a warning names the field. The loss becomes permanent when a handler
-// changes that number, or changes a list element that contains the number or array. If a handler changes such
-// an array outside a list, the event waits for another version of the program.
+// A float32 field may round the stored number, and a Go array that is too short drops the extra stored elements.
+// The handler sees the rounded or shortened value, and a warning names the field. The database keeps the full value
+// until a handler changes it.
+//
+// If a handler changes one element of a list, the whole element is stored as the handler saw it, including any
+// rounded numbers and shortened arrays. A change to a shortened array outside a list is not stored: the event waits
+// for a version of the program whose array is long enough.
 type Definition[S any] struct {
 	f     *Fleet
 	d     *definition
@@ -130,9 +137,9 @@ func (d *Definition[S]) Load(ctx context.Context, id string) (state S, x *store.
 	return state, x, err
 }
 
-// Wait polls an execution until the function until returns true, and then returns the same values as
-// [Definition.Load]. The execution need not exist yet. An HTTP handler can use Wait to respond after its
-// event has been handled, rather than merely stored.
+// Wait polls an execution until the given condition returns true, and then returns the same values as
+// [Definition.Load]. The execution need not exist yet. An HTTP handler can use Wait to respond after its event has
+// been handled, rather than merely stored.
 //
 // The polling interval grows from a millisecond to half a second, so Wait is meant for short waits. It
 // returns the context's error if ctx ends first, or an error of [actor.Store.Load]. After a timeout,
@@ -309,10 +316,13 @@ func OnChild[S any](d *Definition[S], definition string, handle func(ctx context
 // execution keeps running until a handler ends it, usually with [Step.Cancel], which also cancels its
 // children. Without this handler, the execution and its children are cancelled immediately.
 //
-// The handler runs even if the execution's first event has not succeeded yet, because a failed attempt may
-// have left something to undo. It then receives the zero State. If it does not end the execution, its changes
-// are discarded, and it runs again after the waiting events. However, if the first event is parked, suspended
-// or not yet due, the handler's changes are stored and the execution ends as cancelled.
+// The OnCancel handler runs even if the execution's first event has not succeeded yet, because a failed attempt may
+// have left something to undo. It then receives the zero State.
+//
+// An OnCancel handler that runs before the first event has succeeded should end the execution. Otherwise its
+// changes are discarded, and it runs again after the waiting events. If the first event cannot run because it is
+// parked, suspended or not yet due, the fleet instead stores the handler's changes and ends the execution as
+// cancelled.
 func OnCancel[S any](d *Definition[S], handle func(ctx context.Context, s *Step[S]) error, opts ...Option) {
 	d.on(record.CancelKind, opts, handle)
 }

@@ -79,8 +79,9 @@ func (a *address) enqueueTx(ctx context.Context, tx engine.Execer, in any, opts 
 }
 
 // EnqueueStatements replaces [Method.EnqueueTx] on rqlite, which has no interactive transactions. Like [Fleet.SendStatements],
-// it returns statements to run together with the application's own in one call of [engine.Engine.Exec]. Pass the results of
-// that call to receipt. They may include the results of the application's statements.
+// it returns statements to run together with the application's own in one call of [engine.Engine.Exec]. Pass the
+// results of that call to the returned receipt function. They may include the results of the application's
+// statements.
 //
 // Running the statements again within 24 hours enqueues nothing, and produces the same receipt.
 func (m *Method[In, Out]) EnqueueStatements(ctx context.Context, in In, opts ...SendOption) (stmts []engine.Statement, receipt func([]engine.Result) (Receipt, error), err error) {
@@ -105,8 +106,9 @@ func (a *address) enqueueStatements(ctx context.Context, in any, opts []SendOpti
 // ctx belongs to, as described at [Exec], so the receipt is valid only if the current attempt succeeds. If the current work
 // has a prefix from [Under], the new id inherits it.
 //
-// Without [For], each attempt generates a different id. With For, the commit decides whether the subject is free, so
-// Duplicate is always false. If a finished run still holds the subject, a worker drops the start and logs a warning.
+// Without [For], EnqueueTo generates a different id in each attempt. With For, duplicates are dropped later, when
+// the calling job commits, so the receipt's Duplicate field is always false. If the duplicate is of a finished
+// workflow run, a worker also logs a warning.
 //
 // Like [SendTo], EnqueueTo refuses [Once].
 func EnqueueTo[In, Out any](ctx context.Context, m *Method[In, Out], in In, opts ...SendOption) (Receipt, error) {

@@ -32,19 +32,20 @@ type Erased struct{ Executions, Events, Replies int }
 // delete, and each pass scans all due and parked events. A pass covers 10,000 ids, or up to 500,000 if the
 // backlog is large, and holds them in memory with their events and descendants.
 //
-// Erase misses a descendant whose link to the execution is lost. That happens when retention has removed the
-// descendant's parent, and no stored execution refers to that parent by an id that Spawn generated. Erase
-// such a descendant by its own id.
+// Erase finds descendants through their parents. If retention has already removed a child, Erase can miss that
+// child's own children, so erase them by id. They are found automatically only if the removed child had a generated
+// id that is still recorded in a stored execution.
 //
 // If a descendant has an explicit id, as with [SpawnAs], unrelated work may use the same id. Some data at
 // that id is then kept:
 //
 //   - The jobs, messages, children and stream entries of the unrelated work are kept.
-//   - If the descendant is a job, the id's replies and Once keys are kept. If it is a workflow run, their
-//     owner is not recorded, so they are kept only if something else shows that the id is shared.
-//   - Once other work has reused the id, the descendant's labels, timeline and journal are kept. So are
-//     messages and children that do not record which use of the id created them. A warning in the log or from
-//     "quorate erase" names such an id, so that you can erase it too.
+//   - If the erased descendant is a job, the replies and Once keys stored under its id are kept, because they may
+//     belong to other jobs. If it is a workflow run, they are kept only if Erase finds that other work shares the
+//     id.
+//   - If other work has since reused an erased descendant's id, the descendant's labels, timeline and journal are
+//     kept. So are messages and children that do not record which use of the id created them. A warning in the log
+//     or from "quorate erase" names such an id, so that you can erase it too.
 //
 // The name of a [Limit] group, such as a tenant, is removed about two hours after its last use, provided that
 // a worker with limits is running.

@@ -27,13 +27,15 @@ func (f Failure) Error() string { return f.Reason }
 // attempt, a [Permanent] error or a crash loop. The failure handler sees the state from before the event, and
 // the event's Kind, Key and checkpoints. What it returns decides what happens next:
 //
-//   - If it returns nil, its changes are committed and the event is removed. The execution continues unless
-//     the handler ends it, for example with s.Fail(failure).
-//   - If it returns failure itself, the event is parked as if there were no failure handler.
-//   - If it returns [Reject] for a call, the event is removed, nothing changes, and the caller gets the
-//     rejection.
-//   - If it returns any other error, the event is parked with both errors. [Fleet.Replay] then runs the
-//     failure handler again rather than the original handler, because part of the work may have been undone.
+//   - If the failure handler returns nil, its changes are committed and the event is removed. The execution
+//     continues unless the handler ends it, for example with s.Fail(failure).
+//   - If the failure handler returns the [Failure] that it was given, the event is parked as if there were no
+//     failure handler.
+//   - If the failure handler returns [Reject] for a call, the event is removed, nothing changes, and the caller
+//     gets the rejection.
+//   - If the failure handler returns any other error, the event is parked with both errors. [Fleet.Replay] then
+//     runs the failure handler again rather than the original handler, because part of the work may have been
+//     undone.
 //
 // The failure handler has one attempt, unless opts includes [WithMaxAttempts]. It runs under the limits of
 // the event's own handler, and the execution's later events wait until it has finished.

@@ -187,9 +187,9 @@ func Once(key string) SendOption { return func(s *sending) { s.once = key } }
 // The job therefore always starts at least once after each request is committed, which suits a refresh that
 // must see the latest change.
 //
-// A request that [At] has scheduled for later is not merged before it is due, unless its delay equals that of
-// the starting job to within a second. For example, if every request is scheduled one minute ahead, the job
-// runs at most once a minute.
+// Unique also merges requests that [At] delays by the same amount, to within a second. For example, if every
+// request is scheduled one minute ahead, the job runs at most once a minute. A request with a different delay is
+// not merged before it is due.
 //
 // Until the job starts, each request is counted as a queued job. The last of the merged requests stays stored
 // until the job succeeds. If the job is parked or fails permanently, that request runs as a separate job.
@@ -302,8 +302,8 @@ func (f *Fleet) prepare(ctx context.Context, definition, id, kind string, data a
 //
 //   - A process buffers up to 64 MiB of events. For each further event it keeps about 6 bytes, or over 100
 //     bytes if the event has a due time, and reads the event when its turn comes.
-//   - Timers are prefetched if their execution is in memory. So are up to 50,000 other timers that are due
-//     within 10 s.
+//   - A process prefetches the timers of the executions that it has in memory, and up to 50,000 other timers that
+//     are due within 10 s.
 //   - The states of up to 20,000 idle executions are cached, in up to 64 MiB.
 //   - For each definition, a process tracks up to 100,000 ready or running executions, or 5,000 while it
 //     reads a backlog. Including executions that are in backoff or suspended, it tracks up to 1,000,000, and
@@ -311,8 +311,8 @@ func (f *Fleet) prepare(ctx context.Context, definition, id, kind string, data a
 //   - One commit covers up to 100 events of an execution, or as many as were handled in 100 ms.
 //   - Up to 2,048 commits are in flight, or the value of [WithConcurrency] if that is higher. The same number
 //     of workflow runs, with 64 MiB of journals in total, can wait for a commit without occupying a worker.
-//   - Executions that are expected to run within half a second are prefetched. The limit on commits in flight
-//     also applies to these, per definition and priority.
+//   - Executions that are expected to run within half a second are prefetched. For each definition and priority,
+//     their number is limited to 2,048, or to [WithConcurrency] if that is higher.
 //
 // While a process reads a definition's backlog, timers and delayed events can be late. Newer events of the
 // same execution do not overtake them, provided that the senders' clocks are correct. Cancellation requests

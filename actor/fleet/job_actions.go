@@ -30,13 +30,15 @@ type JobsLeftOut struct {
 //   - A parked or retrying job or run is tried now.
 //   - A failed job runs again from its beginning. Several jobs of one id run in the order in which they were sent.
 //   - A run that failed in a step continues at that step, as with [ActionMend].
-//   - A run that failed because of a child continues too, unless it has compensated or began a step after it saw the failure. The
-//     child is retried unless it has since succeeded, and child jobs that the failure cancelled start again. The run is left out
-//     if its failure cancelled a child run, or if it failed under release 0.6.
+//   - If a run failed because of a child, the child is retried unless it has since succeeded, and the run
+//     continues. Child jobs that the run's failure cancelled start again. The run is skipped if it has compensated,
+//     began another step after the child's error, cancelled a child workflow by failing, or failed under release
+//     0.6.
 //   - A scheduled job runs now, if q names [JobScheduled] or the job's ID.
 //
-// A child is left out if a run above it has compensated or was cancelled. A failed child is also left out if such a run has been
-// started anew, or is unfinished and has registered an Undo. A query with ID or Parent retries these children anyway.
+// RetryJobs skips a child if one of its ancestor runs has compensated or was cancelled, so that a refunded order is
+// not shipped after all. It also skips a failed child if an ancestor has started over, or is unfinished and has
+// registered an Undo. To retry such children anyway, select them by ID or Parent.
 //
 // RetryJobs blocks until the changes are stored, not until the jobs have run, and writes an entry to the audit log. If ctx ends or
 // the database fails, it returns the error together with the changes that are certain. Call it again for the rest. The second call
@@ -51,12 +53,17 @@ func (f *Fleet) RetryJobs(ctx context.Context, q JobQuery) (JobsChanged, error) 
 // running, is asked to end as by [Fleet.Cancel]. It may therefore still succeed, and enqueue further jobs. Any other job has ended
 // when CancelJobs returns.
 //
-// A selected run is cancelled before its descendants and the jobs that it has called, so it takes no fallback for them. CancelJobs
-// waits up to five seconds at a time for workers to handle those requests. Count includes the selected descendants. A run that q
-// does not select sees its cancelled child as an error.
+// If q selects both a run and its descendants or called jobs, CancelJobs cancels the run first. Otherwise the run
+// could mistake their cancellation for a failure, and start a fallback step. CancelJobs waits up to five seconds at
+// a time for workers to cancel such runs. Count includes the selected descendants.
 //
-// Unlike Cancel, CancelJobs spares the jobs of the same id that q does not select. If such a job is due, the cancelled job leaves
-// no record; with [WithHistory] it is left out instead. Errors and the audit log are as for [Fleet.RetryJobs].
+// If q selects a child but not its parent run, the parent gets an error from that child.
+//
+// If several jobs share an id, CancelJobs cancels only the jobs that q selects. When another job with that id is
+// due, the selected job is removed without leaving a record. A job with [WithHistory] must leave a record, so in
+// that case it is not cancelled, and is reported in LeftOut.
+//
+// CancelJobs returns the same errors as [Fleet.RetryJobs], and also writes to the audit log.
 func (f *Fleet) CancelJobs(ctx context.Context, q JobQuery) (JobsChanged, error) {
 	return f.changeJobs(ctx, jobaction.Cancel, q)
 }

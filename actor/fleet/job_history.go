@@ -44,9 +44,9 @@ func WithHistory(n int) Option {
 // parked as a dead letter. Its parent is notified and continues, and a waiting caller gets [ErrFailed]. You
 // can still retry the job with [Fleet.RetryJobs].
 //
-// If the job has an [OnJobFailure] handler, the option applies when that handler returns its failure
-// argument. The job is still parked if that handler itself fails, or if the job's id belongs to another
-// definition.
+// If the job has an [OnJobFailure] handler, and that handler returns the [Failure] that it was given,
+// WithoutParking ends the job as failed. The job is still parked if that handler itself fails, or if the job's id
+// belongs to another definition.
 //
 // Pass the option to [Job] or [Periodic]. Job panics if it is combined with [WithHalt]. Passed to [Open] or
 // [New], it sets the default for all jobs that do not use WithHalt.
@@ -162,7 +162,7 @@ func executionIn(id string, row tables.EarlierJob) (*store.Execution, error) {
 // MendJob retries one specific failed job from an id's history, even if later jobs have used the id since.
 // key is the job's [JobInfo.Key]. To retry failed jobs in general, use [Fleet.RetryJobs].
 //
-// The job is removed from the history, keeps its recorded errors, and waits behind any jobs that are due at
+// The retried job is removed from the history, keeps its recorded errors, and waits behind any jobs that are due at
 // its id. It then runs as described for [ActionMend].
 //
 // The error matches [store.ErrNotFound] if the id has no failed job with that key, for example because it was

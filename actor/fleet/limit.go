@@ -18,16 +18,15 @@ import (
 // Limit is a concurrency limit or rate limit that applies across all processes. Set Running, Rate or both,
 // and pass the Limit to [WithLimit].
 //
-// Each running job or handler holds one of Running permits, so the limit is never exceeded while processes
-// keep their leases. A handler holds its permit until it returns, even past its timeout, or until [Fleet.Run]
-// returns. The next holder of a permit sees what the previous holder wrote with [Exec]. The permits of a dead
-// process are released when its lease expires (see [WithLease]). On rqlite, clock skew between processes must
-// be far smaller than the lease.
+// A concurrency limit works like a semaphore with Running permits. Each running job or handler holds one, so the
+// limit is never exceeded while processes keep their leases. A handler holds its permit until it returns, even past
+// its timeout, or until [Fleet.Run] returns. The next holder of a permit sees what the previous holder wrote with
+// [Exec]. The permits of a dead process are released when its lease expires (see [WithLease]). On rqlite, clock
+// skew between processes must be far smaller than the lease.
 //
-// Rate is an average, and short windows can exceed it. A handler may start 0.5 s plus a few database requests
-// after its reserved time, and so coincide with handlers that start on time. On rqlite, clock skew adds to
-// that delay. Each process may also make one extra start, with a reservation left over from an event that
-// needed no handler.
+// Rate is an average, and short windows can exceed it. Each handler reserves a start time, but may start late by
+// 0.5 s plus a few database requests, so starts can bunch up. On rqlite, clock skew adds to that delay. Each
+// process may also start one extra handler with a reservation that an earlier event did not use.
 //
 // Groups are served in turn, but only among the executions that a process has in memory. A newly started
 // process is therefore fair only after it has read the backlog. When a limit is reached, processes share its
@@ -88,13 +87,13 @@ type Limit struct {
 //   - adding or removing By, or changing the groups that it returns;
 //   - for a limit without a Name, changing Per or moving the limit between a definition and a handler.
 //
-// A new process logs a warning at startup if the old limit is still in use. A rate limit counts as in use
-// until it would allow a full burst again. With a rate of one per hour, the warning can therefore appear for
-// about an hour after the old processes have stopped.
+// If a deployment replaces a limit, each new process logs a warning at startup while the old limit is still in use.
+// A rate limit counts as in use until it would allow a full burst again. With a rate of one per hour, the warning
+// can therefore appear for about an hour after the old processes have stopped.
 //
-// No warning is logged if only the groups returned by By have changed, because functions cannot be compared.
-// There is also no warning if another definition in the new program still uses the old Name, and the old
-// process that last used the limit has stopped.
+// Two changes to a limit cause no warning at startup. One is a change to the By function alone, because functions
+// cannot be compared. The other is a new Name, if another definition still uses the old Name and the old process
+// that last used the limit has stopped.
 func WithLimit(l Limit) Option {
 	return func(o *options) {
 		const levels = ofDefinition | ofHandler

@@ -20,9 +20,9 @@ import (
 // if group is "", to all groups without an override of their own. Lowering a limit does not interrupt running
 // work. To stop all work, use [Fleet.Pause].
 //
-// Set to.Running, to.Rate with its Per and Burst, or both. Whichever of Running and Rate you omit is left
-// unchanged. Per defaults to one second even if the limit in your code uses another period, in which case a
-// warning is logged.
+// In the Limit that you pass, set Running, Rate (with its Per and Burst), or both. Whichever of Running and Rate
+// you omit is left unchanged. Per defaults to one second even if the limit in your code uses another period, in
+// which case a warning is logged.
 //
 // SetLimit is safe to repeat, and records each change in the audit log. The error matches [store.ErrInvalid]
 // if you set a Running or Rate that the limit in your code does not have, or name a group for a limit without

@@ -67,16 +67,16 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 }
 
 // Job registers a background job with the given name, and returns the Method for starting it with
-// [Method.Enqueue]. Each job calls run with its input, and is retried if run returns an error. The result is
-// stored as the job's state, and is passed to the job's parent if it has one. Job accepts the same options as
-// [Define], and panics in the same cases.
+// [Method.Enqueue]. Each job calls your function with its input, and is retried if the function returns an error.
+// The result is stored as the job's state, and is passed to the job's parent if it has one. Job accepts the same
+// options as [Define], and panics in the same cases.
 //
 // [Method.Send] starts a job at an id that you choose. Job ids are reusable, as with [WithReuse]: a job that
 // is sent while another is running at the same id runs afterwards. A job scheduled with [At] joins its id's
 // queue when it falls due.
 //
-// [Fleet.Cancel] cancels the context of a running job. If run still succeeds, the job ends as done. A job
-// that has already failed permanently still completes its [OnJobFailure] handler.
+// [Fleet.Cancel] cancels the context of a running job. If the job's function still succeeds, the job ends as done.
+// A job that has already failed permanently still completes its [OnJobFailure] handler.
 //
 // # Changing the input type
 //
@@ -129,11 +129,11 @@ func (f *Fleet) defineJob(name string, opts []Option, run jobFunc) *Definition[s
 }
 
 // OnJobFailure registers a function that runs when a job has failed permanently, instead of the job being
-// parked. If handle returns nil, the job ends as failed, its parent is notified, and a waiting caller gets
+// parked. If the function returns nil, the job ends as failed, its parent is notified, and a waiting caller gets
 // [ErrFailed]. See [OnFailure] for the other return values and for retries.
 //
-// If the job's input cannot be decoded, handle is not called, and the job is treated as if it had no failure
-// handler. OnJobFailure panics if job was not returned by [Job].
+// If the job's input cannot be decoded, the failure handler is not called, and the job is treated as if it had no
+// failure handler. OnJobFailure panics if job was not returned by [Job].
 func OnJobFailure[In, Out any](job *Method[In, Out], handle func(ctx context.Context, in In, failure Failure) error, opts ...Option) {
 	if job.job == nil {
 		panic(fmt.Sprintf("fleet: OnJobFailure of %s: the method is not from Job", hidden.Of(job).Definition))

@@ -23,7 +23,7 @@ type migrations struct {
 // Migrate registers a function that converts a stored state from version-1 to version. States have version 0
 // until you add a migration, and new executions start at the latest version.
 //
-// Migrations run whenever a handler or [Definition.Load] reads an older state, so change may run many times
+// Migrations run whenever a handler or [Definition.Load] reads an older state, so a migration may run many times
 // and must depend only on the state. The result is stored with the execution's next commit. Until then, SQL
 // queries, [Fleet.Inspect] and "quorate show" see the old JSON. The data of waiting events is not migrated.
 //

@@ -135,9 +135,9 @@ func WithoutMigration() Option {
 // that definition, which by default may use all workers. Zero means the default. For a limit across all
 // processes, use [WithLimit].
 //
-// An active workflow run counts as one, however many steps it runs in parallel. When half of the workers are
-// busy, a run releases its worker while it waits for the commit before each step. It does not do so if the
-// workflow has its own WithConcurrency or WithLimit.
+// An active workflow run occupies one worker, however many steps it runs in parallel. Once half of the workers are
+// busy, a run lends its worker to other work while it waits for the database between steps. A run keeps its worker
+// if the workflow has its own WithConcurrency or [WithLimit].
 func WithConcurrency(handlers int) Option {
 	return func(o *options) {
 		o.at(ofFleet|ofDefinition|ofPublisher, "WithConcurrency", handlers >= 0)

@@ -10,9 +10,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Periodic runs a function on a cron schedule. At each tick, one process of the fleet calls job with the
-// tick's scheduled time. Times are in UTC, unless expr begins with a zone such as "CRON_TZ=Europe/Berlin ".
-// See [Step.Cron] for expressions and missed ticks.
+// Periodic runs a function on a cron schedule. At each tick, one process of the fleet calls the function with the
+// tick's scheduled time. Times are in UTC, unless expr begins with a zone such as "CRON_TZ=Europe/Berlin ". See
+// [Step.Cron] for expressions and missed ticks.
 //
 // Like any job, the function may run more than once for the same tick. "quorate run-now" adds a tick for the
 // current time. Only the processes that should run the function need to call Periodic, and one is enough.
@@ -23,9 +23,9 @@ import (
 //
 // # Changing or removing a schedule
 //
-// The schedule is stored as an execution of the definition name, with the id "periodic/" + name. To change
-// it, deploy a new expr. The process that owns the execution applies its own expression, so either one may be
-// in effect during a rollout.
+// The schedule is stored as an execution, whose definition has the given name, with the id "periodic/" + name. To
+// change it, deploy a new expr. The process that owns the execution applies its own expression, so either one may
+// be in effect during a rollout.
 //
 // To remove a schedule, deploy it once with the expression "off". Cancelling or terminating its execution
 // does not stop it, and a deleted execution is recreated when a process next takes ownership. If you just

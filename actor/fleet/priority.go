@@ -14,10 +14,10 @@ import (
 // their replies. A message to the run that has no priority inherits the run's after waiting for half a
 // second.
 //
-// A process keeps about 100,000 ready executions per definition in memory. In a larger backlog, it looks
-// ahead only for work with a priority above 0 that cannot overtake another event for its id: jobs, and runs
-// started by [Method.Enqueue] without [At]. Runs that combine [For] with [WithReuse] are excluded. The
-// priority of other events, including replies to such a run, takes effect once the process has read them.
+// A process keeps about 100,000 ready executions per definition in memory. If the backlog is larger, the process
+// also searches the database for jobs with a priority above 0, and for such runs from [Method.Enqueue]. The search
+// skips runs that use [At], or both [For] and [WithReuse]. For those runs and all other events, including replies
+// to an urgent run, the priority applies only once the process has read that far into the backlog.
 //
 // Workers of release 0.5 ignore this option.
 func Priority(n int) SendOption {

@@ -33,18 +33,18 @@ import (
 // If an event is still waiting at the id of a finished execution, retention and the commands "quorate purge"
 // and "quorate delete" behave as follows:
 //
-//   - For any event of a job or of a definition with [WithReuse], retention waits until the event is handled.
-//     Purge keeps the execution and the event, unless the execution finished before the definition had
-//     WithReuse. Delete by id asks for confirmation and removes both. Delete by filter keeps both, unless the
-//     filter has "-status queued".
-//   - For any other due event, retention waits until it is handled. Purge and delete remove the execution and
-//     the event.
-//   - For a timer, even a parked one, or any other delayed event, all three remove the execution and the
-//     event.
-//   - For a parked cancellation request, or a parked first event that was cancelled, retention and purge
-//     remove nothing. Delete removes the execution and the event.
-//   - For other parked events, [Once] keys and replies, retention and purge remove only the execution. Delete
-//     removes everything.
+//   - If the waiting event could reuse the id, as with a job or [WithReuse], retention waits until the event is
+//     handled. "quorate purge" skips the execution, unless it finished before the definition had WithReuse.
+//     "quorate delete ID" asks for confirmation, and removes the execution and the event. With filters, "quorate
+//     delete" does so only if they include "-status queued".
+//   - If the waiting event is due and cannot reuse the id, retention waits until it is handled. Purge and delete
+//     remove the execution and the event.
+//   - A timer, even a parked one, or another delayed event does not protect a finished execution. Retention, purge
+//     and delete all remove the execution and the event.
+//   - Retention and purge skip an execution that has a parked cancellation request, or whose parked first event was
+//     cancelled. Delete removes the execution and the event.
+//   - When retention or purge removes an execution, its other parked events, [Once] keys and replies remain. Delete
+//     removes them too.
 //
 // An event that arrives while its execution is being removed is not lost, but its handler may run twice.
 func WithRetention(done, failed time.Duration) Option {
@@ -57,14 +57,14 @@ func WithRetention(done, failed time.Duration) Option {
 // Cleanup reports whether the removal of old rows is keeping up. See docs/cleanup.md.
 //
 // Workers remove expired executions, replies and [Once] keys in small separate transactions, so sends and
-// commits never wait for a large deletion. Processes that only send also remove expired rows, so those rows
-// do not accumulate when no worker is running.
+// commits never wait for a large deletion. Processes that only send also remove expired rows, so those rows do not
+// accumulate when no worker is running.
 //
 // Each process decides by its own clock which rows have expired. If its clock is more than 10 minutes ahead,
 // it removes replies immediately, and a caller that has not read its reply yet gets [ErrNoReply].
 //
-// "quorate status" reports retention once it is more than ten minutes late, and reports Unswept or Kept above
-// 1,000 rows.
+// "quorate status" warns when retention is more than ten minutes late. It also reports when over 1,000 expired rows
+// are overdue for removal (Unswept), or over 1,000 finished executions have no retention (Kept).
 //
 // On SQLite, Pinned is set once the write-ahead log exceeds 128 MiB. The log shrinks with the first writes
 // after the long reader has finished. On rqlite, long readers are not detected. On PostgreSQL, an open

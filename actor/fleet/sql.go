@@ -42,10 +42,10 @@ func (s step) Exec(sql string, args ...any) { s.to.Exec(sql, args...) }
 // the transaction is rolled back and retried without running your function again. A transaction that was
 // blocked is retried periodically until the lock is free.
 //
-// A transaction that was too slow is retried on a quarter of the pool, with the timeouts of the connection
-// string, the role or the database, up to [store.WithTimeLimit]. It holds its connection and its execution's
-// row for that time, even if it blocks on a lock. A lock_timeout from postgresql.conf applies to it only
-// behind a connection pooler.
+// A transaction that exceeded the short statement_timeout is retried with your normal timeouts: those of the
+// connection string, the role or the database, up to [store.WithTimeLimit]. Such retries may use a quarter of the
+// pool. Each holds its connection and locks its execution's row until it ends. A lock_timeout from postgresql.conf
+// applies to the retry only behind a connection pooler.
 //
 // The transaction does not call pg_notify, because that would serialize the commits. Other processes learn of
 // its events within about 10 ms, as described for [Fleet.SendTx]. Afterwards the session is reset as
@@ -90,16 +90,16 @@ func WithOwnTransaction() Option {
 // own disk flush. Instead, the sending process polls every 10 ms for finished transactions and then notifies
 // the workers. Polling starts only when SendTx is called, and does not require [Fleet.Run].
 //
-// The polling costs up to 100 queries and 100 notifications per second, regardless of the number of events,
-// and each of them consumes a transaction id. None of them waits for a disk flush, but a notification does
-// wait for a synchronous standby.
+// Polling for the commits of SendTx costs up to 100 queries and 100 notifications per second, regardless of the
+// number of events, and each of them consumes a transaction id. None of them waits for a disk flush, but a
+// notification does wait for a synchronous standby.
 //
 // Workers learn of the commit later in these cases:
 //
-//   - A transaction that was open at the last SendTx stays open. The polling interval grows to a fiftieth of
-//     the time since that call, and polling stops after a minute.
-//   - The transaction commits after polling has stopped, or the process exits without calling [Fleet.Close].
-//     Workers then find the event at their own next poll, within 2 s.
+//   - If a transaction stays open for long, the sender checks for its commit less often. The interval grows to a
+//     fiftieth of the time since the last SendTx, and the checks stop after a minute.
+//   - If the transaction commits after the sender has stopped checking, or the sender exits without calling
+//     [Fleet.Close], workers are not notified. They find the event at their next poll, within 2 s.
 //   - The workers connect through a pooler in transaction mode. They receive no notifications, and find the
 //     event within 0.5 s.
 //
@@ -159,9 +159,9 @@ func (a *address) sendTx(ctx context.Context, tx engine.Execer, id string, in an
 	return a.Fleet.sendTx(ctx, tx, s.once, []store.Send{s.Send})
 }
 
-// SendAllTx is like [Method.SendTx], but sends an event for each id and payload that all yields, in order. If
-// any of them is invalid, nothing is written. The options apply to every event. The events are inserted in
-// bulk, except when [Once] is used on SQLite.
+// SendAllTx is like [Method.SendTx], but sends an event for each id and payload that the iterator yields, in order.
+// If any of them is invalid, nothing is written. The options apply to every event. The events are inserted in bulk,
+// except when [Once] is used on SQLite.
 //
 // SendAllTx sorts the Once keys within each 64 MiB of events, so two concurrent calls below that size cannot
 // deadlock with each other.

@@ -74,8 +74,9 @@ func (s *Status) Late() time.Duration {
 }
 
 // Stuck explains why the definition's events are not being handled: it is paused, the database is full, no
-// process runs it, a handler hangs, or an event has waited for longer than late. why is "" if none of these
-// applies. detail is additional information about the oldest event, such as its error, and may be "".
+// process runs it, a handler hangs, or an event has waited for longer than the given duration. The first result is
+// "" if none of these applies. The second result is additional information about the oldest event, such as its
+// error, and may be "".
 func (s *Status) Stuck(late time.Duration) (why, detail string) {
 	failure, note := inboxrow.SplitNote(s.DueError)
 	switch {
@@ -157,8 +158,8 @@ type Inspection struct {
 	// For the state of a job, use the Job field instead. An id with a parked job stays in the phase queued even
 	// after a later job at that id has ended.
 	Phase string `json:",omitempty"`
-	// Job is the result of [Method.Info] if the execution is a job. A process that has not registered the
-	// definition also sets it for any other execution whose [Start] event has not been handled.
+	// Job is the result of [Method.Info] if the execution is a job. A process that has not registered the definition
+	// cannot always tell, so it treats any execution with a pending [Start] event as a job.
 	Job *JobInfo `json:",omitempty"`
 	// Why explains in a few sentences what the execution is waiting for, or how it ended.
 	Why string

@@ -39,8 +39,9 @@ func (l *FailingSteps) All() FailingSteps {
 	return *l
 }
 
-// OftenFails reports whether the definition's recent failure ratio is unusually high: FailedLately exceeds a
-// fifth of EndedLately by more than three. The threshold allows for routine failures, such as declined cards.
+// OftenFails reports whether more than about a fifth of the definition's recently finished executions have failed.
+// Three failures are always tolerated, so the exact test is FailedLately > EndedLately/5 + 3. The threshold allows
+// for routine failures, such as declined cards.
 func (s *Status) OftenFails() bool { return 5*(s.FailedLately-3) > s.EndedLately }
 
 // lookAtTrouble fills in what the backlog does not tell.

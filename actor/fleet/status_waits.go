@@ -14,11 +14,12 @@ import (
 // worker. So do waits caused by a paused definition, a hung handler, or an event for which no process has a
 // handler.
 //
-// After a crash, a handler may be counted as running for two more minutes. If the first thousand due events
-// are not waiting, for example because they are behind a backoff, the remaining events are only sampled. The
-// figures may then be as low as half the true values, or miss a few events.
+// After a crash, a handler may be counted as running for two more minutes. If the first thousand due events are all
+// blocked, for example behind an event in backoff, the remaining events are only sampled. The reported waits may
+// then be as low as half the true values, or miss a few events.
 type Waits struct {
-	// ForWorker is the longest wait that HeldBack does not cover. Use this value for alerts.
+	// ForWorker is the longest time that an event has waited for a worker, which excludes the waits in HeldBack. Use
+	// this value for alerts.
 	ForWorker time.Duration `json:",omitempty"`
 	// HeldBack is the longest wait that more workers would not shorten: at a limit, or behind a healthy handler
 	// of the same id.

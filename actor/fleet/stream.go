@@ -71,10 +71,10 @@ type Entry[T any] struct {
 // entries that you have, and call Follow again with the cursor "".
 var ErrGap = stream.ErrGap
 
-// Follow yields the entries of an execution's stream in order, and works in any process. It starts after the
-// cursor after, or at the oldest stored entry if after is "". It waits for new entries, even if the execution
-// does not exist yet, and stops when the execution has finished. If an id is reused, its executions share one
-// stream. A slow reader does not delay the writer or other readers.
+// Follow yields the entries of an execution's stream in order, and works in any process. It starts after the given
+// cursor, or at the oldest stored entry if the cursor is "". It waits for new entries, even if the execution does
+// not exist yet, and stops when the execution has finished. If an id is reused, its executions share one stream. A
+// slow reader does not delay the writer or other readers.
 //
 // Follow stops without an error even if the execution failed or was cancelled. Use [Watch] to detect that.
 //
@@ -85,8 +85,10 @@ var ErrGap = stream.ErrGap
 //
 // ErrParked means that the execution cannot continue until an operator acts: it is halted, its first event is
 // parked, or it is a workflow run waiting for a parked child. You can follow again from the last cursor
-// afterwards. A parked child is detected within seconds, or within a minute if the stream has long been
-// quiet. A parked event that does not block its execution does not stop Follow.
+// afterwards.
+//
+// Follow notices that a run's child is parked within seconds, or within a minute if the stream has long been quiet.
+// A parked event that does not block its execution does not stop Follow.
 //
 // A reader in a different process than the writer polls every 20 ms, or every 250 ms if the stream is quiet.
 func Follow[T any](ctx context.Context, f *Fleet, id, after string) iter.Seq2[Entry[T], error] {

@@ -35,12 +35,13 @@ import (
 //
 // # Rare cases
 //
-//   - A process that has not defined a workflow learns from the stored run whether it has WithReuse. If a run is cancelled
-//     or terminated before it begins, such a process treats the subject as free until a worker has removed that run's
-//     start. Without WithReuse, the worker then drops the new start and logs a warning. [WithStraysParked] keeps it.
-//   - If a run with WithReuse finishes or fails before it notices a request to cancel, a worker of release 0.7 lets the new
-//     start join that run instead of starting another one.
-//   - Each enqueue reads past the parked jobs of its subject, so retry or delete those.
+//   - If a run is cancelled or terminated before it begins, a process that has not defined the workflow may accept
+//     another enqueue for the same subject, until a worker has removed the first request. Unless the workflow has
+//     [WithReuse], no second run starts: the worker drops the new request and logs a warning, or parks it with
+//     [WithStraysParked].
+//   - On a worker of release 0.7, cancelling a run with WithReuse and enqueuing its subject again may start no new
+//     run. That happens if the old run finishes or fails before it notices the cancellation.
+//   - Each enqueue scans the parked jobs of its subject, so it slows down if they pile up. Retry or delete them.
 func For(subject string) SendOption {
 	return func(s *sending) {
 		s.subject = subject

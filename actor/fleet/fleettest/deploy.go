@@ -10,10 +10,10 @@ import (
 // with one that has the same database and options, but no definitions. Add the new code to that fleet, as at the
 // start of the test. Methods from the earlier definitions can still enqueue and read.
 //
-// The old code may finish rate-limited work first. A waiting workflow run with over 100 journal entries can stay in
-// memory, and Wait treats it as a running handler. So an import with many rate-limited children may complete before
-// the deployment. To deploy in the middle of one, call [Fleet.AdvanceExactly], pause the children's definition with
-// [fleet.Fleet.Pause], and unpause it after Deploy.
+// Deploy may let the old code finish rate-limited work first. That happens when a run with over 100 journal entries
+// is waiting for rate-limited children, because such a run stays in memory and counts as busy. To deploy in the
+// middle of that run, call [Fleet.AdvanceExactly], pause the children's definition with [fleet.Fleet.Pause], and
+// unpause it after Deploy.
 //
 // If a run has to wait for other code, the test continues, so that it can deploy that code. The test fails if the run
 // is still waiting at the end, unless [Fleet.Waiting] was called for it.

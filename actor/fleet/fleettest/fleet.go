@@ -69,13 +69,13 @@ func Run(t *testing.T, test func(t *testing.T, f *Fleet), opts ...fleet.Option) 
 //     it counts from the current fake time. Any other time between one year before and ten years after the real time
 //     is an error, because it may come from the real clock. That check ends once the fake clock reaches those years.
 //   - If the test calls [time.Sleep] while the fleet is running, the database's fake clock may lag by up to a second.
-//   - If more than a second passes while the fleet is stopped, the function and the views fail until the next
+//   - If more than a second passes while the fleet is stopped, quorate_send and the views fail until the next
 //     [Fleet.Wait]. That can happen before the first Wait, or in another goroutine while [Fleet.Advance] skips idle
 //     time.
-//   - If the source's role does not own the function and the views, they keep the real clock. The test's log says so,
-//     and a call of quorate_send fails the test. The test's own pool may use any role.
-//   - If the test is killed, they return to the real clock after ten minutes. The next test removes the leftover
-//     objects, whose names start with quorate_test_.
+//   - If the fleet's database role does not own quorate_send and the views, they keep the real clock. The test's
+//     log says so, and a call of quorate_send fails the test. The test's own pool may use any role.
+//   - If the test is killed, quorate_send and the views return to the real clock after ten minutes. The next test
+//     removes the leftover objects, whose names start with quorate_test_.
 //
 // # The test's own pool
 //
@@ -185,7 +185,8 @@ const settling = 20 * time.Millisecond
 // A job or handler that takes more than a minute fails the test. To test one, start it with Enqueue or the embedded
 // fleet's Send, which do not wait, and then call [Fleet.Advance].
 //
-// Wait does wait for rate-limited work while a long workflow run is in memory: see [Fleet.Deploy].
+// As an exception, Wait also waits for rate-limited work while a run with over 100 journal entries is cached in
+// memory: see [Fleet.Deploy].
 func (f *Fleet) Wait() {
 	f.t.Helper()
 	// A backlog may take any time, as long as it shrinks and each of its handlers returns.

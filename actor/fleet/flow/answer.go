@@ -26,12 +26,13 @@ import (
 // [fleet.Fleet.Run] in each process that defines the workflow. Other processes may use [fleet.NewMethod]. Question
 // panics if a name is empty or reserved: see [Message].
 //
-// During a rollout, a call waits for a process that has declared its question. Until there is one, the call delays
-// the run's other events for about 3 out of every 13 seconds.
+// During a rollout, a call waits for a process that has declared its question. Until there is one, the call is
+// tried again about every 13 seconds, and each try delays the run's other events by about 3 seconds.
 //
-// If Out is struct{}, use Question in the calling process too. With NewMethod, such a call looks like a message, so a
-// process with old code would store it as one and report success. The run's Answer still gets the call later. If
-// Answer then rejects it, the call is parked, because its caller is no longer waiting.
+// If a question's reply type is struct{}, declare it with Question in the calling process too, not with NewMethod.
+// Otherwise a worker with old code mistakes the call for a one-way message, stores it, and reports success to the
+// caller. The run's Answer still gets the call later. If Answer then rejects it, the call is parked, because its
+// caller is no longer waiting.
 func Question[In, Out any](f *fleet.Fleet, workflow, name string) *fleet.Method[In, Out] {
 	if err := Message[In](name).check(); err != nil {
 		panic(fmt.Sprintf("flow: the question %q of %q: %v", name, workflow, err))
@@ -40,41 +41,45 @@ func Question[In, Out any](f *fleet.Fleet, workflow, name string) *fleet.Method[
 	return fleet.NewMethod[In, Out](f, workflow, name)
 }
 
-// Answer waits for a call of a [Question] that decide accepts, and returns the call's input. The error matches
-// [ErrTimeout] if no call is accepted within timeout, or [ErrCancelled]. A call that was sent before the timeout
-// counts, even if it is handled later.
+// Answer waits for a call of a [Question] that your decide function accepts, and returns the call's input. The
+// error matches [ErrTimeout] if no call is accepted within timeout, or [ErrCancelled]. A call that was sent before
+// the timeout counts, even if it is handled later.
 //
-// If decide returns [fleet.Reject], the caller gets the rejection, and nothing is added to the journal. Any other
-// error, or a panic, parks the call. In both cases the run keeps waiting. decide must have no side effects and must
-// not use r, because replays skip it, and it may run twice for one call.
+// If your decide function returns [fleet.Reject], the caller gets the rejection, and nothing is added to the
+// journal. Any other error, or a panic, parks the call. In both cases the run keeps waiting. decide must have no
+// side effects and must not use r, because replays skip it, and it may run twice for one call.
 //
 // The reply is stored in one commit with everything that the function does up to its next step or wait. That covers
 // SQL, labels, the status, published messages, children, calls and the run's end.
 //
-// If the function panics before that commit, the run is parked at once. If the database rejects the commit, it is
-// retried while the caller waits, by default for about an hour, and then the run is parked. So do not rely on a
-// constraint in your tables to reject a call. When the run is parked, the caller gets [fleet.ErrParked], though it
-// may keep waiting if another step was executing. The call is decided again when the run is retried.
+// If the workflow function panics before the reply is committed, the run is parked at once. If the database rejects
+// the commit, it is retried while the caller waits, by default for about an hour, and then the run is parked. So do
+// not rely on a constraint in your tables to reject a call. When the run is parked, the caller gets
+// [fleet.ErrParked], though it may keep waiting if another step was executing. The call is decided again when the
+// run is retried.
 //
 // If a call arrives while the run is not in Answer, the outcome depends on what the run is doing:
 //
-//   - The run waits for a step, sleeps while a step is executing or retrying, or is about to continue as new. The
-//     call waits, and is decided when the run has moved on.
-//   - The run waits for something else, or has not started. The call is rejected with the code "too_early". If the
-//     run has reached an Answer for that question before, the code is "too_late".
-//   - The run is compensating, or has ended. The call is rejected with the code "too_late".
+//   - If the run is waiting for a step, the call is held until the run has moved on. The call is also held if the
+//     run sleeps while a step is executing or retrying, or is about to continue as new.
+//   - If the run has not started, or is waiting for something other than a step, the call is rejected with the code
+//     "too_early". If the run has reached an Answer for that question before, the code is "too_late".
+//   - If the run is compensating or has ended, the call is rejected with the code "too_late".
 //
-// So a loop of [Do] and Answer serves any number of callers, one per iteration, usually in the order of their calls.
-// A [fleet.Once] key remembers a rejection by decide. It does not remember "too_early" or "too_late", so a repeated
-// call is then decided again, with its own payload.
+// A loop of [Do] and Answer serves any number of callers, one per iteration, usually in the order of their calls.
 //
-// A call that waits for a step's next attempt is listed as a delayed event. It does not delay messages, timers or a
-// cancellation, and costs one turn per failed attempt.
+// If your decide function rejects a call, a repeated call with the same [fleet.Once] key gets the same rejection.
+// After "too_early" or "too_late", a repeated call is treated as new, with its own payload.
 //
-// Runs without a version ([WithVersion]) have one exception. If the function is past its Answer, and the step's next
-// attempt is more than 3 seconds away, the call is rejected as "too_late" at once. Dry runs check whether the
-// function could return to the Answer, by letting the step fail or return placeholder values. They miss a path that
-// needs a particular result, unless the step has already led to that Answer in an earlier iteration.
+// A call that is held while the run retries a step is listed as a delayed event. It does not delay messages, timers
+// or a cancellation. It wakes the run once for each failed attempt of the step.
+//
+// Without [WithVersion], a call is not always held while a step is being retried. It is rejected as "too_late" if
+// the next attempt is more than 3 seconds away and the function cannot reach its Answer again.
+//
+// To predict whether a run without a version can reach an Answer again, the worker calls the workflow function with
+// placeholder results and errors, without executing steps. This misses a path that needs a particular result,
+// unless an earlier iteration has already taken that path.
 func Answer[In, Out any](r *Run, question *fleet.Method[In, Out], timeout time.Duration, decide func(in In) (Out, error)) (In, error) {
 	name := ""
 	if question != nil {

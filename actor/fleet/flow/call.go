@@ -24,22 +24,23 @@ import (
 // A called job that fails permanently ends as failed, and the run gets its error. The exception is a job whose
 // [fleet.OnJobFailure] also fails, which is parked. The run waits for as long as a call is parked.
 //
-// A run that fails or is cancelled withdraws its unanswered calls before it compensates. A withdrawn call is dropped
-// if it is queued, in backoff or parked, and is awaited if its handler is running. A workflow that the call started
-// is cancelled, or is awaited if another sender has started it too. A withdrawn call returns [ErrCancelled], or its
-// reply if it succeeds anyway. Other work at the callee's id is not affected.
+// Before a failed or cancelled run compensates, it withdraws (cancels) the calls that have no reply yet. A
+// withdrawn call is dropped if it is queued, in backoff or parked, and is awaited if its handler is running. A
+// workflow that the call started is cancelled, or is awaited if another sender has started it too. A withdrawn call
+// returns [ErrCancelled], or its reply if it succeeds anyway. Other work at the callee's id is not affected.
 //
-// A run without a version ([WithVersion]) withdraws only the calls that a compensation might have to undo:
+// If the workflow does not use [WithVersion], a failed or cancelled run lets some of its unanswered calls proceed.
+// It cancels only the calls that a compensation might have to undo:
 //
 //   - A call that comes after a [Run.Undo].
-//   - A call that the function awaits or would have awaited later, if an Undo or [Run.Finally] could follow. Dry runs
-//     with placeholder results determine that. They miss an Await that comes after a failure caused by a step's
-//     result.
-//   - Any call of a run that another run is waiting for, unless a dry run succeeds without awaiting or cancelling the
-//     call.
+//   - A call whose reply the function awaits, or would have awaited later, if an Undo or [Run.Finally] could
+//     follow. The worker predicts this by calling the function with placeholder step results. If a step's result
+//     caused the run to fail, the prediction misses any Await after that point.
+//   - Every call, if a parent or another run is waiting for this run. The exception is a fire-and-forget call,
+//     which the function is predicted to neither await nor cancel on its way to success.
 //
-// A call that is not withdrawn still takes effect, and so do the unanswered calls of a run that succeeds. If the run
-// fails before its next wait, the call is never sent.
+// An unanswered call still takes effect after its run has ended, unless the run withdrew it. A run that succeeds
+// withdraws no calls. If a run fails between Call and its next wait, the call is never sent.
 //
 // If the callee is deleted or erased, the run gets [fleet.ErrNoReply]. If the deletion bypassed the fleet, the run
 // notices it on [fleet.Fleet.Resume], or by polling. It polls each time the call's age has doubled, and gives up

@@ -50,9 +50,9 @@ type Finding struct {
 //   - Adding or removing a field of a value: runs continue, and an added field is zero.
 //   - Adding a step: runs execute it, even if they are past that line.
 //   - Adding a sleep, receive or child: runs wait for it, even if they are past that line.
-//   - Adding a marker ([Run.Changed]): runs that are past that line stay on the old branch.
-//   - Deleting a marker and its old branch: runs on the new branch continue. Runs that have stored a step of the old
-//     branch wait for code that has the marker.
+//   - Adding a call of [Run.Changed], known as a marker: runs that are past that line stay on the old branch.
+//   - Deleting a call of [Run.Changed] and its old branch: runs on the new branch continue. Runs that have stored a
+//     step of the old branch wait for code that still has the call.
 //   - Removing or reordering steps with distinct names: runs continue. A run that is in a removed wait continues only
 //     at its next event, or after [fleet.Fleet.Resume].
 //   - Renaming or replacing a step: runs that executed the old step also execute the new one.
@@ -63,8 +63,8 @@ type Finding struct {
 //   - Removing an Undo: runs that have registered it are parked if they must compensate.
 //   - Moving a step in between two receives of the same message: runs continue. They may be parked if you also move a
 //     step out from between the receives, or add a step above the first receive.
-//   - Moving a repeated name past other steps: a run is parked if a different step now comes between two uses of the
-//     name. The steps within one loop may be reordered.
+//   - Reordering steps when one step name is used several times: a run is parked if a different step now comes
+//     between two uses of the name. The steps within one loop may be reordered.
 //   - Reordering children with the same name: runs that have started them are parked, since the inputs no longer
 //     match.
 //   - Adding a step above an Undo: a run that has registered the Undo is parked if the new step fails and the Undo
@@ -72,7 +72,7 @@ type Finding struct {
 //   - Removing a Finally: a run that has registered it is parked if it must compensate. If the run would succeed, it
 //     waits for code that still has the Finally.
 //   - Changing the text of a sentinel error, or the name of an error type: stored errors no longer match, so test for
-//     the old error as well. Check lists the steps of the other branch as new.
+//     the old error as well. If the mismatch sends a run down another branch, Check reports that branch's steps.
 //   - Changing the fields of an error type that errors.As looks for: runs that have stored such an error are parked.
 //
 // If an added step fails, the run compensates without reaching its later stored steps. An Undo that reads the result

@@ -15,12 +15,12 @@ import (
 // Finally registers a step that runs at the end, whether the run succeeds, fails or is cancelled. Use it where other
 // functions use defer, for example to release a lock. [fleet.Fleet.Terminate] skips it.
 //
-// Otherwise it behaves like a compensation, and runs in reverse order together with them: see [Run.Undo]. A run that
-// has registered it cannot end on code that lacks it. So to remove a Finally, first empty its function, and delete
-// the call once those runs have ended.
+// Finally steps and compensations run together, in reverse order of registration, and follow the same rules (see
+// [Run.Undo]). A run that has registered a Finally cannot end if the deployed code lacks it. To remove a Finally,
+// first empty its function, and delete the call once those runs have ended.
 //
-// Do not use a deferred step instead. A cancelled run skips such a step, with a warning. The step also does not start
-// when the function is unwound for a wait, or when a panic parks the run.
+// Do not run a step with defer in place of Finally. A cancelled run skips such a step, with a warning. The step
+// also does not start when the function is unwound for a wait, or when a panic parks the run.
 func (r *Run) Finally(name string, do func(ctx context.Context, key string) error, opts ...fleet.Option) {
 	r.register(name, do, true, opts)
 }

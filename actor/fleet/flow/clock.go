@@ -29,19 +29,20 @@ var (
 // Now returns the real time, in UTC, at which the run first reached this point. Every replay gets the same value. Use
 // it instead of [time.Now] outside steps.
 //
-// The value stays the same until the function receives its next outcome, such as a step's result or a message, and it
-// never goes backwards. Timers and timeouts that start before that outcome count from the value. So this sleep ends at
-// due, even after an outage:
+// The time that Now returns advances only when the function receives a step's result, a message or another outcome,
+// and it never goes backwards. Timers and timeouts that start before the next outcome are measured from that time.
+// So this sleep ends at due, even after an outage:
 //
 //	flow.Sleep(r, "until due", due.Sub(r.Now()))
 //
 // Now needs no journal entry and no commit. It works in a cancelled run, and does not prevent a retry. You can add or
-// remove a call without a new version. A run that is already past an added call gets the time of the outcome before it.
+// remove a call without a new version. If a run is already past a newly added call, Now returns the time at which
+// the preceding step or wait ended.
 //
 // Now parks the run if it is called inside a step or a compensation, or if the run has no version ([WithVersion]).
 //
-// The value is stored before the next step starts. The exception is a step with [WithSharedCommit]: after a crash, it
-// may run again with a later time.
+// The time that Now returned is stored before the next step starts. The exception is a step with
+// [WithSharedCommit]: after a crash, it may run again with a later time.
 func (r *Run) Now() time.Time {
 	if isCalledBy(execute) {
 		panic(errNowInStep)

@@ -27,13 +27,16 @@
 // Code outside steps must therefore be deterministic: it may depend only on its input and on what this package
 // returns. Put I/O and random numbers inside [Do]. Use [Run.Now] for the time, and [Run.Logger] for logging.
 //
-// A nondeterministic function may take a different path in a replay. A run with a version stops before that path has
-// any effect.
+// A nondeterministic function may take a different path in a replay. If the workflow uses [WithVersion], the run
+// stops before that path has any effect.
 //
-// A run without a version does execute the steps of the other path. If the executable is unchanged, the run is then
-// parked when the replay swaps the inputs of children, moves a repeated step name, or would succeed without reaching
-// a stored step. Deploy a fix and retry the run, or terminate it. If a child's input differs in every replay, for
-// example because it holds the result of time.Now, that is only logged, and swapped inputs go unnoticed.
+// Without [WithVersion], a replay that takes a different path executes the steps on that path. If the program has
+// not changed, the run is parked afterwards on any of three signs of nondeterminism: children have swapped inputs,
+// a repeated step name has moved, or the function succeeds without reaching a stored step. Deploy a fix and retry
+// the run, or terminate it.
+//
+// If a child's input differs in every replay, for example because it holds the result of time.Now, the difference
+// is only logged. Quorate then cannot detect that two children have swapped inputs.
 //
 // # Steps
 //
@@ -44,8 +47,8 @@
 // A step's name may have up to 200 bytes. A name that is used again, as in a loop, is numbered: "poll", "poll#2".
 // Each input and result must fit into 1 MiB of JSON, and decode to the same value again.
 //
-// Breaking these limits, or panicking outside a step, parks the run. A parked run waits until you retry it. Its
-// execution has the status suspended, and its parked event holds the error.
+// A run is parked if a step's name or value breaks these limits, or if the function panics outside a step. A parked
+// run waits until you retry it. Its execution has the status suspended, and its parked event holds the error.
 //
 // # Waiting
 //
@@ -90,9 +93,9 @@
 //
 // # Cost
 //
-// A run of n sequential steps takes n+1 commits. Three things cost an additional read: a run's first wait for a
-// message, a step or deadline that wins a race against a message or child during a turn, and the end of a run with
-// [fleet.WithReuse].
+// A run of n sequential steps takes n+1 commits. A run makes one additional read when it first waits for a message,
+// and one when it ends if it has [fleet.WithReuse]. [First] may also make a read, to check that no message or
+// child's result arrived before the winning step or timer.
 //
 // A run occupies a worker for a turn, which lasts from an event until the run has to wait. A turn that has lasted 5
 // seconds also ends before the next step. Limits, timelines and the [fleet.Observer] count turns, not steps or runs.

@@ -13,12 +13,12 @@ import (
 // the commit is retried, and the run is parked after the last attempt. To handle that error yourself, use
 // [fleet.Exec] in a step.
 //
-// Exec and [Run.Publish] also work in a cancelled run, but rejected SQL does not block a cancellation. The run then
-// drops the calls of Exec and Publish since its last commit, and compensates. It ends as cancelled even if its
-// function returns nil. The journal and the log name what was dropped.
+// Exec and [Run.Publish] also work in a cancelled run. If you cancel a run whose SQL the database keeps rejecting,
+// the run drops the calls of Exec and Publish since its last commit, and compensates. It ends as cancelled even if
+// its function returns nil. The journal and the log name what was dropped.
 //
-// Calls that the function makes after it has received [ErrCancelled] count as compensations, and are retried. If they
-// park the run, a second [fleet.Fleet.Cancel] drops them.
+// Calls of Exec and Publish that the function makes after it has received [ErrCancelled] count as compensations,
+// and are retried. If they park the run, a second [fleet.Fleet.Cancel] drops them.
 //
 // Consecutive calls of Exec share a commit with each other, but never with a step's statements. Each step's
 // statements get their own commit, so parallel steps that write commit one after the other.

@@ -21,14 +21,14 @@ var (
 // the first time, so that every replay sees the same error.
 //
 // [errors.Is] recognises a wrapped sentinel error by its text. A custom Is method is honoured only if the function
-// tests the error right after the step has failed. Its answers for the sentinels of io/fs and context are always
-// kept.
+// tests the error right after the step has failed. Matches with the sentinel errors of io/fs and context are always
+// preserved.
 //
 // [errors.As] finds error types whose data is in exported fields that JSON can encode. It does not find interfaces. A
 // warning is logged when it misses a type that the original error had.
 //
-// Both functions also work on the error that a parent or a caller gets. The journal stores an error's exported
-// fields, so tag secrets with `json:"-"`.
+// errors.Is and errors.As also work on the error that a parent or a caller gets. The journal stores an error's
+// exported fields, so tag secrets with `json:"-"`.
 type StepError struct {
 	// Step is the step's name in the journal.
 	Step string

@@ -47,12 +47,12 @@ type workflow struct {
 // [fleet.Again].
 //
 // The method's Send and Call start a run at an id of your choice, and Call also waits for the result. An id has one
-// run. A second start joins the existing run, and its input is ignored, with a warning in the log if it differs. If
-// the run has already ended, nothing starts, and Call returns the stored result.
+// run. A second Send or Call to that id refers to the existing run, and its input is ignored, with a warning in the
+// log if it differs. If the run has already ended, nothing starts, and Call returns the stored result.
 //
 // With [fleet.WithReuse], a start after the run's end begins a new run, with an empty journal and new idempotency
-// keys. So does a start after [fleet.Fleet.Cancel]. That start, and any messages sent after it, wait until the
-// cancelled run has ended.
+// keys. You can also start a new run right after [fleet.Fleet.Cancel]. The new run and its messages then wait until
+// the cancelled run has ended.
 //
 // Pass [WithVersion], so that the code can change while runs are in flight. Define also takes the options of
 // [fleet.Define], and panics in the same cases. Options that [Do] takes become the defaults for all steps.

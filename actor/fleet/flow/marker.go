@@ -4,38 +4,46 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// Changed marks a change in the code. It returns false in runs that passed this point before the marker was added,
-// and true in all others. So unlike a new version, a marker lets a fix reach runs in flight.
+// Changed lets a workflow choose between old and new code at one point. A call of Changed is known as a marker. It
+// returns false in runs that passed this point before the marker was added, and true in all others. So unlike a new
+// version, a marker lets a fix reach runs in flight.
 //
-// A run with a version ([WithVersion]) always gets the same answer for a name. Once it has got true, it continues
-// only on code that has the marker. So keep the call for as long as you serve that version.
+// In a run with a version ([WithVersion]), Changed always returns the same value for the same name. Once it has
+// returned true, the run can continue only on code that contains this call. Keep the call for as long as you
+// support that version.
 //
 // # Runs without a version
 //
-// A run without a version also keeps its answer, unless a process that lacks the marker takes it through the old
-// branch first. If a run sleeps on the old branch from before the marker is added until after it is deleted, the run
-// takes both branches. To prevent that, call [fleet.Fleet.Resume] for each run while the marker is deployed.
+// In a run without a version, the result of Changed is stable too, unless a process with the old code executes the
+// old branch first.
 //
-// Code without the marker leaves a run to other processes if the run has stored steps that this code does not reach.
-// So delete the call only when no run in flight has such a step.
+// A run can execute both the old and the new branch if it sleeps in the old branch through two deployments: the one
+// that adds the call of Changed, and the one that deletes it. To prevent that, call [fleet.Fleet.Resume] for each
+// run between the two deployments.
 //
-// A branch without a uniquely named step leaves no trace in the journal. Old code notices that branch only if the
-// marker comes directly before it. Otherwise add a step to the branch, even an empty one.
+// Delete a call of Changed only when the remaining code reaches every stored step of every unfinished run. Any
+// other run would wait for a process that still has the call.
 //
-// A process uses dry runs to find out whether its code has a run's marker. In a dry run, steps that have not executed
-// return placeholders: first zero values, then other values. As a result, two kinds of edit can be mistaken for old
-// code, which makes the run wait for another deployment. [Check] finds both.
+// When you branch on Changed, put a uniquely named step in each branch, even if the step is empty. The journal then
+// shows which branch a run took. Without such a step, old code recognises the branch only if it directly follows
+// the call of Changed.
 //
-// The first edit is deleting a marker together with a later step. Keep the call of Changed in that case.
+// To find out whether its code contains a call of Changed that a run has passed, a process makes dry runs. It calls
+// the workflow function with placeholder results for unfinished steps: first zero values, then other values. After
+// two kinds of edit, the process can wrongly conclude that its code is out of date, and the run waits for another
+// deployment. [Check] finds both.
 //
-// The second edit is adding a step above a marker, if only a particular result of that step leads to the marker. To
-// be safe, give the added step its own marker. Otherwise the run waits until another run has reached the marker in
-// the same process, unless all of the following hold:
+// Deleting a call of Changed together with a later step can leave runs waiting. Delete only the step, and keep the
+// call.
 //
-//   - An older step comes between the added step and the marker.
-//   - The dry runs reach neither a step of the other branch nor the step after that branch.
-//   - The results of those steps hold only strings and booleans.
-//   - The run passed the marker with a release after 0.5.
+// Adding a step above a call of Changed can leave runs waiting, if only a particular result of the new step leads
+// to that call. They wait until another run reaches the call in the same process. To avoid this, guard the new step
+// with its own call of Changed.
+//
+// A step added above a call of Changed needs no guard if an older step lies between the two, and placeholder
+// results lead neither into the branch that the run skipped nor to the step after it. This exception requires that
+// those steps return only strings and booleans, and that the run passed Changed on a release after 0.5. Use [Check]
+// to confirm it.
 func (r *Run) Changed(name string) bool {
 	if !r.isStrict() {
 		return r.guessChanged(name)

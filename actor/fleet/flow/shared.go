@@ -13,16 +13,17 @@ import (
 // together: before the next ordinary step, when the run waits or ends, or after 100 ms at the latest. Pass the option
 // to [Do] or [Go].
 //
-// The price is that a step may run again after it has returned. After a crash, a lost lease, a rejected commit,
-// [fleet.Fleet.Suspend] or Resume, all steps that were not stored run again with the same keys. They may return
-// different results then, so a later one may have acted on a result, or a value of [Run.Now], that the run does not
-// keep.
+// With WithSharedCommit, a step may run again even though it has succeeded. After a crash, a lost lease, a rejected
+// commit, [fleet.Fleet.Suspend] or Resume, all steps that were not stored run again with the same keys. They may
+// return different results the second time, although a later step has already acted on the first results. The same
+// applies to values of [Run.Now].
 //
-// During those 100 ms, such steps may also start although the run was suspended or terminated. A run that begins with
-// such steps is still listed as queued, and has no version, until its first commit.
+// Steps with WithSharedCommit may still start for up to 100 ms after the run was suspended or terminated. A run
+// that begins with such steps is still listed as queued, and has no version, until its first commit.
 //
-// Everything else depends only on stored results: ordinary steps, compensations, children, calls and replies. Writes
-// that a step makes through its context take effect once. A step that writes or fails is stored immediately.
+// Ordinary steps, compensations, children, calls and replies never act on an unstored result, because earlier steps
+// with WithSharedCommit are stored first. Writes that a step makes through its context take effect once. A step
+// that writes or fails is stored immediately.
 func WithSharedCommit() fleet.Option {
 	return turn.Option[fleet.Option](func(s *turn.Settings) { s.SharedCommit = true })
 }

@@ -20,8 +20,8 @@ import (
 // whenever the function waits or returns, and stored with the run's next commit. So after r.Show(&status), later
 // changes to the variable are stored automatically.
 //
-// Show needs no journal entry, so you can add or remove it without a new version. While a run executes a step that a
-// deployment has added further up, it keeps its latest status.
+// Show needs no journal entry, so you can add or remove it without a new version. If a deployment adds a step
+// earlier in the function, the status does not revert to an earlier value while that step executes.
 //
 // SQL, the CLI and the web UI show the status as the run's state, until the run's result replaces it there.
 func (r *Run) Show(value any) {

@@ -12,8 +12,8 @@ import (
 
 // Do runs a step and returns its result, or a [*StepError] if its last attempt fails. Once its outcome is stored, a
 // step never runs again. An interrupted step does run again, with the same key, so pass that key to other services as
-// an idempotency key. Replays skip do, so it must not change the workflow's variables, or use r except as [Run]
-// allows.
+// an idempotency key. Replays skip the step's function, so it must not change the workflow's variables, or use r
+// except as [Run] allows.
 //
 // A crash or a database outage can interrupt a step. So can [fleet.Fleet.Resume], if several steps are executing.
 // [fleet.Fleet.Suspend] lets executing steps finish.

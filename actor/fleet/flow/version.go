@@ -36,10 +36,11 @@ import (
 //
 //   - It can use [Run.Now].
 //   - Workers never call its function with placeholder results.
-//   - If it fails or is cancelled, it withdraws every [Call] that has no reply yet. To send a notice that must arrive
-//     in any case, use [fleet.SendTo] in a step.
-//   - A call of a [Question] waits for as long as the function waits for a step.
-//   - It is parked if a deferred call starts a step during a panic, even after recovering from the panic.
+//   - If the run fails or is cancelled, it cancels every [Call] that has no reply yet. To send a notice that must
+//     arrive in any case, use [fleet.SendTo] in a step.
+//   - A call of a [Question] that arrives while the run is waiting for a step is held until that step ends, however
+//     long its retries take.
+//   - The run is parked if a deferred call starts a step during a panic, even after recovering from the panic.
 func WithVersion(current int, others ...int) fleet.Option {
 	versions := append([]int{current}, others...)
 	return turn.Option[fleet.Option](func(s *turn.Settings) { s.Versions = versions })

@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// SaveCheckpoint stores a checkpoint for an event in the inbox. It returns the checkpoint that is in the
-// database afterwards, which is either c or an earlier checkpoint that c does not replace. The write is
+// SaveCheckpoint stores a checkpoint for an event in the inbox. It replaces a stored checkpoint of the same name
+// only as [store.Checkpoint.Revision] allows, and returns whichever checkpoint is stored afterwards. The write is
 // batched with commits, and the call blocks until it has finished.
 //
 // SaveCheckpoint is safe to call again after any error. The error matches [store.ErrGone] if the event is no

@@ -48,7 +48,7 @@ func WithInFlight(writes, reads int) Option {
 // WithOnFailure sets a function to be called for each failed write, whether or not anyone awaits its future.
 // It is not called for writes that [Future.Cancel] withdrew. By default there is no such function.
 //
-// The function's context has the values of the write's context, and is never cancelled. The function may be
+// The failure callback's context has the values of the write's context, and is never cancelled. The function may be
 // called concurrently. It delays other writes, so it must return quickly, and it must not close the store.
 //
 // Failures that no caller has read from a future are logged with or without this option. The store logs one

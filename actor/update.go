@@ -37,9 +37,9 @@ type UpdateFuture = Future[store.Committed]
 // adds a trace step closes that shared commit, and later updates go into the next one. An update that fires a timer
 // which no longer exists fails with [store.ErrGone].
 //
-// fn runs on one of the store's goroutines. It may run several times, so it must not keep state between
-// calls. It must return quickly, and must not wait for another update of the same execution. If fn panics,
-// its future fails with a [*PanicError], and other updates are not affected.
+// The function passed to Update runs on one of the store's goroutines. It may run several times, so it must not
+// keep state between calls. It must return quickly, and must not wait for another update of the same execution. If
+// fn panics, its future fails with a [*PanicError], and other updates are not affected.
 //
 // If fn returns an error, the future fails with that error. The exception is [store.ErrSkip], which resolves
 // the future with a zero Committed and no error. See [Store.Load] and [Store.Commit] for the other errors.

@@ -55,8 +55,8 @@ const StatusQueued store.Status = record.StatusQueued
 //   - A run cannot be retried if it failed while one of its calls was unanswered and abandoned that call, or if its
 //     failure cancelled running children. Restart the run instead.
 //   - ActionMend cannot retry a failed job if a later job is about to reuse its id. Use [Fleet.MendJob] instead.
-//   - A failed job cannot be retried if its input was too large to keep. Nor can a finished execution that is not a
-//     failed job or run. Send the work again.
+//   - A failed job cannot be retried if its input was too large to keep. Work that succeeded or was cancelled
+//     cannot be retried either, nor can an execution that a handler has ended. Send the work again.
 //   - While a worker of release 0.5 runs the definition, a hung handler cannot be retried if its process does not
 //     own the execution. Restart the process that the error names.
 //
@@ -100,8 +100,8 @@ const (
 	// notified. [Fleet.Do] removes an execution in any status, even while it runs, without cleanup or
 	// compensation. [Fleet.DoAll], the CLI and the web UI remove only finished or queued executions.
 	//
-	// Deleting also removes the id's earlier jobs (see [WithHistory]). If only those jobs remain, [Fleet.Do] needs no
-	// Version.
+	// ActionDelete also removes earlier jobs with the same id (see [WithHistory]). If retention has left only those
+	// jobs, you can omit the Version field of the summary that you pass to [Fleet.Do].
 	//
 	// Deleting an execution that was listed with [StatusQueued] removes its waiting events and any finished run with
 	// the same id. The execution is kept if it has started since it was listed.
@@ -132,9 +132,9 @@ const (
 	// started only by this run's calls. If the run has called ContinueAsNew, only the part since the last such
 	// call is restarted.
 	//
-	// The error matches [store.ErrConflict] and gives the reason if the execution is not a failed run, if it is a
-	// child, if a descendant to be deleted is running or has a waiting event, or if the given Version is out of
-	// date.
+	// Only a failed run without a parent can be restarted. A restart is also refused if a descendant that it would
+	// delete is running or has a waiting event, or if the run has changed since you read its Version. The error then
+	// matches [store.ErrConflict] and gives the reason.
 	ActionRestart Action = "restart"
 )
 

@@ -13,8 +13,8 @@ import (
 // delay is used exactly as returned, without jitter or an upper bound, and survives restarts.
 // [WithMaxAttempts] still limits the number of attempts.
 //
-// The function must not block or have side effects, and may be called concurrently. If it panics or returns a
-// negative delay, an error is logged and the delay of [WithRetryPause] is used.
+// The backoff function must not block or have side effects, and may be called concurrently. If it panics or returns
+// a negative delay, an error is logged and the delay of [WithRetryPause] is used.
 //
 // WithBackoff can be set at any level (see [Option]). If WithRetryPause is set too, the option at the more
 // specific level wins. At the same level, the later option wins.

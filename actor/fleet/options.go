@@ -273,7 +273,7 @@ func WithMaxAttempts(n int) Option {
 // after each failure, up to 5 minutes. If d is longer than 5 minutes, the delay stays constant. Random jitter
 // shortens each delay by up to half, but by no more than 2.5 minutes.
 //
-// The option can be set at any level (see [Option]). For a different retry schedule, use [WithBackoff].
+// WithRetryPause can be set at any level (see [Option]). For a different retry schedule, use [WithBackoff].
 func WithRetryPause(d time.Duration) Option {
 	return func(o *options) {
 		o.at(anywhere, "WithRetryPause", d >= 0)

@@ -14,7 +14,7 @@ import (
 // tick's scheduled time. Times are in UTC, unless expr begins with a zone such as "CRON_TZ=Europe/Berlin ". See
 // [Step.Cron] for expressions and missed ticks.
 //
-// Like any job, the function may run more than once for the same tick. "quorate run-now" adds a tick for the
+// Like any job, a periodic function may run more than once for the same tick. "quorate run-now" adds a tick for the
 // current time. Only the processes that should run the function need to call Periodic, and one is enough.
 //
 // Periodic accepts the options of [On], plus [WithPriority], [WithOwnTransaction], [WithHistory] and

@@ -24,7 +24,7 @@ func (s step) Exec(sql string, args ...any) { s.to.Exec(sql, args...) }
 // database transaction. By default, the commits of many executions are batched into one transaction. That is
 // several times faster, but their statements share one transaction id, one value of now() and one COMMIT.
 //
-// The option applies to statements from [Exec], [Step.Exec] and a workflow's Exec. Commits without SQL
+// WithOwnTransaction applies to statements from [Exec], [Step.Exec] and a workflow's Exec. Commits without SQL
 // statements are still batched. Pass the option to [Open], [New], [Define], [Job], [Periodic] or flow.Define.
 //
 // The separate transaction also stores the work's result, so the statements still take effect exactly once,

@@ -16,8 +16,8 @@ import (
 // The id is derived from the prefix of [Under], the definition and the subject: see [Method.IDFor]. While other work holds
 // that id, nothing is enqueued and the receipt has Duplicate set. The first input and due time are kept.
 //
-// The error is [store.ErrInvalid] if the subject is empty, if a [Once] key is given too, or if the caller gives an id, as
-// with [Method.Send].
+// A request with For fails with [store.ErrInvalid] if the subject is empty, if a [Once] key is given too, or if the
+// caller gives an id, as with [Method.Send].
 //
 // # Jobs
 //

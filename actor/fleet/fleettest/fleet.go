@@ -65,9 +65,10 @@ func Run(t *testing.T, test func(t *testing.T, f *Fleet), opts ...fleet.Option) 
 // Quorate's views use the fake clock, on SQLite as well as on PostgreSQL. On PostgreSQL, RunOn redefines the views
 // and the function quorate_send for all connections until the test ends:
 //
-//   - If the argument "at" of quorate_send is a fake time, it is used unchanged. If it is now() plus whole seconds,
-//     it counts from the current fake time. Any other time between one year before and ten years after the real time
-//     is an error, because it may come from the real clock. That check ends once the fake clock reaches those years.
+//   - To schedule a job with quorate_send, pass "at" either a time from the fake clock, or now() plus whole
+//     seconds, which counts from the current fake time. Any other time near the real date (from a year before to
+//     ten years after) is rejected, because it probably comes from the real clock. That check ends once the fake
+//     clock reaches those years.
 //   - If the test calls [time.Sleep] while the fleet is running, the database's fake clock may lag by up to a second.
 //   - If more than a second passes while the fleet is stopped, quorate_send and the views fail until the next
 //     [Fleet.Wait]. That can happen before the first Wait, or in another goroutine while [Fleet.Advance] skips idle

@@ -13,7 +13,8 @@ var (
 	// ErrCancelled means that the run, or the child that was awaited, was cancelled. After
 	// [fleet.Fleet.Cancel], the steps under way and all later ones return it.
 	ErrCancelled = runlog.ErrCancelled
-	// ErrTimeout means that [Receive] got no message in time. A step that takes too long has fleet.ErrTimeout.
+	// ErrTimeout means that [Receive] got no message in time. A step that takes too long fails with [fleet.ErrTimeout]
+	// instead.
 	ErrTimeout = errors.New("no message came in time") // journals hold this text
 )
 

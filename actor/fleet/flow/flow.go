@@ -43,8 +43,8 @@ type workflow struct {
 // [fleet.For] to allow only one run per order, account or other subject. A process that only starts runs gets the
 // method from [fleet.NewMethod] with [fleet.Start].
 //
-// If the function returns an error, the run executes its compensations and fails. That holds for any error, even
-// [fleet.Again].
+// If the workflow function returns an error, the run executes its compensations and fails. That holds for any
+// error, even [fleet.Again].
 //
 // The method's Send and Call start a run at an id of your choice, and Call also waits for the result. An id has one
 // run. A second Send or Call to that id refers to the existing run, and its input is ignored, with a warning in the

@@ -37,8 +37,8 @@ func Do[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 // Go is like [Do], but returns a future instead of waiting. The step starts when the function next waits. Up to 100
 // steps of a run execute at once.
 //
-// If the function returns successfully, the run finishes its remaining steps before it ends, except for those that
-// lost in [First]. The failure of a step that is never awaited is only logged.
+// If the workflow function returns successfully, the run finishes its remaining steps before it ends, except for
+// those that lost in [First]. The failure of a step that is never awaited is only logged.
 func Go[T any](r *Run, name string, do func(ctx context.Context, key string) (T, error), opts ...fleet.Option) *Future[T] {
 	o := r.declareCode(runlog.Step, name, do != nil, opts)
 	if o.Open() || o.State == runlog.Cancelled { // see reopenLosers

@@ -59,9 +59,9 @@ func (f *Fleet) Terminate(ctx context.Context, id string) error { return f.contr
 // was used before, the placeholder is kept instead, as cancelled with the outcome "discarded".
 func (f *Fleet) Suspend(ctx context.Context, id string) error { return f.control.Suspend(ctx, id) }
 
-// Resume continues a suspended execution. It also immediately retries an execution that is waiting for its
-// next attempt, even of its first event, and a parked workflow run. Resume blocks until the change is stored,
-// and returns the same errors as [actor.Store.Update].
+// Resume continues a suspended execution. It also retries a parked workflow run. If one of the execution's events
+// is in backoff, even its first event, Resume retries that event immediately. Resume blocks until the change is
+// stored, and returns the same errors as [actor.Store.Update].
 //
 // Resume also notifies a parent of children that were ended or deleted outside the fleet, for example with
 // SQL. To find them, it reads all unfinished children, 500 at a time. If the parent is suspended or halted,

@@ -194,9 +194,9 @@ func Once(key string) SendOption { return func(s *sending) { s.once = key } }
 // Until the job starts, each request is counted as a queued job. The last of the merged requests stays stored
 // until the job succeeds. If the job is parked or fails permanently, that request runs as a separate job.
 //
-// Unique is rejected for Enqueue without For, for calls, and for definitions that are not jobs. A sender that
-// has not registered the definition can only check that the event's kind is [Start]. If the definition turns
-// out not to be a job, the option has no effect.
+// Unique works only for jobs. With Enqueue it requires For, and it cannot be used with Call. A process that has not
+// registered the definition cannot tell a job from a workflow, so there Unique on a workflow's start is ignored
+// instead of rejected.
 func Unique() SendOption { return func(s *sending) { record.MarkUnique(&s.Event) } }
 
 // Try prevents Enqueue or Send from blocking when the store's in-memory queue is full. The future fails with

@@ -68,8 +68,8 @@ type Handling struct {
 	// [Step.Fail] or a workflow function returns an error. The failure is not committed yet, so it can be
 	// reported again after a crash.
 	Final bool
-	// Within is the span in which a workflow run handled its first event. It is set in Begin for the run's later
-	// events, and is "" otherwise.
+	// Within is the tracing span in which a workflow run handled its first event. [Observer.Begin] receives it for the
+	// run's later events. Otherwise it is "".
 	Within string
 	// Tracestate and WithinTracestate are the W3C tracestate headers that belong to Traceparent and Within.
 	Tracestate, WithinTracestate string

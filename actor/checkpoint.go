@@ -7,9 +7,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// SaveCheckpoint stores a checkpoint for an event in the inbox. It replaces a stored checkpoint of the same name
-// only as [store.Checkpoint.Revision] allows, and returns whichever checkpoint is stored afterwards. The write is
-// batched with commits, and the call blocks until it has finished.
+// SaveCheckpoint stores a checkpoint for an event in the inbox. A stored checkpoint of the same name is replaced only
+// if its [store.Checkpoint.Revision] is non-zero and lower than the new one. SaveCheckpoint returns whichever
+// checkpoint is stored afterwards. The write is batched with commits, and the call blocks until it has finished.
 //
 // SaveCheckpoint is safe to call again after any error. The error matches [store.ErrGone] if the event is no
 // longer in the inbox. See [Store.Send] for the other errors.

@@ -58,8 +58,8 @@ func (s *Store) Drop(ctx context.Context, seqs ...int64) *DoneFuture {
 	return s.acknowledge(ctx, len(seqs), w, err)
 }
 
-// DropEntries is like [Store.Drop], but skips a row that now holds a different event than when it was read.
-// See [store.Commit.Take].
+// DropEntries is like [Store.Drop], but removes an entry only if its sequence number still belongs to the same event.
+// After a failover or a restore, the database may reuse the number for another event. See [store.Commit.Take].
 //
 // This method exists for package fleet. Applications call fleet.Fleet.Discard instead.
 func (s *Store) DropEntries(ctx context.Context, entries ...*store.InboxEntry) *DoneFuture {

@@ -22,10 +22,10 @@ import (
 // That event may be waiting, running, retrying or parked. A finished id that is about to be reused has this
 // status too.
 //
-// StatusQueued is derived from the waiting events, and is never stored. [Fleet.List], [Fleet.Count] and
-// [Fleet.Find] include queued executions only if the query names this status, and then report each id once.
-// Each page scans the due events of the selected definitions, so request large pages. A list by time also
-// reads the events' contents.
+// StatusQueued is derived from the waiting events, and is never stored. [Fleet.List], [Fleet.Count] and [Fleet.Find]
+// include queued executions only if the query names this status, and then report each id once. Fetching a page of
+// queued executions scans the due events of the selected definitions, so request large pages. Listing them by time
+// also reads the events' contents.
 //
 // The timestamps of a queued execution are the time when its first event was sent, and its Error is that
 // event's error. It has no labels. A query that combines StatusQueued with a filter on Error is rejected.
@@ -47,13 +47,13 @@ const StatusQueued store.Status = record.StatusQueued
 //   - After a failed child job has been retried, cancelling its parent no longer cancels the job.
 //   - A retry keeps the most recent errors. A failed run that is retried loses any labels and status that it set
 //     after the failed step.
-//   - If a run has lost its timer, the timer is recreated. "quorate check" and "quorate show" report such
-//     runs.
+//   - If the timer that should wake a workflow run is missing from the database, ActionMend recreates it. "quorate
+//     check" and "quorate show" report such runs.
 //
 // ActionMend is also refused in these cases:
 //
-//   - A run cannot be retried if it failed while one of its calls was unanswered and abandoned that call, or if its
-//     failure cancelled running children. Restart the run instead.
+//   - A failed run cannot be retried if, as it failed, it cancelled running children or gave up waiting for the reply
+//     to a call. Restart the run instead.
 //   - ActionMend cannot retry a failed job if a later job is about to reuse its id. Use [Fleet.MendJob] instead.
 //   - A failed job cannot be retried if its input was too large to keep. Work that succeeded or was cancelled
 //     cannot be retried either, nor can an execution that a handler has ended. Send the work again.
@@ -67,8 +67,8 @@ const StatusQueued store.Status = record.StatusQueued
 // total of 1 MiB. Messages beyond that are parked, and with [WithStraysParked] all of them are. A failed
 // child run buffers no messages.
 //
-// ActionMend also keeps the run's children and the messages that it has already received. ActionRestart drops
-// those messages, and removes the run's labels and displayed status. It also deletes finished children whose
+// A run that is retried with ActionMend keeps its children and the messages that it has already read. ActionRestart
+// drops those messages, and removes the run's labels and displayed status. It also deletes finished children whose
 // ids the workflow chose, so that they run again.
 //
 // # What ActionRestart does in rare cases
@@ -81,12 +81,14 @@ const StatusQueued store.Status = record.StatusQueued
 //   - If the run has called ContinueAsNew, a restart repeats only the part since the last such call, with that
 //     call's input. Earlier children, stream entries and labels are kept, as are those of earlier runs under
 //     [WithReuse]. Cancelled children from before the ContinueAsNew stay cancelled, and a warning is logged.
-//   - Sleeps, timeouts and step cursors start over.
+//   - In a restarted run, sleeps and timeouts start over, and steps lose the cursors that they stored with
+//     [Progress].
 //   - Delayed events are kept, so a delayed cancellation request also applies to the restarted run.
 //   - The [Once] keys of messages that the run has received are released by a restart, so that the messages can be
 //     sent again. The keys are kept in three cases where a message could arrive twice: the failed run left unread
 //     messages or waiting events, it called ContinueAsNew, or the workflow uses WithReuse.
-//   - If a call that the failed run answered is repeated, the restarted run answers it afresh.
+//   - If a caller repeats a call that was answered before the restart, the restarted run handles it as a new call,
+//     and the old reply is not used.
 type Action string
 
 // The available actions. For the first four, see [Fleet.Cancel], [Fleet.Terminate], [Fleet.Suspend] and
@@ -100,8 +102,9 @@ const (
 	// notified. [Fleet.Do] removes an execution in any status, even while it runs, without cleanup or
 	// compensation. [Fleet.DoAll], the CLI and the web UI remove only finished or queued executions.
 	//
-	// ActionDelete also removes earlier jobs with the same id (see [WithHistory]). If retention has left only those
-	// jobs, you can omit the Version field of the summary that you pass to [Fleet.Do].
+	// ActionDelete also removes earlier jobs with the same id (see [WithHistory]). If retention has removed the
+	// execution itself and only that history remains, you can omit the Version field of the summary that you pass to
+	// [Fleet.Do].
 	//
 	// Deleting an execution that was listed with [StatusQueued] removes its waiting events and any finished run with
 	// the same id. The execution is kept if it has started since it was listed.
@@ -183,8 +186,9 @@ func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 // also set Status to [StatusQueued]. See each action for its errors. Unlike [Fleet.DoAll], Do applies
 // [ActionDelete] even to an unfinished execution.
 //
-// To act on a parked job, set the summary's Status to [StatusQueued]. That no longer applies once the job is
-// cancelled. If a cancelled job still has a parked event, remove the event with [Fleet.Discard].
+// A parked job counts as a queued execution, so set the summary's Status to [StatusQueued] to act on it. Once the job
+// is cancelled, it no longer counts as queued. If a cancelled job still has a parked event, remove the event with
+// [Fleet.Discard].
 func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
 	if plan := actions[a].plan; plan != nil {
 		return f.mender().Do(ctx, plan, it)
@@ -240,8 +244,8 @@ func (f *Fleet) cancelQueued(ctx context.Context, q *queued.Execution) error {
 // other executions may still have been changed.
 //
 // DoAll skips executions that have changed since they were listed so that the action no longer applies.
-// [ActionDelete] also skips unfinished executions and ids whose next run is waiting, unless they were listed
-// with [StatusQueued].
+// [ActionDelete] also skips unfinished executions, and finished ones whose id is about to be reused by a waiting job
+// or run, unless they were listed with [StatusQueued].
 func (f *Fleet) DoAll(ctx context.Context, a Action, found []store.Summary) (n int, err error) {
 	if plan := actions[a].plan; plan != nil {
 		n, err = f.mender().DoAll(ctx, plan, found)

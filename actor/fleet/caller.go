@@ -57,9 +57,9 @@ func errInHandler(ctx context.Context) error {
 // exceptions are a workflow's "too_early" and "too_late" rejections, after which a repeated call is evaluated
 // again. Without Once, a reply is stored for 10 minutes. [Fleet.Inspect] lists up to ten stored replies.
 //
-// If the handler runs in another process, the caller polls for the reply. Polling can delay the reply by a quarter
-// of the call's duration. That bound is at least 2 ms and at most 500 ms. A quick call is delayed less if it is the
-// only one waiting.
+// If the handler runs in another process, the caller polls for the reply. The polling interval is a quarter of the
+// time that the call has taken so far, but at least 2 ms and at most 500 ms. If only one call is waiting and recent
+// replies were fast, the first polls come sooner.
 //
 // # Errors
 //

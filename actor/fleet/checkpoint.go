@@ -79,13 +79,15 @@ func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, 
 // If ctx has ended, Progress still tries to store the cursor, and then returns the context's cause. See Memo
 // for the size limits and the other errors.
 //
-// Effects that the code has requested since calling Recall, such as [Exec], are saved with the cursor and
-// restored in later attempts. If every attempt requests a certain effect regardless of the cursor, request it
+// Effects such as [Exec] are applied only when an attempt succeeds. So that a resumed attempt does not lose the
+// effects of the work that it skips, Progress saves the effects requested since Recall with the cursor, and the next
+// attempt's Recall restores them. If every attempt requests a certain effect regardless of the cursor, request it
 // before calling Recall. Stream entries that are emitted after Progress get a new key (see [Entry]).
 //
-// In a workflow step, Progress commits the run and does not restart the timeout. Until the step succeeds, the
-// journal keeps up to 1 MiB of its cursors and 768 KiB of its saved effects. If the effects exceed that size,
-// a warning is logged and the stored cursor stops advancing, so a retry repeats the work from that point.
+// In a workflow step, Progress stores the cursor in the run's journal, which costs a commit. It does not restart the
+// step's timeout. Until the step succeeds, the journal keeps up to 1 MiB of its cursors and 768 KiB of its saved
+// effects. If the effects exceed that size, a warning is logged and the stored cursor stops advancing, so a retry
+// repeats the work from that point.
 func Progress[T any](ctx context.Context, name string, cursor T) error {
 	j, err := invoke.CursorsOf(ctx, name)
 	if err != nil {

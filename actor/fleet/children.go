@@ -30,8 +30,8 @@ const Start = "start"
 // whole list moves to the table quorate_children and the field stays empty. [store.Store.Children] reads that
 // table. A commit writes only the rows that it changes, and the rows are removed with the parent.
 //
-// One commit cancels up to 20,000 children. The process that owns the parent cancels the rest in further
-// commits. Until it has finished, the CLI and [Fleet.Do] refuse to delete the parent.
+// When a parent cancels its children, one commit covers up to 20,000 of them. The process that owns the parent
+// cancels the rest in further commits. Until it has finished, the CLI and [Fleet.Do] refuse to delete the parent.
 type Child struct {
 	// ID and Definition identify the child.
 	ID, Definition string
@@ -59,8 +59,8 @@ func (s step) Spawn(definition string, data any) (id string) { return s.to.Spawn
 // id of a finished execution is free only if that execution has the same definition, and the definition is a
 // job or uses [WithReuse]. Passing the id of one of this execution's running children is a [Permanent] error.
 //
-// A child job waits behind any jobs that were sent to the same id earlier. Cancelling the parent does not
-// cancel those earlier jobs.
+// If jobs are already queued at the id that you choose for a child job, the child runs after them. Cancelling the
+// parent does not cancel those earlier jobs.
 func SpawnAs[S, In, Out any](s *Step[S], child *Method[In, Out], id string, in In) {
 	to := hidden.Of(child)
 	s.to.SpawnTyped(&to.Fleet.process, effects.Address{Definition: to.Definition, ID: id, Kind: to.Kind}, in)

@@ -57,9 +57,9 @@ func WithMiddleware(m func(ctx context.Context, next func(context.Context) error
 // A send with the returned context fails with [store.ErrInvalid] if a name is empty, a name or value is not
 // valid UTF-8, or all values together exceed 4 KiB as a JSON object.
 //
-// Values that a middleware adds are passed on too. An [OnChild] handler receives the values of the code that
-// spawned the child, overridden by the values of the event that ended the child. A publisher receives no
-// values.
+// Values that a middleware adds with Carry are also passed on to new events, timers and children. An [OnChild]
+// handler receives the values of the code that spawned the child, overridden by the values of the event that ended
+// the child. A publisher receives no values.
 func Carry(ctx context.Context, name, value string) context.Context {
 	return process.Carry(ctx, name, value)
 }

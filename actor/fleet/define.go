@@ -28,9 +28,9 @@ import (
 // If a handler leaves a state that cannot be stored faithfully, its attempt fails with a [Permanent] error.
 // The event is then parked or passed to [OnFailure].
 //
-// The strict rules for states also apply to checkpoints, to the results of workflows and their steps, and to
-// the inputs of a workflow's children and calls. Looser rules apply to payloads, which here means events,
-// messages, replies and job results.
+// The following list distinguishes states, which are checked strictly, from payloads, which are checked more loosely.
+// Payloads are events, messages, replies and job results. Checkpoints, the results of workflows and their steps, and
+// the inputs of a workflow's children and calls are checked like states.
 //
 //   - NaN, channels, functions, cycles and invalid UTF-8 are always refused. So is a non-zero struct that has
 //     neither exported fields nor a marshal method, which includes most errors.
@@ -73,10 +73,10 @@ import (
 // and the event waits for a version of the program that declares the fields. This happens if the handler:
 //
 //   - edits, inserts, reorders or removes some elements of a list that holds unknown fields;
-//   - appends an element that looks the same as one with unknown fields;
+//   - appends a list element whose declared fields equal those of an existing element that has unknown fields;
 //   - renames a map key whose value has unknown fields, or otherwise removes such a value and adds another of the
 //     same type;
-//   - changes a value with unknown fields and writes its old content elsewhere.
+//   - changes a value that has unknown fields, and copies its old content to another place in the state.
 //
 // The fleet cannot track values that a handler moves, because it only compares the state before and after the
 // handler. If [1, 2] becomes [2, 3], both elements may have changed, or the second may have moved to the front. An
@@ -319,10 +319,10 @@ func OnChild[S any](d *Definition[S], definition string, handle func(ctx context
 // The OnCancel handler runs even if the execution's first event has not succeeded yet, because a failed attempt may
 // have left something to undo. It then receives the zero State.
 //
-// An OnCancel handler that runs before the first event has succeeded should end the execution. Otherwise its
-// changes are discarded, and it runs again after the waiting events. If the first event cannot run because it is
-// parked, suspended or not yet due, the fleet instead stores the handler's changes and ends the execution as
-// cancelled.
+// An OnCancel handler that runs before the first event has succeeded should end the execution. If the handler does
+// not end it, the handler's changes are discarded, the waiting events are handled, and then the OnCancel handler runs
+// again. If the first event cannot run because it is parked, suspended or not yet due, the fleet instead stores the
+// handler's changes and ends the execution as cancelled.
 func OnCancel[S any](d *Definition[S], handle func(ctx context.Context, s *Step[S]) error, opts ...Option) {
 	d.on(record.CancelKind, opts, handle)
 }

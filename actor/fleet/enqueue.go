@@ -32,14 +32,14 @@ type Receipt = store.Receipt
 // in any processes use the same key, only one of them enqueues. The others get the first job's id with Duplicate set,
 // regardless of their input and of that job's state.
 //
-// If the error matches [store.ErrOutcomeUnknown], call again with the same key. If the first call did enqueue the job, the
-// second one reports a duplicate.
+// If the error matches [store.ErrOutcomeUnknown], call Enqueue again with the same Once key. If the first call did
+// enqueue the job, the second one reports a duplicate.
 //
-// A key expires between 24 and 60 hours after its last use. It then enqueues another job, with another id. Deleting or
-// erasing the job frees its key at once. Retention and [WithoutRecord] do not free it, so a duplicate's receipt may name a
-// job that is no longer stored.
+// A Once key expires between 24 and 60 hours after its last use. After that, a request with the same key enqueues a
+// new job with a new id. Deleting or erasing the job frees its key at once. Retention and [WithoutRecord] do not free
+// it, so a duplicate's receipt may name a job that is no longer stored.
 //
-// The id reveals nothing about the key. Only a hash of the key is stored, until the key expires.
+// The generated job id reveals nothing about the Once key. Only a hash of the key is stored, until the key expires.
 func (m *Method[In, Out]) Enqueue(ctx context.Context, in In, opts ...SendOption) *actor.Future[Receipt] {
 	return hidden.Of(&m.addressed).enqueue(ctx, in, opts)
 }

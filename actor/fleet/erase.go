@@ -28,9 +28,9 @@ type Erased struct{ Executions, Events, Replies int }
 // execution is deleted last, so it can be retried if Erase fails. After Erase succeeds, the context is
 // cancelled and nothing more is stored for the execution.
 //
-// Erase throttles itself to a fifth of the database's time. It makes passes until one finds nothing to
-// delete, and each pass scans all due and parked events. A pass covers 10,000 ids, or up to 500,000 if the
-// backlog is large, and holds them in memory with their events and descendants.
+// Erase pauses between requests, so that it keeps the database busy for only a fifth of the time. It repeats its
+// search until it finds nothing more to delete, and each pass scans all due and parked events. A pass covers 10,000
+// ids, or up to 500,000 if the backlog is large, and holds them in memory with their events and descendants.
 //
 // Erase finds descendants through their parents. If retention has already removed a child, Erase can miss that
 // child's own children, so erase them by id. They are found automatically only if the removed child had a generated
@@ -47,8 +47,8 @@ type Erased struct{ Executions, Events, Replies int }
 //     kept. So are messages and children that do not record which use of the id created them. A warning in the log
 //     or from "quorate erase" names such an id, so that you can erase it too.
 //
-// The name of a [Limit] group, such as a tenant, is removed about two hours after its last use, provided that
-// a worker with limits is running.
+// Erase does not delete the stored name of a [Limit] group, which may identify a tenant. That name is removed
+// automatically about two hours after its last use, provided that a worker with limits is running.
 func (f *Fleet) Erase(ctx context.Context, id string) (Erased, error) {
 	n, err := f.erasure(id, false).Audited(ctx, f.tables())
 	return Erased(n), err

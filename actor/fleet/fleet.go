@@ -191,8 +191,9 @@ func Once(key string) SendOption { return func(s *sending) { s.once = key } }
 // request is scheduled one minute ahead, the job runs at most once a minute. A request with a different delay is
 // not merged before it is due.
 //
-// Until the job starts, each request is counted as a queued job. The last of the merged requests stays stored
-// until the job succeeds. If the job is parked or fails permanently, that request runs as a separate job.
+// Unique merges requests only when the job starts, so until then each request is counted as a queued job. The last of
+// the merged requests stays stored until the job succeeds. If the job is parked or fails permanently, that request
+// runs as a separate job.
 //
 // Unique works only for jobs. With Enqueue it requires For, and it cannot be used with Call. A process that has not
 // registered the definition cannot tell a job from a workflow, so there Unique on a workflow's start is ignored

@@ -40,9 +40,9 @@ type JobsLeftOut struct {
 // not shipped after all. It also skips a failed child if an ancestor has started over, or is unfinished and has
 // registered an Undo. To retry such children anyway, select them by ID or Parent.
 //
-// RetryJobs blocks until the changes are stored, not until the jobs have run, and writes an entry to the audit log. If ctx ends or
-// the database fails, it returns the error together with the changes that are certain. Call it again for the rest. The second call
-// also retries the jobs that have failed again.
+// RetryJobs blocks until the changes are stored, not until the jobs have run, and writes an entry to the audit log.
+// If ctx ends or the database fails, it returns the error together with the number of jobs that are known to have
+// been retried. Call it again for the rest. The second call also retries the jobs that have failed again.
 //
 // The error matches [store.ErrInvalid] if q has no filter or cannot be used. In that case nothing has changed.
 func (f *Fleet) RetryJobs(ctx context.Context, q JobQuery) (JobsChanged, error) {
@@ -54,14 +54,14 @@ func (f *Fleet) RetryJobs(ctx context.Context, q JobQuery) (JobsChanged, error) 
 // when CancelJobs returns.
 //
 // If q selects both a run and its descendants or called jobs, CancelJobs cancels the run first. Otherwise the run
-// could mistake their cancellation for a failure, and start a fallback step. CancelJobs waits up to five seconds at
-// a time for workers to cancel such runs. Count includes the selected descendants.
+// could mistake their cancellation for a failure, and start a fallback step. CancelJobs waits up to five seconds at a
+// time for workers to cancel such runs. The result's Count includes the selected descendants.
 //
 // If q selects a child but not its parent run, the parent gets an error from that child.
 //
-// If several jobs share an id, CancelJobs cancels only the jobs that q selects. When another job with that id is
-// due, the selected job is removed without leaving a record. A job with [WithHistory] must leave a record, so in
-// that case it is not cancelled, and is reported in LeftOut.
+// If several jobs share an id, CancelJobs cancels only the jobs that q selects. If an unselected job with that id is
+// due, the selected job is deleted rather than recorded as cancelled. A job with [WithHistory] must be recorded, so
+// in that case it is skipped, and reported in [JobsChanged.LeftOut].
 //
 // CancelJobs returns the same errors as [Fleet.RetryJobs], and also writes to the audit log.
 func (f *Fleet) CancelJobs(ctx context.Context, q JobQuery) (JobsChanged, error) {

@@ -84,8 +84,8 @@ type JobInfo struct {
 
 // Info returns the current state of the job with the given id. It does not wait for the job to finish.
 //
-// If several jobs share the id, Info describes the first unfinished job in line, or else the job that ended
-// last. A parked job counts as being in line until a later job at its id has ended.
+// If several jobs share the id, Info describes the first unfinished job in that id's queue. If there is none, it
+// describes the job that ended last. Info ignores a parked job once a later job with the same id has ended.
 //
 // Info returns the same errors as [Method.Load]. The error also matches [store.ErrInvalid] if this process
 // has defined the method as something other than a job.

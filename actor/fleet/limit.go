@@ -28,13 +28,13 @@ import (
 // 0.5 s plus a few database requests, so starts can bunch up. On rqlite, clock skew adds to that delay. Each
 // process may also start one extra handler with a reservation that an earlier event did not use.
 //
-// Groups are served in turn, but only among the executions that a process has in memory. A newly started
-// process is therefore fair only after it has read the backlog. When a limit is reached, processes share its
-// permits evenly. Permits that cannot be divided, such as one permit for three processes, move to the next
-// process every 2 s as handlers return.
+// The groups of [Limit.By] are served round-robin, but a process considers only the executions that it has loaded
+// into memory. A newly started process may therefore favour some groups until it has read the backlog. When a limit
+// is reached, processes share its permits evenly. Permits that cannot be divided, such as one permit for three
+// processes, move to the next process every 2 s as handlers return.
 //
-// Processes lease permits in blocks, so most handlers start without a database request. The first event of an
-// idle group waits for one read and one write.
+// Each process reserves several of a limit's permits at a time, so most handlers start without a database request.
+// After a group has been idle, its first event waits for one database read and one write.
 type Limit struct {
 	// Running is the maximum number of jobs or handlers that run at the same time.
 	Running int
@@ -73,10 +73,10 @@ type Limit struct {
 // are currently reached, longest queue first. They show a limit even if it was reached by a different group
 // than the inspected execution's.
 //
-// You can pass WithLimit several times, in any order, and the limits cannot deadlock. A handler can be
-// subject to 8 Running and Rate values in total, including those of its definition. Among limits without By
-// or Name, there can be only one Running, and one Rate for each Per. Exceeding these numbers causes a panic
-// at registration.
+// You can pass WithLimit several times, in any order, and the limits cannot deadlock. A handler and its definition
+// can have up to 8 limits in total, where a Limit that sets both Running and Rate counts as two. Among limits without
+// By or Name, only one can set Running, and no two rate limits can have the same Per. Exceeding these numbers causes
+// a panic at registration.
 //
 // # Changing a limit
 //
@@ -91,9 +91,9 @@ type Limit struct {
 // A rate limit counts as in use until it would allow a full burst again. With a rate of one per hour, the warning
 // can therefore appear for about an hour after the old processes have stopped.
 //
-// Two changes to a limit cause no warning at startup. One is a change to the By function alone, because functions
-// cannot be compared. The other is a new Name, if another definition still uses the old Name and the old process
-// that last used the limit has stopped.
+// Two kinds of change replace a limit without the usual warning at startup. One is a change to the By function alone,
+// because functions cannot be compared. The other is a new Name, if another definition still uses the old Name and
+// the old process that last used the limit has stopped.
 func WithLimit(l Limit) Option {
 	return func(o *options) {
 		const levels = ofDefinition | ofHandler

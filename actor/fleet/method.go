@@ -84,7 +84,8 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 // empty input, it fails with a [Permanent] error if both of these are true:
 //
 //   - In is a struct that has none of the stored input's fields.
-//   - One of the stored values would fit a required field of In.
+//   - A value in the stored input could be decoded into a required field of In, which suggests that the field was
+//     renamed.
 //
 // A field counts as required unless it is a pointer or an interface, or is tagged omitempty or omitzero. If
 // no stored value would fit a required field, the job runs with the zero value, because it may no longer need

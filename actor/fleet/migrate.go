@@ -20,8 +20,8 @@ type migrations struct {
 	heeded atomic.Bool
 }
 
-// Migrate registers a function that converts a stored state from version-1 to version. States have version 0
-// until you add a migration, and new executions start at the latest version.
+// Migrate registers a function that upgrades a stored state to the given version from the version before it. States
+// have version 0 until you add a migration, and new executions start at the latest version.
 //
 // Migrations run whenever a handler or [Definition.Load] reads an older state, so a migration may run many times
 // and must depend only on the state. The result is stored with the execution's next commit. Until then, SQL
@@ -30,8 +30,8 @@ type migrations struct {
 // If a migration fails or panics, or the state's version is newer than the program knows, Load returns an
 // error. The execution's events then wait, without using attempts, for a program that can handle the state.
 //
-// The version is stored under the key state_version in the execution's History. A row without that key, such
-// as one created by another service, has version 0.
+// A state's migration version is stored in [store.Execution.History], under the key state_version. An execution
+// without that key, such as one created by another service, has version 0.
 //
 // Call Migrate right after [Define], with the versions 1, 2, 3 and so on. It panics if a version is out of
 // sequence or [Fleet.Run] is running.

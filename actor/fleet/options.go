@@ -148,9 +148,9 @@ func WithConcurrency(handlers int) Option {
 // WithPriority sets the priority of a definition's work, from 0 (the default) to 4 (the most urgent). Pass
 // the option to [Job], [Define] or [Periodic]. To set the priority of a single job, use [Priority].
 //
-// When work has to wait, each priority gets twice as many starts as the one below it, so low priorities slow
-// down but never starve. Definitions with the same priority divide its share in turn, as do the executions of
-// one definition. An urgent definition overtakes a less urgent backlog of any size.
+// When work has to wait, each priority gets twice as many starts as the one below it, so low priorities slow down but
+// never starve. Definitions with the same priority are served round-robin, as do the executions of one definition. An
+// urgent definition overtakes a less urgent backlog of any size.
 //
 // Cleanup work runs ahead of all priorities, but alternates with other waiting work so that it cannot starve
 // it. That covers [OnCancel], [OnFailure], [OnJobFailure] and a workflow's compensations. Cancelling a job,
@@ -195,7 +195,8 @@ func WithStraysParked() Option {
 // event. They wait until the parked event is retried successfully (see [Fleet.Replay]), or until
 // [Fleet.Resume] continues without it. By default, later events are handled while the event stays parked.
 //
-// A parked call that the handler rejects on retry counts as handled, so the execution continues.
+// If a parked call has suspended the execution, and the handler returns [Reject] when you retry it, the call counts
+// as handled and the execution continues.
 //
 // Pass the option to [Define]. Package flow describes its effect on workflows and their steps.
 func WithHalt() Option {

@@ -24,8 +24,8 @@ import (
 // # Changing or removing a schedule
 //
 // The schedule is stored as an execution, whose definition has the given name, with the id "periodic/" + name. To
-// change it, deploy a new expr. The process that owns the execution applies its own expression, so either one may
-// be in effect during a rollout.
+// change it, deploy a new expr. The process that owns the execution applies its own expression, so either the old or
+// the new schedule may be in effect during a rollout.
 //
 // To remove a schedule, deploy it once with the expression "off". Cancelling or terminating its execution
 // does not stop it, and a deleted execution is recreated when a process next takes ownership. If you just

@@ -37,10 +37,10 @@ func (s step) Exec(sql string, args ...any) { s.to.Exec(sql, args...) }
 // reads a row and writes a value based on it needs FOR UPDATE. After a deadlock or serialization failure, the
 // transaction is retried without running your function again.
 //
-// To keep blocked or slow transactions from exhausting the pool, each starts with a lock_timeout of about 200
-// ms and a statement_timeout of about 600 ms. If either may have fired, even if a trigger caught the error,
-// the transaction is rolled back and retried without running your function again. A transaction that was
-// blocked is retried periodically until the lock is free.
+// To keep blocked or slow transactions from exhausting the pool, each starts with a lock_timeout of about 200 ms and
+// a statement_timeout of about 600 ms. If either timeout may have expired, even if a trigger caught the error, the
+// transaction is rolled back and retried without running your function again. A transaction that was blocked is
+// retried periodically until the lock is free.
 //
 // A transaction that exceeded the short statement_timeout is retried with your normal timeouts: those of the
 // connection string, the role or the database, up to [store.WithTimeLimit]. Such retries may use a quarter of the
@@ -94,7 +94,7 @@ func WithOwnTransaction() Option {
 // number of events, and each of them consumes a transaction id. None of them waits for a disk flush, but a
 // notification does wait for a synchronous standby.
 //
-// Workers learn of the commit later in these cases:
+// Workers take longer to notice an event from SendTx in these cases:
 //
 //   - If a transaction stays open for long, the sender checks for its commit less often. The interval grows to a
 //     fiftieth of the time since the last SendTx, and the checks stop after a minute.
@@ -163,8 +163,8 @@ func (a *address) sendTx(ctx context.Context, tx engine.Execer, id string, in an
 // If any of them is invalid, nothing is written. The options apply to every event. The events are inserted in bulk,
 // except when [Once] is used on SQLite.
 //
-// SendAllTx sorts the Once keys within each 64 MiB of events, so two concurrent calls below that size cannot
-// deadlock with each other.
+// To avoid deadlocks, SendAllTx writes [Once] keys in sorted order. It sorts 64 MiB of events at a time, so two
+// concurrent calls below that size cannot deadlock with each other.
 func (m *Method[In, Out]) SendAllTx(ctx context.Context, tx engine.Execer, all iter.Seq2[string, In], opts ...SendOption) (err error) {
 	untyped := func(yield func(string, any) bool) {
 		all(func(id string, in In) bool { return yield(id, in) })

@@ -198,7 +198,7 @@ func (in *Inspection) Restarts() bool {
 	return reusable && slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return lifecycle.MayRestart(x, &e) })
 }
 
-// Relative is a child, with its own children.
+// Relative is a node in the tree of descendants in [Inspection.Children]: a child execution and its own children.
 type Relative struct {
 	store.Summary
 	Children []Relative

@@ -21,8 +21,8 @@ type Waits struct {
 	// ForWorker is the longest time that an event has waited for a worker, which excludes the waits in HeldBack. Use
 	// this value for alerts.
 	ForWorker time.Duration `json:",omitempty"`
-	// HeldBack is the longest wait that more workers would not shorten: at a limit, or behind a healthy handler
-	// of the same id.
+	// HeldBack is the longest wait that more workers would not shorten: at a limit, or behind an earlier event of the
+	// same execution whose handler is running normally.
 	HeldBack time.Duration `json:",omitempty"`
 	// AtLimits is the number of executions waiting at a limit. Active is the number of other executions that are
 	// running or waiting for a worker. Both cover only the processes that have reported.

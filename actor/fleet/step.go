@@ -34,7 +34,8 @@ type step struct{ to *effects.Step }
 // payment, build your own key that identifies the operation.
 func (s step) Key() string { return s.to.Event.ID }
 
-// Send sends an event to another execution, or to this one, once this step is stored.
+// Send sends an event to another execution, or to this one. The event is stored with the handler's commit, so it is
+// sent only if the handler succeeds.
 func (s step) Send(definition, id, kind string, data any) {
 	s.SendAt(time.Time{}, definition, id, kind, data)
 }

@@ -83,12 +83,12 @@ var ErrGap = stream.ErrGap
 // it to end. Discarding an execution's first event after it has emitted entries causes ErrGap. Under package
 // fleettest, Follow gives up after a minute without an entry, unless ctx has a deadline.
 //
-// ErrParked means that the execution cannot continue until an operator acts: it is halted, its first event is
-// parked, or it is a workflow run waiting for a parked child. You can follow again from the last cursor
+// ErrParked means that the execution cannot continue until an operator acts: [WithHalt] has suspended it, its first
+// event is parked, or it is a workflow run waiting for a parked child. You can follow again from the last cursor
 // afterwards.
 //
-// Follow notices that a run's child is parked within seconds, or within a minute if the stream has long been quiet.
-// A parked event that does not block its execution does not stop Follow.
+// If a workflow run is waiting for a parked child, Follow yields ErrParked within seconds, or within a minute if the
+// stream has long been quiet. A parked event that does not block its execution does not stop Follow.
 //
 // A reader in a different process than the writer polls every 20 ms, or every 250 ms if the stream is quiet.
 func Follow[T any](ctx context.Context, f *Fleet, id, after string) iter.Seq2[Entry[T], error] {

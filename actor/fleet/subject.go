@@ -13,25 +13,27 @@ import (
 // For names the subject of a job or a run, such as an order number, and allows only one job or run per subject at a time.
 // It works with [Method.Enqueue], [Method.EnqueueTx], [Method.EnqueueStatements] and [EnqueueTo].
 //
-// The id is derived from the prefix of [Under], the definition and the subject: see [Method.IDFor]. While other work holds
-// that id, nothing is enqueued and the receipt has Duplicate set. The first input and due time are kept.
+// The id is derived from the prefix of [Under], the definition and the subject: see [Method.IDFor]. While other work
+// holds that id, nothing is enqueued and the receipt has Duplicate set. The existing job or run keeps its input and
+// due time.
 //
 // A request with For fails with [store.ErrInvalid] if the subject is empty, if a [Once] key is given too, or if the
 // caller gives an id, as with [Method.Send].
 //
 // # Jobs
 //
-// A job holds its subject until it ends, is parked or is asked to cancel. So cancelling and then enqueuing replaces a job.
-// A running job may enqueue its own subject, which starts one successor. Jobs for one subject run one at a time, even
-// if an old job is retried while a newer one runs.
+// A job blocks new jobs for its subject until it ends, is parked, or its cancellation is requested. To replace a job,
+// cancel it and enqueue again. A running job may itself enqueue one job for its own subject, which runs after it.
+// Jobs for one subject run one at a time, even if an old job is retried while a newer one runs.
 //
-// A running job may already have read the data that a duplicate was meant to refresh. Add [Unique] if the job must see
-// every change. No enqueue is a duplicate then, and the job runs once more after the current one.
+// If your data changes after a running job has read it, a new request is dropped as a duplicate, and the job misses
+// the change. Add [Unique] if the job must see every change. Requests are then never reported as duplicates, and the
+// job runs once more after the current one.
 //
 // # Workflows
 //
-// A run holds its subject for as long as it is stored, even after it has finished. With [WithReuse], it holds the subject
-// until it ends or is asked to cancel.
+// A workflow run blocks new runs for its subject for as long as it is stored, even after it has finished. With
+// [WithReuse], it blocks them only until it ends or its cancellation is requested.
 //
 // # Rare cases
 //

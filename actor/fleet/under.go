@@ -24,7 +24,7 @@ import (
 //
 //   - The caller supplies the id, as with [Method.Send]. Use Enqueue with For instead.
 //   - The prefix is empty or is not valid text.
-//   - The prefix leaves too little of the maximum id length (see [store.Limits]). A generated id needs 32
+//   - The prefix is so long that the id would exceed the maximum length (see [store.Limits]). A generated id needs 32
 //     more bytes.
 //   - The prefix is "periodic/", which is reserved for [Periodic].
 func Under(prefix string) SendOption {

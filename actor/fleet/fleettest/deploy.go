@@ -15,8 +15,9 @@ import (
 // middle of that run, call [Fleet.AdvanceExactly], pause the children's definition with [fleet.Fleet.Pause], and
 // unpause it after Deploy.
 //
-// If a run has to wait for other code, the test continues, so that it can deploy that code. The test fails if the run
-// is still waiting at the end, unless [Fleet.Waiting] was called for it.
+// If the deployed code does not match a run's version or journal, the run waits. The test continues, so that it can
+// deploy compatible code. The test fails if the run is still waiting at the end, unless [Fleet.Waiting] was called
+// for it.
 func (f *Fleet) Deploy() {
 	f.t.Helper()
 	f.Wait()

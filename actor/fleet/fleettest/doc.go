@@ -46,6 +46,6 @@
 // The test also fails if nothing handles an event or a published message. If your code sends work to another service,
 // define a stand-in that records what it gets. For published messages, use a [Target].
 //
-// A program that only enqueues needs no stand-ins. If the fleet has no definitions at all, enqueued jobs stay queued,
-// and the test can list them with [fleet.Fleet.Jobs].
+// To test a program that only enqueues jobs, you need not define fake jobs to handle them. If the fleet has no
+// definitions at all, enqueued jobs stay queued, and the test can list them with [fleet.Fleet.Jobs].
 package fleettest

@@ -183,8 +183,8 @@ const settling = 20 * time.Millisecond
 // Wait waits until the fleet is idle. The fleet is idle when all due work has been handled, is waiting for its next
 // attempt, or is held back by a rate limit. No fake time passes unless a handler takes time.
 //
-// A job or handler that takes more than a minute fails the test. To test one, start it with Enqueue or the embedded
-// fleet's Send, which do not wait, and then call [Fleet.Advance].
+// Wait fails the test if a job or handler takes more than a minute of fake time. To test such long work, start it
+// with Enqueue or the embedded fleet's Send, which do not wait, and then call [Fleet.Advance].
 //
 // As an exception, Wait also waits for rate-limited work while a run with over 100 journal entries is cached in
 // memory: see [Fleet.Deploy].

@@ -35,8 +35,8 @@ func (t *Target[M]) Publish(_ context.Context, messages []fleet.Message) error {
 	return nil
 }
 
-// Fail makes Publish return err from now on. After Fail(nil) it works again; the fleet tries
-// again within 5 minutes.
+// Fail makes Publish return err from now on. After Fail(nil), Publish succeeds again. With the default backoff, the
+// fleet retries the failed messages within 5 minutes of fake time.
 func (t *Target[M]) Fail(err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

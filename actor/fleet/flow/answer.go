@@ -66,7 +66,8 @@ func Question[In, Out any](f *fleet.Fleet, workflow, name string) *fleet.Method[
 //     "too_early". If the run has reached an Answer for that question before, the code is "too_late".
 //   - If the run is compensating or has ended, the call is rejected with the code "too_late".
 //
-// A loop of [Do] and Answer serves any number of callers, one per iteration, usually in the order of their calls.
+// A workflow that calls [Do] and Answer in a loop serves any number of callers, one per iteration, usually in the
+// order of their calls.
 //
 // If your decide function rejects a call, a repeated call with the same [fleet.Once] key gets the same rejection.
 // After "too_early" or "too_late", a repeated call is treated as new, with its own payload.
@@ -74,12 +75,13 @@ func Question[In, Out any](f *fleet.Fleet, workflow, name string) *fleet.Method[
 // A call that is held while the run retries a step is listed as a delayed event. It does not delay messages, timers
 // or a cancellation. It wakes the run once for each failed attempt of the step.
 //
-// Without [WithVersion], a call is not always held while a step is being retried. It is rejected as "too_late" if
-// the next attempt is more than 3 seconds away and the function cannot reach its Answer again.
+// A call that arrives while a step is being retried normally waits for that step. Without [WithVersion], the call is
+// instead rejected as "too_late" if the step's next attempt is more than 3 seconds away and the workflow function
+// cannot reach an Answer for that question again.
 //
 // To predict whether a run without a version can reach an Answer again, the worker calls the workflow function with
-// placeholder results and errors, without executing steps. This misses a path that needs a particular result,
-// unless an earlier iteration has already taken that path.
+// placeholder results and errors, without executing steps. The prediction misses an Answer that is reached only when
+// a step returns a particular value, unless an earlier iteration of a loop has already taken that path.
 func Answer[In, Out any](r *Run, question *fleet.Method[In, Out], timeout time.Duration, decide func(in In) (Out, error)) (In, error) {
 	name := ""
 	if question != nil {

@@ -12,9 +12,10 @@ import (
 // them. Await then returns at once. The order is stored under name, and takes one entry of the journal for each future.
 // Each child takes another entry, so the default of [WithJournalLimit] allows 5,000 children.
 //
-// A loop that does not break gets every index exactly once, also if a future is given twice or the run is cancelled.
-// After a cancellation the remaining futures come in the order of the list, each with the error [ErrCancelled] unless
-// it has ended otherwise. After a break they continue, like any future that is not awaited.
+// A range loop over AsTheyEnd gets every index exactly once, even if a future is passed twice or the run is
+// cancelled. After a cancellation, the remaining futures are yielded in argument order, and each fails with
+// [ErrCancelled] unless it has another outcome. If you break out of the loop, the remaining futures keep running,
+// like any future that is not awaited.
 //
 // For futures of different types, pass a slice of [Awaitable].
 func AsTheyEnd[F Awaitable](r *Run, name string, futures ...F) iter.Seq2[int, F] {

@@ -29,22 +29,25 @@ import (
 // workflow that the call started is cancelled, or is awaited if another sender has started it too. A withdrawn call
 // returns [ErrCancelled], or its reply if it succeeds anyway. Other work at the callee's id is not affected.
 //
-// If the workflow does not use [WithVersion], a failed or cancelled run lets some of its unanswered calls proceed.
-// It cancels only the calls that a compensation might have to undo:
+// If the workflow does not use [WithVersion], a failed or cancelled run lets some of its unanswered calls proceed. It
+// cancels only the following calls, because a compensation might have to undo them:
 //
-//   - A call that comes after a [Run.Undo].
-//   - A call whose reply the function awaits, or would have awaited later, if an Undo or [Run.Finally] could
-//     follow. The worker predicts this by calling the function with placeholder step results. If a step's result
-//     caused the run to fail, the prediction misses any Await after that point.
+//   - A call that was made after the run registered a compensation with [Run.Undo].
+//   - A call that the workflow function is awaiting or would have awaited later, if the function could then register
+//     an Undo or a [Run.Finally]. To predict this, the worker makes a dry run of the function, in which unfinished
+//     steps return placeholder results. If a stored step result makes the function fail, the dry run stops there too,
+//     and sees no later Await.
 //   - Every call, if a parent or another run is waiting for this run. The exception is a fire-and-forget call,
 //     which the function is predicted to neither await nor cancel on its way to success.
 //
-// An unanswered call still takes effect after its run has ended, unless the run withdrew it. A run that succeeds
-// withdraws no calls. If a run fails between Call and its next wait, the call is never sent.
+// If a run ends before one of its calls has been handled, the call is still handled, unless the run withdrew
+// (cancelled) it. A run that succeeds withdraws no calls. If a run fails between Call and its next wait, the call is
+// never sent.
 //
-// If the callee is deleted or erased, the run gets [fleet.ErrNoReply]. If the deletion bypassed the fleet, the run
-// notices it on [fleet.Fleet.Resume], or by polling. It polls each time the call's age has doubled, and gives up
-// after an hour at the earliest.
+// If the called execution is deleted or erased, the call fails with [fleet.ErrNoReply]. A deletion outside the fleet,
+// for example with SQL, does not notify the calling run. The run then detects the lost call by polling, once the call
+// is at least an hour old. The interval between polls doubles each time. To check immediately, call
+// [fleet.Fleet.Resume] on the run.
 func Call[In, Out any](r *Run, name string, method *fleet.Method[In, Out], id string, in In) *Future[Out] {
 	r.requireID(runlog.Call, name, id)
 	return request(r, runlog.Call, name, method, id, in)

@@ -42,8 +42,8 @@ type Finding struct {
 // # Runs without a version
 //
 // In a run without a version, steps are matched by name, and a replay may skip stored steps. This list shows how each
-// change affects such runs in flight. [Run.Exec] and [Run.Publish] count as steps here, a call as a child, and an
-// answer as a receive.
+// change affects such runs in flight. [Run.Exec] and [Run.Publish] follow the rules for steps, [Call] follows the
+// rules for children, and [Answer] follows the rules for [Receive].
 //
 //   - Editing a step's body or options: runs keep their stored results.
 //   - Changing a duration: waits that have started keep their deadlines.
@@ -59,7 +59,7 @@ type Finding struct {
 //   - Adding or removing one of several steps with the same name: these steps get each other's results.
 //   - Renaming a field of a stored value: runs are parked.
 //   - Changing a step's kind or result type: runs that have stored that step are parked.
-//   - Removing the winner of a [First]: runs that have stored that winner are parked.
+//   - Removing a future from a call of [First]: runs in which that future finished first are parked.
 //   - Removing an Undo: runs that have registered it are parked if they must compensate.
 //   - Moving a step in between two receives of the same message: runs continue. They may be parked if you also move a
 //     step out from between the receives, or add a step above the first receive.
@@ -75,16 +75,18 @@ type Finding struct {
 //     the old error as well. If the mismatch sends a run down another branch, Check reports that branch's steps.
 //   - Changing the fields of an error type that errors.As looks for: runs that have stored such an error are parked.
 //
-// If an added step fails, the run compensates without reaching its later stored steps. An Undo that reads the result
-// of such a step gets the zero value, and a warning is logged. To avoid that, guard the new step with [Run.Changed],
-// or let the Undo use a key from [Run.NextKey].
+// If you insert a step before steps that a run has already completed, and the new step fails, the run compensates
+// without replaying those later steps. An Undo that reads the result of one of them gets the zero value, and a
+// warning is logged. To avoid that, guard the new step with [Run.Changed], or let the Undo use a key from
+// [Run.NextKey].
 //
-// In a message that the run has not received yet, a renamed field is zero. That logs a warning, but does not park the
-// run.
+// If you rename a field of a message type, messages that were sent earlier but not yet received are decoded with the
+// zero value in that field. That logs a warning, but does not park the run.
 //
-// Removing one field and adding another of the same type looks like a rename. If it is not a rename, tag the new
-// field omitzero, and keep at least one of the old fields. An input, a message or a child's result may hold extra
-// fields that your type lacked when the run first read the value. These are never mistaken for renamed fields.
+// If you remove one field of a stored value and add another of the same type, Quorate takes that for a rename, and
+// parks the affected runs. If it is not a rename, tag the new field omitzero, and keep at least one of the old
+// fields. An input, a message or a child's result may hold extra fields that your type lacked when the run first read
+// the value. These are never mistaken for renamed fields.
 func Check[In, Out any](ctx context.Context, workflow *fleet.Method[In, Out]) (findings []Finding, err error) {
 	if workflow == nil {
 		return nil, errNoWorkflow

@@ -35,9 +35,10 @@ var (
 //
 //	flow.Sleep(r, "until due", due.Sub(r.Now()))
 //
-// Now needs no journal entry and no commit. It works in a cancelled run, and does not prevent a retry. You can add or
-// remove a call without a new version. If a run is already past a newly added call, Now returns the time at which
-// the preceding step or wait ended.
+// Now needs no journal entry and no commit. It also works in a cancelled run. Calling Now after a step has failed
+// does not prevent an operator from retrying the run at that step. You can add or remove a call without a new
+// version. If a run is already past a newly added call, Now returns the time at which the preceding step or wait
+// ended.
 //
 // Now parks the run if it is called inside a step or a compensation, or if the run has no version ([WithVersion]).
 //

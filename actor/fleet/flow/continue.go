@@ -13,9 +13,9 @@ import (
 // empty journal and new idempotency keys. This keeps an endless loop within [WithJournalLimit], and keeps its replays
 // short. The run moves to the current version ([WithVersion]), so that version must understand the input.
 //
-// The run keeps its id, parent, callers, labels, status and unreceived messages. Its running children continue, but
-// it can no longer await them. Its compensations are dropped. A cancelled run does not start again, and ends as
-// cancelled.
+// After ContinueAsNew, the run keeps its id, parent, waiting callers, labels, status and unreceived messages. Its
+// running children continue, but it can no longer await them. Its compensations are dropped. A cancelled run does not
+// start again, and ends as cancelled.
 func (r *Run) ContinueAsNew(in any) error {
 	input, err := encodeAny(in)
 	if err == nil {

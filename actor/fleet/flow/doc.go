@@ -30,13 +30,14 @@
 // A nondeterministic function may take a different path in a replay. If the workflow uses [WithVersion], the run
 // stops before that path has any effect.
 //
-// Without [WithVersion], a replay that takes a different path executes the steps on that path. If the program has
-// not changed, the run is parked afterwards on any of three signs of nondeterminism: children have swapped inputs,
-// a repeated step name has moved, or the function succeeds without reaching a stored step. Deploy a fix and retry
-// the run, or terminate it.
+// Without [WithVersion], a replay that takes a different path executes the steps on that path. If the program has not
+// changed, Quorate detects three signs of nondeterminism, and then parks the run: two children get each other's
+// inputs, a step whose name is used several times comes at a different position, or the function succeeds without
+// reaching a step that is in the journal. Deploy a fix and retry the run, or terminate it.
 //
-// If a child's input differs in every replay, for example because it holds the result of time.Now, the difference
-// is only logged. Quorate then cannot detect that two children have swapped inputs.
+// If a child's input differs in every replay, for example because it holds the result of time.Now, the difference is
+// only logged. Quorate uses the inputs to detect that a replay spawns children in a different order, so it cannot
+// detect that for such children.
 //
 // # Steps
 //
@@ -93,12 +94,13 @@
 //
 // # Cost
 //
-// A run of n sequential steps takes n+1 commits. A run makes one additional read when it first waits for a message,
-// and one when it ends if it has [fleet.WithReuse]. [First] may also make a read, to check that no message or
-// child's result arrived before the winning step or timer.
+// A run of n sequential steps takes n+1 commits. A run makes one additional database read when it first waits for a
+// message. With [fleet.WithReuse], it makes another when it ends. [First] may also make a read, to check that no
+// message or child's result arrived before the winning step or timer.
 //
-// A run occupies a worker for a turn, which lasts from an event until the run has to wait. A turn that has lasted 5
-// seconds also ends before the next step. Limits, timelines and the [fleet.Observer] count turns, not steps or runs.
+// A run occupies a worker from the moment an event wakes it until it has to wait again. This period is called a turn.
+// A turn that has lasted 5 seconds ends early, before the next step starts. Limits, timelines and the
+// [fleet.Observer] count turns, not steps or runs.
 //
 // After a wait, the whole journal is read and replayed. To avoid that cost, long runs stay in memory while there is
 // room.

@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// Errors of steps, for errors.Is.
+// Errors that steps and waits return. Test for them with [errors.Is].
 var (
 	// ErrCancelled means that the run, or the child that was awaited, was cancelled. After
 	// [fleet.Fleet.Cancel], the steps under way and all later ones return it.
@@ -33,9 +33,9 @@ var (
 type StepError struct {
 	// Step is the step's name in the journal.
 	Step string
-	// Attempts is how often its function has failed.
+	// Attempts is the number of failed attempts of the step.
 	Attempts int
-	// Err stands for the original error.
+	// Err is the original error, as reconstructed from the journal.
 	Err error
 }
 

@@ -68,8 +68,9 @@ func All[T any](futures ...*Future[T]) (results []T, first error) {
 // matches [ErrCancelled].
 //
 // The winner is the future whose outcome was stored first, whether it is a message, a child, a deadline or a step. So
-// a message or a child's result still wins if a backlog or an executing step delays its delivery. A race between a
-// message and a step is decided by the clocks of the sender and the worker.
+// a message or a child's result still wins if a backlog or an executing step delays its delivery. To decide between a
+// message and a step, First compares timestamps from the sender's clock and the worker's, so clock skew can affect
+// the result.
 func First(r *Run, name string, futures ...Awaitable) (int, error) {
 	if len(futures) == 0 {
 		r.require("first", name, errors.New("there are no futures"))

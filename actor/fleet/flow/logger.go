@@ -25,8 +25,8 @@ type logging struct {
 // The latest lines may be repeated after a crash or a retry. In a run without a version, a deployment that adds or
 // removes steps may also repeat or drop lines.
 //
-// Logging needs no journal entry, so you can add or remove it without a new version. It works in a cancelled run, and
-// does not prevent a retry.
+// Logging needs no journal entry, so you can add or remove it without a new version. It also works in a cancelled
+// run. Logging after a step has failed does not prevent an operator from retrying the run at that step.
 func (r *Run) Logger() *slog.Logger {
 	r.logging.isUsed.Store(true)
 	handler := replayFilter{r.m.process.Log.Handler(), &r.logging.isMuted}

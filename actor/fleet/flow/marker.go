@@ -14,8 +14,8 @@ import (
 //
 // # Runs without a version
 //
-// In a run without a version, the result of Changed is stable too, unless a process with the old code executes the
-// old branch first.
+// In a run without a version, Changed also returns the same value in every replay. The exception is a rollout in
+// which a process with the old code executes the old branch first.
 //
 // A run can execute both the old and the new branch if it sleeps in the old branch through two deployments: the one
 // that adds the call of Changed, and the one that deletes it. To prevent that, call [fleet.Fleet.Resume] for each
@@ -28,22 +28,22 @@ import (
 // shows which branch a run took. Without such a step, old code recognises the branch only if it directly follows
 // the call of Changed.
 //
-// To find out whether its code contains a call of Changed that a run has passed, a process makes dry runs. It calls
-// the workflow function with placeholder results for unfinished steps: first zero values, then other values. After
-// two kinds of edit, the process can wrongly conclude that its code is out of date, and the run waits for another
-// deployment. [Check] finds both.
+// A process with old code must not continue a run that depends on a newer call of Changed. So each process makes dry
+// runs to find out whether its own code contains that call. It calls the workflow function with placeholder results
+// for unfinished steps: first zero values, then other values. After the two kinds of edit described next, the process
+// can wrongly conclude that its code is out of date, and the run waits for another deployment. [Check] finds both.
 //
-// Deleting a call of Changed together with a later step can leave runs waiting. Delete only the step, and keep the
-// call.
+// If you delete a call of Changed and also a step that follows it, runs that have stored that step may wait for code
+// that still has the call. Delete only the step, and keep the call.
 //
-// Adding a step above a call of Changed can leave runs waiting, if only a particular result of the new step leads
-// to that call. They wait until another run reaches the call in the same process. To avoid this, guard the new step
-// with its own call of Changed.
+// If you add a step above a call of Changed, and the call is reached only when that step returns a particular value,
+// a dry run may not find the call. Runs that have already passed the call then wait until another run reaches the
+// call in the same process. To avoid this, guard the new step with its own call of Changed.
 //
-// A step added above a call of Changed needs no guard if an older step lies between the two, and placeholder
-// results lead neither into the branch that the run skipped nor to the step after it. This exception requires that
-// those steps return only strings and booleans, and that the run passed Changed on a release after 0.5. Use [Check]
-// to confirm it.
+// In one case, a step that you add above an existing call of Changed is safe without a Changed of its own. [Check]
+// tells you whether it applies. An older step must lie between the new step and the call, and both steps must return
+// only strings and booleans. A dry run with placeholder results must reach neither the branch that the run skipped
+// nor the step after that branch. Finally, the run must have passed the call on a Quorate release later than 0.5.
 func (r *Run) Changed(name string) bool {
 	if !r.isStrict() {
 		return r.guessChanged(name)

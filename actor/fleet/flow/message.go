@@ -15,13 +15,14 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Message is the name of messages with values of type T. Declare it once, and the compiler checks
-// senders and receivers:
+// Message names a kind of message that a workflow run can receive. T is the type of its payload. Declare it once, and
+// the compiler checks senders and receivers:
 //
 //	const decided = flow.Message[Decision]("decided")
 //
-// A message is an event of that kind, so anything that sends events can send one. The names "start" and
-// "*" are reserved, and those that begin with "fleet:" or "timer:".
+// A message is an ordinary event whose kind is the message's name, so you can also send one with [fleet.Fleet.Send]
+// or anything else that sends events. The names "start" and "*" are reserved, as are names that begin with "fleet:"
+// or "timer:".
 type Message[T any] string
 
 func (m Message[T]) check() error {
@@ -36,8 +37,8 @@ func (m Message[T]) check() error {
 // order until it takes them with [Receive]. id comes from the receipt of [fleet.Method.Enqueue], or from
 // [fleet.Method.IDFor]. Send does not check that the run exists.
 //
-// A message that arrives before the run starts is parked. The run picks it up, at the latest when it first waits for
-// a message.
+// A message that arrives before the run starts is parked, but you need not retry it. The run picks it up
+// automatically, at the latest when it first waits for a message.
 //
 // A message is a stray if it arrives after a run with that id has ended, or if the run ends without receiving it.
 // Strays are dropped, unless the workflow has [fleet.WithStraysParked]. A failed run is the exception: it keeps such
@@ -61,7 +62,8 @@ func Send[T, In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], 
 // already sent. To wait without a timeout, use [Expect].
 //
 // A message that was sent before the timeout counts, even if it is handled later. A message that was sent after the
-// timeout is kept for the next Receive of that name. So use [Answer] for approvals, because it can reject a late one.
+// timeout is kept for the next Receive of that name. For approvals, use [Answer] instead: it rejects a late approval
+// rather than keeping it for the next wait.
 //
 // A message that does not decode into T is parked with the error, and the next message is taken. Apply
 // [fleet.ActionMend] to the run once the code can decode it.

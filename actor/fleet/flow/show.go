@@ -23,7 +23,8 @@ import (
 // Show needs no journal entry, so you can add or remove it without a new version. If a deployment adds a step
 // earlier in the function, the status does not revert to an earlier value while that step executes.
 //
-// SQL, the CLI and the web UI show the status as the run's state, until the run's result replaces it there.
+// The value passed to Show appears as the execution's state in SQL queries, the CLI and the web UI. Once the run has
+// a result, they show the result instead.
 func (r *Run) Show(value any) {
 	if r.enter() {
 		r.shown = &value

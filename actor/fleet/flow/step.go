@@ -12,8 +12,8 @@ import (
 
 // Do runs a step and returns its result, or a [*StepError] if its last attempt fails. Once its outcome is stored, a
 // step never runs again. An interrupted step does run again, with the same key, so pass that key to other services as
-// an idempotency key. Replays skip the step's function, so it must not change the workflow's variables, or use r
-// except as [Run] allows.
+// an idempotency key. Replays skip the step's function, so it must not change the workflow's variables, or call any
+// method of r except ID, Version and Logger.
 //
 // A crash or a database outage can interrupt a step. So can [fleet.Fleet.Resume], if several steps are executing.
 // [fleet.Fleet.Suspend] lets executing steps finish.
@@ -68,8 +68,8 @@ func Go[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 // A step that fails may still have taken effect. So call Undo before the step, and identify the step's effect by the
 // key from [Run.NextKey].
 //
-// A refund must not come before its charge. So before it compensates, the run stops or awaits all its work in
-// progress, including the losers of [First] and cancelled futures:
+// A compensation, such as a refund, must not overtake the work that it undoes. So before it compensates, the run
+// stops or awaits all its work in progress, including futures that lost in [First] or were cancelled:
 //
 //   - An executing step has its context cancelled, and is awaited. A step in backoff is not tried again.
 //   - A child is cancelled, and awaited.

@@ -13,9 +13,9 @@ import (
 )
 
 // WithVersion lets a workflow's code change while runs are in flight. current is the version for new runs, and others
-// are the further versions that this code serves. A run gets the current version when a worker starts it, and when it
-// is restarted or continues as new. Branch on it with [Run.Version]. Runs that started without this option have
-// version 0. [Define] panics if a version is negative or repeated.
+// lists any additional versions whose runs this code can execute, or "serves". A run gets the current version when a
+// worker starts it, and when it is restarted or continues as new. Branch on it with [Run.Version]. Runs that started
+// without this option have version 0. [Define] panics if a version is negative or repeated.
 //
 //	flow.WithVersion(1, 0) // the first version of a workflow that already has runs
 //	flow.WithVersion(2, 1) // new runs get version 2, and runs of version 1 continue
@@ -29,13 +29,13 @@ import (
 // stored steps. The run then waits unharmed for matching code, even if it is cancelled. [fleet.Fleet.Status] reports
 // such runs, and [fleet.Fleet.Terminate] ends them.
 //
-// Every replay must therefore reach the same steps in the same order. Sort the keys of a map before you loop over it,
-// and run quoratevet before you deploy a first version.
+// With WithVersion, every replay must reach the same steps in the same order. Sort the keys of a map before you loop
+// over it, and run quoratevet before you deploy a first version.
 //
 // A run with a version above 0 also differs from a run of version 0 in these ways:
 //
 //   - It can use [Run.Now].
-//   - Workers never call its function with placeholder results.
+//   - Workers never make dry runs of its workflow function, in which steps return placeholder results.
 //   - If the run fails or is cancelled, it cancels every [Call] that has no reply yet. To send a notice that must
 //     arrive in any case, use [fleet.SendTo] in a step.
 //   - A call of a [Question] that arrives while the run is waiting for a step is held until that step ends, however
@@ -46,7 +46,8 @@ func WithVersion(current int, others ...int) fleet.Option {
 	return turn.Option[fleet.Option](func(s *turn.Settings) { s.Versions = versions })
 }
 
-// Version returns the version with which the run has started, was restarted or has continued as new: see [WithVersion].
+// Version returns the run's version (see [WithVersion]). The version is assigned when the run starts, and again when
+// it is restarted or continues as new.
 func (r *Run) Version() int { return r.m.header.Version }
 
 func (w *workflow) currentVersion() int { return w.Versions[0] }

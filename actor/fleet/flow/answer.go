@@ -94,7 +94,7 @@ func Answer[In, Out any](r *Run, question *fleet.Method[In, Out], timeout time.D
 	}
 	o, isNew := r.declare(runlog.Answer, name)
 	if isNew {
-		o.Due = r.clock.dueAfter(timeout)
+		o.Due = r.dueAfter(timeout)
 	}
 	o.to.Kind = name
 	o.decide = func(input json.RawMessage) (json.RawMessage, error) {

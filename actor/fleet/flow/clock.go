@@ -40,7 +40,8 @@ var (
 // version. If a run is already past a newly added call, Now returns the time at which the preceding step or wait
 // ended.
 //
-// Now parks the run if it is called inside a step or a compensation, or if the run has no version ([WithVersion]).
+// Now parks the run if it is called inside a step, a compensation or the callback of [Answer], or if the run has no
+// version ([WithVersion]).
 //
 // The time that Now returned is stored before the next step starts. The exception is a step with
 // [WithSharedCommit]: after a crash, it may run again with a later time.
@@ -53,7 +54,7 @@ func (r *Run) Now() time.Time {
 	}
 	// Without a version, a deployment may add a step further up, whose end would change all later readings.
 	if !r.m.hasVersion() {
-		r.require("the clock of", r.m.name, errNowWithoutVersion)
+		r.requireFit("the clock of", r.m.name, errNowWithoutVersion)
 	}
 	c := &r.clock
 	// A stored reading that is older than an outcome dates from before a retry, and no longer counts.
@@ -70,9 +71,14 @@ func (r *Run) Now() time.Time {
 
 // dueAfter returns the end of a timer or timeout that the function starts. The function may have computed d from a
 // reading that was stored long ago, for example before the run was parked. So d counts from the reading, if there is one.
-func (c *clock) dueAfter(d time.Duration) int64 {
-	if c.isRead {
-		return c.now + max(d, 0).Microseconds()
+//
+// A negative d is a deadline that has passed, and keeps its time, so that events sent after it do not count. The start
+// of the run bounds it, because a timer from long ago would be reported as a backlog.
+func (r *Run) dueAfter(d time.Duration) int64 {
+	if !r.clock.isRead {
+		return dueAfter(d)
 	}
-	return dueAfter(d)
+	due := time.UnixMicro(r.clock.now).Add(d).UnixMicro()
+	started := r.m.log.entries[0].Ended
+	return max(due, started)
 }

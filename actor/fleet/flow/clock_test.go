@@ -2,6 +2,7 @@ package flow_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"testing"
 	"time"
@@ -144,4 +145,81 @@ func TestMisusedNowParksTheRunAndNamesTheFix(t *testing.T) {
 			wantRunError(t, w, "x", fleet.ErrParked, fix)
 		})
 	}
+}
+
+// After the outage, the second bid is awaited with a negative timeout. The last two bids were sent after the deadline.
+func TestDeadlineFromNowHoldsAfterAnOutage(t *testing.T) {
+	for _, kind := range []string{"message", "question"} {
+		fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+			ctx, deadline := t.Context(), time.Now().Add(time.Hour+time.Nanosecond)
+			question := flow.Question[string, string](f.Fleet, "w", "bid")
+			nextBid := func(r *flow.Run) (string, error) {
+				if kind == "message" {
+					return flow.Receive(r, note, deadline.Sub(r.Now()))
+				}
+				return flow.Answer(r, question, deadline.Sub(r.Now()), func(string) (string, error) { return "", nil })
+			}
+			w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (bids string, _ error) {
+				for {
+					bid, err := nextBid(r)
+					if err != nil {
+						return bids, nil
+					}
+					bids += bid
+					_, _ = flow.Do(r, "record", new(service).do)
+				}
+			}, flow.WithVersion(1))
+			startRun(t, w, "x", "")
+			f.Wait()
+			must(t, f.Pause(ctx, "w"))
+			for _, bid := range []string{"a", "b", "c", "d"} {
+				f.Advance(25 * time.Minute)
+				if kind == "message" {
+					sendNote(t, w, "x", bid)
+				} else {
+					_, err := question.Send(ctx, "x", bid).Await(ctx)
+					must(t, err)
+				}
+			}
+			must(t, f.Unpause(ctx, "w"))
+			f.Advance(time.Minute)
+			wantResult(t, w, "x", "ab")
+		})
+	}
+}
+
+func TestDeadlineFromBeforeTheRunTakesOnlyEarlyMessages(t *testing.T) {
+	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
+			var unset time.Time
+			text, _ := flow.Receive(r, note, unset.Sub(r.Now()))
+			_, err := flow.Receive(r, note, unset.Sub(r.Now()))
+			return fmt.Sprint(text, " ", errors.Is(err, flow.ErrTimeout)), nil
+		}, flow.WithVersion(1))
+		startRun(t, w, "x", "")
+		sendNote(t, w, "x", "early")
+		f.Wait()
+		wantResult(t, w, "x", "early true")
+	})
+}
+
+func TestCheckFindsNowAheadOfARunWithoutAVersion(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		startRun(t, defineWorded(f, new(service), "wait:note"), "x", "")
+		for _, isGuarded := range []bool{false, true} {
+			f.Deploy()
+			w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
+				_, err := flow.Expect(r, note).Await()
+				if isGuarded && r.Version() == 0 {
+					return "", err
+				}
+				return hourOf(r), err
+			}, flow.WithVersion(1, 0))
+			if isGuarded {
+				wantFinding(t, w, "")
+			} else {
+				wantFinding(t, w, "only a run with a version can call Run.Now")
+			}
+		}
+	})
 }

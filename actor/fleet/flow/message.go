@@ -70,7 +70,7 @@ func Send[T, In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], 
 func Receive[T any](r *Run, message Message[T], timeout time.Duration) (T, error) {
 	f, isNew := expect(r, message)
 	if isNew {
-		f.o.Due = r.clock.dueAfter(timeout)
+		f.o.Due = r.dueAfter(timeout)
 	}
 	return f.Await()
 }

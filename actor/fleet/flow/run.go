@@ -211,7 +211,7 @@ func (r *Run) require(what, name string, err error) {
 	}
 }
 
-// requireFit is [Run.require] for an entry that does not fit the code.
+// requireFit is [Run.require] for an entry or run that does not fit the code. [Check] reports it in advance.
 func (r *Run) requireFit(kind runlog.Kind, name string, err error) {
 	if err != nil && r.scout != nil {
 		r.scout.misfit = fmt.Errorf("%s %.250q: %w", kind, name, err)

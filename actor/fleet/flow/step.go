@@ -124,7 +124,7 @@ func Sleep(r *Run, name string, d time.Duration) error {
 func After(r *Run, name string, d time.Duration) *Future[struct{}] {
 	o, isNew := r.declare(runlog.Sleep, name)
 	if isNew {
-		o.Due = r.clock.dueAfter(d)
+		o.Due = r.dueAfter(d)
 	}
 	return &Future[struct{}]{o}
 }

@@ -167,7 +167,9 @@ func (f *Fleet) close() {
 // idle: see [Fleet.Wait].
 func (f *Fleet) Send(definition, id, kind string, data any, opts ...fleet.SendOption) {
 	f.t.Helper()
-	f.run()
+	if !f.onlyEnqueues() {
+		f.run()
+	}
 	if _, err := f.Fleet.Send(f.t.Context(), definition, id, kind, data, opts...).Await(f.t.Context()); err != nil {
 		f.t.Fatalf("fleettest: send %q to %s/%s: %v", kind, definition, id, err)
 	}

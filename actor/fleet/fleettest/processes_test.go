@@ -35,6 +35,15 @@ func TestProgramThatOnlyEnqueues(t *testing.T) {
 	})
 }
 
+func TestSendInAProgramThatOnlyEnqueues(t *testing.T) {
+	harness.Fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		f.Send("cart", "17", "add", nil)
+		if events := f.Waiting("17"); len(events) != 1 || events[0].Kind != "add" {
+			t.Errorf("the events are %v; want the one that was sent", events)
+		}
+	})
+}
+
 func defineCounted(f *fleet.Fleet, calls *atomic.Int64) {
 	fleet.Job(f, "job", func(context.Context, order) (int64, error) { return calls.Add(1), nil })
 }

@@ -124,3 +124,21 @@ func TestChildrenSignalTheirParent(t *testing.T) {
 		want(t, map[string]string{"sofa": "delivered", "lamp": "delivered"})(flow.Result(t.Context(), deliveries, id))
 	})
 }
+
+func TestAuction(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		ctx := t.Context()
+		auctions, bid := fromtemporal.DefineAuction(f.Fleet)
+		id := start(t, auctions, time.Now().Add(time.Hour))
+		f.Wait()
+		want(t, "you lead")(bid.Call(ctx, id, 500).Await(ctx))
+		f.Advance(50 * time.Minute)
+		_, err := bid.Call(ctx, id, 400).Await(ctx)
+		if rejection, ok := errors.AsType[*fleet.RejectedError](err); !ok || rejection.Code != "too_low" {
+			t.Errorf("a lower bid got %v; want a rejection", err)
+		}
+		want(t, "you lead")(bid.Call(ctx, id, 700).Await(ctx))
+		f.Advance(11 * time.Minute)
+		want(t, 700)(flow.Result(ctx, auctions, id))
+	})
+}

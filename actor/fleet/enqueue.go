@@ -120,6 +120,9 @@ func (a *address) enqueueTo(ctx context.Context, in any, opts []SendOption) (Rec
 		opts = append([]SendOption{Under(call.Prefix)}, opts...)
 	}
 	s, err := a.newEnqueuing(ctx, in, opts)
+	if err == nil && s.subject != "" {
+		err = a.Fleet.checkSuccessor(ctx, &s)
+	}
 	if err := invoke.Send(ctx, &a.Fleet.process, s.Send, s.once, err); err != nil {
 		return Receipt{}, err
 	}

@@ -35,6 +35,9 @@ import (
 // A workflow run blocks new runs for its subject for as long as it is stored, even after it has finished. With
 // [WithReuse], it blocks them only until it ends or its cancellation is requested.
 //
+// Unlike a job, a run cannot enqueue its own successor, so use ContinueAsNew instead. With WithReuse, [EnqueueTo] fails
+// with [store.ErrInvalid] for the subject of the calling run.
+//
 // # Rare cases
 //
 //   - If a run is cancelled or terminated before it begins, a process that has not defined the workflow may accept
@@ -43,6 +46,8 @@ import (
 //     [WithStraysParked].
 //   - On a worker of release 0.7, cancelling a run with WithReuse and enqueuing its subject again may start no new
 //     run. That happens if the old run finishes or fails before it notices the cancellation.
+//   - While a cancelled run compensates, its replacement is not listed, and [Fleet.CancelJobs] leaves the id out.
+//     Use [Fleet.Cancel] to cancel the replacement.
 //   - Each enqueue scans the parked jobs of its subject, so it slows down if they pile up. Retry or delete them.
 func For(subject string) SendOption {
 	return func(s *sending) {
@@ -87,6 +92,17 @@ func (f *Fleet) claimSubject(ctx context.Context, s *sending) error {
 	if !hidden.Of(f.store.Sync()).Searches().Jobs {
 		f.process.WarnOfMistake(s.DefinitionID, s.ExecutionID,
 			"fleet: an index is missing, so each enqueue with For reads the whole inbox; run quorate migrate")
+	}
+	return nil
+}
+
+// checkSuccessor refuses an EnqueueTo by which a run with WithReuse would start its own successor. The run still holds its
+// subject unless the step's commit happens to end it, and no receipt could report that the start was dropped.
+func (f *Fleet) checkSuccessor(ctx context.Context, s *sending) error {
+	rules := f.process.Rules(s.DefinitionID)
+	isReusedWorkflow := rules != nil && rules.Workflow && rules.Reuse
+	if isReusedWorkflow && Current(ctx).ID == s.ExecutionID {
+		return &store.InvalidError{Field: "For", Reason: "names the subject that the calling run still holds; use Run.ContinueAsNew to start over"}
 	}
 	return nil
 }

@@ -3,6 +3,7 @@ package jobstest
 import (
 	"context"
 	"errors"
+	"strings"
 	"testing"
 	"time"
 
@@ -155,5 +156,40 @@ func TestForInEnqueueToLogsThatAFinishedRunHoldsTheSubject(t *testing.T) {
 			}
 		}
 		s.ran.Want(t, "waiting")
+	})
+}
+
+func TestForInEnqueueToRefusesTheSubjectOfTheCallingRun(t *testing.T) {
+	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
+		define := func(name string, opts ...fleet.Option) *subjects {
+			s := newSubjects(t, eng, name)
+			flow.Define(s.Fleet, name, func(r *flow.Run, next string) (string, error) {
+				if next == "" {
+					return "successor", nil
+				}
+				_, err := flow.Do(r, "enqueue", func(ctx context.Context, _ string) (fleet.Receipt, error) {
+					return fleet.EnqueueTo(ctx, s.m, "", fleet.For(next))
+				})
+				if err != nil {
+					return "", err
+				}
+				return "first", flow.Sleep(r, "rest", time.Second)
+			}, opts...)
+			run(t, s.Fleet)
+			return s
+		}
+		reused := define("reused", fleet.WithReuse())
+		reused.starts("17", "17")
+		_, err := flow.Result(t.Context(), reused.m, reused.id("17"))
+		if !errors.Is(err, fleet.ErrFailed) || !strings.Contains(err.Error(), "ContinueAsNew") {
+			t.Errorf("the run ended with %v, want a failure that suggests ContinueAsNew", err)
+		}
+		reused.starts("17", "18")
+		reused.yields("18", "successor")
+
+		// Without WithReuse the start is an ordinary duplicate, as when a crawled page links to itself.
+		single := define("single")
+		single.starts("17", "17")
+		single.yields("17", "first")
 	})
 }

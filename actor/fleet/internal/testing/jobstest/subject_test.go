@@ -213,6 +213,28 @@ func TestForLetsAJobEnqueueOneSuccessor(t *testing.T) {
 	})
 }
 
+func TestForChainIsStoppedByTerminate(t *testing.T) {
+	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
+		s := newSubjects(t, eng, "poll")
+		fleet.Job(s.Fleet, "poll", func(ctx context.Context, in string) (string, error) {
+			s.ran.Add(in)
+			if in == "successor" {
+				return in, nil
+			}
+			_, err := fleet.EnqueueTo(ctx, s.m, "successor", fleet.For("17"))
+			<-ctx.Done() // The job succeeds although it is interrupted.
+			return in, err
+		})
+		defer run(t, s.Fleet)()
+		s.starts("17", "first")
+		until(t, "the job runs", func() bool { return len(s.ran.All()) == 1 })
+		must(t, s.Terminate(t.Context(), s.id("17")))
+		s.settle()
+		harness.AwaitEmptyInbox(t, s.Fleet)
+		s.ran.Want(t, "first")
+	})
+}
+
 func TestForWithUniqueRunsOnceMore(t *testing.T) {
 	withEachSender(t, func(t *testing.T, s *subjects) {
 		s.defineJob()

@@ -3,7 +3,6 @@ package fleet
 import (
 	"context"
 	"slices"
-	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/admin/ancestry"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
@@ -31,11 +30,12 @@ func (f *Fleet) cancelAncestorsFirst(ctx context.Context, found []store.Summary,
 		depth := tree.DepthBelow(waiters[i])
 		generations[depth] = append(generations[depth], it)
 	}
+	patience := ancestry.PatienceWithin(ctx)
 	for depth, generation := range generations {
 		n, err := f.doEach(ctx, ActionCancel, generation, waiting, f.control)
 		cancelled += n
 		if err == nil && depth < len(tree.Generations) {
-			err = ancestry.AwaitCancellations(ctx, f.control, tree.Generations[depth], time.Now().Add(ancestry.Patience))
+			err = ancestry.AwaitCancellations(ctx, f.control, tree.Generations[depth], patience.Deadline())
 		}
 		if err != nil {
 			return cancelled, err

@@ -55,7 +55,8 @@ func (f *Fleet) RetryJobs(ctx context.Context, q JobQuery) (JobsChanged, error) 
 //
 // If q selects both a run and its descendants or called jobs, CancelJobs cancels the run first. Otherwise the run
 // could mistake their cancellation for a failure, and start a fallback step. CancelJobs waits up to five seconds at a
-// time for workers to cancel such runs. The result's Count includes the selected descendants.
+// time for workers to cancel such runs, and stops waiting ahead of the deadline of ctx. The result's Count includes the
+// selected descendants.
 //
 // If q selects a child but not its parent run, the parent gets an error from that child.
 //

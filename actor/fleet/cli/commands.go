@@ -134,6 +134,7 @@ var recipes = map[string][]string{
 		"to run a scheduled job now: quorate jobs -id ID -retry",
 		"to run a periodic job now: quorate run-now NAME",
 	},
+	"rerun":  {"quorate jobs -id ID -rerun"},
 	"dead":   {"quorate jobs -state parked,failed"},
 	"failed": {"quorate jobs -state parked,failed"},
 }

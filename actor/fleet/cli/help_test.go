@@ -34,6 +34,7 @@ func TestGuessesGetAHint(t *testing.T) {
 		s.cli("run mail", "quorate enqueue")
 		s.cli("queues", `"status"`)
 		s.cli("cron", `"schedules"`)
+		s.cli("rerun", "quorate jobs -id ID -rerun")
 		s.cli("dead", "quorate jobs -state parked,failed")
 		s.cli("jobs -kind mail", `"-definition"`)
 	})

@@ -75,6 +75,7 @@ func TestWordThatNamesAStateGetsAHint(t *testing.T) {
 	withWorker(t, func(w *watch, _ *fleet.Fleet) {
 		w.says("jobs failed", `The search for "failed"`, "use -state failed")
 		w.says("jobs Parked,failed -retry", "use -state parked,failed")
+		w.says("jobs canceled", "use -state canceled")
 		w.says("jobs retry", "use -retry")
 		w.says("jobs -state parked failed", "!use -state")
 	})

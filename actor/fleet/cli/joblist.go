@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 )
@@ -40,7 +41,10 @@ func jobs(c *call) error {
 
 // hintAtFlags points out a word that was probably meant as a state or an action, as in "jobs failed". The word is still searched for.
 func (c *call) hintAtFlags() {
-	isNoState := func(name string) bool { return !slices.Contains(joblist.States, jobrows.State(name)) }
+	isNoState := func(name string) bool {
+		_, err := selection.ParseState(name)
+		return err != nil
+	}
 	for _, arg := range c.args {
 		word := strings.ToLower(arg)
 		_, isAction := doneToJobs[jobaction.Verb(word)]

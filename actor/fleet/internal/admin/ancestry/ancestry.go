@@ -21,9 +21,31 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Patience is how long a worker is given to handle a request to cancel. A worker that takes longer has at least read the
+// longestWait is how long a worker is given to handle a request to cancel. A worker that takes longer has at least read the
 // request by then, and handles it before the end of a child.
-const Patience = 5 * time.Second
+const longestWait = 5 * time.Second
+
+// Patience bounds the waits of one cancellation. Its cutoff is zero if the caller has no deadline.
+type Patience struct{ cutoff time.Time }
+
+// PatienceWithin ends all waits ahead of the context's deadline, so that busy workers do not make the cancellation fail.
+func PatienceWithin(ctx context.Context) Patience {
+	deadline, hasDeadline := ctx.Deadline()
+	if !hasDeadline {
+		return Patience{}
+	}
+	reserve := min(time.Until(deadline)/2, longestWait)
+	return Patience{cutoff: deadline.Add(-reserve)}
+}
+
+// Deadline returns until when to wait for a request that is stored now.
+func (p Patience) Deadline() time.Time {
+	deadline := time.Now().Add(longestWait)
+	if !p.cutoff.IsZero() && p.cutoff.Before(deadline) {
+		return p.cutoff
+	}
+	return deadline
+}
 
 // Tree holds the ancestors of some executions.
 type Tree struct {
@@ -149,7 +171,7 @@ func AwaitCancellations(ctx context.Context, o control.Operator, ids []string, d
 		if len(ids) == 0 {
 			break
 		}
-		if !retry.Sleep(ctx, pause) {
+		if !retry.Sleep(ctx, min(pause, time.Until(deadline))) {
 			return context.Cause(ctx)
 		}
 	}

@@ -36,8 +36,18 @@ func (w *work) planCancellations(ctx context.Context, plans []*plan) error {
 			known[name] = d
 		}
 		w.planCancellation(p, known[name])
+		p.irreversible = len(p.Selected) - p.countRerunnable(known[name])
 	}
 	return nil
+}
+
+// countRerunnable returns how many of the selected jobs a rerun can bring back after their cancellation, at most.
+func (p *plan) countRerunnable(d control.Definition) int {
+	if !d.IsJob || d.Unrecorded {
+		return 0
+	}
+	recordsPerID := max(1, d.History)
+	return min(len(those(p.Selected, isIndependent)), recordsPerID)
 }
 
 func (w *work) refusalOfCancellation(job joblist.Row) string {

@@ -23,6 +23,7 @@ type families struct {
 	// hasAskedRuns tells that a run has been asked to cancel. Workers have until the deadline to handle the latest request.
 	hasAskedRuns bool
 	deadline     time.Time
+	patience     ancestry.Patience
 }
 
 func isChild(job joblist.Row) bool       { return len(job.Waiters) > 0 }
@@ -35,7 +36,8 @@ func (w *work) cancelInOrder(ctx context.Context) error {
 		return err
 	}
 	w.families.isSecondWalk = true
-	w.families.deadline = time.Now().Add(ancestry.Patience) // An interrupted action may just have asked some runs.
+	w.families.patience = ancestry.PatienceWithin(ctx)
+	w.families.deadline = w.families.patience.Deadline() // An interrupted action may just have asked some runs.
 	if len(w.Query.States) == 0 {
 		w.Query.States = Cancel.states()
 	}
@@ -149,7 +151,7 @@ func (f *families) noteCancelled(job joblist.Row) {
 	}
 	if job.IsRun {
 		f.hasAskedRuns = true
-		f.deadline = time.Now().Add(ancestry.Patience)
+		f.deadline = f.patience.Deadline()
 	}
 }
 

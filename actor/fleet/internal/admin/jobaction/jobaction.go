@@ -84,6 +84,7 @@ func (a Action) Preview(ctx context.Context, most int) (Outcome, error) {
 			for _, s := range p.steps {
 				w.countPreviewed(s.jobs)
 			}
+			w.outcome.Irreversible += p.irreversible
 		}
 		w.reportProgress()
 		if w.outcome.Changed >= most {

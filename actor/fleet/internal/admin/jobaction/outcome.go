@@ -22,6 +22,10 @@ type Outcome struct {
 	Changed, Early int
 	// Later counts the reruns that keep a due time, and Undated the reruns of cancelled jobs whose due time is not known.
 	Later, Undated int
+	// Orphans counts the failed children in a retry whose parent is no longer stored.
+	Orphans int
+	// Irreversible counts the jobs of a cancellation that a rerun cannot bring back. Only a preview has it.
+	Irreversible int
 	// IDs are the first hundred at which jobs were changed.
 	IDs     []string
 	LeftOut []LeftOut
@@ -47,7 +51,7 @@ func (o Outcome) CountLeftOut() (n int) {
 	return n
 }
 
-// Remarks returns a sentence for each reason, and for the due times of reruns.
+// Remarks returns a sentence for each reason, for the due times of reruns, and for each risk.
 func (o Outcome) Remarks() (remarks []string) {
 	for _, l := range o.LeftOut {
 		which := l.IDs[0]
@@ -61,6 +65,14 @@ func (o Outcome) Remarks() (remarks []string) {
 	}
 	if o.Undated > 0 {
 		remarks = append(remarks, "Due at once, because an earlier release did not keep the due time: "+words.Number(store.Count{N: o.Undated}, "cancelled job")+".")
+	}
+	if o.Orphans > 0 {
+		remarks = append(remarks, "Warning: this includes "+words.Number(store.Count{N: o.Orphans}, "failed job")+
+			" whose parent is no longer stored, and may have compensated for the failure.")
+	}
+	if o.Irreversible > 0 {
+		remarks = append(remarks, "A rerun cannot bring back "+words.Thousands(o.Irreversible)+
+			" of these: it leaves out workflow runs, children, and jobs whose input is not kept.")
 	}
 	return remarks
 }
@@ -90,6 +102,8 @@ func (w *work) countChanged(jobs []joblist.Row) {
 			w.families.noteCancelled(job)
 		case w.Verb == Retry && job.State == jobrows.Scheduled:
 			w.outcome.Early++
+		case w.Verb == Retry && job.State == jobrows.Failed && w.ancestors.IsGone(job.Parent):
+			w.outcome.Orphans++
 		case w.Verb == Rerun && !dueTimeOfRerun(job).IsZero():
 			w.outcome.Later++
 		case w.Verb == Rerun && job.State == jobrows.Cancelled && job.Record.Due == nil:

@@ -28,6 +28,8 @@ type plan struct {
 	stored *store.Execution
 	// steps are taken one after the other.
 	steps []step
+	// irreversible is how many jobs the steps cancel that a rerun cannot bring back.
+	irreversible int
 }
 
 // step changes some jobs: by a function of its own, or else by an operation on their starts.

@@ -62,6 +62,7 @@ func (w *work) leaveOutAbandoned(ctx context.Context, plans []*plan) (err error)
 	if len(w.Query.IDs) == 1 || w.Query.Parent != "" {
 		return nil
 	}
+	w.ancestors.EndBatch() // The previous batch has needed its ancestors until its jobs were counted.
 	for _, p := range plans {
 		w.leaveOut(p, func(job joblist.Row) (why string) {
 			// An ancestor waits for the compensations of its children, so those must remain retryable.
@@ -75,7 +76,6 @@ func (w *work) leaveOutAbandoned(ctx context.Context, plans []*plan) (err error)
 			return why
 		})
 	}
-	w.ancestors.EndBatch()
 	return err
 }
 

@@ -26,16 +26,25 @@ type Ancestors struct {
 	mender Mender
 	// runs were read for the current batch of a list, and earlier for the batch before it.
 	runs, earlier map[string]*ancestor
+	// gone has the ids among runs at which nothing is stored.
+	gone map[string]bool
 }
 
 // Ancestors returns an empty set.
 func (m Mender) Ancestors() *Ancestors {
-	return &Ancestors{mender: m, runs: make(map[string]*ancestor)}
+	return &Ancestors{mender: m, runs: make(map[string]*ancestor), gone: make(map[string]bool)}
 }
 
 // EndBatch makes the next batch load the runs again. The journal of an unchanged run is not read again, which would take
 // quadratic time for a run with many children.
-func (a *Ancestors) EndBatch() { a.earlier, a.runs = a.runs, make(map[string]*ancestor) }
+func (a *Ancestors) EndBatch() {
+	a.earlier, a.runs = a.runs, make(map[string]*ancestor)
+	clear(a.gone)
+}
+
+// IsGone reports whether [Ancestors.WhyAbandoned] has found a parent deleted in this batch. Its children do not count as abandoned,
+// because retention often removes a parent that has succeeded long before its failed children.
+func (a *Ancestors) IsGone(parent string) bool { return a.gone[parent] }
 
 // WhyAbandoned returns why a retry by filters must leave out a child of a parent, or "". failedAt is zero for an unfinished child.
 func (a *Ancestors) WhyAbandoned(ctx context.Context, parent string, failedAt time.Time) (string, error) {
@@ -72,6 +81,7 @@ func (a *Ancestors) read(ctx context.Context, id string) (*ancestor, error) {
 		return nil, err
 	}
 	a.runs[id] = run
+	a.gone[id] = errors.Is(err, store.ErrNotFound)
 	return run, nil
 }
 

@@ -1,0 +1,63 @@
+package jobaction_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+)
+
+// wantRemarks checks what an operator reads before confirming an action.
+func (r *rig) wantRemarks(action jobaction.Action, want ...string) {
+	r.t.Helper()
+	preview, err := action.Preview(r.t.Context(), 100)
+	harness.Must(r.t, err)
+	if got := preview.Remarks(); preview.Changed == 0 || !slices.Equal(got, want) {
+		r.t.Errorf("the preview counts %d jobs and remarks %q, want %q", preview.Changed, got, want)
+	}
+}
+
+func TestCancelWarnsOfJobsThatNoRerunBringsBack(t *testing.T) {
+	onEachEngine(t, func(t *testing.T, r *rig) {
+		f := newForest(r)
+		unrecorded := fleet.Job(r.worker, "unrecorded", r.work, fleet.WithoutRecord())
+		undeployed := fleet.NewMethod[string, string](r.operator, "undeployed", fleet.Start)
+		cancel := r.on(jobaction.Cancel, joblist.Query{Prefix: "acme/"})
+		r.enqueue(r.mail, "ok", tomorrow())
+		for range 3 {
+			r.send(r.hook, "acme/with-history", "ok", tomorrow())
+		}
+		r.run()
+		r.wantRemarks(cancel)
+
+		for range 3 {
+			r.send(r.mail, "acme/without-history", "ok", tomorrow())
+		}
+		r.enqueue(unrecorded, "ok", tomorrow())
+		r.enqueue(undeployed, "ok")
+		f.plant(chain(1))
+		settle()
+		r.wantRemarks(cancel, "A rerun cannot bring back 6 of these: it leaves out workflow runs, children, and jobs whose input is not kept.")
+		r.wantOutcome(cancel, 11)
+		rerun, err := r.rerunAll().Do(t.Context())
+		if rerun.Changed != 5 || err != nil {
+			t.Errorf("%d jobs came back, want the other 5: %v", rerun.Changed, err)
+		}
+	})
+}
+
+func TestRetryWarnsOfChildrenWhoseRunIsGone(t *testing.T) {
+	onEachEngine(t, func(t *testing.T, r *rig) {
+		f := newForest(r)
+		refunded := f.plant(node{HasUndo: true, Children: []node{{Fate: "fail"}}})
+		f.plant(node{Children: []node{{Fate: "fail"}}})
+		r.run()
+		r.wantOutcome(r.on(jobaction.Delete, joblist.Query{IDs: []string{refunded}}), 1)
+		retry := r.on(jobaction.Retry, joblist.Query{Prefix: "acme/"})
+		r.wantRemarks(retry, "Warning: this includes 1 failed job whose parent is no longer stored, and may have compensated for the failure.")
+		r.wantOutcome(retry, 3)
+	})
+}

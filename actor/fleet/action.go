@@ -270,8 +270,8 @@ func (f *Fleet) doAll(ctx context.Context, a Action, found []store.Summary, dele
 	if err != nil {
 		return 0, err
 	}
-	if a == ActionCancel {
-		return f.cancelAncestorsFirst(ctx, found, waiting)
+	if a == ActionCancel || a == ActionTerminate {
+		return f.endAncestorsFirst(ctx, a, found, waiting)
 	}
 	return f.doEach(ctx, a, found, waiting, deleter)
 }

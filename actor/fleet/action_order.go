@@ -10,9 +10,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// cancelAncestorsFirst cancels a list one generation at a time, so that no run in it takes a fallback for a cancelled child.
+// endAncestorsFirst cancels or terminates a list one generation at a time, so that no run in it takes a fallback for a child.
 // waiting holds the executions of the list that are queued.
-func (f *Fleet) cancelAncestorsFirst(ctx context.Context, found []store.Summary, waiting map[string]*queued.Execution) (cancelled int, _ error) {
+func (f *Fleet) endAncestorsFirst(ctx context.Context, a Action, found []store.Summary, waiting map[string]*queued.Execution) (ended int, _ error) {
 	waiters := make([][]string, len(found))
 	for i, it := range found {
 		if q := waiting[it.ID]; q != nil {
@@ -32,14 +32,14 @@ func (f *Fleet) cancelAncestorsFirst(ctx context.Context, found []store.Summary,
 	}
 	patience := ancestry.PatienceWithin(ctx)
 	for depth, generation := range generations {
-		n, err := f.doEach(ctx, ActionCancel, generation, waiting, f.control)
-		cancelled += n
-		if err == nil && depth < len(tree.Generations) {
+		n, err := f.doEach(ctx, a, generation, waiting, f.control)
+		ended += n
+		if err == nil && a == ActionCancel && depth < len(tree.Generations) {
 			err = ancestry.AwaitCancellations(ctx, f.control, tree.Generations[depth], patience.Deadline())
 		}
 		if err != nil {
-			return cancelled, err
+			return ended, err
 		}
 	}
-	return cancelled, nil
+	return ended, nil
 }

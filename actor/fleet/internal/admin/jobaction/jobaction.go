@@ -154,6 +154,9 @@ type work struct {
 
 // walk makes the plans, some ids at a time.
 func (w *work) walk(ctx context.Context, visit func([]*plan) error) error {
+	if err := w.notePendingCancellations(ctx); err != nil {
+		return err
+	}
 	w.needs[mostJobs] = true
 	w.ancestors = w.Mender.Ancestors()
 	q := w.Query

@@ -26,6 +26,8 @@ type Outcome struct {
 	Orphans int
 	// Irreversible counts the jobs of a cancellation that a rerun cannot bring back. Only a preview has it.
 	Irreversible int
+	// HasPendingCancellations tells that a rerun of cancelled jobs has come too early for some of them.
+	HasPendingCancellations bool
 	// IDs are the first hundred at which jobs were changed.
 	IDs     []string
 	LeftOut []LeftOut
@@ -73,6 +75,9 @@ func (o Outcome) Remarks() (remarks []string) {
 	if o.Irreversible > 0 {
 		remarks = append(remarks, "A rerun cannot bring back "+words.Thousands(o.Irreversible)+
 			" of these: it leaves out workflow runs, children, and jobs whose input is not kept.")
+	}
+	if o.HasPendingCancellations {
+		remarks = append(remarks, "Some jobs are still being cancelled, and may be missing here. Repeat this rerun once workers have ended them.")
 	}
 	return remarks
 }

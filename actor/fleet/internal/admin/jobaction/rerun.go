@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
@@ -41,6 +42,28 @@ func refusalOfRerun(job joblist.Row) string {
 // isOwnRerun reports whether this action has enqueued a job. The walk may come to such a job, and does not report it.
 func (w *work) isOwnRerun(job joblist.Row) bool {
 	return w.Verb == Rerun && w.outcome.Changed > 0 && job.RerunOf != "" && !job.SentAt.Before(w.began.Truncate(time.Millisecond))
+}
+
+// notePendingCancellations looks for jobs that were asked to cancel but have not ended, because a rerun that selects the state
+// cancelled would miss them silently. It reads one page of the unfinished jobs, however long the backlog is.
+func (w *work) notePendingCancellations(ctx context.Context) error {
+	if w.Verb != Rerun || !slices.Contains(w.Query.States, jobrows.Cancelled) {
+		return nil
+	}
+	q := w.Query
+	q.States, q.Since = Cancel.states(), time.Time{}
+	q.Cursor, q.Limit = "", tables.MostJobRows
+	page, err := joblist.Read(ctx, w.Mender.Store.Sync(), q)
+	if err != nil {
+		return err
+	}
+	var unfinished []string
+	for _, job := range those(page.Rows, isIndependent) {
+		unfinished = append(unfinished, job.ID)
+	}
+	requests, err := tables.Inbox{Store: w.Mender.Store.Sync()}.CancelsAt(ctx, unfinished)
+	w.outcome.HasPendingCancellations = len(requests) > 0
+	return err
 }
 
 func (w *work) planReruns(ctx context.Context, plans []*plan) error {

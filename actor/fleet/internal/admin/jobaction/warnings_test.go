@@ -3,11 +3,13 @@ package jobaction_test
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 )
 
 // wantRemarks checks what an operator reads before confirming an action.
@@ -59,5 +61,23 @@ func TestRetryWarnsOfChildrenWhoseRunIsGone(t *testing.T) {
 		retry := r.on(jobaction.Retry, joblist.Query{Prefix: "acme/"})
 		r.wantRemarks(retry, "Warning: this includes 1 failed job whose parent is no longer stored, and may have compensated for the failure.")
 		r.wantOutcome(retry, 3)
+	})
+}
+
+func TestRerunWarnsOfCancellationsThatAreStillPending(t *testing.T) {
+	onEachEngine(t, func(t *testing.T, r *rig) {
+		r.run()()
+		r.enqueue(r.mail, "ended")
+		r.cancel(fleet.JobQuery{Prefix: "acme/"}, 1)
+		asked := r.enqueue(r.mail, "asked")
+		rerun := r.on(jobaction.Rerun, joblist.Query{Prefix: "acme/", States: []jobrows.State{jobrows.Cancelled}, Since: time.Now().Add(-time.Hour)})
+		r.wantRemarks(rerun)
+
+		_, err := r.operator.Cancel(t.Context(), "mail", asked).Await(t.Context())
+		harness.Must(t, err)
+		r.wantRemarks(rerun, "Some jobs are still being cancelled, and may be missing here. Repeat this rerun once workers have ended them.")
+		r.run()
+		r.wantRemarks(rerun)
+		r.wantOutcome(rerun, 2)
 	})
 }

@@ -84,7 +84,7 @@ func (q Executions) targetsBeside(ctx context.Context, f *fleet.Fleet, a fleet.A
 			break
 		}
 	}
-	if a == fleet.ActionCancel {
+	if a == fleet.ActionCancel || a == fleet.ActionTerminate {
 		sortAncestorsFirst(t.Found)
 	}
 	var err error
@@ -92,7 +92,7 @@ func (q Executions) targetsBeside(ctx context.Context, f *fleet.Fleet, a fleet.A
 	return t, err
 }
 
-// sortAncestorsFirst keeps a run ahead of its children when a list is cancelled in parts. Queued executions have no children,
+// sortAncestorsFirst keeps a run ahead of its children when a list is ended in parts. Queued executions have no children,
 // and their parents are not known, so they come last.
 func sortAncestorsFirst(list []store.Summary) {
 	parents := make(map[string]string)

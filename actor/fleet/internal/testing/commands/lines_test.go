@@ -88,6 +88,8 @@ func flagExamples() map[string][]string {
 		"-retry":          {"-retry -state parked,failed"},
 		"-cancel":         {"-cancel -prefix job/"},
 		"-delete":         {"-delete -state done"},
+		"-rerun":          {"-rerun -state cancelled"},
+		"-for":            {"-for 17"},
 		"-under":          {"-under acme/"},
 		"-once":           {"-once key"},
 		"-at":             {"-at 2100-01-01"},

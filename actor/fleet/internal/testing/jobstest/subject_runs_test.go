@@ -47,8 +47,8 @@ func (s *subjects) defineWorkflow(opts ...fleet.Option) {
 			return "", errors.New("no seats")
 		case "finishing":
 			// The run has no further chance to notice this request.
-			s.cancel(in)
-			s.starts(in, "next")
+			s.cancel(in)         //quoratevet:ignore stands for another process
+			s.starts(in, "next") //quoratevet:ignore stands for another process
 		}
 		return in, err
 	}, opts...)

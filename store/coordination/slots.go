@@ -255,7 +255,7 @@ func (s *Slots) kept() (n int) {
 // balance gives back what is above this process's share, and takes free slots up to it.
 func (s *Slots) balance(ctx context.Context, take func(*Lock, *Slot)) error {
 	if len(s.roster.others) > 0 {
-		hidden.Of(&s.bundling).WantsBundle = false
+		hidden.Of(s).WantsBundle = false
 	}
 	parts := s.parts()
 	share := s.roster.share(len(parts))
@@ -267,8 +267,8 @@ func (s *Slots) balance(ctx context.Context, take func(*Lock, *Slot)) error {
 	if err != nil {
 		return &Error{"look at slots", s.name[1:], err}
 	}
-	if hidden.Of(&s.bundling).WantsBundle && isAnyTaken(rows) {
-		hidden.Of(&s.bundling).WantsBundle = false
+	if hidden.Of(s).WantsBundle && isAnyTaken(rows) {
+		hidden.Of(s).WantsBundle = false
 		return s.balance(ctx, take)
 	}
 	if row := rows[bundle]; row.live && !processes.dead(row.token) {

@@ -23,7 +23,7 @@ var bundle = part{slot: lease.BundleNumber}
 
 // parts returns the locks that the members share.
 func (s *Slots) parts() []part {
-	if hidden.Of(&s.bundling).WantsBundle {
+	if hidden.Of(s).WantsBundle {
 		return []part{bundle}
 	}
 	return partsOf(s.n, s.count())

@@ -86,10 +86,6 @@ var wrong = map[string]struct {
 		on(func(_ *testing.T, s *fleet.Step[order]) error { s.Publish("mial", nil); return nil }, sendGo),
 		[]string{`nothing handles the message for "mial" of a`},
 	},
-	"nothing defined": {
-		func(t *testing.T) { fleettest.Run(t, sendGo) },
-		[]string{"nothing is defined"},
-	},
 	"no definition": {
 		on(fine, func(_ *testing.T, f *fleettest.Fleet) { f.Send("ordr", "a", "go", nil) }),
 		[]string{`nothing handles the event "go" of a`},

@@ -142,34 +142,34 @@ func standing(t *testing.T, f *fleet.Fleet) string {
 
 // The first version starts a run, and each later one gets a message for it. "|" parts them.
 var codeChanges = map[string][][3]string{
-	"edit a step's body or options": {{"a w | a=new w", "a", "done"}},
-	"add or remove a field":         {{"$a w | $a=more w", "", "done"}, {"$a w | $a=fewer w", "", "done"}},
-	"remove or reorder steps":       {{"a b c w d | c a w d", "a b c d", "done"}, {"*a,b | *b,a", "a b b a", "waits"}},
-	"add a step":                    {{"a w | b a w", "a b", "done"}, {"*a | *b,a | *b,a", "a b b a", "done"}, {"~a a w | !b ~a a w", "a ~a", "failed"}},
-	"add a sleep, receive or child": {{"a w | %b @c a w", "a c", "done"}},
-	"rename a field":                {{"$a w | $a=renamed w", "", "parked: .Cents but no Amount"}, {"$a w | $a=other w", "", "parked: .none of its fields"}},
-	"change a name's kind":          {{"a w | %a w", "a", `parked: .sleep "a"`}},
-	"remove an `Undo`":              {{"~a a w !b | a w !b", "a", `parked: ."a#undo"`}},
-	"add a step above an `Undo`":    {{"a ~a w | !b=result a ~a w", "a", `parked: ."a#undo"`}, {"a ~a w | !b a ~a w", "a ~a", "failed"}},
-	"remove a `Finally`":            {{"&a a w !b | a w !b", "a", `parked: ."a#undo"`}, {"&a a w | a w", "a", `left: ."a#undo"`}, {"&a a w | ~a a w", "a", "done"}},
-	"move a repeated name": {
+	"editing a step's body":         {{"a w | a=new w", "a", "done"}},
+	"adding or removing a field":    {{"$a w | $a=more w", "", "done"}, {"$a w | $a=fewer w", "", "done"}},
+	"removing or reordering steps":  {{"a b c w d | c a w d", "a b c d", "done"}, {"*a,b | *b,a", "a b b a", "waits"}},
+	"adding a step":                 {{"a w | b a w", "a b", "done"}, {"*a | *b,a | *b,a", "a b b a", "done"}, {"~a a w | !b ~a a w", "a ~a", "failed"}},
+	"adding a sleep":                {{"a w | %b @c a w", "a c", "done"}},
+	"renaming a field":              {{"$a w | $a=renamed w", "", "parked: .Cents but no Amount"}, {"$a w | $a=other w", "", "parked: .none of its fields"}},
+	"changing a step's kind":        {{"a w | %a w", "a", `parked: .sleep "a"`}},
+	"removing an `Undo`":            {{"~a a w !b | a w !b", "a", `parked: ."a#undo"`}},
+	"adding a step above an `Undo`": {{"a ~a w | !b=result a ~a w", "a", `parked: ."a#undo"`}, {"a ~a w | !b a ~a w", "a ~a", "failed"}},
+	"removing a `Finally`":          {{"&a a w !b | a w !b", "a", `parked: ."a#undo"`}, {"&a a w | a w", "a", `left: ."a#undo"`}, {"&a a w | ~a a w", "a", "done"}},
+	"reordering steps when one step name": {
 		{"c t=payout w | t=fee c t=payout w", "c payout", `parked: .step "t#2"`},
 		{"t=fee c t=payout w | c t=payout w", "fee c payout", `parked: .step "t"`},
 		{"a w b w | a w b w | b w a w", "a b", `parked: .receive "note#2"`},
 		{"a w b w | b w a w", "a b", `parked: .receive "note#2"`},
 		{"c w %a=hour | c w %a=hour | w c w %a=hour", "c", `parked: .receive "note#2"`},
 	},
-	"move a step between two receives": {
+	"moving a step in between two receives": {
 		{"a w w | w a w | w a w", "a", "done"},
 		{"a w w | a w w | w a w", "a", "done"},
 		{"w w a w | w w a w | w w a w | w a w w", "a", "done"},
 	},
-	"reorder children of one name":  {{"@p=1 @p=2 w | @p=2 @p=1 w", "1 2", `parked: .input of "p#2"`}, {"@p=1 @p=2 w | @p=2 w", "1 2", `parked: .input of "p#2"`}, {"@p=1 w | @p=2 w", "1", "done"}},
-	"rename or replace a step":      {{"card w | invoice w", "card invoice", "done"}, {"card w | ?m -card +invoice w", "card", "done"}},
-	"add or remove a use of a name": {{"t=payout w | t=fee t=payout w", "payout payout", "done"}, {"t=payout w | ?m +t=fee t=payout w", "payout", "done"}},
-	"change a duration":             {{"%a=hour b | %a b", "", "waits"}},
-	"change the text of a sentinel": {{"^a=x w | ^a=x w", "", "done"}, {"^a=x w | ^a=y w", "", "failed"}},
-	"add a marker": {
+	"reordering children":                     {{"@p=1 @p=2 w | @p=2 @p=1 w", "1 2", `parked: .input of "p#2"`}, {"@p=1 @p=2 w | @p=2 w", "1 2", `parked: .input of "p#2"`}, {"@p=1 w | @p=2 w", "1", "done"}},
+	"renaming or replacing a step":            {{"card w | invoice w", "card invoice", "done"}, {"card w | ?m -card +invoice w", "card", "done"}},
+	"adding or removing one of several steps": {{"t=payout w | t=fee t=payout w", "payout payout", "done"}, {"t=payout w | ?m +t=fee t=payout w", "payout", "done"}},
+	"changing a duration":                     {{"%a=hour b | %a b", "", "waits"}},
+	"changing the text of a sentinel":         {{"^a=x w | ^a=x w", "", "done"}, {"^a=x w | ^a=y w", "", "failed"}},
+	"adding a call of [Run.Changed]": {
 		{"?m a -card +invoice w | a card w", "a invoice", `left: ."invoice"`},
 		{"?m a +invoice w -card | a w card", "a invoice", `left: ."invoice"`},
 		{"?m a w -card +invoice w | a w card w | ?m a w -card +invoice w", "a card", "done"},
@@ -178,7 +178,7 @@ var codeChanges = map[string][][3]string{
 		{"?m -card w | card w", "", `left: ."m#change"`},
 		{"?m -card +invoice w | card w ?m", "invoice", `left: ."invoice"`},
 	},
-	"delete a marker": {
+	"deleting a call of [Run.Changed]": {
 		{"?m -card +invoice w | invoice w ?n +check", "invoice check", "done"},
 		{"?m a +invoice w | a b invoice w", "a invoice b", "done"},
 		{"?m a w -card +invoice w | a w invoice w | ?m a w -card +invoice w", "a invoice", "done"},

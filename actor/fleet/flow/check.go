@@ -59,7 +59,7 @@ type Finding struct {
 //   - Adding or removing one of several steps with the same name: these steps get each other's results.
 //   - Renaming a field of a stored value: runs are parked.
 //   - Changing a step's kind or result type: runs that have stored that step are parked.
-//   - Removing a future from a call of [First]: runs in which that future finished first are parked.
+//     Likewise, removing a future from a call of [First] parks the runs in which that future finished first.
 //   - Removing an Undo: runs that have registered it are parked if they must compensate.
 //   - Moving a step in between two receives of the same message: runs continue. They may be parked if you also move a
 //     step out from between the receives, or add a step above the first receive.
@@ -73,7 +73,7 @@ type Finding struct {
 //     waits for code that still has the Finally.
 //   - Changing the text of a sentinel error, or the name of an error type: stored errors no longer match, so test for
 //     the old error as well. If the mismatch sends a run down another branch, Check reports that branch's steps.
-//   - Changing the fields of an error type that errors.As looks for: runs that have stored such an error are parked.
+//     Changing the fields of an error type that errors.As looks for parks the runs that have stored such an error.
 //
 // If you insert a step before steps that a run has already completed, and the new step fails, the run compensates
 // without replaying those later steps. An Undo that reads the result of one of them gets the zero value, and a

@@ -161,13 +161,12 @@ func addTrees(t *testing.T, f *fleet.Fleet, tenant string, jobs int) {
 
 // wantLinear compares an action on many jobs with one on a tenth of them. prepare stores the jobs.
 func wantLinear(t *testing.T, r *record, prepare func(jobs int) jobaction.Action) {
-	measure := func(jobs int) (rows int, heap uint64) {
+	measure := func(jobs int) (rows, held int) {
 		action := prepare(jobs)
-		sampleAt := 0
+		heapAtLastJob := 0
 		action.Progress = func(changed int) {
-			if changed >= sampleAt {
-				heap = max(heap, liveHeap())
-				sampleAt += jobs / 4
+			if changed == jobs && heapAtLastJob == 0 {
+				heapAtLastJob = liveHeap()
 			}
 		}
 		before := r.total()
@@ -175,20 +174,30 @@ func wantLinear(t *testing.T, r *record, prepare func(jobs int) jobaction.Action
 			t.Errorf("%d jobs were changed, want %d: %v", got.Changed, jobs, got.LeftOut)
 		}
 		rows = r.total() - before
-		t.Logf("%d jobs: %d rows, a heap of %d KiB", jobs, rows, heap>>10)
-		return rows, heap
+		if heapAtLastJob == 0 {
+			t.Fatal("the action did not report its last job")
+		}
+		// What outlives the action is the engine's: its bounded caches of statements are still filling at these sizes.
+		held = max(0, heapAtLastJob-liveHeap())
+		t.Logf("%d jobs: %d rows; the action holds %d KiB of a heap of %d KiB", jobs, rows, held>>10, heapAtLastJob>>10)
+		return rows, held
 	}
 	large := cmp.Or(*manyJobs, 10_000)
-	const statementCache = 3 << 20 // Batches of many sizes fill the engine's bounded cache of prepared statements.
-	fewRows, smallHeap := measure(large / 10)
-	if rows, heap := measure(large); rows > 12*fewRows || heap > 2*smallHeap+statementCache {
-		t.Error("ten times the jobs take over twelve times the rows, or twice the memory")
+	fewRows, littleHeld := measure(large / 10)
+	rows, held := measure(large)
+	// A rerun of more than a few pages also walks past some of the jobs that it has enqueued.
+	if rows > 15*fewRows {
+		t.Error("ten times the jobs take over fifteen times the rows")
+	}
+	const oneBatch = 3 << 20
+	if held > littleHeld+oneBatch {
+		t.Error("the action's memory grows with the number of jobs")
 	}
 }
 
-func liveHeap() uint64 {
+func liveHeap() int {
 	var stats runtime.MemStats
 	runtime.GC()
 	runtime.ReadMemStats(&stats)
-	return stats.HeapAlloc
+	return int(stats.HeapAlloc)
 }

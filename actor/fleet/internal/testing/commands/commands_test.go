@@ -160,7 +160,8 @@ func besideRecords(changes []change) []change {
 func byOwner(changes []change) map[string][]string {
 	texts := make(map[string][]string)
 	for _, c := range changes {
-		texts[c.owner] = append(texts[c.owner], c.text)
+		owner := randomWord.ReplaceAllString(c.owner, "ID") // The command enqueue generates another id on each side.
+		texts[owner] = append(texts[owner], c.text)
 	}
 	for _, list := range texts {
 		slices.Sort(list)

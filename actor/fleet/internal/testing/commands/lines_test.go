@@ -119,7 +119,7 @@ func argumentExamples(w work) map[string][]string {
 		"[SEQ...]":                  append(slices.Sorted(maps.Keys(w.events)), "999999", ""),
 		"[ID...|SEQ...]":            append(slices.Sorted(maps.Keys(w.events)), "999999", "job/parked/1", ""),
 		"[WORDS...]":                {"", "bank"},
-		"DEFINITION":                {"job-1", "idle-1", "publisher:mail-1", "nothing"},
+		"DEFINITION":                {"job-1", "idle-1", "tick-1", "publisher:mail-1", "nothing"},
 		"DEFINITION ID KIND [JSON]": sends,
 		"NAME NUMBERS...":           {"limit-1 running=5", "nothing running=5"},
 		"NAME":                      {"limit-1", "nothing"},

@@ -9,6 +9,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"log"
 	"log/slog"
 	"os"
@@ -40,8 +41,12 @@ func main() {
 	jobs := s.defineJobs()
 	s.defineRuns(jobs)
 	s.defineCarts(jobs)
+	const onLeapDays = "0 0 29 2 *"
+	schedule := s.definitionOf("tick")
+	fleet.Periodic(f, schedule, onLeapDays, func(context.Context, time.Time) error { return nil })
 	go func() { log.Fatal(f.Run(context.Background())) }()
 
+	s.awaitSchedule(schedule)
 	s.addRuns()
 	s.addCarts()
 	s.addIdleWork()
@@ -52,6 +57,18 @@ func main() {
 	s.await("job/running", hasEventWith("running since"))
 	for _, name := range []string{"cart/resting", "cart/spawning"} {
 		s.await(name, hasOnlyTimers)
+	}
+}
+
+// awaitSchedule returns when the worker has stored the schedule of a periodic job.
+func (s shift) awaitSchedule(name string) {
+	for {
+		_, err := s.Store().Sync().Load(s, "periodic/"+name)
+		if !errors.Is(err, store.ErrNotFound) {
+			check(err)
+			return
+		}
+		time.Sleep(10 * time.Millisecond)
 	}
 }
 

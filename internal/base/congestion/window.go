@@ -4,8 +4,8 @@
 // So a [Window] measures the mean response time of requests that were sent at most four at a time. The limit rises
 // while a larger crowd is answered sooner than it would be in groups of four, and falls otherwise.
 //
-// After a pause of the server or a slow first answer, the limit stays too high for some thousands of requests. That is
-// the safer error: it only forgoes the gain, whereas a limit that is too low lets the queue grow without bound.
+// The first answers are unusually slow, and so are those after a pause of the server. Their mean would admit a crowd that
+// swamps the server, so the quickest answer stands in for the mean until enough requests were answered without a crowd.
 package congestion
 
 import (
@@ -45,6 +45,7 @@ type Window struct {
 	limit    float64
 	taken    int           // places
 	baseline time.Duration // the mean response time without a crowd
+	samples  int           // answers without a crowd since the last silence, up to shortMemory
 	progress time.Time     // when the current silence of the server began
 }
 
@@ -104,6 +105,7 @@ func (w *Window) tryEnter() (crowd int, hasPlace bool) {
 	}
 	if w.isFull() && time.Since(w.progress) >= patience {
 		w.limit = min(2*w.limit, widest)
+		w.samples = 0
 		w.progress = time.Now()
 	}
 	if w.isFull() {
@@ -136,10 +138,15 @@ func (w *Window) learn(took time.Duration, crowdAtFirst int) {
 	case w.baseline == 0:
 		w.baseline = took
 		w.limit = max(w.limit, float64(took/spacing))
+	case w.samples < shortMemory:
+		w.baseline = min(w.baseline, took)
+		if crowd == narrowest {
+			w.samples++
+		}
 	case crowd == narrowest:
 		w.baseline += (took - w.baseline) / shortMemory
 	case took < w.baseline:
-		// A pause of the server inflates the baseline, and the crowd that this admits prevents a new measurement.
+		// The server may have become quicker, and the crowd that this admits prevents a new measurement.
 		w.baseline += (took - w.baseline) / longMemory
 	}
 

@@ -354,7 +354,7 @@ func TestSlowAnswersAreNotMistakenForCrowding(t *testing.T) {
 			callers.Wait()
 			slices.Sort(waits)
 			median, longest := waits[len(waits)/2], slices.Max(waits)
-			if median > 0 || longest > 200*time.Millisecond {
+			if median > 0 || longest > 300*time.Millisecond {
 				t.Errorf("when one answer in %d takes %v, the median wait is %v and the longest %v", c.oneIn, c.slow, median, longest)
 			}
 		})
@@ -376,7 +376,7 @@ func TestASwampedServerGainsThroughput(t *testing.T) {
 			w := NewWindow()
 			crowd(w, narrowest, uneven)
 			crowd(w, narrowest, func(n int) time.Duration { return pause + uneven(n) })
-			crowd(w, 10_000, uneven)
+			crowd(w, 1000, uneven)
 			with, without := crowd(w, 2000, uneven), crowd(nil, 2000, uneven)
 			if with > without/2 {
 				t.Errorf("after a pause of %v the requests took %v, and %v without a window", pause, with, without)

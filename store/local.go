@@ -24,6 +24,9 @@ import (
 const (
 	// responseJitter is how much longer than twice the usual time a response may take before it is overdue.
 	responseJitter = 5 * time.Millisecond
+	// maxWakePause bounds how long a committed event waits for the next wake-up while its response is overdue.
+	// It is above 100 ms, because a worker delays its polls when empty ones follow each other more closely.
+	maxWakePause = 125 * time.Millisecond
 	// wakeTimeout bounds a separate notification, since the sender waits for it.
 	wakeTimeout = time.Second
 )
@@ -79,12 +82,13 @@ func (l *localSend) wakeOwner(ctx context.Context, eng engine.Notifier) {
 	_, _ = eng.Exec(ctx, []engine.Statement{eng.Notification(InboxChannel)})
 }
 
-// repeatAfter calls f after a pause, and again after pauses that double, until stop is called.
+// repeatAfter calls f after a pause, and again after pauses that double up to maxWakePause, until stop is called.
 func repeatAfter(pause time.Duration, f func()) (stop func()) {
 	stopped := make(chan struct{})
 	first := time.AfterFunc(pause, func() {
 		for next := pause; ; next *= 2 {
 			f()
+			next = min(next, maxWakePause)
 			select {
 			case <-stopped:
 				return

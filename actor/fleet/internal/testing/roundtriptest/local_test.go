@@ -131,14 +131,15 @@ func TestAJobStartsAtOnceIfItsResponseIsLost(t *testing.T) {
 
 func TestAJobDoesNotWaitForAResponseThatHangs(t *testing.T) {
 	withSelfSender(t, func(t *testing.T, s *selfSender) {
-		for _, untilCommit := range []time.Duration{0, 0, 100 * time.Millisecond} {
+		for _, untilCommit := range []time.Duration{0, 0, 100 * time.Millisecond, 350 * time.Millisecond, 700 * time.Millisecond} {
 			s.onSend(func(send wire.Request) ([]engine.Result, error) {
 				time.Sleep(untilCommit)
 				defer time.Sleep(3 * time.Second)
 				return send()
 			})
 			s.job.Enqueue(t.Context(), 0)
-			s.wantOneStart(t, 2*untilCommit+10*time.Millisecond)
+			extraWait := min(untilCommit, 125*time.Millisecond) + 10*time.Millisecond
+			s.wantOneStart(t, untilCommit+extraWait)
 		}
 	})
 }

@@ -30,6 +30,8 @@ const (
 	maxGatePrefetches = 256
 	// prefetchLife is how long the other ones may be used.
 	prefetchLife = time.Second
+	// stallTime is how much longer than two round trips a response may take before it counts as stalled.
+	stallTime = 50 * time.Millisecond
 )
 
 // notStored returns what a read that began at a time has found out about all of its new executions.
@@ -75,8 +77,10 @@ func (c *Core) noteNotStored(m *mailbox) {
 	isNext := m.state == ready && m.gate == nil
 	fleetHasRoom := c.workers+d.count[ready] <= c.cfg.Workers
 	definitionHasRoom := d.Workers == 0 || d.workers()+d.count[ready] <= d.Workers
+	// An operator may have stopped the execution during a stall, and the wake event would arrive after the start.
+	hasStalled := c.now.Sub(c.notStored.began) > 2*c.feed.RoundTrip()+stallTime
 	switch {
-	case isNext && fleetHasRoom && definitionHasRoom:
+	case isNext && fleetHasRoom && definitionHasRoom && !hasStalled:
 		c.setPrefetch(m, c.notStored)
 	case d.turnover.recent(c.now) > 0:
 		c.setPrefetch(m, c.notStored)

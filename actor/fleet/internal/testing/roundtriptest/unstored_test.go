@@ -104,3 +104,39 @@ func TestAJobRunsOnceIfAnEarlierOneEndsWhileItIsSent(t *testing.T) {
 		}
 	})
 }
+
+// The send, and perhaps a poll, find no execution. An operator stops the job before those responses arrive.
+func TestAJobDoesNotStartIfItIsStoppedWhileResponsesStall(t *testing.T) {
+	const stall = 400 * time.Millisecond
+	for name, stop := range map[string]action{"terminate": (*fleet.Fleet).Terminate, "suspend": (*fleet.Fleet).Suspend} {
+		t.Run(name, func(t *testing.T) {
+			harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
+				link := &wire.Wire{Engine: eng}
+				worker, operator := harness.Open(t, link), harness.Open(t, eng)
+				d := newDiary()
+				d.defineJobs(worker, 0)
+				harness.Run(t, worker)
+				settle()
+
+				stallEnds := time.Now().Add(stall)
+				holdResponse := func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
+					results, err := send()
+					time.Sleep(time.Until(stallEnds))
+					return results, err
+				}
+				link.OnRead(holdResponse)
+				link.OnWrite(holdResponse)
+				fleet.NewMethod[int, int](worker, "work", fleet.Start).Send(t.Context(), "0", 0)
+				time.Sleep(stall / 2)
+				must(t, stop(operator, t.Context(), "0"))
+				settle()
+				if d.count() > 0 {
+					t.Fatal("the stopped job has started")
+				}
+
+				sendWork(t, worker, 1, 2)
+				d.await(t, 1)
+			})
+		})
+	}
+}

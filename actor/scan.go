@@ -56,29 +56,29 @@ func (s *Store) Count(ctx context.Context, q store.ListQuery) *Future[store.Coun
 		func(ctx context.Context) (store.Count, error) { return s.st.Count(ctx, q) })
 }
 
-// PendingOutbox returns a future for the oldest unacknowledged outbox entries (see [store.Store.PendingOutbox]). It
-// is queued in the same way as [Store.List].
+// PendingOutbox returns a future for the oldest unacknowledged outbox entries (see [store.Store.PendingOutbox]).
+// Identical queries share one request, as with [Store.List].
 func (s *Store) PendingOutbox(ctx context.Context, q store.OutboxQuery) *Future[[]store.OutboxEntry] {
 	return submitScan(ctx, s, fmt.Sprintf("outbox\x00%+v", q), slices.Clone[[]store.OutboxEntry],
 		func(ctx context.Context) ([]store.OutboxEntry, error) { return s.st.PendingOutbox(ctx, q) })
 }
 
 // PendingSpawns returns a future for the oldest pending requests to create a child execution (see
-// [store.Store.PendingSpawns]). It is queued in the same way as [Store.List].
+// [store.Store.PendingSpawns]). Identical queries share one request, as with [Store.List].
 func (s *Store) PendingSpawns(ctx context.Context, q store.SpawnQuery) *Future[[]store.SpawnEntry] {
 	return submitScan(ctx, s, fmt.Sprintf("spawns\x00%+v", q), slices.Clone[[]store.SpawnEntry],
 		func(ctx context.Context) ([]store.SpawnEntry, error) { return s.st.PendingSpawns(ctx, q) })
 }
 
-// DueTimers returns a future for the timers that are due (see [store.Store.DueTimers]). It is queued in the same way
-// as [Store.List].
+// DueTimers returns a future for the timers that are due (see [store.Store.DueTimers]).
+// Identical queries share one request, as with [Store.List].
 func (s *Store) DueTimers(ctx context.Context, q store.TimerQuery) *Future[[]store.Timer] {
 	return submitScan(ctx, s, fmt.Sprintf("timers\x00%+v", q), slices.Clone[[]store.Timer],
 		func(ctx context.Context) ([]store.Timer, error) { return s.st.DueTimers(ctx, q) })
 }
 
-// ReadTrace returns a future for the recorded steps of an execution's trace (see [store.Store.ReadTrace]). It is
-// queued in the same way as [Store.List].
+// ReadTrace returns a future for the recorded steps of an execution's trace (see [store.Store.ReadTrace]).
+// Identical queries share one request, as with [Store.List].
 func (s *Store) ReadTrace(ctx context.Context, id string) *Future[[]store.TraceStep] {
 	return submitScan(ctx, s, "trace\x00"+id, slices.Clone[[]store.TraceStep],
 		func(ctx context.Context) ([]store.TraceStep, error) { return s.st.ReadTrace(ctx, id) })

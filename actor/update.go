@@ -34,8 +34,8 @@ type UpdateFuture = Future[store.Committed]
 //
 // Updates of one execution run one at a time, and each sees the changes of the previous ones. Updates that
 // are queued together are stored as one commit, with one new version. An update that marks an event as processed or
-// adds a trace step closes that shared commit, and later updates go into the next one. An update that fires a timer
-// which no longer exists fails with [store.ErrGone].
+// adds a trace step is the last one in its commit, and later updates go into the next commit. An update that fires a
+// timer which no longer exists fails with [store.ErrGone].
 //
 // The function passed to Update runs on one of the store's goroutines. It may run several times, so it must not
 // keep state between calls. It must return quickly, and must not wait for another update of the same execution. If

@@ -41,8 +41,8 @@ import (
 //   - A value that does not survive a round trip through its own JSON or text methods is refused in a state.
 //     In a payload, it is encoded by its method.
 //
-// Mutexes, the internal fields of protobuf messages, and unexported fields of a type with an unmarshal method
-// never cause a value to be refused.
+// Mutexes, the internal fields of protobuf messages, and unexported fields of a type with an UnmarshalJSON or
+// UnmarshalText method never cause Quorate to refuse a state or a payload.
 //
 // # What counts as the same value
 //

@@ -48,8 +48,8 @@ func WithHistory(n int) Option {
 // WithoutParking ends the job as failed. The job is still parked if that handler itself fails, or if the job's id
 // belongs to another definition.
 //
-// Pass the option to [Job] or [Periodic]. Job panics if it is combined with [WithHalt]. Passed to [Open] or
-// [New], it sets the default for all jobs that do not use WithHalt.
+// Pass WithoutParking to [Job] or [Periodic]. They panic if you also pass [WithHalt]. If you pass WithoutParking to
+// [Open] or [New], it sets the default for all jobs that do not use WithHalt.
 func WithoutParking() Option {
 	return func(o *options) { o.at(ofFleet|ofDefinition|ofPeriodic, "WithoutParking", true); o.unparked = true }
 }

@@ -99,8 +99,8 @@
 // message or child's result arrived before the winning step or timer.
 //
 // A run occupies a worker from the moment an event wakes it until it has to wait again. This period is called a turn.
-// A turn that has lasted 5 seconds ends early, before the next step starts. Limits, timelines and the
-// [fleet.Observer] count turns, not steps or runs.
+// Once a turn has lasted 5 seconds, the run releases its worker before the next step, and continues in a new turn.
+// Concurrency and rate limits, timelines and the [fleet.Observer] count turns, not steps or runs.
 //
 // After a wait, the whole journal is read and replayed. To avoid that cost, long runs stay in memory while there is
 // room.

@@ -14,7 +14,7 @@ import (
 // SaveCheckpoint is safe to call again after any error. The error matches [store.ErrGone] if the event is no
 // longer in the inbox. See [Store.Send] for the other errors.
 //
-// This method exists for package fleet. Applications call fleet.Memo or fleet.Progress instead.
+// SaveCheckpoint exists for package fleet. Applications call fleet.Memo or fleet.Progress instead.
 func (s *Store) SaveCheckpoint(ctx context.Context, e store.InboxEntry, c store.Checkpoint) (store.Checkpoint, error) {
 	w, err := s.st.PrepareCheckpoint(e, c)
 	if _, err := s.done(ctx, "checkpoint", w, err).Await(ctx); err != nil {

@@ -12,7 +12,7 @@ type Leftover = CloseError
 
 // Err returns the error of a resolved future, and nil while it is pending. It never blocks.
 //
-// Deprecated: Use [Future.Poll], which tells a pending future from one that succeeded.
+// Deprecated: Use [Future.Poll], which distinguishes a pending future from one that succeeded.
 func (f *Future[T]) Err() error {
 	_, _, err := f.Poll()
 	return err

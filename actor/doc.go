@@ -38,10 +38,10 @@
 //
 // # Backpressure
 //
-// By default the store queues up to 65,536 writes or 256 MiB, and the same amount of loads (see
-// [WithMaxPending]). When a queue is full, calls block until there is room or their context ends. To fail
-// with [store.ErrOverloaded] instead, use [Store.Try]. To wait for room in a select statement, use
-// [Store.Mailbox]. [Store.Close] waits for all accepted operations to finish.
+// By default the store queues up to 65,536 writes or 256 MiB, and has a separate queue of the same size for loads
+// (see [WithMaxPending]). When a queue is full, calls block until there is room or their context ends. To fail with
+// [store.ErrOverloaded] instead, use [Store.Try]. To wait for room in a select statement, use [Store.Mailbox].
+// [Store.Close] waits for all accepted operations to finish.
 //
 // # Guarantees
 //
@@ -57,8 +57,8 @@
 //   - A failed write is reported even if nobody awaits its future (see [WithOnFailure]).
 //
 // If the process crashes, writes whose futures have not resolved can be lost. Await a write before you tell a
-// client that it is stored. The program in examples/http shows both responding before and responding after a
-// write is stored.
+// client that it is stored. The program in examples/http shows both choices: responding once a write is stored, and
+// responding without waiting.
 //
 // # What the fleet calls
 //

@@ -20,7 +20,7 @@ var (
 )
 
 // PanicError reports a panic in code that ran for an operation, such as an engine or the function passed to
-// [Store.Update]. It is wrapped in an error that tells whether the operation may have been applied.
+// [Store.Update]. A PanicError is wrapped in another error, which tells whether the operation may have been applied.
 type PanicError struct {
 	// Value is what was passed to panic; nil if the goroutine was ended by
 	// runtime.Goexit.

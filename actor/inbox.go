@@ -51,8 +51,8 @@ func sendKey(id string) string { return "send/" + id }
 // Drop removes events from the inbox without handling them. It is batched like [Store.Send] and returns the
 // same errors.
 //
-// This method exists for package fleet. Applications call fleet.Fleet.Discard, which also notifies the parent
-// of a discarded child.
+// Drop exists for package fleet. Applications call fleet.Fleet.Discard, which also notifies the parent of a discarded
+// child.
 func (s *Store) Drop(ctx context.Context, seqs ...int64) *DoneFuture {
 	w, err := s.st.PrepareDrop(seqs...)
 	return s.acknowledge(ctx, len(seqs), w, err)
@@ -61,7 +61,7 @@ func (s *Store) Drop(ctx context.Context, seqs ...int64) *DoneFuture {
 // DropEntries is like [Store.Drop], but removes an entry only if its sequence number still belongs to the same event.
 // After a failover or a restore, the database may reuse the number for another event. See [store.Commit.Take].
 //
-// This method exists for package fleet. Applications call fleet.Fleet.Discard instead.
+// DropEntries exists for package fleet. Applications call fleet.Fleet.Discard instead.
 func (s *Store) DropEntries(ctx context.Context, entries ...*store.InboxEntry) *DoneFuture {
 	w, err := s.st.PrepareDropEntries(entries...)
 	return s.acknowledge(ctx, len(entries), w, err)
@@ -70,8 +70,7 @@ func (s *Store) DropEntries(ctx context.Context, entries ...*store.InboxEntry) *
 // Reply removes an event from the inbox and stores a reply to it (see [store.Store.PrepareReply]). It is
 // batched like [Store.Send] and returns the same errors.
 //
-// This method exists for package fleet. Applications return their reply from a handler registered with
-// fleet.OnCall.
+// Reply exists for package fleet. Applications return their reply from a handler registered with fleet.OnCall.
 func (s *Store) Reply(ctx context.Context, e *store.InboxEntry, r store.Reply) *DoneFuture {
 	w, err := s.st.PrepareReply(e, r)
 	return s.done(ctx, "reply", w, err)
@@ -81,8 +80,7 @@ func (s *Store) Reply(ctx context.Context, e *store.InboxEntry, r store.Reply) *
 // nothing if another process has already recorded more attempts. It is batched like [Store.Send] and returns
 // the same errors.
 //
-// This method exists for package fleet. Applications return an error or fleet.Again from their handler
-// instead.
+// Defer exists for package fleet. Applications return an error or fleet.Again from their handler instead.
 func (s *Store) Defer(ctx context.Context, e store.InboxEntry) *DoneFuture {
 	w, err := s.st.PrepareDefer(e)
 	return s.done(ctx, "defer", w, err)
@@ -91,12 +89,11 @@ func (s *Store) Defer(ctx context.Context, e store.InboxEntry) *DoneFuture {
 // WatchSends registers f to be called with the events that this Store adds to the inbox, whether by a send or
 // as part of a commit. Call the returned function to unregister f.
 //
-// The store calls f after the events are stored and before the sender's future resolves. An event's sequence
-// number is 0 if it is unknown. f runs on the store's goroutines, so it must return quickly and must not call
-// the store.
+// The store calls the WatchSends callback f after the events are stored and before the sender's future resolves. An
+// event's sequence number is 0 if it is unknown. f runs on the store's goroutines, so it must return quickly and must
+// not call the store.
 //
-// This method exists for package fleet, which uses it to learn of locally sent events without querying the
-// database.
+// WatchSends exists for package fleet, which uses it to learn of locally sent events without querying the database.
 func (s *Store) WatchSends(f func([]store.InboxEntry)) (stop func()) {
 	w := &sendWatcher{f}
 	s.watchers.mu.Lock()

@@ -24,9 +24,9 @@ type Request struct {
 //	case <-other:
 //	}
 //
-// The channel is unbuffered, so a send succeeds only when the store has taken the request. The store takes
-// one request at a time. If its queue is full, it holds that request and takes no other until there is room,
-// the request's context ends, or the store closes.
+// The mailbox channel is unbuffered, so a send succeeds only when the store has taken the request. The store takes
+// one request at a time. If its queue is full, it holds that request and takes no other until there is room, the
+// request's context ends, or the store closes.
 //
 // The mailbox channel is never closed. Use [Store.Done] to detect that the store is closing.
 func (s *Store) Mailbox() chan<- *Request { return s.mailbox }
@@ -46,8 +46,8 @@ func (s *Store) serveMailbox() {
 	}
 }
 
-// PrepareCommit validates and encodes a commit, and returns a request to send to [Store.Mailbox] together
-// with its future. It does not block. ctx limits how long the request waits for room in the queue, as in
+// PrepareCommit validates and encodes a commit, without blocking. It returns a request, which you send to
+// [Store.Mailbox], and the commit's future. ctx limits how long the request waits for room in the queue, as in
 // [Store.Commit]. Any error is a [*store.InvalidError].
 func (s *Store) PrepareCommit(ctx context.Context, c *store.Commit) (*Request, *CommitFuture, error) {
 	w, err := s.st.PrepareCommit(c)

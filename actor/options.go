@@ -48,11 +48,11 @@ func WithInFlight(writes, reads int) Option {
 // WithOnFailure sets a function to be called for each failed write, whether or not anyone awaits its future.
 // It is not called for writes that [Future.Cancel] withdrew. By default there is no such function.
 //
-// The failure callback's context has the values of the write's context, and is never cancelled. The function may be
-// called concurrently. It delays other writes, so it must return quickly, and it must not close the store.
+// The failure callback's context has the values of the write's context, and is never cancelled. The callback may be
+// called concurrently. It must return quickly, because it delays other writes, and it must not close the store.
 //
-// Failures that no caller has read from a future are logged with or without this option. The store logs one
-// summary line per 10 seconds, and one when it closes.
+// With or without WithOnFailure, a failed write is logged if no caller has read the error from its future. The store
+// logs one summary line per 10 seconds, and one when it closes.
 func WithOnFailure(f func(ctx context.Context, failure Failure)) Option {
 	return func(o *options) { o.onFailure = f }
 }

@@ -8,10 +8,10 @@ import (
 )
 
 // RejectSend returns a failed future for a send that could not be submitted, for example because its data
-// cannot be encoded. Unlike [Failed], it reports err like any other failed write (see [WithOnFailure]). A nil
-// err is replaced by [store.ErrInvalid].
+// cannot be encoded. Unlike [Failed], it also reports err through the store's usual handling of failed writes (see
+// [WithOnFailure]). A nil err is replaced by [store.ErrInvalid].
 //
-// This method exists for package fleet, which encodes events before it calls the store.
+// RejectSend exists for package fleet, which encodes events before it calls the store.
 func (s *Store) RejectSend(ctx context.Context, err error) *DoneFuture {
 	return s.sendTo(ctx, "", false, nil, cmp.Or(err, store.ErrInvalid))
 }

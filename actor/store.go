@@ -112,8 +112,8 @@ type LaneStats = batcher.Stats
 
 // Stats is a snapshot of a store's queues and counters.
 type Stats struct {
-	// Writes describes the queue of commits and other writes, and Reads the queue of loads. Scans describes the
-	// queue of lists and other reads of many rows.
+	// Writes describes the queue of commits and other writes. Reads describes the queue of loads. Scans describes the
+	// queue of List calls and other reads of many rows.
 	Writes, Reads, Scans LaneStats
 	// Updates is the number of [Store.Update] calls whose futures have not resolved.
 	Updates int

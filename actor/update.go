@@ -33,16 +33,17 @@ type UpdateFuture = Future[store.Committed]
 // [Store.Commit], Update blocks only while the queue is full, and ctx limits only that wait.
 //
 // Updates of one execution run one at a time, and each sees the changes of the previous ones. Updates that
-// are queued together are stored as one commit, with one new version. An update that marks an event as processed or
-// adds a trace step is the last one in its commit, and later updates go into the next commit. An update that fires a
-// timer which no longer exists fails with [store.ErrGone].
+// are queued together are stored as one commit, with one new version. If an update marks an event as processed or
+// adds a trace step, later updates go into the next commit. If an update fires a timer that no longer exists, the
+// update fails with [store.ErrGone].
 //
 // The function passed to Update runs on one of the store's goroutines. It may run several times, so it must not
-// keep state between calls. It must return quickly, and must not wait for another update of the same execution. If
-// fn panics, its future fails with a [*PanicError], and other updates are not affected.
+// keep state between calls. It must return quickly, and must not wait for another update of the same execution. If it
+// panics, that update's future fails with a [*PanicError], and other updates are not affected.
 //
-// If fn returns an error, the future fails with that error. The exception is [store.ErrSkip], which resolves
-// the future with a zero Committed and no error. See [Store.Load] and [Store.Commit] for the other errors.
+// If the function passed to Update returns an error, the future fails with that error. The exception is
+// [store.ErrSkip], which resolves the future with a zero Committed and no error. See [Store.Load] and [Store.Commit]
+// for the other errors.
 func (s *Store) Update(ctx context.Context, id string, fn func(*store.Commit) error) *UpdateFuture {
 	u := &update{all: s.updates, id: id, fn: fn, ctx: ctx}
 	u.op = u

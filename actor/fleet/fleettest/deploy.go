@@ -8,7 +8,8 @@ import (
 
 // Deploy simulates a deployment of new code. It calls [Fleet.Wait], stops the fleet, and replaces the embedded fleet
 // with one that has the same database and options, but no definitions. Add the new code to that fleet, as at the
-// start of the test. Methods from the earlier definitions can still enqueue and read.
+// start of the test. You can still enqueue and read through the [fleet.Method] values that the earlier definitions
+// returned.
 //
 // Deploy may let the old code finish rate-limited work first. That happens when a run with over 100 journal entries
 // is waiting for rate-limited children, because such a run stays in memory and counts as busy. To deploy in the

@@ -40,11 +40,11 @@ type Fleet struct {
 	replaced []*fleet.Fleet // by Deploy; the first owns the store
 }
 
-// Run calls test with a new, empty fleet and a fake clock. The function may call any method of its t except Run,
+// Run calls test with a new, empty fleet and a fake clock. The test function may call any method of its t except Run,
 // Parallel and Deadline. The fleet starts at the first Send, Wait or Advance, so add all definitions and publishers
 // before that. Starting takes one second of fake time.
 //
-// With -race, the test binary uses one processor while such a test runs, because Go's race detector can otherwise
+// With -race, the test binary uses one processor while a test is inside Run, because Go's race detector can otherwise
 // crash in a bubble (https://go.dev/issue/78156). It still finds races.
 func Run(t *testing.T, test func(t *testing.T, f *Fleet), opts ...fleet.Option) {
 	t.Helper()
@@ -56,32 +56,34 @@ func Run(t *testing.T, test func(t *testing.T, f *Fleet), opts ...fleet.Option) 
 // With postgres.Server or postgres.Like, requests run outside the bubble, and take no fake time. In your own SQL,
 // now() still returns the server's real time.
 //
-// Any other source is opened inside the bubble, and must not wait for real connections. For rqlite, package
-// rqlitetest provides a simulated cluster with an in-memory network and injected failures. A SQLite file is polled
-// for changes instead of watched, and the test may open it too.
+// A source other than postgres.Server or postgres.Like is opened inside the bubble, and must not wait for real
+// connections. For rqlite, package rqlitetest provides a simulated cluster with an in-memory network and injected
+// failures. A SQLite file is polled for changes instead of watched, and the test may open it too.
 //
 // # The fake clock of quorate_send and the views
 //
 // Quorate's views use the fake clock, on SQLite as well as on PostgreSQL. On PostgreSQL, RunOn redefines the views
 // and the function quorate_send for all connections until the test ends:
 //
-//   - To schedule a job with quorate_send, pass "at" either a time from the fake clock, or now() plus whole
-//     seconds, which counts from the current fake time. Any other time near the real date (from a year before to
-//     ten years after) is rejected, because it probably comes from the real clock. That check ends once the fake
-//     clock reaches those years.
+//   - To schedule a job with quorate_send, set its "at" argument either to a time from the fake clock, or to now()
+//     plus a whole number of seconds. Those seconds count from the current fake time. Any other time near the real
+//     date (from a year before to ten years after) is rejected, because it probably comes from the real clock. That
+//     check ends once the fake clock reaches those years.
 //   - If the test calls [time.Sleep] while the fleet is running, the database's fake clock may lag by up to a second.
 //   - If more than a second passes while the fleet is stopped, quorate_send and the views fail until the next
 //     [Fleet.Wait]. That can happen before the first Wait, or in another goroutine while [Fleet.Advance] skips idle
 //     time.
-//   - If the fleet's database role does not own quorate_send and the views, they keep the real clock. The test's
-//     log says so, and a call of quorate_send fails the test. The test's own pool may use any role.
+//   - If the fleet's database role does not own quorate_send and the views, the function and the views keep using the
+//     real clock. The test's log says so, and a call of quorate_send fails the test. The test's own pool may use any
+//     role.
 //   - If the test is killed, quorate_send and the views return to the real clock after ten minutes. The next test
 //     removes the leftover objects, whose names start with quorate_test_.
 //
 // # The test's own pool
 //
-// Open and close your own connection pool inside the test function. Leave its MinConns at 0, or it reconnects once
-// per fake hour. Turn off certificate verification, because the pool would check certificates against the fake clock.
+// Open and close your own connection pool inside the test function. Leave its MinConns at 0, or the pool reconnects
+// once per fake hour. Turn off certificate verification, because the pool would check certificates against the fake
+// clock.
 func RunOn(t *testing.T, source engine.Source, test func(t *testing.T, f *Fleet), opts ...fleet.Option) {
 	t.Helper()
 	if _, bubble := here(); bubble != "" {
@@ -263,8 +265,9 @@ const lead = time.Second
 // Advance moves the clock forward by d, runs all work that falls due, and waits until the fleet is idle. The fleet is
 // stopped while nothing is due, so a month takes milliseconds. With [time.Sleep] it would take minutes.
 //
-// A handler that is still running after d gets up to another minute. If it needs longer, Advance logs that and
-// returns, and the handler keeps running. [Fleet.AdvanceExactly] allows no extra time.
+// If a handler is still running when Advance has moved the clock by d, the handler gets up to another minute of fake
+// time. If it needs longer, Advance logs that and returns, and the handler keeps running. [Fleet.AdvanceExactly]
+// allows no extra time.
 //
 // Advance runs every tick of a schedule. It is much slower while a call is waiting, or while a rate limit holds work
 // back.

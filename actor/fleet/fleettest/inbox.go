@@ -71,7 +71,8 @@ func (e Event) String() string {
 // Waiting returns an execution's pending events and its undelivered published messages, with parked ones last. If
 // there are none, the execution does nothing until it gets another event.
 //
-// Calling Waiting acknowledges the failures of these events, so they no longer fail the test at its end.
+// Calling Waiting acknowledges the failures of the events that it returns, so they no longer fail the test at its
+// end.
 func (f *Fleet) Waiting(id string) []Event {
 	f.t.Helper()
 	var events []Event
@@ -84,8 +85,8 @@ func (f *Fleet) Waiting(id string) []Event {
 	return events
 }
 
-// Execution returns an execution, with its Status, Outcome and Context. It fails the test if
-// there is none. See also [State].
+// Execution returns an execution, with its Status, Outcome and Context. It fails the test if the execution does not
+// exist. See also [State].
 func (f *Fleet) Execution(id string) *store.Execution {
 	f.t.Helper()
 	e, err := f.Store().Load(f.t.Context(), id).Await(f.t.Context())
@@ -95,7 +96,8 @@ func (f *Fleet) Execution(id string) *store.Execution {
 	return e
 }
 
-// State returns the state of an execution, after its migrations. It fails the test if there is none.
+// State returns the state of an execution, with its migrations applied. It fails the test if the execution does not
+// exist.
 func State[S any](f *Fleet, id string) S {
 	f.t.Helper()
 	var s S

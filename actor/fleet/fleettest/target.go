@@ -11,7 +11,8 @@ import (
 )
 
 // Target is a fake destination for published messages, such as a mail server. It records the messages that it
-// receives, whose data has the type M. Register its Publish method as the publisher. The zero value is ready to use.
+// receives. M is the type of their data. Register the Target's Publish method as the publisher. The zero value is
+// ready to use.
 type Target[M any] struct {
 	mu       sync.Mutex
 	failure  error

@@ -22,17 +22,17 @@ import (
 // A failure before that commit drops the reply too. Unless steps execute, each accepted call has a turn of its own,
 // so the call is the event that such a failure parks.
 
-// Question declares a method of a workflow, whose calls a run answers with [Answer]. Call Question before
+// Question declares a method of a workflow. A run replies to calls of that method with [Answer]. Call Question before
 // [fleet.Fleet.Run] in each process that defines the workflow. Other processes may use [fleet.NewMethod]. Question
 // panics if a name is empty or reserved: see [Message].
 //
 // During a rollout, a call waits for a process that has declared its question. Until there is one, the call is
 // tried again about every 13 seconds, and each try delays the run's other events by about 3 seconds.
 //
-// If a question's reply type is struct{}, declare it with Question in the calling process too, not with NewMethod.
-// Otherwise a worker with old code mistakes the call for a one-way message, stores it, and reports success to the
-// caller. The run's Answer still gets the call later. If Answer then rejects it, the call is parked, because its
-// caller is no longer waiting.
+// If a question's reply type is struct{}, declare the question with Question in the calling process too, not with
+// NewMethod. Otherwise a worker with old code mistakes the call for a one-way message, stores it, and reports success
+// to the caller. The run's Answer still gets the call later. If Answer then rejects it, the call is parked, because
+// its caller is no longer waiting.
 func Question[In, Out any](f *fleet.Fleet, workflow, name string) *fleet.Method[In, Out] {
 	if err := Message[In](name).check(); err != nil {
 		panic(fmt.Sprintf("flow: the question %q of %q: %v", name, workflow, err))
@@ -41,27 +41,28 @@ func Question[In, Out any](f *fleet.Fleet, workflow, name string) *fleet.Method[
 	return fleet.NewMethod[In, Out](f, workflow, name)
 }
 
-// Answer waits for a call of a [Question] that your decide function accepts, and returns the call's input. The
-// error matches [ErrTimeout] if no call is accepted within timeout, or [ErrCancelled]. A call that was sent before
-// the timeout counts, even if it is handled later.
+// Answer waits for a call of a [Question] that your decide function accepts, and returns the call's input. The error
+// matches [ErrTimeout] if no call is accepted within timeout, or [ErrCancelled] if the run is cancelled. A call that
+// was sent before the timeout counts, even if it is handled later.
 //
 // If your decide function returns [fleet.Reject], the caller gets the rejection, and nothing is added to the
 // journal. Any other error, or a panic, parks the call. In both cases the run keeps waiting. decide must have no
 // side effects and must not use r, because replays skip it, and it may run twice for one call.
 //
-// The reply is stored in one commit with everything that the function does up to its next step or wait. That covers
-// SQL, labels, the status, published messages, children, calls and the run's end.
+// The reply to an accepted call is stored in one commit with everything that the workflow function does from Answer
+// up to its next step or wait. That covers SQL, labels, the status, published messages, children, calls and the run's
+// end.
 //
 // If the workflow function panics before the reply is committed, the run is parked at once. If the database rejects
-// the commit, it is retried while the caller waits, by default for about an hour, and then the run is parked. So do
-// not rely on a constraint in your tables to reject a call. When the run is parked, the caller gets
-// [fleet.ErrParked], though it may keep waiting if another step was executing. The call is decided again when the
-// run is retried.
+// the commit, the caller waits while the commit is retried, by default for about an hour, and then the run is parked.
+// So do not rely on a constraint in your tables to reject a call. When the run is parked, the caller gets
+// [fleet.ErrParked], but if another step was executing, the caller may keep waiting instead. When the run is retried,
+// decide receives the call again.
 //
 // If a call arrives while the run is not in Answer, the outcome depends on what the run is doing:
 //
 //   - If the run is waiting for a step, the call is held until the run has moved on. The call is also held if the
-//     run sleeps while a step is executing or retrying, or is about to continue as new.
+//     run sleeps while a step is executing or retrying, or if the run is about to continue as new.
 //   - If the run has not started, or is waiting for something other than a step, the call is rejected with the code
 //     "too_early". If the run has reached an Answer for that question before, the code is "too_late".
 //   - If the run is compensating or has ended, the call is rejected with the code "too_late".

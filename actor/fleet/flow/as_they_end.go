@@ -8,9 +8,10 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// AsTheyEnd yields each future with its index once it has succeeded or failed, in the order that [First] would give
-// them. Await then returns at once. The order is stored under name, and takes one entry of the journal for each future.
-// Each child takes another entry, so the default of [WithJournalLimit] allows 5,000 children.
+// AsTheyEnd yields each future with its index once it has succeeded or failed, earliest first, by the same rule as
+// [First]. Await on a yielded future returns at once. The order is stored under name, and takes one entry of the
+// journal for each future. Each child takes another entry, so the default of [WithJournalLimit] allows 5,000
+// children.
 //
 // A range loop over AsTheyEnd gets every index exactly once, even if a future is passed twice or the run is
 // cancelled. After a cancellation, the remaining futures are yielded in argument order, and each fails with

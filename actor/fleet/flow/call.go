@@ -21,13 +21,14 @@ import (
 // the run's next commit, and the run occupies no worker while it waits. The error is a [*StepError] that wraps an
 // error of [fleet.Method.Call], such as a [*fleet.RejectedError].
 //
-// A called job that fails permanently ends as failed, and the run gets its error. The exception is a job whose
-// [fleet.OnJobFailure] also fails, which is parked. The run waits for as long as a call is parked.
+// If a run calls a job and the job fails permanently, the job ends as failed and the run gets its error. If the job's
+// [fleet.OnJobFailure] callback also fails, the job is parked instead. The run waits for as long as a call is parked.
 //
 // Before a failed or cancelled run compensates, it withdraws (cancels) the calls that have no reply yet. A
-// withdrawn call is dropped if it is queued, in backoff or parked, and is awaited if its handler is running. A
-// workflow that the call started is cancelled, or is awaited if another sender has started it too. A withdrawn call
-// returns [ErrCancelled], or its reply if it succeeds anyway. Other work at the callee's id is not affected.
+// withdrawn call is dropped if it is queued, in backoff or parked, and is awaited if its handler is running. If the
+// call started a run of another workflow, that run is cancelled, unless another sender also asked to start it. In
+// that case it is awaited. A withdrawn call returns [ErrCancelled], or its reply if it succeeds anyway. Other work at
+// the callee's id is not affected.
 //
 // If the workflow does not use [WithVersion], a failed or cancelled run lets some of its unanswered calls proceed. It
 // cancels only the following calls, because a compensation might have to undo them:
@@ -38,7 +39,7 @@ import (
 //     steps return placeholder results. If a stored step result makes the function fail, the dry run stops there too,
 //     and sees no later Await.
 //   - Every call, if a parent or another run is waiting for this run. The exception is a fire-and-forget call,
-//     which the function is predicted to neither await nor cancel on its way to success.
+//     meaning one that the worker predicts the function would neither await nor cancel if the run succeeded.
 //
 // If a run ends before one of its calls has been handled, the call is still handled, unless the run withdrew
 // (cancelled) it. A run that succeeds withdraws no calls. If a run fails between Call and its next wait, the call is

@@ -21,16 +21,17 @@ import (
 type Finding struct {
 	// ID is the run's id.
 	ID string
-	// Err is why the run would be parked, wait for other code or end early, or nil.
+	// Err is why the run would be parked, wait for compatible code or end early. It is nil if none of these applies.
 	Err error
 	// Anew names the steps, waits and children that the run would execute although it is already past them. That
 	// includes a pending wait that has moved up in the code, so that the run would wait a second time.
 	Anew []string
 }
 
-// Check replays each unfinished run of a workflow against this program's code. It returns, ordered by id, the runs
-// that would be parked, wait for other code, end early, or execute steps at a point that they have already passed.
-// That includes each run whose version the code does not serve or match: see [WithVersion].
+// Check replays each unfinished run of a workflow against this program's code. It returns a finding for each run that
+// would be parked, wait for compatible code, end early, or execute steps at a point that it has already passed. That
+// includes runs whose version the code does not support, or whose journal it does not match: see [WithVersion].
+// Findings are ordered by run id.
 //
 // Check only reads, and executes no step. The fleet need not be running. workflow must come from [Define]. An error
 // means that the runs could not be read.
@@ -53,13 +54,13 @@ type Finding struct {
 //   - Adding a call of [Run.Changed], known as a marker: runs that are past that line stay on the old branch.
 //   - Deleting a call of [Run.Changed] and its old branch: runs on the new branch continue. Runs that have stored a
 //     step of the old branch wait for code that still has the call.
-//   - Removing or reordering steps with distinct names: runs continue. A run that is in a removed wait continues only
-//     at its next event, or after [fleet.Fleet.Resume].
+//   - Removing or reordering steps with distinct names: runs continue. If you remove the wait at which a run is
+//     blocked, that run continues only at its next event, or after [fleet.Fleet.Resume].
 //   - Renaming or replacing a step: runs that executed the old step also execute the new one.
 //   - Adding or removing one of several steps with the same name: these steps get each other's results.
 //   - Renaming a field of a stored value: runs are parked.
 //   - Changing a step's kind or result type: runs that have stored that step are parked.
-//     Likewise, removing a future from a call of [First] parks the runs in which that future finished first.
+//     Likewise, if you remove a future from a call of [First], runs in which that future finished first are parked.
 //   - Removing an Undo: runs that have registered it are parked if they must compensate.
 //   - Moving a step in between two receives of the same message: runs continue. They may be parked if you also move a
 //     step out from between the receives, or add a step above the first receive.
@@ -68,12 +69,13 @@ type Finding struct {
 //   - Reordering children with the same name: runs that have started them are parked, since the inputs no longer
 //     match.
 //   - Adding a step above an Undo: a run that has registered the Undo is parked if the new step fails and the Undo
-//     may need its result.
+//     might depend on that step's result.
 //   - Removing a Finally: a run that has registered it is parked if it must compensate. If the run would succeed, it
 //     waits for code that still has the Finally.
 //   - Changing the text of a sentinel error, or the name of an error type: stored errors no longer match, so test for
 //     the old error as well. If the mismatch sends a run down another branch, Check reports that branch's steps.
-//     Changing the fields of an error type that errors.As looks for parks the runs that have stored such an error.
+//     If the workflow tests for an error type with errors.As and you change that type's fields, runs that have stored
+//     such an error are parked.
 //
 // If you insert a step before steps that a run has already completed, and the new step fails, the run compensates
 // without replaying those later steps. An Undo that reads the result of one of them gets the zero value, and a
@@ -83,10 +85,10 @@ type Finding struct {
 // If you rename a field of a message type, messages that were sent earlier but not yet received are decoded with the
 // zero value in that field. That logs a warning, but does not park the run.
 //
-// If you remove one field of a stored value and add another of the same type, Quorate takes that for a rename, and
-// parks the affected runs. If it is not a rename, tag the new field omitzero, and keep at least one of the old
-// fields. An input, a message or a child's result may hold extra fields that your type lacked when the run first read
-// the value. These are never mistaken for renamed fields.
+// If you remove one field of a stored value and add another of the same type, Quorate treats the change as a rename,
+// and parks the affected runs. If it is not a rename, add omitzero to the new field's JSON tag, and keep at least one
+// of the old fields. An input, a message or a child's result may hold extra fields that your type lacked when the run
+// first read the value. These are never mistaken for renamed fields.
 func Check[In, Out any](ctx context.Context, workflow *fleet.Method[In, Out]) (findings []Finding, err error) {
 	if workflow == nil {
 		return nil, errNoWorkflow

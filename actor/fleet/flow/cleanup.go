@@ -15,9 +15,9 @@ import (
 // Finally registers a step that runs at the end, whether the run succeeds, fails or is cancelled. Use it where other
 // functions use defer, for example to release a lock. [fleet.Fleet.Terminate] skips it.
 //
-// Finally steps and compensations run together, in reverse order of registration, and follow the same rules (see
-// [Run.Undo]). A run that has registered a Finally cannot end if the deployed code lacks it. To remove a Finally,
-// first empty its function, and delete the call once those runs have ended.
+// Steps registered with Finally run in one sequence with the compensations, in reverse order of registration, and
+// follow the same rules (see [Run.Undo]). A run that has registered a Finally cannot end if the deployed code lacks
+// it. To remove a Finally, first empty its function, and delete the call once the runs that registered it have ended.
 //
 // Do not run a step with defer in place of Finally. A cancelled run skips such a step, with a warning. The step
 // also does not start when the function is unwound for a wait, or when a panic parks the run.

@@ -40,11 +40,11 @@ var (
 // version. If a run is already past a newly added call, Now returns the time at which the preceding step or wait
 // ended.
 //
-// Now parks the run if it is called inside a step, a compensation or the callback of [Answer], or if the run has no
+// The run is parked if you call Now inside a step, a compensation or the callback of [Answer], or if the run has no
 // version ([WithVersion]).
 //
 // The time that Now returned is stored before the next step starts. The exception is a step with
-// [WithSharedCommit]: after a crash, it may run again with a later time.
+// [WithSharedCommit]: after a crash, Now may return a later time, and the step may run again with that time.
 func (r *Run) Now() time.Time {
 	if isCalledBy(execute) {
 		panic(errNowInStep)

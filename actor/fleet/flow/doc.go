@@ -15,8 +15,9 @@
 //	receipt, err := trips.Enqueue(ctx, trip, fleet.Under("acme/"), fleet.For("17")).Await(ctx)
 //
 // [Define] adds a workflow to a fleet. [fleet.Method.Enqueue] starts a run of it, and [Result] waits for the run's
-// result in any process. Runs execute in the processes that define the workflow and call [fleet.Fleet.Run]. List,
-// retry and cancel runs like jobs, with [fleet.Fleet.Jobs], [fleet.Fleet.RetryJobs] and [fleet.Fleet.CancelJobs].
+// result in any process. Runs execute in the processes that define the workflow and call [fleet.Fleet.Run]. You can
+// list, retry and cancel runs as you do jobs, with [fleet.Fleet.Jobs], [fleet.Fleet.RetryJobs] and
+// [fleet.Fleet.CancelJobs].
 //
 // # Replay
 //
@@ -24,32 +25,33 @@
 // goroutine exits, and deferred calls run. Later the function is replayed. It runs again from its first line, in any
 // process, and finished steps return their stored outcomes.
 //
-// Code outside steps must therefore be deterministic: it may depend only on its input and on what this package
-// returns. Put I/O and random numbers inside [Do]. Use [Run.Now] for the time, and [Run.Logger] for logging.
+// Because of replay, code outside steps must be deterministic: it may depend only on its input and on what this
+// package returns. Put I/O and random numbers inside [Do]. Use [Run.Now] for the time, and [Run.Logger] for logging.
 //
 // A nondeterministic function may take a different path in a replay. If the workflow uses [WithVersion], the run
 // stops before that path has any effect.
 //
 // Without [WithVersion], a replay that takes a different path executes the steps on that path. If the program has not
-// changed, Quorate detects three signs of nondeterminism, and then parks the run: two children get each other's
-// inputs, a step whose name is used several times comes at a different position, or the function succeeds without
-// reaching a step that is in the journal. Deploy a fix and retry the run, or terminate it.
+// changed, Quorate parks the run on any of three signs of nondeterminism: two children get each other's inputs; a
+// step whose name is used several times comes at a different position; or the function succeeds without reaching a
+// step that is in the journal. Deploy a fix and retry the run, or terminate it.
 //
 // If a child's input differs in every replay, for example because it holds the result of time.Now, the difference is
-// only logged. Quorate uses the inputs to detect that a replay spawns children in a different order, so it cannot
-// detect that for such children.
+// only logged. However, Quorate then cannot detect that a replay spawns such children in a different order, because
+// it tells them apart by their inputs.
 //
 // # Steps
 //
 // [Do] runs a function and stores its result. A step that fails is retried with backoff, by default for 25 attempts
-// over about an hour, and then Do returns a [*StepError]. A step that is interrupted by a crash runs again, so pass
-// its key to other services as an idempotency key.
+// over about an hour, and then Do returns a [*StepError]. A step that is interrupted by a crash runs again, with the
+// same key argument, so pass that key to other services as an idempotency key.
 //
 // A step's name may have up to 200 bytes. A name that is used again, as in a loop, is numbered: "poll", "poll#2".
 // Each input and result must fit into 1 MiB of JSON, and decode to the same value again.
 //
-// A run is parked if a step's name or value breaks these limits, or if the function panics outside a step. A parked
-// run waits until you retry it. Its execution has the status suspended, and its parked event holds the error.
+// A run is parked if a step's name is too long, if a value is too large or does not survive a JSON round trip, or if
+// the workflow function panics outside a step. A parked run waits until you retry it. Its execution has the status
+// suspended, and its parked event holds the error.
 //
 // # Waiting
 //
@@ -64,8 +66,8 @@
 // # Showing and answering
 //
 // [Run.Show] stores a status that other processes read with [Load]. [Answer] replies to the callers of a [Question].
-// [Run.Label], [Run.Exec] and [Run.Publish] add writes to the run's next commit. An endless loop needs
-// [Run.ContinueAsNew].
+// [Run.Label], [Run.Exec] and [Run.Publish] add writes to the run's next commit. A workflow that loops forever must
+// call [Run.ContinueAsNew] to keep its journal small.
 //
 // # Compensation and cancellation
 //
@@ -83,7 +85,8 @@
 //
 // Define each workflow with [WithVersion]. When you change its function, raise the version, and keep the old code for
 // runs whose [Run.Version] is lower. If the deployed code does not match a run's journal, the run waits unharmed for
-// code that does. A waiting run first executes new code at its next event, or after [fleet.Fleet.Resume].
+// code that does. A waiting run does not execute newly deployed code until its next event arrives or you call
+// [fleet.Fleet.Resume].
 //
 // [Check] tests new code against the stored runs. Its documentation lists what each kind of change does to runs
 // without a version. For such runs, a worker may also call the function with placeholder results, to find out which
@@ -95,12 +98,13 @@
 // # Cost
 //
 // A run of n sequential steps takes n+1 commits. A run makes one additional database read when it first waits for a
-// message. With [fleet.WithReuse], it makes another when it ends. [First] may also make a read, to check that no
+// message. With [fleet.WithReuse], it makes another read when it ends. [First] may also make a read, to check that no
 // message or child's result arrived before the winning step or timer.
 //
 // A run occupies a worker from the moment an event wakes it until it has to wait again. This period is called a turn.
 // Once a turn has lasted 5 seconds, the run releases its worker before the next step, and continues in a new turn.
-// Concurrency and rate limits, timelines and the [fleet.Observer] count turns, not steps or runs.
+// Turns, not steps or runs, are the unit counted by concurrency limits, rate limits, timelines and the
+// [fleet.Observer].
 //
 // After a wait, the whole journal is read and replayed. To avoid that cost, long runs stay in memory while there is
 // room.

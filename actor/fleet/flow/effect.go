@@ -9,25 +9,27 @@ import (
 )
 
 // Exec writes to the application's own tables with the run's next commit, exactly once: see [fleet.Step.Exec]. The
-// journal records it under name, like a step. The next step sees the write. If the database rejects the statement,
-// the commit is retried, and the run is parked after the last attempt. To handle that error yourself, use
+// journal records the write under name, as it does a step. The next step sees the write. If the database rejects the
+// statement, the commit is retried, and the run is parked after the last attempt. To handle that error yourself, use
 // [fleet.Exec] in a step.
 //
 // Exec and [Run.Publish] also work in a cancelled run. If you cancel a run whose SQL the database keeps rejecting,
 // the run drops the calls of Exec and Publish since its last commit, and compensates. It ends as cancelled even if
 // its function returns nil. The journal and the log name what was dropped.
 //
-// Calls of Exec and Publish that the function makes after it has received [ErrCancelled] count as compensations,
-// and are retried. If they park the run, a second [fleet.Fleet.Cancel] drops them.
+// If the workflow function calls Exec or Publish after it has received [ErrCancelled], those calls count as
+// compensations, and are retried when they fail. If they keep failing and the run is parked, a second
+// [fleet.Fleet.Cancel] drops them.
 //
 // Consecutive calls of Exec share a commit with each other, but never with a step's statements. Each step's
-// statements get their own commit, so parallel steps that write commit one after the other.
+// statements get their own commit. So if parallel steps write to the database, their commits happen one after the
+// other.
 func (r *Run) Exec(name, sql string, args ...any) {
 	r.once(runlog.Exec, name, func(s *effects.Step) { s.Exec(sql, args...) })
 }
 
 // Publish hands data to a publisher of the fleet with the run's next commit, exactly once: see
-// [fleet.Fleet.Publisher]. The journal keeps it under name, as it does a step.
+// [fleet.Fleet.Publisher]. The journal records the call under name, as it does a step.
 func (r *Run) Publish(name, target string, data any) {
 	r.once(runlog.Publish, name, func(s *effects.Step) { s.Publish(target, data) })
 }

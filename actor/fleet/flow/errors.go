@@ -21,12 +21,13 @@ var (
 // StepError is the error of a step, wait, child or call that did not succeed. It is rebuilt from the journal, even
 // the first time, so that every replay sees the same error.
 //
-// [errors.Is] recognises a wrapped sentinel error by its text. A custom Is method is honoured only if the function
-// tests the error right after the step has failed. Matches with the sentinel errors of io/fs and context are always
-// preserved.
+// On a StepError, [errors.Is] recognises a wrapped sentinel error by its text. A custom Is method is honoured only if
+// the function tests the error right after the step has failed. Matches with the sentinel errors of io/fs and context
+// are always preserved.
 //
-// [errors.As] finds error types whose data is in exported fields that JSON can encode. It does not find interfaces. A
-// warning is logged when it misses a type that the original error had.
+// On a StepError, [errors.As] finds a wrapped error only if that error's data is in exported fields that JSON can
+// encode. The target cannot be an interface type. A warning is logged if errors.As fails to find a type that the
+// original error had.
 //
 // errors.Is and errors.As also work on the error that a parent or a caller gets. The journal stores an error's
 // exported fields, so tag secrets with `json:"-"`.

@@ -40,22 +40,24 @@ type workflow struct {
 }
 
 // Define adds a workflow to a fleet. Start a run with [fleet.Method.Enqueue] on the returned method, and pass
-// [fleet.For] to allow only one run per order, account or other subject. A process that only starts runs gets the
-// method from [fleet.NewMethod] with [fleet.Start].
+// [fleet.For] to allow only one run per order, account or other subject. If a process only needs to start runs, it
+// can get the method by passing [fleet.Start] to [fleet.NewMethod].
 //
 // If the workflow function returns an error, the run executes its compensations and fails. That holds for any
 // error, even [fleet.Again].
 //
-// The method's Send and Call start a run at an id of your choice, and Call also waits for the result. An id has one
-// run. A second Send or Call to that id refers to the existing run, and its input is ignored, with a warning in the
-// log if it differs. If the run has already ended, nothing starts, and Call returns the stored result.
+// To choose a run's id yourself, start the run with Send or Call on the method that Define returns. Call also waits
+// for the result. Each id has only one run. A second Send or Call to that id refers to the existing run, and the new
+// input is ignored. A warning is logged if the two inputs differ. If the run has already ended, nothing starts, and
+// Call returns the stored result.
 //
-// With [fleet.WithReuse], a start after the run's end begins a new run, with an empty journal and new idempotency
-// keys. You can also start a new run right after [fleet.Fleet.Cancel]. The new run and its messages then wait until
-// the cancelled run has ended.
+// With [fleet.WithReuse], you can use an id again after its run has ended. The new run has an empty journal and new
+// idempotency keys. You can also start a new run right after [fleet.Fleet.Cancel]. The new run and its messages then
+// wait until the cancelled run has ended.
 //
 // Pass [WithVersion], so that the code can change while runs are in flight. Define also takes the options of
-// [fleet.Define], and panics in the same cases. Options that [Do] takes become the defaults for all steps.
+// [fleet.Define], and panics in the same cases. If you pass Define an option of [Do], that option becomes the default
+// for all steps.
 func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (Out, error), opts ...fleet.Option) *fleet.Method[In, Out] {
 	if run == nil {
 		panic(fmt.Sprintf("flow: the workflow %q has no function", name))
@@ -99,8 +101,9 @@ func WithJournalLimit(steps, bytes int) fleet.Option {
 // minute, unless ctx has a deadline.
 //
 // If the run failed or was cancelled, the error matches [fleet.ErrFailed]. It also matches the error that the
-// function returned (see [StepError]), or [ErrCancelled]. If the run is parked, or waits only for a parked child, the
-// error matches [fleet.ErrParked] and names any such child. An unknown id gives [store.ErrNotFound].
+// workflow function returned (see [StepError]) or, for a cancelled run, [ErrCancelled]. If the run is parked, or
+// waits only for a parked child, the error matches [fleet.ErrParked] and names any such child. An unknown id gives
+// [store.ErrNotFound].
 //
 // Test for ErrFailed and ErrParked before you test for context errors, because a [context.DeadlineExceeded] may come
 // from one of the run's steps instead of ctx.

@@ -48,8 +48,8 @@ type Awaitable interface{ operation() *operation }
 
 func (f *Future[T]) operation() *operation { return f.o }
 
-// All waits for all futures, even if some fail. It returns their results in order, and the error of the
-// first in the list that has failed.
+// All waits for all futures, even if some fail. It returns their results in order, and the error of the first failed
+// future in argument order.
 func All[T any](futures ...*Future[T]) (results []T, first error) {
 	for _, f := range futures {
 		f.o.noteAwaited()
@@ -67,10 +67,10 @@ func All[T any](futures ...*Future[T]) (results []T, first error) {
 // under name. The other futures continue until the run ends, and may still be awaited. The only possible error
 // matches [ErrCancelled].
 //
-// The winner is the future whose outcome was stored first, whether it is a message, a child, a deadline or a step. So
-// a message or a child's result still wins if a backlog or an executing step delays its delivery. To decide between a
-// message and a step, First compares timestamps from the sender's clock and the worker's, so clock skew can affect
-// the result.
+// The winner of First is the future whose outcome was stored first, whether it is a message, a child, a deadline or a
+// step. So a message or a child's result still wins if a backlog or an executing step delays its delivery. To decide
+// between a message and a step, First compares timestamps from the sender's clock and the worker's, so clock skew can
+// affect the result.
 func First(r *Run, name string, futures ...Awaitable) (int, error) {
 	if len(futures) == 0 {
 		r.require("first", name, errors.New("there are no futures"))
@@ -100,9 +100,9 @@ func First(r *Run, name string, futures ...Awaitable) (int, error) {
 // Cancel cancels the future, unless it has already ended. Its error then matches [ErrCancelled]. The run itself
 // continues.
 //
-// An executing step has its context cancelled, and a child is asked to end. Await waits for the step or child, and
-// returns its result if it succeeds anyway. A call that was already sent still takes effect, unless the run withdraws
-// it: see [Call].
+// For an executing step, Cancel cancels the step's context. For a child, it asks the child to end. After Cancel,
+// Await still waits for the step or child, and returns its result if it succeeds anyway. A call that was already sent
+// still takes effect, unless the run withdraws it: see [Call].
 func (f *Future[T]) Cancel() {
 	o, r := f.o, f.o.run
 	if !r.enter() || r.dry || !o.Open() {

@@ -21,8 +21,8 @@ import (
 // that adds the call of Changed, and the one that deletes it. To prevent that, call [fleet.Fleet.Resume] for each
 // run between the two deployments.
 //
-// Delete a call of Changed only when the remaining code reaches every stored step of every unfinished run. Any
-// other run would wait for a process that still has the call.
+// Delete a call of Changed only when the remaining code reaches every stored step of every unfinished run. If the
+// code no longer reaches one of a run's stored steps, that run waits for a process that still has the call.
 //
 // When you branch on Changed, put a uniquely named step in each branch, even if the step is empty. The journal then
 // shows which branch a run took. Without such a step, old code recognises the branch only if it directly follows
@@ -30,20 +30,22 @@ import (
 //
 // A process with old code must not continue a run that depends on a newer call of Changed. So each process makes dry
 // runs to find out whether its own code contains that call. It calls the workflow function with placeholder results
-// for unfinished steps: first zero values, then other values. After the two kinds of edit described next, the process
-// can wrongly conclude that its code is out of date, and the run waits for another deployment. [Check] finds both.
+// for unfinished steps: first zero values, then other values. Two kinds of edit can mislead the dry runs: deleting
+// the call together with a later step, and adding a step above the call. The process may then wrongly conclude that
+// its code is out of date, so that the run waits for another deployment. [Check] finds both problems.
 //
 // If you delete a call of Changed and also a step that follows it, runs that have stored that step may wait for code
-// that still has the call. Delete only the step, and keep the call.
+// that still has the call. To avoid this, delete only the step, and keep the call.
 //
 // If you add a step above a call of Changed, and the call is reached only when that step returns a particular value,
 // a dry run may not find the call. Runs that have already passed the call then wait until another run reaches the
 // call in the same process. To avoid this, guard the new step with its own call of Changed.
 //
-// In one case, a step that you add above an existing call of Changed is safe without a Changed of its own. [Check]
-// tells you whether it applies. An older step must lie between the new step and the call, and both steps must return
-// only strings and booleans. A dry run with placeholder results must reach neither the branch that the run skipped
-// nor the step after that branch. Finally, the run must have passed the call on a Quorate release later than 0.5.
+// If you add a step above an existing call of Changed, the new step needs no Changed of its own when three conditions
+// hold. [Check] tells you whether they do. First, an older step must lie between the new step and the call, and both
+// steps must return only strings and booleans. Second, a dry run with placeholder results must reach neither the
+// branch that the run skipped nor the step after that branch. Third, the run must have passed the call on a Quorate
+// release later than 0.5.
 func (r *Run) Changed(name string) bool {
 	if !r.isStrict() {
 		return r.guessChanged(name)

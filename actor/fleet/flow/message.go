@@ -40,8 +40,8 @@ func (m Message[T]) check() error {
 // A message that arrives before the run starts is parked, but you need not retry it. The run picks it up
 // automatically, at the latest when it first waits for a message.
 //
-// A message is a stray if it arrives after a run with that id has ended, or if the run ends without receiving it.
-// Strays are dropped, unless the workflow has [fleet.WithStraysParked]. A failed run is the exception: it keeps such
+// A message is a stray if it arrives after its target run has ended, or if the run ends without receiving it. Strays
+// are dropped, unless the workflow has [fleet.WithStraysParked]. A failed run is the exception: it keeps such
 // messages, and receives them if it is retried or restarted.
 //
 // A message that would exceed [WithJournalLimit] is parked, and so are later messages of the same name. Apply
@@ -58,15 +58,15 @@ func Send[T, In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], 
 }
 
 // Receive returns the oldest message of that name that the run has not received yet. The error matches [ErrTimeout]
-// if no message arrives within timeout, or [ErrCancelled]. With a timeout of 0, Receive takes only a message that was
-// already sent. To wait without a timeout, use [Expect].
+// if no message arrives within timeout, or [ErrCancelled] if the run is cancelled. With a timeout of 0, Receive takes
+// only a message that was already sent. To wait without a timeout, use [Expect].
 //
 // A message that was sent before the timeout counts, even if it is handled later. A message that was sent after the
 // timeout is kept for the next Receive of that name. For approvals, use [Answer] instead: it rejects a late approval
 // rather than keeping it for the next wait.
 //
 // A message that does not decode into T is parked with the error, and the next message is taken. Apply
-// [fleet.ActionMend] to the run once the code can decode it.
+// [fleet.ActionMend] to the run once the code can decode the parked message.
 func Receive[T any](r *Run, message Message[T], timeout time.Duration) (T, error) {
 	f, isNew := expect(r, message)
 	if isNew {

@@ -97,9 +97,9 @@ type operation struct {
 // ID returns the id of the run's execution.
 func (r *Run) ID() string { return r.m.id }
 
-// NextKey returns the idempotency key that the next step with this name will get: 32 hexadecimal digits that
-// identify the run, a slash and the name, numbered if it is repeated. Call it before [Run.Undo], not inside
-// the compensation.
+// NextKey returns the idempotency key that the next step with this name will get. The key has three parts: 32
+// hexadecimal digits that identify the run, a slash, and the step's name. A repeated name is numbered, as in
+// "poll#2". Call NextKey before [Run.Undo], not inside the compensation.
 func (r *Run) NextKey(step string) string {
 	if !r.enter() {
 		return ""

@@ -9,9 +9,9 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// WithSharedCommit saves commits for cheap steps. Normally a run commits its progress before each step starts, and
-// this option skips that commit. Consecutive steps with this option are stored together: before the next ordinary
-// step, when the run waits or ends, or after 100 ms at the latest. Pass the option to [Do] or [Go].
+// WithSharedCommit reduces the number of commits for cheap steps. Normally a run commits its progress before each
+// step starts, and this option skips that commit. Consecutive steps with this option are stored together: before the
+// next ordinary step, when the run waits or ends, or after 100 ms at the latest. Pass the option to [Do] or [Go].
 //
 // With WithSharedCommit, a step may run again even though it has succeeded. After a crash, a lost lease, a rejected
 // commit, [fleet.Fleet.Suspend] or Resume, all steps that were not stored run again with the same keys. They may

@@ -12,16 +12,16 @@ import (
 
 // Do runs a step and returns its result, or a [*StepError] if its last attempt fails. Once its outcome is stored, a
 // step never runs again. An interrupted step does run again, with the same key, so pass that key to other services as
-// an idempotency key. Replays skip the step's function, so it must not change the workflow's variables, or call any
-// method of r except ID, Version and Logger.
+// an idempotency key. Replays skip the step's function, so that function must not change the workflow's variables, or
+// call any method of r except ID, Version and Logger.
 //
 // A crash or a database outage can interrupt a step. So can [fleet.Fleet.Resume], if several steps are executing.
 // [fleet.Fleet.Suspend] lets executing steps finish.
 //
-// Errors and panics are retried as in a job. The step may return [fleet.Permanent] or [fleet.Again], and takes the
-// options [fleet.WithMaxAttempts], [fleet.WithRetryPause], [fleet.WithBackoff] and [fleet.WithTimeout]. With
-// [fleet.WithHalt], a step that runs out of attempts parks the run instead of returning its error. [WithSharedCommit]
-// saves commits for cheap steps.
+// A step that returns an error or panics is retried like a job. The step may return [fleet.Permanent] or
+// [fleet.Again], and takes the options [fleet.WithMaxAttempts], [fleet.WithRetryPause], [fleet.WithBackoff] and
+// [fleet.WithTimeout]. With [fleet.WithHalt], a step that runs out of attempts parks the run instead of returning its
+// error. [WithSharedCommit] reduces the number of commits for cheap steps.
 //
 // The step's context is cancelled when the run no longer needs the step: the run is cancelled, ends, or calls
 // [Future.Cancel]. [context.Cause] then matches both [ErrCancelled] and [context.Canceled]. The cause does not match
@@ -34,8 +34,8 @@ func Do[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 	return f.await() // Go has checked the goroutine, which takes a walk of the stack
 }
 
-// Go is like [Do], but returns a future instead of waiting. The step starts when the function next waits. Up to 100
-// steps of a run execute at once.
+// Go is like [Do], but returns a future instead of waiting. The step starts when the workflow function next waits. Up
+// to 100 steps of a run execute at once.
 //
 // If the workflow function returns successfully, the run finishes its remaining steps before it ends, except for
 // those that lost in [First]. The failure of a step that is never awaited is only logged.
@@ -68,20 +68,21 @@ func Go[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 // A step that fails may still have taken effect. So call Undo before the step, and identify the step's effect by the
 // key from [Run.NextKey].
 //
-// A compensation, such as a refund, must not overtake the work that it undoes. So before it compensates, the run
-// stops or awaits all its work in progress, including futures that lost in [First] or were cancelled:
+// A compensation, such as a refund, must not overtake the work that it undoes. So before a run compensates, it stops
+// or awaits all its work in progress, including futures that lost in [First] or were cancelled:
 //
 //   - An executing step has its context cancelled, and is awaited. A step in backoff is not tried again.
 //   - A child is cancelled, and awaited.
 //   - A call is withdrawn or awaited: see [Call].
-//   - A child or call that has not started is discarded after 5 seconds if its definition is paused or has no worker.
-//     If it has started, the run waits until a worker ends it.
+//   - If a child or call has not started, and its definition is paused or has no worker, the child or call is
+//     discarded after 5 seconds. If the child or call has started, the run waits until a worker ends it.
 //
 // A step, child or call that succeeds despite the cancellation returns its result.
 //
-// A run cannot wait for work that sends no reply: events that its steps have sent, messages that wait for a
-// publisher, and children that a successful child has left running. Such work may take effect after the compensation.
-// Use [Call] instead, or send the compensation to the same id or publisher, so that it arrives in order.
+// Before it compensates, a run cannot wait for work that sends no reply: events that its steps have sent, messages
+// that wait for a publisher, and children that a successful child has left running. Such work may take effect after
+// the compensation. Use [Call] instead, or send the compensation to the same id or publisher, so that it arrives
+// after the work that it undoes.
 func (r *Run) Undo(name string, undo func(ctx context.Context, key string) error, opts ...fleet.Option) {
 	r.register(name, undo, false, opts)
 }

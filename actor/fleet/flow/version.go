@@ -12,10 +12,11 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 )
 
-// WithVersion lets a workflow's code change while runs are in flight. current is the version for new runs, and others
-// lists any additional versions whose runs this code can execute, or "serves". A run gets the current version when a
-// worker starts it, and when it is restarted or continues as new. Branch on it with [Run.Version]. Runs that started
-// without this option have version 0. [Define] panics if a version is negative or repeated.
+// WithVersion lets a workflow's code change while runs are in flight. The argument current is the version for new
+// runs. The argument others lists any additional versions whose runs this code can execute. The code is said to
+// "serve" all of these versions. A run gets the current version when a worker starts it, and when it is restarted or
+// continues as new. Use [Run.Version] to branch on a run's version. Runs that started without this option have
+// version 0. [Define] panics if a version is negative or repeated.
 //
 //	flow.WithVersion(1, 0) // the first version of a workflow that already has runs
 //	flow.WithVersion(2, 1) // new runs get version 2, and runs of version 1 continue
@@ -24,10 +25,10 @@ import (
 // All versions share the input type, and a run of any version may get its input from an older or newer sender. So
 // never change what an input field means. Add a field instead, and deploy the workers before the senders.
 //
-// A process leaves a run to other processes if it does not serve the run's version. It does the same if its code does
-// not match the journal: that is, if the function would start a step, wait, return or panic before reaching all
-// stored steps. The run then waits unharmed for matching code, even if it is cancelled. [fleet.Fleet.Status] reports
-// such runs, and [fleet.Fleet.Terminate] ends them.
+// If a process does not list a run's version in WithVersion, it leaves the run for other processes to execute. It
+// does the same if its code does not match the journal: that is, if the function would start a step, wait, return or
+// panic before reaching all stored steps. The run then waits unharmed for matching code, even if you cancel the run.
+// [fleet.Fleet.Status] reports such runs, and [fleet.Fleet.Terminate] ends them.
 //
 // With WithVersion, every replay must reach the same steps in the same order. Sort the keys of a map before you loop
 // over it, and run quoratevet before you deploy a first version.
@@ -40,7 +41,8 @@ import (
 //     arrive in any case, use [fleet.SendTo] in a step.
 //   - A call of a [Question] that arrives while the run is waiting for a step is held until that step ends, however
 //     long its retries take.
-//   - The run is parked if a deferred call starts a step during a panic, even after recovering from the panic.
+//   - The run is parked if a deferred function starts a step during a panic, even if that function has first
+//     recovered from the panic.
 func WithVersion(current int, others ...int) fleet.Option {
 	versions := append([]int{current}, others...)
 	return turn.Option[fleet.Option](func(s *turn.Settings) { s.Versions = versions })

@@ -18,9 +18,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// StatusQueued is the status of an execution that has been accepted but has not completed its first event.
-// That event may be waiting, running, retrying or parked. A finished id that is about to be reused has this
-// status too.
+// StatusQueued is the status of an execution that has been accepted but has not completed its first event. That
+// event may be waiting, running, retrying or parked. A finished execution has this status too if its id is about to
+// be reused.
 //
 // StatusQueued is derived from the waiting events, and is never stored. [Fleet.List], [Fleet.Count] and [Fleet.Find]
 // include queued executions only if the query names this status, and then report each id once. Fetching a page of
@@ -52,7 +52,7 @@ const StatusQueued store.Status = record.StatusQueued
 //
 // ActionMend is also refused in these cases:
 //
-//   - A failed run cannot be retried if, as it failed, it cancelled running children or gave up waiting for the reply
+//   - A failed run cannot be retried if its failure cancelled running children or made it stop waiting for the reply
 //     to a call. Restart the run instead.
 //   - ActionMend cannot retry a failed job if a later job is about to reuse its id. Use [Fleet.MendJob] instead.
 //   - A failed job cannot be retried if its input was too large to keep. Work that succeeded or was cancelled
@@ -62,19 +62,19 @@ const StatusQueued store.Status = record.StatusQueued
 //
 // # What a failed run keeps
 //
-// When a failed workflow run is retried or restarted, it receives the messages that it had not read,
-// including those that arrived after it failed. A failed run buffers up to 1,024 further messages, with a
-// total of 1 MiB. Messages beyond that are parked, and with [WithStraysParked] all of them are. A failed
+// When a failed workflow run is retried or restarted, it receives the messages that it had not read, including those
+// that arrived after it failed. A failed run buffers up to 1,024 further messages, with a total of 1 MiB. Messages
+// beyond that are parked. With [WithStraysParked], all messages that arrive after the failure are parked. A failed
 // child run buffers no messages.
 //
 // A run that is retried with ActionMend keeps its children and the messages that it has already read. ActionRestart
-// drops those messages, and removes the run's labels and displayed status. It also deletes finished children whose
-// ids the workflow chose, so that they run again.
+// drops those messages, and removes the run's labels and displayed status. If the workflow gave explicit ids to
+// children that have finished, ActionRestart also deletes those children, so that they run again.
 //
 // # What ActionRestart does in rare cases
 //
 //   - When a restart deletes a child, it deletes the child's descendants too, except those whose ids can be reused
-//     anyway. Messages that they have published are still delivered.
+//     anyway. Messages that the deleted executions have published are still delivered.
 //   - A restart may fail to delete a descendant with an id from SpawnAs. That happens if the descendant's own
 //     parent has been removed or has called ContinueAsNew. Delete such a descendant yourself. A warning is logged
 //     if the restarted run had compensated.
@@ -83,9 +83,9 @@ const StatusQueued store.Status = record.StatusQueued
 //     [WithReuse]. Cancelled children from before the ContinueAsNew stay cancelled, and a warning is logged.
 //   - In a restarted run, sleeps and timeouts start over, and steps lose the cursors that they stored with
 //     [Progress].
-//   - Delayed events are kept, so a delayed cancellation request also applies to the restarted run.
-//   - The [Once] keys of messages that the run has received are released by a restart, so that the messages can be
-//     sent again. The keys are kept in three cases where a message could arrive twice: the failed run left unread
+//   - A restart keeps delayed events, so a delayed cancellation request also applies to the restarted run.
+//   - A restart releases the [Once] keys of the messages that the run has received, so that the messages can be sent
+//     again. The keys are kept in three cases where a message could arrive twice: the failed run left unread
 //     messages or waiting events, it called ContinueAsNew, or the workflow uses WithReuse.
 //   - If a caller repeats a call that was answered before the restart, the restarted run handles it as a new call,
 //     and the old reply is not used.
@@ -120,9 +120,10 @@ const (
 	// hangs past its timeout, and abandons the hung goroutine. If the DefinitionID names a publisher (see
 	// [Fleet.Pause]), it retries the execution's undelivered messages.
 	//
-	// A job that has ended as failed runs again with its original input and without its checkpoints, and its
-	// parent is not notified a second time. A failed job that a workflow started with flow.Call cannot be retried in
-	// this way. In all other retries, work that has succeeded is not repeated. Idempotency keys do not change.
+	// With ActionMend, a job that has ended as failed runs again with its original input and without its
+	// checkpoints, and its parent is not notified a second time. A failed job that a workflow started with flow.Call
+	// cannot be retried in this way. In all other retries, work that has succeeded is not repeated. Idempotency keys
+	// do not change.
 	//
 	// If there is nothing to retry, or an operator has suspended the execution, the error matches
 	// [store.ErrConflict] and gives the reason.
@@ -131,9 +132,9 @@ const (
 	// its input and its unread messages. Its journal is cleared, so all steps run again, with new idempotency
 	// keys.
 	//
-	// The restart deletes finished children whose ids the workflow chose, their descendants, and runs that were
-	// started only by this run's calls. If the run has called ContinueAsNew, only the part since the last such
-	// call is restarted.
+	// The restart deletes the finished children that the workflow started with explicit ids, along with their
+	// descendants. It also deletes runs that were started only by this run's calls. If the run has called
+	// ContinueAsNew, only the part since the last such call is restarted.
 	//
 	// Only a failed run without a parent can be restarted. A restart is also refused if a descendant that it would
 	// delete is running or has a waiting event, or if the run has changed since you read its Version. The error then
@@ -165,8 +166,9 @@ var actions = map[Action]struct {
 // empty for an unknown action.
 func (a Action) Statuses() []store.Status { return slices.Clone(actions[a].statuses) }
 
-// Narrow returns a copy of q that selects only the statuses to which [Fleet.DoAll] applies the action. If q
-// names [StatusQueued], that status is kept for all actions except [ActionRetryStep] and [ActionRestart].
+// Narrow returns a copy of q that is restricted to the statuses in which [Fleet.DoAll] applies the action to an
+// execution. If q names [StatusQueued], that status is kept for all actions except [ActionRetryStep] and
+// [ActionRestart].
 func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 	fitting := a.Statuses()
 	if q.Status != nil {
@@ -243,7 +245,7 @@ func (f *Fleet) cancelQueued(ctx context.Context, q *queued.Execution) error {
 // changed. It blocks until all changes are stored. If some changes fail, it returns the first error, and
 // other executions may still have been changed.
 //
-// DoAll skips executions that have changed since they were listed so that the action no longer applies.
+// DoAll skips an execution if it has changed since it was listed and the action no longer applies to it.
 // [ActionDelete] also skips unfinished executions, and finished ones whose id is about to be reused by a waiting job
 // or run, unless they were listed with [StatusQueued].
 func (f *Fleet) DoAll(ctx context.Context, a Action, found []store.Summary) (n int, err error) {

@@ -25,9 +25,9 @@ import (
 
 // Errors that [Method.Call] returns. Test for them with [errors.Is].
 var (
-	// ErrParked means that the call's event is parked as a dead letter, or that the called workflow run is
-	// waiting for a parked child. The call's error also matches [store.ErrOutcomeUnknown], because the call can
-	// still take effect if someone retries it.
+	// ErrParked means that the call's event is parked as a dead letter, or that the called workflow run is waiting
+	// for a parked child. The call's error also matches [store.ErrOutcomeUnknown], because the call can still take
+	// effect if someone retries the parked work.
 	ErrParked = errors.New("the call is parked")
 	// ErrDiscarded means that the call's event was discarded or its job was cancelled. None of the handler's
 	// changes were stored.
@@ -63,17 +63,17 @@ func errInHandler(ctx context.Context) error {
 //
 // # Errors
 //
-// If ctx ends or the fleet closes, the future fails with [store.ErrOutcomeUnknown], and a stored event is
-// still handled. The error does not match store.ErrOutcomeUnknown if the call was certainly not sent, for
+// If ctx ends or the fleet closes, the future fails with [store.ErrOutcomeUnknown], but the call's event is still
+// handled if it was stored. The error does not match store.ErrOutcomeUnknown if the call was certainly not sent, for
 // example because the fleet was already closed.
 //
 // The future can also fail with a [*RejectedError], [ErrStray], [ErrDiscarded], [ErrFailed], [ErrParked],
 // [ErrNoReply], or any error of [Fleet.Send]. A call with the context of a job, handler or workflow step
 // fails with [store.ErrInvalid], because waiting there could deadlock.
 //
-// Errors that match ErrParked or ErrNoReply also match store.ErrOutcomeUnknown. After ErrParked, repeat the
-// call with the same Once key to get the reply once the event has been retried. [Method.Send] stores no
-// reply, so a Call that reuses the Once key of a Send fails with ErrNoReply.
+// Errors that match ErrParked or ErrNoReply also match store.ErrOutcomeUnknown. After ErrParked, you can still get
+// the reply: when the event has been retried, repeat the call with the same Once key. [Method.Send] stores no reply,
+// so a Call that reuses the Once key of a Send fails with ErrNoReply.
 func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...SendOption) *CallFuture[Out] {
 	future := new(CallFuture[Out])
 	_, expectsNothing := any((*Out)(nil)).(*struct{})

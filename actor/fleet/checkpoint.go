@@ -18,19 +18,19 @@ import (
 // the first result to be stored wins. Pass the key argument to other services as an idempotency key. It is the same
 // in every attempt, and consists of [Step.Key], a slash and the name.
 //
-// If the function passed to Memo requests effects through [Exec], [SendTo] or the methods of a [Step], they are
-// saved with its result. A later attempt that skips the function restores those effects, so they are applied
-// exactly once, when an attempt succeeds. The function's changes to the execution's state are not saved.
+// If the function passed to Memo requests effects through [Exec], [SendTo] or the methods of a [Step], those effects
+// are saved with the function's result. A later attempt that skips the function restores those effects, so they are
+// applied exactly once, when an attempt succeeds. The function's changes to the execution's state are not saved.
 //
 // # Names and limits
 //
-// Results are looked up by name, not by call order or input. Each name can succeed only once per attempt, so
-// include the index in the name when you call Memo in a loop. Use a new name when the type or meaning of a
-// result changes.
+// Memo looks up results by name, not by call order or input. Within one attempt, only one call with a given name can
+// succeed, so include the index in the name when you call Memo in a loop. Use a new name when the type or meaning of
+// a result changes.
 //
-// A name can have up to 200 bytes. A result can have up to 1 MiB of JSON, and must decode back to the same
-// value. One event can have up to 10,000 checkpoints, with a total of 16 MiB. Memo returns a [Permanent]
-// error if a limit is exceeded, a name is reused, or a stored result cannot be decoded into T.
+// A checkpoint's name can have up to 200 bytes. A result can have up to 1 MiB of JSON, and must decode back to the
+// same value. One event can have up to 10,000 checkpoints, with a total of 16 MiB. Memo returns a [Permanent] error
+// if a limit is exceeded, a name is reused, or a stored result cannot be decoded into T.
 //
 // If Memo fails because the database is unreachable and the handler returns that error, the attempt is not
 // counted.
@@ -41,7 +41,7 @@ import (
 // deleted in the transaction that removes the event, even if you remove it with plain SQL. To start over
 // without the checkpoints, discard the event and send a new one.
 //
-// Saving effects, such as the statements of [Exec], with a checkpoint costs a second write. The checkpoint is
+// A checkpoint costs a second write if it includes effects, such as the statements of [Exec]. The checkpoint is
 // rejected if any effect is invalid. Deploying new code does not change effects that are already saved. If the
 // database rejects a saved SQL statement, fix the cause in the database or discard the event.
 func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, key string) (T, error)) (T, error) {
@@ -79,15 +79,15 @@ func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, 
 // If ctx has ended, Progress still tries to store the cursor, and then returns the context's cause. See Memo
 // for the size limits and the other errors.
 //
-// Effects such as [Exec] are applied only when an attempt succeeds. So that a resumed attempt does not lose the
-// effects of the work that it skips, Progress saves the effects requested since Recall with the cursor, and the next
-// attempt's Recall restores them. If every attempt requests a certain effect regardless of the cursor, request it
+// Effects such as [Exec] are applied only when an attempt succeeds. Along with the cursor, Progress therefore saves
+// the effects requested since Recall. The next attempt's Recall restores them, so that attempt does not lose the
+// effects of the work that it skips. If every attempt requests a certain effect regardless of the cursor, request it
 // before calling Recall. Stream entries that are emitted after Progress get a new key (see [Entry]).
 //
 // In a workflow step, Progress stores the cursor in the run's journal, which costs a commit. It does not restart the
-// step's timeout. Until the step succeeds, the journal keeps up to 1 MiB of its cursors and 768 KiB of its saved
-// effects. If the effects exceed that size, a warning is logged and the stored cursor stops advancing, so a retry
-// repeats the work from that point.
+// step's timeout. Until the step succeeds, the journal keeps up to 1 MiB of the step's cursors and 768 KiB of its
+// saved effects. If the effects exceed that size, a warning is logged and the stored cursor stops advancing, so a
+// retry repeats the work from that point.
 func Progress[T any](ctx context.Context, name string, cursor T) error {
 	j, err := invoke.CursorsOf(ctx, name)
 	if err != nil {
@@ -127,9 +127,9 @@ func Progress[T any](ctx context.Context, name string, cursor T) error {
 //   - A stream entry that is emitted between Recall and the first Progress can appear several times. Readers get a
 //     copy from each attempt that went on to store a cursor, and one from the last attempt.
 //
-// An effect that another goroutine requests between Recall and the first Progress is ambiguous too, unless that
-// goroutine has its own cursor. To avoid the ambiguity, request the effect inside a [Memo], with the Memo's
-// context.
+// If another goroutine requests an effect between Recall and the first Progress, the fleet cannot tell whether the
+// effect is setup or part of the loop, unless that goroutine has its own cursor. To avoid the ambiguity, request the
+// effect inside a [Memo], with the Memo's context.
 func Recall[T any](ctx context.Context, name string) (value T, found bool, err error) {
 	j, err := invoke.CursorsOf(ctx, name)
 	if err != nil {
@@ -154,10 +154,10 @@ type CheckpointSummary struct {
 	Name string
 	// Progress is true for a cursor stored by [Progress], and false for a result stored by [Memo].
 	Progress bool
-	// StoredAt is when it was last written.
+	// StoredAt is when the checkpoint was last written.
 	StoredAt time.Time
-	// Size is the number of bytes of its JSON.
+	// Size is the size of the checkpoint's JSON in bytes.
 	Size int
-	// Preview is the first 200 characters of its JSON.
+	// Preview is the first 200 characters of the checkpoint's JSON.
 	Preview string
 }

@@ -25,13 +25,14 @@ const Start = "start"
 //
 // # Storage
 //
-// The list of children is stored in the parent's JSON, in [store.Execution.Children], while it fits in 16
-// KiB. That is about 130 children without results. Beyond that size, or once a child id is used twice, the
-// whole list moves to the table quorate_children and the field stays empty. [store.Store.Children] reads that
-// table. A commit writes only the rows that it changes, and the rows are removed with the parent.
+// The list of children is stored in the parent's JSON, in [store.Execution.Children], as long as the list fits in 16
+// KiB. That is about 130 children without results. Beyond that size, or once a child id is used twice, the whole
+// list moves to the table quorate_children and the field stays empty. [store.Store.Children] reads that table. A
+// commit writes only the rows that it changes, and the rows are removed with the parent.
 //
 // When a parent cancels its children, one commit covers up to 20,000 of them. The process that owns the parent
-// cancels the rest in further commits. Until it has finished, the CLI and [Fleet.Do] refuse to delete the parent.
+// cancels the rest in further commits. Until those commits are done, the CLI and [Fleet.Do] refuse to delete the
+// parent.
 type Child struct {
 	// ID and Definition identify the child.
 	ID, Definition string
@@ -55,9 +56,10 @@ func (s step) Spawn(definition string, data any) (id string) { return s.to.Spawn
 // SpawnAs is like [Step.Spawn], but lets you choose the child's id. child must be a job, a workflow, or
 // another method of kind [Start].
 //
-// If the id is in use, no child starts, and [OnChild] receives a failed child with the outcome "taken". The
-// id of a finished execution is free only if that execution has the same definition, and the definition is a
-// job or uses [WithReuse]. Passing the id of one of this execution's running children is a [Permanent] error.
+// If the id that you pass to SpawnAs is in use, no child starts, and [OnChild] receives a failed child with the
+// outcome "taken". The id of a finished execution is free only if that execution has the same definition as the
+// child, and the definition is a job or uses [WithReuse]. Passing the id of one of this execution's running children
+// is a [Permanent] error.
 //
 // If jobs are already queued at the id that you choose for a child job, the child runs after them. Cancelling the
 // parent does not cancel those earlier jobs.

@@ -63,17 +63,17 @@ func (f *Fleet) Suspend(ctx context.Context, id string) error { return f.control
 // is in backoff, even its first event, Resume retries that event immediately. Resume blocks until the change is
 // stored, and returns the same errors as [actor.Store.Update].
 //
-// Resume also notifies a parent of children that were ended or deleted outside the fleet, for example with
-// SQL. To find them, it reads all unfinished children, 500 at a time. If the parent is suspended or halted,
-// it checks only the ten oldest children, and continues only while it finds ended ones. In that case, call
-// Resume again once the parent is running.
+// If an execution's children were ended or deleted outside the fleet, for example with SQL, calling Resume on the
+// parent notifies it that they have ended. To find those children, Resume reads all unfinished children, 500 at a
+// time. If the parent is suspended or halted, Resume checks the ten oldest children, and looks further only as long
+// as it keeps finding children that have ended. In that case, call Resume again once the parent is running.
 func (f *Fleet) Resume(ctx context.Context, id string) error { return f.control.Resume(ctx, id) }
 
 // Parked returns parked events (dead letters), oldest first, each with its last error. It is meant for the
 // events of handlers. To list parked jobs and workflow runs, use [Fleet.Jobs] with the state [JobParked].
 //
 // To get the next page of parked events, pass the last event's sequence number as the argument named after. A limit
-// of 0 means 100. It returns the same errors as [store.Store.Inbox].
+// of 0 means 100. Parked returns the same errors as [store.Store.Inbox].
 func (f *Fleet) Parked(ctx context.Context, after int64, limit int) ([]store.InboxEntry, error) {
 	return f.store.Inbox(ctx, store.InboxQuery{Parked: true, After: after, Limit: limit}).Await(ctx)
 }
@@ -82,12 +82,13 @@ func (f *Fleet) Parked(ctx context.Context, after int64, limit int) ([]store.Inb
 // nothing to do with the replay of a workflow's function. To retry jobs and workflow runs, use
 // [Fleet.RetryJobs] instead.
 //
-// A parked event is handled ahead of its execution's other waiting events. Events that are replayed together
-// keep their order, and follow any that were replayed earlier. An event that is waiting for its next attempt
-// is tried immediately.
+// When you replay a parked event, it is handled ahead of its execution's other waiting events. Events that are
+// replayed together keep their order, and follow any that were replayed earlier. An event that is waiting for its
+// next attempt is tried immediately.
 //
-// Replay drops cancelled events, and the timers and cancellation requests of a run that has ended, and logs a
-// warning about them. It works in batches of 500, and returns the same errors as [store.Store.Replay].
+// Replay drops some events with a warning instead of retrying them: cancelled events, and the timers and
+// cancellation requests of a run that has ended. It works in batches of 500, and returns the same errors as
+// [store.Store.Replay].
 func (f *Fleet) Replay(ctx context.Context, seqs ...int64) error {
 	return f.control.Replay(ctx, seqs...)
 }
@@ -98,8 +99,8 @@ func (f *Fleet) Replay(ctx context.Context, seqs ...int64) error {
 // If a discarded event was waiting for a retry, the events behind it are handled immediately. A suspended
 // execution stays suspended until [Fleet.Resume]. A repeating timer continues with its next tick.
 //
-// Discarding a child's [Start] event ends the child as cancelled, with the outcome "discarded". Discarding
-// the event that tells a parent of a child's end marks the child as finished without a result, and the
+// Discarding a child's [Start] event ends the child as cancelled, with the outcome "discarded". If you discard the
+// event that notifies a parent that its child has ended, the child is marked as finished without a result, and the
 // [OnChild] handler does not run.
 func (f *Fleet) Discard(ctx context.Context, seqs ...int64) error {
 	return f.control.Discard(ctx, seqs...)

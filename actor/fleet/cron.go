@@ -20,9 +20,9 @@ import (
 // on every 13th and on every Friday. If one of the two begins with a star, both must match: "0 0 */2 * FRI"
 // fires on Fridays with an odd date.
 //
-// When daylight saving time skips a scheduled time, the tick fires right after the gap. When it repeats a
-// scheduled time, the tick fires once. An expression that matches every hour, such as "0 * * * *", follows
-// elapsed time instead.
+// When daylight saving time skips a scheduled time, the tick fires right after the gap. When it repeats a scheduled
+// time, the tick fires once. An expression that matches every hour, such as "0 * * * *", is an exception: it keeps
+// firing at its usual interval through the clock change.
 func NextTick(expr, zone string, t time.Time) (time.Time, error) {
 	return effects.NextTick(expr, zone, t)
 }
@@ -39,8 +39,8 @@ func NextTick(expr, zone string, t time.Time) (time.Time, error) {
 //
 // The following rules also apply to [Periodic], unless it is configured to run its ticks as jobs.
 //
-//   - Ticks that are missed because of an outage, a suspension or a slow handler are merged into one tick,
-//     which has the time of the first.
+//   - Ticks that are missed because of an outage, a suspension or a slow handler are merged into one tick, which has
+//     the time of the first missed tick.
 //   - When a tick succeeds after retries, the ticks that fell due during the retries are skipped.
 //   - When a tick is parked, the schedule continues. The ticks that fell due during its retries are merged
 //     into one, which runs next. With [WithHalt], that tick waits too.
@@ -51,8 +51,8 @@ func NextTick(expr, zone string, t time.Time) (time.Time, error) {
 //     calling [Step.After], [Step.At] or Stop with the timer's name. Each removed tick that was parked or
 //     overdue is logged with its time and error.
 //
-// The next tick is computed from the clock of the process that handles the current one, so a clock that runs
-// ahead skips ticks. A process that lacks the data for a schedule's time zone leaves its ticks to other
+// The next tick is computed from the clock of the process that handles the current one, so a clock that runs ahead
+// skips ticks. A process that lacks the data for a schedule's time zone leaves that schedule's ticks to other
 // processes.
 //
 // A schedule stops if its pending tick is deleted with SQL, or is discarded while the execution's JSON is

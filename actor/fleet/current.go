@@ -30,18 +30,18 @@ func Current(ctx context.Context) Work { return Work(invoke.CodeOf(ctx).Work()) 
 // once, with ctx or a context derived from it. next returns the wrapped code's error, or an
 // [*actor.PanicError] if the code panicked.
 //
-// Pass the option to [Open], [Job], [Define] or [On]. Middleware from all levels is combined: the fleet's is
-// outermost, followed by the definition's and then the handler's. Within a level, the first one given is
-// outermost. Middleware does not apply to publishers.
+// Pass WithMiddleware to [Open], [Job], [Define] or [On]. Middleware from all levels is combined: the fleet's is
+// outermost, followed by the definition's and then the handler's. Within a level, the first one given is outermost.
+// Middleware does not apply to publishers.
 //
 // A middleware can fail an attempt or replace its error, but cannot turn a failure into a success. If it
 // returns nil after next has failed, the attempt still fails with the error of next.
 //
-// Three mistakes in a middleware cause a [Permanent] error: returning nil without calling next, calling next
-// with an unrelated context, and calling next twice. The second call runs nothing.
+// Three mistakes in a middleware cause a [Permanent] error: returning nil without calling next, calling next with an
+// unrelated context, and calling next twice. A second call to next runs nothing.
 //
-// Middleware returns before the attempt is committed, so it does not see a commit that the database rejects.
-// An [Observer] is notified of that.
+// Middleware returns before the attempt is committed, so it does not see a commit that the database rejects. An
+// [Observer] is notified of such a rejection.
 func WithMiddleware(m func(ctx context.Context, next func(context.Context) error) error) Option {
 	return func(o *options) {
 		o.at(ofFleet|ofDefinition|ofHandler, "WithMiddleware", m != nil)
@@ -49,12 +49,12 @@ func WithMiddleware(m func(ctx context.Context, next func(context.Context) error
 	}
 }
 
-// Carry returns a context with a named value, such as a request id, that is stored with every job or event
-// sent with that context. The job or handler reads the value with [Carried], and passes it on to the events,
-// timers and children that it creates. A workflow run keeps the values that it was started with. An empty
+// Carry returns a context that holds a named value, such as a request id. When you send a job or event with that
+// context, the value is stored with it. The job or handler reads the value with [Carried], and passes it on to the
+// events, timers and children that it creates. A workflow run keeps the values that it was started with. An empty
 // value removes the name.
 //
-// A send with the returned context fails with [store.ErrInvalid] if a name is empty, a name or value is not
+// A send that uses a context from Carry fails with [store.ErrInvalid] if a name is empty, a name or value is not
 // valid UTF-8, or all values together exceed 4 KiB as a JSON object.
 //
 // Values that a middleware adds with Carry are also passed on to new events, timers and children. An [OnChild]

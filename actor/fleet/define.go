@@ -25,12 +25,12 @@ import (
 //
 // # What is refused
 //
-// If a handler leaves a state that cannot be stored faithfully, its attempt fails with a [Permanent] error.
-// The event is then parked or passed to [OnFailure].
+// If a handler sets the state to a value that cannot be stored as JSON and read back unchanged, the attempt fails
+// with a [Permanent] error. The event is then parked or passed to [OnFailure].
 //
-// The following list distinguishes states, which are checked strictly, from payloads, which are checked more loosely.
-// Payloads are events, messages, replies and job results. Checkpoints, the results of workflows and their steps, and
-// the inputs of a workflow's children and calls are checked like states.
+// The following list distinguishes states, which are checked strictly, from payloads, which are checked more
+// loosely. Payloads are events, messages, replies and job results. The strict checks also apply to checkpoints, the
+// results of workflows and their steps, and the inputs of a workflow's children and calls.
 //
 //   - NaN, channels, functions, cycles and invalid UTF-8 are always refused. So is a non-zero struct that has
 //     neither exported fields nor a marshal method, which includes most errors.
@@ -38,11 +38,11 @@ import (
 //     of an enclosing type restores it. In an event or another payload, its concrete value is encoded.
 //   - A non-zero unexported field is refused in a state, and so is a field whose JSON name is shadowed by
 //     another field. In a payload these fields are omitted, which is logged once per definition.
-//   - A value that does not survive a round trip through its own JSON or text methods is refused in a state.
-//     In a payload, it is encoded by its method.
+//   - In a state, a value is refused if it does not survive a round trip through its own JSON or text methods. In a
+//     payload, such a value is accepted and encoded by its marshal method.
 //
-// Mutexes, the internal fields of protobuf messages, and unexported fields of a type with an UnmarshalJSON or
-// UnmarshalText method never cause Quorate to refuse a state or a payload.
+// Some fields never cause Quorate to refuse a state or a payload: mutexes, the internal fields of protobuf messages,
+// and the unexported fields of a type with an UnmarshalJSON or UnmarshalText method.
 //
 // # What counts as the same value
 //
@@ -50,9 +50,9 @@ import (
 //     pointer.
 //   - A [time.Time] keeps its instant and offset, but not its location. If the offset is not a whole number
 //     of minutes, the time is stored in UTC.
-//   - A value of type any keeps its JSON, but not its Go type. A number that float64 would round, such as
-//     9007199254740993, is decoded as a json.Number in a handler's state and event, and by [Definition.Load].
-//     [store.Object.Decode] rounds it, as encoding/json does.
+//   - A value stored in an empty interface (any) keeps its JSON, but not its Go type. A number that float64 would
+//     round, such as 9007199254740993, is decoded as a json.Number in a handler's state and event, and by
+//     [Definition.Load]. [store.Object.Decode] rounds it, as encoding/json does.
 //   - A type with both a marshal and an unmarshal method is accepted if the decoded value encodes to the same
 //     JSON again. Some types produce different JSON each time, for example because they encrypt with a nonce.
 //     Such a type is accepted if no exported field is decoded as zero and a second round trip gives the same
@@ -69,8 +69,9 @@ import (
 // unknown fields. Unknown fields are deleted along with the value that holds them: when the handler deletes the map
 // entry, sets the pointer to nil, or empties the list.
 //
-// After some changes, the fleet cannot tell where the unknown fields belong. The change is then not stored,
-// and the event waits for a version of the program that declares the fields. This happens if the handler:
+// A handler can change the state in such a way that the fleet cannot tell where the unknown fields belong. The
+// change is then not stored, and the event waits for a version of the program that declares the fields. This happens
+// if the handler:
 //
 //   - edits, inserts, reorders or removes some elements of a list that holds unknown fields;
 //   - appends a list element whose declared fields equal those of an existing element that has unknown fields;
@@ -83,16 +84,17 @@ import (
 // element with the same declared fields at the same index counts as unchanged.
 //
 // The fleet finds out that a change would lose unknown fields only after the handler has run. The event then waits,
-// and the handler runs again each time the event is tried. Its calls to other services therefore need [Step.Key] as
-// an idempotency key. The event's error shows the [Definition.RetireFields] call that would unblock it.
+// and the handler runs again each time the event is tried. The handler's calls to other services therefore need
+// [Step.Key] as an idempotency key. The event's error shows the [Definition.RetireFields] call that would unblock
+// it.
 //
 // A value whose type has its own JSON methods is replaced as a whole when it changes, even if that type is S
 // itself. If such a type encodes an object and drops a stored field, a warning names the type. A
 // [store.Object] or json.RawMessage preserves all fields.
 //
-// An event that is waiting for another version of the program uses no attempts, and blocks the later events
-// of its execution. Any process with a suitable state type can handle it. Tag new fields with omitzero, so
-// that they are stored only in states that use them and fewer events wait during a rollout.
+// An event that is waiting for another version of the program uses no attempts, and blocks the later events of its
+// execution. Any process with a suitable state type can handle it. Tag new fields with omitzero, so that they are
+// stored only in states that use them. Fewer events then have to wait during a rollout.
 //
 // # Types that hold less than is stored
 //
@@ -104,8 +106,8 @@ import (
 // until a handler changes it.
 //
 // If a handler changes one element of a list, the whole element is stored as the handler saw it, including any
-// rounded numbers and shortened arrays. A change to a shortened array outside a list is not stored: the event waits
-// for a version of the program whose array is long enough.
+// rounded numbers and shortened arrays. If a handler changes a shortened array that is not inside a list, the change
+// is not stored: the event waits for a version of the program whose array is long enough.
 type Definition[S any] struct {
 	f     *Fleet
 	d     *definition
@@ -210,8 +212,8 @@ const AnyKind = "*"
 // Define registers a type of execution whose state has the Go type S. Add its handlers with [On]. To work
 // with untyped JSON, use [store.Object] as the type of the state and the events.
 //
-// The state is stored as JSON, following the rules of encoding/json. If a handler leaves a state that would
-// not decode back to the same value, for example with data in an unexported field, nothing is stored. The
+// The state is stored as JSON, following the rules of encoding/json. If a handler sets the state to a value that
+// would not survive encoding and decoding, for example with data in an unexported field, nothing is stored. The
 // event is parked with an error that names the field.
 //
 // Stored fields that S does not declare are preserved, so an old version of your program does not erase what
@@ -270,9 +272,9 @@ func (f *Fleet) define(d *definition) *definition {
 // returns an error, they are discarded and the event is retried with backoff. Return [Permanent] to stop the
 // retries, or [Again] to snooze the event.
 //
-// Fields of the event's data that E does not declare are ignored. If E declares none of them, for example
-// after a rename, the handler receives the zero value. Each process logs a warning once per distinct set of
-// ignored fields, for up to 16 sets per handler.
+// If the event's data has fields that E does not declare, they are ignored. If E declares none of the data's fields,
+// for example after a rename, the handler receives the zero value. Each process logs a warning once per distinct set
+// of ignored fields, for up to 16 sets per handler.
 //
 // Data that cannot be decoded into E causes a Permanent error, so that bad input does not block the
 // execution. When you change an event's type incompatibly, give the event a new kind.
@@ -319,10 +321,10 @@ func OnChild[S any](d *Definition[S], definition string, handle func(ctx context
 // The OnCancel handler runs even if the execution's first event has not succeeded yet, because a failed attempt may
 // have left something to undo. It then receives the zero State.
 //
-// An OnCancel handler that runs before the first event has succeeded should end the execution. If the handler does
-// not end it, the handler's changes are discarded, the waiting events are handled, and then the OnCancel handler runs
-// again. If the first event cannot run because it is parked, suspended or not yet due, the fleet instead stores the
-// handler's changes and ends the execution as cancelled.
+// If an execution's first event has not succeeded yet, the OnCancel handler should end the execution. If it leaves
+// the execution running, the handler's changes are discarded, the waiting events are handled, and then the OnCancel
+// handler runs again. If the first event cannot run because it is parked, suspended or not yet due, the fleet
+// instead stores the handler's changes and ends the execution as cancelled.
 func OnCancel[S any](d *Definition[S], handle func(ctx context.Context, s *Step[S]) error, opts ...Option) {
 	d.on(record.CancelKind, opts, handle)
 }

@@ -22,9 +22,9 @@
 //   - [Once] ignores a repeated request, even after the first job has finished.
 //   - [At] schedules the job for later.
 //
-// [Method.EnqueueTx] enqueues a job in your own database transaction. Inside a job, [EnqueueTo] enqueues
-// another job atomically with the first job's success. A process that only enqueues does not need the job's
-// function: it calls [NewMethod] instead of Job.
+// [Method.EnqueueTx] enqueues a job in your own database transaction. Inside a job, [EnqueueTo] enqueues another job
+// atomically: the new job is stored if and only if the current job succeeds. A process that only enqueues does not
+// need the job's function: it calls [NewMethod] instead of Job.
 //
 // [Method.Info] returns the state of one job. [Fleet.Jobs] lists the jobs that match a query, and
 // [Fleet.RetryJobs] and [Fleet.CancelJobs] retry or cancel them.
@@ -115,17 +115,17 @@
 //
 //   - [WithMaxAttempts], [WithRetryPause], [WithBackoff] and [WithTimeout] set the retry policy.
 //   - [Permanent] skips the remaining attempts, and [Again] snoozes the work without using an attempt.
-//   - [OnJobFailure] and [OnFailure] register a function that runs instead of parking, for example to
-//     compensate.
+//   - [OnJobFailure] and [OnFailure] register a function that handles the final failure, for example by
+//     compensating, so that the work is not parked.
 //   - [Memo] and [Progress] store checkpoints, so that the next attempt can skip finished work.
 //   - [Fleet.RetryJobs] retries parked jobs. [ActionMend] retries a handler's parked event, and
 //     [Fleet.Discard] removes it.
 //
 // # Processes and limits
 //
-// The processes that run a definition divide its executions among themselves, and communicate only through
-// the database. Each execution is owned by one process, which caches its state. When a process shuts down,
-// the others take over immediately. When it dies, they take over at the latest when its lease expires (see
+// The processes that run a definition divide its executions among themselves, and communicate only through the
+// database. Each execution is owned by one process, which caches its state. When a process shuts down, the others
+// take over immediately. When a process dies, they take over once its lease expires, if not sooner (see
 // [WithLease]).
 //
 // [WithConcurrency] limits how many jobs and handlers run at once in one process, 256 by default. [WithLimit]
@@ -134,9 +134,9 @@
 //
 // # Deploying new code
 //
-// If no process has a handler for an event, the event waits until such a process is deployed. A program
-// preserves stored fields that its state type does not declare, so two versions can run side by side.
-// [Definition.Migrate] converts old states, and [Definition.RetireFields] removes fields permanently.
+// If no process has a handler for an event, the event waits until you deploy one that does. A program preserves
+// stored fields that its state type does not declare, so two versions can run side by side. [Definition.Migrate]
+// converts old states, and [Definition.RetireFields] removes fields permanently.
 //
 // # Operating
 //

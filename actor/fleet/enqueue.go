@@ -78,10 +78,10 @@ func (a *address) enqueueTx(ctx context.Context, tx engine.Execer, in any, opts 
 	return receipt, err
 }
 
-// EnqueueStatements replaces [Method.EnqueueTx] on rqlite, which has no interactive transactions. Like [Fleet.SendStatements],
-// it returns statements to run together with the application's own in one call of [engine.Engine.Exec]. Pass the
-// results of that call to the returned receipt function. They may include the results of the application's
-// statements.
+// EnqueueStatements replaces [Method.EnqueueTx] on rqlite, which has no interactive transactions. Like
+// [Fleet.SendStatements], it returns statements to run together with the application's own in one call of
+// [engine.Engine.Exec]. Pass the results of that call to the returned receipt function. You need not remove the
+// results of the application's own statements first.
 //
 // Running the statements again within 24 hours enqueues nothing, and produces the same receipt.
 func (m *Method[In, Out]) EnqueueStatements(ctx context.Context, in In, opts ...SendOption) (stmts []engine.Statement, receipt func([]engine.Result) (Receipt, error), err error) {
@@ -102,12 +102,12 @@ func (a *address) enqueueStatements(ctx context.Context, in any, opts []SendOpti
 	return stmts, receipt, err
 }
 
-// EnqueueTo enqueues from inside a job, a handler or a workflow step. The new work is stored by the commit of the work that
-// ctx belongs to, as described at [Exec], so the receipt is valid only if the current attempt succeeds. If the current work
-// has a prefix from [Under], the new id inherits it.
+// EnqueueTo enqueues from inside a job, a handler or a workflow step. As with [Exec], the request is added to the
+// commit of the work that ctx belongs to, so the receipt is valid only if the current attempt succeeds. If the
+// current work has a prefix from [Under], the new id inherits it.
 //
 // Without [For], EnqueueTo generates a different id in each attempt. With For, duplicates are dropped later, when
-// the calling job commits, so the receipt's Duplicate field is always false. If the duplicate is of a finished
+// the calling job commits, so the receipt's Duplicate field is always false. If the request duplicates a finished
 // workflow run, a worker also logs a warning.
 //
 // Like [SendTo], EnqueueTo refuses [Once].

@@ -17,16 +17,16 @@ type Erased struct{ Executions, Events, Replies int }
 // keys, even if no execution is stored at the id. Erasing an unknown id is not an error. docs/cleanup.md
 // lists the data that remains.
 //
-// Erase runs no cancellation handlers or compensations. Running handlers are cancelled and can no longer
-// commit. A surviving parent is notified that its child was deleted, and a waiting caller gets [ErrNoReply].
+// Erase runs no cancellation handlers or compensations. Running handlers are cancelled and can no longer commit. If
+// the parent is not erased too, it is notified that its child was deleted, and a waiting caller gets [ErrNoReply].
 // The erasure is recorded in the audit log.
 //
 // After any error, call Erase again to finish. The error matches [store.ErrConflict] if new events keep
 // arriving.
 //
-// A job, handler, workflow step or publisher can erase its own execution by passing its own context. That
-// execution is deleted last, so it can be retried if Erase fails. After Erase succeeds, the context is
-// cancelled and nothing more is stored for the execution.
+// A job, handler, workflow step or publisher can erase its own execution by passing its own context. That execution
+// is deleted last, so the work can be retried if Erase fails. After Erase succeeds, the context is cancelled and
+// nothing more is stored for the execution.
 //
 // Erase pauses between requests, so that it keeps the database busy for only a fifth of the time. It repeats its
 // search until it finds nothing more to delete, and each pass scans all due and parked events. A pass covers 10,000
@@ -39,10 +39,10 @@ type Erased struct{ Executions, Events, Replies int }
 // If a descendant has an explicit id, as with [SpawnAs], unrelated work may use the same id. Some data at
 // that id is then kept:
 //
-//   - The jobs, messages, children and stream entries of the unrelated work are kept.
+//   - Erase keeps the jobs, messages, children and stream entries of unrelated work that shares the id.
 //   - If the erased descendant is a job, the replies and Once keys stored under its id are kept, because they may
-//     belong to other jobs. If it is a workflow run, they are kept only if Erase finds that other work shares the
-//     id.
+//     belong to other jobs. If the descendant is a workflow run, they are kept only if Erase finds that other work
+//     shares the id.
 //   - If other work has since reused an erased descendant's id, the descendant's labels, timeline and journal are
 //     kept. So are messages and children that do not record which use of the id created them. A warning in the log
 //     or from "quorate erase" names such an id, so that you can erase it too.

@@ -60,7 +60,7 @@ func (e *RejectedError) Error() string { return "rejected: " + e.Code + ": " + e
 // changes are stored, and the caller gets a [*RejectedError]. If the call was the first event for its id, no
 // execution is created.
 //
-// If the event came from Send rather than Call, no caller could see the rejection, so it is treated as a
+// If the event came from Send rather than Call, no caller could see the rejection, so Reject is treated as a
 // [Permanent] error.
 func Reject(code, message string) error { return Permanent(&RejectedError{code, message}) }
 

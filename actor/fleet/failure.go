@@ -23,9 +23,9 @@ type Failure struct {
 // Error returns the Reason.
 func (f Failure) Error() string { return f.Reason }
 
-// OnFailure registers a failure handler, which runs instead of parking an event: after the event's last
-// attempt, a [Permanent] error or a crash loop. The failure handler sees the state from before the event, and
-// the event's Kind, Key and checkpoints. What it returns decides what happens next:
+// OnFailure registers a failure handler, which runs when an event would otherwise be parked: after the event's last
+// attempt, a [Permanent] error or a crash loop. The failure handler sees the state from before the event, and the
+// event's Kind, Key and checkpoints. What it returns decides what happens next:
 //
 //   - If the failure handler returns nil, its changes are committed and the event is removed. The execution
 //     continues unless the handler ends it, for example with s.Fail(failure).
@@ -44,9 +44,9 @@ func (f Failure) Error() string { return f.Reason }
 // the database rejected. It does not run for undeliverable events (see [WithStraysParked]), unreadable rows
 // or published messages, or after the execution has ended.
 //
-// The event is marked as failed before the failure handler starts, so after a crash only the failure handler
-// runs again. The event is parked if the failure handler keeps crashing the process, or if a version of the
-// program without a failure handler picks it up.
+// The event is marked as failed before the failure handler starts. After a crash, the failure handler therefore runs
+// again, but the event's original handler does not. The event is parked if the failure handler keeps crashing the
+// process, or if a version of the program without a failure handler picks it up.
 //
 // OnFailure panics if the definition already has a failure handler, an option is invalid, or [Fleet.Run] is
 // running.

@@ -179,9 +179,9 @@ func At(t time.Time) SendOption { return func(s *sending) { s.At = record.DueAt(
 // keys immediately, but removal by [WithRetention] does not.
 func Once(key string) SendOption { return func(s *sending) { s.once = key } }
 
-// Unique merges the waiting requests for one [Job] id, so that the job runs once for all of them. It runs
-// with the payload and the [Carry] values of the request that is due first. Use it with [Method.Enqueue] and
-// [For], or with [Method.Send].
+// Unique merges the waiting requests for one [Job] id, so that the job runs once for all of them. The job runs with
+// the payload and the [Carry] values of the request that is due first. Use Unique with [Method.Enqueue] and [For],
+// or with [Method.Send].
 //
 // If a request arrives while the job is running or waiting for a retry, the job runs once more afterwards.
 // The job therefore always starts at least once after each request is committed, which suits a refresh that
@@ -196,8 +196,8 @@ func Once(key string) SendOption { return func(s *sending) { s.once = key } }
 // runs as a separate job.
 //
 // Unique works only for jobs. With Enqueue it requires For, and it cannot be used with Call. A process that has not
-// registered the definition cannot tell a job from a workflow, so there Unique on a workflow's start is ignored
-// instead of rejected.
+// registered the definition cannot tell a job from a workflow, so if it starts a workflow with Unique, the option is
+// ignored instead of rejected.
 func Unique() SendOption { return func(s *sending) { record.MarkUnique(&s.Event) } }
 
 // Try prevents Enqueue or Send from blocking when the store's in-memory queue is full. The future fails with
@@ -216,9 +216,9 @@ func Traceparent(span string) SendOption {
 // The future resolves when the event is durably stored, without waiting for its handler. An execution is
 // created when its first event is handled, so it may not exist yet when the future resolves.
 //
-// An id, such as "order/17", identifies one execution across all definitions. Send does not check whether the
-// id belongs to another definition, because that execution might be removed in the meantime. If it still
-// exists when the event is handled, the event is parked.
+// An id, such as "order/17", identifies one execution across all definitions. Send does not check whether the id
+// belongs to another definition, because the execution that has the id might be removed before the event is handled.
+// If that execution still exists by then, the event is parked.
 //
 // data must encode to a JSON object, and nil means {}. Send blocks only while the store's in-memory queue is
 // full, until there is room or ctx ends. The future fails with the same errors as [actor.Store.Send].
@@ -301,8 +301,8 @@ func (f *Fleet) prepare(ctx context.Context, definition, id, kind string, data a
 // The following limits on a process's memory are not configurable. Work beyond them stays in the database
 // until it is needed.
 //
-//   - A process buffers up to 64 MiB of events. For each further event it keeps about 6 bytes, or over 100
-//     bytes if the event has a due time, and reads the event when its turn comes.
+//   - A process buffers up to 64 MiB of events. It reads further events from the database when their turn comes.
+//     Until then, each takes about 6 bytes of memory, or over 100 bytes if it has a due time.
 //   - A process prefetches the timers of the executions that it has in memory, and up to 50,000 other timers that
 //     are due within 10 s.
 //   - The states of up to 20,000 idle executions are cached, in up to 64 MiB.

@@ -25,7 +25,8 @@ type JobsLeftOut struct {
 	IDs []string
 }
 
-// RetryJobs retries the jobs and runs that [Fleet.Jobs] lists for q, on all pages, each once. Idempotency keys do not change.
+// RetryJobs retries the jobs and runs that [Fleet.Jobs] lists for q. It covers all pages of the list, and retries
+// each job or run once. Idempotency keys do not change.
 //
 //   - A parked or retrying job or run is tried now.
 //   - A failed job runs again from its beginning. Several jobs of one id run in the order in which they were sent.
@@ -61,8 +62,8 @@ func (f *Fleet) RetryJobs(ctx context.Context, q JobQuery) (JobsChanged, error) 
 // If q selects a child but not its parent run, the parent gets an error from that child.
 //
 // If several jobs share an id, CancelJobs cancels only the jobs that q selects. If an unselected job with that id is
-// due, the selected job is deleted rather than recorded as cancelled. A job with [WithHistory] must be recorded, so
-// in that case it is skipped, and reported in [JobsChanged.LeftOut].
+// due, the selected job cannot be recorded as cancelled, and is deleted instead. A job with [WithHistory] must be
+// recorded, so CancelJobs skips it rather than deleting it, and reports it in [JobsChanged.LeftOut].
 //
 // CancelJobs returns the same errors as [Fleet.RetryJobs], and also writes to the audit log.
 func (f *Fleet) CancelJobs(ctx context.Context, q JobQuery) (JobsChanged, error) {

@@ -25,14 +25,14 @@ const maxHistory = 10_000
 // replaced when the next job at its id ends. [WithRetention] also applies to the history, based on when each
 // job ended. A failed job that you retry takes up another of the n entries.
 //
-// Failed jobs are kept with or without this option, for their retention period. If none is set, each id keeps
-// its latest 100 failed jobs, or n if that is more, and the removal of an older one is logged.
+// Failed jobs are kept for their retention period, with or without WithHistory. If no retention is set, each id
+// keeps its latest 100 failed jobs, or n if that is more, and the removal of an older one is logged.
 //
 // Workers of release 0.5 keep no job history. [Fleet.Run] logs a warning if it finds such a worker in the
 // fleet.
 //
-// Pass the option to [Job] or [Periodic]. Job panics if it is combined with [WithoutRecord]. Passed to [Open]
-// or [New], it sets the default for all jobs that do not use WithoutRecord.
+// Pass WithHistory to [Job] or [Periodic]. Job panics if you also pass [WithoutRecord]. If you pass WithHistory to
+// [Open] or [New], it sets the default for all jobs that do not use WithoutRecord.
 func WithHistory(n int) Option {
 	return func(o *options) {
 		o.at(ofFleet|ofDefinition|ofPeriodic, "WithHistory", n >= 0 && n <= maxHistory)

@@ -23,8 +23,8 @@ type JobState string
 const (
 	// JobScheduled means that the job is due later, because of [At] or [Again].
 	JobScheduled = JobState(jobrows.Scheduled)
-	// JobQueued means that the job is due. It is waiting for a worker, a limit, an earlier job at its id, or the
-	// end of a pause or suspension.
+	// JobQueued means that the job is due. It is waiting for a worker, a limit, an earlier job with the same id, or
+	// the end of a pause or suspension.
 	JobQueued = JobState(jobrows.Queued)
 	// JobRunning means that the job's function has been running for at least a second. Shorter attempts are never
 	// reported as running.
@@ -59,8 +59,9 @@ type JobInfo struct {
 	NextAttempt time.Time `json:",omitzero"`
 	// Error is the error of the last failed attempt, even if a later attempt succeeded.
 	Error string `json:",omitempty"`
-	// EarlierErrors holds the first lines of up to four errors before Error, oldest first. The job's first error
-	// is always kept, and repeated errors are dropped before distinct ones. A manual retry does not clear them.
+	// EarlierErrors holds the first lines of up to four errors that occurred before the one in Error, oldest first.
+	// The job's first error is always kept, and repeated errors are dropped before distinct ones. A manual retry
+	// does not clear them.
 	EarlierErrors []string `json:",omitempty"`
 	// Stack is the stack trace if the job ended as failed because of a panic. In other states, a panic's stack
 	// trace is part of Error, after its first line.

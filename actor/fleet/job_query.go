@@ -11,7 +11,7 @@ import (
 // JobQuery selects jobs and workflow runs for [Fleet.Jobs], [Fleet.RetryJobs] and [Fleet.CancelJobs]. A job
 // must match every filter that is set. "quorate jobs" and the web UI offer the same filters.
 type JobQuery struct {
-	// Prefix selects jobs whose id begins with it, such as a tenant's prefix from [Under].
+	// Prefix selects jobs whose id begins with this string, such as a tenant's prefix from [Under].
 	Prefix string
 	// States selects jobs that are in any of these states.
 	States []JobState
@@ -25,10 +25,10 @@ type JobQuery struct {
 	// last step is used. The enqueue time is used for a job without attempts, and for a job that a worker of
 	// release 0.6 has parked or is retrying.
 	Since time.Time
-	// Text is a list of words separated by spaces, all of which must match. A word matches if it occurs in the
-	// id, the definition, an error or the input, ignoring case, or if it names a label as name=value. A number of
-	// up to five digits does not match the generated part of an id. The search uses no index, so it reads every
-	// job that the other filters select.
+	// Text is a list of words separated by spaces, all of which must match. A word matches if it occurs in the id,
+	// the definition, an error or the input, ignoring case, or if it names a label as name=value. If a word is a
+	// number of up to five digits, it is not looked for in the generated part of an id. The search uses no index, so
+	// it reads every job that the other filters select.
 	Text string
 
 	// NewestFirst sorts by time instead of by id, using the end time of finished jobs and the enqueue time of
@@ -52,7 +52,7 @@ type JobPage struct {
 // ListedJob is a job or workflow run in a [JobPage].
 type ListedJob struct {
 	ID, Definition string
-	// Parent is the id of the execution that has spawned it, if any.
+	// Parent is the id of the execution that spawned this job or run, if any.
 	Parent string `json:",omitempty"`
 	// JobInfo describes the job, except that Result is not set. Use [Method.Info] to read the result. For a
 	// workflow run, SentAt is when the run began, and the attempts refer to the step that is blocking it.

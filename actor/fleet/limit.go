@@ -24,14 +24,14 @@ import (
 // [Exec]. The permits of a dead process are released when its lease expires (see [WithLease]). On rqlite, clock
 // skew between processes must be far smaller than the lease.
 //
-// Rate is an average, and short windows can exceed it. Each handler reserves a start time, but may start late by
-// 0.5 s plus a few database requests, so starts can bunch up. On rqlite, clock skew adds to that delay. Each
-// process may also start one extra handler with a reservation that an earlier event did not use.
+// A Limit's Rate is an average, which can be exceeded over a short period. Each handler reserves a start time, but
+// may start late by 0.5 s plus a few database requests, so starts can bunch up. On rqlite, clock skew adds to that
+// delay. Each process may also start one extra handler with a reservation that an earlier event did not use.
 //
 // The groups of [Limit.By] are served round-robin, but a process considers only the executions that it has loaded
 // into memory. A newly started process may therefore favour some groups until it has read the backlog. When a limit
-// is reached, processes share its permits evenly. Permits that cannot be divided, such as one permit for three
-// processes, move to the next process every 2 s as handlers return.
+// is reached, processes share its permits evenly. If the permits do not divide evenly, as with one permit for three
+// processes, the leftover permits move to the next process every 2 s as handlers return.
 //
 // Each process reserves several of a limit's permits at a time, so most handlers start without a database request.
 // After a group has been idle, its first event waits for one database read and one write.
@@ -69,9 +69,9 @@ type Limit struct {
 // Waiting occupies no worker, uses no attempt, and causes no write for the event. An undeliverable event also
 // waits before it is dropped, which delays the error to its caller.
 //
-// [Fleet.Status], [Fleet.Inspect] and the matching CLI commands show up to five of a definition's limits that
-// are currently reached, longest queue first. They show a limit even if it was reached by a different group
-// than the inspected execution's.
+// [Fleet.Status], [Fleet.Inspect] and the matching CLI commands show up to five of a definition's limits that are
+// currently reached, longest queue first. They show a limit if any group has reached it, even a group that the
+// inspected execution does not belong to.
 //
 // You can pass WithLimit several times, in any order, and the limits cannot deadlock. A handler and its definition
 // can have up to 8 limits in total, where a Limit that sets both Running and Rate counts as two. Among limits without
@@ -91,9 +91,9 @@ type Limit struct {
 // A rate limit counts as in use until it would allow a full burst again. With a rate of one per hour, the warning
 // can therefore appear for about an hour after the old processes have stopped.
 //
-// Two kinds of change replace a limit without the usual warning at startup. One is a change to the By function alone,
-// because functions cannot be compared. The other is a new Name, if another definition still uses the old Name and
-// the old process that last used the limit has stopped.
+// In two cases, no warning is logged at startup although a limit has been replaced. The first is when only the By
+// function has changed, because functions cannot be compared. The second is when the Name has changed, another
+// definition still uses the old Name, and the old process that last used the limit has stopped.
 func WithLimit(l Limit) Option {
 	return func(o *options) {
 		const levels = ofDefinition | ofHandler

@@ -24,13 +24,14 @@ import (
 // you omit is left unchanged. Per defaults to one second even if the limit in your code uses another period, in
 // which case a warning is logged.
 //
-// SetLimit is safe to repeat, and records each change in the audit log. The error matches [store.ErrInvalid]
-// if you set a Running or Rate that the limit in your code does not have, or name a group for a limit without
-// By. It also does so if neither this process nor any worker in the last week has defined a limit of that
-// name.
+// SetLimit is safe to repeat, and records each change in the audit log. The error matches [store.ErrInvalid] if you
+// set Running or Rate when the limit in your code leaves that field unset, or if you name a group for a limit
+// without By. You get the same error if neither this process nor any worker in the last week has defined a limit of
+// that name.
 //
-// "quorate copy" copies the overrides, and [Fleet.Erase] does not remove them. A process that is waiting on a
-// named rate limit checks for a new override every 3 s, or less often if there are over 1,500 groups.
+// "quorate copy" copies the overrides that SetLimit has stored, and [Fleet.Erase] does not remove them. A process
+// that is waiting on a named rate limit checks for a new override every 3 s, or less often if there are over 1,500
+// groups.
 func (f *Fleet) SetLimit(ctx context.Context, name, group string, to Limit) error {
 	changed, err := f.setLimit(ctx, name, group, to)
 	if changed {

@@ -80,16 +80,16 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 //
 // # Changing the input type
 //
-// A waiting job may have been enqueued before the fields of In were renamed. To keep it from running with an
-// empty input, it fails with a [Permanent] error if both of these are true:
+// A waiting job may have been enqueued before the fields of In were renamed. Rather than run with an empty input,
+// the job fails with a [Permanent] error if both of these are true:
 //
 //   - In is a struct that has none of the stored input's fields.
 //   - A value in the stored input could be decoded into a required field of In, which suggests that the field was
 //     renamed.
 //
-// A field counts as required unless it is a pointer or an interface, or is tagged omitempty or omitzero. If
-// no stored value would fit a required field, the job runs with the zero value, because it may no longer need
-// the data. Each process logs a warning once per distinct set of ignored fields, for up to 16 sets.
+// A field of In counts as required unless it is a pointer or an interface, or is tagged omitempty or omitzero. If no
+// stored value would fit a required field, the job runs with the zero value, because it may no longer need the data.
+// Each process logs a warning once per distinct set of ignored fields, for up to 16 sets.
 func Job[In, Out any](f *Fleet, name string, run func(ctx context.Context, in In) (Out, error), opts ...Option) *Method[In, Out] {
 	mustHaveFunction(name, run != nil)
 	job := f.defineJob(name, opts, func(ctx context.Context, start *store.Event, read payloadReader) (any, error) {
@@ -129,9 +129,9 @@ func (f *Fleet) defineJob(name string, opts []Option, run jobFunc) *Definition[s
 	return d
 }
 
-// OnJobFailure registers a function that runs when a job has failed permanently, instead of the job being
-// parked. If the function returns nil, the job ends as failed, its parent is notified, and a waiting caller gets
-// [ErrFailed]. See [OnFailure] for the other return values and for retries.
+// OnJobFailure registers a function that runs when a job has failed permanently and would otherwise be parked. If
+// the function returns nil, the job ends as failed, its parent is notified, and a waiting caller gets [ErrFailed].
+// See [OnFailure] for the other return values and for retries.
 //
 // If the job's input cannot be decoded, the failure handler is not called, and the job is treated as if it had no
 // failure handler. OnJobFailure panics if job was not returned by [Job].

@@ -48,9 +48,9 @@ type Handling struct {
 	// Definition, Execution and Kind are the definition's name, the execution's id and the event's kind. Key is
 	// the event's idempotency key (see [Step.Key]).
 	Definition, Execution, Kind, Key string
-	// Handler is the kind that the handler was registered for: the value of Kind, [AnyKind] or "OnFailure".
-	// Unlike Kind, it has low cardinality whatever is sent, so it is suitable as a metric label. It is set for
-	// Begin and End.
+	// Handler is the kind that the handler was registered for: the value of Kind, [AnyKind] or "OnFailure". Unlike
+	// Kind, it has low cardinality whatever is sent, so it is suitable as a metric label. It is set in calls to the
+	// Observer's Begin and End.
 	Handler string
 	// Attempt is the attempt number, starting at 1.
 	Attempt int
@@ -60,13 +60,13 @@ type Handling struct {
 	// [Again]. Waited is how long the event had been due when it was first handled, and is 0 if First is false.
 	First  bool
 	Waited time.Duration
-	// Took is how long the handler ran. It is set for End.
+	// Took is how long the handler ran. It is set in calls to the Observer's End.
 	Took time.Duration
-	// Err is the attempt's error, or nil. It is set for End and Failed.
+	// Err is the attempt's error, or nil. It is set in calls to the Observer's End and Failed.
 	Err error
-	// Final reports, in End, that the execution is ending as failed with Err. That happens when a handler calls
-	// [Step.Fail] or a workflow function returns an error. The failure is not committed yet, so it can be
-	// reported again after a crash.
+	// Final tells the Observer's End method that the execution is ending as failed with Err. That happens when a
+	// handler calls [Step.Fail] or a workflow function returns an error. The failure is not committed yet, so it can
+	// be reported again after a crash.
 	Final bool
 	// Within is the tracing span in which a workflow run handled its first event. [Observer.Begin] receives it for the
 	// run's later events. Otherwise it is "".

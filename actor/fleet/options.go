@@ -101,8 +101,8 @@ func WithObserver(b Observer) Option {
 	return func(o *options) { o.at(ofFleet, "WithObserver", true); o.observer = b }
 }
 
-// WithLease sets the duration of a process's lease on its executions. If the process dies, other processes
-// take over its work when the lease expires, or sooner if a process on the same host notices. Zero means the
+// WithLease sets the duration of a process's lease on its executions. If the process dies, other processes take over
+// its work when the lease expires, or sooner if a process on the same host notices that it has died. Zero means the
 // default of 15 s. Pass the option to [Open] or [New].
 func WithLease(d time.Duration) Option {
 	return func(o *options) { o.at(ofFleet, "WithLease", d >= 0); o.lease = d }
@@ -123,9 +123,10 @@ func WithStore(opts ...actor.Option) Option {
 	return func(o *options) { o.at(ofFleet, "WithStore", true); o.store = append(o.store, opts...) }
 }
 
-// WithoutMigration makes [Open] fail with [store.ErrSchema] if the fleet's tables are missing or out of date, instead
-// of creating or upgrading them. Use it where "quorate migrate" or the application's migration tool does that.
-// It does not cover packages workspace and rules, which create their own tables when you open them.
+// WithoutMigration makes [Open] fail with [store.ErrSchema] if the fleet's tables are missing or out of date,
+// instead of creating or upgrading them. Use it where "quorate migrate" or the application's migration tool manages
+// the tables. The option does not cover packages workspace and rules, which create their own tables when you open
+// them.
 func WithoutMigration() Option {
 	return func(o *options) { o.at(ofFleet, "WithoutMigration", true); o.unmigrated = true }
 }
@@ -148,13 +149,13 @@ func WithConcurrency(handlers int) Option {
 // WithPriority sets the priority of a definition's work, from 0 (the default) to 4 (the most urgent). Pass
 // the option to [Job], [Define] or [Periodic]. To set the priority of a single job, use [Priority].
 //
-// When work has to wait, each priority gets twice as many starts as the one below it, so low priorities slow down but
-// never starve. Definitions with the same priority are served round-robin, as do the executions of one definition. An
-// urgent definition overtakes a less urgent backlog of any size.
+// When work has to wait, each priority gets twice as many starts as the one below it, so low priorities slow down
+// but never starve. Definitions with the same priority are served round-robin, as are the executions of one
+// definition. An urgent definition overtakes a less urgent backlog of any size.
 //
-// Cleanup work runs ahead of all priorities, but alternates with other waiting work so that it cannot starve
-// it. That covers [OnCancel], [OnFailure], [OnJobFailure] and a workflow's compensations. Cancelling a job,
-// or a run that has not started, needs no worker.
+// Cleanup work runs ahead of all priorities, but alternates with other waiting work so that the other work does not
+// starve. Cleanup work here means [OnCancel], [OnFailure], [OnJobFailure] and a workflow's compensations. Cancelling
+// a job, or a run that has not started, needs no worker.
 //
 // A workflow's children do not inherit its WithPriority. They do inherit a Priority that the run was started
 // with.
@@ -169,12 +170,13 @@ func WithPriority(p int) Option {
 // execution if it does not exist. An event of kind [Start] always does so, whether or not it is listed. Pass
 // the option to [Define].
 //
-// An event of an unlisted kind whose execution does not exist is dropped, or parked with [WithStraysParked].
-// If no process has a handler for its kind, it waits instead, because a newer version of the program may have
-// one.
+// If an event's execution does not exist and WithCreatedBy does not list the event's kind, the event is dropped, or
+// parked if you use [WithStraysParked]. If no process has a handler for its kind, it waits instead, because a newer
+// version of the program may have one.
 //
-// While the event that would create an execution is parked, events that cannot create it are parked too,
-// rather than dropped. Pass them all to one call of [Fleet.Replay] to run them in order.
+// While the event that would create an execution is parked, other events for that id that cannot create the
+// execution are parked too, rather than dropped. Pass all of the parked events to one call of [Fleet.Replay] to run
+// them in order.
 func WithCreatedBy(kinds ...string) Option {
 	return func(o *options) {
 		o.at(ofDefinition, "WithCreatedBy", len(kinds) > 0)
@@ -185,8 +187,8 @@ func WithCreatedBy(kinds ...string) Option {
 // WithStraysParked parks stray events as dead letters instead of dropping them. A stray is an event whose
 // execution has finished or does not exist. Pass the option to [Define].
 //
-// Timers and notifications from children that arrive after the execution has finished are not strays. They
-// are always removed silently.
+// If a timer fires or a child's notification arrives after the execution has finished, that event is not a stray. It
+// is always removed silently.
 func WithStraysParked() Option {
 	return func(o *options) { o.at(ofDefinition, "WithStraysParked", true); o.parkStrays = true }
 }
@@ -195,23 +197,23 @@ func WithStraysParked() Option {
 // event. They wait until the parked event is retried successfully (see [Fleet.Replay]), or until
 // [Fleet.Resume] continues without it. By default, later events are handled while the event stays parked.
 //
-// If a parked call has suspended the execution, and the handler returns [Reject] when you retry it, the call counts
-// as handled and the execution continues.
+// If a parked call has suspended the execution, and the handler returns [Reject] when you retry the call, the call
+// counts as handled and the execution continues.
 //
-// Pass the option to [Define]. Package flow describes its effect on workflows and their steps.
+// Pass WithHalt to [Define]. Package flow describes its effect on workflows and their steps.
 func WithHalt() Option {
 	return func(o *options) { o.at(ofDefinition|ofStep, "WithHalt", true); o.halt = true }
 }
 
-// WithReuse allows the id of a finished execution to be used again. Any event that may create an execution
-// then starts a new one at that id, with the zero state and without the previous execution's timers, children
-// and parent. Labels, the trace and [Once] keys are kept. Pass the option to [Define] or flow.Define.
+// WithReuse allows the id of a finished execution to be used again. If an event is allowed to create executions,
+// sending it to that id starts a new execution, with the zero state and without the previous execution's timers,
+// children and parent. Labels, the trace and [Once] keys are kept. Pass the option to [Define] or flow.Define.
 //
-// An event that was sent before [Fleet.Cancel] or [Fleet.Terminate] ended the execution does not start a new
-// one. It is dropped when it falls due or is replayed, and the log reports how many were dropped. A delayed
-// call is dropped immediately. Parked cancellation requests do not apply to the new execution.
+// If [Fleet.Cancel] or [Fleet.Terminate] ends an execution, events that were sent earlier do not start a new
+// execution. Each such event is dropped when it falls due or is replayed, and the log reports how many were dropped.
+// A delayed call is dropped immediately. Parked cancellation requests do not apply to the new execution.
 //
-// During a rollout, a process that does not have the option yet treats events for finished executions as
+// During a rollout, a process whose code still lacks WithReuse treats events for finished executions as
 // undeliverable (see [WithStraysParked]).
 func WithReuse() Option {
 	return func(o *options) { o.at(ofDefinition, "WithReuse", true); o.reuse = true }
@@ -225,9 +227,9 @@ func WithReuse() Option {
 // suspends the job while it runs, its id may be recorded as cancelled or suspended even though the job
 // succeeded.
 //
-// A job is still recorded if it fails, is interrupted, is a child, is called by a workflow, or requests
-// effects such as [Exec]. So is any job at an id that already has a record. Job panics if the option is
-// combined with [WithTrace].
+// Even with WithoutRecord, a job is recorded if it fails, is interrupted, is a child, is called by a workflow, or
+// requests effects such as [Exec]. So is any job at an id that already has a record. The Job function panics if you
+// pass both WithoutRecord and [WithTrace].
 func WithoutRecord() Option {
 	return func(o *options) { o.at(ofDefinition, "WithoutRecord", true); o.unrecorded = true }
 }
@@ -241,7 +243,7 @@ func WithoutRecord() Option {
 //   - The time when the committed attempt began, or when the event was parked.
 //   - How long the event waited after it was sent or fell due. This compares the sender's clock with the
 //     worker's.
-//   - The duration of the committed attempt, excluding its commit.
+//   - The duration of the committed attempt, excluding the time taken to commit it.
 //   - The number of attempts since the event was sent or replayed, including those of [OnFailure].
 //   - The first line of the last error, up to 500 bytes.
 //   - The first 20 events, messages, timer changes and children that the handler requested, and a count of
@@ -288,9 +290,9 @@ func WithRetryPause(d time.Duration) Option {
 // WithTimeout sets how long one attempt may run before its context is cancelled with the cause [ErrTimeout].
 // Zero means the default of 5 minutes. The option can be set at any level (see [Option]).
 //
-// An attempt that returns an error after its timeout is retried like any other failed attempt. An attempt
-// that ignores the cancellation blocks its own execution, but frees its worker for others. The timeout also
-// applies during the grace period of a shutdown.
+// An attempt that returns an error after its timeout is retried like any other failed attempt. If an attempt ignores
+// its cancelled context and keeps running, later events for the same id have to wait, but the attempt's worker is
+// freed for other work. The timeout also applies during the grace period of a shutdown.
 func WithTimeout(d time.Duration) Option {
 	return func(o *options) { o.at(anywhere, "WithTimeout", d >= 0); o.timeout = d }
 }
@@ -305,13 +307,13 @@ func WithTimeout(d time.Duration) Option {
 //
 // Direct calls have these drawbacks:
 //
-//   - If the process dies, the call may be lost even though its handler ran. On rqlite, a conflict may leave
+//   - If the process dies, a direct call may be lost even though its handler ran. On rqlite, a conflict may leave
 //     the call's outcome unknown.
 //   - A direct attempt is discarded if it fails, conflicts, or uses checkpoints or [Emit]. One that takes
 //     over a second is cancelled and discarded too. Once the handler has returned, the call is stored and
 //     handled as usual. The discarded attempt is not counted, although the [Observer] sees it. Later sends
 //     and cancellations from this process to the same id wait in the meantime.
-//   - Operators see neither the call nor its reply. A call in progress may recreate an execution that an
+//   - Operators see neither a direct call nor its reply. A call in progress may recreate an execution that an
 //     operator has just terminated or erased.
 func WithDirectCalls() Option {
 	return func(o *options) { o.at(ofHandler, "WithDirectCalls", true); o.direct = true }

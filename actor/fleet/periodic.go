@@ -23,14 +23,14 @@ import (
 //
 // # Changing or removing a schedule
 //
-// The schedule is stored as an execution, whose definition has the given name, with the id "periodic/" + name. To
-// change it, deploy a new expr. The process that owns the execution applies its own expression, so either the old or
-// the new schedule may be in effect during a rollout.
+// The schedule is stored as an execution with the id "periodic/" + name. Its definition has the name that you pass
+// to Periodic. To change the schedule, deploy a new expr. The process that owns the execution applies its own
+// expression, so either the old or the new schedule may be in effect during a rollout.
 //
-// To remove a schedule, deploy it once with the expression "off". Cancelling or terminating its execution
-// does not stop it, and a deleted execution is recreated when a process next takes ownership. If you just
-// delete the Periodic call, the pending tick remains and shows as overdue, until you terminate the execution
-// and discard its events.
+// To remove a schedule, deploy it once with the expression "off". Cancelling or terminating its execution does not
+// stop the schedule, and a deleted execution is recreated when a process next takes ownership. If you just delete
+// the Periodic call, the pending tick remains and shows as overdue, until you terminate the execution and discard
+// its events.
 //
 // # Ticks as jobs
 //
@@ -39,8 +39,8 @@ import (
 // does not have this effect. The jobs are [Unique]: ticks that fall due while one is running or retrying are
 // merged into one job, which runs next.
 //
-// During the rollout that adds or removes WithHistory or WithoutParking, two ticks may overlap. Tick jobs
-// that remain after you remove the options never run, so delete them.
+// During the rollout that adds or removes WithHistory or WithoutParking, two ticks may overlap. After you remove the
+// options, any ticks that are still waiting as jobs will never run, so delete them.
 func Periodic(f *Fleet, name, expr string, job func(ctx context.Context, tick time.Time) error, opts ...Option) {
 	p := &periodic{name: name, expr: expr, run: job}
 	if !p.isOff() {

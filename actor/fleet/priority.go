@@ -10,16 +10,17 @@ import (
 // for a worker or a limit, including after a delay or a failed attempt. Events for one id stay in order, so
 // earlier events for that id are expedited too.
 //
-// A workflow run keeps the priority that it was started with, and passes it to its children, its calls and
-// their replies. A message to the run that has no priority inherits the run's after waiting for half a
-// second.
+// A workflow run keeps the priority that it was started with, and passes it to its children, its calls and their
+// replies. If a message is sent to the run without a priority, it inherits the run's priority once it has waited for
+// half a second.
 //
 // A process keeps about 100,000 ready executions per definition in memory. If the backlog is larger, the process
-// also searches the database for jobs with a priority above 0, and for such runs from [Method.Enqueue]. The search
-// skips runs that use [At], or both [For] and [WithReuse]. For those runs and all other events, including replies
-// to an urgent run, the priority applies only once the process has read that far into the backlog.
+// also searches the database for jobs with a priority above 0, and for workflow runs that [Method.Enqueue] started
+// with such a priority. The search skips runs that use [At], or both [For] and [WithReuse]. For those runs and all
+// other events, including replies to an urgent run, the priority applies only once the process has read that far
+// into the backlog.
 //
-// Workers of release 0.5 ignore this option.
+// Workers of release 0.5 ignore the Priority option.
 func Priority(n int) SendOption {
 	return func(s *sending) {
 		priority := record.NewPriority(n)

@@ -31,7 +31,7 @@ type Publisher func(ctx context.Context, messages []Message) error
 // second.
 //
 // Messages from one execution to one target are delivered in order, by one process at a time. If a message is
-// parked, the execution's later messages are delivered without it.
+// parked, the execution's later messages are still delivered.
 //
 // If a batch fails, its messages are delivered one per call, concurrently for different executions. A message
 // that fails again is retried with backoff, and blocks only the later messages of the same execution.

@@ -20,13 +20,13 @@ import (
 // period for those that failed. Zero, the default, keeps them forever. Each job in an id's history expires
 // based on its own end time (see [WithHistory]). A parked job has not finished, so it is never removed.
 //
-// Pass the option to [Job], [Define] or flow.Define. Passed to [Open] or [New], it sets the default for all
-// definitions except those of [Periodic]. To exempt a definition from that default, for example so that its
-// ids cannot be used again, give it WithRetention(0, 0).
+// Pass WithRetention to [Job], [Define] or flow.Define. Passed to [Open] or [New], it sets the default for all
+// definitions except those of [Periodic]. To exempt a definition from that default, for example so that its ids
+// cannot be used again, give it WithRetention(0, 0).
 //
-// An execution is removed only when it has expired by both the process's clock and the database's. On rqlite
-// only the process's clock is used, so a clock that runs ahead removes executions early. While there are rows
-// to remove, retention uses about a tenth of the database's time, or more if it would otherwise fall behind.
+// Retention removes an execution only when it has expired according to both the process's clock and the database's.
+// On rqlite only the process's clock is used, so a clock that runs ahead removes executions early. While there are
+// rows to remove, retention uses about a tenth of the database's time, or more if it would otherwise fall behind.
 //
 // # Events that wait at a finished id
 //
@@ -37,14 +37,14 @@ import (
 //     handled. "quorate purge" skips the execution, unless it finished before the definition had WithReuse.
 //     "quorate delete ID" asks for confirmation, and removes the execution and the event. With filters, "quorate
 //     delete" does so only if they include "-status queued".
-//   - If the waiting event is due and cannot reuse the id, retention waits until it is handled. Purge and delete
-//     remove the execution and the event.
-//   - A timer, even a parked one, or another delayed event does not protect a finished execution. Retention, purge
-//     and delete all remove the execution and the event.
-//   - Retention and purge skip an execution that has a parked cancellation request, or whose parked first event was
-//     cancelled. Delete removes the execution and the event.
-//   - When retention or purge removes an execution, its other parked events, [Once] keys and replies remain. Delete
-//     removes them too.
+//   - If the waiting event is due and cannot reuse the id, retention waits until the event is handled. The purge and
+//     delete commands remove the execution and the event.
+//   - Timers, including parked timers, and other delayed events do not keep a finished execution from being removed.
+//     Retention and the purge and delete commands all remove the execution and the event.
+//   - Retention and "quorate purge" skip an execution that has a parked cancellation request, or whose parked first
+//     event was cancelled. "quorate delete" removes the execution and the event.
+//   - When retention or "quorate purge" removes an execution, its other parked events, [Once] keys and replies
+//     remain. "quorate delete" removes them too.
 //
 // An event that arrives while its execution is being removed is not lost, but its handler may run twice.
 func WithRetention(done, failed time.Duration) Option {
@@ -56,8 +56,8 @@ func WithRetention(done, failed time.Duration) Option {
 
 // Cleanup reports whether the removal of old rows is keeping up. See docs/cleanup.md.
 //
-// Workers remove expired executions, replies and [Once] keys in small separate transactions, so sends and
-// commits never wait for a large deletion. Processes that only send also remove expired rows, so those rows do not
+// Workers remove expired executions, replies and [Once] keys in small separate transactions, so sends and commits
+// never wait for a large deletion. Even a process that only sends events removes expired rows, so those rows do not
 // accumulate when no worker is running.
 //
 // Each process decides by its own clock which rows have expired. If its clock is more than 10 minutes ahead,
@@ -66,12 +66,12 @@ func WithRetention(done, failed time.Duration) Option {
 // "quorate status" warns when retention is more than ten minutes late. It also reports when over 1,000 expired rows
 // are overdue for removal (Unswept), or over 1,000 finished executions have no retention (Kept).
 //
-// On SQLite, Pinned is set once the write-ahead log exceeds 128 MiB. The log shrinks with the first writes
-// after the long reader has finished. On rqlite, long readers are not detected. On PostgreSQL, an open
-// transaction, a prepared transaction or a replication slot can hold an old snapshot. Grant pg_read_all_stats
-// to detect the transactions of other roles sooner.
+// On SQLite, Pinned is set once the write-ahead log exceeds 128 MiB. The log shrinks with the first writes after the
+// long-running reader that pinned it has finished. On rqlite, such readers are not detected. On PostgreSQL, an open
+// transaction, a prepared transaction or a replication slot can hold an old snapshot. Grant pg_read_all_stats to
+// detect the transactions of other roles sooner.
 //
-// If the database refuses the queries for this report, for example because the role cannot read
+// If the database refuses the queries for the Cleanup report, for example because the role cannot read
 // quorate_cache, "quorate status" says so. The cleanup metrics are then missing, and no alarm is raised.
 type Cleanup struct {
 	// RetentionLate is how long the oldest finished execution is overdue for removal. A few minutes is normal.

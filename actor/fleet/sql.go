@@ -20,36 +20,37 @@ import (
 // for its batch, no attempt is used up.
 func (s step) Exec(sql string, args ...any) { s.to.Exec(sql, args...) }
 
-// WithOwnTransaction commits each job, handler or workflow step that has SQL statements in a separate
-// database transaction. By default, the commits of many executions are batched into one transaction. That is
-// several times faster, but their statements share one transaction id, one value of now() and one COMMIT.
+// WithOwnTransaction gives each job, handler or workflow step a separate database transaction if its commit includes
+// SQL statements. By default, the commits of many executions are batched into one transaction. Batching is several
+// times faster, but all statements in a batch share one transaction id, one value of now() and one COMMIT.
 //
 // WithOwnTransaction applies to statements from [Exec], [Step.Exec] and a workflow's Exec. Commits without SQL
 // statements are still batched. Pass the option to [Open], [New], [Define], [Job], [Periodic] or flow.Define.
 //
-// The separate transaction also stores the work's result, so the statements still take effect exactly once,
-// after your function has returned. A workflow's Exec calls that belong to one commit share one transaction.
+// The separate transaction that runs your statements also stores the work's result, so the statements still take
+// effect exactly once, after your function has returned. A workflow's Exec calls that belong to one commit share one
+// transaction.
 //
 // # On PostgreSQL
 //
-// The separate transactions run concurrently, on up to half of the pool's connections. The other connections
-// are reserved for leases, sends and commits without SQL. As in any concurrent transaction, a statement that
-// reads a row and writes a value based on it needs FOR UPDATE. After a deadlock or serialization failure, the
+// The transactions of WithOwnTransaction run concurrently, on up to half of the pool's connections. The other
+// connections are reserved for leases, sends and commits without SQL. As in any concurrent transaction, a statement
+// that reads a row and writes a value based on it needs FOR UPDATE. After a deadlock or serialization failure, the
 // transaction is retried without running your function again.
 //
 // To keep blocked or slow transactions from exhausting the pool, each starts with a lock_timeout of about 200 ms and
-// a statement_timeout of about 600 ms. If either timeout may have expired, even if a trigger caught the error, the
-// transaction is rolled back and retried without running your function again. A transaction that was blocked is
-// retried periodically until the lock is free.
+// a statement_timeout of about 600 ms. If either timeout may have expired, the transaction is rolled back and
+// retried without running your function again. That happens even if a trigger caught the timeout's error. A
+// transaction that was blocked is retried periodically until the lock is free.
 //
 // A transaction that exceeded the short statement_timeout is retried with your normal timeouts: those of the
 // connection string, the role or the database, up to [store.WithTimeLimit]. Such retries may use a quarter of the
 // pool. Each holds its connection and locks its execution's row until it ends. A lock_timeout from postgresql.conf
 // applies to the retry only behind a connection pooler.
 //
-// The transaction does not call pg_notify, because that would serialize the commits. Other processes learn of
-// its events within about 10 ms, as described for [Fleet.SendTx]. Afterwards the session is reset as
-// described for [store.Commit.Exec].
+// A transaction of WithOwnTransaction does not call pg_notify, because that would serialize the commits. Other
+// processes learn of its events within about 10 ms, as described for [Fleet.SendTx]. Afterwards the session is reset
+// as described for [store.Commit.Exec].
 //
 // # On SQLite and rqlite
 //
@@ -69,9 +70,9 @@ func WithOwnTransaction() Option {
 // tx is a *sql.Tx, or a pgx.Tx wrapped with postgres.Pgx. For rqlite, use [Fleet.SendStatements]. Roll tx
 // back if SendTx returns an error (see [store.Store.SendTx]). The [Try] option has no effect.
 //
-// Passing a pool, or a connection without an open transaction, fails with [store.ErrInvalid]. That check
-// costs a query, unless tx is a *sql.Tx, embeds one, or comes from postgres.Pgx. On SQLite the query is
-// VACUUM INTO NULL, which is meant to fail and changes nothing.
+// If tx is a pool, or a connection without an open transaction, SendTx fails with [store.ErrInvalid]. That check
+// costs a query, unless tx is a *sql.Tx, embeds one, or comes from postgres.Pgx. On SQLite the query is VACUUM INTO
+// NULL, which is meant to fail and changes nothing.
 //
 // Send and SendTx share their [Once] keys. If tx rolls back, the key remains unused.
 //
@@ -81,18 +82,18 @@ func WithOwnTransaction() Option {
 // commits, so events that other senders commit earlier may be handled first. A Cancel or Terminate that is
 // stored before tx commits does not affect the event.
 //
-// A Send with the same Once key waits for tx to end, and delays later sends from its process to the same
-// execution. Two transactions that use the same keys in different orders can deadlock, and PostgreSQL then
-// aborts one of them. If that happens in SendTx, the error matches [engine.ErrNotApplied]. Roll back and
-// retry the transaction.
+// If a Send uses the same Once key as an uncommitted SendTx, it waits for tx to end. Later sends from that process
+// to the same execution wait behind it. Two transactions that use the same keys in different orders can deadlock,
+// and PostgreSQL then aborts one of them. If that happens in SendTx, the error matches [engine.ErrNotApplied]. Roll
+// back and retry the transaction.
 //
 // SendTx does not call pg_notify in tx, because transactions that notify commit one at a time, each with its
 // own disk flush. Instead, the sending process polls every 10 ms for finished transactions and then notifies
 // the workers. Polling starts only when SendTx is called, and does not require [Fleet.Run].
 //
 // Polling for the commits of SendTx costs up to 100 queries and 100 notifications per second, regardless of the
-// number of events, and each of them consumes a transaction id. None of them waits for a disk flush, but a
-// notification does wait for a synchronous standby.
+// number of events, and each query or notification consumes a transaction id. None of them waits for a disk flush,
+// but a notification does wait for a synchronous standby.
 //
 // Workers take longer to notice an event from SendTx in these cases:
 //
@@ -100,8 +101,8 @@ func WithOwnTransaction() Option {
 //     fiftieth of the time since the last SendTx, and the checks stop after a minute.
 //   - If the transaction commits after the sender has stopped checking, or the sender exits without calling
 //     [Fleet.Close], workers are not notified. They find the event at their next poll, within 2 s.
-//   - The workers connect through a pooler in transaction mode. They receive no notifications, and find the
-//     event within 0.5 s.
+//   - If the workers connect through a pooler in transaction mode, they receive no notifications, and find the event
+//     within 0.5 s.
 //
 // Under REPEATABLE READ or SERIALIZABLE, SendTx fails with SQLSTATE 40001 if another transaction has used the
 // same Once key since tx took its snapshot. Retry the transaction, and the send is then treated as a

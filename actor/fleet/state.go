@@ -18,8 +18,8 @@ import (
 // A path consists of the JSON names that lead to the field, joined by dots and without list indexes or map
 // keys, such as "Items.Size". The field is retired wherever its struct type occurs in the state.
 //
-// After rolling back a deployment, also retire the fields that it added. To keep a field's data instead,
-// declare the field as a json.RawMessage tagged omitempty.
+// After rolling back a deployment, also retire the fields that the newer version added. To keep a field's data
+// instead, declare the field as a json.RawMessage tagged omitempty.
 //
 // Call RetireFields right after Define. It panics if the type still declares the field, the path does not
 // lead to a struct, or [Fleet.Run] is running.

@@ -46,7 +46,7 @@ type Status struct {
 	FailingSteps *FailingSteps `json:",omitempty"`
 	// EndedLately is the number of executions that succeeded or failed in the last hour, up to the latest 200.
 	// FailedLately is how many of those failed. Jobs that share an id are counted separately. If retention has
-	// removed an execution, all executions that ended before it are excluded.
+	// removed an execution, both counts exclude all executions that ended earlier than the removed one.
 	EndedLately, FailedLately int `json:",omitempty"`
 	// Jobs counts the definition's jobs by state. It is nil unless the definition is a [Job]. In a process that
 	// has not registered the job, it is also nil until a worker with that job has started.
@@ -73,9 +73,9 @@ func (s *Status) Late() time.Duration {
 	return max(0, time.Since(s.DueSince))
 }
 
-// Stuck explains why the definition's events are not being handled: it is paused, the database is full, no
-// process runs it, a handler hangs, or an event has waited for longer than the given duration. The first result is
-// "" if none of these applies. The second result is additional information about the oldest event, such as its
+// Stuck explains why the definition's events are not being handled: the definition is paused, the database is full,
+// no process runs it, a handler hangs, or an event has waited for longer than the given duration. The first result
+// is "" if none of these applies. The second result is additional information about the oldest event, such as its
 // error, and may be "".
 func (s *Status) Stuck(late time.Duration) (why, detail string) {
 	failure, note := inboxrow.SplitNote(s.DueError)
@@ -181,8 +181,8 @@ type Inspection struct {
 	// first. MoreCheckpoints is the number of checkpoints that were omitted.
 	Checkpoints     []CheckpointSummary `json:",omitempty"`
 	MoreCheckpoints int                 `json:",omitempty"`
-	// Replies lists up to ten of the execution's stored replies to calls, latest expiry first. If it has more
-	// than a thousand replies, the latest ones may be missing.
+	// Replies lists up to ten of the execution's stored replies to calls, latest expiry first. Inspect searches only
+	// a limited number of replies, so it may miss the latest ones if the execution has more than a thousand.
 	Replies []store.Reply `json:",omitempty"`
 	// Stream holds the last 20 entries of the execution's stream. See [Emit].
 	Stream []Entry[json.RawMessage] `json:",omitempty"`

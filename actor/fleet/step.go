@@ -45,9 +45,9 @@ func (s step) SendAt(at time.Time, definition, id, kind string, data any) {
 	s.to.SendAt(at, definition, id, kind, data)
 }
 
-// SetTraceparent sets the parent span, as a W3C traceparent header, for events that this step sends after the
-// call. The default is the handler's span if the fleet's [Observer] creates one, and otherwise the span that
-// sent the current event.
+// SetTraceparent sets the parent span, as a W3C traceparent header, for events that this step sends afterwards. The
+// default is the handler's span if the fleet's [Observer] creates one, and otherwise the span that sent the current
+// event.
 func (s step) SetTraceparent(span string) { s.to.Check(record.SetTrace(&s.to.Event, span)) }
 
 // After sets the named timer to fire after d, replacing any timer of that name. Register its handler with
@@ -66,8 +66,8 @@ func (s step) Stop(name string) { s.to.Stop(name) }
 // (see [Fleet.Publisher]).
 func (s step) Publish(target string, data any) { s.to.Publish(target, data) }
 
-// Label sets a label on the execution, such as its customer, by which a [store.ListQuery] can find it. It
-// replaces any label of the same name, and an empty value removes the label. By default the name and value
+// Label sets a label on the execution, such as its customer, so that a [store.ListQuery] can find the execution. The
+// new label replaces any label of the same name, and an empty value removes the label. By default the name and value
 // together can have up to 1,024 bytes (see [store.Limits]).
 func (s step) Label(name, value string) { s.to.Label(name, value) }
 

@@ -20,7 +20,7 @@ import (
 // when the value is stored. Read the stream with [Follow]. Emit is not part of the attempt's commit, so the
 // value remains if the attempt fails (see [Entry]).
 //
-// A value larger than 64 KiB of JSON causes a [Permanent] error. A stream keeps about its last 16,000
+// Emitting a value larger than 64 KiB of JSON causes a [Permanent] error. A stream keeps about its last 16,000
 // entries, and a large entry counts as one entry per KiB.
 //
 // If the database is unavailable, Emit keeps trying until ctx ends. Its error matches
@@ -37,9 +37,9 @@ func Emit[T any](ctx context.Context, value T) error { return invoke.Emit(ctx, v
 // entries of that Key with the new ones. If a retry emits nothing, the old entries remain valid, because the
 // retry may have found the work already done.
 //
-// Code that resumes from a cursor with [Recall] gets a separate Key for each page of work, so the entries of
-// pages that a retry skips remain valid. Everything emitted after Recall belongs to a page. Emit entries that
-// every attempt repeats, such as a heading, before calling Recall.
+// Code that resumes from a cursor with [Recall] gets a separate Key for each page of work, so the entries of pages
+// that a retry skips remain valid. Everything emitted after Recall belongs to a page. If every attempt repeats an
+// entry, such as a heading, emit that entry before calling Recall.
 //
 // If a workflow step emits entries and then fails permanently, a Void entry tells readers to drop them before
 // a fallback step emits its own. A Void entry is also added when a step's future is cancelled, and when a
@@ -55,10 +55,10 @@ type Entry[T any] struct {
 	// page of work up to the next [Progress] has its own Key, which begins with that idempotency key.
 	//
 	// Attempt is an opaque string that changes each time the code runs, including after a crash. When it changes,
-	// drop the earlier entries with the same Key. No further entries of the old attempt will arrive.
+	// drop the earlier entries that have the same Key. No further entries of the old attempt will arrive.
 	Key     string `json:"key"`
 	Attempt string `json:"attempt"`
-	// At is when it was emitted.
+	// At is when the entry was emitted.
 	At   time.Time `json:"at"`
 	Data T         `json:"data"`
 	// Void marks an entry that only invalidates the earlier entries of its Key, because the workflow step failed
@@ -78,14 +78,14 @@ var ErrGap = stream.ErrGap
 //
 // Follow stops without an error even if the execution failed or was cancelled. Use [Watch] to detect that.
 //
-// An error ends the iteration. It is [ErrParked], [ErrGap], [store.ErrInvalid], [store.ErrClosed], the
-// context's error, or an error decoding an entry into T. A database outage is not an error: Follow waits for
-// it to end. Discarding an execution's first event after it has emitted entries causes ErrGap. Under package
-// fleettest, Follow gives up after a minute without an entry, unless ctx has a deadline.
+// An error ends Follow's iteration. The error is [ErrParked], [ErrGap], [store.ErrInvalid], [store.ErrClosed], the
+// context's error, or an error decoding an entry into T. A database outage is not an error: Follow waits for it to
+// end. Discarding an execution's first event after it has emitted entries causes ErrGap. Under package fleettest,
+// Follow gives up after a minute without an entry, unless ctx has a deadline.
 //
 // ErrParked means that the execution cannot continue until an operator acts: [WithHalt] has suspended it, its first
-// event is parked, or it is a workflow run waiting for a parked child. You can follow again from the last cursor
-// afterwards.
+// event is parked, or it is a workflow run waiting for a parked child. Once the operator has acted, you can call
+// Follow again with the last cursor.
 //
 // If a workflow run is waiting for a parked child, Follow yields ErrParked within seconds, or within a minute if the
 // stream has long been quiet. A parked event that does not block its execution does not stop Follow.

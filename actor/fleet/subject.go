@@ -13,18 +13,19 @@ import (
 // For names the subject of a job or a run, such as an order number, and allows only one job or run per subject at a time.
 // It works with [Method.Enqueue], [Method.EnqueueTx], [Method.EnqueueStatements] and [EnqueueTo].
 //
-// The id is derived from the prefix of [Under], the definition and the subject: see [Method.IDFor]. While other work
-// holds that id, nothing is enqueued and the receipt has Duplicate set. The existing job or run keeps its input and
-// due time.
+// For derives the id from the prefix of [Under], the definition and the subject: see [Method.IDFor]. While other
+// work holds that id, nothing is enqueued and the receipt has Duplicate set. The existing job or run keeps its input
+// and due time.
 //
 // A request with For fails with [store.ErrInvalid] if the subject is empty, if a [Once] key is given too, or if the
 // caller gives an id, as with [Method.Send].
 //
 // # Jobs
 //
-// A job blocks new jobs for its subject until it ends, is parked, or its cancellation is requested. To replace a job,
-// cancel it and enqueue again. A running job may itself enqueue one job for its own subject, which runs after it.
-// Jobs for one subject run one at a time, even if an old job is retried while a newer one runs.
+// New jobs for a subject are dropped as duplicates until the existing job ends, is parked, or its cancellation is
+// requested. To replace a job, cancel it and enqueue again. A running job may itself enqueue one job for its own
+// subject, which runs after it. Jobs for one subject run one at a time, even if an old job is retried while a newer
+// one runs.
 //
 // If your data changes after a running job has read it, a new request is dropped as a duplicate, and the job misses
 // the change. Add [Unique] if the job must see every change. Requests are then never reported as duplicates, and the
@@ -32,11 +33,11 @@ import (
 //
 // # Workflows
 //
-// A workflow run blocks new runs for its subject for as long as it is stored, even after it has finished. With
-// [WithReuse], it blocks them only until it ends or its cancellation is requested.
+// New workflow runs for a subject are dropped as duplicates for as long as the existing run is stored, even after it
+// has finished. With [WithReuse], they are dropped only until that run ends or its cancellation is requested.
 //
-// Unlike a job, a run cannot enqueue its own successor, so use ContinueAsNew instead. With WithReuse, [EnqueueTo] fails
-// with [store.ErrInvalid] for the subject of the calling run.
+// Unlike a job, a run cannot enqueue its own successor, so use ContinueAsNew instead. With WithReuse, [EnqueueTo]
+// fails with [store.ErrInvalid] if a run passes its own subject to For.
 //
 // # Rare cases
 //
@@ -46,8 +47,8 @@ import (
 //     [WithStraysParked].
 //   - On a worker of release 0.7, cancelling a run with WithReuse and enqueuing its subject again may start no new
 //     run. That happens if the old run finishes or fails before it notices the cancellation.
-//   - While a cancelled run compensates, its replacement is not listed, and [Fleet.CancelJobs] leaves the id out.
-//     Use [Fleet.Cancel] to cancel the replacement.
+//   - While a cancelled run compensates, a replacement run that you enqueue for the same subject is not listed, and
+//     [Fleet.CancelJobs] skips the id. Use [Fleet.Cancel] to cancel the replacement.
 //   - Each enqueue scans the parked jobs of its subject, so it slows down if they pile up. Retry or delete them.
 func For(subject string) SendOption {
 	return func(s *sending) {
@@ -62,8 +63,9 @@ func For(subject string) SendOption {
 // of that work, to cancel it, or to send it messages. prefix is the one given to [Under], or "". IDFor does not access
 // the database.
 //
-// The characters / and % in a subject are percent-encoded. A subject is replaced by its hash if it is then longer than 128
-// bytes, has control characters, or is not valid UTF-8. Any other subject is readable in the id, and therefore in logs.
+// The characters / and % in a subject are percent-encoded. The id contains a hash of the subject instead if the
+// subject is longer than 128 bytes after that encoding, has control characters, or is not valid UTF-8. Any other
+// subject is readable in the id, and therefore in logs.
 func (m *Method[In, Out]) IDFor(prefix, subject string) string {
 	return record.SubjectID(prefix, hidden.Of(&m.addressed).Definition, subject)
 }

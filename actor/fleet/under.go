@@ -16,9 +16,9 @@ import (
 //
 // [Once] keys and [For] subjects are scoped to the prefix, so two tenants can use the same ones.
 //
-// The prefix is inherited, at any depth, by jobs started with [EnqueueTo] and by spawned children. To
-// override it, pass another Under to EnqueueTo. A child with an explicit id keeps that id, but still passes
-// the prefix on. Workers of release 0.6 do not pass prefixes on.
+// The prefix from Under is inherited, at any depth, by jobs started with [EnqueueTo] and by spawned children. To
+// override it, pass another Under to EnqueueTo. A child with an explicit id keeps that id, but still passes the
+// prefix on. Workers of release 0.6 do not pass prefixes on.
 //
 // Under works with all forms of Enqueue. The error matches [store.ErrInvalid] in these cases:
 //

@@ -119,7 +119,7 @@ var metamorphicFaults = []fault{
 
 // Without -mutate this only checks that the faults still fit the code.
 func TestFaultsAreFound(t *testing.T) {
-	plant(t, faults, "-run", "TestSeeds", ".", "-seeds", "5000", "-failures", "1")
+	plant(t, faults, "-run", "TestSeeds|TestRareCases", "-failfast", ".", "-seeds", "5000", "-failures", "1")
 	plant(t, stormFaults, "-run", "TestJobsInAStorm//rqlitetest", "-failfast", "../jobstest", "-seeds", "20")
 	plant(t, lifecycleFaults, "-failfast", "../model", "-failures", "1", "-shrink=false")
 	plant(t, featureFaults, "-failfast", "../model", "-failures", "1", "-shrink=false")

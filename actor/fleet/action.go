@@ -184,9 +184,9 @@ func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 // Do applies an operator's action, such as cancel or restart, to one execution, and blocks until the change
 // is stored. To retry or cancel jobs and workflow runs, use [Fleet.RetryJobs] or [Fleet.CancelJobs] instead.
 //
-// Identify the execution by setting ID, DefinitionID and Version in the [store.Summary]. For a queued execution,
-// also set Status to [StatusQueued]. See each action for its errors. Unlike [Fleet.DoAll], Do applies
-// [ActionDelete] even to an unfinished execution.
+// Identify the execution by setting ID, DefinitionID and Version in the [store.Summary]. Version is the revision of
+// the stored execution, not a workflow version. For a queued execution, also set Status to [StatusQueued]. See each
+// action for its errors. Unlike [Fleet.DoAll], Do applies [ActionDelete] even to an unfinished execution.
 //
 // A parked job counts as a queued execution, so set the summary's Status to [StatusQueued] to act on it. Once the job
 // is cancelled, it no longer counts as queued. If a cancelled job still has a parked event, remove the event with

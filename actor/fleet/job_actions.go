@@ -38,8 +38,8 @@ type JobsLeftOut struct {
 //   - A scheduled job runs now, if q names [JobScheduled] or the job's ID.
 //
 // RetryJobs skips a child if one of its ancestor runs has compensated or was cancelled, so that a refunded order is
-// not shipped after all. It also skips a failed child if an ancestor has started over, or is unfinished and has
-// registered an Undo. To retry such children anyway, select them by ID or Parent.
+// not shipped after all. It also skips a failed child if an ancestor has since been restarted or replaced by a new
+// run, or is unfinished and has registered an Undo. To retry such children anyway, select them by ID or Parent.
 //
 // RetryJobs blocks until the changes are stored, not until the jobs have run, and writes an entry to the audit log.
 // If ctx ends or the database fails, it returns the error together with the number of jobs that are known to have

@@ -221,7 +221,7 @@ func WithReuse() Option {
 
 // WithoutRecord saves writes by storing no record of a [Job] that succeeds. The job's event is simply
 // removed, and a waiting caller still gets the result. [Method.Load] and job lists do not find the job
-// afterwards, but it still counts towards the failure ratio in [Status].
+// afterwards, but it still counts as a success in the failure ratio of [Status].
 //
 // A job without a record has no stream, so [Emit] fails and [Follow] keeps waiting. If an operator cancels or
 // suspends the job while it runs, its id may be recorded as cancelled or suspended even though the job

@@ -172,8 +172,8 @@ type Inspection struct {
 	// MoreWaiting reports whether Waiting may be incomplete. Waiting holds up to 1,000 parked events, 1,000
 	// delayed events and 1,000 other events.
 	MoreWaiting bool `json:",omitempty"`
-	// Children lists the execution's children and their started descendants, up to 100 in total. A child that has
-	// not started has the status pending.
+	// Children lists the execution's children and further descendants, up to 100 in total. A direct child that has
+	// not started has the status pending. Further descendants are listed only once they have started.
 	Children []Relative
 	// MoreChildren reports whether Children is incomplete.
 	MoreChildren bool

@@ -34,10 +34,9 @@ import (
 // cancels only the following calls, because a compensation might have to undo them:
 //
 //   - A call that was made after the run registered a compensation with [Run.Undo].
-//   - A call that the workflow function is awaiting or would have awaited later, if the function could then register
-//     an Undo or a [Run.Finally]. To predict this, the worker makes a dry run of the function, in which unfinished
-//     steps return placeholder results. If a stored step result makes the function fail, the dry run stops there too,
-//     and sees no later Await.
+//   - A call whose Await could have been followed by an Undo or a [Run.Finally], had the run continued. To predict
+//     this, the worker makes a dry run of the workflow function, in which unfinished steps return placeholder results.
+//     If a stored step result makes the function fail, the dry run stops there too, and sees no later Await.
 //   - Every call, if a parent or another run is waiting for this run. The exception is a fire-and-forget call,
 //     meaning one that the worker predicts the function would neither await nor cancel if the run succeeded.
 //

@@ -65,9 +65,9 @@
 //
 // # Showing and answering
 //
-// [Run.Show] stores a status that other processes read with [Load]. [Answer] replies to the callers of a [Question].
-// [Run.Label], [Run.Exec] and [Run.Publish] add writes to the run's next commit. A workflow that loops forever must
-// call [Run.ContinueAsNew] to keep its journal small.
+// [Run.Show] stores a status that other processes read with [Load]. Use [Answer] to reply to the callers of a
+// [Question]. [Run.Label], [Run.Exec] and [Run.Publish] add writes to the run's next commit. A workflow that loops
+// forever must call [Run.ContinueAsNew] to keep its journal small.
 //
 // # Compensation and cancellation
 //

@@ -25,8 +25,8 @@ import (
 // code no longer reaches one of a run's stored steps, that run waits for a process that still has the call.
 //
 // When you branch on Changed, put a uniquely named step in each branch, even if the step is empty. The journal then
-// shows which branch a run took. Without such a step, old code recognises the branch only if it directly follows
-// the call of Changed.
+// shows which branch a run took. Without such a step, old code recognises a branch only if the call of Changed comes
+// directly before that branch.
 //
 // A process with old code must not continue a run that depends on a newer call of Changed. So each process makes dry
 // runs to find out whether its own code contains that call. It calls the workflow function with placeholder results
@@ -41,11 +41,12 @@ import (
 // a dry run may not find the call. Runs that have already passed the call then wait until another run reaches the
 // call in the same process. To avoid this, guard the new step with its own call of Changed.
 //
-// If you add a step above an existing call of Changed, the new step needs no Changed of its own when three conditions
-// hold. [Check] tells you whether they do. First, an older step must lie between the new step and the call, and both
-// steps must return only strings and booleans. Second, a dry run with placeholder results must reach neither the
-// branch that the run skipped nor the step after that branch. Third, the run must have passed the call on a Quorate
-// release later than 0.5.
+// Such a step needs no Changed of its own if all of the following hold. [Check] tells you whether they do.
+//
+//   - An older step lies between the new step and the existing call of Changed.
+//   - A dry run reaches neither the branch that the run skipped nor the step after that branch.
+//   - The run knows the steps of the skipped branch. It does if it passed the call on a Quorate release later than
+//     0.5, and the results of those steps contain only strings and booleans.
 func (r *Run) Changed(name string) bool {
 	if !r.isStrict() {
 		return r.guessChanged(name)

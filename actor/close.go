@@ -43,7 +43,7 @@ func (s *Store) refusal(op string) error {
 func (s *Store) Close(ctx context.Context) error {
 	s.closeOnce.Do(func() { close(s.closing) })
 	unsent := s.updates.drain(ctx)
-	lanes := []func(context.Context) error{s.commits.b.Close, s.loads.b.Close, s.scans.b.Close}
+	lanes := []func(context.Context) error{s.commits.b.Close, s.loads.close, s.scans.close}
 	errs := make([]error, len(lanes))
 	var wg sync.WaitGroup
 	for i, closeLane := range lanes {

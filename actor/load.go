@@ -53,19 +53,19 @@ func takeProcessed(r *store.Read) bool             { return r.Loaded().Processed
 // The future fails with the same errors as [store.Store.Load], or with [store.ErrOverloaded].
 func (s *Store) Load(ctx context.Context, id string) *Future[*store.Execution] {
 	value, err := s.st.PrepareLoad(id)
-	return submitLoad(ctx, s, readKey{load, id, ""}, newRead(ctx, s.loads.trouble, takeExecution), value, err)
+	return submitLoad(ctx, s, readKey{load, id, ""}, newRead(ctx, s.trouble, takeExecution), value, err)
 }
 
 // LoadForEvent is like [Store.Load], but also reports whether the execution has processed the given event.
 // Both results come from the same snapshot. See [store.Store.LoadForEvent].
 func (s *Store) LoadForEvent(ctx context.Context, id, event string) *Future[store.Loaded] {
 	value, err := s.st.PrepareLoadForEvent(id, event)
-	return submitLoad(ctx, s, readKey{loadForEvent, id, event}, newRead(ctx, s.loads.trouble, takeLoaded), value, err)
+	return submitLoad(ctx, s, readKey{loadForEvent, id, event}, newRead(ctx, s.trouble, takeLoaded), value, err)
 }
 
 // IsProcessed returns a future that reports whether an execution has processed the given event (see
 // [store.Store.IsProcessed]). It is batched in the same way as [Store.Load].
 func (s *Store) IsProcessed(ctx context.Context, id, event string) *Future[bool] {
 	value, err := s.st.PrepareIsProcessed(id, event)
-	return submitLoad(ctx, s, readKey{isProcessed, id, event}, newRead(ctx, s.loads.trouble, takeProcessed), value, err)
+	return submitLoad(ctx, s, readKey{isProcessed, id, event}, newRead(ctx, s.trouble, takeProcessed), value, err)
 }

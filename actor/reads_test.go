@@ -227,11 +227,12 @@ func TestJoiningIsBounded(t *testing.T) {
 				t.Error("a load is pending")
 			}
 		}
-		s.loads.mu.Lock()
-		if s.loads.joined != 0 {
-			t.Errorf("%d joined on the books", s.loads.joined)
+		lane := s.loads.(*reads[*store.Read])
+		lane.mu.Lock()
+		if lane.joined != 0 {
+			t.Errorf("%d joined on the books", lane.joined)
 		}
-		s.loads.mu.Unlock()
+		lane.mu.Unlock()
 		mustClose(t, s)
 	})
 }
@@ -535,8 +536,8 @@ func TestLeaveAfterTheEnd(t *testing.T) {
 		wantErr(t, b, context.DeadlineExceeded)
 		wantErr(t, c, context.DeadlineExceeded)
 		mustClose(t, s)
-		if s.loads.joined != 0 {
-			t.Errorf("%d joined on the books", s.loads.joined)
+		if lane := s.loads.(*reads[*store.Read]); lane.joined != 0 {
+			t.Errorf("%d joined on the books", lane.joined)
 		}
 	})
 }

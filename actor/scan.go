@@ -27,7 +27,7 @@ func newScans(st *store.Store, o *options) (*reads[*scan], error) {
 }
 
 func submitScan[T any](ctx context.Context, s *Store, query string, clone func(T) T, run func(context.Context) (T, error)) *Future[T] {
-	r := newRead(ctx, s.scans.trouble, func(done *scan) T { return clone(done.result.(T)) })
+	r := newRead(ctx, s.trouble, func(done *scan) T { return clone(done.result.(T)) })
 	if err := s.refusal("scan"); err != nil {
 		r.resolve(*new(T), err, nil)
 		return &r.Future

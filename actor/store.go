@@ -23,9 +23,10 @@ type core struct {
 	inside
 	st       *store.Store
 	owned    bool // Open opened st
+	trouble  trouble
 	commits  *writes[*store.Write]
-	loads    *reads[*store.Read]
-	scans    *reads[*scan]
+	loads    readLane[*store.Read]
+	scans    readLane[*scan]
 	updates  *updates
 	watchers watchers
 
@@ -82,6 +83,7 @@ func New(st *store.Store, opts ...Option) (*Store, error) {
 
 func start(st *store.Store, o *options) (*Store, error) {
 	c := &core{st: st, mailbox: make(chan *Request), mailboxDone: make(chan struct{}), closing: make(chan struct{})}
+	c.trouble = troubleOf(st.Engine())
 	var err error
 	if c.commits, err = newCommits(st, o, &c.watchers); err != nil {
 		return nil, err
@@ -127,8 +129,8 @@ func (s *Store) Stats() Stats {
 	outcomes.Conflicts += s.commits.overtook.Load()
 	return Stats{
 		Writes:   s.commits.b.Stats(),
-		Reads:    s.loads.b.Stats(),
-		Scans:    s.scans.b.Stats(),
+		Reads:    s.loads.stats(),
+		Scans:    s.scans.stats(),
 		Updates:  len(s.updates.room),
 		Outcomes: outcomes,
 	}

@@ -318,7 +318,7 @@ func (o *owner) load() bool {
 	asOf, c := o.latest(), o.all.c
 	value, err := c.st.PrepareLoad(o.id)
 	if err == nil {
-		r := newRead(o.all.ctx, c.loads.trouble, takeExecution)
+		r := newRead(o.all.ctx, c.trouble, takeExecution)
 		c.loads.submit(o.all.ctx, readKey{load, o.id, ""}, false, r, value)
 		o.state, err = r.Await(context.Background())
 	}

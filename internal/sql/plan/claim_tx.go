@@ -13,7 +13,9 @@ type Claimer struct {
 	Dialect engine.Dialect
 	Tables  SendTables
 
-	texts sync.Map // by the SQL of the event's value
+	// A sync.Map here would have its generic implementation compiled again in each package that imports the store.
+	mu    sync.Mutex
+	texts map[string]string // by the SQL of the event's value
 }
 
 // Within returns the statements for the application's driver. The last one changes a row if the start is stored.
@@ -35,14 +37,19 @@ func (c *Claimer) lock(e *Send, mark string) engine.Statement {
 }
 
 func (c *Claimer) postgresText(event string) string {
-	if text, found := c.texts.Load(event); found {
-		return text.(string)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if text, found := c.texts[event]; found {
+		return text
 	}
 	// MATERIALIZED hides the values from the planner, which would otherwise plan the statement again for each call.
 	text := c.qualified(`WITH w(` + claimColumns + `) AS MATERIALIZED
 		(VALUES ($1::text,$2::text,$3::bigint,$4::bigint,$5::text,$6::bigint,$7::bigint,$8::text))
 		` + c.sql().insertIfFree(event, c.sql().finishedHolds()))
-	c.texts.Store(event, text)
+	if c.texts == nil {
+		c.texts = make(map[string]string)
+	}
+	c.texts[event] = text
 	return text
 }
 

@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
@@ -72,13 +73,13 @@ func (w *watch) ok(err error) {
 
 // begin starts n executions, whose input is their number.
 func (w *watch) begin(definition, prefix string, n int) {
+	sent := make([]*actor.DoneFuture, n)
 	for i := range n {
-		sent := w.Send(w.Context(), definition, fmt.Sprint(prefix, i), fleet.Start, map[string]int{"N": i})
-		if i == n-1 {
-			_, err := sent.Await(w.Context())
-			w.ok(err)
-		}
+		sent[i] = w.Send(w.Context(), definition, fmt.Sprint(prefix, i), fleet.Start, map[string]int{"N": i})
 	}
+	// Events for different executions can be stored in any order, so the last future does not cover the others.
+	_, err := actor.AwaitAll(w.Context(), sent...)
+	w.ok(err)
 }
 
 type numbered struct{ N int }

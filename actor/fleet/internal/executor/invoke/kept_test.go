@@ -273,7 +273,7 @@ func shown(t *testing.T, f *fleet.Fleet, id string) (texts []string) {
 	return texts
 }
 
-const createTraces = "CREATE TABLE traces(id TEXT,n INTEGER,text TEXT)"
+const createTraces = "CREATE TABLE IF NOT EXISTS traces(id TEXT,n INTEGER,text TEXT)"
 
 func TestCutAttemptsLeaveWhatOneWould(t *testing.T) {
 	testkit.LongOnly(t)
@@ -500,7 +500,7 @@ func TestKeptStatementsKeepTheirArguments(t *testing.T) {
 		if f.Store().Sync().Traits().Dialect == engine.PostgreSQL {
 			blob = "BYTEA"
 		}
-		harness.ByHand(t, f.Fleet, "CREATE TABLE args(a TEXT,b BIGINT,c DOUBLE PRECISION,d BOOLEAN,e "+blob+",f TEXT,g BIGINT,h TEXT,i TEXT)")
+		harness.ByHand(t, f.Fleet, "CREATE TABLE IF NOT EXISTS args(a TEXT,b BIGINT,c DOUBLE PRECISION,d BOOLEAN,e "+blob+",f TEXT,g BIGINT,h TEXT,i TEXT)")
 		at := time.Date(2031, 2, 3, 4, 5, 6, 7000, time.FixedZone("", 3600))
 		insert := func(ctx context.Context, _ string) (bool, error) {
 			large := strings.Repeat("ä<", 200_000) // more than one row keeps

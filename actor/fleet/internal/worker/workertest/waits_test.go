@@ -140,7 +140,9 @@ func TestDemandForWorkersLeavesOutWaitsAtALimit(t *testing.T) {
 			}
 		}
 		report := func(process, definition string, w record.Waits, life time.Duration) {
-			must(t, tables.Waits{Store: f.Store().Sync()}.Note(t.Context(), process, map[string]record.Waits{definition: w}, life))
+			harness.Surely(t, func() error {
+				return tables.Waits{Store: f.Store().Sync()}.Note(t.Context(), process, map[string]record.Waits{definition: w}, life)
+			})
 		}
 		const long = 200 * 365 * 24 * time.Hour // on a server the view goes by the real time
 		want(10)

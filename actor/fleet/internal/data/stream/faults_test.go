@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -244,6 +245,37 @@ func TestLateCommitLosesOnceItsSuccessorHasEmitted(t *testing.T) {
 	inMemory(t, lateCommit(true))
 }
 
+func TestLateCommitLosesAfterAnEmitWhoseResponseWasLost(t *testing.T) {
+	t.Parallel()
+	everywhere(t, func(t *testing.T, eng engine.Engine) {
+		var lost atomic.Bool
+		link := &wire.Wire{Engine: eng}
+		link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			results, err := send()
+			if hasArgument(stmts, "old 2") && !lost.Swap(true) {
+				return nil, wire.ErrLost
+			}
+			return results, err
+		})
+		lateCommit(false)(t, link)
+		if !lost.Load() {
+			t.Error("no response was lost")
+		}
+	})
+}
+
+// hasArgument reports whether an argument of a statement contains a text.
+func hasArgument(stmts []engine.Statement, text string) bool {
+	for _, stmt := range stmts {
+		for _, arg := range stmt.Args {
+			if value, _ := arg.Text(); strings.Contains(value, text) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // lateCommit holds the stalled worker's writes back, or loses them, so that it repeats its commit.
 func lateCommit(lost bool) func(*testing.T, engine.Engine) {
 	return func(t *testing.T, eng engine.Engine) {
@@ -266,8 +298,8 @@ func lateCommit(lost bool) func(*testing.T, engine.Engine) {
 			time.Sleep(3 * time.Second)
 			return "new", errors.Join(err, fleet.Emit(ctx, "new 2"))
 		}, fleet.WithMaxAttempts(1))
+		send(t, job, "x", none{}) // Once the job has run, the link would hold back a repetition of this send.
 		stop := run(t, stalled)
-		send(t, job, "x", none{})
 		r := follow(t, successor, "x", "")
 		r.await(t, 2)
 		go stop()

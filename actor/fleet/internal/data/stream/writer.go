@@ -36,10 +36,15 @@ func (w *Writer) ExpectEmpty() { w.end = new(end) }
 
 // End returns the place behind the last row that it has seen, or 0 if it does not know that.
 func (w *Writer) End() int64 {
-	if w.end == nil {
+	switch {
+	case w.end != nil:
+		return w.end.place
+	case len(w.unsure) == 0:
+		// A failed request has cleared the end, but no row of this writer can follow its last confirmed one.
+		return w.stored
+	default:
 		return 0
 	}
-	return w.end.place
 }
 
 // Overtaken reports whether the stream has a row at a place, or the event is gone.

@@ -96,8 +96,10 @@ func TestLongErrors(t *testing.T) {
 			return fleet.Permanent(errors.New("the server said: " + strings.Repeat("ü", 10<<20)))
 		}, fleet.WithHalt())(f.Fleet)
 		f.Send("order", "a", "go", nil)
+		// Send returns once the execution is suspended, and the write that parks the event may have to be repeated.
+		until(t, "the event is parked", func() bool { return f.Waiting("a")[0].Parked })
 		w := f.Waiting("a")
-		if len(w) != 1 || !w[0].Parked || len(w[0].Error) > 100_000 || !strings.HasPrefix(w[0].Error, "the server said: ü") {
+		if len(w) != 1 || len(w[0].Error) > 100_000 || !strings.HasPrefix(w[0].Error, "the server said: ü") {
 			t.Errorf("%d events, with an error of %d bytes", len(w), len(w[0].Error))
 		}
 		if x := f.Execution("a"); x.Status != store.StatusSuspended || len(x.Error) > 100_000 {

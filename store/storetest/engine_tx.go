@@ -148,6 +148,11 @@ var txCases = []engineCase{
 			}
 			tx.Rollback()
 		}
+		// If a busy server is slow to answer an interruption, the lock is released only when the connection has closed
+		// in the background. A transaction waits for that, whereas Exec may give up.
+		waiter := s.begin()
+		s.in(waiter, statement("UPDATE storetest SET v=v+1 WHERE k=?", "a"))
+		waiter.Rollback()
 		s.exec(statement("UPDATE storetest SET v=v+1 WHERE k=?", "a"))
 		if n := s.oracle("SELECT v AS v FROM storetest WHERE k='a'"); n != 1 {
 			s.Errorf("the row holds %d, want 1", n)

@@ -117,7 +117,7 @@ baseline: ## Record this tree as the release RELEASE, for make compat (needs RQL
 	@test -n "$(RELEASE)" && test -n "$$QUORATE_POSTGRES_URL" || { echo "set RELEASE and QUORATE_POSTGRES_URL"; exit 2; }
 	mkdir internal/testing/compat/testdata/$(RELEASE)
 	GO=$(GO) .ci/api record $(RELEASE)
-	QUORATE_RECORD=$(RELEASE) $(GO) test -count 1 -run '^Test(Compat|Record(Library|Fleet|Runs|Shop|Jobs|Receipts|Tenants|Orders)$$)' ./internal/testing/compat ./examples/order ./internal/sql/schemafiles ./actor/fleet/cli ./bench/...
+	QUORATE_RECORD=$(RELEASE) $(GO) test -count 1 -run '^Test(Compat|Record(Library|Fleet|Runs|Shop|Jobs|Receipts|Tenants|Reruns|Orders)$$)' ./internal/testing/compat ./examples/order ./internal/sql/schemafiles ./actor/fleet/cli ./bench/...
 
 .PHONY: vuln
 vuln: ## Look for known vulnerabilities in what the code uses

@@ -82,11 +82,11 @@ func (p *platform) startSignup(tenant string) {
 }
 
 // awaitJobs waits until the query selects jobs in exactly these states, which are sorted.
-func (p *platform) awaitJobs(q fleet.JobQuery, want string) {
-	p.t.Helper()
-	compat.Await(p.t, want, func() string {
+func (s *service) awaitJobs(q fleet.JobQuery, want string) {
+	s.t.Helper()
+	compat.Await(s.t, want, func() string {
 		var states []string
-		for _, job := range must(p.Jobs(p.t.Context(), q))(p.t).Jobs {
+		for _, job := range must(s.Jobs(s.t.Context(), q))(s.t).Jobs {
 			states = append(states, string(job.State))
 		}
 		slices.Sort(states)

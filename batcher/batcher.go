@@ -13,87 +13,86 @@ import (
 	"github.com/quorate/quorate/internal/base/retry"
 )
 
-// Errors of submission and of items that leave unsent. Test with errors.Is.
+// These errors explain why an item was rejected or dropped. Test for them with errors.Is.
 var (
-	// ErrFull: TrySubmit found no room.
+	// ErrFull means that TrySubmit found no room in the queue.
 	ErrFull = errors.New("batcher: full")
-	// ErrClosed: the batcher is closed, or was closed before the item was sent.
+	// ErrClosed means that the batcher was closed before the item could be accepted or flushed.
 	ErrClosed = errors.New("batcher: closed")
-	// ErrExpired: the item's time limit passed before it was sent.
+	// ErrExpired means that the item was still queued when [Config.Limit] passed.
 	ErrExpired = errors.New("batcher: time limit passed")
-	// ErrWithdrawn: the item was withdrawn before it was admitted.
+	// ErrWithdrawn means that [Batcher.Withdraw] was called before the item was accepted.
 	ErrWithdrawn = errors.New("batcher: withdrawn")
 )
 
-// Config sets up a [Batcher]. Zero fields take the defaults named with them.
+// Config configures a [Batcher]. Only Flush is required. A zero field selects its default.
 type Config[T any] struct {
-	// MaxItems bounds the items of a batch. Default 512.
+	// MaxItems is the maximum number of items in a batch. The default is 512.
 	MaxItems int
 
-	// MaxBytes bounds the summed sizes of a batch. An item above it travels
-	// alone. Default 1 MiB.
+	// MaxBytes is the maximum total size of a batch's items. A larger item is flushed in a batch of
+	// its own. The default is 1 MiB.
 	MaxBytes int
 
-	// MaxPending bounds the items admitted and not yet done, queued and in
-	// flight together. Default 16,384. Of this and of MaxPendingBytes, a quarter is
-	// kept for small items.
+	// MaxPending is the maximum number of items that are queued or in flight. The default is
+	// 16,384. A quarter of MaxPending and of MaxPendingBytes is reserved for small items.
 	MaxPending int
 
-	// MaxPendingBytes bounds their summed sizes. An item above it is admitted
-	// when nothing else is pending. Default 256 MiB.
+	// MaxPendingBytes is the maximum total size of the items that are queued or in flight. A larger
+	// item is accepted once nothing else is pending. The default is 256 MiB.
 	MaxPendingBytes int
 
-	// InFlight is the number of batches that may be flushed at the same time.
-	// Default 1.
+	// InFlight is the maximum number of concurrent calls to Flush. The default is 1.
 	InFlight int
 
-	// Limit is the time an item may take from submission to the end of its
-	// flush. Past it, queued items go to Drop with ErrExpired; those in flight go
-	// to Overdue after a short grace (a tenth of Limit, 250 ms at most).
-	// Default: no limit.
+	// Limit is the time that an item may take from its acceptance to the end of its flush. After
+	// that time, a queued item is passed to Drop with ErrExpired. An item in flight is passed to
+	// Overdue, after a grace period of a tenth of Limit, at most 250 ms. By default there is no
+	// limit.
 	Limit time.Duration
 
-	// Flush handles a batch. It is called on a worker goroutine, never with an
-	// empty batch, and the items count as in flight until it returns. The
-	// context ends, with the cause ErrClosed, when Close gives up; Flush must
-	// then return soon, since Close waits for it. The slice is reused after the
-	// call. Required.
+	// Flush processes one batch, which is never empty. It runs on one of the batcher's goroutines,
+	// and must not keep the slice, which is reused. Flush is required.
+	//
+	// If Close gives up, ctx is cancelled with the cause ErrClosed. Flush must then return
+	// promptly, because Close waits for it.
 	Flush func(ctx context.Context, batch []*Ticket[T])
 
-	// Skip is called when earlier has left its flight, with the next item of the
-	// same key. If it returns an error, next is not worth sending any more: it goes
-	// to Drop with that error, and Skip is called for the item behind it, with next
-	// as the earlier one. It runs without locks held. May be nil.
+	// Skip, if set, can discard queued items that an earlier item has made obsolete. After earlier
+	// has been flushed, Skip is called with the next queued item of the same key. If it returns an
+	// error, next is passed to Drop with that error, and Skip is called for the following item,
+	// with the dropped item as earlier. The batcher holds no lock during the call.
 	Skip func(next, earlier *Ticket[T]) error
 
-	// Drop is called with each admitted item that leaves unsent: with ErrExpired,
-	// with ErrClosed, or with the error of Skip or Withdraw. It runs without locks
-	// held and must not call Close, which waits for it. May be nil.
+	// Drop, if set, is called for each accepted item that will never be flushed. The error is
+	// ErrExpired, ErrClosed, or the error from Skip or Withdraw. The batcher holds no lock during
+	// the call. Drop must not call Close, which waits for it.
 	Drop func(t *Ticket[T], err error)
 
-	// Overdue is called once with each item whose Limit passed while it was in
-	// flight. The flush goes on, perhaps at the same time. It runs without locks
-	// held and must not call Close, which waits for it. May be nil.
+	// Overdue, if set, is called once for each item that exceeds Limit while in flight. The flush
+	// is not interrupted, and may use the item concurrently. The batcher holds no lock during the
+	// call. Overdue must not call Close, which waits for it.
 	Overdue func(t *Ticket[T])
 
-	// Panicked is called when Flush panics, with the recovered value, or ends its
-	// goroutine by runtime.Goexit, with a nil value. The batcher goes on with
-	// the next batch. If it is nil, a panic of Flush is not recovered.
+	// Panicked, if set, is called with the recovered value when Flush panics, or with nil when
+	// Flush calls runtime.Goexit. The batcher then continues with the next batch. Without Panicked,
+	// a panic in Flush is not recovered.
 	Panicked func(batch []*Ticket[T], value any)
 }
 
-// Ticket carries one item through the batcher. Embed it in the item's own
-// struct to save an allocation. Set the exported fields before submission and
-// leave them alone until the item is done. A ticket is submitted once.
+// Ticket holds an item and its batching settings. Set the fields before you submit the ticket, and
+// do not change them until it has been flushed or dropped. Submitting an accepted ticket again
+// panics. You can embed the ticket in the item's struct to save an allocation.
 type Ticket[T any] struct {
-	// Item is the caller's.
+	// Item is the value to process. The batcher does not inspect it.
 	Item T
-	// Key orders items: see the package comment. Empty means no order.
+	// Key groups items that must be flushed in order. Items with an empty key are unordered.
 	Key string
-	// Size is the item's weight in bytes, not negative.
+	// Size is the item's size in bytes, which counts towards MaxBytes and MaxPendingBytes. It must
+	// not be negative.
 	Size int
-	// Joins lets the item share a batch with others of its key that have Joins set, in their
-	// order.
+	// Joins allows consecutive items with the same key to share a batch, if they all set it. They
+	// keep their order within the batch.
 	Joins bool
 
 	state      state
@@ -104,8 +103,8 @@ type Ticket[T any] struct {
 	links      [chains]links[T]
 }
 
-// Deadline is when the item's time limit passes. It is the zero time if there is
-// no limit, and means nothing before the item was submitted.
+// Deadline returns the time at which the item exceeds [Config.Limit]. It returns the zero time if
+// there is no limit, or if the item has not been accepted yet.
 func (t *Ticket[T]) Deadline() time.Time { return t.deadline }
 
 type state uint8
@@ -120,8 +119,8 @@ const (
 	withdrawnEarly       // before it was admitted
 )
 
-// Batcher is described in the package comment. Its methods are safe for
-// concurrent use.
+// Batcher queues items and flushes them in batches. Create one with [New], and stop it with
+// [Batcher.Close]. It is safe for concurrent use.
 type Batcher[T any] struct {
 	inside[T]
 	cfg   Config[T]
@@ -160,31 +159,31 @@ type Batcher[T any] struct {
 	armed bool
 }
 
-// Stats is a snapshot of a batcher.
+// Stats is a snapshot of a batcher's queue and counters.
 type Stats struct {
-	// Queued is the number of admitted items that were not sent yet.
+	// Queued is the number of accepted items that are waiting to be flushed.
 	Queued int
 	// InFlight is the number of items in batches that are being flushed.
 	InFlight int
-	// PendingBytes is the summed size of both.
+	// PendingBytes is the total size of the items that are queued or in flight.
 	PendingBytes int
 	// Flights is the number of batches being flushed.
 	Flights int
-	// Waiting is the number of callers blocked in Submit for want of room.
+	// Waiting is the number of callers that are blocked in Submit because the queue is full.
 	Waiting int
 
-	// Items, Batches and Bytes count what was given to Flush since the start.
+	// Items, Batches and Bytes are the totals that have been passed to Flush.
 	Items, Batches, Bytes uint64
 	// Largest is the item count of the largest batch so far.
 	Largest int
-	// Rejected counts submissions that found no room or gave up waiting for it.
+	// Rejected counts submissions that failed with ErrFull, or whose context ended while they
+	// waited for room.
 	Rejected uint64
-	// Dropped counts items that were admitted and left unsent: expired,
-	// withdrawn, or queued when Close gave up.
+	// Dropped counts accepted items that were never flushed: see [Config.Drop].
 	Dropped uint64
 }
 
-// New returns a batcher. It fails if cfg has no Flush or a negative bound.
+// New returns a batcher. It fails if cfg.Flush is nil or a limit is negative.
 func New[T any](cfg Config[T]) (*Batcher[T], error) {
 	if cfg.Flush == nil {
 		return nil, errors.New("batcher: no Flush")
@@ -214,10 +213,11 @@ func New[T any](cfg Config[T]) (*Batcher[T], error) {
 	return b, nil
 }
 
-// Submit admits t, waiting for room until ctx ends. It returns nil once the
-// item is queued, an error that matches the context's error and cause if ctx ended
-// first, ErrClosed or ErrWithdrawn. When it returns an error the item is not in
-// the batcher and never will be.
+// Submit adds t to the queue, and returns without waiting for the flush. If the queue is full, it
+// blocks until there is room or ctx ends.
+//
+// The error is [ErrClosed] or [ErrWithdrawn], or matches the context's error and cause. After an
+// error, the item is passed to neither Flush nor Drop.
 func (b *Batcher[T]) Submit(ctx context.Context, t *Ticket[T]) error {
 	if ctx.Err() != nil {
 		return notAdmitted(ctx)
@@ -262,8 +262,7 @@ func notAdmitted(ctx context.Context) error {
 	return fmt.Errorf("batcher: not admitted: %w", retry.Ended(ctx))
 }
 
-// TrySubmit admits t if there is room now. It never blocks. It returns nil,
-// ErrFull, ErrClosed or ErrWithdrawn.
+// TrySubmit is like [Batcher.Submit], but never blocks. It returns [ErrFull] if the queue is full.
 func (b *Batcher[T]) TrySubmit(t *Ticket[T]) error {
 	b.mu.Lock()
 	if b.closed {
@@ -324,11 +323,12 @@ func (b *Batcher[T]) makeReady(t *Ticket[T]) {
 	b.classes[b.classOf(t)].queue.push(t)
 }
 
-// Withdraw takes t back if it was not sent yet, and gives it to Drop with err. It
-// returns true if t is not in a batch and never will be: it was withdrawn now, or
-// left the queue unsent before. It returns false if t was given to Flush. One that
-// was not admitted yet is refused with ErrWithdrawn when it would be, and Drop
-// does not hear of it.
+// Withdraw removes t from the queue, and passes it to Drop with err. It returns true if t will
+// never be flushed, even if t had been dropped earlier. It returns false if t has already been
+// passed to Flush.
+//
+// If t has not been accepted yet, Withdraw returns true and does not call Drop. The submission then
+// fails with [ErrWithdrawn] at the point where it would have been accepted.
 func (b *Batcher[T]) Withdraw(t *Ticket[T], err error) bool {
 	if b.withdraw(t, err) {
 		return true

@@ -8,18 +8,18 @@ import (
 	"github.com/quorate/quorate/internal/base/retry"
 )
 
-// CloseError says that Close gave up waiting, and what it found. It matches the
-// error and the cause of the context that ended.
+// CloseError reports that the context of [Batcher.Close] ended while items were still pending. It
+// matches the context's error and cause.
 type CloseError struct {
-	// Unsent is the number of items that went to Drop with ErrClosed.
+	// Unsent is the number of queued items that were dropped with ErrClosed.
 	Unsent int
 	// InFlight is the number of items whose flush had not returned.
 	InFlight int
-	// Err is why Close gave up.
+	// Err wraps the context's error and cause.
 	Err error
 }
 
-// Error returns the numbers and the reason.
+// Error reports how many items were pending, and why Close gave up.
 func (e *CloseError) Error() string {
 	return fmt.Sprintf("closed with %d items unsent and %d in flight: %v", e.Unsent, e.InFlight, e.Err)
 }
@@ -27,12 +27,12 @@ func (e *CloseError) Error() string {
 // Unwrap returns Err.
 func (e *CloseError) Unwrap() error { return e.Err }
 
-// Close stops admission (callers waiting for room get ErrClosed) and waits until
-// everything admitted is done and every call of Drop and Overdue has returned. If
-// ctx ends first it gives up: items that were not sent go to Drop with ErrClosed,
-// the context of the flushes in flight ends, and Close waits for them to return.
-// If anything was left over then, it returns a [*CloseError]. Closing again, or at
-// the same time, waits in the same way.
+// Close stops accepting items, and waits until all pending items have been flushed or dropped and
+// all calls to Drop and Overdue have returned. Callers that are blocked in Submit get [ErrClosed].
+//
+// If ctx ends first, Close gives up: it drops the queued items with ErrClosed, cancels the context
+// of the running flushes, and waits for them to return. It returns a [*CloseError] if any item was
+// still pending. Repeated and concurrent calls wait in the same way.
 func (b *Batcher[T]) Close(ctx context.Context) error {
 	b.mu.Lock()
 	b.closed = true

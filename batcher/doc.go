@@ -1,41 +1,59 @@
-// Package batcher groups independent items into batches that form behind the
-// batch in flight.
+// Package batcher collects items from concurrent callers into batches, and passes each batch to a
+// function that you provide. Use it when a request has a high fixed cost, such as a round trip or
+// an fsync, but can carry many items. Quorate uses it for commits and loads, and it works with any
+// item type.
 //
 //	b, err := batcher.New(batcher.Config[string]{
-//		Flush: func(ctx context.Context, batch []*batcher.Ticket[string]) { send(ctx, batch) },
+//		Flush: func(ctx context.Context, batch []*batcher.Ticket[string]) {
+//			for _, t := range batch {
+//				fmt.Println(t.Item) // a real program would send all items in one request
+//			}
+//		},
 //	})
 //	if err != nil {
 //		return err
 //	}
-//	defer b.Close(ctx)
-//	err = b.Submit(ctx, &batcher.Ticket[string]{Item: "hello"}) // returns once it is queued
+//	defer b.Close(ctx) // waits for the queued items
 //
-// Items go in one by one, each with a key and a size. Batches come out, bounded
-// by items and bytes, and at most a set number of them are being flushed at any
-// time. The rules:
+//	err = b.Submit(ctx, &batcher.Ticket[string]{Item: "hello"}) // returns once the item is queued
 //
-//   - An idle batcher sends at once. There is no fixed linger: while a batch is in
-//     flight the next one gathers. Another one goes beside it only if it is full
-//     or holds about as many items, and then after a quarter of the usual flight, so that a free
-//     slot does not make small batches. After a batch of several a worker may wait a moment for callers that
-//     come back: a quarter of the flight's time, and 5 ms, at most. A batch in flight
-//     that takes much longer than usual holds up nothing.
-//   - Small items do not wait behind megabytes of others. Those of which fewer than 64
-//     fill a batch travel apart, leave a slot (if there is only one, half of its time)
-//     to the small ones, and take at most three quarters of the room.
-//   - Items of one key are flushed in the order they were submitted. A batch
-//     holds at most one item of a key, unless they join (see [Ticket]), and a key is
-//     never in two batches at once. Items of other keys do not wait for it. Items with an empty key have
-//     no order. When an item is done, those behind it that have lost their point
-//     can be skipped: see Config.Skip.
-//   - Admission comes before insertion: an item enters only when both the count
-//     and the bytes of everything admitted and not yet done leave room for it.
-//     [Batcher.Submit] waits for room, [Batcher.TrySubmit] does not.
-//   - Every item that was admitted leaves in exactly one way: in a batch given
-//     to Flush, or through Drop (it expired, was withdrawn, or the batcher was
-//     closed before it was sent).
+// An item is queued until the batcher passes it to [Config.Flush], and in flight until Flush
+// returns. In both states it counts as pending.
 //
-// The batcher knows nothing of what the items are. The first item starts
-// a worker, which flushes batch after batch; there are as many workers as batches
-// in flight. Those that have nothing to do rest, and end when Close is done.
+// The batcher does not return results or retry failures. To give a caller its result, put a
+// buffered channel in the item, and send on it from both Flush and [Config.Drop].
+//
+// # When a batch is sent
+//
+// Waiting a fixed time for a batch to fill adds latency under light load. Sending each item
+// immediately wastes requests under heavy load. The batcher avoids both: when idle, it flushes an
+// item immediately, and the items that arrive during that flush form the next batch. Batches
+// therefore grow with the load, up to [Config.MaxItems] and [Config.MaxBytes].
+//
+// Callers often submit their next item as soon as they have a result. After a batch of several
+// items, the batcher may therefore wait briefly for them. It waits at most a quarter of the last
+// flush's duration, and never more than 5 ms.
+//
+// [Config.InFlight] allows concurrent flushes, which could split the load into many small batches.
+// To prevent that, a batch that is not full starts alongside others only if it has about as many
+// items as are already in flight. It also waits until the latest flush has run for a quarter of the
+// usual duration. These two rules ignore a flush that takes much longer than usual.
+//
+// # Large items
+//
+// An item is large if its [Ticket.Size] exceeds 1/64 of MaxBytes. Large items are batched
+// separately, so that small items do not wait behind megabytes of data. Large batches leave one of
+// the concurrent flushes free for small items. If InFlight is 1, waiting small items get about half
+// of the time instead.
+//
+// # Guarantees
+//
+//   - Every accepted item is passed exactly once either to Flush or to Drop. An item is dropped if
+//     it expires, is withdrawn or skipped, or is still queued when Close gives up.
+//   - Items with the same non-empty [Ticket.Key] are flushed in the order of submission. A key is
+//     never in two batches at once, and a batch has at most one item per key unless the items set
+//     [Ticket.Joins]. An item that waits for its key does not delay other keys.
+//   - Pending items are limited by [Config.MaxPending] and [Config.MaxPendingBytes]. At either
+//     limit, [Batcher.Submit] blocks and [Batcher.TrySubmit] fails.
+//   - The batcher starts one goroutine per concurrent flush, on demand. [Batcher.Close] stops them.
 package batcher

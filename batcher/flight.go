@@ -182,10 +182,9 @@ func (b *Batcher[T]) settle(f *flight[T], alive bool) {
 	}
 }
 
-// Detach may be called by Flush, for an item of its batch that takes longer than the
-// others: the item stays in flight, and what is queued behind it waits, but Flush may
-// return without it, so that its slot serves others. done must be called once when the
-// item is done; Close waits for it.
+// Detach lets Flush return before a slow item of its batch has finished, so that the next batch can
+// start. Call it only from Flush. The item stays in flight, and later items with its key keep
+// waiting, until you call done. Call done exactly once. Close waits for that call.
 func (b *Batcher[T]) Detach(t *Ticket[T]) (done func()) {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -92,9 +92,11 @@ func (b *Batcher[T]) expect(f *flight[T]) (from, target int, d time.Duration) {
 	return from, min(from+n-n/16, b.cfg.MaxItems), d
 }
 
-// ResultsComing may be called by Flush, once, when it is about to tell callers the
-// results of its batch. Submissions from then on count as theirs; without it, only
-// those after the flush do, when the first of them may be back already.
+// ResultsComing is an optional hint that Flush is about to deliver results to its callers. Call it
+// from Flush, at most once, with the slice that Flush received.
+//
+// After a flush, the batcher may wait briefly for those callers to submit again. With the hint, it
+// also counts the callers that do so before Flush returns, and does not wait for them needlessly.
 func (b *Batcher[T]) ResultsComing(batch []*Ticket[T]) {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -16,27 +16,29 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Backlog is what waits in the inbox for the executions of a definition. To cost little however
-// many there are, counts stop at a thousand. Of delayed and of parked events, the first 10,000 of all
-// definitions together are looked at.
+// Backlog summarises the executions and waiting events of one definition. To keep the query cheap,
+// each count stops at 1,000. The counts of delayed and of parked events each cover only the first
+// 10,000 such events across all definitions.
 type Backlog struct {
 	DefinitionID string
-	// Running, Suspended and Failed are the executions in these statuses.
+	// Running, Suspended and Failed count the executions with these statuses.
 	Running, Suspended, Failed Count
-	// Due events could be handled now. Retrying ones were, without success, and wait for
-	// another attempt. Delayed ones were sent for later, as timers are, or put off by their
-	// handler. Parked ones wait for somebody to decide about them.
+	// Due counts events that are ready to be handled. Retrying counts events that have failed and
+	// await another attempt. Delayed counts events that are scheduled for later, including timers
+	// and events that a handler postponed. Parked counts dead letters, which wait for an operator.
 	Due, Retrying, Delayed, Parked Count
-	// DueSince is since when the oldest due event could have been handled; zero if there is
-	// none. Events for suspended executions do not count here, nor those whose handler runs within its
-	// timeout, nor those that wait behind a retrying event of their execution. Behind a thousand of these, or of
-	// retrying ones, it is the oldest of a sample. Of timers that are late, the thousand oldest of all definitions are looked at.
+	// DueSince is when the oldest due event became ready, or zero if there is none. It ignores
+	// events of suspended executions, events whose handler is running within its timeout, and
+	// events that wait behind a retrying event of the same execution.
+	//
+	// If 1,000 ignored or retrying events come first, DueSince is taken from a sample. Only the
+	// 1,000 oldest overdue timers across all definitions are considered.
 	DueSince time.Time `json:",omitzero"`
-	// DueExecution is the execution that this event is for; empty if it is a timer, or there is
-	// none.
+	// DueExecution is the execution id of the oldest due event. It is empty if that event is a
+	// timer, or if no event is due.
 	DueExecution string `json:",omitempty"`
-	// DueError is what is noted about this event: why it has failed, or that its handler runs
-	// for long.
+	// DueError is the last error of the oldest due event, or a note that its handler is taking
+	// long.
 	DueError string `json:",omitempty"`
 }
 
@@ -57,9 +59,12 @@ func definitionsIn(rows string) engine.Statement {
 	return engine.Statement{Name: "definitions", SQL: `WITH RECURSIVE ` + query.Definitions(rows) + ` SELECT x AS x FROM d WHERE x IS NOT NULL`}
 }
 
-// Backlogs returns what waits for each definition that has executions or events, by name. It
-// blocks for three reads, or a few more behind a backlog. On rqlite, which cannot stamp the arrival of other services' events,
-// it stamps those that it finds without a time, if it may write. The errors are those of [Store.List].
+// Backlogs returns the backlog of each definition that has executions or events, sorted by name. It
+// takes three reads, or a few more if a backlog is large. It returns the same errors as
+// [Store.List].
+//
+// rqlite cannot record the arrival time of events that other services insert. On rqlite, Backlogs
+// therefore fills in the missing times that it finds, if it has permission to write.
 func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 	now := engine.Int(clock.Now(s.eng).UnixMilli())
 	until := engine.Text(inboxrow.Until(clock.Now(s.eng)))
@@ -188,9 +193,11 @@ func (s *Store) countTimers(ctx context.Context, all []Backlog) error {
 	return nil
 }
 
-// Accepted returns how many events the inbox has ever accepted: two looks tell how many came in
-// between. On PostgreSQL, events that were sent and then refused count too, and it is 0 for a role
-// that may read the tables, but not their sequences. The errors are those of [Store.List].
+// Accepted returns the total number of events that the inbox has ever accepted. Subtract two
+// results to measure the arrival rate. It returns the same errors as [Store.List].
+//
+// On PostgreSQL, the total includes events that were sent but then rejected. It is 0 if the role
+// may not read the inbox's sequence.
 func (s *Store) Accepted(ctx context.Context) (int64, error) {
 	sql := `SELECT seq AS n FROM sqlite_sequence WHERE name='quorate_inbox'`
 	if s.traits.Dialect == engine.PostgreSQL {
@@ -213,10 +220,10 @@ const (
 	maxWaiting = 1000
 )
 
-// Waiting returns the events that wait for one execution: those to be handled, in their order,
-// and then the parked ones. It returns the first 1,000 parked ones, as many that were sent for later, and as many
-// that were sent to be handled at once. For the last it goes through the backlogs of the definitions, a page at a time.
-// The errors are those of [Store.Inbox].
+// Waiting returns one execution's inbox events in handling order, followed by its parked events. It
+// returns at most 1,000 each of immediate, delayed and parked events. To find the immediate events,
+// it pages through the backlogs of the given definitions. It returns the same errors as
+// [Store.Inbox].
 func (s *Store) Waiting(ctx context.Context, executionID string, definitionIDs ...string) ([]InboxEntry, error) {
 	return s.waiting(ctx, executionID, definitionIDs, math.MaxInt)
 }

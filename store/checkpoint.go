@@ -12,20 +12,21 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Checkpoint is a named value that is stored for an event before the event's commit. It stays while
-// the event is parked or replayed, and is removed with it.
+// Checkpoint is a named value that a handler saves before it has finished an event, so that a retry
+// can resume from there. It survives parking and replay, and is deleted with the event.
 type Checkpoint struct {
-	// Name identifies it among those of its event.
+	// Name is unique among the checkpoints of one event.
 	Name string
-	// Revision is 0 for a value that is never replaced. Any other is replaced by a higher one.
+	// Revision is 0 for a checkpoint that can never be replaced. Otherwise a checkpoint with a
+	// higher revision replaces this one.
 	Revision int64
-	// Value is JSON.
+	// Value is the saved data, as JSON.
 	Value string
 }
 
-// PrepareCheckpoint prepares to store a checkpoint. The write does nothing, without an error, if the
-// event is gone or has a checkpoint of that name that c does not replace: see [Write.Checkpointed].
-// The errors are [*InvalidError]. It serves the fleet.
+// PrepareCheckpoint prepares a write that stores c for the event e. The write succeeds without
+// effect if the event has left the inbox, or has a checkpoint of that name that c cannot replace:
+// see [Write.Checkpointed]. Any error is an [*InvalidError]. The method exists for package fleet.
 func (s *Store) PrepareCheckpoint(e InboxEntry, c Checkpoint) (*Write, error) {
 	switch err := cmp.Or(s.limits.name("ExecutionID", e.ExecutionID), s.limits.name("Name", c.Name), document("Value", c.Value, s.limits.MaxState)); {
 	case err != nil:
@@ -44,8 +45,8 @@ func (s *Store) PrepareCheckpoint(e InboxEntry, c Checkpoint) (*Write, error) {
 	return &Write{rows: plan.Write{Kind: plan.KindCheckpoint, ID: key, Plain: &plan.Plain{Checkpoint: row}}, size: int32(size)}, nil
 }
 
-// Checkpointed reports whether a write that was reported as applied is known to have stored its
-// checkpoint. If not, [Store.Checkpoints] tells.
+// Checkpointed reports whether a successful write from [Store.PrepareCheckpoint] is known to have
+// stored its checkpoint. If it returns false, read the stored value with [Store.Checkpoints].
 func (w *Write) Checkpointed() bool { return w.rows.Kind == plan.KindCheckpoint && w.rows.Won }
 
 // A page of checkpoints ends after this many rows, or with the row that reaches this many bytes.
@@ -54,9 +55,9 @@ const (
 	checkpointPageBytes = 1 << 20
 )
 
-// Checkpoints returns the checkpoint of an event that has this name, if there is one; with an empty
-// name, all of them in the order of their names. The error matches [ErrGone] if the event is not in
-// the inbox. Others are those of [Store.Inbox].
+// Checkpoints returns the event's checkpoint with the given name, if it exists. If name is empty,
+// it returns all of the event's checkpoints, sorted by name. The error matches [ErrGone] if the
+// event is not in the inbox. Other errors are the same as for [Store.Inbox].
 func (s *Store) Checkpoints(ctx context.Context, e InboxEntry, name string) ([]Checkpoint, error) {
 	if err := cmp.Or(s.limits.name("ExecutionID", e.ExecutionID), s.limits.text("name", name)); err != nil {
 		return nil, err

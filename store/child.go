@@ -5,20 +5,19 @@ import (
 	"fmt"
 )
 
-// Child is what an Execution knows of one of its children, decoded. Like an
-// Execution, it remembers the text it came from: a stored value of another type than
-// the field's reads as the field's zero value, and stays until the field is set.
+// Child is a parent's record of one child execution. Like an [Execution], it preserves the JSON
+// that it was decoded from. A stored value of the wrong type reads as the field's zero value, and
+// is preserved until you set the field.
 type Child struct {
 	// RootPath is the path in the definition at which the child starts.
 	RootPath string
 	// Finished reports whether the child has ended.
 	Finished bool
-	// Outcome says how the child ended; "" stands for null.
+	// Outcome describes how the child ended. An empty string is stored as null.
 	Outcome string
-	// Result is what the child left.
+	// Result is the child's output.
 	Result Object
-	// Submachine says that the child runs another definition, which the parent
-	// invoked.
+	// Submachine reports whether the child runs a separate definition that the parent invoked.
 	Submachine bool
 	// Key is the application's name for the child, or "".
 	Key string
@@ -35,9 +34,8 @@ func (c *Child) values() [len(childFields)]any {
 	return [...]any{&c.RootPath, &c.Finished, &c.Outcome, &c.Result, &c.Submachine, &c.Key}
 }
 
-// Child returns the child of that id, and false if there is none. If what is
-// stored there is not a child, it fails with an [*InvalidDataError] that names
-// the Execution.
+// Child looks up a child in e.Children by its id. If the stored value is not a valid child, the
+// error is an [*InvalidDataError] with e's id.
 func (e *Execution) Child(id string) (child Child, found bool, err error) {
 	m, found := e.Children.find(id)
 	if !found {
@@ -50,8 +48,8 @@ func (e *Execution) Child(id string) (child Child, found bool, err error) {
 	return child, true, nil
 }
 
-// SetChild makes child the child of that id: in place if there is one, else as
-// the last. Errors are as for [Object.Set].
+// SetChild replaces the child with the given id in e.Children, or appends it. It returns the same
+// errors as [Object.Set].
 func (e *Execution) SetChild(id string, child Child) error {
 	text, err := child.MarshalJSON()
 	if err != nil {
@@ -60,17 +58,14 @@ func (e *Execution) SetChild(id string, child Child) error {
 	return e.Children.Set(id, json.RawMessage(text))
 }
 
-// MarshalJSON returns the child as compact JSON. Note that json.Marshal escapes
-// <, > and & in what it gets from here; a json.Encoder with SetEscapeHTML(false)
-// does not.
+// MarshalJSON returns the child as compact JSON. See [Object.MarshalJSON] about HTML escaping.
 func (c Child) MarshalJSON() ([]byte, error) {
 	values := c.values()
 	return appendFields(nil, c.origin, childFields[:], values[:])
 }
 
-// UnmarshalJSON replaces the child by the one in data. It fails with an
-// [*InvalidDataError] if data is not a JSON object, or if its result is not an
-// object or finished not a boolean.
+// UnmarshalJSON decodes data into c, replacing its contents. It returns an [*InvalidDataError] if
+// data or its "result" is not a JSON object, or if "finished" is not a boolean.
 func (c *Child) UnmarshalJSON(data []byte) error {
 	parsed, err := parseChild(string(data))
 	if err != nil {

@@ -10,27 +10,27 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// ChildRow is what a parent knows of one child, stored in a row of its own instead of
-// [Execution.Children], so that a commit writes only the children that it changes. See
-// [Commit.Children] and [Store.Children]. The rows are deleted with their parent.
+// ChildRow is a [Child] that is stored in its own row instead of in [Execution.Children], so that a
+// commit writes only the children that it changes. Write rows with [Commit.Children], and read them
+// with [Store.Children]. They are deleted with their parent.
 type ChildRow struct {
-	// Position identifies the row among those of its parent, and orders them. It begins at 1.
+	// Position identifies and orders the rows of one parent. It starts at 1.
 	Position int64
 	// ID is the child's id.
 	ID string
-	// Child is what is known of it.
+	// Child is the parent's record of the child.
 	Child Child
 }
 
 // ChildQuery selects rows for [Store.Children].
 type ChildQuery struct {
-	// ParentID is the parent. Required.
+	// ParentID is the parent's id. It is required.
 	ParentID string
-	// IDs keeps these children, at most 500; nil keeps all.
+	// IDs selects up to 500 children by id. Nil selects all children.
 	IDs []string
-	// Running keeps the children that have not finished.
+	// Running selects only children that have not finished.
 	Running bool
-	// After leaves out the rows up to this position.
+	// After selects only rows with a greater position.
 	After int64
 }
 
@@ -40,9 +40,9 @@ const (
 	childPageBytes = 4 << 20
 )
 
-// Children returns a page of the rows that q selects, by position. A page is bounded in rows and
-// in bytes: go on after the last position until one is empty. The errors are those of [Store.Load],
-// but a parent that does not exist has no rows.
+// Children returns one page of the rows that q selects, ordered by position. Pages are limited in
+// both rows and bytes, so set q.After to the last position and repeat until a page is empty. It
+// returns the same errors as [Store.Load], except that a missing parent yields an empty page.
 func (s *Store) Children(ctx context.Context, q ChildQuery) ([]ChildRow, error) {
 	if err := s.limits.name("ParentID", q.ParentID); err != nil {
 		return nil, err

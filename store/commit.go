@@ -10,67 +10,69 @@ import (
 	"github.com/quorate/quorate/internal/sql/plan"
 )
 
-// Commit is one atomic step of an execution: its new state, and everything that
-// happens if, and only if, that state is stored.
+// Commit is an atomic change to one execution: its new state, and the side effects that are stored
+// if and only if that state is stored.
 //
-// A commit wins if the execution is still at the version it was loaded with, or,
-// for one with version 0, if there is none of its id yet. A commit that loses
-// leaves nothing behind. A Commit is read by the call it is given to and may be
-// changed or reused as soon as that call has returned. Committing changes nothing
-// in the Execution, so the same one committed again conflicts with itself: go on
-// with [Committed.Execution], or with Next of the future.
+// A commit succeeds if the stored execution still has the version that was loaded. With version 0,
+// it succeeds if the id does not exist yet. Otherwise it writes nothing, and fails with
+// [ErrConflict].
+//
+// Committing does not modify the Execution, not even its Version, so committing the same value
+// twice causes a conflict. Build the next commit on [Committed.Execution], or on the result of the
+// future's Next method. You may change or reuse a Commit as soon as the call that received it
+// returns.
 type Commit struct {
-	// Execution is the new state, at the version it was loaded with. Committing
-	// never changes it. Required.
+	// Execution is the new state, with its Version left as it was loaded. It is required.
 	Execution *Execution
 
-	// Emits are put into the outbox in the order given.
+	// Emits are messages to append to the outbox, in order.
 	Emits []Emit
 
-	// ProcessedEvent is the id of the event that this step handles; it goes into
-	// the dedupe ledger. Empty means none. Committing does not test the ledger: an
-	// event that is in it already is no error, and the step is applied. Use
-	// [Store.LoadForEvent] and skip the step if Processed is true; the version
-	// then keeps two workers from both applying it.
+	// ProcessedEvent, if set, is the id of an event to record as handled, for deduplication. The
+	// commit succeeds even if the id is already recorded. To handle an event only once, load with
+	// [Store.LoadForEvent] and skip the event if Processed is true. The version check then prevents
+	// two workers from both committing it.
 	ProcessedEvent string
 
-	// Fires are timers that this step handles, as [Store.DueTimers] returned them:
-	// they are removed. The commit loses unless each is still there with that very
-	// FireAt, so a timer that was postponed or cancelled meanwhile never fires.
+	// Fires are timers from [Store.DueTimers] that this commit handles and removes. The commit
+	// fails with [ErrGone] unless each timer still exists with the same FireAt, so a timer that was
+	// rescheduled or cancelled in the meantime never fires.
 	Fires []Timer
 
-	// Timers schedules and cancels timers. Of several operations on one path the
-	// last one counts.
+	// Timers schedules and cancels timers. If several operations have the same path, the last one
+	// applies.
 	Timers []TimerOp
 
-	// Spawns are put into the list of children to create, in the order given.
+	// Spawns are requests to create children, which are queued in order for [Store.PendingSpawns].
 	Spawns []Spawn
 
-	// Trace is a step for the execution's trace, or nil.
+	// Trace, if set, is an entry to append to the execution's trace: see [Store.ReadTrace].
 	Trace *Object
 
-	// Takes are the sequence numbers of events that this step handles, as [Store.Inbox]
-	// returned them: they are removed. The commit loses if one is not there any more, or is
-	// for another execution. Prefer [Commit.Take], which also checks that it is the same event.
+	// Takes are the sequence numbers of events from [Store.Inbox] that this commit handles and
+	// removes. The commit fails with a conflict if an event is missing or belongs to another
+	// execution. Prefer [Commit.Take], which also checks that the number still refers to the same
+	// event.
 	Takes []int64
 
-	// Sends are put into the inbox in the order given, behind what Stops removes.
+	// Sends are events to append to the inbox, in order. They are added after Stops has been
+	// applied.
 	Sends []Send
 
-	// Stops are the names of delayed events that this execution sent to itself, which are
-	// removed; it is no error if there are none.
+	// Stops removes delayed events that this execution has sent to itself, by [Send.Name]. A name
+	// that matches no event is ignored.
 	Stops []string
 
-	// Replies answer calls among the events that this step handles.
+	// Replies are the responses to the calls that this commit handles.
 	Replies []Reply
 
-	// Labels are texts by which the execution is found from now on, such as a customer: see
-	// [ListQuery]. One takes the place of an earlier label of the same name. They stay until
-	// they are replaced, so most are set once, when the execution is created.
+	// Labels are name-value pairs, such as a customer id, by which [ListQuery] can find the
+	// execution. A label remains until a later commit sets the same name, so most labels are set
+	// only when the execution is created.
 	Labels []Label
 
-	// Children are stored beside the execution, each in place of an earlier row with the same
-	// Position. They count towards [Limits.MaxCommit], but not towards [Limits.MaxRows].
+	// Children are child rows to store. Each replaces any existing row with the same Position. They
+	// count towards [Limits.MaxCommit], but not towards [Limits.MaxRows].
 	Children []ChildRow
 
 	statements []appsql.Statement // see Exec
@@ -80,9 +82,9 @@ type Commit struct {
 	journal
 }
 
-// Take adds an entry to Takes, and makes the commit lose unless its row still holds that
-// event: after a failover or a restore, the database may give its sequence number to another.
-// The entry comes from a read of the inbox or from [Write.Sent].
+// Take adds e to Takes, and makes the commit fail with a conflict unless the inbox row still holds
+// the same event. The check matters after a failover or a restore, when the database may reuse
+// sequence numbers. The entry must come from a read of the inbox or from [Write.Sent].
 func (c *Commit) Take(e *InboxEntry) {
 	c.take(plan.InboxRow{Seq: e.Seq, Fingerprint: e.fingerprint})
 }
@@ -116,18 +118,18 @@ func (c *Commit) appendTaken(rows []plan.InboxRow) []plan.InboxRow {
 	return rows
 }
 
-// Label is a text by which an execution is found. Its name and value together have at most
-// [Limits.MaxName] bytes, 1,024 by default.
+// Label is a name-value pair by which [Store.List] can find an execution. The name and value
+// together may have at most [Limits.MaxName] bytes, 1,024 by default.
 type Label struct {
-	// Name is the application's, such as "customer". It does not begin with a dot.
+	// Name is the label's name, such as "customer". It must not begin with a dot.
 	Name string
-	// Value is what to look for. "" takes the label away.
+	// Value is the label's value. In a commit, an empty value removes the label.
 	Value string
 }
 
-// Join lets next land with c, as one commit: next was built on the state that c leaves. What
-// next does beside the state comes behind what c does, so it also stops delayed events that c
-// sends. There is room for one ProcessedEvent and one Trace: those of next, if it has them.
+// Join merges next into c, so that both are stored as one commit. The state of next must be derived
+// from that of c. Its side effects follow those of c, so its Stops also remove delayed events that
+// c sends. If next sets ProcessedEvent or Trace, its value replaces that of c.
 func (c *Commit) Join(next *Commit) {
 	c.Execution = next.Execution
 	if next.ProcessedEvent != "" {
@@ -161,55 +163,55 @@ func (c *Commit) Join(next *Commit) {
 
 // Emit is an event for the outbox.
 type Emit struct {
-	// Target says whom the event is for, usually the id of an execution; empty
-	// means no one in particular. The store does not interpret it.
+	// Target is the optional recipient, usually an execution id. The store does not interpret it.
 	Target string
-	// Event is the event.
+	// Event is the message to deliver.
 	Event Event
 }
 
-// Send is an event for an execution, which need not be there yet.
+// Send is an inbox event addressed to an execution. The execution does not have to exist yet.
 type Send struct {
-	// DefinitionID and ExecutionID say whom the event is for.
+	// DefinitionID and ExecutionID identify the recipient.
 	DefinitionID, ExecutionID string
-	// Event is the event.
+	// Event is the message to deliver.
 	Event Event
-	// At is when the event is due; the zero time stands for now.
+	// At is when the event is due. The zero time means now.
 	At time.Time
-	// Name lets a later commit of the same execution remove a delayed event that is for
-	// itself: see [Commit.Stops]. It may be empty.
+	// Name optionally names a delayed event that an execution sends to itself, so that a later
+	// commit can remove it with [Commit.Stops].
 	Name string
 }
 
-// InboxEntry is an event that waits for its execution.
+// InboxEntry is an event in the inbox, with the state of its delivery.
 type InboxEntry struct {
 	// Seq identifies the entry, and orders the events of an execution.
 	Seq int64
 	Send
-	// Attempts is how often handling it has failed, Error why the last time.
+	// Attempts is the number of failed attempts to handle the event. Error is the latest error.
 	Attempts int
 	Error    string
-	// Crashes counts the recorded starts of its handler that never ended. Those that point to
-	// this event as the cause count several times.
+	// Crashes counts attempts that were recorded as started but never ended. A crash that this
+	// event probably caused counts several times.
 	Crashes int `json:",omitempty"`
-	// ExhaustedAfter is the number of attempts after which its handler was given up and the event went
-	// to a fleet's OnFailure handler, or 0. ExhaustedBy is the error of the last one.
+	// ExhaustedAfter is the number of attempts after which the fleet gave up and passed the event
+	// to its OnFailure handler, or 0. ExhaustedBy is the error of the last of those attempts.
 	ExhaustedAfter int    `json:",omitempty"`
 	ExhaustedBy    string `json:",omitempty"`
-	// MaxAttempts is how many attempts its handler allowed at the last failure, or 0 if that is not known.
+	// MaxAttempts is the handler's attempt limit at the time of the last failure, or 0 if unknown.
 	MaxAttempts int `json:",omitempty"`
-	// EarlierErrors has the first lines of a few errors before the last one, the latest last.
+	// EarlierErrors holds the first lines of a few errors that preceded Error, oldest first.
 	EarlierErrors string `json:",omitempty"`
-	// RetryAt is when it is to be tried again; zero if nothing stands in the way.
+	// RetryAt is the earliest time for the next attempt, or zero if there is no delay.
 	RetryAt time.Time
-	// Parked tells that it waits for somebody to decide about it.
+	// Parked reports whether the event is a dead letter, which waits to be replayed or discarded.
 	Parked bool
-	// Passed tells that the owner of its execution cannot handle it. Whatever slots a query
-	// asks for beside -1, it gets such events.
+	// Passed reports that the process which owns the execution cannot handle the event, and has
+	// left it to other processes. A query whose Slots include -1 returns such events from all
+	// slots.
 	Passed bool
-	// Replayed tells that [Store.Replay] has sent it again.
+	// Replayed reports whether [Store.Replay] has requeued the event.
 	Replayed bool `json:",omitempty"`
-	// Err is why the event cannot be read, an [*InvalidDataError]; Event is then empty.
+	// Err is an [*InvalidDataError] if the stored event cannot be decoded. Event is then empty.
 	Err error
 
 	fingerprint string      // of the stored event
@@ -225,17 +227,17 @@ func appendEntries(entries []InboxEntry, sends []Send, rows []plan.Send) []Inbox
 	return entries
 }
 
-// InboxChannel is notified of new events, on engines that are an [engine.Notifier]. While events
-// follow each other closely, one notification stands for those of up to 300 ms.
+// InboxChannel is the notification channel that announces new inbox events, on engines that
+// implement [engine.Notifier]. During a burst, one notification covers up to 300 ms of events.
 const InboxChannel = "quorate_inbox"
 
-// Spawn is a child execution to create.
+// Spawn is a request to create a child execution.
 type Spawn struct {
 	// ChildID is the id of the execution to create.
 	ChildID string
 	// RootPath is the path within the parent that spawns it.
 	RootPath string
-	// Context is what the child starts with.
+	// Context is the child's initial data.
 	Context Object
 }
 
@@ -243,23 +245,22 @@ type Spawn struct {
 type SeqRange struct {
 	// First is the first number.
 	First int64
-	// Len is how many there are.
+	// Len is the number of sequence numbers in the range.
 	Len int
 }
 
 // At returns the i-th number.
 func (r SeqRange) At(i int) int64 { return r.First + int64(i) }
 
-// CommitRef identifies one commit: it is what a caller keeps in order
-// to ask later what became of a commit whose outcome was unknown.
+// CommitRef identifies a commit. If a commit's outcome is unknown, keep its CommitRef and pass it
+// to [Store.Resolve] later.
 type CommitRef struct {
-	// ID is the execution.
+	// ID is the execution's id.
 	ID string
 	// Base is the version that the commit was built on.
 	Base int64
 	// Token is the commit's random token.
 	Token string
-	// BaseToken is the token that version Base carries, empty if that is not
-	// known.
+	// BaseToken is the token of the commit that wrote version Base, or empty if unknown.
 	BaseToken string
 }

@@ -15,21 +15,23 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Delete removes an execution and all that is its own, in one transaction: its state,
-// ledger, timers, trace and labels, the events that wait for it, and the children that it
-// asked for and that nobody has created yet. An execution that is created under the same id
-// later begins from nothing, and accepts events again that were accepted once.
-// What it has sent stays, in the outbox and in the inboxes of
-// others, and so do the messages that package fleet publishes for it, and children that exist.
+// Delete removes an execution in one transaction, together with its processed event ids, timers,
+// trace, labels, inbox events and pending spawns. A new execution with the same id starts from
+// scratch, and accepts events that the old one would have treated as duplicates. Delete keeps
+// existing children and everything that the execution has sent: outbox entries, events for other
+// executions, and messages published through package fleet.
 //
-// It goes only if it still is as e was loaded: otherwise nothing is removed, and the error is a
-// [*ConflictError]. Of e, its ID and Version are enough for a row that cannot be loaded. A
-// commit that was built on what is deleted loses in turn; one that creates the execution, and
-// whose outcome is unknown, may create it again when it is settled.
+// If the execution has changed since e was loaded, Delete removes nothing and returns a
+// [*ConflictError]. To delete a row that cannot be loaded, pass an Execution with only ID and
+// Version set.
 //
-// It is no error if there is no such execution, so after any other error Delete may be called
-// again. Errors: [ErrInvalid], [ErrConflict], [ErrRolledBack], [ErrOutcomeUnknown],
-// [ErrUnavailable], [ErrClosed], an engine's [engine.StatementError], the context's.
+// A later commit that is based on the deleted execution fails with a conflict. However, if the
+// commit that created the execution had an unknown outcome, settling that commit may create it
+// again.
+//
+// Deleting a missing execution succeeds, so Delete is safe to retry. It can fail with [ErrInvalid],
+// [ErrConflict], [ErrRolledBack], [ErrOutcomeUnknown], [ErrUnavailable], [ErrClosed], an
+// [engine.StatementError] or the context's error.
 func (s *Store) Delete(ctx context.Context, e *Execution) error { return s.delete(ctx, e, false) }
 
 func (s *Store) delete(ctx context.Context, e *Execution, sparesFailedJobs bool) error {
@@ -59,9 +61,9 @@ func (s *Store) delete(ctx context.Context, e *Execution, sparesFailedJobs bool)
 	return &ConflictError{ID: e.ID, Expected: e.Version, Found: row.version, token: row.token}
 }
 
-// Purge removes finished executions, as [Store.Delete] does, and returns how many. It takes
-// those that q selects, the oldest first, and no more than q.Limit, 100 by default. Call it
-// again until it returns 0:
+// Purge deletes the finished executions that q selects, oldest first, and returns how many it
+// deleted. q.FinishedBefore is required. One call deletes at most q.Limit executions, 100 by
+// default, so repeat it until it returns 0:
 //
 //	old := store.ListQuery{DefinitionID: "order", Status: []store.Status{store.StatusDone}, FinishedBefore: time.Now().AddDate(0, 0, -30)}
 //	for {
@@ -70,18 +72,22 @@ func (s *Store) delete(ctx context.Context, e *Execution, sparesFailedJobs bool)
 //		}
 //	}
 //
-// Such a loop hardly holds up commits: it works in small transactions, and rests after each.
-// share is the part of the time that it may keep the database busy, 0.1 if it is 0, and 1 at
-// most. Each call goes through the due events of the definitions concerned, so beside a large
-// backlog give it a large Limit. FinishedBefore is required. An execution stays if nothing says when it finished.
-// Parked events other than timers stay in the inbox, since nobody has decided about them yet, and the keys of
-// [Store.PrepareSendOnce] last, since their senders may still repeat; so do replies, until they
-// expire. An execution that a fleet may start again stays while an event waits for it, and so does
-// one with a parked request to cancel. The earlier jobs of an id go with its execution, but those that have failed
-// stay unless q selects [StatusFailed] too.
+// To avoid delaying commits, Purge uses small transactions and pauses after each. share is the
+// fraction of time for which it may keep the database busy, at most 1. Zero means 0.1. Each call
+// scans the due events of the affected definitions, so use a large Limit if they have a large
+// backlog.
 //
-// If the database refuses to remove an execution, the others go all the same. The error names
-// it, and the number is still right. Other errors are as for [Store.Delete].
+// Purge deletes the same data as [Store.Delete], but keeps:
+//
+//   - executions whose finish time is unknown, or that have a parked cancellation request;
+//   - executions that a fleet may start again, while an event is waiting for them;
+//   - parked events other than timers, which still await an operator's decision;
+//   - replies and the keys of [Store.PrepareSendOnce] until they expire, because senders may still
+//     retry;
+//   - earlier failed jobs with the same id, unless q also selects [StatusFailed].
+//
+// If the database refuses to delete one execution, Purge still deletes and counts the others, and
+// the error names that execution. Other errors are the same as for [Store.Delete].
 func (s *Store) Purge(ctx context.Context, q ListQuery, share float64) (int, error) {
 	if q.FinishedBefore.IsZero() {
 		return 0, &InvalidError{Field: "FinishedBefore", Reason: "is the zero time"}
@@ -151,14 +157,16 @@ func (s *Store) oldEvents(condition string) string {
 	return `(execution_id,event_id) IN (SELECT execution_id,event_id` + first + `)`
 }
 
-// ForgetEvents removes events from the ledgers of all executions that were handled before a
-// time, and returns how many. An event that is delivered once more after that takes effect
-// again, so keep them for longer than any event may be under way. It removes up to 200 in one
-// transaction, and rests nine times as long: call it again until it returns 0. After any
-// error it may be called again.
+// ForgetEvents deletes the event ids that [Commit.ProcessedEvent] recorded before the given time,
+// across all executions. A forgotten event takes effect again if it is redelivered, so keep ids for
+// longer than any delivery can take.
 //
-// The ledger does not say when other services handled an event. Such an
-// event counts as handled when ForgetEvents first finds it.
+// One call deletes up to 200 ids in a transaction, pauses for nine times as long as that took, and
+// returns the number of rows that it changed. Repeat it until it returns 0. It is safe to retry
+// after any error.
+//
+// Ids that other services recorded have no timestamp. ForgetEvents gives them the current time when
+// it first finds them, and includes them in its count.
 func (s *Store) ForgetEvents(ctx context.Context, before time.Time) (int, error) {
 	began := time.Now()
 	results, err := s.exec(ctx, []engine.Statement{

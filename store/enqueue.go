@@ -19,7 +19,8 @@ import (
 // To enqueue is to send an event to a new id. Its key counts within its definition and the id's prefix: see receipt.go in package plan.
 // An event with a claim has no key, and its id may have been used before: see claim.go.
 
-// Receipt tells what has become of a job or a run that was enqueued. It serves the fleet, as fleet.Receipt.
+// Receipt is the result of enqueuing a job or a workflow run. Package fleet exports it as
+// fleet.Receipt.
 type Receipt struct {
 	// ID is the id of the job or run. For a duplicate, it is the id of the earlier one.
 	ID string

@@ -8,52 +8,51 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Errors of the store, for errors.Is. What became of the data is always said:
-// an error that matches ErrOutcomeUnknown may have been applied, every other
-// error of a write means that it was not.
+// These are the store's errors. Test for them with errors.Is. If a write's error matches
+// ErrOutcomeUnknown, the write may have been applied. After any other error, it was not.
 var (
-	// ErrConflict: the execution is not at the version the commit was built on.
-	// The error is a [*ConflictError].
+	// ErrConflict means that the execution has changed since it was loaded. The error is a
+	// [*ConflictError].
 	ErrConflict = errors.New("conflict")
-	// ErrGone: the execution is as the commit expects, but a timer that it fires, or an
-	// event that it takes, is not there any more. It comes with ErrConflict.
+	// ErrGone means that the execution is unchanged, but a timer or an inbox event that the commit
+	// handles no longer exists. The commit's error also matches ErrConflict.
 	ErrGone = errors.New("already handled, or withdrawn")
-	// ErrNotFound: there is no such execution. The error is a [*NotFoundError].
+	// ErrNotFound means that the execution does not exist. The error is a [*NotFoundError].
 	ErrNotFound = errors.New("not found")
-	// ErrInvalid: the input was refused before anything was sent. The error is
-	// an [*InvalidError].
+	// ErrInvalid means that the input was rejected before anything was sent. The error is an
+	// [*InvalidError].
 	ErrInvalid = engine.ErrInvalid
-	// ErrTooLarge: the input is above a limit (see [Limits]).
+	// ErrTooLarge means that the input exceeds a limit: see [Limits].
 	ErrTooLarge = engine.ErrTooLarge
-	// ErrOutcomeUnknown: the write was sent and no definite answer came; it may
-	// have been applied, or may yet be. For commits the error is an
-	// [*UnknownError], by which [Store.Resolve] can ask again later.
+	// ErrOutcomeUnknown means that a write was sent, but no definite response arrived. The write
+	// may have been applied, or may still be. For a commit, the error is an [*UnknownError], with
+	// which [Store.Settle] or [Store.Resolve] can determine the outcome.
 	ErrOutcomeUnknown = engine.ErrOutcomeUnknown
-	// ErrUnavailable: the database could not be reached or has no leader.
+	// ErrUnavailable means that the database is unreachable or has no leader.
 	ErrUnavailable = engine.ErrUnavailable
-	// ErrOverloaded: too much is waiting already; nothing was sent.
+	// ErrOverloaded means that the queue is full. Nothing was sent.
 	ErrOverloaded = errors.New("overloaded")
-	// ErrClosed: the store is closed; nothing was written.
+	// ErrClosed means that the store is closed. Nothing was written.
 	ErrClosed = engine.ErrClosed
-	// ErrSchema: the database's schema cannot be used, such as one that a newer
-	// version of this library made.
+	// ErrSchema means that the tables are unusable, for example because a newer release created
+	// them.
 	ErrSchema = engine.ErrSchema
 )
 
-// NoVersion stands for "no such row" in [ConflictError] and [UnknownError].
+// NoVersion is the version that [ConflictError] and [UnknownError] report for a missing execution.
 const NoVersion int64 = -1
 
-// ConflictError says that a commit lost its compare-and-swap and left nothing
-// behind. It matches [ErrConflict].
+// ConflictError reports that a commit wrote nothing because the stored execution was not in the
+// expected state. It matches [ErrConflict].
 type ConflictError struct {
-	// ID is the execution.
+	// ID is the execution's id.
 	ID string
-	// Expected is the version the commit was built on; 0 means that the commit
-	// wanted to create the execution.
+	// Expected is the version that the commit was based on, or 0 if it tried to create the
+	// execution.
 	Expected int64
-	// Found is the version that was found instead, or [NoVersion] if there is no
-	// such execution. It may equal Expected if the row carries another commit's
-	// token: then another commit took the place of the one this was built on.
+	// Found is the stored version, or [NoVersion] if the execution does not exist. Found can equal
+	// Expected if a competing commit wrote that version, instead of the commit that this one was
+	// based on.
 	Found int64
 
 	token string // of the row at version Found, if it was read
@@ -75,13 +74,13 @@ func (e *ConflictError) Error() string {
 	return fmt.Sprintf("execution %q: conflict: expected version %d, found %d", e.ID, e.Expected, e.Found)
 }
 
-// Is reports whether target is ErrConflict, or ErrGone where that was the reason.
+// Is reports whether target is ErrConflict. It also matches ErrGone if a missing timer or event
+// caused the conflict.
 func (e *ConflictError) Is(target error) bool {
 	return target == ErrConflict || e.gone && target == ErrGone
 }
 
-// NotFoundError says that there is no execution of that id. It matches
-// [ErrNotFound].
+// NotFoundError reports that no execution has the given id. It matches [ErrNotFound].
 type NotFoundError struct{ ID string }
 
 // Error names the execution.
@@ -90,17 +89,17 @@ func (e *NotFoundError) Error() string { return fmt.Sprintf("execution %q: not f
 // Is reports whether target is ErrNotFound.
 func (e *NotFoundError) Is(target error) bool { return target == ErrNotFound }
 
-// InvalidError says which input was refused and why, before anything was sent.
-// It matches [ErrInvalid], and [ErrTooLarge] where a limit was exceeded.
+// InvalidError describes input that was rejected before anything was sent. It matches [ErrInvalid],
+// and also [ErrTooLarge] if a limit was exceeded.
 type InvalidError = engine.InvalidError
 
-// ErrInvalidData is what every [*InvalidDataError] is, for errors.Is.
+// ErrInvalidData matches every [*InvalidDataError] in errors.Is.
 var ErrInvalidData = errors.New("store: invalid data")
 
-// InvalidDataError reports stored or given JSON that is not what it should be: an
-// [Execution], an [Event], a [Child], an [Object] or a [List].
+// InvalidDataError reports JSON that cannot be decoded as an [Execution], [Event], [Child],
+// [Object] or [List].
 type InvalidDataError struct {
-	// ID is the id of the row or document at fault, or "" where it has none.
+	// ID identifies the invalid row or document. It is empty if there is no id.
 	ID string
 	// Reason says what is wrong and where. It never quotes the data.
 	Reason string

@@ -9,33 +9,32 @@ import (
 	"github.com/quorate/quorate/internal/base/ids"
 )
 
-// Event is a message to or from an Execution, as the outbox holds it.
+// Event is a message to or from an execution. Create one with [NewEvent].
 //
-// An Event that was decoded from JSON remembers its text. Encoding it again
-// keeps the literal text of all that was not changed, and fields that are not
-// known here, in place. Copying an Event is cheap; it may be read concurrently.
+// An Event that was decoded from JSON preserves that JSON: when it is encoded again, unchanged and
+// unknown fields keep their text and position. An Event is cheap to copy, and safe to read
+// concurrently.
 type Event struct {
-	// ID identifies the event, so that it takes effect once although it may be
-	// delivered more than once. By default 32 lower-case hexadecimal digits.
+	// ID identifies the event, so that a repeated delivery can be recognised. NewEvent sets it to
+	// 32 lower-case hexadecimal digits.
 	ID string
-	// Kind is the application's name for the sort of event.
+	// Kind is the application's name for the type of event, such as "paid".
 	Kind string
-	// CreatedTime is when the event was made. Zero means null. JSON holds it in
-	// RFC 3339 with up to nanoseconds.
+	// CreatedTime is when the event was created. It is stored in RFC 3339 format with up to
+	// nanosecond precision, or as null if it is zero.
 	CreatedTime time.Time
 	// ReceivedTime is when the event arrived. Zero means null.
 	ReceivedTime time.Time
 	// Data is the event's content.
 	Data Object
-	// Meta is what travels with the event and is not its content, such as the trace
-	// that it belongs to.
+	// Meta holds metadata, such as a tracing context.
 	Meta Object
 
 	origin *jsonDocument
 }
 
-// NewEvent returns an event with a new ID, created now (UTC). data is encoded as
-// [NewObject] does; nil means {}. The error matches [ErrInvalid].
+// NewEvent returns an event with a new id and the current time in UTC. It encodes data with
+// [NewObject], and treats nil as {}. Any error matches [ErrInvalid].
 func NewEvent(kind string, data any) (Event, error) {
 	e := Event{ID: NewID(), Kind: kind, CreatedTime: time.Now().UTC().Round(0)}
 	if data == nil {
@@ -48,10 +47,9 @@ func NewEvent(kind string, data any) (Event, error) {
 	return e, nil
 }
 
-// NewID returns a new identifier: 128 bits as 32 lower-case hexadecimal digits. They
-// begin with the time, so that rows made about the same time lie side by side in every
-// index, and a million executions take new ones as fast as an empty table does. Nothing
-// else depends on the time in them.
+// NewID returns a new 128-bit id as 32 lower-case hexadecimal digits. The id begins with a
+// timestamp, so that new rows are adjacent in indexes and inserts stay fast in large tables.
+// Nothing else depends on that timestamp.
 func NewID() string { return ids.Ordered() }
 
 var eventFields = [...]field{
@@ -63,15 +61,14 @@ func (e *Event) values() [len(eventFields)]any {
 	return [...]any{&e.ID, &e.Kind, &e.CreatedTime, &e.ReceivedTime, &e.Data, &e.Meta}
 }
 
-// MarshalJSON returns the event as JSON. It fails if a time is outside the years
-// 0 to 9999, which RFC 3339 cannot hold. Note that json.Marshal escapes <, > and
-// & in what it gets from here; a json.Encoder with SetEscapeHTML(false) does not.
+// MarshalJSON returns the event as JSON. It fails if a time is outside the years 0 to 9999, the
+// range of RFC 3339. See [Object.MarshalJSON] about HTML escaping.
 func (e Event) MarshalJSON() ([]byte, error) { return e.appendJSON(nil) }
 
-// UnmarshalJSON replaces the event by the one in data. It fails with an
-// [*InvalidDataError] if data is not a JSON object with a text id that is not
-// empty, or if its kind is not a text or its data not an object. A time that is
-// not in RFC 3339 reads as zero and keeps its text until it is set.
+// UnmarshalJSON decodes data into e, replacing its contents. It returns an [*InvalidDataError] if
+// data is not a JSON object with a non-empty string "id", if "kind" is not a string, or if "data"
+// is not an object. A time that is not in RFC 3339 format reads as zero, and is preserved until you
+// set the field.
 func (e *Event) UnmarshalJSON(data []byte) error {
 	parsed, err := parseEvent(string(data))
 	if err != nil {

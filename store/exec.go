@@ -7,97 +7,116 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Exec adds a write to the application's own tables. It takes effect once if the commit wins, and
-// not at all otherwise. Statements run in the order given, and count towards the commit's MaxCommit and MaxRows.
+// Exec adds a SQL statement that writes to your own tables. The statement takes effect exactly once
+// if the commit succeeds, and not at all otherwise. Statements run in the order in which they were
+// added, and count towards [Limits.MaxCommit] and [Limits.MaxRows].
 //
-// sql is one INSERT, UPDATE, DELETE or WITH, without a final RETURNING. SQLite and rqlite also take REPLACE, and PostgreSQL
-// MERGE and SELECT. Anything else fails the commit with [ErrInvalid]. The parameters are ?, ?1 or $1 on every engine, and $2
-// is always the second argument, also on SQLite. Write jsonb_exists for PostgreSQL's operator ?.
+// sql must be a single INSERT, UPDATE, DELETE or WITH statement, without a final RETURNING clause.
+// SQLite and rqlite also accept REPLACE, and PostgreSQL accepts MERGE and SELECT. Anything else
+// fails the commit with [ErrInvalid]. Every engine accepts the placeholders ?, ?1 and $1, and $2
+// always means the second argument, even on SQLite. Use jsonb_exists instead of PostgreSQL's ?
+// operator.
 //
-// If the database refuses a statement, this commit alone fails, with an [*engine.StatementError] whose Index counts the calls
-// of Exec from 0. A deferred constraint that fails is reported for the last statement. Changing no row is no error.
+// If the database rejects a statement, only this commit fails. The error wraps an
+// [*engine.StatementError], whose Index counts the calls to Exec from 0. A violation of a deferred
+// constraint is attributed to the last statement. A statement that changes no rows is not an error.
 //
-// The commit is retried outside its batch if a row is locked, a statement times out, or PostgreSQL lacks the memory for it.
+// The commit is retried outside its batch if a row is locked, a statement times out, or PostgreSQL
+// runs out of memory for it.
 //
-// Leave Quorate's own tables alone, and keep the statements quick. SQLite and rqlite have one writer, so all writes wait
-// for a slow one.
+// Do not write to Quorate's tables, and keep the statements fast. SQLite and rqlite have a single
+// writer, so a slow statement delays all writes.
 //
 // # Arguments
 //
-// The arguments are those of database/sql, including a driver.Valuer, and are copied. Text is UTF-8 without NUL, and numbers
-// are finite. PostgreSQL takes times, durations and bytes as it does from pgx. Some need care:
+// Exec accepts the same argument types as database/sql, including driver.Valuer, and copies the
+// values. Strings must be UTF-8 without NUL, and numbers must be finite. On PostgreSQL, times,
+// durations and bytes behave as they do with pgx. Note these conversions:
 //
-//   - A [time.Time] is text in UTC, such as 2026-03-02T09:00:00.000000000Z. PostgreSQL's timestamp, date and time get the wall
-//     clock of its own zone.
-//   - A [time.Duration] is nanoseconds, or an interval on PostgreSQL, also inside sql.Null or for a domain. An interval takes any
-//     other number as seconds, even of a type that is defined from time.Duration.
-//   - A []byte is a blob. PostgreSQL also takes it as text, JSON or uuid. For sqlite3.ZeroBlob, which is refused,
-//     write zeroblob(?).
-//   - Any other slice is an array on PostgreSQL, as for id=ANY($1), and NULL if it is nil. It holds texts, numbers, booleans,
-//     times, JSON or nil. It is refused for a parameter that is no array, and on the other engines.
-//   - A type with a String method stands for its underlying value, also for a text column, where pgx would call the
-//     method.
+//   - A [time.Time] becomes text in UTC, such as 2026-03-02T09:00:00.000000000Z. PostgreSQL's types
+//     timestamp, date and time receive the wall-clock time in the value's own location.
+//   - A [time.Duration] becomes nanoseconds or, on PostgreSQL, an interval. This also applies
+//     inside sql.Null and to domains. An interval parameter treats any other number as seconds,
+//     even if its type is defined from time.Duration.
+//   - A []byte becomes a blob. PostgreSQL also accepts it as text, JSON or uuid. sqlite3.ZeroBlob
+//     is rejected, so write zeroblob(?) instead.
+//   - Any other slice becomes a PostgreSQL array, as in id=ANY($1), or NULL if it is nil. It may
+//     contain strings, numbers, booleans, times, JSON or nil. It is rejected if the parameter is
+//     not an array, and on the other engines.
+//   - A type with a String method is passed as its underlying value. Unlike pgx, Exec does not call
+//     that method for a text column.
 //
 // Pass JSON as a string or a json.RawMessage.
 //
 // # On SQLite
 //
-// The connection has the defaults of github.com/ncruces/go-sqlite3: foreign keys are enforced, and "text" is a name, never a
-// string. FTS5, R*Tree and Geopoly are built in, but FTS3 and FTS4 are not available. Register your own functions, collations
-// and modules with sqlite3.AutoExtension before you open the store. What you give to driver.Open alone, such as pragmas or a
-// replacement for lower, does not reach this connection.
+// The connection has the defaults of github.com/ncruces/go-sqlite3: foreign keys are enforced, and
+// double quotes always enclose an identifier. FTS5, R*Tree and Geopoly are built in, but FTS3 and
+// FTS4 are not available. Register your own functions, collations and modules with
+// sqlite3.AutoExtension before you open the store. Pragmas and functions that you pass only to
+// driver.Open do not apply to this connection.
 //
-// An index that depends on an argument, as for LIKE ?, is used once the statement has been slow without it.
+// If an index is usable only for some argument values, as with LIKE ?, the engine starts using it
+// after the statement has been slow without it.
 //
 // # On PostgreSQL
 //
-// Statements get the planner settings of the server, role or URL. They are not kept prepared, so they follow a change of a
-// column's type at once. A batch with times, durations, bytes, slices or JSON with backslashes takes one more round trip, which
-// asks for the types. Batches that hold statements of several executions run one at a time, which keeps them from deadlocking.
+// Statements run with the planner settings of the server, role or URL. They are not kept prepared,
+// so a change to a column's type takes effect immediately. A batch needs an extra round trip to
+// look up parameter types if its arguments include times, durations, bytes, slices or JSON with
+// backslashes. To prevent deadlocks, batches with statements from several executions run one at a
+// time.
 //
-// What follows is about batches. With fleet.WithOwnTransaction there are none, and a commit has a real transaction.
+// The rest of this comment applies to batched commits. With fleet.WithOwnTransaction, each commit
+// has its own transaction instead.
 //
-// A commit's statements behave as in a transaction of their own, also if their functions and triggers change the session.
-// After the last one its deferred triggers fire, under its own settings. Then its temporary tables are dropped, and its
-// settings and role are reset, also those made for the session. Quorate's limits on waiting change no result: if a trigger
-// may have caught one, the statements are undone and run again.
+// A commit's statements behave as if they had their own transaction, even if their functions and
+// triggers change the session. Deferred triggers fire after the commit's last statement, with the
+// commit's settings. Then its temporary tables are dropped, and its role and settings are reset,
+// including session-level settings. Quorate's timeouts do not affect results: if a trigger may have
+// caught a timeout error, the statements are rolled back and run again.
 //
-// The commits of one batch do share these:
+// The commits in one batch do share the following:
 //
-//   - The transaction's id and time: pg_current_xact_id() and now() are equal for them.
-//   - Notifications: those with the same channel and payload are delivered once.
-//   - Locks, also those of pg_advisory_xact_lock: they are held until the batch ends.
+//   - The transaction's id and time, as returned by pg_current_xact_id() and now().
+//   - Notifications. Those with the same channel and payload are delivered once.
+//   - Locks, including those of pg_advisory_xact_lock. They are held until the batch ends.
 //
-// As in a pool of pgx, the locks of pg_advisory_lock and the values of currval stay on the connection, where later commits meet
-// them. Such a lock also outlasts statements that are undone and repeated, and can then block them. So use
-// pg_advisory_xact_lock. For the same reasons, your functions should use neither PREPARE nor a cursor WITH HOLD.
+// As in a pgx pool, locks from pg_advisory_lock and values of currval remain on the connection, and
+// affect later commits. Such a lock also survives a rollback, and can then block the repeated
+// statements, so use pg_advisory_xact_lock instead. For the same reasons, your functions should not
+// use PREPARE or cursors declared WITH HOLD.
 //
-// A commit whose statement calls set_config(…, true) itself gets a transaction of its own. Use that where an audit trigger
-// tells users apart by the transaction's id. A statement that calls set_config(…, false) is refused.
+// A commit gets its own transaction if one of its statements calls set_config(…, true) directly.
+// Use this if an audit trigger identifies users by transaction id. A statement that calls
+// set_config(…, false) is rejected.
 //
-// Behind a pooler or proxy, with a login trigger, or with an AfterConnect that runs SQL, each commit with statements gets a
-// transaction of its own. Settings that it makes for the session then stay on the connection. docs/postgres.md names the
-// option that brings back both the batches and the reset.
+// Every commit with statements gets its own transaction behind a pooler or proxy, with a login
+// trigger, or with an AfterConnect hook that runs SQL. Its session-level settings then remain on
+// the connection. postgres.WithSessionSettings restores both batching and the reset of settings.
 //
 // # Deferrable constraints on PostgreSQL
 //
-// Deferred keys cost nothing extra. In the following cases the result is the same as through pgx, but comes much more slowly.
-// The statements are undone, and run again in a transaction of their own:
+// Deferred keys normally add no cost. In the following cases, the statements are rolled back and
+// run again in their own transaction. The result is the same as with pgx, but takes much longer.
 //
-//   - for a commit whose deferred check fails, whose deferred trigger writes to a table with a deferrable key or trigger, or
-//     that creates such a trigger;
-//   - if over 500 tables have deferrable keys or triggers: for commits that write to a table with such a trigger, and for a
-//     moment for others on that connection;
-//   - if over 500 tables have deferrable triggers, or any has and track_counts is off: for all commits with statements.
+//   - A commit fails a deferred check, creates a deferred trigger, or fires a deferred trigger that
+//     writes to a table with a deferrable key or trigger.
+//   - More than 500 tables have deferrable keys or triggers. This affects commits that write to a
+//     table with such a trigger, and briefly other commits on the same connection.
+//   - More than 500 tables have deferrable triggers, or any table has one while track_counts is
+//     off. This affects all commits with statements.
 //
-// No commits with statements share a batch if there are both deferred constraints and over 100 that are DEFERRABLE INITIALLY
-// IMMEDIATE. One of the latter is enough if a deferred one in its schema has the same name, or if Quorate's role lacks USAGE
-// on that schema.
+// Commits with statements are not batched at all if the database has deferred constraints and also
+// more than 100 constraints that are DEFERRABLE INITIALLY IMMEDIATE. A single constraint of the
+// second kind has the same effect if it shares its name with a deferred constraint in its schema,
+// or if Quorate's role lacks USAGE on that schema.
 //
-// A migration that adds a deferrable key or trigger holds for the next commit. Quorate can be up to a minute late if a
-// migration alters or renames such a constraint, if two migrations overlap, or if the default isolation is above READ
-// COMMITTED. The constraint may then be checked earlier or later than through pgx, and the log names it afterwards.
-// To rule that out, stop the workers for such a migration.
+// A deferrable key or trigger that a migration adds applies from the next commit. Quorate can take
+// up to a minute to notice a change if a migration alters or renames such a constraint, if two
+// migrations overlap, or if the default isolation level is above READ COMMITTED. Until then, the
+// constraint may be checked earlier or later than with pgx, which is logged afterwards. To avoid
+// this, stop the workers during such a migration.
 func (c *Commit) Exec(sql string, args ...any) {
 	c.statements = append(c.statements, appsql.New(sql, args))
 }

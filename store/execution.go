@@ -6,26 +6,22 @@ import (
 	"time"
 )
 
-// Execution is one durable record: what the store keeps under an id, as one JSON
-// document.
+// Execution is a versioned record, stored as one JSON document under its id. Create one with
+// [NewExecution].
 //
-// The store itself uses ID and Version, and the fields of [Summary] for lists. All
-// others are the application's. Context takes any JSON and is enough for most; the
-// rest is there for programs that run state machines, of which a definition says how
-// an execution moves.
+// Keep your own data in Context. The store itself uses ID and Version and, for lists, the fields
+// that also appear in [Summary]. The remaining fields are for programs that run state machines, and
+// most programs can ignore them.
 //
-// An Execution that was loaded remembers the text it came from. When it is
-// encoded again, each field that still has its loaded value keeps its literal
-// text, and so do fields of the document that are not known here. Optional fields
-// that were absent read as their defaults and stay absent until they are set.
+// A loaded Execution preserves its JSON: when it is encoded again, unchanged and unknown fields
+// keep their exact text. An absent optional field reads as its default, and stays absent until you
+// set it. In nullable fields, "" or 0 means null. If a string field holds another JSON type, it
+// reads as "", and the stored value is preserved until you set the field.
 //
-// For the fields that may be null, "" or 0 means null. A text field whose stored
-// value is neither text nor null reads as "", and keeps its value until it is set.
-//
-// An Execution is not safe for concurrent use; [Execution.Clone] returns an
-// independent copy.
+// An Execution is not safe for concurrent use. [Execution.Clone] returns an independent copy.
 type Execution struct {
-	// ID identifies the Execution. By default 32 lower-case hexadecimal digits.
+	// ID identifies the execution. NewExecution sets it with [NewID], and you may choose another id
+	// before the first commit.
 	ID string
 	// DefinitionID names the kind of execution, such as "order". Lists filter by it.
 	DefinitionID string
@@ -38,29 +34,29 @@ type Execution struct {
 	Status Status
 	// Outcome says how the run ended, or "".
 	Outcome string
-	// Error is what made the run fail, or "".
+	// Error is the message of the error that made the run fail, or "".
 	Error string
-	// ActivePath is the path in the definition where the run stands, or "".
+	// ActivePath is the path of the current state within the definition, or "".
 	ActivePath string
-	// History and Context belong to the application.
+	// History and Context hold the application's data.
 	History Object
 	Context Object
-	// ProcessedEvents is a counter of the application's. The store never changes it.
+	// ProcessedEvents is a counter for the application's use. The store never changes it.
 	ProcessedEvents int64
-	// Version is the version at which the Execution was loaded, 0 if it never was
-	// stored. The store counts it, a commit tests it.
+	// Version is the version that was loaded, or 0 for a new execution. Each commit checks it
+	// against the stored version, and then increments the stored version.
 	Version int64
 	// Priority is 0 to 4, by default 0.
 	Priority int
-	// ParentID and ChildID are the ids of the Execution that spawned this one, and
-	// of this one among its parent's children, or "".
+	// ParentID is the id of the execution that spawned this one. ChildID identifies this execution
+	// among that parent's children. Both may be empty.
 	ParentID string
 	ChildID  string
 	// Deferred are events put aside to be handled later.
 	Deferred List
-	// Children maps the ids of children to what is known of them: see
-	// [Execution.Child] and [Execution.SetChild]. A fleet empties it once there are many,
-	// so list them by [ListQuery.ParentID] instead.
+	// Children maps each child's id to its [Child] record: see [Execution.Child] and
+	// [Execution.SetChild]. A fleet empties this field once there are many children, so use
+	// [ListQuery.ParentID] to list them.
 	Children Object
 	// InvokeSeq maps a path to the number of invocations there.
 	InvokeSeq Object
@@ -107,23 +103,22 @@ func (e *Execution) values(version *int64) [len(executionFields)]any {
 
 const maxPriority = 4
 
-// NewExecution returns a new Execution of a definition, to be changed and then
-// committed: with a new id ([NewID]), status PENDING and version 0.
+// NewExecution returns an execution of the given definition, with an id from [NewID],
+// [StatusPending] and version 0. It is not stored until you commit it.
 func NewExecution(definitionID string) *Execution {
 	return &Execution{ID: NewID(), DefinitionID: definitionID, Status: StatusPending}
 }
 
-// Clone returns an independent copy. It is cheap: the texts are shared, and
-// nothing can change them.
+// Clone returns an independent copy. It is cheap, because the copies share their immutable JSON
+// text.
 func (e *Execution) Clone() *Execution {
 	clone := *e
 	return &clone
 }
 
-// MarshalJSON returns the Execution as compact JSON, with its Version. It fails
-// for what could not be loaded again, such as an unknown status. Note that
-// json.Marshal escapes <, > and & in what it gets from here; a json.Encoder with
-// SetEscapeHTML(false) does not.
+// MarshalJSON returns the execution as compact JSON, including its Version. It fails if the result
+// could not be loaded again, for example because the status is invalid. See [Object.MarshalJSON]
+// about HTML escaping.
 func (e Execution) MarshalJSON() ([]byte, error) {
 	if problem := e.problem(); problem != "" {
 		return nil, fmt.Errorf("store: execution %q: %s", e.ID, problem)
@@ -131,9 +126,9 @@ func (e Execution) MarshalJSON() ([]byte, error) {
 	return e.appendJSON(nil, e.Version)
 }
 
-// UnmarshalJSON replaces the Execution by the one in data. It fails with an
-// [*InvalidDataError] if data is not an Execution. The result is not tied to a
-// stored row by anything but its ID and Version.
+// UnmarshalJSON decodes data into e, replacing its contents. It returns an [*InvalidDataError] if
+// data is not a valid execution. The result has no commit token, so a commit of it checks only the
+// ID and Version.
 func (e *Execution) UnmarshalJSON(data []byte) error {
 	parsed, err := parseExecution(string(data))
 	if err != nil {

@@ -16,31 +16,31 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// FailedQuery selects events whose handling has failed. The zero value selects all that were
-// parked.
+// FailedQuery selects events for [Store.FailedEvents]. The zero value selects all parked events
+// (dead letters).
 type FailedQuery struct {
-	// Retrying selects, in place of the parked events, those that are tried again. They are
-	// looked for among the first Limit events that are due of each definition.
+	// Retrying selects events that are being retried, instead of parked events. Only the first
+	// Limit due events of each definition are examined.
 	Retrying bool
-	// DefinitionID and ExecutionID say whom they are for; empty keeps all.
+	// DefinitionID and ExecutionID, if set, select events by their recipient.
 	DefinitionID, ExecutionID string
-	// IDPrefix keeps, of the events that are looked at, those for executions whose id begins with it.
+	// IDPrefix selects events whose execution id has this prefix. It is applied after Limit.
 	IDPrefix string
-	// Error keeps events whose error has the same first line, apart from numbers and ids. Status
-	// codes, as in "status 402", must agree, unless Error is the [ErrorGroup] of the line. A blank
-	// keeps events without an error text; empty keeps all.
+	// Error, if set, selects events whose error has the same first line, ignoring numbers and ids.
+	// Status codes, as in "status 402", must match unless Error is the line's [ErrorGroup]. A
+	// single space selects events without an error message.
 	Error string
-	// Exact requires Error to be the event's error, or its first line, to the letter.
+	// Exact requires Error to equal the event's error, or the first line of that error.
 	Exact bool
-	// Contains keeps events that have this text in the first line of their error, ignoring case.
+	// Contains selects events whose error has this text in its first line, ignoring case.
 	Contains string
-	// ByText makes a group of each different first line, even if only a number differs.
+	// ByText groups errors by their exact first line, instead of ignoring numbers and ids.
 	ByText bool
-	// Limit is how many events are looked at, the latest first: 10,000 if it is 0.
+	// Limit is the maximum number of events to examine, newest first. The default is 10,000.
 	Limit int
 }
 
-// FailedGroup is events of a definition whose handling has failed with the same error.
+// FailedGroup is a group of one definition's events that failed with the same error.
 type FailedGroup struct {
 	DefinitionID string
 	// Error is the first line of the latest error.
@@ -50,9 +50,9 @@ type FailedGroup struct {
 	Seqs []int64
 }
 
-// FailedEvents returns events whose handling has failed, grouped by definition and error, the
-// largest group first. more tells that there are events that it has not looked at. The errors
-// are those of [Store.Inbox].
+// FailedEvents returns the failed events that q selects, grouped by definition and error, largest
+// group first. more reports whether q.Limit left some events unexamined. It returns the same errors
+// as [Store.Inbox].
 func (s *Store) FailedEvents(ctx context.Context, q FailedQuery) (groups []FailedGroup, more bool, err error) {
 	return s.failedEvents(ctx, q, isRetried)
 }

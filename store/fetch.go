@@ -9,12 +9,12 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Fetch sends reads so that all see one state, and reports each through report, by
-// its position, exactly once and on the calling goroutine. A row that holds invalid
-// data fails only the reads of that row.
+// Fetch performs a batch of prepared reads on one snapshot of the database. It calls report exactly
+// once for each read, with its index, on the calling goroutine. Get a successful read's result from
+// [Read.Loaded]. A row with invalid data fails only the reads of that row.
 //
-// It takes one request. On rqlite, large executions follow in requests of up to
-// 16 MiB; if one of them changes meanwhile, all are read again in a single request.
+// Fetch normally takes one request. On rqlite, large executions are fetched in further requests of
+// up to 16 MiB. If one of them changes in the meantime, all reads are repeated in a single request.
 func (s *Store) Fetch(ctx context.Context, reads []*Read, report func(i int, err error)) {
 	if s.large == nil {
 		s.fetchOnce(reads, s.smallRows(ctx, len(reads)), report)
@@ -44,9 +44,9 @@ func (s *Store) Fetch(ctx context.Context, reads []*Read, report func(i int, err
 	}
 }
 
-// FetchEach is [Store.Fetch] for reads that need not see the same state; each is still
-// linearizable. Reads whose answer is too large for one request are split over several,
-// and each is reported as soon as it is done.
+// FetchEach is like [Store.Fetch], but the reads may see different snapshots. Each read is as fresh
+// as a [Store.Load]. If the response would be too large, the reads are split over several requests,
+// and each is reported as soon as it finishes.
 func (s *Store) FetchEach(ctx context.Context, reads []*Read, report func(i int, err error)) {
 	deadline := time.Now().Add(s.timeLimit)
 	large := s.fetchSplit(reads, s.smallRows(ctx, len(reads)), report)

@@ -26,38 +26,39 @@ import (
 
 // InboxQuery selects entries of the inbox.
 type InboxQuery struct {
-	// Slots keeps the events for executions of these slots; nil keeps all. See [Slot].
+	// Slots selects events whose execution is in one of these slots: see [Slot]. Nil selects all
+	// slots.
 	Slots []int64
-	// After leaves out the entries up to this sequence number.
+	// After selects only entries with a greater sequence number.
 	After int64
 	// Seqs selects entries by their sequence numbers; nil selects all.
 	Seqs []int64
-	// Until leaves out events that are due after this time; the zero time keeps all.
+	// Until, if set, excludes events that are due after this time.
 	Until time.Time
-	// Delayed selects only events that were sent for later, and returns them in the order
-	// in which they are due.
+	// Delayed selects only events that were scheduled for later, and orders them by due time.
 	Delayed bool
-	// Behind leaves out this entry and those before it, in the order of Delayed: it is the last
-	// one of the page before.
+	// Behind continues a Delayed query after this entry. Set it to the last entry of the previous
+	// page.
 	Behind *InboxEntry
-	// Executions keeps, of the events that Delayed selects, those for these executions; nil keeps
-	// all.
+	// Executions restricts a Delayed query to these execution ids. Nil selects all executions.
 	Executions []string
-	// Parked selects, in place of events that wait to be handled, those that were parked.
+	// Parked selects parked events (dead letters) instead of waiting events.
 	Parked bool
-	// Limit is the largest number of entries, 100 if it is 0.
+	// Limit is the maximum number of entries. The default is 100.
 	Limit int
 }
 
-// Slots is how many slots the executions of a definition fall into.
+// Slots is the number of partitions, called slots, into which each definition's executions are
+// hashed.
 const Slots = plan.Slots
 
-// Slot returns the slot of a definition's execution. Those of one definition differ in
-// their last two digits in hexadecimal, which are below [Slots].
+// Slot returns the number of the slot to which an execution belongs. The slot numbers of one
+// definition differ only in their lowest byte, which is less than [Slots].
 func Slot(definitionID, executionID string) int64 { return plan.Slot(definitionID, executionID) }
 
-// Inbox returns events in the order in which they were accepted. The errors are those of
-// [Store.PendingOutbox], but for entries that are not valid: see [InboxEntry].
+// Inbox returns the events that q selects, in the order in which they were accepted. It returns the
+// same errors as [Store.PendingOutbox], except that an invalid event is reported in
+// [InboxEntry.Err].
 func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 	sql, args := s.inboxSQL(q, "")
 	if sql == "" {
@@ -225,8 +226,8 @@ func inSlots(slots []int64) (condition string, args []engine.Value) {
 	return "((CASE slot>>6" + strings.Repeat(" WHEN ? THEN ?", len(masks)) + " ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0", args
 }
 
-// PrepareSend validates and encodes events for the inbox. It does not block. The errors
-// are [*InvalidError].
+// PrepareSend prepares a write that adds events to the inbox. It does not block. Any error is an
+// [*InvalidError].
 func (s *Store) PrepareSend(sends ...Send) (*Write, error) {
 	if len(sends) > s.limits.MaxRows {
 		return nil, tooLarge("number of events", len(sends), s.limits.MaxRows)
@@ -253,9 +254,9 @@ func (s *Store) PrepareSend(sends ...Send) (*Write, error) {
 	return &all.w, nil
 }
 
-// PrepareSendOnce is [Store.PrepareSend] for an event that is accepted once: if another one was
-// sent to the same execution with the same key within the last 24 hours, nothing happens, and
-// that is no error. [Store.Delete] frees the keys of an execution.
+// PrepareSendOnce is like [Store.PrepareSend], with a deduplication key. If an event with the same
+// key was sent to the same execution within the last 24 hours, the write succeeds without effect.
+// [Store.Delete] clears an execution's keys.
 func (s *Store) PrepareSendOnce(key string, e Send) (*Write, error) {
 	w, err := s.PrepareSend(e)
 	if err != nil {
@@ -272,8 +273,8 @@ func onceKey(e *Send, key string) string {
 	return hex.EncodeToString(sum[:16])
 }
 
-// Sent returns the events that a write, which was reported as applied, has put into the
-// inbox, each with its sequence number, or 0 if that is not known.
+// Sent returns the events that a successful write added to the inbox. An entry's Seq is 0 if its
+// sequence number is unknown.
 func (w *Write) Sent() []InboxEntry {
 	isDuplicate := w.rows.IsClaim() && !w.rows.Won
 	if w.sends == nil || isDuplicate {
@@ -300,7 +301,8 @@ func (w *Write) noteUnstored(began time.Time) {
 	*hidden.Of(&event.unstoredAt) = &began
 }
 
-// PrepareDrop prepares the removal of entries of the inbox that take no effect. It serves the fleet.
+// PrepareDrop prepares a write that discards inbox entries without handling them. The method exists
+// for package fleet.
 func (s *Store) PrepareDrop(seqs ...int64) (*Write, error) {
 	rows := make([]plan.Drop, len(seqs))
 	for i, seq := range seqs {
@@ -309,8 +311,8 @@ func (s *Store) PrepareDrop(seqs ...int64) (*Write, error) {
 	return s.prepareDrop(rows)
 }
 
-// PrepareDropEntries is [Store.PrepareDrop], but leaves a row alone that holds another event
-// by now: see [Commit.Take]. It serves the fleet.
+// PrepareDropEntries is like [Store.PrepareDrop], but skips a row whose sequence number now belongs
+// to another event: see [Commit.Take]. The method exists for package fleet.
 func (s *Store) PrepareDropEntries(entries ...*InboxEntry) (*Write, error) {
 	rows := make([]plan.Drop, len(entries))
 	for i, e := range entries {
@@ -333,10 +335,10 @@ func (s *Store) prepareDrop(rows []plan.Drop) (*Write, error) {
 	return &Write{rows: plan.Write{Kind: plan.KindDrop, Plain: &plan.Plain{Drops: rows}}, size: int32(size)}, nil
 }
 
-// PrepareDefer prepares to note that handling an entry has failed: its Attempts, Crashes,
-// Error, RetryAt, Parked, Passed, ExhaustedAfter, ExhaustedBy, MaxAttempts and EarlierErrors.
-// A row that is parked already stays as it is, and so does
-// one that holds another event by now: see [Commit.Take]. It serves the fleet.
+// PrepareDefer prepares a write that records a failed attempt to handle e. It stores the fields
+// Attempts, Crashes, Error, RetryAt, Parked, Passed, ExhaustedAfter, ExhaustedBy, MaxAttempts and
+// EarlierErrors. The write has no effect if the row is already parked, or now holds another event:
+// see [Commit.Take]. The method exists for package fleet.
 func (s *Store) PrepareDefer(e InboxEntry) (*Write, error) {
 	storable := func(text string) string {
 		return strings.ReplaceAll(strings.ToValidUTF8(text, "\uFFFD"), "\x00", "\uFFFD") // PostgreSQL cannot hold a NUL
@@ -356,10 +358,11 @@ func (s *Store) PrepareDefer(e InboxEntry) (*Write, error) {
 	return &Write{rows: plan.Write{Kind: plan.KindDefer, Plain: &plan.Plain{Defer: &d}}, size: int32(size)}, nil
 }
 
-// Replay sends events again that were parked. They go before all others of their executions.
-// Their ids and checkpoints stay, and so does what a handler derives from them. An event that is not there or not parked is left
-// alone, so after any error Replay may be called again. It blocks until the database has
-// answered, within [WithTimeLimit]. The errors are those of the engine's Exec.
+// Replay requeues parked events, ahead of all other events of their executions. The events keep
+// their ids and checkpoints, so the values that a handler derives from those do not change.
+//
+// Events that are missing or not parked are ignored, so Replay is safe to retry. It blocks for at
+// most the store's time limit, and returns the errors of the engine's Exec.
 func (s *Store) Replay(ctx context.Context, seqs ...int64) error {
 	if len(seqs) == 0 {
 		return nil

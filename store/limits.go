@@ -10,20 +10,20 @@ import (
 	"github.com/quorate/quorate/internal/base/option"
 )
 
-// Limits bounds what one call may carry. Zero fields take their defaults.
+// Limits restricts the size of a call's input: see [WithLimits]. A zero field selects its default.
 type Limits struct {
-	// MaxName is the largest size of an id, path or other name, in bytes: at most 1,300,
-	// since PostgreSQL could not index more. Default 1,024.
+	// MaxName is the maximum size of an id, path or other name, in bytes. The default is 1,024. It
+	// cannot exceed 1,300, because PostgreSQL could not index longer names.
 	MaxName int
-	// MaxState is the largest size of an execution's JSON, in bytes. Default
-	// 16 MiB. A commit that changes the status may add 128 KiB beside the Context, so
-	// that an execution at the limit can still be suspended or ended.
+	// MaxState is the maximum size of an execution's JSON, in bytes. The default is 16 MiB. A
+	// commit that changes the status may add 128 KiB outside Context, so that an execution at the
+	// limit can still be suspended or ended.
 	MaxState int
-	// MaxCommit is the largest size of all that a commit carries, in bytes.
-	// Default 32 MiB.
+	// MaxCommit is the maximum size of a commit with its side effects, in bytes. The default is 32
+	// MiB.
 	MaxCommit int
-	// MaxRows is the largest number of side writes of a commit (emits, timers,
-	// spawns), and of the numbers of one acknowledgement. Default 100,000.
+	// MaxRows is the maximum number of side effects in a commit, such as emits, timers and spawns.
+	// It also limits the sequence numbers in one acknowledgement. The default is 100,000.
 	MaxRows int
 }
 

@@ -21,44 +21,48 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// ListQuery selects executions. The zero value lists all, a hundred at a time. Each field
-// that is set narrows the list. Each combination is found through an index.
+// ListQuery selects executions. The zero value selects all of them, 100 per page, and each filter
+// that you set narrows the selection. Every combination of filters uses an index.
+//
+// Results are ordered by id. With a time filter, they are ordered by time, oldest first.
 type ListQuery struct {
-	// Status keeps executions in any of these statuses: nil keeps all, an empty list
-	// none.
+	// Status selects executions with any of these statuses. Nil selects all executions, but an
+	// empty slice selects none.
 	Status []Status
-	// DefinitionID keeps executions of this definition; empty keeps all.
+	// DefinitionID selects executions of this definition.
 	DefinitionID string
-	// IDPrefix keeps executions whose id begins with these bytes; empty keeps all.
+	// IDPrefix selects executions whose id begins with these bytes.
 	IDPrefix string
-	// RootsOnly keeps executions without a parent.
+	// RootsOnly selects executions without a parent.
 	RootsOnly bool
-	// ParentID keeps the children of this execution; empty keeps all.
+	// ParentID selects the children of this execution.
 	ParentID string
-	// Labels keeps executions that have all of these labels: see [Commit]. With a further
-	// label or filter, a page may read all that have the first, so put the rarest there.
+	// Labels selects executions that have all of these labels: see [Commit.Labels]. Put the rarest
+	// label first, because a query with further labels or filters may scan every execution that has
+	// the first label.
 	Labels []Label
-	// Error keeps executions with this error, or one that differs from it only in words
-	// with digits, such as numbers and ids. It is the text of [Summary]; empty keeps all.
+	// Error selects executions whose [Summary.Error] matches this text, ignoring words that contain
+	// digits, such as numbers and ids.
 	Error string
-	// FinishedBefore keeps executions that finished before this time. Each filter by time
-	// lists by time, the oldest first; other lists go by id.
+	// FinishedBefore selects executions that finished before this time.
 	FinishedBefore time.Time
-	// NotMovedSince keeps executions that have not finished, and whose last commit is older
-	// than this time. Neither selects an execution whose time or status is not known.
+	// NotMovedSince selects unfinished executions whose last commit is older than this time. Like
+	// FinishedBefore, it never selects an execution whose time or status is unknown.
 	NotMovedSince time.Time
-	// MovedSince keeps executions that last moved at this time or later.
+	// MovedSince selects executions that last changed at or after this time.
 	MovedSince time.Time
-	// NewestFirst lists by time, the latest first. In lists by time, a commit that leaves the status
-	// as it is changes an execution's place at most once in ten minutes. Together with IDPrefix,
-	// Labels, ParentID or Error, a page by time may read many more rows than it holds.
+	// NewestFirst orders the results by time, newest first.
+	//
+	// In any list that is ordered by time, commits that do not change the status update an
+	// execution's position at most once every ten minutes. Combined with IDPrefix, Labels, ParentID
+	// or Error, such a list may scan many more rows than it returns.
 	NewestFirst bool
-	// Limit is the size of a page, 100 if it is 0.
+	// Limit is the page size. The default is 100.
 	Limit int
-	// Cursor continues after an earlier page: its Next. It goes with the same
-	// filters only, and works in any process and on any engine.
+	// Cursor is the [Page.Next] of the previous page. A cursor is valid in any process and on any
+	// engine, but only with the same filters.
 	Cursor string
-	// Consistency of the page, linearizable by default.
+	// Consistency is the read's consistency level. The default is [Linearizable].
 	Consistency Consistency
 }
 
@@ -70,11 +74,12 @@ type Page struct {
 	Next string
 }
 
-// List returns a page of summaries. A page costs what it holds, however far into the list
-// it is, and a look into an index for each definition and status. Rows whose data is not
-// valid JSON are listed, with an empty status. Errors: [ErrInvalid] (also for a cursor
-// that is garbage or belongs to other filters), [ErrUnavailable], [ErrClosed], the
-// context's.
+// List returns one page of summaries of the executions that q selects. Later pages are as cheap as
+// the first: the cost depends on the page size, plus one index lookup per definition and status. A
+// row with invalid JSON is listed with an empty status.
+//
+// List can fail with [ErrInvalid], [ErrUnavailable], [ErrClosed] or the context's error. A cursor
+// is invalid if it is malformed or belongs to other filters.
 func (s *Store) List(ctx context.Context, q ListQuery) (Page, error) {
 	page, _, err := s.list(ctx, q)
 	return page, err
@@ -128,11 +133,11 @@ func (s *Store) list(ctx context.Context, q ListQuery) (Page, *listed, error) {
 // maxCounted is where counting stops, unless a query says otherwise.
 const maxCounted = 1000
 
-// Count is a number of executions.
+// Count is the result of a count that may have stopped at a limit.
 type Count struct {
-	// N is how many there are, at least.
+	// N is the number counted.
 	N int
-	// More tells that there are more than N.
+	// More reports that counting stopped early, so that N is only a lower bound.
 	More bool
 }
 
@@ -144,8 +149,8 @@ func (c Count) String() string {
 	return strconv.Itoa(c.N)
 }
 
-// Count counts the executions that q selects. It stops at q.Limit, 1,000 if that is 0, so
-// that it costs little however many there are. The rest is as for [Store.List].
+// Count counts the executions that q selects. To stay cheap on large tables, it stops at q.Limit,
+// 1,000 by default. Filters and errors are the same as for [Store.List].
 func (s *Store) Count(ctx context.Context, q ListQuery) (Count, error) {
 	counts, err := s.counts(ctx, q)
 	if err != nil {
@@ -185,10 +190,10 @@ func (s *Store) counts(ctx context.Context, queries ...ListQuery) ([]Count, erro
 	return counts, nil
 }
 
-// ErrorCount is how many executions have errors of one kind.
+// ErrorCount is the number of executions that have similar errors.
 type ErrorCount struct {
-	// Error is what the errors have in common, with a # for each word with a digit in it.
-	// As the Error of a [ListQuery] it finds the executions.
+	// Error is the errors' common pattern, as returned by [ErrorGroup]. Use it as [ListQuery.Error]
+	// to list the executions.
 	Error string
 	Count
 }
@@ -204,9 +209,9 @@ func errorCounts(d engine.Dialect) string {
 		` FROM g WHERE g.error IS NOT NULL LIMIT ?`
 }
 
-// Errors groups the executions that q selects by their errors, the most frequent first. Each
-// group is counted up to 1,000, and the first 1,000 groups in the order of their texts are
-// looked at. The errors are those of [Store.List].
+// Errors groups the executions that q selects by error, most frequent first. It examines the first
+// 1,000 groups in order of their text, and counts each up to 1,000. It fails in the same ways as
+// [Store.List].
 func (s *Store) Errors(ctx context.Context, q ListQuery) ([]ErrorCount, error) {
 	q.Limit, q.Cursor = 1000, ""
 	count := s.countErrors

@@ -10,30 +10,34 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Migrate creates or upgrades all of Quorate's tables: those of executions and fleets, and of
-// packages coordination, workspace and rules. Each package does that for its own tables when it
-// opens, so Migrate is needed only where the application may not change the schema, or where an upgrade
-// has found too many waiting events and timers to build the indexes for lists. On PostgreSQL it builds those
-// beside running processes, and waits for the database's older transactions.
+// Migrate creates or upgrades all of Quorate's tables: those of the store and the fleet, and those
+// of packages coordination, workspace and rules. Each package migrates its own tables when it is
+// opened. You therefore need Migrate only if the application may not change the schema, or to build
+// the indexes described below.
 //
-// It writes nothing if the tables are up to date. Several processes may call it at once, and one
-// call finishes what an interrupted one began. The engine stays open. The errors are those of [New].
+// Migrate writes nothing if the tables are up to date. It is safe to run concurrently, to interrupt
+// and to repeat. It leaves the engine open, and returns the same errors as [New]. If a row cannot
+// be converted, the error names the row. Correct it, and migrate again.
 //
-// On PostgreSQL it asks for each lock for 400 ms at most and then pauses, so that running processes go on. It logs once
-// that it waits. A row that cannot be converted stops it with an error that names the row: correct that, and migrate again.
+// On PostgreSQL, other processes can keep working. Migrate waits at most 400 ms for each lock
+// before it pauses and retries, and logs once that it is waiting. It builds the indexes for lists
+// concurrently, which requires waiting for older transactions.
 //
 // # Indexes for lists
 //
-// An upgrade by Open builds missing indexes of quorate_inbox only if that table has up to 50,000 rows, or 16 MB on
-// PostgreSQL. Until Migrate has built them and the process has started again:
+// [Open] builds missing indexes on quorate_inbox only if that table has at most 50,000 rows, or 16
+// MB on PostgreSQL. Otherwise these limitations apply until you have run Migrate and restarted the
+// process:
 //
-//   - Without quorate_inbox_aside and quorate_inbox_ticks, lists of queued executions and of schedules go through all
-//     timers.
-//   - Without quorate_inbox_starts, quorate_inbox_touched and quorate_inbox_tried, jobs are not counted, events behind a
-//     backoff count as late, and lists by state are slow. A look-up in the view quorate_jobs reads the inbox.
-//   - Without quorate_inbox_delayed and quorate_inbox_parked_jobs, another definition's backlog can hide due jobs from a
-//     count, and the view finds parked jobs slowly.
-//   - Without quorate_inbox_priority, a job that was sent with a priority does not pass a backlog that has not been read.
+//   - Without quorate_inbox_aside and quorate_inbox_ticks, lists of queued executions and of
+//     schedules scan all timers.
+//   - Without quorate_inbox_starts, quorate_inbox_touched and quorate_inbox_tried, jobs are not
+//     counted, events that wait behind a retry count as late, and lists by state are slow. A lookup
+//     in the view quorate_jobs scans the inbox.
+//   - Without quorate_inbox_delayed and quorate_inbox_parked_jobs, another definition's backlog can
+//     hide due jobs from a count, and the view is slow to find parked jobs.
+//   - Without quorate_inbox_priority, a high-priority job cannot overtake a backlog that the
+//     workers have not read yet.
 func Migrate(ctx context.Context, eng engine.Engine) error {
 	s, err := New(ctx, eng, WithLogger(slog.New(slog.DiscardHandler))) // it would ask for this very call
 	if err != nil {
@@ -55,19 +59,21 @@ func Migrate(ctx context.Context, eng engine.Engine) error {
 	return nil
 }
 
-// MigrateDown returns all of Quorate's tables to the format of the previous release, so that its
-// processes can start again. Stop the processes of this release first: one that starts upgrades
-// the tables again.
+// MigrateDown downgrades all of Quorate's tables to the previous schema, that of release 0.5, so
+// that processes of that release can start again. Stop all newer processes first, because they
+// upgrade the tables whenever they start.
 //
-// It changes all or nothing, and writes nothing if no table is newer than that release. So it is
-// safe to interrupt and to repeat. The engine stays open.
+// The downgrade is atomic, and writes nothing if no table is newer than that schema. It is
+// therefore safe to interrupt and to repeat. It leaves the engine open.
 //
-// The error is [ErrSchema] if workers of this release are running, or if ids have earlier jobs, which that
-// release does not keep; it names them. So it is if a newer
-// release made the tables, or there are none. Other errors are the engine's.
+// MigrateDown fails with [ErrSchema] if newer workers are running, or if ids have a job history,
+// which release 0.5 cannot store. The error names those ids, or up to ten workers. It also fails
+// with ErrSchema if the tables are missing or newer than this release. Other errors come from the
+// engine.
 //
-// It names up to ten workers, and noticing them takes up to a third of their lease. For a killed worker it waits out the
-// lease, which is 15 s by default. A migration file does not wait, but fails until that lease has ended.
+// Detecting a running worker takes up to a third of its lease. If a worker was killed, MigrateDown
+// waits for its lease to expire, which takes 15 s by default. A generated migration file does not
+// wait, but fails until the lease has expired.
 func MigrateDown(ctx context.Context, eng engine.Engine) error {
 	if eng == nil {
 		return &InvalidError{Field: "engine", Reason: "is nil"}
@@ -86,9 +92,9 @@ func MigrateDown(ctx context.Context, eng engine.Engine) error {
 	return nil
 }
 
-// SchemaSQL returns a SQL script that does to an empty database what [Migrate] does. It upgrades
-// nothing: its first statement fails where a store's tables exist. The engine is "sqlite", "rqlite"
-// or "postgres"; another name is [ErrInvalid].
+// SchemaSQL returns a SQL script that sets up an empty database as [Migrate] would. The script
+// cannot upgrade a database: its first statement fails if the store's tables exist. engineName must
+// be "sqlite", "rqlite" or "postgres". Any other name fails with [ErrInvalid].
 func SchemaSQL(engineName string) (string, error) {
 	s := Store{traits: engine.Traits{Name: engineName}}
 	switch engineName {

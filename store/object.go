@@ -11,36 +11,30 @@ import (
 	"github.com/quorate/quorate/internal/json/strictjson"
 )
 
-// Object is a JSON object kept as its literal text: what you do not touch stays
-// as it was written, with numbers beyond 2^53, escapes, key order and repeated
-// keys. The zero value is {}.
+// Object is a JSON object that is stored as text, so that the parts you do not change are preserved
+// exactly. That includes numbers beyond 2^53, escapes, key order and duplicate keys. The zero value
+// is {}.
 //
-// An Object is a value. Copying one is cheap, and a change to a copy never shows
-// in the other. Reading is safe for concurrent use; changing one Object is not
-// safe beside other uses of the same variable.
+// An Object is cheap to copy, and changing a copy never affects the original. Concurrent reads are
+// safe, but a change must not run concurrently with any other use of the same variable.
 //
-// White space between tokens is not kept, so two Objects are equal by == if they
-// have the same text apart from it.
+// White space between tokens is removed, so two Objects are equal by == if the rest of their text
+// is equal. If a key occurs several times, [Object.Get] and [Object.Set] use its last value.
 //
-// If a key is repeated, the last of its values counts: [Object.Get] returns it,
-// [Object.Set] replaces it, and the earlier ones stay as they are.
-//
-// An Object is valid JSON in UTF-8 with at most 999 nested levels. What is not is
-// refused when it is parsed or set.
+// An Object is always valid JSON in UTF-8, nested at most 999 levels deep. Other input is rejected
+// when it is parsed or set.
 type Object struct {
 	raw string // compact; "" stands for {}
 }
 
-// ParseObject returns the JSON object in raw. Any other text is refused with an
-// [*InvalidDataError].
+// ParseObject parses raw as a JSON object. It returns an [*InvalidDataError] for any other input.
 func ParseObject(raw string) (Object, error) {
 	text, err := parseContainer(raw, '{', "object")
 	return makeObject(text), err
 }
 
-// NewObject encodes v as JSON, as [Object.Set] does, and returns the Object it
-// makes. v must encode to a JSON object: a struct or a map, for example. The error
-// matches [ErrInvalid].
+// NewObject encodes v by the rules of [Object.Set]. v must encode to a JSON object, as a struct or
+// a map does. Any error matches [ErrInvalid].
 func NewObject(v any) (Object, error) {
 	if o, ok := v.(Object); ok {
 		return o, nil
@@ -127,18 +121,17 @@ func (o Object) Has(key string) bool {
 	return false
 }
 
-// Set encodes v as JSON and makes it the value of key: in place if the key is
-// there, else as the last member. All other text stays as it is. It copies the
-// object's text once, so to set many keys of a large object, build a struct or a
-// map and use [NewObject].
+// Set encodes v as JSON and stores it under key. An existing key keeps its position, and a new key
+// is appended. Each call copies the object's text, so to set many keys of a large object, pass a
+// struct or a map to [NewObject] instead.
 //
-// v is encoded as encoding/json does, but without HTML escaping. A
-// json.RawMessage is checked and then kept literally, apart from white space
-// between tokens. Set fails with [ErrInvalid], and changes nothing, if v cannot be encoded, is nested
-// too deep, or holds a text that is not UTF-8, as a key or a value.
+// Set follows encoding/json, with three differences: it does not escape HTML, it calls marshal
+// methods with pointer receivers even on values that are not addressable, and it rejects a struct
+// that holds data but has no exported field. A json.RawMessage is validated and stored verbatim,
+// apart from white space between tokens.
 //
-// Unlike encoding/json, it calls a marshal method with a pointer receiver wherever
-// the value is, and refuses a struct that holds data but has no exported field.
+// Set changes nothing and fails with [ErrInvalid] if v cannot be encoded, is nested too deeply, or
+// contains a key or string that is not UTF-8.
 func (o *Object) Set(key string, v any) error {
 	raw, err := o.with(key, v)
 	if err != nil {
@@ -212,7 +205,7 @@ func (o Object) Keys() []string {
 	return keys
 }
 
-// Len returns the number of different keys.
+// Len returns the number of distinct keys.
 func (o Object) Len() int { return len(o.Keys()) }
 
 // Decode decodes the whole object into v, a pointer, as encoding/json does.
@@ -223,13 +216,12 @@ func (o Object) Decode(v any) error {
 	return nil
 }
 
-// MarshalJSON returns the object's text. Note that json.Marshal escapes <, > and
-// & in what it gets from here; a json.Encoder with SetEscapeHTML(false) does not.
+// MarshalJSON returns the object's text. json.Marshal escapes <, > and & in that text. To prevent
+// that, use a json.Encoder with SetEscapeHTML(false).
 func (o Object) MarshalJSON() ([]byte, error) { return []byte(o.Raw()), nil }
 
-// UnmarshalJSON replaces the object by the one in data, which must be a JSON
-// object. As with other types, null changes nothing. Errors are as for
-// [ParseObject].
+// UnmarshalJSON replaces o with the JSON object in data. JSON null leaves o unchanged. It returns
+// the same errors as [ParseObject].
 func (o *Object) UnmarshalJSON(data []byte) error {
 	if string(data) == "null" {
 		return nil
@@ -279,14 +271,13 @@ func (m *member) next(raw string) bool {
 
 func (m *member) is(raw, key string) bool { return jsontext.Is(raw[m.key:m.start-1], key) }
 
-// List is a JSON array kept as its literal text. All that is said about [Object]
-// holds for it too. The zero value is [].
+// List is a JSON array that is stored as text, with the same guarantees as [Object]. The zero value
+// is [].
 type List struct {
 	raw string // compact; "" stands for []
 }
 
-// ParseList returns the JSON array in raw. Any other text is refused with an
-// [*InvalidDataError].
+// ParseList parses raw as a JSON array. It returns an [*InvalidDataError] for any other input.
 func ParseList(raw string) (List, error) {
 	text, err := parseContainer(raw, '[', "array")
 	return makeList(text), err
@@ -347,9 +338,8 @@ func (l List) Decode(v any) error {
 // escaping.
 func (l List) MarshalJSON() ([]byte, error) { return []byte(l.Raw()), nil }
 
-// UnmarshalJSON replaces the array by the one in data, which must be a JSON
-// array. As with other types, null changes nothing. Errors are as for
-// [ParseList].
+// UnmarshalJSON replaces l with the JSON array in data. JSON null leaves l unchanged. It returns
+// the same errors as [ParseList].
 func (l *List) UnmarshalJSON(data []byte) error {
 	if string(data) == "null" {
 		return nil

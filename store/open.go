@@ -15,8 +15,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Open opens an engine, returns a store on it and creates what is missing of its
-// schema: see [New]. The store's Close closes the engine.
+// Open opens a database and returns a store on it. Like [New], it creates or upgrades the store's
+// tables. Closing the store also closes the database.
 //
 //	st, err := store.Open(ctx, sqlite.File("fleet.db"))
 func Open(ctx context.Context, source engine.Source, opts ...Option) (*Store, error) {
@@ -35,11 +35,12 @@ func Open(ctx context.Context, source engine.Source, opts ...Option) (*Store, er
 	return s, nil
 }
 
-// New returns a store on an engine that is open and creates what is missing of its
-// schema. Tables that others made are adopted and never rebuilt. Many workers may
-// do so on the same database at once. It blocks until the schema is there or ctx
-// ends; the errors are [ErrInvalid], [ErrSchema], [ErrUnavailable], the context's.
-// The caller closes the engine, after the last use of the store.
+// New returns a store on an open engine, and creates or upgrades the store's tables. Compatible
+// tables that another service created are extended, never rebuilt. Several processes may call New
+// on one database concurrently. The caller must close the engine after the last use of the store.
+//
+// New blocks until the tables are ready or ctx ends. It can fail with [ErrInvalid], [ErrSchema],
+// [ErrUnavailable] or the context's error.
 func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error) {
 	if eng == nil {
 		return nil, &InvalidError{Field: "engine", Reason: "is nil"}
@@ -79,9 +80,9 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 	return s, nil
 }
 
-// Close closes the engine if [Open] opened it; calls under way then end with an
-// error, later ones with [ErrClosed]. A store made by [New] only stops cleaning up
-// after its sends. Closing twice is no error.
+// Close stops the store's background work. If the store came from [Open], Close also closes the
+// engine: calls in progress then fail, and later calls return [ErrClosed]. It is safe to call Close
+// more than once.
 func (s *Store) Close() error {
 	s.chores.Close()
 	s.statistics.Close()
@@ -92,9 +93,9 @@ func (s *Store) Close() error {
 	return s.eng.Close()
 }
 
-// Ping reports whether commits would work now: nil, or an error that says why
-// not: [ErrUnavailable] (unreachable, or no leader), [ErrSchema] (the tables are
-// missing), [ErrClosed]. It blocks for up to two requests.
+// Ping returns nil if the store can currently commit. It fails with [ErrUnavailable] if the
+// database is unreachable or has no leader, with [ErrSchema] if the tables are missing or too new,
+// or with [ErrClosed]. It takes up to two requests.
 func (s *Store) Ping(ctx context.Context) error {
 	err := s.limited(ctx, func(ctx context.Context) error {
 		if err := s.eng.Ping(ctx); err != nil {

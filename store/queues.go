@@ -12,11 +12,12 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Consistency is how fresh a scan must be. Loads are always linearizable, since
-// commits build on them.
+// Consistency specifies how fresh the results of a list or count must be. Loads always use
+// [Linearizable], because commits are based on them.
 type Consistency = engine.Consistency
 
-// The levels of consistency. Linearizable is the zero value.
+// These are the consistency levels, which [engine.Consistency] describes. Linearizable is the zero
+// value.
 const (
 	Linearizable = engine.Linearizable
 	Weak         = engine.Weak
@@ -29,7 +30,7 @@ type OutboxEntry struct {
 	Seq int64
 	// Target is the execution the event is for, empty if none.
 	Target string
-	// Event is the event.
+	// Event is the message to deliver.
 	Event Event
 }
 
@@ -42,35 +43,38 @@ type SpawnEntry struct {
 	Spawn
 }
 
-// TraceStep is one step of an execution's trace.
+// TraceStep is one entry in an execution's trace, the log that [Commit.Trace] and
+// [Store.AppendTrace] write.
 type TraceStep struct {
-	// Index grows by one with each step, also when old steps are removed.
+	// Index increases by one with each step. Removing old steps does not renumber the others.
 	Index int64
-	// Entry is the step.
+	// Entry is the recorded data.
 	Entry Object
 }
 
 // OutboxQuery selects entries of the outbox.
 type OutboxQuery struct {
-	// Target keeps the entries for one target; empty keeps all. There is no index by
-	// target, so entries for others are skipped one by one: give After too. If millions of
-	// them stay, create an index on outbox(target_id,seq); it costs every commit that emits.
+	// Target, if set, selects the entries for one recipient. The outbox has no index on the target,
+	// so also set After to avoid rescanning other entries. If millions of those accumulate, create
+	// an index on outbox(target_id,seq), which adds a cost to every commit that emits.
 	Target string
-	// After leaves out the entries up to this sequence number. Give it the last number that
-	// you saw, so that entries which cannot be delivered hold up no others.
+	// After selects only entries with a greater sequence number. Set it to the last number that you
+	// saw, so that undeliverable entries do not block the others.
 	After int64
-	// Limit is the largest number of entries, 100 if it is 0.
+	// Limit is the maximum number of entries. The default is 100.
 	Limit int
 }
 
-// PendingOutbox returns entries of the outbox, oldest first. An entry stays, with the
-// same event id, until it is acknowledged, so delivery is at least once; two readers
-// at the same time get the same entries. Sequence numbers are never given twice and
-// become visible in their order (on PostgreSQL only within one execution; a lower
-// one may appear after a higher one, so begin again at 0 now and then). Errors:
-// [ErrInvalid], [ErrUnavailable], [ErrClosed], the context's. Entries that are not
-// valid are left out, each with an [*InvalidDataError] in the error, and the valid
-// ones are returned beside it; if there are none in a whole page, the next one is read.
+// PendingOutbox returns unacknowledged outbox entries, oldest first. Delivery is at least once: an
+// entry remains, with the same event id, until you call [Store.AckOutbox]. Concurrent readers get
+// the same entries.
+//
+// Sequence numbers are never reused, and become visible in order. On PostgreSQL, that order holds
+// only within one execution, so reset q.After to 0 periodically to find entries that appeared late.
+//
+// If some entries are invalid, PendingOutbox returns the valid ones together with an error that
+// wraps an [*InvalidDataError] for each invalid one. If a whole page is invalid, it reads the next
+// page. It can also fail with [ErrInvalid], [ErrUnavailable], [ErrClosed] or the context's error.
 func (s *Store) PendingOutbox(ctx context.Context, q OutboxQuery) ([]OutboxEntry, error) {
 	sql, args := `SELECT seq AS seq,target_id AS target,event AS event FROM outbox WHERE seq>? ORDER BY seq LIMIT ?`, []engine.Value{engine.Int(q.After)}
 	if q.Target != "" {
@@ -102,19 +106,18 @@ func (s *Store) PendingOutbox(ctx context.Context, q OutboxQuery) ([]OutboxEntry
 	return out, errors.Join(invalid...)
 }
 
-// SpawnQuery selects children to create.
+// SpawnQuery selects entries for [Store.PendingSpawns].
 type SpawnQuery struct {
-	// After leaves out the entries up to this sequence number, as in [OutboxQuery].
+	// After selects only entries with a greater sequence number, as in [OutboxQuery].
 	After int64
-	// Limit is the largest number of entries, 100 if it is 0.
+	// Limit is the maximum number of entries. The default is 100.
 	Limit int
 }
 
-// PendingSpawns returns children to create, oldest first. An entry stays until it is
-// acknowledged. If the child is there already, whoever created it and whether or not it
-// has finished, committing it at version 0 is a conflict that changes nothing, neither
-// of the child nor of the parent: acknowledge the entry then. Errors as for
-// [Store.PendingOutbox].
+// PendingSpawns returns unacknowledged requests to create children, oldest first. Create each child
+// by committing it at version 0, and then call [Store.AckSpawn]. If the child already exists,
+// finished or not, that commit fails with a conflict and changes nothing. Acknowledge the entry in
+// that case too. PendingSpawns returns the same errors as [Store.PendingOutbox].
 func (s *Store) PendingSpawns(ctx context.Context, q SpawnQuery) ([]SpawnEntry, error) {
 	const sql = `SELECT seq AS seq,parent_id AS parent,child_id AS child,root_path AS root_path,context AS context FROM spawns WHERE seq>? ORDER BY seq LIMIT ?`
 	rows, err := s.scanRows(ctx, spawnContexts, "pending spawns", q.Limit, sql, []engine.Value{engine.Int(q.After)}, "seq", "parent", "child", "root_path", "context")
@@ -141,18 +144,17 @@ func (s *Store) PendingSpawns(ctx context.Context, q SpawnQuery) ([]SpawnEntry, 
 
 // TimerQuery selects timers.
 type TimerQuery struct {
-	// Due keeps the timers that are due at this time; the zero time stands for now.
+	// Due selects the timers that are due at or before this time. The zero time means now.
 	Due time.Time
-	// After leaves out the timers up to this one, in the order of [Store.DueTimers]. Give
-	// it the last one that you saw, so that timers which cannot be handled hold up no
-	// others. The zero Timer begins at the first.
+	// After, if set, continues the list after this timer. Set it to the last timer that you saw, so
+	// that timers which cannot be handled do not block the others.
 	After Timer
-	// Limit is the largest number of timers, 100 if it is 0.
+	// Limit is the maximum number of timers. The default is 100.
 	Limit int
 }
 
-// DueTimers returns timers that are due: earliest first, ties by execution and path. A
-// commit that handles one says so by [Commit.Fires]. Errors as for
+// DueTimers returns the timers that are due, ordered by time, execution id and path. To handle and
+// remove a timer, add it to [Commit.Fires]. DueTimers returns the same errors as
 // [Store.PendingOutbox].
 func (s *Store) DueTimers(ctx context.Context, q TimerQuery) ([]Timer, error) {
 	due := toSeconds(q.Due)
@@ -190,8 +192,8 @@ func (s *Store) DueTimers(ctx context.Context, q TimerQuery) ([]Timer, error) {
 	return out, errors.Join(invalid...)
 }
 
-// ReadTrace returns the steps of an execution's trace that are kept, oldest
-// first. It is empty if there are none. Errors as for [Store.PendingOutbox].
+// ReadTrace returns the retained steps of an execution's trace, oldest first: see [WithTraceMax].
+// The result is empty if there are none. It returns the same errors as [Store.PendingOutbox].
 func (s *Store) ReadTrace(ctx context.Context, id string) ([]TraceStep, error) {
 	if err := s.limits.name("id", id); err != nil {
 		return nil, err

@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Read is a validated read of one execution, ready to be sent. Make one with the
-// Prepare methods of [Store] and send it with [Store.Fetch], once.
+// Read is a validated read of one execution. Create it with a method such as [Store.PrepareLoad],
+// and pass it to [Store.Fetch] once.
 type Read struct {
 	kind      readKind
 	id, event string
@@ -40,12 +40,12 @@ const (
 type Loaded struct {
 	// Execution is the execution, or nil if there is none.
 	Execution *Execution
-	// Processed reports whether the event is in the execution's dedupe ledger. It
-	// is false if there is no execution.
+	// Processed reports whether a commit has recorded the event in [Commit.ProcessedEvent]. It is
+	// false if the execution does not exist.
 	Processed bool
 }
 
-// Loaded returns what was read. Each call returns a copy of its own.
+// Loaded returns the result of a read that has been fetched. Each call returns an independent copy.
 func (r *Read) Loaded() Loaded {
 	if r.exec == nil {
 		return Loaded{Processed: r.processed}
@@ -53,7 +53,7 @@ func (r *Read) Loaded() Loaded {
 	return Loaded{Execution: r.exec.Clone(), Processed: r.processed}
 }
 
-// PrepareLoad validates a load. It does not block. The errors are
+// PrepareLoad prepares a [Store.Load] for [Store.Fetch]. It does not block. Any error is an
 // [*InvalidError].
 func (s *Store) PrepareLoad(id string) (*Read, error) {
 	if err := s.limits.name("id", id); err != nil {
@@ -62,12 +62,12 @@ func (s *Store) PrepareLoad(id string) (*Read, error) {
 	return &Read{kind: readLoad, id: id}, nil
 }
 
-// PrepareLoadForEvent validates a load for an event, as [Store.PrepareLoad].
+// PrepareLoadForEvent is like [Store.PrepareLoad], but prepares a [Store.LoadForEvent].
 func (s *Store) PrepareLoadForEvent(id, event string) (*Read, error) {
 	return s.prepareForEvent(readLoadForEvent, id, event)
 }
 
-// PrepareIsProcessed validates a look into the ledger, as [Store.PrepareLoad].
+// PrepareIsProcessed is like [Store.PrepareLoad], but prepares a [Store.IsProcessed].
 func (s *Store) PrepareIsProcessed(id, event string) (*Read, error) {
 	return s.prepareForEvent(readIsProcessed, id, event)
 }
@@ -79,9 +79,11 @@ func (s *Store) prepareForEvent(kind readKind, id, event string) (*Read, error) 
 	return &Read{kind: kind, id: id, event: event}, nil
 }
 
-// Load returns an execution. It blocks for one linearizable read. Errors:
-// [*NotFoundError], [*InvalidDataError] if what is stored is not an execution,
-// [*RolledBackError], [*InvalidError], [ErrUnavailable], [ErrClosed], the context's.
+// Load returns the execution with the given id, using one read at the level [engine.Linearizable].
+//
+// It returns a [*NotFoundError] if the execution does not exist, and an [*InvalidDataError] if the
+// stored data cannot be decoded. It can also fail with a [*RolledBackError], an [*InvalidError],
+// [ErrUnavailable], [ErrClosed] or the context's error.
 func (s *Store) Load(ctx context.Context, id string) (*Execution, error) {
 	r, err := s.PrepareLoad(id)
 	if err != nil {
@@ -93,9 +95,9 @@ func (s *Store) Load(ctx context.Context, id string) (*Execution, error) {
 	return r.exec, nil
 }
 
-// LoadForEvent returns an execution, nil if there is none, and whether an event
-// was processed already, both from the same state. Errors as for [Store.Load],
-// without [ErrNotFound].
+// LoadForEvent loads an execution and checks whether it has already processed an event, both on one
+// snapshot. If the execution does not exist, the result's Execution is nil and there is no error.
+// Other errors are the same as for [Store.Load].
 func (s *Store) LoadForEvent(ctx context.Context, id, event string) (Loaded, error) {
 	r, err := s.PrepareLoadForEvent(id, event)
 	if err != nil {
@@ -107,8 +109,9 @@ func (s *Store) LoadForEvent(ctx context.Context, id, event string) (Loaded, err
 	return Loaded{Execution: r.exec, Processed: r.processed}, nil
 }
 
-// IsProcessed reports whether an event is in the dedupe ledger of an execution.
-// Errors: [*InvalidError], [ErrUnavailable], [ErrClosed], the context's.
+// IsProcessed reports whether a commit of the execution has recorded the event in
+// [Commit.ProcessedEvent]. It can fail with an [*InvalidError], [ErrUnavailable], [ErrClosed] or
+// the context's error.
 func (s *Store) IsProcessed(ctx context.Context, id, event string) (bool, error) {
 	r, err := s.PrepareIsProcessed(id, event)
 	if err != nil {
@@ -120,10 +123,10 @@ func (s *Store) IsProcessed(ctx context.Context, id, event string) (bool, error)
 	return r.processed, nil
 }
 
-// LoadMany returns executions in the order of ids, nil for those that are not
-// there, all from one state. Rows that hold invalid data are nil too, and the
-// error joins an [*InvalidDataError] for each; other errors are as for
-// [Store.Load], without [ErrNotFound], and then nothing is returned.
+// LoadMany loads several executions from one snapshot, and returns them in the order of ids. A
+// missing execution is nil, without an error. An execution with invalid data is also nil, and the
+// error wraps an [*InvalidDataError] for it. After any other error of [Store.Load], LoadMany
+// returns no executions.
 func (s *Store) LoadMany(ctx context.Context, ids ...string) ([]*Execution, error) {
 	reads := make([]*Read, len(ids))
 	for i, id := range ids {

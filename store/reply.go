@@ -19,8 +19,9 @@ type Reply struct {
 	Data Object
 }
 
-// PrepareReply is [Store.PrepareDropEntries] for one entry that is answered without a commit. The
-// reply is stored only if this write removes the entry. It serves the fleet.
+// PrepareReply prepares a write that removes a call from the inbox and stores its reply, without
+// changing the execution. The reply is stored only if this write removes the entry: see
+// [Store.PrepareDropEntries]. The method exists for package fleet.
 func (s *Store) PrepareReply(e *InboxEntry, r Reply) (*Write, error) {
 	w, err := s.PrepareDropEntries(e)
 	if err != nil {

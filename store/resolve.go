@@ -10,9 +10,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Overtaken returns the conflict that w is bound to meet, now that earlier, another
-// write of the same execution, has ended with err; nil if w may still win. w must
-// not have been sent yet. Sending it could only cost a request.
+// Overtaken predicts whether the unsent commit w will conflict, so that the caller can save a
+// request. earlier is a previous write to the same execution, and err is its result. Overtaken
+// returns the conflict if it is certain, and nil if w may still succeed.
 func (w *Write) Overtaken(earlier *Write, err error) error {
 	if !w.IsCommit() || !earlier.IsCommit() {
 		return nil
@@ -52,10 +52,12 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 	return nil
 }
 
-// Settle sends a commit again whose outcome was unknown, until it has a verdict. It
-// is applied at most once, also if the first request arrives after all. unknown is
-// the error that the commit ended with, in this process; in another one, use
-// [Store.Resolve]. It blocks as [Store.Commit] does, with the same errors.
+// Settle resends a commit whose outcome was unknown, until the outcome is definite. The commit is
+// applied at most once, even if the original request arrives late. Settle blocks and fails like
+// [Store.Commit].
+//
+// unknown must be the error that the commit returned in this process. From another process, use
+// [Store.Resolve].
 func (s *Store) Settle(ctx context.Context, unknown *UnknownError) (Committed, error) {
 	w := unknown.Again()
 	if w == nil {
@@ -67,26 +69,25 @@ func (s *Store) Settle(ctx context.Context, unknown *UnknownError) (Committed, e
 	return w.Committed(), nil
 }
 
-// Resolution is what [Store.Resolve] finds out about a commit.
+// Resolution is the outcome of a commit, as determined by [Store.Resolve].
 type Resolution uint8
 
 const (
-	// ResolutionUnclear: the execution has moved on by more than one version, or
-	// is gone. The commit may have been applied and built upon, or not.
+	// ResolutionUnclear means that the execution's row no longer shows the outcome, for example
+	// because it has been deleted or has advanced by several versions.
 	ResolutionUnclear Resolution = iota
-	// ResolutionCommitted: the commit was applied, and is the last one that was
-	// made by this library.
+	// ResolutionCommitted means that the commit was applied.
 	ResolutionCommitted
-	// ResolutionLost: another commit took its place; it left nothing behind and
-	// never will.
+	// ResolutionLost means that a competing commit succeeded. This commit was not applied and never
+	// will be.
 	ResolutionLost
-	// ResolutionOpen: the execution is as it was before. The commit has not been
-	// applied; as long as a request may still be on its way, it may yet be.
-	// Committing again on the same version settles it: one of the two wins.
+	// ResolutionOpen means that the execution is unchanged. The commit has not been applied, but a
+	// delayed request could still apply it. To force a decision, commit again on the same version:
+	// only one of the two commits can succeed.
 	ResolutionOpen
 )
 
-// String returns the resolution in a word.
+// String returns "committed", "lost", "open" or "unclear".
 func (r Resolution) String() string {
 	switch r {
 	case ResolutionCommitted:
@@ -99,10 +100,12 @@ func (r Resolution) String() string {
 	return "unclear"
 }
 
-// Resolve reports what became of a commit that ended with an [*UnknownError],
-// whose Ref it takes. It blocks for one linearizable read, and on PostgreSQL until the
-// synchronous standby has what was read. Errors:
-// [ErrInvalid], [ErrRolledBack], [ErrUnavailable], [ErrClosed], the context's.
+// Resolve looks up the outcome of a commit without resending it. ref comes from the commit's
+// [*UnknownError], and may be used in any process.
+//
+// Resolve takes one read at the level [engine.Linearizable]. On PostgreSQL, it also waits until any
+// synchronous standby has the data that it read. It can fail with [ErrInvalid], [ErrRolledBack],
+// [ErrUnavailable], [ErrClosed] or the context's error.
 func (s *Store) Resolve(ctx context.Context, ref CommitRef) (Resolution, error) {
 	if err := s.limits.name("CommitRef.ID", ref.ID); err != nil {
 		return ResolutionUnclear, err

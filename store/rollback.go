@@ -16,29 +16,32 @@ import (
 // An execution that is deleted and created again starts at version 1 too. The column quorate_created tells the two
 // apart. It is written only at creation, so updates do not pay for it.
 
-// ErrRolledBack: the execution is at an earlier version than one that was acknowledged,
-// so the database has lost commits, or an older state was restored. The error is a
-// [*RolledBackError].
+// ErrRolledBack means that the database has lost acknowledged commits, for example because a backup
+// was restored. The error is a [*RolledBackError]. docs/restore.md explains how to recover.
 //
-// A rollback is not noticed for an execution that the process has not used lately, or that others have moved past the lost
-// version meanwhile. Nor is it for one that is missing altogether, since that may have been deleted, or for one of another
-// service whose JSON has no created_at.
+// The store detects a rollback when it finds an execution at a lower version than it has seen
+// before. It cannot do so if:
 //
-// A running fleet also checks every 2 s whether sequence numbers were given out again. If so, it logs that, forgets its
-// cached states and rereads the inbox.
+//   - this process has not used the execution recently;
+//   - other processes have since advanced the execution past the lost version;
+//   - the execution is missing, because it may have been deleted;
+//   - another service wrote the execution, and its JSON has no created_at.
+//
+// A running fleet also checks every 2 s whether sequence numbers have been reused. If so, it logs
+// the rollback, clears its cached states and rereads the inbox.
 var ErrRolledBack = errors.New("rolled back")
 
-// RolledBackError says that an execution went back behind a version that a commit or a
-// load of this process had reported. The operation had no effect, unless the
-// error matches [ErrOutcomeUnknown] too. It is reported once: from then on the version in
-// the database counts, and trying again works with that. It matches [ErrRolledBack].
+// RolledBackError reports that an execution has a lower version than this process previously
+// committed or loaded. It matches [ErrRolledBack]. The operation had no effect, unless the error
+// also matches [ErrOutcomeUnknown]. Each rollback is reported once, so a retry works with the
+// version that is now stored.
 //
-// A process remembers the versions of the executions it used last, some thousands. One
-// that was deleted and created again did not go back.
+// A process remembers the versions of a few thousand recently used executions. Deleting and
+// recreating an execution does not count as a rollback.
 type RolledBackError struct {
-	// ID is the execution.
+	// ID is the execution's id.
 	ID string
-	// Known is the version that was acknowledged, Found the one in the database.
+	// Known is the version that this process had seen. Found is the version in the database.
 	Known, Found int64
 }
 

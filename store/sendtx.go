@@ -14,20 +14,23 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// SendTx puts an event into the inbox within tx, a transaction on the store's SQLite or PostgreSQL
-// database. With a key it is accepted once, as by [Store.PrepareSendOnce]; expired keys are removed
-// with the store's own sends. The errors are [ErrInvalid] and those of tx. One for a deadlock also
-// matches [engine.ErrNotApplied]: roll tx back, and run it again.
+// SendTx adds an event to the inbox within tx, your own transaction on the store's SQLite or
+// PostgreSQL database. A non-empty key deduplicates the event, as in [Store.PrepareSendOnce].
+// Expired keys are cleaned up during the store's own sends.
 //
-// The event is as durable as tx. A SQLite transaction that is less durable than the store's own is
-// logged once: see package sqlite for how to open its database.
+// SendTx fails with [ErrInvalid] or an error from tx. A deadlock error also matches
+// [engine.ErrNotApplied]: roll back and retry the transaction.
 //
-// A pool is refused with [ErrInvalid], also inside a wrapper. To find that out takes one more statement in tx, unless
-// it is a [*sql.Tx], embeds one, or comes from postgres.Pgx.
+// The event is as durable as tx. The store logs one warning if a SQLite transaction is less durable
+// than its own. Package sqlite shows how to open the database with the right settings.
 //
-// On PostgreSQL the store wakes the fleets when it sees that tx has ended, or when it closes. If that fails, it is
-// logged, and the next poll finds the events. On SQLite this method wakes nobody, since a wake-up is a write that
-// has to wait for tx. So a fleet's SendTx follows it with an empty send, for which it does not wait.
+// Passing a connection pool as tx fails with [ErrInvalid], even if the pool is wrapped. This check
+// takes an extra statement, unless tx is a [*sql.Tx], embeds one, or comes from postgres.Pgx.
+//
+// On PostgreSQL, the store wakes the workers once it sees that tx has ended, or when it is closed.
+// If that fails, it logs the failure, and the workers find the event with their next poll. On
+// SQLite, this method does not wake workers, because doing so is a write that would have to wait
+// for tx. The fleet's SendTx wakes them with an additional asynchronous write.
 func (s *Store) SendTx(ctx context.Context, tx engine.Execer, key string, e Send) error {
 	return s.sendTx(ctx, tx, key, []Send{e})
 }
@@ -118,8 +121,8 @@ func isDeadlock(err error) bool {
 	return errors.As(err, &server) && server.SQLState() == "40P01"
 }
 
-// SendStatements is [Store.SendTx] for a transaction of the store's engine: it returns the statements
-// to run in it. Running them again within 24 hours sends nothing, with or without a key.
+// SendStatements is like [Store.SendTx], but returns statements for you to run in a transaction of
+// the store's engine. Running them again within 24 hours has no effect, even if key is empty.
 func (s *Store) SendStatements(ctx context.Context, key string, e Send) ([]engine.Statement, error) {
 	stmts, err := s.sendWithin(cmp.Or(key, ids.Random()), []Send{e}, "?")
 	if n, ok := s.eng.(engine.Notifier); ok && err == nil {

@@ -2,27 +2,26 @@ package store
 
 import "github.com/quorate/quorate/internal/sql/facts"
 
-// Status is where an [Execution] stands in its life: [StatusPending], [StatusRunning],
-// [StatusSuspended] or [StatusCancelling], and in the end [StatusDone], [StatusFailed]
-// or [StatusCancelled].
+// Status is the lifecycle state of an [Execution]. [StatusDone], [StatusFailed] and
+// [StatusCancelled] are final.
 type Status string
 
 // The statuses an Execution may have.
 const (
-	// StatusPending: created, not started. It is the status of a new Execution.
+	// StatusPending means created but not started. It is the status of a new execution.
 	StatusPending Status = "PENDING"
-	// StatusRunning: started and not finished.
+	// StatusRunning means started but not finished.
 	StatusRunning Status = "RUNNING"
-	// StatusDone: finished by itself.
+	// StatusDone means finished normally.
 	StatusDone Status = "DONE"
-	// StatusCancelled: finished because it was cancelled.
+	// StatusCancelled means ended by a cancellation.
 	StatusCancelled Status = "CANCELLED"
-	// StatusSuspended: paused until it is resumed.
+	// StatusSuspended means paused until it is resumed.
 	StatusSuspended Status = "SUSPENDED"
-	// StatusCancelling: asked to cancel, still winding down.
-	// A fleet never sets it, and treats it like StatusRunning.
+	// StatusCancelling means that a cancellation is in progress. A fleet never sets this status,
+	// and treats it like StatusRunning.
 	StatusCancelling Status = "CANCELLING"
-	// StatusFailed: finished by an error.
+	// StatusFailed means ended by an error.
 	StatusFailed Status = "FAILED"
 )
 

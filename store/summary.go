@@ -12,9 +12,9 @@ import (
 	"github.com/quorate/quorate/internal/json/jsontext"
 )
 
-// Summary is what a list shows of an execution. The store sets the times itself, by the
-// clock of the process that commits. Where another service wrote the execution, they come
-// from its JSON, and are zero if it has none.
+// Summary holds the fields of an execution that [Store.List] returns. The store sets its times from
+// the clock of the committing process. If another service wrote the execution, the times come from
+// its JSON, and are zero if they are missing there.
 type Summary struct {
 	ID, DefinitionID    string
 	Status              Status
@@ -23,8 +23,8 @@ type Summary struct {
 	Error    string
 	Version  int64
 	ParentID string
-	// CreatedAt is when the execution was created, MovedAt when it last moved, FinishedAt
-	// when it finished. FinishedAt is zero before that.
+	// CreatedAt is when the execution was created, and MovedAt is when it last changed. FinishedAt
+	// is when it finished, or zero if it has not.
 	CreatedAt, MovedAt, FinishedAt time.Time
 }
 
@@ -146,8 +146,9 @@ const (
 	labelError  = ".error"
 )
 
-// ErrorGroup returns what errors have in common that differ in numbers and ids only: each word
-// with a digit in it becomes a #. Lists and counts by error go by it.
+// ErrorGroup normalises an error message by replacing each word that contains a digit with #.
+// Messages that differ only in numbers and ids thus give the same result. Lists and counts use it
+// to group errors.
 func ErrorGroup(text string) string {
 	var b strings.Builder
 	for text != "" && b.Len() < maxError {

@@ -2,10 +2,13 @@ package store
 
 import "context"
 
-// Commit stores one step of an execution, all of it or nothing. It blocks for
-// one request in the normal case. Errors: [*ConflictError] if the execution has
-// moved on, [*RolledBackError], [*InvalidError], [*UnknownError], [ErrUnavailable], [ErrClosed], an
-// engine's [engine.StatementError].
+// Commit atomically stores an execution's new state and its side effects. It normally takes one
+// request.
+//
+// It returns a [*ConflictError] if the execution has changed since it was loaded, and an
+// [*UnknownError] if the outcome could not be determined. It can also fail with a
+// [*RolledBackError], an [*InvalidError], [ErrUnavailable], [ErrClosed] or an
+// [engine.StatementError].
 func (s *Store) Commit(ctx context.Context, c *Commit) (Committed, error) {
 	w, err := s.PrepareCommit(c)
 	if err != nil {
@@ -17,7 +20,7 @@ func (s *Store) Commit(ctx context.Context, c *Commit) (Committed, error) {
 	return w.Committed(), nil
 }
 
-// Save commits an execution with nothing beside its state.
+// Save stores an execution. It is shorthand for a [Store.Commit] without side effects.
 func (s *Store) Save(ctx context.Context, e *Execution) (Committed, error) {
 	return s.Commit(ctx, &Commit{Execution: e})
 }
@@ -28,9 +31,9 @@ func (s *Store) apply(ctx context.Context, w *Write) (err error) {
 	return err
 }
 
-// AckOutbox removes outbox entries that were delivered. Numbers that are not
-// there are no error. Errors: [ErrInvalid], [ErrOutcomeUnknown] (acknowledging
-// again is safe), [ErrUnavailable], [ErrClosed].
+// AckOutbox removes delivered entries from the outbox. It ignores sequence numbers that do not
+// exist, so it is safe to retry. It can fail with [ErrInvalid], [ErrOutcomeUnknown],
+// [ErrUnavailable] or [ErrClosed].
 func (s *Store) AckOutbox(ctx context.Context, seqs ...int64) error {
 	w, err := s.PrepareAckOutbox(seqs...)
 	if err != nil || len(seqs) == 0 {
@@ -39,8 +42,8 @@ func (s *Store) AckOutbox(ctx context.Context, seqs ...int64) error {
 	return s.apply(ctx, w)
 }
 
-// AckSpawn removes spawns that were carried out, as [Store.AckOutbox] does for
-// the outbox.
+// AckSpawn removes spawn requests whose children have been created. It otherwise behaves like
+// [Store.AckOutbox].
 func (s *Store) AckSpawn(ctx context.Context, seqs ...int64) error {
 	w, err := s.PrepareAckSpawn(seqs...)
 	if err != nil || len(seqs) == 0 {
@@ -49,9 +52,8 @@ func (s *Store) AckSpawn(ctx context.Context, seqs ...int64) error {
 	return s.apply(ctx, w)
 }
 
-// DeleteTimer removes a timer that has fired, if it still holds that exact
-// FireAt: one that was rescheduled meanwhile stays. It is no error if there is
-// none. Errors as for [Store.AckOutbox].
+// DeleteTimer removes a timer that has fired. It does nothing if the timer no longer exists, or has
+// been rescheduled to a different FireAt. It returns the same errors as [Store.AckOutbox].
 func (s *Store) DeleteTimer(ctx context.Context, t Timer) error {
 	w, err := s.PrepareDeleteTimer(t)
 	if err != nil {
@@ -60,9 +62,9 @@ func (s *Store) DeleteTimer(ctx context.Context, t Timer) error {
 	return s.apply(ctx, w)
 }
 
-// AppendTrace adds a step to an execution's trace, outside of any commit. The
-// execution need not exist. Sent twice by a retry, the step is stored once.
-// Errors: [ErrInvalid], [ErrOutcomeUnknown], [ErrUnavailable], [ErrClosed].
+// AppendTrace appends a step to an execution's trace without a commit. The execution does not have
+// to exist. The step is stored once even if the store has to resend the request. AppendTrace can
+// fail with [ErrInvalid], [ErrOutcomeUnknown], [ErrUnavailable] or [ErrClosed].
 func (s *Store) AppendTrace(ctx context.Context, id string, step Object) error {
 	w, err := s.PrepareAppendTrace(id, step)
 	if err != nil {

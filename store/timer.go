@@ -7,30 +7,31 @@ import (
 	"time"
 )
 
-// TimerOp schedules or cancels the timer of one path of an execution.
+// TimerOp schedules or cancels a timer in [Commit.Timers]. Create one with [Schedule] or
+// [CancelTimer].
 type TimerOp struct {
 	// Path names the timer within its execution; it may be empty.
 	Path string
-	// FireAt is when it is due. Ignored if Cancel is set.
+	// FireAt is when the timer is due. It is ignored if Cancel is set.
 	FireAt time.Time
-	// Cancel removes the timer; it is no error if there is none.
+	// Cancel removes the timer, if it exists.
 	Cancel bool
 }
 
-// Schedule returns the operation that sets the timer of path, in place of one
-// that may be there.
+// Schedule returns an operation that sets the timer named path. It replaces the execution's
+// existing timer with that name.
 func Schedule(path string, at time.Time) TimerOp {
 	return TimerOp{Path: path, FireAt: at}
 }
 
-// CancelTimer returns the operation that removes the timer of path.
+// CancelTimer returns an operation that removes the timer named path.
 func CancelTimer(path string) TimerOp { return TimerOp{Path: path, Cancel: true} }
 
-// Timer is a timer of an execution.
+// Timer is a stored timer, as returned by [Store.DueTimers].
 type Timer struct {
-	// ExecutionID is the execution, Path the timer's name within it.
+	// ExecutionID identifies the execution, and Path names the timer within it.
 	ExecutionID, Path string
-	// FireAt is when it is due.
+	// FireAt is when the timer is due.
 	FireAt time.Time
 
 	seconds float64 // as stored, to the last bit
@@ -44,8 +45,9 @@ func (t Timer) at() float64 {
 	return toSeconds(t.FireAt)
 }
 
-// EventID is the id that the event of this timer has in every fleet that shares the
-// tables, whatever its language: by it the ledger recognises a timer that was handled.
+// EventID returns an event id for this firing of the timer. All services that share the tables
+// derive the same id, so recording it in [Commit.ProcessedEvent] lets them recognise a timer that
+// has been handled.
 func (t Timer) EventID() string {
 	return "timeout:" + t.ExecutionID + ":" + t.Path + ":" + pythonFloat(t.at())
 }

@@ -16,19 +16,17 @@ import (
 // without a commit and without an error.
 var ErrSkip = errors.New("skip this update")
 
-// Update loads an execution, lets fn prepare a commit on it, commits, and begins
-// again if another commit came in between, until the store's time limit passes or ctx
-// ends: then it returns the conflict. The Commit that fn gets holds the loaded
-// execution; fn changes it and adds what is to happen beside it. fn may be called
-// several times and must not keep anything from one call to the next.
+// Update loads an execution, passes it to fn in a [Commit], and commits the result. fn modifies the
+// commit's Execution, and may add side effects. After a conflict, Update starts again, so fn may
+// run several times and must not carry state between calls. If ctx ends or the store's time limit
+// passes first, Update returns the conflict.
 //
-// A store's updates of one execution take turns, so that they do not conflict with each
-// other. One whose fn runs for more than 250 ms lets the next one begin. One that is still
-// waiting at the time limit fails with [ErrUnavailable].
+// Updates of the same execution through one Store run one at a time, to avoid conflicts. If fn
+// takes more than 250 ms, the next update starts anyway. An update that is still waiting for its
+// turn at the time limit fails with [ErrUnavailable].
 //
-// Update returns fn's error as it is, except [ErrSkip]: then it returns a zero
-// Committed and no error. Other errors are as for [Store.Load] and
-// [Store.Commit].
+// If fn returns [ErrSkip], Update returns a zero Committed and no error. Any other error from fn is
+// returned unchanged. Update can also fail like [Store.Load] and [Store.Commit].
 func (s *Store) Update(ctx context.Context, id string, fn func(*Commit) error) (Committed, error) {
 	if s.updateAttempts > 0 {
 		return Update(ctx, s, id, fn)

@@ -6,16 +6,16 @@ import (
 	"github.com/quorate/quorate/internal/sql/plan"
 )
 
-// Committed is what a won commit reports.
+// Committed is the result of a successful commit.
 type Committed struct {
-	// ID is the execution, Version its new version.
+	// ID is the execution's id, and Version is its new version.
 	ID      string
 	Version int64
-	// Token is the commit's random token, which the row now carries.
+	// Token is the unique token that the commit wrote into the execution's row.
 	Token string
-	// Outbox and Spawns are the sequence numbers that the emits and spawns got,
-	// in order. They are empty if there were none, if the commit was won by a request
-	// whose answer was lost, or if it was settled: see [Store.Settle].
+	// Outbox and Spawns are the sequence numbers of the commit's Emits and Spawns, in order. They
+	// are empty if there were none, if the response to the successful request was lost, or if the
+	// result comes from [Store.Settle].
 	Outbox, Spawns SeqRange
 
 	write *Write
@@ -29,9 +29,9 @@ func (c Committed) Ref() CommitRef {
 	return c.write.Ref()
 }
 
-// Execution returns the state as it was committed, at its new version, ready to
-// build the next commit on. Each call returns a copy of its own. It returns nil
-// for a zero Committed, which [Store.Update] returns for [ErrSkip].
+// Execution returns the committed state at its new version, on which you can base the next commit.
+// Each call returns an independent copy. It returns nil for a zero Committed, which [Store.Update]
+// returns after [ErrSkip].
 func (c Committed) Execution() *Execution {
 	if c.write == nil {
 		return nil
@@ -39,7 +39,7 @@ func (c Committed) Execution() *Execution {
 	return c.write.Next()
 }
 
-// Committed returns the result of a commit that was reported as won.
+// Committed returns the result of a commit that [Store.Apply] has reported as successful.
 func (w *Write) Committed() Committed {
 	c := Committed{ID: w.rows.ID, Version: w.rows.Base + 1, Token: w.rows.Token, write: w}
 	if b := w.rows.Beside; b != nil && !w.settles {
@@ -48,25 +48,25 @@ func (w *Write) Committed() Committed {
 	return c
 }
 
-// UnknownError says that a commit was sent and that its outcome could not be
-// learned. It matches [ErrOutcomeUnknown] and whatever Err wraps.
+// UnknownError reports that a commit was sent, but its outcome could not be determined. Pass it to
+// [Store.Settle] to find out. It matches [ErrOutcomeUnknown] and any error that Err wraps.
 type UnknownError struct {
 	// Ref identifies the commit; give it to [Store.Resolve] to ask later.
 	Ref CommitRef
-	// Found is the version last seen in the database, [NoVersion] if the row was
-	// not there; it means something only if Seen.
+	// Found is the last version seen in the database, or [NoVersion] if the row was missing. It is
+	// valid only if Seen is true.
 	Found int64
-	// Seen reports whether the row was looked at after the commit was sent.
+	// Seen reports whether the store read the row after sending the commit.
 	Seen bool
-	// Err is why no definite answer came.
+	// Err is the failure that prevented a definite response.
 	Err error
 
 	write *Write
 }
 
-// Again returns the very same commit, to be sent again until it has a verdict: it
-// is applied at most once, however often it is sent. It is nil if the error was not
-// made by this process. Most callers want [Store.Settle].
+// Again returns the original commit as a write that can be passed to [Store.Apply] again. The
+// commit is applied at most once, however often it is sent. Again returns nil if the error did not
+// originate in this process. Most callers should use [Store.Settle].
 func (e *UnknownError) Again() *Write {
 	if e.write == nil {
 		return nil
@@ -74,7 +74,7 @@ func (e *UnknownError) Again() *Write {
 	return e.write.again()
 }
 
-// Error describes what is known.
+// Error describes the commit, the last version seen and the cause.
 func (e *UnknownError) Error() string {
 	s := fmt.Sprintf("execution %q: outcome of the commit on version %d is unknown", e.Ref.ID, e.Ref.Base)
 	if e.Seen {
@@ -98,8 +98,8 @@ func (e *UnknownError) Unwrap() []error {
 	return []error{ErrOutcomeUnknown, e.Err}
 }
 
-// Unknown returns the error of a commit that was sent and has no caller
-// waiting any longer; err says why. Unknown must be called on a commit.
+// Unknown returns the error to report when a caller stops waiting for a commit that has been sent.
+// err is the reason for stopping. w must be a commit.
 func (w *Write) Unknown(err error) *UnknownError {
 	return &UnknownError{Ref: w.Ref(), Err: err, write: w}
 }

@@ -18,10 +18,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Write is a validated and encoded write, ready to be sent: a commit, or one of
-// the writes beside commits. It holds no reference to what the caller may change.
-// Make one with the Prepare methods of [Store] and send it with [Store.Apply],
-// once.
+// Write is a validated and encoded commit or other write. Create it with a method such as
+// [Store.PrepareCommit], and pass it to [Store.Apply] once. It shares no mutable memory with the
+// caller.
 type Write struct {
 	rows plan.Write
 	size int32
@@ -42,11 +41,11 @@ type Write struct {
 	later atomic.Pointer[[]string]
 }
 
-// Key returns the execution whose writes keep their order, or "" for writes
-// that have none.
+// Key returns the write's ordering key, which is usually the execution's id. Writes with the same
+// key must be applied in order. The key is empty if the write needs no ordering.
 func (w *Write) Key() string { return w.rows.ID }
 
-// Size returns about how many bytes the write takes on the way to the database.
+// Size returns the approximate number of bytes that the write adds to a request.
 func (w *Write) Size() int { return int(w.size) }
 
 // IsCommit reports whether the write is a commit.
@@ -61,11 +60,10 @@ func (w *Write) Ref() CommitRef {
 	return r
 }
 
-// Next returns the execution as it will be once this commit is won, to build
-// the next commit on without waiting for the outcome. The compare-and-swap of
-// that next commit tests the token of this one beside the version: if this one
-// loses, the next one loses too, whatever the winner wrote. Next must be called
-// on a commit.
+// Next returns the execution as it will be if this commit succeeds, so that you can build the next
+// commit without waiting. That next commit checks this commit's token as well as the version. If
+// this commit fails, the next one therefore conflicts, whatever a competing commit has written. w
+// must be a commit.
 func (w *Write) Next() *Execution {
 	e := *w.state
 	e.Version++
@@ -73,8 +71,8 @@ func (w *Write) Next() *Execution {
 	return &e
 }
 
-// PrepareCommit validates and encodes a commit. It does not block. The errors
-// are [*InvalidError].
+// PrepareCommit validates and encodes a commit for [Store.Apply]. It does not block. Any error is
+// an [*InvalidError].
 func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	if c == nil {
 		return nil, &InvalidError{Field: "Commit", Reason: "is nil"}
@@ -449,14 +447,14 @@ func (sp *Spawn) encode(l *Limits, row *plan.Spawn) error {
 	return document("Context", row.Context, l.MaxState)
 }
 
-// PrepareAckOutbox validates the acknowledgement of outbox entries. It does not
-// block. The errors are [*InvalidError].
+// PrepareAckOutbox prepares a [Store.AckOutbox] for [Store.Apply]. It does not block. Any error is
+// an [*InvalidError].
 func (s *Store) PrepareAckOutbox(seqs ...int64) (*Write, error) {
 	return s.prepareAck(plan.KindAckOutbox, seqs)
 }
 
-// PrepareAckSpawn validates the acknowledgement of spawns. It does not block.
-// The errors are [*InvalidError].
+// PrepareAckSpawn prepares a [Store.AckSpawn] for [Store.Apply]. It does not block. Any error is an
+// [*InvalidError].
 func (s *Store) PrepareAckSpawn(seqs ...int64) (*Write, error) {
 	return s.prepareAck(plan.KindAckSpawns, seqs)
 }
@@ -469,8 +467,8 @@ func (s *Store) prepareAck(kind plan.Kind, seqs []int64) (*Write, error) {
 	return &Write{rows: plan.Write{Kind: kind, Plain: plain}, size: int32(64 + 12*len(seqs))}, nil
 }
 
-// PrepareDeleteTimer validates the removal of a timer. It does not block. The
-// errors are [*InvalidError].
+// PrepareDeleteTimer prepares a [Store.DeleteTimer] for [Store.Apply]. It does not block. Any error
+// is an [*InvalidError].
 func (s *Store) PrepareDeleteTimer(t Timer) (*Write, error) {
 	if err := s.limits.name("Timer.ExecutionID", t.ExecutionID); err != nil {
 		return nil, err
@@ -485,8 +483,8 @@ func (s *Store) PrepareDeleteTimer(t Timer) (*Write, error) {
 	}, nil
 }
 
-// PrepareAppendTrace validates a trace step. It does not block. The errors are
-// [*InvalidError].
+// PrepareAppendTrace prepares a [Store.AppendTrace] for [Store.Apply]. It does not block. Any error
+// is an [*InvalidError].
 func (s *Store) PrepareAppendTrace(id string, step Object) (*Write, error) {
 	if err := s.limits.name("id", id); err != nil {
 		return nil, err

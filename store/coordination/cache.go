@@ -15,44 +15,46 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// CacheOptions set up a [Cache]. The zero value means the defaults.
+// CacheOptions configures a [Cache]. A zero field selects its default.
 type CacheOptions struct {
-	// StaleFor is how long after its end [Cache.GetOrSet] may still return a value when
-	// no new one can be computed. The default is not at all.
+	// StaleFor is how long after its expiry [Cache.GetOrSet] may return a value if computing a new
+	// one fails. By default, expired values are never returned.
 	StaleFor time.Duration
 
-	// EarlyRefresh, if positive, lets GetOrSet replace a value before its end, at
-	// random: the more likely, the nearer the end and the longer the computation takes.
-	// So among many readers one refreshes, and none waits at the end. A refresh comes
-	// when
+	// EarlyRefresh, if positive, lets GetOrSet recompute a value at a random time before it
+	// expires, so that one reader refreshes it and the others do not have to wait. A read refreshes
+	// the value if
 	//
 	//	remaining <= EarlyRefresh * (time the computation took) * -ln(random in (0,1])
 	//
-	// For 1 that is optimal: A. Vattani, F. Chierichetti, K. Lowenstein, "Optimal
+	// The value 1 is optimal: see A. Vattani, F. Chierichetti, K. Lowenstein, "Optimal
 	// Probabilistic Cache Stampede Prevention", PVLDB 8(8), 2015.
 	EarlyRefresh float64
 
-	// Cluster lets one process at a time compute a key, under a [Lock], rather than one
-	// goroutine of each process. The others wait. If the lock cannot be had because the
-	// database is unavailable, the value is computed anyway. Each key leaves a row of
-	// some 100 bytes that is never removed, so do not use it with unbounded keys.
+	// Cluster makes GetOrSet take a [Lock], so that only one process computes a key while the
+	// others wait. By default, one goroutine in each process does. If the database is unavailable,
+	// the value is computed without the lock. Each key leaves a permanent row of about 100 bytes,
+	// so do not use Cluster with an unbounded set of keys.
 	Cluster bool
 
-	// ClusterLease is the lease of that lock, which is kept alive. The default is 10 s.
+	// ClusterLease is the lease duration of the lock for Cluster, which is renewed automatically.
+	// The default is 10 s.
 	ClusterLease time.Duration
 
-	// MaxValue is the size of the largest value, in bytes. The default is 1 MiB.
+	// MaxValue is the maximum size of a value, in bytes. The default is 1 MiB.
 	MaxValue int
 }
 
-// Cache keeps values for a time, under keys and tags of its own: caches with other
-// prefixes have others. It is safe for concurrent use. Keys and tags are valid UTF-8
-// without NUL, 1 to 512 bytes, and compared byte by byte; values are any bytes.
+// Cache is a key-value cache in the database, with expiry and invalidation by tag. It is safe for
+// concurrent use. Keys and tags are 1 to 512 bytes of UTF-8 without NUL, and are compared byte by
+// byte. Values can be any bytes.
 //
-// All reads are linearizable: a read sees everything that was set, deleted or
-// invalidated, in any process, before it began. The engine's clock decides when a value
-// ends; where processes do not share one, each goes by its own. What a clock wrote that
-// was more than a minute ahead is not there. A background sweep removes ended values.
+// On SQLite and PostgreSQL, a read sees every change that any process completed before the read
+// began. For rqlite's exact guarantee, see docs/rqlite.md.
+//
+// Values expire by the engine's clock, which on rqlite is each process's own. A value is treated as
+// missing if its writer's clock was more than a minute ahead. Expired values are deleted in the
+// background.
 type Cache struct {
 	p    *Provider
 	name string
@@ -64,8 +66,9 @@ type Cache struct {
 	flights map[flightKey]*loading
 }
 
-// Cache returns the cache with a prefix, which follows the rules for names. All processes
-// should use the same options for a prefix. Errors are [ErrInvalidName] and [ErrInvalid].
+// Cache returns the cache with the given prefix, which must be a valid name. Each prefix has its
+// own keys and tags. All processes should use the same options for a prefix. Cache can fail with
+// [ErrInvalidName] or [ErrInvalid].
 func (p *Provider) Cache(prefix string, o CacheOptions) (*Cache, error) {
 	if err := checkName("cache", prefix); err != nil {
 		return nil, err
@@ -86,8 +89,8 @@ func (p *Provider) Cache(prefix string, o CacheOptions) (*Cache, error) {
 	return &Cache{p: p, name: prefix, opts: o, flights: make(map[flightKey]*loading)}, nil
 }
 
-// Get returns the value of a key, and false if there is none. Errors are [ErrInvalid], and
-// the engine's in an [*Error].
+// Get returns a key's value, or false if it is missing or has expired. It can fail with
+// [ErrInvalid], or with an [*Error] that wraps the engine's error.
 func (c *Cache) Get(ctx context.Context, key string) ([]byte, bool, error) {
 	if err := checkText("key", key); err != nil {
 		return nil, false, err
@@ -103,8 +106,8 @@ func (c *Cache) Get(ctx context.Context, key string) ([]byte, bool, error) {
 	return e.value, true, nil
 }
 
-// GetMany returns the values that are there, by key. Up to 512 keys are read from one
-// snapshot.
+// GetMany returns the values of the given keys, omitting missing ones. Each group of up to 512 keys
+// is read from one snapshot.
 func (c *Cache) GetMany(ctx context.Context, keys ...string) (map[string][]byte, error) {
 	found := make(map[string][]byte, len(keys))
 	for some := range slices.Chunk(keys, maxOperations) {
@@ -131,15 +134,15 @@ func (c *Cache) GetMany(ctx context.Context, keys ...string) (map[string][]byte,
 	return found, nil
 }
 
-// Set replaces the value of a key and all its tags, for the time ttl, which is positive
-// and at most a year. It is not sent again if its answer is lost, because it might then
-// replace a newer value. Errors are [ErrInvalid], [engine.ErrTooLarge], and the engine's
-// in an [*Error].
+// Set stores a value that expires after ttl, replacing the key's previous value and tags. ttl must
+// be positive and at most a year. If the response is lost, Set does not retry, because it could
+// overwrite a newer value. It can fail with [ErrInvalid], [engine.ErrTooLarge], or an [*Error] that
+// wraps the engine's error.
 func (c *Cache) Set(ctx context.Context, key string, value []byte, ttl time.Duration, tags ...string) error {
 	return c.SetMany(ctx, map[string][]byte{key: value}, ttl, tags...)
 }
 
-// SetMany sets several keys, all or none, as [Cache.Set] does.
+// SetMany is like [Cache.Set], but sets several keys atomically.
 func (c *Cache) SetMany(ctx context.Context, values map[string][]byte, ttl time.Duration, tags ...string) error {
 	if err := c.checkSet(ttl, tags); err != nil {
 		return err
@@ -158,8 +161,8 @@ func (c *Cache) SetMany(ctx context.Context, values map[string][]byte, ttl time.
 	return err
 }
 
-// Delete removes keys; it is no error if they are not there. A value that is being computed
-// when Delete begins is not stored.
+// Delete removes the given keys, and ignores missing ones. If [Cache.GetOrSet] is computing a value
+// for one of them, that value is not stored.
 func (c *Cache) Delete(ctx context.Context, keys ...string) error {
 	if len(keys) == 0 {
 		return ctx.Err()

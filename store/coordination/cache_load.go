@@ -29,18 +29,18 @@ type loading struct {
 	err   error
 }
 
-// GetOrSet returns the value of a key. If there is none it calls load, and stores the result
-// with the tags for the time ttl. Of concurrent callers in the process, or with
-// [CacheOptions.Cluster] in all processes, one calls load and the others wait for it, until
-// their ctx ends.
+// GetOrSet returns a key's value. If the value is missing, it calls load, and stores the result
+// with the given ttl and tags. Only one of the concurrent callers in this process calls load, or
+// one across all processes with [CacheOptions.Cluster]. The others wait for its result until their
+// ctx ends.
 //
-// The newer fact wins: if the key is set or deleted, one of the tags deleted, or the cache
-// cleared while load runs, in any process, its result is returned to those who wait but not
-// stored. Nor is it if load takes more than half an hour or the result is too large.
+// The result is returned but not stored if, while load runs, any process sets or deletes the key,
+// deletes one of its tags, or clears the cache. The same applies if load takes more than half an
+// hour, the result is too large, or the database is unavailable.
 //
-// An error of load is returned to all who wait, unless there is a value that ended less than
-// [CacheOptions.StaleFor] ago: then they get that. If the database is unavailable the value
-// is computed and not stored. So errors are what load returned, the context's, and [ErrInvalid].
+// If load fails, all waiting callers get its error. They get the previous value instead if that
+// expired less than [CacheOptions.StaleFor] ago. The only other errors are [ErrInvalid] and the
+// context's error.
 func (c *Cache) GetOrSet(ctx context.Context, key string, ttl time.Duration, load func(ctx context.Context) ([]byte, error), tags ...string) ([]byte, error) {
 	if err := cmp.Or(c.checkSet(ttl, tags), checkText("key", key)); err != nil {
 		return nil, err

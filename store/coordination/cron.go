@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/internal/base/cron"
 )
 
-// CronError names a cron expression that was refused, and why. It matches [ErrInvalid].
+// CronError describes an invalid cron expression. It matches [ErrInvalid].
 type CronError struct {
 	// Expr is the expression.
 	Expr string

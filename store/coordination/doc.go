@@ -1,66 +1,70 @@
-// Package coordination lets processes agree on who does what, through the database
-// that they share anyway: locks with fencing tokens, read-write locks, slots shared
-// evenly, leader election, periodic jobs, a cache, and rate limits.
+// Package coordination provides distributed locks, leader election, partitioning of work, periodic
+// jobs, a cache and rate limits. They need only the SQLite, rqlite or PostgreSQL database that your
+// processes already share.
 //
-//	p, err := coordination.New(ctx, s.Engine()) // s is a store; any open engine will do
+//	p, err := coordination.New(ctx, s.Engine()) // s is a store; any open engine works
 //	if err != nil {
 //		return err
 //	}
-//	defer p.Close(ctx) // before the store
+//	defer p.Close(ctx) // close the provider before the store
 //	lock, err := p.Lock("invoices", coordination.LockOptions{KeepAlive: true})
 //	if err != nil {
 //		return err
 //	}
-//	held, err := lock.Acquire(ctx) // waits until ctx ends
+//	held, err := lock.Acquire(ctx) // waits until the lock is free or ctx ends
 //	if err != nil {
 //		return err
 //	}
 //	defer held.Release(ctx)
 //	return send(held.Context(), held.Token())
 //
-// One [Provider] on an engine serves any number of them. The same code runs on SQLite,
-// rqlite and PostgreSQL. Operations that are asked for at the same time share a request,
-// and one request renews all leases that a process keeps alive.
+// One [Provider] creates any number of [Lock], [RWLock], [Election], [Slots], [Runner], [Cache] and
+// [Limiter] values. It batches their concurrent operations, and renews their leases in one request.
 //
-// # Time
+// # Guarantees
 //
-// A lease is held while now < deadline, by the engine's clock ([engine.Now]): all processes
-// on one SQLite file share their host's, and those on one PostgreSQL server the server's.
-// On rqlite each process goes by its own, so leases must be far longer than the clocks
-// differ. With clocks kept by NTP, the default of 15 s is plenty; otherwise see
+// A lock is held under a lease, which expires unless it is renewed. The holder measures the lease
+// on its monotonic clock, starting before it sends the request. It therefore sees the lease expire
+// before any other process does, and cancels the lock's context.
+//
+// A paused process does not notice the expiry until it resumes, and an earlier write may still be
+// in transit. Each acquisition therefore has a fencing token, a number that is greater than that of
+// every earlier holder. If a late write would do harm, have the protected resource store the
+// greatest token that it has seen, and reject lower ones.
+//
+// Reads use the level [engine.Linearizable]. For rqlite's exact guarantee, see docs/rqlite.md.
+//
+// # Clocks and crashes
+//
+// The database judges leases by the engine's clock ([engine.Now]): the host's for SQLite, and the
+// server's for PostgreSQL. On rqlite, each process uses its own clock, so leases must be much
+// longer than the clock skew. With NTP, a lease of 15 s is ample. Otherwise see
 // [WithoutSharedClock].
 //
-// A holder counts on the monotonic clock of its process from the moment before its request
-// was sent, so it is the first to know that its lease has ended, and a context tells the
-// work. Writes from just before that are caught by the fencing token. A paused process does
-// not notice until it resumes, so what must never be written twice has to check the token: a
-// row that keeps the greatest token seen is enough.
+// A temporarily wrong clock does limited harm. A holder that crashes while its clock is ahead
+// blocks others for at most one lease, and cached values still expire. A periodic job stalls for at
+// most three intervals plus one minute, and logs the reason: see [Runner].
 //
-// A clock that is wrong for a while does little harm. A holder that crashes while its clock
-// is ahead blocks the others for one lease at most, and a cached value ends. A job stalls
-// for at most three intervals plus one minute, and logs why: see [Runner].
+// On Linux, processes in the same PID namespace notice immediately when a holder dies, and take
+// over without waiting for its lease. This requires a writable /dev/shm. Each process leaves a mark
+// there, in the file quorate-processes-UID (at most 768 KiB), to distinguish machines that were
+// cloned from one snapshot. Take such a snapshot before the process starts, or its clones will
+// share its mark and its leases.
 //
-// When a process dies, others on its host (Linux, the same PID namespace) see that at once
-// and take over without waiting for the lease. That needs a writable /dev/shm, where each process
-// leaves a mark that tells machines from one snapshot apart. Take such a snapshot before the
-// process starts: its copies would share its mark and its leases. The marks are in the file
-// quorate-processes-UID there, which has at most 768 KiB.
+// # Lost responses
 //
-// # Lost answers
+// If the response to an acquisition or renewal is lost, the provider resends the request with the
+// same random token, which makes it idempotent. If the caller has stopped waiting, any lock that
+// the request acquired is released in the background. A release is also resent, and still reports
+// the correct result.
 //
-// A request without an answer may have been carried out. Acquiring and renewing are sent
-// again with the same random token, which is harmless. What a caller that has left may have
-// acquired is given back in the background. A release is sent again too, and the row tells
-// whether the first one worked, so its result is true.
-//
-// What must not be done twice is not sent twice: the charge of a [Limiter], a value for a
-// [Cache].
+// [Limiter.Allow] and [Cache.Set] are not idempotent, so they are never resent.
 //
 // # Names
 //
-// A name has 1 to 200 bytes of A-Z a-z 0-9 . _ : / - and begins with a letter or digit. The
-// rows of locks are never deleted, since their tokens must only grow, so do not use names
-// without bound. For those there is [Provider.AcquireLease]. Its rows go when they are released,
-// or an hour or two after they have expired. On rqlite and with [WithoutSharedClock] only a
-// release removes them.
+// A name has 1 to 200 bytes from A-Z a-z 0-9 . _ : / - and begins with a letter or digit.
+//
+// A lock's row is never deleted, because its fencing token must keep growing. For an unbounded set
+// of names, use [Provider.AcquireLease] instead. Its rows are deleted on release, or one to two
+// hours after they expire. On rqlite and with [WithoutSharedClock], only a release deletes them.
 package coordination

@@ -18,36 +18,33 @@ import (
 // errStored is the failure of reading what this package cannot have written.
 var errStored = errors.New("the row in the database is not of a form this package writes")
 
-// ElectionOptions set up an [Election]. The zero value means the defaults.
+// ElectionOptions configures an [Election]. A zero field selects its default.
 type ElectionOptions struct {
-	// ID names this candidate for people: 1 to 200 bytes, as in a name. It need not be
-	// unique, since a random part is added. The default is the host's name and the
-	// process id.
+	// ID is a human-readable name for this candidate, and must follow the package's rules for
+	// names. It need not be unique, because a random suffix is added. The default is the host name
+	// and process id.
 	ID string
 
-	// Lease is how long leadership outlives its last renewal in the database: nobody
-	// else leads before that, unless the leader's process is seen to have died. The
-	// default is 15 s. On rqlite it must be far longer than the clocks of the processes
-	// differ, or see [WithoutSharedClock].
+	// Lease is how long other candidates wait after the leader's last renewal before they take
+	// over, unless they see that its process has died. The default is 15 s. On rqlite, it must be
+	// much longer than the clock skew between processes, unless you use [WithoutSharedClock].
 	Lease time.Duration
 
-	// RenewDeadline is how long a leader believes in itself after it sent its last
-	// successful renewal; then its work must stop. It has the rest of the Lease for
-	// that. The default is two thirds of the Lease.
+	// RenewDeadline is how long a leader keeps leading after it sent its last successful renewal.
+	// Its work must then stop within the rest of the Lease. The default is two thirds of Lease.
 	RenewDeadline time.Duration
 
-	// RetryInterval is the pause between renewals, and between a candidate's looks. It
-	// varies by a tenth at random, and may be shorter by an eighth, so that those of
-	// many elections go together. The default is a fifth of the RenewDeadline.
+	// RetryInterval is the time between a leader's renewals, and between a candidate's polls. It
+	// has 10% jitter, and may be shortened by an eighth so that several elections can share a
+	// request. The default is a fifth of RenewDeadline.
 	RetryInterval time.Duration
 
-	// Metadata is part of what others see of the [Leader].
+	// Metadata is published to other processes as [Leader.Metadata] while this candidate leads.
 	Metadata map[string]string
 
-	// OnChange is called when this process begins or stops leading, and when it sees
-	// another leader. Calls come one at a time, from a goroutine of the campaign, which
-	// ends only after the last has returned. A state that did not last while OnChange
-	// was busy may be left out.
+	// OnChange is called when this process starts or stops leading, and when it sees a new leader.
+	// Calls are made one at a time, and the campaign does not end until the last one has returned.
+	// Intermediate states may be skipped while OnChange is busy.
 	OnChange func(Change)
 
 	// Retry is used if RetryInterval is zero.
@@ -60,31 +57,30 @@ type ElectionOptions struct {
 type Change struct {
 	// Leading says whether this process leads.
 	Leading bool
-	// Leader is who leads as far as this process knows, or the zero Leader.
+	// Leader is the current leader as far as this process knows, or the zero value.
 	Leader Leader
 }
 
-// Term is one leadership of this process.
+// Term is an uninterrupted period during which this process is the leader.
 type Term struct {
-	// Number is the fencing token of the leadership: see [Leader.Term]. Give it to
-	// whatever must refuse the writes of leaders that have been succeeded.
+	// Number is the term's fencing token: see [Leader.Term]. Pass it to any resource that must
+	// reject writes from former leaders.
 	Number int64
-	// Transitions is as in [Leader].
+	// Transitions counts how often leadership has passed to a different holder.
 	Transitions int64
 	// Acquired is when the term began, by the database's clock.
 	Acquired time.Time
 }
 
-// Election is a candidate in an election: a name of which at most one process at a time
-// leads. It is safe for concurrent use.
+// Election is this process's candidacy in a named leader election. Create it with
+// [Provider.Election]. It is safe for concurrent use.
 //
-// At most one candidate leads as long as clocks run at about the same speed and nobody
-// sets a shared clock forward by more than the Lease less the RenewDeadline (see
-// [WithoutSharedClock]). A leader counts its time from before its renewal was sent, so
-// it stops believing in itself before anybody else may take over. A process that is
-// paused and resumes later finds that its term has ended in the first check after that,
-// but it may still send a write that it was about to send. For that the Term's Number is
-// a fencing token.
+// At most one candidate leads at a time, because a leader steps down before any other may take
+// over. This assumes that clocks run at about the same rate, and that a shared clock never jumps
+// forward by more than Lease minus RenewDeadline (see [WithoutSharedClock]).
+//
+// A leader that was paused notices the end of its term at its next check, but may send a write
+// before that. Use [Term.Number] as a fencing token to reject such writes.
 type Election struct {
 	p        *Provider
 	name     string
@@ -101,9 +97,9 @@ type Election struct {
 	turn    chan struct{} // closed, and replaced, when the term or the leader changes
 }
 
-// Election returns a candidate in the election of that name. It does nothing until
-// [Election.Campaign] or [Election.Lead]. Names are 1 to 200 bytes: a letter or
-// digit, then those and . _ : / -. Errors are [ErrInvalidName] and [ErrInvalid].
+// Election returns a candidate for the named election. It does nothing until you call
+// [Election.Campaign] or [Election.Lead]. The package comment gives the rules for names. Election
+// can fail with [ErrInvalidName] or [ErrInvalid].
 func (p *Provider) Election(name string, o ElectionOptions) (*Election, error) {
 	if err := checkName("election", name); err != nil {
 		return nil, err
@@ -163,15 +159,14 @@ func (e *Election) Holder() string {
 	return e.holder
 }
 
-// IsLeader reports whether this process leads now. It sends no request: it is true from the
-// answer that made it leader until, at the latest, the RenewDeadline after it sent its
-// last successful renewal.
+// IsLeader reports whether this process is currently the leader, without querying the database. It
+// becomes false no later than RenewDeadline after the last successful renewal was sent.
 func (e *Election) IsLeader() bool {
 	_, ok := e.Term()
 	return ok
 }
 
-// Term returns the term that this process leads now, and whether it does: see
+// Term returns this process's current term, or false if it is not the leader: see
 // [Election.IsLeader].
 func (e *Election) Term() (Term, bool) {
 	e.mu.Lock()
@@ -182,9 +177,9 @@ func (e *Election) Term() (Term, bool) {
 	return Term{}, false
 }
 
-// Leader asks the database who leads, and returns false if nobody does. Without a
-// shared clock it returns the last leader that has not resigned, dead or alive. Errors
-// are the engine's in an [*Error].
+// Leader reads the current leader from the database, and returns false if there is none. With
+// [WithoutSharedClock], it returns the last leader that has not resigned, even if that process has
+// died. Any error is an [*Error] that wraps the engine's error.
 func (e *Election) Leader(ctx context.Context) (Leader, bool, error) {
 	r, err := e.look(ctx)
 	if err != nil || !e.live(r) {
@@ -193,12 +188,13 @@ func (e *Election) Leader(ctx context.Context) (Leader, bool, error) {
 	return r.Leader, true, nil
 }
 
-// Resign ends the term that this process leads: first the term's context ends, then the
-// lease is released, so that another may lead at once. A campaign under way goes on, but
-// lets others go first, for two RetryIntervals. It returns [ErrNotHeld] if this process
-// does not lead, [ErrLost] if another had taken over, and otherwise the engine's errors,
-// after twice the provider's time limit at most. If the outcome is unknown, the lease
-// ends by itself.
+// Resign gives up leadership. It cancels the term's context and then releases the lease, so that
+// another candidate can take over immediately. A running campaign continues after a pause of two
+// RetryIntervals.
+//
+// Resign blocks for at most twice the provider's time limit. It fails with [ErrNotHeld] if this
+// process is not the leader, with [ErrLost] if another has already taken over, or with an error
+// from the engine. If the outcome is unknown, the lease still expires normally.
 func (e *Election) Resign(ctx context.Context) error {
 	e.mu.Lock()
 	t := e.current()

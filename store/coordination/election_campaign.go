@@ -37,14 +37,14 @@ func (e *Election) over(t *term) bool {
 	return now.Sub(t.asked) >= d || !e.p.noSharedClock && now.Round(0).Sub(t.asked.Round(0)) >= d
 }
 
-// Campaign stands in the election until ctx ends: it tries to lead, renews, and tries
-// again after a loss. It survives errors of the database, which it logs. When ctx ends
-// it stops leading, releases the lease, which takes half of the RenewDeadline at most,
-// and returns the context's cause. Otherwise it returns [ErrReentrant] if a campaign of
-// this Election is under way, and [ErrClosed] when the provider or the engine is closed:
-// end campaigns first.
+// Campaign takes part in the election until ctx ends. It tries to become the leader, renews the
+// lease, and tries again after losing it. Database errors are logged and retried. To run work only
+// while leading, use [Election.Lead] instead.
 //
-// For work that needs the leadership, use [Election.Lead].
+// When ctx ends, Campaign steps down, spends at most half of RenewDeadline releasing the lease, and
+// returns the context's cause. It returns [ErrReentrant] if this Election is already campaigning.
+// It returns [ErrClosed] if the provider or the engine is closed, so end campaigns before you close
+// those.
 func (e *Election) Campaign(ctx context.Context) error {
 	if err := e.enter(); err != nil {
 		return err
@@ -69,17 +69,18 @@ func (e *Election) exit() {
 	e.running = false
 }
 
-// Lead stands in the election like [Election.Campaign], and runs fn in each term that it
-// wins, on the caller's goroutine. When fn returns during its term, Lead releases the
-// lease and returns fn's error.
+// Lead campaigns like [Election.Campaign], and calls fn on the calling goroutine each time this
+// process becomes the leader. If fn returns during its term, Lead releases the lease and returns
+// fn's error. A panic in fn also releases the lease.
 //
-// The context of fn ends with ctx, or with the cause [ErrLost] when the term is lost: at
-// the RenewDeadline at the latest. Fn must then return before the rest of the Lease has
-// passed. What it returns is dropped, and Lead campaigns again. When ctx ends, the term is
-// renewed until fn has returned, so that nobody else begins before; then Lead releases
-// the lease and returns the context's cause. A panic of fn releases it too.
+// If leadership is lost, fn's context is cancelled with the cause [ErrLost], no later than
+// RenewDeadline. fn must then return within the rest of the Lease. Lead ignores its result, and
+// campaigns again.
 //
-// Other errors: [ErrReentrant] and [ErrClosed], as for Campaign.
+// When ctx ends, fn's context ends too. Lead keeps renewing the lease until fn returns, so that no
+// other leader starts early. It then releases the lease, and returns the context's cause.
+//
+// Like Campaign, Lead can also fail with [ErrReentrant] or [ErrClosed].
 func (e *Election) Lead(ctx context.Context, fn func(ctx context.Context, t Term) error) error {
 	if fn == nil {
 		return invalid("fn", "is nil")

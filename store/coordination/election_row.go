@@ -46,7 +46,7 @@ WHERE name=?1 AND holder=?2 AND (term=?3 OR ?3=0) AND expires>0`
 const leaderSQL = `SELECT holder,lease,acquired,renewed,expires,transitions,term,version,metadata,expires-?2 AS remaining
 FROM quorate_elections WHERE name=?1`
 
-// Leader is the leader of an election, or its last one.
+// Leader describes the current or most recent leader of an election.
 type Leader struct {
 	// ID is from the leader's [ElectionOptions]; Holder is its identity, which begins with
 	// the ID. Both are empty if nobody leads.
@@ -56,7 +56,7 @@ type Leader struct {
 	Term int64
 	// Transitions counts the changes from one holder to another.
 	Transitions int64
-	// Lease is how long the leadership outlives its last renewal.
+	// Lease is how long the leadership lasts after each renewal.
 	Lease time.Duration
 	// Acquired, Renewed and Expires are the beginning of the term, its last renewal,
 	// and its end unless it is renewed again, all by the database's clock.

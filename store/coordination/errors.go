@@ -8,30 +8,32 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Errors of this package, for errors.Is. They come inside an [*Error], which names the
-// operation. A failure of the database also matches [engine.ErrNotApplied],
+// These are the package's errors. Test for them with errors.Is, because they are wrapped in an
+// [*Error] that names the operation. A database failure also matches [engine.ErrNotApplied],
 // [engine.ErrApplied] or [engine.ErrOutcomeUnknown].
 var (
-	// ErrNotHeld: it was released before, or never held.
+	// ErrNotHeld means that the lock or leadership has been released, or was never held.
 	ErrNotHeld = errors.New("not held")
-	// ErrLost: the lease ended before the holder renewed or released it. It matches
-	// ErrNotHeld too.
+	// ErrLost means that the lease expired before its holder renewed or released it. It also
+	// matches ErrNotHeld.
 	ErrLost error = &kindError{"lost", []error{ErrNotHeld}}
-	// ErrWouldBlock: another holds it, and the call does not wait.
+	// ErrWouldBlock means that a non-blocking call found the lock taken.
 	ErrWouldBlock = errors.New("would block")
-	// ErrTimeout: another held it until the context's deadline. It matches ErrWouldBlock
-	// and [context.DeadlineExceeded] too.
+	// ErrTimeout means that the lock was still taken at the context's deadline. It also matches
+	// ErrWouldBlock and [context.DeadlineExceeded].
 	ErrTimeout error = &kindError{"timed out", []error{ErrWouldBlock, context.DeadlineExceeded}}
-	// ErrReentrant: the same object holds it already, or waits for it. Nothing was sent.
+	// ErrReentrant means that the same object already holds the lock, is waiting for it, or is
+	// already running. Nothing was sent.
 	ErrReentrant = errors.New("already in use by the same object")
-	// ErrUpgrade: a read lock cannot become a write lock. Nothing was sent.
+	// ErrUpgrade means that the holder of a read lock asked for the write lock. Nothing was sent.
 	ErrUpgrade = errors.New("a read lock cannot become a write lock")
-	// ErrInvalidName: see [NameError]. Nothing was sent.
+	// ErrInvalidName means that a name breaks the package's rules: see [NameError]. Nothing was
+	// sent.
 	ErrInvalidName = errors.New("invalid name")
-	// ErrInvalid: an argument or option was refused. Nothing was sent. The error is an
+	// ErrInvalid means that an argument or option was rejected. Nothing was sent. The error is an
 	// [*InvalidError] or a [*NameError].
 	ErrInvalid = engine.ErrInvalid
-	// ErrClosed: the provider, or its engine, is closed.
+	// ErrClosed means that the provider or its engine is closed.
 	ErrClosed = engine.ErrClosed
 )
 
@@ -45,13 +47,13 @@ func (e *kindError) Error() string { return e.text }
 
 func (e *kindError) Unwrap() []error { return e.of }
 
-// Error names the operation that failed, and its object. It matches all that Err does.
+// Error wraps the cause of a failure with the operation and the name that it concerns.
 type Error struct {
-	// Op is what was being done, such as "acquire lock".
+	// Op is the operation that failed, such as "acquire lock".
 	Op string
 	// Name is the name of the lock, election, schedule, cache or limiter.
 	Name string
-	// Err is why it failed.
+	// Err is the underlying error.
 	Err error
 }
 

@@ -29,17 +29,17 @@ ON CONFLICT(name) DO UPDATE SET token=?3,version=quorate_locks.version+1,lease_u
 // maxHolder is the longest name of a holder, in bytes.
 const maxHolder = 1024
 
-// AcquireLease takes the lock with this name for ttl on behalf of holder, and reports whether
-// it did. It succeeds if the lock is free, its lease has expired, or holder has it already;
-// that renews the lease, and may shorten it. It does not wait for another holder.
+// AcquireLease tries to take the named lock for holder, and reports whether it succeeded. It does
+// not wait for another holder. If holder already has the lock, the lease is reset to ttl, which may
+// shorten it. Measure ttl from before the call.
 //
-// Unlike a [Lock] of the same name, which it excludes, it has no handle and no fencing token:
-// any process that names the holder can renew or release it. Count ttl from before the call.
-// A lease taken while a clock was ahead blocks a provider that keeps asking for at most twice
-// its ttl.
+// The lease and a [Lock] with the same name exclude each other. Unlike a Lock, the lease has no
+// handle or fencing token, so any process that knows holder can renew or release it. If a lease was
+// taken while a clock was ahead, it blocks a provider that keeps trying for at most twice its ttl.
 //
-// It blocks for a read and, unless refused, a write. Errors are [ErrInvalid], and the engine's
-// in an [*Error]. After [engine.ErrOutcomeUnknown], calling again is safe.
+// AcquireLease takes one read and, if the lock is available, one write. It can fail with
+// [ErrInvalid], or with an [*Error] that wraps the engine's error. It is safe to retry after
+// [engine.ErrOutcomeUnknown].
 func (p *Provider) AcquireLease(ctx context.Context, name, holder string, ttl time.Duration) (bool, error) {
 	if err := checkLease(name, holder); err != nil {
 		return false, err
@@ -58,9 +58,9 @@ func (p *Provider) AcquireLease(ctx context.Context, name, holder string, ttl ti
 	})
 }
 
-// ReleaseLease frees a lock that holder took with [Provider.AcquireLease], and does nothing
-// if holder does not have it. A name that no [Lock] has used leaves no row behind. Blocking
-// and errors are as for AcquireLease.
+// ReleaseLease releases a lease from [Provider.AcquireLease]. It does nothing if holder does not
+// have the lease. It deletes the lease's row, unless a [Lock] has used the same name. It blocks and
+// fails like AcquireLease.
 func (p *Provider) ReleaseLease(ctx context.Context, name, holder string) error {
 	if err := checkLease(name, holder); err != nil {
 		return err

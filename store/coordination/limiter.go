@@ -8,18 +8,19 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Rate is what a [Limiter] allows.
+// Rate configures the sustained rate and the burst size of a [Limiter].
 type Rate struct {
-	// Limit is the cost allowed to a key in each Window; at least 1.
+	// Limit is the total cost that each key may spend per Window. It must be at least 1.
 	Limit int64
-	// Window is from 1 ms to a year, and at least a microsecond for each unit of Limit.
+	// Window is the period to which Limit applies, from 1 ms to a year. Window/Limit must be at
+	// least a microsecond.
 	Window time.Duration
-	// Burst is the cost allowed at once, after a rest. It takes Burst/Limit of a Window to
-	// build up. The default is Limit.
+	// Burst is the cost that an idle key may spend at once. It refills at the rate of Limit per
+	// Window. The default is Limit.
 	Burst int64
 }
 
-// Decision is a [Limiter]'s answer.
+// Decision is the result of [Limiter.Allow] or [Limiter.Peek].
 type Decision struct {
 	// Allowed reports whether the cost was allowed, and so charged.
 	Allowed bool
@@ -27,24 +28,24 @@ type Decision struct {
 	Limit int64
 	// Remaining is the cost that would be allowed now.
 	Remaining int64
-	// RetryAfter is how long to wait before the same cost can be allowed; 0 if it was.
+	// RetryAfter is how long to wait before the same cost can be allowed. It is 0 if Allowed is
+	// true.
 	RetryAfter time.Duration
 	// ResetAfter is how long it takes until the full burst is allowed again.
 	ResetAfter time.Duration
 }
 
-// Limiter limits a rate for each of many keys, over all processes. It is safe for
-// concurrent use.
+// Limiter enforces a rate limit per key, across all processes. Create it with [Provider.Limiter].
+// It is safe for concurrent use.
 //
-// It is the generic cell rate algorithm (ITU-T I.371, virtual scheduling) in whole
-// microseconds: each key has a theoretical arrival time, tat. With e = Window/Limit,
-// rounded up so that never too much is allowed, a cost c at time now is allowed iff
+// It uses the generic cell rate algorithm (ITU-T I.371, virtual scheduling), which stores a
+// theoretical arrival time, tat, for each key. Let e be Window/Limit, rounded up to whole
+// microseconds so that the rate is never exceeded. A cost c is allowed if and only if
 //
 //	max(tat, now) + c*e - now <= Burst*e
 //
-// and then tat becomes max(tat, now) + c*e. A clock that was ahead locks nobody out: a tat
-// beyond now + Burst*e counts as, and becomes, that. So such a key waits no longer than one
-// that has used up its burst.
+// and tat then becomes max(tat, now) + c*e. The stored tat is capped at now + Burst*e, so a clock
+// that was ahead cannot block a key for longer than an exhausted burst would.
 type Limiter struct {
 	p        *Provider
 	name     string
@@ -70,7 +71,8 @@ RETURNING tat,stamp,granted`
 	resetSQL = `DELETE FROM quorate_limits WHERE name=?1 AND key=?2`
 )
 
-// Limiter returns the limiter with a name. All limiters of one name should have one Rate. Errors are [ErrInvalidName] and [ErrInvalid].
+// Limiter returns the named rate limiter. All processes should use the same Rate for a name.
+// Limiter can fail with [ErrInvalidName] or [ErrInvalid].
 func (p *Provider) Limiter(name string, r Rate) (*Limiter, error) {
 	if err := checkName("limiter", name); err != nil {
 		return nil, err
@@ -94,13 +96,13 @@ func (p *Provider) Limiter(name string, r Rate) (*Limiter, error) {
 	return &Limiter{p: p, name: name, unit: unit, capacity: unit * r.Burst, burst: r.Burst}, nil
 }
 
-// Allow charges the key with the cost, from 1 to the burst, if the rate allows it now. Keys
-// follow the rules of a [Cache].
+// Allow charges cost to key if the rate currently allows it. cost must be between 1 and the burst
+// size. Keys follow the same rules as in a [Cache].
 //
-// A charge is sent once, since sending it again could charge twice. If its answer is lost,
-// the error is [engine.ErrOutcomeUnknown], and the key may have been charged. Whether to let
-// a request through on an error is up to you. Errors are [ErrInvalid], and the engine's in
-// an [*Error].
+// If the response is lost, Allow does not retry, because it could charge twice. It returns
+// [engine.ErrOutcomeUnknown], and the key may have been charged. Other errors are [ErrInvalid], or
+// an [*Error] that wraps the engine's error. You decide whether to let a request through after an
+// error.
 func (l *Limiter) Allow(ctx context.Context, key string, cost int64) (Decision, error) {
 	if err := checkText("key", key); err != nil {
 		return Decision{}, err

@@ -9,25 +9,25 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// LockOptions set up a [Lock]. The zero value means the defaults.
+// LockOptions configures a [Lock]. A zero field selects its default.
 type LockOptions struct {
-	// Lease is how long the lock is held unless it is renewed. A holder that dies
-	// blocks other hosts for that long; on its own host others notice at once. At
-	// least 1 ms. Default 60 s, or 15 s with KeepAlive.
+	// Lease is how long the lock is held unless it is renewed, at least 1 ms. A holder that dies
+	// blocks other hosts for that long. Processes on its own host can take over immediately. The
+	// default is 60 s, or 15 s with KeepAlive.
 	Lease time.Duration
 
-	// RetryInterval is the pause between two looks of a waiting call. It varies by a
-	// tenth at random. At least 1 ms. Default 100 ms.
+	// RetryInterval is how often a waiting call polls the lock, with 10% jitter. It must be at
+	// least 1 ms. The default is 100 ms.
 	RetryInterval time.Duration
 
-	// KeepAlive renews the lease in the background, whenever a third of it has passed,
-	// until the lock is released or the provider closed. Errors are survived until the
-	// lease ends. All leases of a provider that are due go in one request.
+	// KeepAlive renews the lease in the background whenever a third of it has passed, until the
+	// lock is released or the provider is closed. Failed renewals are retried until the lease
+	// expires. The provider sends all due renewals in one request.
 	KeepAlive bool
 
-	// MinHold keeps the lock closed to all until this time has passed since
-	// it was acquired, even if it is released before: for a job that must not run
-	// twice within a period, however short it is. At most Lease. Default 0.
+	// MinHold keeps the lock unavailable for this long after it was acquired, even if it is
+	// released earlier. Use it for a short job that must not run twice within a period. It must not
+	// exceed Lease. The default is 0.
 	MinHold time.Duration
 
 	// Retry is used if RetryInterval is zero.
@@ -57,10 +57,12 @@ func (o *LockOptions) complete(kind string) error {
 // maxLease bounds leases, so that sums of times stay far from overflow.
 const maxLease = 366 * 24 * time.Hour
 
-// Lock is a named lock with at most one holder in the whole database. It is not
-// reentrant: an object that holds it, or waits for it, refuses to acquire it again. So
-// make one object for each goroutine that contends; they are cheap. It is safe for
-// concurrent use. See [Provider.Lock].
+// Lock is a named mutex that is shared by all processes on the database. Create it with
+// [Provider.Lock].
+//
+// A Lock is safe for concurrent use, but while it holds or awaits the lock, another acquisition
+// through the same value fails with [ErrReentrant]. Create a separate Lock for each competing
+// goroutine, which is cheap.
 type Lock struct {
 	transient
 	p    *Provider
@@ -74,8 +76,8 @@ type Lock struct {
 	seen watched // used only by the call that has set busy
 }
 
-// Lock returns a lock. Nothing is sent. The error is [ErrInvalidName] (see
-// [NameError]) or [ErrInvalid].
+// Lock returns the named lock, without acquiring it or contacting the database. It can fail with
+// [ErrInvalidName] or [ErrInvalid].
 func (p *Provider) Lock(name string, opts LockOptions) (*Lock, error) {
 	if err := cmp.Or(checkName("lock", name), opts.complete("LockOptions")); err != nil {
 		return nil, err
@@ -96,29 +98,30 @@ type Held struct {
 // Name returns the lock's name.
 func (h *Held) Name() string { return h.name }
 
-// Token returns the fencing token: a positive number, greater than the token of every
-// earlier holder of this lock for the life of the database. Pass it to what the lock
-// protects, and let that refuse a smaller token than it has seen: then even a holder
-// that was paused beyond its lease does no harm.
+// Token returns the fencing token, a positive number that is greater than the token of every
+// earlier holder of this lock in this database. Pass it to the protected resource, which should
+// reject tokens lower than the highest that it has seen. A holder that was paused beyond its lease
+// can then do no harm.
 func (h *Held) Token() int64 { return h.fence }
 
-// Acquire takes the lock, waiting until ctx ends. Waiters of one process are served
-// first come, first served, and only the first of them asks the database; between
-// processes there is no order.
+// Acquire blocks until it has the lock or ctx ends. It keeps retrying while the database is
+// unavailable. Waiters in one process are served in order, and only the first of them polls the
+// database. There is no order between processes.
 //
-// It keeps trying while the database is unavailable. If ctx ends first, the error is
-// [ErrTimeout] if another held the lock until a deadline; otherwise it matches the
-// context's error and, in an outage, the last failure, such as
-// [engine.ErrUnavailable]. If the request under way still gets the lock, it is given
-// back in the background. Other errors: [ErrReentrant], [ErrClosed], and those of the
-// engine that waiting does not cure.
+// If the lock is still taken at the context's deadline, Acquire fails with [ErrTimeout]. If ctx
+// ends in any other situation, the error matches the context's error and, during an outage, the
+// last failure, such as [engine.ErrUnavailable]. If a request that was still in flight acquires the
+// lock, it is released in the background.
+//
+// Acquire can also fail with [ErrReentrant], [ErrClosed] or a permanent error from the engine.
 func (l *Lock) Acquire(ctx context.Context) (*Held, error) { return l.acquire(ctx, true) }
 
-// TryAcquire takes the lock if nobody holds it. It sends one write, and if that is
-// refused a read, which finds out whether the holder is dead. A write without an answer
-// is sent again for up to the provider's time limit. Errors: [ErrWouldBlock] if another
-// holds it, [ErrReentrant], and the engine's. After an error that is
-// [engine.ErrOutcomeUnknown] the lock, if taken, is given back in the background.
+// TryAcquire takes the lock if it is free, and fails with [ErrWouldBlock] otherwise. It sends one
+// write and, if the lock is taken, one read to check whether the holder has died. If the response
+// is lost, it resends the write for up to the provider's time limit.
+//
+// It can also fail with [ErrReentrant] or an error from the engine. After
+// [engine.ErrOutcomeUnknown], a lock that may have been acquired is released in the background.
 func (l *Lock) TryAcquire(ctx context.Context) (*Held, error) { return l.acquire(ctx, false) }
 
 func (l *Lock) acquire(ctx context.Context, wait bool) (*Held, error) {
@@ -212,8 +215,8 @@ type LockState struct {
 	Token int64
 }
 
-// State returns a snapshot of the lock, by one linearizable read. Without a shared
-// clock a holder that died counts until another takes over. Errors are the engine's.
+// State reads the lock's current state from the database. With [WithoutSharedClock], a dead holder
+// is reported until another process takes over. Errors come from the engine.
 func (l *Lock) State(ctx context.Context) (LockState, error) {
 	row, err := l.p.lockRow(ctx, l.name)
 	if err != nil {

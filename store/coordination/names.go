@@ -5,12 +5,11 @@ import "fmt"
 // maxName is the longest name, in bytes.
 const maxName = 200
 
-// NameError names a name that was refused, and why. It matches [ErrInvalidName] and
-// [ErrInvalid].
+// NameError describes an invalid name. It matches [ErrInvalidName] and [ErrInvalid].
 type NameError struct {
-	// Kind is what has the name, such as "lock".
+	// Kind is the type of the named object, such as "lock".
 	Kind string
-	// Name is the name.
+	// Name is the rejected name.
 	Name string
 	// Reason says what is wrong with it.
 	Reason string

@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/internal/base/option"
 )
 
-// Option sets up a [Provider]. See [New].
+// Option configures a [Provider] in [New].
 type Option func(*options)
 
 type options struct {
@@ -29,25 +29,24 @@ func newOptions(opts []Option) (options, error) {
 	)
 }
 
-// WithLogger sets the logger for what no caller hears of: leases that were lost,
-// jobs that failed or were missed, clocks that were wrong. The default is
-// [slog.Default].
+// WithLogger sets the logger for background problems, such as lost leases, failed or missed jobs,
+// and wrong clocks. The default is [slog.Default].
 func WithLogger(l *slog.Logger) Option { return func(o *options) { o.log = l } }
 
-// WithTimeLimit bounds every request, from the call to its answer. After that its
-// outcome is unknown. The default is 5 s.
+// WithTimeLimit sets the maximum time from submitting a request to its response. A write that times
+// out may have an unknown outcome. The default is 5 s.
 func WithTimeLimit(d time.Duration) Option { return func(o *options) { o.limit = d } }
 
-// WithSweepInterval sets the pause between two sweeps, which remove what caches and
-// limiters no longer need, in small transactions. The default is a minute.
+// WithSweepInterval sets how often expired cache and limiter rows are deleted, in small
+// transactions. The default is one minute.
 func WithSweepInterval(d time.Duration) Option { return func(o *options) { o.sweepInterval = d } }
 
-// WithoutSharedClock makes the provider trust no clock but its own monotonic one.
-// Then a contender takes over only after seeing the holder's row unchanged for a
-// whole lease, so a takeover after a crash takes up to two leases instead of one, and
-// only an object that waits, or tries more than once, can take over.
+// WithoutSharedClock makes the provider judge leases only by its own monotonic clock. Use it on
+// rqlite if the processes' clocks may differ by more than a small fraction of a lease. On SQLite
+// and PostgreSQL, all processes already share a clock. All processes on a database must agree on
+// this option.
 //
-// Use it on rqlite if the clocks of the processes may differ by more than a fraction
-// of a lease. On SQLite and PostgreSQL all processes already share a clock. All
-// processes on one database must choose the same.
+// A contender then takes over only after it has seen the holder's row unchanged for a whole lease.
+// A takeover after a crash therefore takes up to two leases instead of one, and requires waiting or
+// trying repeatedly with the same object.
 func WithoutSharedClock() Option { return func(o *options) { o.noSharedClock = true } }

@@ -17,9 +17,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Provider serves locks, read-write locks, slots, elections, schedules, caches and
-// limiters on one database. One per engine is best: what is asked for at the same
-// time travels in one request. It is safe for concurrent use. See [New].
+// Provider creates locks, read-write locks, slots, elections, schedules, caches and limiters on one
+// database. Create one per engine with [New], so that all concurrent operations can share requests.
+// It is safe for concurrent use.
 type Provider struct {
 	options
 	eng    engine.Engine
@@ -49,10 +49,10 @@ type Provider struct {
 	lost    atomic.Int64 // leases that were kept alive, and still lost
 }
 
-// New returns a provider on an open engine, such as a store's, and creates its
-// tables where they are missing. Any number of processes may do so at once. The
-// engine stays open: close it after the provider. Ctx bounds only this call. Errors
-// are the engine's, and [ErrInvalid] for an option.
+// New returns a provider on an open engine, such as a store's, and creates any missing tables.
+// Several processes may call it concurrently. ctx applies only to this call. Close the provider
+// before you close the engine. New fails with [ErrInvalid] for an invalid option, or with an error
+// from the engine.
 func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Provider, error) {
 	if eng == nil {
 		return nil, invalid("engine", "is nil")
@@ -81,10 +81,10 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Provider, err
 	return p, nil
 }
 
-// Close stops renewing leases and waits, until ctx ends, for the requests and
-// releases under way. Then it cuts off what is left and returns the context's error.
-// Later calls fail with [ErrClosed]. What is still held stays held until its lease
-// ends. Closing twice is no error.
+// Close stops renewing leases, and waits for requests and releases in progress. If ctx ends first,
+// it aborts them and returns the context's error. Locks that are still held are not released, but
+// expire with their leases. Later calls fail with [ErrClosed]. It is safe to call Close more than
+// once.
 func (p *Provider) Close(ctx context.Context) error {
 	p.mu.Lock()
 	if !p.closed {
@@ -136,18 +136,18 @@ func (p *Provider) spawn(f func(ctx context.Context)) bool {
 	return !p.closed
 }
 
-// Stats is a snapshot of a [Provider].
+// Stats is a snapshot of a [Provider]'s counters.
 type Stats struct {
-	// Writes and Reads count the operations since the start; WriteRequests and
-	// ReadRequests, the requests in which they travelled.
+	// Writes and Reads count operations. WriteRequests and ReadRequests count the database requests
+	// into which they were batched.
 	Writes, WriteRequests, Reads, ReadRequests uint64
 	// Leases is the number of leases that are being kept alive.
 	Leases int
-	// Lost counts the leases that were kept alive and still ended.
+	// Lost counts the leases that were lost despite automatic renewal.
 	Lost int64
 }
 
-// Stats returns a snapshot. It does not block.
+// Stats returns a snapshot of the provider's counters, without contacting the database.
 func (p *Provider) Stats() Stats {
 	w, r := p.writes.Stats(), p.reads.Stats()
 	s := Stats{Writes: w.Items, WriteRequests: w.Batches, Reads: r.Items, ReadRequests: r.Batches, Lost: p.lost.Load()}

@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/internal/base/cron"
 )
 
-// RunnerOptions set up a [Runner]. The zero value means the defaults.
+// RunnerOptions configures a [Runner]. A zero field selects its default.
 type RunnerOptions struct {
 	// Grace is how late a tick may still be run. The default is a minute.
 	Grace time.Duration
@@ -22,7 +22,7 @@ type RunnerOptions struct {
 	OnRun    func(Run)
 }
 
-// JobOptions set up one job of a [Runner]. The zero value means the defaults.
+// JobOptions configures one job of a [Runner]. A zero field selects its default.
 type JobOptions struct {
 	// Grace overrides [RunnerOptions.Grace].
 	Grace time.Duration
@@ -35,16 +35,16 @@ type JobOptions struct {
 	Location *time.Location
 }
 
-// Missed describes ticks that no process has run. The process that claims the tick after
-// them reports them, once.
+// Missed describes consecutive ticks that were not run. They are reported once, by the process that
+// claims the following tick.
 type Missed struct {
 	// Job is the name of the job.
 	Job string
-	// After is the last tick before them that was claimed; Last is the last of them.
+	// After is the last claimed tick before the missed ones. Last is the last missed tick.
 	After, Last time.Time
-	// Count is their number. Counting ends at 1,000.
+	// Count is the number of missed ticks, capped at 1,000.
 	Count int
-	// Reason is why they were not run.
+	// Reason explains why the ticks were not run.
 	Reason MissedReason
 	// Err is the error, if there was one.
 	Err error
@@ -53,22 +53,23 @@ type Missed struct {
 // MissedReason is why ticks were not run.
 type MissedReason string
 
-// The reasons.
+// These are the reasons for missing a tick.
 const (
-	// MissedLate: no process was there in time.
+	// MissedLate means that no process claimed the tick in time.
 	MissedLate MissedReason = "late"
-	// MissedBusy: this process was still running an earlier tick of the job.
+	// MissedBusy means that this process was still running an earlier tick of the job.
 	MissedBusy MissedReason = "busy"
-	// MissedUnclear: it is unknown who claimed the tick. Another process may have run it.
+	// MissedUnclear means that the outcome of the claim is unknown. Another process may have run
+	// the tick.
 	MissedUnclear MissedReason = "unclear"
 )
 
-// Run describes a run that has ended.
+// Run describes a finished run of a job, for [RunnerOptions.OnRun].
 type Run struct {
 	Tick
 	// Err is what the job returned, or a [*PanicError].
 	Err error
-	// Took is how long it ran.
+	// Took is the run's duration.
 	Took time.Duration
 }
 
@@ -76,49 +77,47 @@ type Run struct {
 type Tick struct {
 	// Job is the name of the job.
 	Job string
-	// Due is when it was due. Together with Job it names the tick, in all processes.
+	// Due is the scheduled time. Job and Due together identify the tick across all processes.
 	Due time.Time
 }
 
 // Job does the work of a tick. Its context ends with the context of [Runner.Run].
 type Job func(ctx context.Context, t Tick) error
 
-// Runner runs periodic jobs. Each tick is run by one of all processes that know the job.
+// Runner runs periodic jobs. Each scheduled time, called a tick, runs in just one of the processes
+// that have registered the job. Create a Runner with [Provider.Runner], add jobs with
+// [Runner.Every] or [Runner.Cron], and call [Runner.Run].
 //
-// # Rules
+// # Guarantees
 //
-// A tick is claimed on the [Schedule] with the job's name before it is run, so it runs at
-// most once. A process that dies after claiming has used up the tick. There is no leader: a
-// job that only one process knows is run by that one.
-//
-// The engine's clock says when a tick is due. On rqlite that is each process's own, and a
-// tick runs as early as the fastest clock says.
-//
-// A new job begins with its next tick.
-//
-// If ticks were missed because every process or the database was down, the latest one runs
-// if it is within Grace, and the others are reported. With [JobOptions.CatchUp] the last few
-// run, however late. Downtime never leads to a run for every tick.
-//
-// If a tick comes while this process still runs an earlier one of the job, it is claimed and
-// reported, so that no other process runs it meanwhile; with [JobOptions.Overlap] it runs
-// beside the other. Ticks claimed by different processes may overlap anyway: if that does
-// harm, take a [Lock] in the job.
-//
-// A panic of a job ends up in its [Run], and harms no other job.
+//   - A tick runs at most once, because a process first claims it on the [Schedule] with the job's
+//     name. If the process dies after its claim, the tick is not retried. There is no leader, so
+//     processes may register different jobs.
+//   - A new job starts with its next tick.
+//   - After downtime, the latest missed tick runs if it is within Grace, and the others are
+//     reported as missed. With [JobOptions.CatchUp], a limited number of recent ticks run, however
+//     late.
+//   - If this process is still running the job when a tick is due, it claims the tick and reports
+//     it as missed, unless [JobOptions.Overlap] is set. Ticks in different processes can still
+//     overlap. To prevent that, take a [Lock] in the job.
+//   - A job's panic is reported in its [Run], and does not affect other jobs.
 //
 // # Wrong clocks
 //
-// A clock that is ahead claims ticks in the future, and the job stalls. Once that clock is
-// right again or its process has stopped, the stall lasts at most three of the job's longest
-// intervals plus one minute, not counting outages of the database. The ticks of that time
-// are not run. A warning is logged if the claim is more than 5 s ahead.
+// Ticks are due by the engine's clock. On rqlite, each process uses its own clock, so the fastest
+// clock decides.
 //
-// A claim up to a minute ahead is waited out. After one further ahead the schedule is rewound
-// to now, so the ticks that ran early run again in their time: the one exception to "at most
-// once". SQLite and PostgreSQL have one clock and rewind at once. On rqlite a process first
-// waits until two ticks went unclaimed, since its own clock may be behind, and then for the
-// minute; for only 5 s if it was running before and its own clock has kept time.
+// A process whose clock is ahead claims future ticks, which stalls the job. Once that clock is
+// corrected or its process stops, the stall lasts at most three of the job's longest intervals plus
+// one minute, excluding database outages. Ticks during the stall are not run. A claim more than 5 s
+// ahead causes a warning in the log.
+//
+// If a claim is at most a minute ahead, the runner waits for that time. If it is further ahead, the
+// schedule is rewound to the present, and the ticks that ran early run again. This is the only
+// exception to "at most once". On SQLite and PostgreSQL, the rewind is immediate. On rqlite, the
+// process's own clock could be behind, so it first waits until two ticks have gone unclaimed, and
+// then for another minute. That minute shrinks to 5 s if the process was already running and its
+// own clock has not jumped.
 type Runner struct {
 	p    *Provider
 	opts RunnerOptions
@@ -128,7 +127,7 @@ type Runner struct {
 	running bool
 }
 
-// Runner returns a runner without jobs. The error is [ErrInvalid].
+// Runner returns a runner with no jobs. It fails with [ErrInvalid] if an option is invalid.
 func (p *Provider) Runner(o RunnerOptions) (*Runner, error) {
 	o.Grace = cmp.Or(o.Grace, time.Minute)
 	if o.Grace < 0 {
@@ -149,10 +148,10 @@ func (p *Provider) Runner(o RunnerOptions) (*Runner, error) {
 	return &Runner{p: p, opts: o}, nil
 }
 
-// Every adds a job that is due at the multiples of interval since the beginning of 1970 in
-// UTC, so that all processes agree on its ticks. The interval is from 1 ms to a year, in
-// whole microseconds. Add jobs before Run. Errors are [ErrInvalidName], [ErrInvalid], and
-// [ErrReentrant] while Run is under way.
+// Every adds a job that runs at each multiple of interval since the Unix epoch, so that all
+// processes agree on its ticks. The interval must be a whole number of microseconds, from 1 ms to a
+// year. Add jobs before you call Run, or Every fails with [ErrReentrant]. It can also fail with
+// [ErrInvalidName] or [ErrInvalid].
 func (r *Runner) Every(name string, interval time.Duration, fn Job, o JobOptions) error {
 	switch {
 	case interval < time.Millisecond || interval > maxLease:
@@ -163,26 +162,27 @@ func (r *Runner) Every(name string, interval time.Duration, fn Job, o JobOptions
 	return r.add(name, cron.Every(interval), fn, o)
 }
 
-// Cron adds a job that is due by a cron expression, in the time zone of
-// [JobOptions.Location]. Errors are as for [Runner.Every], and [*CronError].
+// Cron adds a job that runs on a cron schedule, in the time zone [JobOptions.Location]. It fails
+// like [Runner.Every], or with a [*CronError].
 //
-// An expression has five fields (minute, hour, day of month, month, day of week), or six
-// with seconds first. A field is a list of values, ranges (1-5) and steps (*/15, 10-40/10,
-// 5/20 for 5 to the end). A range may wrap around (SAT-SUN, 22-6). Months and days of the
-// week may be names, from three letters on; 0 and 7 are Sunday, 1 is Monday; ? is *. L is the
-// last day of the month, FRIL its last Friday, MON#2 its second Monday. If neither day field
-// begins with a star, either day is enough.
+// An expression has five fields (minute, hour, day of month, month, day of week), or six with
+// seconds first. A field is a list of values, ranges (1-5) and steps (*/15, 10-40/10, or 5/20 to
+// start at 5). A range may wrap around (SAT-SUN, 22-6). Months and weekdays may be names of at
+// least three letters. Sunday is 0 or 7, and ? means *. L is the last day of the month, FRIL its
+// last Friday, and MON#2 its second Monday. If neither day field begins with *, a day matches if
+// either field does.
 //
-// There are also @yearly, @annually, @monthly, @weekly, @daily, @midnight and @hourly.
-// "@every 1h30m" is [Runner.Every], which ignores time zones; d is 24 hours and w 7 days.
+// The shorthands @yearly, @annually, @monthly, @weekly, @daily, @midnight and @hourly are
+// supported. "@every 1h30m" works like [Runner.Every] and ignores time zones. It also accepts the
+// units d (24 hours) and w (7 days).
 //
-// "CRON_TZ=Europe/Berlin" or "TZ=Europe/Berlin" in front names the time zone. If Location is
-// set too, it must be the same.
+// A prefix such as "CRON_TZ=Europe/Berlin" or "TZ=Europe/Berlin" sets the time zone. If Location is
+// also set, the two must agree.
 //
-// When clocks change, an expression whose hour field names every hour (*) follows elapsed
-// time: "every 15 seconds" has no gap, and the repeated hour has its ticks twice. Any other
-// expression runs once for each time of day that it names: in a repeated hour the first time
-// only, and for a skipped time at the first instant after the gap.
+// At a daylight saving change, an expression that matches every hour (*) follows elapsed time: it
+// has no gap, and runs in both occurrences of a repeated hour. Any other expression runs once for
+// each time of day that it names. A repeated time runs at its first occurrence, and a skipped time
+// runs immediately after the gap.
 func (r *Runner) Cron(name, expr string, fn Job, o JobOptions) error {
 	ticks, err := parseSpec(expr, o.Location)
 	if err != nil {
@@ -223,10 +223,10 @@ func (r *Runner) add(name string, ticks cron.Schedule, fn Job, o JobOptions) err
 	return nil
 }
 
-// Run runs the jobs until ctx ends, waits for those under way, and returns the context's
-// cause. It logs errors of the database, and runs ticks late when it is back, within their
-// Grace. Otherwise it returns [ErrReentrant] if it is under way already, and [ErrClosed] when
-// the provider or the engine is closed.
+// Run runs the jobs until ctx ends, waits for running jobs, and returns the context's cause. It
+// logs database errors, and after an outage runs the ticks that are still within their Grace. It
+// returns [ErrReentrant] if the runner is already running, and [ErrClosed] if the provider or the
+// engine is closed.
 func (r *Runner) Run(ctx context.Context) error {
 	r.mu.Lock()
 	if r.running {

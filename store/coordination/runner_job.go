@@ -15,7 +15,7 @@ import (
 
 // PanicError is the error of a job that panicked.
 type PanicError struct {
-	// Value is what it panicked with.
+	// Value is the value that was passed to panic.
 	Value any
 	// Stack is the goroutine's stack at that moment.
 	Stack []byte

@@ -8,12 +8,12 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// RWLockOptions set up an [RWLock]. The fields mean what they do in [LockOptions].
+// RWLockOptions configures an [RWLock]. The fields have the same meaning as in [LockOptions].
 type RWLockOptions struct {
 	// Lease is how long a lock is held unless it is renewed, and how long a waiting
 	// writer that dies keeps new readers out. Default 60 s, or 15 s with KeepAlive.
 	Lease time.Duration
-	// RetryInterval is the pause between two looks of a waiting call. Default 100 ms.
+	// RetryInterval is how often a waiting call polls the lock. The default is 100 ms.
 	RetryInterval time.Duration
 	// KeepAlive renews the lease in the background.
 	KeepAlive bool
@@ -24,12 +24,13 @@ type RWLockOptions struct {
 	Retry time.Duration
 }
 
-// RWLock is a named lock with many readers or one writer. While a writer waits no new
-// reader gets in, so readers that come and go cannot keep it out; among writers there
-// is no order. A read lock cannot become a write lock, but a write lock can become a
-// read lock without a gap: see [WriteHeld.Downgrade]. Like a [Lock] it is not
-// reentrant: an object holds, or waits for, one thing at a time. It is safe for
-// concurrent use. See [Provider.RWLock].
+// RWLock is a named lock that can be held by many readers or by one writer. Create it with
+// [Provider.RWLock]. A waiting writer blocks new readers, so readers cannot starve it. There is no
+// order among writers. A read lock cannot be upgraded, but [WriteHeld.Downgrade] atomically turns a
+// write lock into a read lock.
+//
+// Like a [Lock], an RWLock is safe for concurrent use, but each value can hold or await only one
+// lock at a time.
 type RWLock struct {
 	p    *Provider
 	name string
@@ -48,8 +49,8 @@ const (
 	rwWriting
 )
 
-// RWLock returns a read-write lock. Nothing is sent. The error is [ErrInvalidName]
-// (see [NameError]) or [ErrInvalid].
+// RWLock returns the named read-write lock, without acquiring it or contacting the database. It can
+// fail with [ErrInvalidName] or [ErrInvalid].
 func (p *Provider) RWLock(name string, opts RWLockOptions) (*RWLock, error) {
 	if err := checkName("read-write lock", name); err != nil {
 		return nil, err
@@ -96,8 +97,8 @@ func (l *RWLock) queue(mode rwMode) string {
 	return "read lock " + l.name
 }
 
-// AcquireRead takes a read lock, waiting until ctx ends for any writer that holds the
-// lock or waits for it. It fails as [Lock.Acquire] does.
+// AcquireRead takes a read lock. It blocks while a writer holds or awaits the lock, until ctx ends.
+// It fails like [Lock.Acquire].
 func (l *RWLock) AcquireRead(ctx context.Context) (*ReadHeld, error) { return l.acquireRead(ctx, true) }
 
 // TryAcquireRead takes a read lock if no writer holds the lock or waits for it. It
@@ -106,16 +107,15 @@ func (l *RWLock) TryAcquireRead(ctx context.Context) (*ReadHeld, error) {
 	return l.acquireRead(ctx, false)
 }
 
-// AcquireWrite takes the write lock, waiting until ctx ends for the readers and the
-// writer that hold it. While it waits no new reader gets in. It fails as [Lock.Acquire]
-// does, and with [ErrUpgrade] if this object has a read lock.
+// AcquireWrite takes the write lock. It blocks until the current holders have released the lock or
+// ctx ends, and keeps new readers out in the meantime. It fails like [Lock.Acquire], or with
+// [ErrUpgrade] if l holds a read lock.
 func (l *RWLock) AcquireWrite(ctx context.Context) (*WriteHeld, error) {
 	return l.acquireWrite(ctx, true)
 }
 
-// TryAcquireWrite takes the write lock if there is neither a reader nor a writer. If it
-// fails it keeps nobody out. It fails as [Lock.TryAcquire] does, and with [ErrUpgrade]
-// if this object has a read lock.
+// TryAcquireWrite takes the write lock if there is no reader or writer. A failed attempt does not
+// block new readers. It fails like [Lock.TryAcquire], or with [ErrUpgrade] if l holds a read lock.
 func (l *RWLock) TryAcquireWrite(ctx context.Context) (*WriteHeld, error) {
 	return l.acquireWrite(ctx, false)
 }
@@ -315,13 +315,14 @@ type RWState struct {
 	Generation int64
 	// Writing reports whether there is a writer.
 	Writing bool
-	// Readers and WaitingWriters are how many there are.
+	// Readers counts the holders of read locks, and WaitingWriters counts the writers that are
+	// waiting.
 	Readers, WaitingWriters int
 }
 
-// State returns a snapshot of the lock, by one linearizable read. A name that was never
-// used gives the zero value. Without a shared clock a holder that died counts until
-// another takes over. Errors are the engine's.
+// State reads the lock's current state from the database. It returns the zero value for an unused
+// name. With [WithoutSharedClock], a dead holder is reported until another process takes over.
+// Errors come from the engine.
 func (l *RWLock) State(ctx context.Context) (RWState, error) {
 	rows, err := l.p.rwLook(ctx, l.name)
 	if err != nil {

@@ -39,15 +39,14 @@ func (h *WriteHeld) Token() int64 { return h.generation }
 // so what the lock protects may be half-written.
 func (h *WriteHeld) Poisoned() bool { return h.poisoned }
 
-// Downgrade turns the write lock into a read lock, without a gap in which another writer
-// could get in. The write handle is over at once, before anything is sent, and the read
-// handle takes its place. It blocks until the answer is there or ctx ends. If the answer
-// is lost it sends the request again, for up to the provider's time limit.
+// Downgrade atomically turns the write lock into a read lock, so that no other writer can get in
+// between. The write handle becomes invalid before the request is sent. Downgrade blocks until the
+// database responds or ctx ends. If the response is lost, it resends the request for up to the
+// provider's time limit.
 //
-// [ErrLost] means that the write lock was lost before. After an error that is
-// [engine.ErrNotApplied] the database still has the write lock: call Downgrade again, or
-// Release. After one that is [engine.ErrOutcomeUnknown] everything is given back in the
-// background.
+// It fails with [ErrLost] if the write lock had already been lost. After [engine.ErrNotApplied],
+// the database still records the write lock, so call Downgrade again or call Release. After
+// [engine.ErrOutcomeUnknown], the lock is released in the background.
 func (h *WriteHeld) Downgrade(ctx context.Context) (*ReadHeld, error) {
 	h.mu.Lock()
 	if h.over != nil {

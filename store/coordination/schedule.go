@@ -26,15 +26,16 @@ WHERE quorate_schedules.fired<excluded.fired OR (quorate_schedules.fired=exclude
 	firedSQL = `SELECT ?2 AS now,(SELECT fired FROM quorate_schedules WHERE name=?1) AS fired`
 )
 
-// Schedule gives each moment of a series to one process. It is safe for concurrent
-// use. A [Runner] does the rest of a periodic job.
+// Schedule lets processes claim points in time, so that only one process acts on each. It is the
+// building block of [Runner], which most programs should use instead. It is safe for concurrent
+// use.
 type Schedule struct {
 	p     *Provider
 	name  string
 	watch claimWatch
 }
 
-// Schedule returns the schedule with a name. The error is [ErrInvalidName].
+// Schedule returns the named schedule. It can fail with [ErrInvalidName].
 func (p *Provider) Schedule(name string) (*Schedule, error) {
 	if err := checkName("schedule", name); err != nil {
 		return nil, err
@@ -42,19 +43,19 @@ func (p *Provider) Schedule(name string) (*Schedule, error) {
 	return &Schedule{p: p, name: name}, nil
 }
 
-// Claim asks for the moment due, to the microsecond. Of all callers in all processes it
-// returns true to one, and only if no later moment was claimed before. It returns false for
-// a moment that is more than a minute ahead of the engine's clock.
+// Claim tries to claim the time due, with microsecond precision. It returns true to at most one
+// caller across all processes. It returns false if a later time has already been claimed, or if due
+// is more than a minute ahead of the engine's clock.
 //
-// Claim first and work afterwards: then each moment is worked on at most once, and a
-// process that crashes in between has used it up. If a wrong clock has claimed a moment
-// more than a minute ahead all the same, the schedule is rewound to now: see "Wrong clocks"
-// under [Runner]. The interval is then the time between the caller's last two claims.
+// Claim a time before you do its work. The work then runs at most once, and is skipped if the
+// process crashes in between. If a wrong clock has claimed a time more than a minute ahead, the
+// schedule is rewound, as "Wrong clocks" in [Runner] describes. The interval in those rules is the
+// time between the caller's last two claims.
 //
-// A claim whose answer is lost is sent again, until ctx ends or twice the provider's time
-// limit has passed. If that gives no answer, or a later moment has been claimed since, the
-// error is [engine.ErrOutcomeUnknown]. After any other error this call has claimed nothing:
-// those are the engine's, and [ErrInvalid] for a time before 1970 or after the year 9999.
+// If the response is lost, Claim retries until ctx ends or twice the provider's time limit has
+// passed. It fails with [engine.ErrOutcomeUnknown] if no response arrives, or if a later time has
+// been claimed in the meantime. After any other error, the call has claimed nothing. A time before
+// 1970 or after the year 9999 fails with [ErrInvalid].
 func (s *Schedule) Claim(ctx context.Context, due time.Time) (bool, error) {
 	if due.Unix() < 0 || due.Year() > 9999 {
 		return false, invalid("due", "is not between 1970 and 9999")
@@ -134,8 +135,9 @@ func (s *Schedule) repaired(res *engine.Result) {
 	}
 }
 
-// LastFired returns the latest moment that was claimed, or the one from which a [Runner]
-// began, and false if there is neither. Errors are the engine's in an [*Error].
+// LastFired returns the latest claimed time or, before the first claim, the time from which a
+// [Runner] started the schedule. It returns false if there is neither. Any error is an [*Error]
+// that wraps the engine's error.
 func (s *Schedule) LastFired(ctx context.Context) (time.Time, bool, error) {
 	fired, _, err := s.look(ctx)
 	return fired, !fired.IsZero(), err

@@ -20,15 +20,15 @@ import (
 // than that. A process that leaves gives up its membership first, so that the others know their shares before its
 // slots are free.
 
-// SlotsOptions set up [Slots]. The zero value means the defaults.
+// SlotsOptions configures [Slots]. A zero field selects its default.
 type SlotsOptions struct {
-	// Lease is how long the slots of a process that dies stay taken, unless another on its
-	// host notices before. The default is 15 s.
+	// Lease is how long a dead process keeps its slots, unless a process on the same host notices
+	// its death earlier. The default is 15 s.
 	Lease time.Duration
 
-	// Interval is the pause between two looks at who is there, which is one read for all
-	// the slots of a provider. Processes tell each other what they see, so give all the same.
-	// The default is a second.
+	// Interval is how often the provider checks which processes are participating, with one read
+	// for all its Slots. Use the same value in all processes, because they share their
+	// observations. The default is one second.
 	Interval time.Duration
 
 	// Split divides slots when there are more processes than slots, so that each process gets a
@@ -37,14 +37,13 @@ type SlotsOptions struct {
 	Split bool
 }
 
-// Slots shares a fixed number of slots evenly among the processes that want them, so that
-// each part of some work, such as the records whose ids hash to a number, has one owner. It
-// is safe for concurrent use. See [Provider.Slots].
+// Slots distributes a fixed number of partitions, called slots, evenly among the participating
+// processes. Hash each record's id to a slot to give the record a single owner. Create a Slots with
+// [Provider.Slots]. It is safe for concurrent use.
 //
-// Each slot is a [Lock], and each process that takes part a reader of an [RWLock]. From
-// these every process works out its share: it gives back what it has above that, and takes
-// free slots up to it. One lease stands for all slots of a provider, so a renewal writes
-// none of their rows.
+// Each slot is a [Lock], and each participant registers as a reader of an [RWLock]. From these, a
+// process computes its fair share, releases any surplus, and takes free slots until it has its
+// share. One lease covers all of a provider's slots, so a renewal does not write their rows.
 type Slots struct {
 	bundling
 	p    *Provider
@@ -69,11 +68,12 @@ type Slots struct {
 
 // Slot is a slot that this process holds.
 type Slot struct {
-	// Number is from 0 to the number of slots less 1.
+	// Number is the slot's index, starting at 0.
 	Number int
 	// Token is the fencing token: it grows each time the slot is taken.
 	Token int64
-	// Abandoned tells that the last holder did not release it: it died, or lost its lease.
+	// Abandoned reports that the previous holder died or lost its lease, instead of releasing the
+	// slot.
 	Abandoned bool
 
 	part   part
@@ -81,16 +81,18 @@ type Slot struct {
 	anchor *anchor
 }
 
-// Valid reports whether the slot is certainly held at this moment. That may be so for a
-// while after its context has ended.
+// Valid reports whether this process definitely still holds the slot. During a handover, it remains
+// true after the work's context has ended.
 func (s *Slot) Valid() bool { return s.held.Valid() && s.anchor.Valid() }
 
-// Lease returns a context that ends when the lease is lost or released, but not when others
-// should have the slot: work that still finishes something then must stop.
+// Lease returns a context that ends when the slot's lease is lost or released. Unlike the context
+// that [Slots.Run] passes to work, it does not end when a handover is requested. Use it to finish
+// work during a handover.
 func (s *Slot) Lease() context.Context { return s.held.Context() }
 
-// Slots returns n slots, from 1 to 1024, under a name. All processes must agree on n. Nothing
-// is sent before [Slots.Run]. Errors are [ErrInvalidName] and [ErrInvalid].
+// Slots returns a named set of n slots, where n is from 1 to 1024. All processes must use the same
+// n. The database is not contacted until [Slots.Run]. Slots can fail with [ErrInvalidName] or
+// [ErrInvalid].
 func (p *Provider) Slots(name string, n int, o SlotsOptions) (*Slots, error) {
 	if err := checkName("slots", name); err != nil {
 		return nil, err
@@ -116,18 +118,17 @@ const slotsSQL = `SELECT name,token,version,lease_us,CASE WHEN deadline_us>?1 TH
 // errGivenBack is the cause of the context of a slot that others should have.
 var errGivenBack = fmt.Errorf("the slot is given back: %w", context.Canceled)
 
-// Run takes part until ctx ends. It calls work for each slot that this process takes, on a
-// goroutine of its own, and releases the slot when work returns.
+// Run participates in the distribution of slots until ctx ends. It calls work in a new goroutine
+// for each slot that this process takes, and releases the slot when work returns.
 //
-// The context of work ends when ctx does or when others should have the slot; then work
-// should finish what it has begun and return soon, and the lease is renewed until it has.
-// The context also ends, with the cause [ErrLost], when the lease is lost: then another
-// process may have the slot already. If work returns earlier, the slot is taken again after
-// an Interval, by any process.
+// The context passed to work ends when ctx ends, or when the slot should move to another process.
+// work should then finish promptly, and the lease is renewed until it does. If the lease is lost,
+// the context ends with the cause [ErrLost], and another process may already have the slot. If work
+// returns by itself, any process can take the slot after one Interval.
 //
-// When ctx ends, Run waits for work and returns the context's cause. It survives errors of
-// the database, which it logs. Otherwise it returns [ErrReentrant] if it is under way
-// already, and [ErrClosed] when the provider or the engine is closed.
+// When ctx ends, Run waits for all calls to work, and returns the context's cause. Database errors
+// are logged and retried. Run returns [ErrReentrant] if it is already running, and [ErrClosed] if
+// the provider or the engine is closed.
 func (s *Slots) Run(ctx context.Context, work func(ctx context.Context, slot *Slot)) error {
 	if work == nil {
 		return invalid("work", "is nil")

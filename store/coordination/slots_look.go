@@ -11,12 +11,12 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// SlotsShare is how the slots of one name are shared at a moment: see [Slots].
+// SlotsShare is a snapshot of the ownership of one set of [Slots].
 type SlotsShare struct {
-	// Name is that of the slots.
+	// Name is the name that was passed to [Provider.Slots].
 	Name string
-	// Taken is how many slots have an owner, Processes how many processes take part. One that
-	// died is counted until its lease ends.
+	// Taken is the number of slots that have an owner, and Processes is the number of participants.
+	// A dead process is counted until its lease expires.
 	Taken, Processes int
 }
 
@@ -25,9 +25,9 @@ const (
 	membersSQL = `SELECT name AS name FROM quorate_rwlock_holders WHERE name>=? AND name<? AND name<>'` + lease.AnchorName + `' AND kind='r' AND deadline_us>?`
 )
 
-// LookAtSlots returns how slots are shared whose names begin with a prefix, by their names. It
-// needs no [Provider], and only reads. Where nobody has ever used coordination, there are none.
-// Other errors are the engine's.
+// LookAtSlots returns the ownership of each set of slots whose name begins with prefix, keyed by
+// name. It only reads, and needs no [Provider]. If the coordination tables do not exist, the result
+// is empty. Errors come from the engine.
 func LookAtSlots(ctx context.Context, eng engine.Engine, prefix string) (map[string]SlotsShare, error) {
 	from := "~" + prefix
 	args := []engine.Value{engine.Text(from), engine.Text(from + "\U0010FFFF"), engine.Now(0)}

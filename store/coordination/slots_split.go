@@ -71,8 +71,8 @@ func (p part) overlaps(other part) bool {
 	return p.slot == other.slot && p.index>>(p.depth-depth) == other.index>>(other.depth-depth)
 }
 
-// Has reports whether a key of this slot is this holder's. That is true of every key unless the slot
-// is split: see [SlotsOptions.Split].
+// Has reports whether this holder owns key, which must belong to the slot. It always returns true
+// unless the slot is split: see [SlotsOptions.Split].
 func (s *Slot) Has(key string) bool {
 	if s.part.depth == 0 {
 		return true

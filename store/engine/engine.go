@@ -1,5 +1,5 @@
-// Package engine is the interface between Quorate's store and a SQL database. Programs
-// use it to run SQL of their own beside the store:
+// Package engine defines the interface between Quorate's store and a SQL database. Use it to run
+// your own SQL on the store's database, or to add support for another database.
 //
 //	eng := s.Sync().Engine() // s is an actor.Store
 //	_, err := eng.Exec(ctx, []engine.Statement{{
@@ -7,19 +7,20 @@
 //		Args: []engine.Value{engine.Text("hello")},
 //	}})
 //
-// An [Engine] does three things: it runs a list of statements atomically and in
-// order ([Engine.Exec]), it runs a list of queries on one snapshot
-// ([Engine.Query]), and it creates the schema ([Engine.Define]). Everything
-// above it (commits, loads, batches, futures) is written once for all engines.
+// [Engine.Exec] runs a list of statements atomically and in order, [Engine.Query] runs a list of
+// queries on one snapshot, and [Engine.Define] changes the schema. Commits, loads and batching are
+// built on these three methods, so they work with every engine.
 //
-// An engine must also classify its failures. Each error that leaves an engine
-// is one of three kinds, which never mix:
+// # Guarantees
 //
-//   - [ErrNotApplied]: the statements had no effect and never will;
-//   - [ErrApplied]: the statements took effect, although their results are lost;
-//   - [ErrOutcomeUnknown]: nobody can tell, and they may still take effect later.
+// To retry a failed write safely, the caller must know whether it took effect. Every error from an
+// engine therefore matches exactly one of these outcomes in errors.Is:
 //
-// Test for them with errors.Is. See [Error] for how an engine builds one.
+//   - [ErrNotApplied]: the statements had no effect, and never will.
+//   - [ErrApplied]: the statements took effect, but their results were lost.
+//   - [ErrOutcomeUnknown]: the statements may have taken effect, or may still do so.
+//
+// An error can also match a reason, such as [ErrUnavailable]. Engines report both with [Error].
 package engine
 
 import "context"
@@ -30,82 +31,80 @@ import "context"
 // A third-party engine proves itself with the conformance suite in package
 // storetest.
 type Engine interface {
-	// Exec runs stmts in one transaction, in order, and returns one Result for
-	// each. It blocks until the outcome is definite or ctx ends. On an error all
-	// of stmts share one outcome: see [Error]. If a statement itself is refused
-	// by the database, the error wraps a [*StatementError] and nothing of stmts
-	// was applied. An empty list does nothing.
+	// Exec runs stmts in order in one transaction, and returns one Result for each. It blocks until
+	// the outcome is definite or ctx ends. An error's outcome applies to all statements: see
+	// [Error]. If the database rejects a statement, nothing is applied, and the error wraps a
+	// [*StatementError]. An empty list does nothing.
 	Exec(ctx context.Context, stmts []Statement) ([]Result, error)
 
 	// Query runs read-only stmts on one snapshot of the database and returns one
 	// Result for each. It blocks until the rows are there or ctx ends.
 	Query(ctx context.Context, level Consistency, stmts []Statement) ([]Result, error)
 
-	// Define runs schema statements, in order. Each must be idempotent. Where the
-	// dialect has no ADD COLUMN IF NOT EXISTS, one that adds a column which is
-	// already there counts as done.
+	// Define runs schema statements in order. Each must be idempotent. If the dialect lacks ADD
+	// COLUMN IF NOT EXISTS, adding a column that already exists succeeds.
 	Define(ctx context.Context, ddl []string) error
 
-	// Ping reports whether Exec would work now: nil, or an error that says why
-	// not ([ErrUnavailable], [ErrUnauthorized], [ErrClosed]).
+	// Ping returns nil if Exec would currently work. Otherwise the error gives the reason, such as
+	// [ErrUnavailable], [ErrUnauthorized] or [ErrClosed].
 	Ping(ctx context.Context) error
 
-	// Traits describes the engine. The answer never changes.
+	// Traits returns the engine's capabilities, which never change.
 	Traits() Traits
 
-	// Close releases what the engine holds. Calls that are under way end with
-	// an error, later ones with [ErrClosed]. Closing twice is no error.
+	// Close releases the engine's resources. Calls in progress fail, and later calls return
+	// [ErrClosed]. It is safe to call Close more than once.
 	Close() error
 }
 
-// Traits describes what an engine can do and what suits it.
+// Traits describes an engine's capabilities, and its preferred batch sizes and concurrency.
 type Traits struct {
-	// Name is the engine's short name for logs and reports, such as "sqlite". Only two traits follow from it.
+	// Name is the engine's short name for logs and reports, such as "sqlite". It affects behaviour
+	// only as described for Embedded and Replicated.
 	Name string
 
-	// Dialect is the SQL that the engine takes, where there is a difference.
+	// Dialect is the SQL dialect that the engine accepts.
 	Dialect Dialect
 
 	// MaxParams is the largest number of parameters one statement may bind.
 	MaxParams int
 
-	// RowsPerStatement is how many rows a multi-row statement should carry at
-	// most. Where each statement's text is parsed each time, as over a network, more
-	// rows in fewer statements win. An engine that keeps prepared statements
-	// wants 1: then there are few texts, and those for one row are the cheapest
-	// to run.
+	// RowsPerStatement is the maximum number of rows to put in a multi-row statement. A high value
+	// suits a database that parses every statement it receives. An engine that caches prepared
+	// statements should use 1, which keeps the statements few and cheap.
 	RowsPerStatement int
 
-	// MaxBatchBytes is the size of parameters up to which one Exec works well.
+	// MaxBatchBytes is the recommended maximum size of all parameters in one Exec.
 	MaxBatchBytes int
 
-	// Writers is the number of Exec calls worth having under way at once.
+	// Writers is the recommended number of concurrent Exec calls.
 	Writers int
 
-	// Readers is the number of Query calls worth having under way at once.
+	// Readers is the recommended number of concurrent Query calls.
 	Readers int
 
-	// Counts says that Exec checks [Statement.Expect]. Others get a statement that does so.
+	// Counts reports whether Exec checks [Statement.Expect]. If it does not, the store adds a
+	// statement that makes the check.
 	Counts bool
 
-	// Arrays says that the engine takes statements with [Statement.Arrays] set.
+	// Arrays reports whether the engine supports [Statement.Arrays].
 	Arrays bool
 
-	// OwnClock says that [Now] reads the clock of this process, because the clients
-	// of the database share none.
+	// OwnClock reports whether [Now] uses this process's clock, because the database's clients have
+	// no shared clock.
 	OwnClock bool
 
-	// Embedded says that the database is a file which this process opens. The name "sqlite" implies it.
+	// Embedded reports whether the database is a file that this process opens. The name "sqlite"
+	// implies it.
 	Embedded bool
 
-	// Replicated says that the engine is like rqlite: each node of a cluster runs the statements for itself, a request
-	// and its answer are held in memory whole, and the application has no transactions of its own. The name "rqlite"
-	// implies it.
+	// Replicated reports whether the engine works like rqlite: every node executes the statements
+	// separately, whole requests and responses are held in memory, and there are no interactive
+	// transactions. The name "rqlite" implies it.
 	Replicated bool
 }
 
-// Dialect is a family of SQL databases. What is written for several keeps to what
-// they have in common.
+// Dialect identifies a family of SQL databases.
 type Dialect uint8
 
 const (
@@ -113,9 +112,8 @@ const (
 	// time.
 	SQLite Dialect = iota
 
-	// PostgreSQL is the dialect of PostgreSQL. Its transactions interleave at READ
-	// COMMITTED: what a statement tests may have changed when the next one runs,
-	// unless the row is locked.
+	// PostgreSQL is the dialect of PostgreSQL. Transactions run concurrently at READ COMMITTED, so
+	// a row can change between two statements unless it is locked.
 	PostgreSQL
 )
 
@@ -127,20 +125,21 @@ func (d Dialect) String() string {
 	return "SQLite"
 }
 
-// Consistency is how fresh the rows of a query must be.
+// Consistency specifies how fresh a query's results must be. It matters only on rqlite, because the
+// SQLite and PostgreSQL engines always read the latest state.
 type Consistency uint8
 
 const (
-	// Linearizable queries see every commit that any caller had acknowledged
-	// before the query began. It is the zero value and the only level that may
-	// feed a compare-and-swap.
+	// Linearizable asks for a state that includes every commit acknowledged before the query began.
+	// SQLite and PostgreSQL always provide that. For rqlite's exact guarantee, see docs/rqlite.md.
+	// This level is the zero value, and the only one on which a commit should be based.
 	Linearizable Consistency = iota
 
-	// Weak queries are answered by the node that believes itself leader, without
-	// asking the others. Across a leader change they may go back in time.
+	// Weak queries are answered by the node that believes it is the leader, without confirmation
+	// from the other nodes. They may return outdated rows during a change of leader.
 	Weak
 
-	// Stale queries are answered by any node from what it has.
+	// Stale queries are answered by any node from its local data, which may be outdated.
 	Stale
 )
 
@@ -157,33 +156,32 @@ func (c Consistency) String() string {
 	return "invalid"
 }
 
-// Statement is one SQL statement with its positional parameters. The text never
-// contains a value. Its parameters are either all ?, in the order of Args, or all
-// numbered, ?1 for the first of Args and so on; numbered ones may occur several
-// times and in any order.
+// Statement is a SQL statement with positional parameters. Pass values in Args, never in the SQL
+// text. The placeholders must be either all ?, in the order of Args, or all numbered from ?1.
+// Numbered placeholders may repeat, and may appear in any order.
 type Statement struct {
-	// Name says what the statement is for, such as "update" or "emit", for logs,
-	// metrics and test doubles. Rows is the number of rows that it binds, where it is
-	// about a list of them. Engines need neither, except for Arrays.
+	// Name describes the statement's purpose, such as "update" or "emit", for logs, metrics and
+	// test doubles. Rows is the number of rows that a multi-row statement binds. Both are optional,
+	// except that Arrays requires Rows.
 	Name string
 	Rows int
 
 	SQL  string
 	Args []Value
 
-	// Expect is how many rows the statement has to change, where [Traits.Counts] says that the
-	// engine checks that: if it changes another number, the transaction is undone, and the
-	// error's [StatementError] has Miscounted set. 0 expects nothing.
+	// Expect, if not 0, is the number of rows that the statement must change. Any other number
+	// rolls back the transaction, with [StatementError.Miscounted] set in the error. Only engines
+	// with [Traits.Counts] check it.
 	Expect int
 
 	// Returning tells Exec that the statement has a RETURNING clause, so that
 	// its Result must have columns.
 	Returning bool
 
-	// Arrays says that Args holds Rows rows, one after the other, and that each parameter is
-	// the array of one column. A column's values are null or of one kind, and neither [Now] nor
-	// [Untyped]; with only nulls it is text. It needs [Traits.Arrays]. RowsPerStatement and
-	// MaxParams do not bound the rows.
+	// Arrays binds each column as one array parameter, and requires [Traits.Arrays]. Args then
+	// holds Rows rows, one after another, and is not limited by RowsPerStatement or MaxParams. A
+	// column's non-null values must be of one kind, and must not be [Now] or [Untyped]. A column
+	// with only nulls has the type text.
 	Arrays bool
 }
 
@@ -193,8 +191,8 @@ type Result struct {
 	// changed. It means nothing for other statements.
 	RowsAffected int64
 
-	// LastInsertID is the rowid of the last row inserted, where the engine tells
-	// it. It means something only after an INSERT with RowsAffected > 0.
+	// LastInsertID is the rowid of the last inserted row, if the engine reports it. It is valid
+	// only after an INSERT with RowsAffected > 0.
 	LastInsertID int64
 
 	// Columns are the names of the result columns; nil if there are none.
@@ -218,8 +216,8 @@ func (r *Result) Row(i int) []Value {
 	return r.Values[i*n : (i+1)*n : (i+1)*n]
 }
 
-// Fields returns the first n values of row i. Those that are not there are null, so that a database
-// which answers something else than it was asked for breaks nothing.
+// Fields returns the first n values of row i. Missing rows and columns read as null, so an
+// unexpected response from the database cannot cause a panic.
 func (r *Result) Fields(i, n int) []Value {
 	var row []Value
 	if i < r.Len() {

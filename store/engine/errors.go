@@ -6,50 +6,49 @@ import (
 	"strings"
 )
 
-// The three kinds of failure, for errors.Is. Every error of [Engine.Exec] is
-// exactly one of them. Reads change nothing, so errors of [Engine.Query] are
-// always [ErrNotApplied].
+// These are the three outcomes of a failure. Every error from [Engine.Exec] matches exactly one of
+// them in errors.Is. Errors from [Engine.Query] always match [ErrNotApplied].
 var (
-	// ErrNotApplied: the statements had no effect and never will have.
+	// ErrNotApplied means that the statements had no effect, and never will.
 	ErrNotApplied = errors.New("not applied")
-	// ErrApplied: the statements took effect, but their results are lost.
+	// ErrApplied means that the statements took effect, but their results were lost.
 	ErrApplied = errors.New("applied, results lost")
-	// ErrOutcomeUnknown: the statements may have taken effect, or may yet.
+	// ErrOutcomeUnknown means that the statements may have taken effect, or may still do so.
 	ErrOutcomeUnknown = errors.New("outcome unknown")
 )
 
-// Reasons for a failure, for errors.Is. They say why; the kinds above say what
-// became of the statements.
+// These are the reasons for a failure. Test for them with errors.Is. A reason does not tell you
+// whether the statements were applied: use [OutcomeOf] for that.
 var (
-	// ErrUnavailable: no node could be reached, or none leads, or the file is
-	// busy beyond its timeout. Trying again later may help.
+	// ErrUnavailable means that the database is unreachable or has no leader, or that its file
+	// stayed locked beyond the timeout. A later retry may succeed.
 	ErrUnavailable = errors.New("database unavailable")
-	// ErrNoLeader: the cluster answered but has no leader now. It comes with
+	// ErrNoLeader means that the cluster is reachable, but has no leader. The error also matches
 	// ErrUnavailable.
 	ErrNoLeader = errors.New("no leader")
-	// ErrUnauthorized: the database refused the credentials.
+	// ErrUnauthorized means that the database rejected the credentials, or denied permission.
 	ErrUnauthorized = errors.New("unauthorized")
-	// ErrInsecure: the TLS connection could not be trusted, or the server did
-	// not speak TLS. There is no fallback.
+	// ErrInsecure means that the TLS connection could not be verified, or that the server does not
+	// support TLS. Engines never fall back to plain text.
 	ErrInsecure = errors.New("TLS failure")
-	// ErrProtocol: the answer was not what the database's protocol allows.
+	// ErrProtocol means that a response violated the database's protocol.
 	ErrProtocol = errors.New("protocol violation")
-	// ErrTooLarge: the request or answer is above a limit.
+	// ErrTooLarge means that a request or response exceeded a limit.
 	ErrTooLarge = errors.New("too large")
-	// ErrFull: the disk, or a quota of the database, is full.
+	// ErrFull means that the database has run out of disk space or quota.
 	ErrFull = errors.New("database full")
-	// ErrReadOnly: the database cannot be written.
+	// ErrReadOnly means that the database does not accept writes.
 	ErrReadOnly = errors.New("database is read-only")
-	// ErrLocked: a statement waited too long for a row or table that another
-	// transaction holds. It comes with ErrUnavailable.
+	// ErrLocked means that a statement timed out waiting for another transaction's lock. The error
+	// also matches ErrUnavailable.
 	ErrLocked error = transient("another transaction holds what this one needs")
-	// ErrInterrupted: the database broke off a statement that ran longer than it
-	// allows, or that an administrator cancelled. It comes with ErrUnavailable.
+	// ErrInterrupted means that the database cancelled a statement, because it timed out or at an
+	// administrator's request. The error also matches ErrUnavailable.
 	ErrInterrupted error = transient("the database broke off a statement")
-	// ErrSchema: the tables cannot be used, for example because a newer release made
+	// ErrSchema means that the tables are unusable, for example because a newer release created
 	// them.
 	ErrSchema = errors.New("unusable schema")
-	// ErrClosed: the engine is closed.
+	// ErrClosed means that the engine is closed.
 	ErrClosed = errors.New("the store is closed")
 )
 
@@ -62,18 +61,18 @@ func (t transient) Error() string { return string(t) }
 // Is reports whether target is ErrUnavailable.
 func (transient) Is(target error) bool { return target == ErrUnavailable }
 
-// HeldUp reports whether a list of statements was not applied because one of them
-// took too long: [ErrLocked] or [ErrInterrupted]. Sent without it, the others may
-// succeed at once.
+// HeldUp reports whether err means that a request was not applied because one of its statements
+// took too long ([ErrLocked] or [ErrInterrupted]). The other statements may succeed immediately if
+// they are resent without it.
 func HeldUp(err error) bool {
 	return OutcomeOf(err) == NotApplied && (errors.Is(err, ErrLocked) || errors.Is(err, ErrInterrupted))
 }
 
-// Outcome says what became of statements whose execution failed.
+// Outcome tells whether the statements of a failed request took effect.
 type Outcome uint8
 
-// The outcomes. Unknown is the zero value, so that an error that was not classified
-// is taken for the worst.
+// These are the possible outcomes. Unknown is the zero value, so that an unclassified error is
+// never mistaken for a definite one.
 const (
 	Unknown Outcome = iota
 	NotApplied
@@ -101,13 +100,12 @@ func (o Outcome) sentinel() error {
 	return ErrOutcomeUnknown
 }
 
-// Error is the error type of engines. It matches, by errors.Is, the sentinel of
-// its Outcome, its Reason, and whatever Err wraps. It never contains
-// credentials.
+// Error is the error that engines return. In errors.Is, it matches the sentinel for its Outcome,
+// its Reason, and any error that Err wraps. It never contains credentials.
 type Error struct {
-	// Op is what was being done: "exec", "query", "define", "ping", "connect".
+	// Op is the operation that failed, such as "exec", "query", "define", "ping" or "connect".
 	Op string
-	// Outcome is what became of the statements.
+	// Outcome tells whether the statements took effect.
 	Outcome Outcome
 	// Reason is one of this package's reason sentinels, or nil.
 	Reason error
@@ -115,7 +113,7 @@ type Error struct {
 	Err error
 }
 
-// Error returns the operation, the cause and, where it matters, the outcome.
+// Error describes the operation and the cause. It includes the outcome unless that is NotApplied.
 func (e *Error) Error() string {
 	var b strings.Builder
 	b.WriteString(e.Op)
@@ -148,8 +146,8 @@ func (e *Error) Unwrap() []error {
 	return errs
 }
 
-// OutcomeOf returns what err says about the statements it is about. An error
-// that no engine classified is Unknown; a nil error is Applied.
+// OutcomeOf returns the outcome of the request that returned err. It returns Applied for nil, and
+// Unknown for an error that no engine has classified.
 func OutcomeOf(err error) Outcome {
 	switch {
 	case err == nil:
@@ -164,15 +162,16 @@ func OutcomeOf(err error) Outcome {
 	return Unknown
 }
 
-// StatementError says that the database refused one statement of a list, by a
-// constraint, a syntax error, a missing table. It comes inside an [*Error] with
-// outcome NotApplied.
+// StatementError reports that the database rejected a statement, for example because of a
+// constraint, a syntax error or a missing table. It is wrapped in an [*Error] with the outcome
+// NotApplied.
 type StatementError struct {
 	// Index is the position of the statement in the list.
 	Index int
-	// Message is the database's own text.
+	// Message is the database's error message.
 	Message string
-	// Miscounted says that nothing was wrong but the number of rows: see [Statement].
+	// Miscounted reports that the statement was valid, but did not change the number of rows in
+	// [Statement.Expect].
 	Miscounted bool
 }
 

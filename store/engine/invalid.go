@@ -2,8 +2,8 @@ package engine
 
 import "errors"
 
-// ErrInvalid is what every [*InvalidError] matches: the input was refused before
-// anything was sent.
+// ErrInvalid means that the input was rejected before anything was sent. Every [*InvalidError]
+// matches it.
 var ErrInvalid = errors.New("invalid input")
 
 // InvalidError says which input was refused and why. All packages of this module

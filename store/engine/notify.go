@@ -2,10 +2,9 @@ package engine
 
 import "context"
 
-// Notifier is an Engine whose database can wake its clients, as PostgreSQL does with
-// LISTEN and NOTIFY. It saves programs that wait for others' writes from asking often.
-// It is never needed for correctness: a notification may be lost, and may come
-// without need.
+// Notifier is an Engine whose database can wake its clients, as PostgreSQL does with LISTEN and
+// NOTIFY. Notifications reduce polling, but correctness must not depend on them: they can be lost
+// or spurious.
 type Notifier interface {
 	Engine
 
@@ -14,10 +13,11 @@ type Notifier interface {
 	// and underscores. The statement's Result means nothing.
 	Notification(channel string) Statement
 
-	// Listen calls wake for each notification of a channel, several at once perhaps
-	// only once, and once when it begins to listen. wake must not block. Listen
-	// blocks until ctx ends or listening fails, and returns why. Where notifications
-	// cannot work, as behind a pooler, the error matches [errors.ErrUnsupported], and
-	// trying again is of no use.
+	// Listen calls wake once when it starts listening, and then after notifications on the channel.
+	// Several notifications may be merged into one call. wake must not block.
+	//
+	// Listen blocks until ctx ends or listening fails, and returns the reason. If notifications
+	// cannot work, as behind a connection pooler, the error matches [errors.ErrUnsupported], and
+	// retrying will not help.
 	Listen(ctx context.Context, channel string, wake func()) error
 }

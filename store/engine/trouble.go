@@ -1,11 +1,11 @@
 package engine
 
-// Troubled is an Engine that sends requests again by itself, and can say meanwhile
-// why it has to.
+// Troubled is an Engine that can report an ongoing problem, such as the reason why it is retrying
+// requests.
 type Troubled interface {
 	Engine
 
-	// Trouble returns why requests do not get through at the moment, or nil. The
-	// error matches a reason, such as [ErrUnavailable], and no kind of outcome.
+	// Trouble returns the reason why requests are currently failing, or nil. The error matches a
+	// reason, such as [ErrUnavailable], but not an outcome.
 	Trouble() error
 }

@@ -38,9 +38,9 @@ func (k Kind) String() string {
 	return "invalid"
 }
 
-// Value is a parameter or a column value: null, a 64-bit integer, a float64, a
-// text, or a blob. It is immutable, and its zero value is null. Passing values this way, not as
-// interfaces, keeps a batch of thousands of parameters free of allocations.
+// Value is a parameter or column value: null, an int64, a float64, text or a blob. It is immutable,
+// and its zero value is null. Unlike an interface value, it needs no allocation, which matters in
+// batches with thousands of parameters.
 type Value struct {
 	text    string
 	bits    uint64
@@ -54,14 +54,14 @@ func Null() Value { return Value{} }
 // Int returns an integer value.
 func Int(v int64) Value { return Value{kind: KindInt, bits: uint64(v)} }
 
-// Float returns a real value. It is the caller's duty that v is finite.
+// Float returns a floating-point value. v must be finite.
 func Float(v float64) Value { return Value{kind: KindFloat, bits: math.Float64bits(v)} }
 
 // Text returns a text value.
 func Text(v string) Value { return Value{kind: KindText, text: v} }
 
-// Untyped returns a text that PostgreSQL converts to the type that the statement needs there,
-// such as uuid or timestamptz. For other databases it is the same as [Text].
+// Untyped returns a text value that PostgreSQL converts to the parameter's type, such as uuid or
+// timestamptz. On other databases, it is the same as [Text].
 func Untyped(v string) Value { return Value{kind: KindText, text: v, untyped: true} }
 
 // IsUntyped reports whether [Untyped] made the value.
@@ -70,13 +70,12 @@ func (v Value) IsUntyped() bool { return v.untyped }
 // Blob returns a blob value; v holds its bytes.
 func Blob(v string) Value { return Value{kind: KindBlob, text: v} }
 
-// Now returns a parameter that becomes an integer when its statement runs: the
-// microseconds since 1970 in UTC, plus offset (rounded up to a microsecond), by
-// the engine's clock. All of them in one call of the engine stand for the same
-// instant. Whose clock it is depends on the engine: one that all clients of the
-// database share where there is such a clock, read inside the transaction (that
-// of the host for SQLite, of the server for PostgreSQL), else this process's (for
-// rqlite, whose nodes may differ). A request that is sent again keeps its instant.
+// Now returns a parameter that the engine replaces with the current time plus offset, in Unix
+// microseconds. The offset is rounded up to a microsecond. All Now parameters in one call use the
+// same instant, even if the engine resends the request.
+//
+// SQLite uses the host's clock and PostgreSQL the server's, both read inside the transaction.
+// rqlite's nodes have no common clock, so its engine uses the clock of this process.
 func Now(offset time.Duration) Value {
 	us := offset / time.Microsecond
 	if offset%time.Microsecond > 0 {
@@ -85,8 +84,8 @@ func Now(offset time.Duration) Value {
 	return Value{kind: KindNow, bits: uint64(us)}
 }
 
-// At returns the integer that a value made by [Now] stands for at time t, or the
-// value itself if it is of another kind. Engines use it to bind parameters.
+// At evaluates a [Now] value at time t, and returns any other value unchanged. Engines use it to
+// bind parameters.
 func (v Value) At(t time.Time) Value {
 	if v.kind != KindNow {
 		return v
@@ -107,9 +106,8 @@ func (v Value) IsNull() bool { return v.kind == KindNull }
 // Int returns the integer and true, or false if the value is of another kind.
 func (v Value) Int() (int64, bool) { return int64(v.bits), v.kind == KindInt }
 
-// Float returns the real and true, or false if the value is neither real nor
-// integer. A JSON wire does not tell 3.0 from 3, so an integer that a float64
-// holds exactly counts as real.
+// Float returns the value as a float64, and reports whether that is possible. It also accepts
+// integers that a float64 represents exactly, because JSON does not distinguish 3.0 from 3.
 func (v Value) Float() (float64, bool) {
 	switch v.kind {
 	case KindFloat:
@@ -129,11 +127,10 @@ func (v Value) Bytes() (string, bool) {
 	return v.text, v.kind == KindText || v.kind == KindBlob
 }
 
-// Size returns the approximate number of bytes the value takes on the way to
-// the database.
+// Size returns the approximate number of bytes that the value adds to a request.
 func (v Value) Size() int { return len(v.text) + 8 }
 
-// String formats the value for people; texts and blobs are quoted.
+// String formats the value for display, with text and blobs in quotes.
 func (v Value) String() string {
 	switch v.kind {
 	case KindInt:

@@ -20,20 +20,19 @@ import (
 
 // Errors of [Run], for errors.Is.
 var (
-	// ErrNewer: the database was migrated by a newer release. The error is a
-	// [*NewerError].
+	// ErrNewer means that a newer release has migrated the database. The error is a [*NewerError].
 	ErrNewer = errors.New("schema of a newer release")
-	// ErrSteps: the steps are not numbered from 1 without gaps, or the component
-	// has no name.
+	// ErrSteps means that the steps are not numbered consecutively from 1, or that the component's
+	// name is empty.
 	ErrSteps = errors.New("invalid migration")
 )
 
 // NewerError says that a component's tables are of a version that this release
 // does not know. Nothing was changed. It matches [ErrNewer].
 type NewerError struct {
-	// Component is whose tables these are.
+	// Component names the owner of the tables.
 	Component string
-	// Found is the version on record, Known the newest that Run was given.
+	// Found is the version recorded in the database. Known is the highest version passed to Run.
 	Found, Known int
 }
 
@@ -50,9 +49,9 @@ func (e *NewerError) Is(target error) bool { return target == ErrNewer }
 type Step struct {
 	// Version counts from 1 without gaps.
 	Version int
-	// DDL are idempotent statements in SQL that SQLite and PostgreSQL both take
-	// (types TEXT and BIGINT; CREATE … IF NOT EXISTS). Statements that change
-	// rows are allowed too; a column that is there already counts as added.
+	// DDL holds idempotent statements that are valid on both SQLite and PostgreSQL. Use the types
+	// TEXT and BIGINT, and CREATE … IF NOT EXISTS. Statements may also change rows. Adding a column
+	// that already exists succeeds.
 	DDL []string
 }
 
@@ -64,12 +63,12 @@ const (
 	sqlClaim = `INSERT INTO quorate_migrations(component,version) VALUES(?,?)`
 )
 
-// Run applies the steps of a component that the database does not have yet, each
-// in one transaction with its record, so that a step is done once and in whole.
-// Many processes may run it at once; it reads first, and writes nothing when all
-// is there. It blocks until the tables are there or ctx ends.
+// Run applies the component's steps that the database does not have yet. Each step is applied and
+// recorded in one transaction, so it takes effect completely and once. Several processes may call
+// Run concurrently. It writes nothing if the tables are up to date.
 //
-// Errors: [ErrSteps], [*NewerError], the engine's.
+// Run blocks until the tables are ready or ctx ends. It can fail with [ErrSteps], a [*NewerError]
+// or an error from the engine.
 func Run(ctx context.Context, eng engine.Engine, component string, steps []Step) error {
 	if component == "" {
 		return fmt.Errorf("%w: the component has no name", ErrSteps)

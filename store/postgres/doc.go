@@ -1,4 +1,4 @@
-// Package postgres is Quorate's engine on PostgreSQL 14 or newer.
+// Package postgres is Quorate's engine for PostgreSQL 14 or later.
 //
 //	st, err := store.Open(ctx, postgres.Server("postgres://app:secret@db.example.com/app"))
 //	if err != nil {
@@ -6,229 +6,273 @@
 //	}
 //	defer st.Close()
 //
-// An application that has a pgxpool.Pool passes [Like] of it instead.
+// If your application already has a pgxpool.Pool, use [Like] to connect with the same settings.
+// This is the library's only package that imports github.com/jackc/pgx/v5. It uses pgx's
+// connections, but not its pool or its type system.
 //
-// It is the only package of the library that imports github.com/jackc/pgx/v5, and uses
-// its connection alone, not the pool and not the type system.
+// docs/postgres.md covers the usual setups. The sections after "Guarantees" give the exact
+// behaviour in special situations.
 //
-// # A call is one message
+// # Guarantees
 //
-// [Engine.Exec] sends all statements at once, between BEGIN and COMMIT.
-// So a transaction takes one round trip, and its
-// outcome is certain unless the connection broke after the message left, or a synchronous
-// standby did not confirm the commit.
-// Statements are prepared when a connection first sees them, with the types of their
-// arguments. Commits and loads bind an array for each column, so their statements serve any
-// number of rows. Other lists have 64 rows at most, since more gain nothing.
-// The application's statements in a commit are not kept prepared beyond their batch,
-// and for times, durations and bytes the engine first asks for those types in a round trip.
+//   - [Engine.Exec] sends a whole transaction in one round trip. Its outcome is definite unless the
+//     connection breaks after the request was sent, the response is too large, or a synchronous
+//     standby does not confirm the commit.
+//   - [Engine.Query] always reads from the primary, so it sees every acknowledged commit.
+//   - A call returns within 200 ms after its context ends, whatever the server does.
+//   - A locked row does not block unrelated writes for long: see "Locks".
+//   - During a failover, calls wait for the new primary, for up to [WithRetryTimeout].
+//   - Errors never contain the password. Server messages are shortened and put on one line.
 //
-// Prepared statements keep their plans. One made when a table was small would read the
-// whole of it for each row once it has grown, so the engine's sessions prefer indexes
-// (enable_seqscan and others are off), and statements are prepared again after a minute.
-// The application's statements in a commit or a workspace's transaction get the server's
-// settings. What those of a commit set or leave behind ends with them. Use a connection of your own for other SQL.
+// # Prepared statements
+//
+// Each connection prepares a statement on first use, with the types of its arguments. Commits and
+// loads bind one array per column, so one statement serves any number of rows. Other multi-row
+// statements have at most 64 rows, because more would not be faster. Text that contains NUL is
+// rejected, because PostgreSQL cannot store it.
+//
+// A prepared statement keeps its plan, and a plan for a small table may scan the whole table even
+// after it has grown. The engine's sessions therefore prefer indexes (enable_seqscan and similar
+// settings are off), and prepare each statement again after a minute.
+//
+// Your own statements in a commit or a workspace transaction run with the server's planner
+// settings. Use your own connection for any other SQL. Your statements in a commit stay prepared
+// only for their batch, and their session changes end with the commit. If they have times,
+// durations or bytes as arguments, the engine needs an extra round trip to look up the parameter
+// types.
 //
 // # Locks
 //
-// A call of [Engine.Exec] that waits more than 200 ms for another transaction's lock
-// fails with [engine.ErrLocked], so that one locked row holds up nothing else. A
-// lock_timeout in the connection string overrides that. Interactive transactions
-// and queries wait as long as their context allows, and schema changes try again for as long.
-// Quorate's own writes have shorter limits, and wait on a part of the pool:
+// In a batch, one locked row could delay many unrelated writes. [Engine.Exec] therefore fails with
+// [engine.ErrLocked] after waiting 200 ms for another transaction's lock, unless the connection
+// string sets lock_timeout. Interactive transactions and queries wait until their context ends, and
+// schema changes retry until then.
 //
-//   - A batch waits about 200 ms for a lock, and the application's statements in it get 300 ms together. During the
-//     second after a batch was held up, these limits are 10 ms and 100 ms. A lock_timeout in the connection string
-//     applies to the writes that then wait by themselves.
-//   - A trigger could catch the error of such a limit. So the application's statements count only if together they
-//     took less time than the limit. Otherwise they are undone, and run again without it.
-//   - An overloaded server keeps batches waiting at locks of its own, as when a table grows. Such a batch is not held up
-//     while no transaction blocks a table: it tries again whole, with limits of 0.4, 0.8 and 1.6 s.
-//   - Writes that wait or are slow get a quarter of the pool, and one more connection to look whether a lock is
-//     free. The parts of batches get an eighth, and interactive transactions three quarters.
-//   - In an actor.Store or actor.Log up to 1,024 writes may wait, and half of actor.WithMaxPending. Further ones
-//     fail with [engine.ErrLocked] or [engine.ErrInterrupted]; a fleet repeats their steps later. Sends do not
-//     count, and all wait. Writes that are queued behind one that waits count towards actor.WithMaxPending.
-//   - A write that shares a batch with blocked ones of its kind, such as commits with the same statement, waits
-//     until they are told apart. That takes about one request for each.
-//   - Writes of the synchronous store, deletions, replays and Exec each take a connection for their first try, so
-//     hundreds of blocked ones form a queue. The last three fail with [engine.ErrLocked] after that try.
-//   - Reads, lease renewals and batches skip that queue, but need a free connection. They wait long only if slow
-//     statements in Exec, or blocked calls under a long lock_timeout in the connection string, fill the whole pool.
+// When a batch of Quorate's own writes is blocked, the blocked writes are separated from it, and
+// wait on a limited share of the connections:
 //
-// A lock on a whole table of Quorate's stops all who need that table.
+//   - A batch waits about 200 ms for a lock, and your statements in it may take 300 ms in total.
+//     For one second after a batch was blocked, these limits are 10 ms and 100 ms. A lock_timeout
+//     in the connection string applies to the writes that then wait individually.
+//   - A trigger could catch the timeout error. If your statements took longer than the limit in
+//     total, they are therefore rolled back, and run again without the limit.
+//   - An overloaded server can make batches wait for internal locks, for example while it extends a
+//     table. If no transaction is blocking a table, the whole batch is retried with limits of 0.4,
+//     0.8 and 1.6 s.
+//   - Waiting and slow writes may use a quarter of the pool, plus one connection that checks
+//     whether a lock is free. The parts of split batches may use an eighth, and interactive
+//     transactions three quarters.
+//   - In an actor.Store or actor.Log, at most 1,024 writes may wait for locks, and at most half of
+//     actor.WithMaxPending. Further blocked writes fail with [engine.ErrLocked] or
+//     [engine.ErrInterrupted], and a fleet retries their steps later. Sends are exempt, and always
+//     wait. Writes that are queued behind a waiting write count towards actor.WithMaxPending.
+//   - If a write shares a batch with similar writes that are blocked, such as commits with the same
+//     statement, it waits until those have been identified. That takes about one request per write.
+//   - Synchronous store writes, deletions, replays and Exec each need a connection for their first
+//     attempt, so hundreds of blocked calls form a queue. Deletions, replays and Exec fail with
+//     [engine.ErrLocked] after that attempt.
+//   - Reads, lease renewals and batches bypass that queue, but need a free connection. They wait
+//     long only if the whole pool is taken by slow statements in Exec, or by blocked calls with a
+//     long lock_timeout from the connection string.
 //
-// These rules hold for commits, sends, event logs and coordination, whatever the lock is: a row, a table, a unique or
-// foreign key, or an advisory lock. Steps whose deferred triggers need their own transaction count among the slow writes. A
-// handler keeps its worker while it waits for a send or a checkpoint, and a workflow may keep it for the commit before a
-// step. While many writes wait, a process causes about a hundred lines a second in the server's log. A batch is also undone
-// and repeated if its statements have left a cursor open or met a deferrable constraint.
+// These rules apply to commits, sends, event logs and coordination, and to locks on rows, tables,
+// unique keys and foreign keys as well as advisory locks. Locking one of Quorate's tables as a
+// whole blocks every operation that needs it.
 //
-// # Failures of the network
+// A step counts as a slow write if its deferred triggers need their own transaction. A batch is
+// also rolled back and repeated if its statements leave a cursor open or run into a deferrable
+// constraint. A handler occupies its worker while it waits for a send or a checkpoint, and a
+// workflow may do so during the commit before a step. While many writes are waiting, each process
+// causes about a hundred lines per second in the server's log.
 //
-// A call ends within 200 ms of its context, whatever the server does. A connection that
-// has fallen silent is given up, with the others that may share its fate; without a
-// context, that takes about ten seconds. The server gives it up after the same time, and frees its locks. Of several hosts the primary is used. During a
-// failover calls wait for the new one, for as long as [WithRetryTimeout] allows.
+// # Network failures and failover
 //
-// An engine uses one server at a time, and does not go back to an earlier timeline, which an old primary has. Such a
-// server counts as a restored backup only if it answers in the place of the one that was used, and was started after
-// that one's last answer. If the role may not call pg_control_system and pg_current_wal_lsn, timelines are not compared.
+// The engine drops an unresponsive connection, along with other connections that may be affected.
+// If no context ends earlier, that takes about ten seconds. The server drops the connection after
+// the same time, and releases its locks.
 //
-// It prefers the host with the latest timeline when it starts, and when a synchronous standby does not confirm a commit. It
-// stays on an old primary that it has never lost and that still commits. Another cluster is accepted unless it holds
-// another store. For that, the first worker gives a store an identity in quorate_migrations. Dumps, "quorate copy" and
-// logical replication of that table take it along. Nothing is refused if either store has none, or if a process without
-// a worker was opened before its store got one.
+// If there are several hosts, the engine uses the primary. It uses one server at a time, and never
+// returns to an earlier timeline, such as that of an old primary. The exception is a restored
+// backup: a server that answers in place of the previous one, and was started after that one's last
+// response. Timelines are compared only if the role may call pg_control_system and
+// pg_current_wal_lsn.
 //
-// The server's probes for a silent client end at a proxy or pooler, which has to probe its own clients. If a pooler loses
-// the server during a write, Exec returns [engine.ErrOutcomeUnknown], and the store repeats the request.
+// The engine prefers the host with the latest timeline when it starts, and when a synchronous
+// standby fails to confirm a commit. It stays on an old primary as long as that server remains
+// connected and keeps committing.
 //
-// A large request may wait for as long as the server is busy with an earlier statement of it. Silence that begins meanwhile
-// is noticed later, since the kernel probes ever more rarely. A pooler's own tcp_user_timeout does end such a wait, so make
-// that longer than the slowest statement.
+// The engine accepts a different cluster unless that cluster holds a different store. To tell
+// stores apart, the first worker records an identity in quorate_migrations. Dumps, "quorate copy"
+// and logical replication of that table preserve it. The check is skipped if either store has no
+// identity, or if a process without workers was opened before its store got one.
 //
-// # A synchronous standby that is unreachable
+// The server's keepalive probes reach only as far as a proxy or pooler, which must probe its own
+// clients. If a pooler loses the server during a write, Exec returns [engine.ErrOutcomeUnknown],
+// and the store resends the request.
 //
-// If a deadline or an administrator cancels a commit's wait for the standby, the primary shows a commit that a failover
-// would lose. So a write, and its repetition by any process, fail with engine.ErrOutcomeUnknown at their time limit. The
-// store's Settle and Resolve fail too, even if the primary has the commit: ask again when the standby is back or promoted.
-// Ping fails with [engine.ErrUnavailable]. A call's reply, a workflow's result and a stream's entries are held back until
-// the standby has them. Other reads work, so a handler or publisher can run for an event that is then lost.
+// Sending a large request can stall while the server executes one of its earlier statements. A
+// network failure during that stall is detected later than usual, because the kernel's probes back
+// off. A pooler's tcp_user_timeout aborts a stalled request, so set it longer than your slowest
+// statement.
 //
-// To wait for the standby where no row changes, the engine commits an empty WAL message with the prefix quorate, which
-// consumers of logical decoding can ignore. That needs EXECUTE on pg_logical_emit_message, which all roles have by default.
+// # An unreachable synchronous standby
+//
+// If a deadline or an administrator cancels a commit's wait for the standby, the primary shows a
+// commit that a failover would lose. The write therefore fails with engine.ErrOutcomeUnknown at its
+// time limit, and so does a retry from any process. The store's Settle and Resolve also fail, even
+// if the primary has the commit. Call them again once the standby is back or has been promoted.
+// Ping fails with [engine.ErrUnavailable].
+//
+// Replies to calls, workflow results and stream entries are withheld until the standby has them.
+// Other reads continue, so a handler or publisher can run for an event that is later lost.
+//
+// To wait for the standby when no row has changed, the engine commits an empty WAL message with the
+// prefix quorate, which logical decoding consumers can ignore. This requires EXECUTE on
+// pg_logical_emit_message, which all roles have by default.
 //
 // # Sequences after logical replication
 //
-// Sequences are compared with their tables when a store opens, and before the first write to each server. That covers
-// processes that keep running through a switchover, also behind PgBouncer. What follows if one is behind depends on the
-// role:
+// After a switchover by logical replication, sequences can lag behind their tables. The engine
+// checks for this when a store opens, and before the first write to each server. That covers
+// processes that keep running through a switchover, even behind PgBouncer. If a sequence is behind,
+// the result depends on the role:
 //
-//   - If it owns the tables, or has UPDATE on the sequences, all sequences are advanced, and that is logged. They go on
-//     from about 1.8e15, so counts of accepted events jump once.
-//   - If it has USAGE or SELECT on them, opening, writes and a fleet's Ready fail with [engine.ErrSchema] until the owner
-//     has run "quorate migrate".
-//   - If it has no right on them, nothing is noticed, and "quorate check" notes that it could not look.
+//   - If the role owns the tables or has UPDATE on the sequences, the engine advances all sequences
+//     and logs that. They continue from about 1.8e15, so counts of accepted events jump once.
+//   - If the role has USAGE or SELECT on the sequences, opening, writes and a fleet's Ready fail
+//     with [engine.ErrSchema] until the owner runs "quorate migrate".
+//   - If the role has no privileges on the sequences, the problem goes undetected. "quorate check"
+//     reports that it could not check them.
 //
-// SendTx, other languages and earlier releases send without this check, so run "quorate migrate" before a switchover.
+// SendTx, services in other languages and earlier releases send events without this check, so run
+// "quorate migrate" before a switchover.
 //
-// # Who is trusted
+// # Trusted owners
 //
-// In a schema where several roles may create objects, one of them could create a table
-// before Quorate does, or a function that fits a call better than PostgreSQL's own. It
-// would run with the rights of this connection. So every new connection looks at the
-// schemas on its search_path, and fails with [ErrForeignOwner] if such an object belongs
-// to a role other than these: the connection's own and those it is a member of,
-// superusers, the owners of the schema and of the database, and the ones named by
-// [WithTrustedOwners] or by the key trusted_owners=migrator,billing of the connection string.
-// A schema with the name of the connection's role comes first by default, so
-// it too must belong to one of these.
+// If several roles may create objects in a schema, one of them could create a table before Quorate
+// does, or a function that overrides a built-in one. Its code would then run with this connection's
+// privileges. Each new connection therefore inspects the schemas on its search_path, and fails with
+// [ErrForeignOwner] unless such objects belong to one of these roles:
 //
-// Texts of the server are quoted in errors without the password, on one line, and
-// shortened.
+//   - the connection's role, or a role of which it is a member;
+//   - a superuser, or the owner of the schema or the database;
+//   - a role named in [WithTrustedOwners] or in the connection string, as in
+//     trusted_owners=migrator,billing.
+//
+// A schema that is named after the connection's role comes first on the default search_path, so it
+// must have a trusted owner too.
 //
 // # Time
 //
-// [engine.Now] in Exec is when the transaction began, by the server's clock. A
-// statement that then waited for another transaction uses a time that has passed: it
-// finds a lease that has just run out still held, and grants one a little shorter. Both
-// are safe. In an interactive transaction, which may be open for long, it is when the
-// call began.
+// In Exec, [engine.Now] is the start of the transaction, by the server's clock. A statement that
+// has waited for a lock therefore uses a slightly old time. It may treat a lease that has just
+// expired as held, or grant a slightly shorter lease. Both are safe. In an interactive transaction,
+// which may stay open for long, Now is the start of each call.
 //
-// # Order and interleaving
+// # Ordering
 //
-// Transactions run side by side, at READ COMMITTED unless the database has another default. Numbers of the outbox are
-// taken in order but become visible with their transaction, so a lower one may appear
-// after a higher one was read. The store never continues from a number: it reads what is
-// there, and removes what was acknowledged. The numbers of one execution do appear in
-// order.
+// Transactions run concurrently, at READ COMMITTED unless the database has another default. Outbox
+// sequence numbers are assigned in order, but become visible when their transactions commit, so a
+// lower number can appear after a higher one. The numbers of one execution do appear in order. The
+// store does not track a position in the outbox: entries remain until they are acknowledged.
 //
-// NUL cannot be stored and is refused.
+// While events are arriving, each process of a fleet reads pg_locks up to 50 times per second, to
+// find the transactions that are sending. Without that privilege, it waits for all transactions on
+// the server instead, and an event that another service inserts can be overtaken. If the inbox's
+// sequence has a CACHE above 1, events are handled late and out of order. A running fleet logs
+// either problem within a minute, together with the fix.
 //
-// While events arrive, each process of a fleet reads pg_locks up to 50 times a second, to see who is sending. If that right
-// is revoked, it waits for all transactions of the server instead, and an event that another service inserts can be
-// overtaken. With a CACHE above 1 on the inbox's sequence, events are handled late and out of order. A running fleet logs
-// each of the two within a minute, with the cure.
-//
-// While a transaction that has sent an event stays open, workers read some events twice. Under an old snapshot, as that of
-// pg_dump, polls skip the events that were handled meanwhile, but a process that gains slots has to go through them.
+// While a transaction that has sent an event stays open, workers read some events twice. While an
+// old snapshot exists, as during pg_dump, the rows of handled events remain in the table. Polls
+// skip them, but a process that takes over slots has to scan them.
 //
 // # Poolers
 //
-// No lock, setting or other state outlives a transaction, so a pooler in transaction
-// mode, such as PgBouncer, is no obstacle. It is recognised because it refuses or ignores
-// the settings above; use [WithUnpreparedStatements] for one that passes them on. Statements
-// are then sent unprepared, and each transaction sets the connection string's search_path and
-// timeouts for itself. Only Quorate's own statements get the planner's settings there. See docs/postgres.md.
+// The engine works behind a pooler in transaction mode, such as PgBouncer, because it needs no
+// lock, setting or other state to outlive a transaction. It detects a pooler that rejects or
+// ignores its session settings. For a pooler that passes them on, use [WithUnpreparedStatements]. A
+// proxy that rejects the startup parameter "options" also counts as a pooler.
 //
-// Each transaction likewise sets the connection string's role and synchronous_commit. The timeouts are lock_timeout,
-// statement_timeout and idle_in_transaction_session_timeout.
+// Behind a pooler, statements are sent unprepared, only Quorate's own statements get the engine's
+// planner settings, and the default pool has a fixed size of 16. Each transaction applies these
+// settings from the connection string: search_path, role, synchronous_commit, lock_timeout,
+// statement_timeout and idle_in_transaction_session_timeout. Other settings are passed to the
+// pooler. If it rejects one, [Open] fails immediately, so use ALTER ROLE … SET instead.
 //
-// Other settings of the connection string go to the pooler. If it refuses one, [Open] fails at once: use ALTER ROLE … SET.
-// A proxy that refuses the start-up parameter "options" counts as a pooler. Behind either, the default pool has a fixed
-// size of 16.
-//
-// PgBouncer 1.18 can exit with "bad server state" when it loses the server during a cancellation, as pgx sends at a time
-// limit. The notes of version 1.19 name a fix. Run a recent version, under a service manager.
+// PgBouncer 1.18 can exit with "bad server state" if it loses the server during a cancellation,
+// which pgx sends at a timeout. The release notes of 1.19 list a fix. Run a recent version under a
+// service manager.
 //
 // # Schemas
 //
-// New tables go into the first schema of the search_path that exists, on which the role needs CREATE. If Quorate's tables
-// are anywhere on the path, they are used where they are. An application's table with one of their names is left alone if
-// it is in a later schema, so keep Quorate's schema off the application's own path.
+// If Quorate's tables exist anywhere on the search_path, the engine uses them there. Otherwise it
+// creates them in the first existing schema of the path, on which the role needs CREATE. An
+// application table with the same name in a later schema is left alone, so keep Quorate's schema
+// off your application's search_path.
 //
-// quorate_send and the triggers name their schema. After that was renamed, they fail, or write to the tables in a schema of
-// the old name. The same holds for a dump that is restored under another name. So run "quorate migrate" before anybody
-// writes. Opening a store repairs them too. If it may not migrate, it fails with [engine.ErrSchema].
+// quorate_send and the triggers refer to their schema by name. If you rename the schema, or restore
+// a dump under another name, they fail or write to tables in a schema with the old name. Run
+// "quorate migrate" before anything writes. Opening a store also repairs them, or fails with
+// [engine.ErrSchema] if it may not migrate.
 //
 // # Citus
 //
-// Quorate's tables have to be plain tables of the coordinator. Sending each write straight to a node would take a second
-// storage layer and weaken the guarantee of progress, for a small gain.
+// Quorate's tables must be plain tables on the coordinator. Sending writes directly to worker nodes
+// would gain little, require a second storage layer, and weaken the guarantee of progress.
 //
-//   - If they are distributed or reference tables, call undistribute_table for each. Citus refuses that for a table with an
-//     identity column, such as outbox: move its rows into a plain table of the same name and shape.
-//   - In a distributed schema they cannot be created: "triggers are not supported on distributed tables". Call
-//     citus_schema_undistribute.
-//   - If Citus manages them on the coordinator, as with citus.use_citus_managed_tables, a warning names them, and a fleet
-//     may not run. Turn that setting off, and move them into a new schema with "quorate copy".
+//   - If they are distributed or reference tables, call undistribute_table for each. Citus refuses
+//     that for a table with an identity column, such as outbox. Move the rows of such a table into
+//     a plain table with the same name and definition.
+//   - In a distributed schema, creating them fails with "triggers are not supported on distributed
+//     tables". Call citus_schema_undistribute.
+//   - If Citus manages them on the coordinator, as with citus.use_citus_managed_tables, a warning
+//     names them, and a fleet may be unable to run. Turn that setting off, and move the tables into
+//     a new schema with "quorate copy".
 //
-// If a link breaks between the two phases of a commit, a worker node's rows stay hidden until Citus recovers the
-// transaction, by default within about a minute. A workflow's next step misses them too, and the log warns of that.
+// If a connection breaks between the two phases of a commit, the rows on a worker node stay
+// invisible until Citus recovers the transaction, by default within about a minute. A workflow's
+// next step does not see them either, and a warning is logged.
 //
 // # Keys of the connection string
 //
-// A URL and a list of key=value take libpq's keys. Any other key is a setting for the server, such as search_path.
+// Both URLs and key=value lists accept libpq's keys. Any other key, such as search_path, is sent to
+// the server as a setting.
 //
-//   - These work as in libpq: host, hostaddr, port, dbname, user, password, passfile, service, connect_timeout,
-//     options, application_name, fallback_application_name and load_balance_hosts. Hosts are shuffled once for each
-//     process.
-//   - So do sslmode, sslrootcert, sslcert, sslkey, sslpassword, sslcertmode, sslsni, sslnegotiation, requiressl,
-//     ssl_min_protocol_version, ssl_max_protocol_version, channel_binding and require_auth. But the modes prefer
-//     and allow are refused, since they fall back to plain text.
-//   - keepalives, keepalives_idle, keepalives_interval, keepalives_count and tcp_user_timeout replace the engine's
-//     own values, which notice a dead server in about 10 s. They do not apply to the connections of [WithDialContext].
-//     The server gets the same values as tcp_keepalives_… and tcp_user_timeout, in place of its own and the role's.
-//     It gets none with keepalives=0, or if the connection string has one of these settings for it.
-//   - These are accepted, and have no effect: target_session_attrs, sslcompression, gsslib, gssencmode=disable or
-//     prefer, and pgx's pool_…, default_query_exec_mode and cache capacities.
-//   - With these [Open] fails with [engine.ErrInvalid], and names the key: sslcrl, sslcrldir, sslkeylogfile,
-//     requirepeer, gssencmode=require, gssdelegation=1, replication, scram_…_key and oauth_….
+//   - These work as in libpq: host, hostaddr, port, dbname, user, password, passfile, service,
+//     connect_timeout, options, application_name, fallback_application_name and load_balance_hosts.
+//     Hosts are shuffled once per process.
+//   - So do sslmode, sslrootcert, sslcert, sslkey, sslpassword, sslcertmode, sslsni,
+//     sslnegotiation, requiressl, ssl_min_protocol_version, ssl_max_protocol_version,
+//     channel_binding and require_auth. The modes prefer and allow are rejected, because they fall
+//     back to plain text.
+//   - keepalives, keepalives_idle, keepalives_interval, keepalives_count and tcp_user_timeout
+//     override the engine's defaults, which detect a dead server in about 10 s. They do not apply
+//     to connections from [WithDialContext]. The engine also sets the session's tcp_keepalives_…
+//     and tcp_user_timeout on the server to these values, overriding those of the server and the
+//     role. It does not do so with keepalives=0, or if the connection string has one of those
+//     server settings.
+//   - These are accepted but have no effect: target_session_attrs, sslcompression, gsslib,
+//     gssencmode=disable or prefer, and pgx's pool_…, default_query_exec_mode and cache capacities.
+//   - These make [Open] fail with [engine.ErrInvalid], naming the key: sslcrl, sslcrldir,
+//     sslkeylogfile, requirepeer, gssencmode=require, gssdelegation=1, replication, scram_…_key and
+//     oauth_….
 //
-// Open also fails if the password has slipped into another value, as in "user= password=…". Write an empty value as
-// two single quotes. Environment variables are those that pgx reads; PGHOSTADDR, PGSSLCRL and PGGSSENCMODE are not
-// among them. The files of passfile, sslrootcert, sslcert and sslkey are read for each new connection.
+// Open also fails if the password would be parsed as part of another value, as in "user=
+// password=…". Write an empty value as two single quotes. The engine reads the same environment
+// variables as pgx, which excludes PGHOSTADDR, PGSSLCRL and PGGSSENCMODE. It rereads the files of
+// passfile, sslrootcert, sslcert and sslkey for each new connection.
 //
-// # Settings of the server
+// # Server settings
 //
-// So that values arrive exactly, sessions have client_encoding=UTF8, extra_float_digits=3 and bytea_output=hex. The
-// application's SQL in a step runs with these too. With standard_conforming_strings=off, Open fails.
+// To transfer values exactly, sessions use client_encoding=UTF8, extra_float_digits=3 and
+// bytea_output=hex. These also apply to your SQL in a step. Open fails if
+// standard_conforming_strings is off.
 //
-// A commit or send with a value of 1.5 KB or more runs with default_toast_compression=lz4 if the server has lz4, so
-// standbys need lz4 too. To prevent that, set default_toast_compression for the server, for the role or in the connection
-// string.
+// If the server supports lz4, a commit or send with a value of 1.5 KB or more runs with
+// default_toast_compression=lz4, so standbys need lz4 too. To prevent that, set
+// default_toast_compression for the server, for the role or in the connection string.
 //
-// The table executions is created with fillfactor=60, so that updates are faster and leave the indexes alone. Where disk is
-// scarce, raise it with ALTER TABLE. If another program has made the table, it has the server's default of 100.
+// The table executions is created with fillfactor=60, so that updates are faster and do not touch
+// the indexes. If disk space is scarce, raise it with ALTER TABLE. If another program created the
+// table, it has the server's default of 100.
 package postgres

@@ -48,23 +48,22 @@ var _ engine.Transactor = (*Engine)(nil)
 // engines have the same limit.
 const maxParams = 32766
 
-// Open connects to a database. target is a URL, as in
-// postgres://user:password@host:port/database?sslmode=verify-full, or a list of
-// key=value, with the keys that PostgreSQL's own programs know; what it leaves out is
-// taken from the environment, as they do. Of several hosts the primary is used;
-// target_session_attrs has no effect. The key trusted_owners takes the roles of
-// [WithTrustedOwners], separated by commas. A key that cannot be honoured, such as sslcrl, is
-// refused by name. The password file and certificates are read for each new connection.
+// Open connects to a database. target is a URL, such as
+// postgres://user:password@host:port/database?sslmode=verify-full, or a list of key=value pairs.
+// Missing values come from the environment, as in psql. If there are several hosts, Open uses the
+// primary. The package comment lists the supported keys.
 //
-// Without an sslmode, connections to other machines use TLS and verify the certificate,
-// and those within this machine use none. There is no fallback from one to the other.
+// Without an sslmode, remote connections use TLS and verify the certificate, and local connections
+// use plain text. Neither falls back to the other.
 //
-// It blocks until there is a connection, ctx ends, or the time of
-// [WithRetryTimeout] has passed, while the server is not reachable or starts. Errors:
-// [engine.ErrUnavailable], [engine.ErrUnauthorized], [engine.ErrInsecure],
-// [engine.ErrReadOnly] (a standby), [engine.ErrProtocol] (older than PostgreSQL
-// 14, not in UTF-8, or no PostgreSQL), [engine.ErrInvalid] (an option, or the
-// connection string), [ErrForeignOwner], the context's.
+// While the server is unreachable or starting, Open retries until ctx ends or [WithRetryTimeout]
+// passes. It can fail with:
+//
+//   - [engine.ErrInvalid] for an invalid option or connection string;
+//   - [engine.ErrReadOnly] if the server is a standby;
+//   - [engine.ErrProtocol] if the server is not PostgreSQL 14 or later, or does not use UTF-8;
+//   - [engine.ErrUnavailable], [engine.ErrUnauthorized], [engine.ErrInsecure], [ErrForeignOwner] or
+//     the context's error.
 func Open(ctx context.Context, target string, opts ...Option) (*Engine, error) {
 	o, err := newOptions(opts)
 	if err != nil {
@@ -115,10 +114,9 @@ func (e *Engine) Traits() engine.Traits {
 	}
 }
 
-// Close interrupts the calls under way, waits for their end, and closes the
-// connections. Calls that were interrupted, and later ones, fail with
-// [engine.ErrClosed]. An interactive transaction is rolled back. Closing twice is
-// no error.
+// Close interrupts running calls, waits for them, rolls back interactive transactions, and closes
+// the connections. Interrupted and later calls fail with [engine.ErrClosed]. It is safe to call
+// Close more than once.
 func (e *Engine) Close() error {
 	e.pacer.Flush()
 	e.pool.interrupt()
@@ -135,9 +133,9 @@ func (e *Engine) Close() error {
 // pingTimeout ends a Ping that waits for a synchronous standby which is gone.
 const pingTimeout = 10 * time.Second
 
-// Ping reports whether Exec would work now. It tries once, for 10 seconds at most. Errors as
-// for [Open]; [engine.ErrReadOnly] also for a primary that refuses writes, and
-// [engine.ErrUnavailable] also if its synchronous standby does not answer.
+// Ping returns nil if Exec would currently work. It makes one attempt of at most 10 seconds, and
+// returns the same errors as [Open]. It also fails with [engine.ErrReadOnly] if the primary rejects
+// writes, and with [engine.ErrUnavailable] if the synchronous standby does not respond.
 func (e *Engine) Ping(ctx context.Context) error {
 	limited, cancel := context.WithTimeout(ctx, pingTimeout)
 	defer cancel()

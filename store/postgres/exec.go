@@ -23,26 +23,26 @@ import (
 // the package's documentation.
 const rowsPerStatement = 64
 
-// Exec runs stmts in one transaction, in order, and returns one Result for each.
-// Its isolation is READ COMMITTED unless the database's default is another. All of
-// them go in one message, between BEGIN and COMMIT if there are several.
+// Exec runs stmts in order in one transaction, and returns one Result for each. All statements are
+// sent in one message. The isolation level is the database's default, normally READ COMMITTED.
+// LastInsertID is always 0, so use RETURNING instead.
 //
-// It waits while the server cannot be used, under ctx and [WithRetryTimeout], and tries
-// again after a deadlock or a serialization failure. When ctx ends the server is asked to
-// cancel, and its answer usually says what became of the statements. If the connection
-// breaks after they were sent, or the answer is too large, the error is
-// [engine.ErrOutcomeUnknown]; every other one is [engine.ErrNotApplied].
+// Exec waits for an unavailable server, subject to ctx and [WithRetryTimeout], and retries after a
+// deadlock or a serialization failure. When ctx ends, it asks the server to cancel, which usually
+// still gives a definite outcome. The error matches [engine.ErrOutcomeUnknown] if the connection
+// breaks after the statements were sent, or if the response is too large. Other errors match
+// [engine.ErrNotApplied].
 //
-// Where there is a synchronous standby, success means that it has all that stmts wrote or
-// read; if it has not confirmed that, the outcome is unknown too. Statements that change no
-// row take up to two more round trips for this.
+// With a synchronous standby, success means that the standby has everything that stmts wrote or
+// read. If it does not confirm that, the outcome is also unknown. For statements that change no
+// rows, the confirmation takes up to two more round trips.
 //
-// Errors: [*engine.StatementError] for a refused statement; [engine.ErrLocked] if one
-// waited more than 200 ms for another transaction; [engine.ErrInterrupted] if the
-// server's statement_timeout ended one; [engine.ErrFull]; [engine.ErrReadOnly];
-// [engine.ErrTooLarge]; as for [Open].
+// In addition to the errors of [Open], Exec can fail with:
 //
-// LastInsertID is always 0: use RETURNING.
+//   - a [*engine.StatementError] if the server rejects a statement;
+//   - [engine.ErrLocked] if a statement waits more than 200 ms for a lock;
+//   - [engine.ErrInterrupted] if a statement exceeds the server's statement_timeout;
+//   - [engine.ErrFull], [engine.ErrReadOnly] or [engine.ErrTooLarge].
 func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	if len(stmts) == 0 {
 		return nil, e.usable(ctx, "exec")
@@ -208,10 +208,10 @@ var (
 	beginSeparate = engine.Statement{SQL: "BEGIN ISOLATION LEVEL READ COMMITTED READ ONLY"}
 )
 
-// Query runs read-only stmts on one snapshot and returns one Result for each. It
-// always asks the primary, so it sees every commit that was acknowledged before, at any
-// level. It waits as [Engine.Exec] does, and for locks on tables as well. All its errors
-// are [engine.ErrNotApplied].
+// Query runs read-only stmts on one snapshot, and returns one Result for each. It ignores the
+// consistency level and always reads from the primary, so it sees every commit that was
+// acknowledged before the call. It waits for the server like [Engine.Exec], and also waits for
+// table locks. All errors match [engine.ErrNotApplied].
 func (e *Engine) Query(ctx context.Context, _ engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
 	if len(stmts) == 0 {
 		return nil, e.usable(ctx, "query")
@@ -299,15 +299,16 @@ func shifted(f *failure, before, count int) *failure {
 // may fail when two of them find nothing there. The number is arbitrary.
 var lockSchema = engine.Statement{SQL: "SELECT pg_advisory_xact_lock(5791837264019283746)"}
 
-// Define runs schema statements, in order and in one transaction. Each must be
-// idempotent; for a column that is ADD COLUMN IF NOT EXISTS.
+// Define runs schema statements in order in one transaction. Each must be idempotent, so add
+// columns with ADD COLUMN IF NOT EXISTS. It waits for the server and fails like [Engine.Exec], and
+// can also return [ErrForeignOwner].
 //
-// It waits as Exec does. For a lock it waits 400 ms at most, so that it holds up nobody for
-// longer. After that, and after an unknown outcome, it tries again until ctx ends.
-// Errors: as for Exec, and [ErrForeignOwner].
+// To avoid blocking other sessions, Define waits at most 400 ms for a lock. After a lock timeout or
+// an unknown outcome, it retries until ctx ends.
 //
-// A lone statement that begins with CREATE INDEX CONCURRENTLY or DROP INDEX CONCURRENTLY runs outside of a
-// transaction, and only once. It waits for locks without limit, and its failure may leave an invalid index.
+// If ddl is a single CREATE INDEX CONCURRENTLY or DROP INDEX CONCURRENTLY, it runs outside a
+// transaction, waits for locks indefinitely, and is not retried. A failure may leave an invalid
+// index.
 func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	if len(ddl) == 0 {
 		return e.usable(ctx, "define")

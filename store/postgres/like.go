@@ -14,30 +14,37 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Like returns a source that connects as the application's pool does. It takes the pool or its configuration:
+// Like returns a source that connects with the same settings as your pgx pool. Pass the pool or its
+// configuration:
 //
 //	f, err := fleet.Open(ctx, postgres.Like(pool))
 //
-// No connection is borrowed. The engine copies the configuration and opens its own, so a pool that is exhausted or
-// closed holds up no lease renewal. Their number follows [WithMaxConns], not the pool's size. Options take the place
-// of what the configuration says, and errors are those of [Open].
+// The engine copies the configuration and opens its own connections, so an exhausted or closed pool
+// cannot delay lease renewals. [WithMaxConns] sets their number, regardless of the pool's size.
+// Options override the configuration, and the errors are those of [Open].
 //
-//   - Hosts, credentials, TLS, run-time parameters, the dialer and the resolver are the pool's. MaxConnLifetime is
-//     the default of [WithMaxLifetime]. The dialer's TCP connections get the engine's keepalives in place of their own.
-//   - BeforeConnect, AfterConnect and BeforeClose run for each connection, and so do the callbacks of pgconn.Config
-//     other than OnNotification and BuildContextWatcherHandler. They must return when their context ends, which it
-//     does after ConnectTimeout, by default 10 seconds. If BeforeConnect fails, the server counts as unreachable.
-//   - The tracer sees each login, and each request as one query, with all its statements and without arguments.
-//   - PrepareConn, BeforeAcquire and AfterRelease do not run, since one request serves many callers. That is logged.
-//   - Settings and a role from AfterConnect stay. Those that the engine relies on, such as lock_timeout, are undone,
-//     and that is logged. If AfterConnect runs SQL, each step with statements is committed by itself, unless
-//     you give [WithSessionSettings].
-//   - Where pgx would try with and without TLS, as it does without an sslmode, other machines are reached only with TLS.
+//   - The engine uses the pool's hosts, credentials, TLS settings, run-time parameters, dialer and
+//     resolver. MaxConnLifetime becomes the default for [WithMaxLifetime]. The engine's TCP
+//     keepalive settings replace those of the dialer.
+//   - BeforeConnect, AfterConnect and BeforeClose run for each connection. So do the callbacks of
+//     pgconn.Config, except OnNotification and BuildContextWatcherHandler. They must return when
+//     their context ends, which happens after ConnectTimeout, 10 seconds by default. If
+//     BeforeConnect fails, the server counts as unreachable.
+//   - The tracer sees each login. It sees each request as one query, with all statements but no
+//     arguments.
+//   - PrepareConn, BeforeAcquire and AfterRelease do not run, because one request serves many
+//     callers. The engine logs this.
+//   - Settings and a role that AfterConnect sets are kept, with the exceptions below. If
+//     AfterConnect runs SQL, each step with statements gets its own transaction, unless you use
+//     [WithSessionSettings].
+//   - Where pgx would try both TLS and plain text, as it does without an sslmode, the engine uses
+//     only TLS for remote hosts.
+//   - The pool's health checks, query mode and registered types do not apply.
 //
-// The pool's health checks, query mode and registered types do not apply. The settings that are undone are lock_timeout,
-// client_min_messages, client_encoding, extra_float_digits and bytea_output; to keep lock_timeout, make it a run-time
-// parameter. Behind a pooler in transaction mode, the settings of AfterConnect do not reach the engine's transactions,
-// which is logged.
+// The engine relies on lock_timeout, client_min_messages, client_encoding, extra_float_digits and
+// bytea_output. If AfterConnect changes one of them, the engine resets it and logs that. To keep
+// your lock_timeout, make it a run-time parameter. Behind a pooler in transaction mode, settings
+// from AfterConnect do not reach the engine's transactions, which is also logged.
 func Like[P *pgxpool.Pool | *pgxpool.Config](pool P, opts ...Option) engine.Source {
 	config := copyConfig(pool)
 	return realtime.Source(func(ctx context.Context) (engine.Engine, error) {

@@ -18,14 +18,17 @@ func (e *Engine) Notification(channel string) engine.Statement {
 	return engine.Statement{SQL: "SELECT pg_notify('" + strings.ReplaceAll(channel, "'", "''") + "','')"}
 }
 
-// Listen calls wake when it begins to listen to a channel and for each notification. It
-// blocks until ctx ends, the engine closes, or the connection breaks, and returns why. It
-// uses a connection of its own, which does not count for [WithMaxConns]. Transaction-mode
-// poolers drop notifications, so Listen fails at once with [errors.ErrUnsupported] behind one,
-// and with [WithUnpreparedStatements]. On a full server a pool of the default size ends it with
-// [engine.ErrUnavailable], until a later call finds room again.
+// Listen calls wake when it starts listening, and for each notification on the channel. It blocks
+// until ctx ends, the engine is closed or the connection breaks, and returns the reason. It uses a
+// dedicated connection, which does not count towards [WithMaxConns].
 //
-// Errors are [engine.ErrNotApplied]: as for [Open], [engine.ErrClosed], the context's.
+// Poolers in transaction mode drop notifications. Behind one, or with [WithUnpreparedStatements],
+// Listen therefore fails immediately with [errors.ErrUnsupported]. With the default pool size,
+// Listen gives up its connection if the server runs out of connections. It then fails with
+// [engine.ErrUnavailable] until the server has room again.
+//
+// Listen can also fail with the errors of [Open], [engine.ErrClosed] or the context's error. All
+// errors match [engine.ErrNotApplied].
 func (e *Engine) Listen(ctx context.Context, channel string, wake func()) error {
 	const op = "listen"
 	if channel == "" || strings.Trim(channel, "abcdefghijklmnopqrstuvwxyz_") != "" {

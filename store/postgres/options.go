@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Option changes how [Open] sets up an engine. Open checks all options together: a
-// bad one is an [*engine.InvalidError]. Zero and nil mean the default.
+// Option configures an engine in [Open], [Server] or [Like]. Zero and nil values select the
+// default. An invalid value makes opening fail with an [*engine.InvalidError].
 type Option func(*options)
 
 type options struct {
@@ -61,30 +61,31 @@ func newOptions(opts []Option) (*options, error) {
 	)
 }
 
-// WithMaxConns sets how many connections there may be. They are opened when first needed,
-// and kept. Calls beyond that wait for one, as long as their context allows; an interactive
-// transaction holds one to its end, and such transactions leave a quarter to other calls.
+// WithMaxConns sets the maximum number of connections. They are opened on demand, and stay open.
+// When all are in use, a call waits until one is free or its context ends. An interactive
+// transaction holds a connection until it ends, and such transactions may use three quarters of the
+// pool. Listeners use additional connections, including one for event logs with notifications.
 //
-// By default the pool follows how crowded the server is: it has up to 16 connections, 3 beside
-// many other processes, and as few as 1 on a full server. See docs/postgres.md.
+// If the server refuses another connection, the pool continues with those that it has. If it has
+// none, it retries until [WithRetryTimeout] passes, and then the call or [Open] fails with
+// [engine.ErrUnavailable].
 //
-// Interactive transactions and calls that take more than 0.5 s do not count against such a pool's current size, and
-// no call waits longer than that because of it. So slow calls do not starve lease renewals. Its connections other
-// than the last close after 20 idle seconds.
+// Without this option, the pool adapts to the server, as docs/postgres.md describes:
 //
-// If the server refuses a further connection, any pool makes do with those that it has. A process that gets none
-// tries until [WithRetryTimeout], and then its call or [Open] fails with [engine.ErrUnavailable].
-//
-// To size the default pool, a process counts the server's sessions that have its application_name. With fewer than 48 it
-// grows on demand, and with more than 64 it shrinks to 3. A server is full at max_connections, or at the CONNECTION LIMIT
-// of the role or database. At a pool of 1 the listener closes too, and a fleet polls. The minimum is 1, plus 1 for each
-// open interactive transaction. A slow server sees up to 16 from each process, however crowded it is. Event logs with
-// notifications have a listener of their own.
+//   - It grows on demand to 16 connections while fewer than 48 sessions have its application_name,
+//     and shrinks to 3 when more than 64 do.
+//   - It shrinks to as little as 1 connection, plus 1 per open interactive transaction, when the
+//     server reaches max_connections or the CONNECTION LIMIT of the role or database. At size 1,
+//     the listener also closes, and a fleet polls instead.
+//   - Interactive transactions and calls that take over 0.5 s do not count against the reduced
+//     size, and the reduction delays no call for longer than that. Slow calls therefore cannot
+//     starve lease renewals, but a slow server may get 16 connections from each process.
+//   - All connections except the last close after 20 idle seconds.
 func WithMaxConns(n int) Option { return func(o *options) { o.maxConns = n } }
 
-// WithMaxLifetime sets how long a connection is used, by default 30 minutes, so that
-// load spreads again after a failover. One in use is replaced when it is free.
-// Connections hold no state that matters.
+// WithMaxLifetime sets how long a connection is used before it is replaced, so that load rebalances
+// after a failover. The default is 30 minutes. A busy connection is replaced once it is free, and
+// no state is lost.
 func WithMaxLifetime(d time.Duration) Option { return func(o *options) { o.maxLifetime = d } }
 
 // WithRetryTimeout sets how long a call keeps trying, with growing pauses, while the
@@ -96,24 +97,28 @@ func WithRetryTimeout(d time.Duration) Option { return func(o *options) { o.retr
 // the wire, by default 256 MiB. A larger answer fails with [engine.ErrTooLarge].
 func WithMaxResponse(bytes int64) Option { return func(o *options) { o.maxResponse = bytes } }
 
-// WithUnpreparedStatements keeps no prepared statements, for a pooler in transaction
-// mode, which gives each transaction another session. It costs the server a parse of
-// each statement. A pooler that refuses the engine's settings or loses a prepared
-// statement turns it on by itself.
+// WithUnpreparedStatements disables the caching of prepared statements, so the server parses each
+// statement every time. Use it behind a pooler in transaction mode, which may run each transaction
+// in a different session. The engine enables it automatically if a pooler rejects its settings or
+// loses a prepared statement.
 func WithUnpreparedStatements() Option { return func(o *options) { o.unprepared = true } }
 
-// WithSessionSettings names all custom settings, such as app.region, that a pooler's connect_query, a login trigger
-// or AfterConnect makes for a session. Without names it says that they make none.
+// WithSessionSettings lets commits with your own SQL share batches when sessions are initialised by
+// a pooler's connect_query, a login trigger or AfterConnect. Pass the names of all custom settings
+// that these make, such as app.region, or no names if they make none. You need not name settings
+// from the connection string, ALTER ROLE or ALTER DATABASE.
 //
-// The server does not list such settings, so the engine cannot otherwise reset a session that others may have prepared.
-// By default each commit with the application's statements then takes a transaction of its own. With this option
-// they share batches, and a custom setting that is not named is reset: behind a pooler, also for its other clients.
-// Settings from the connection string, ALTER ROLE or ALTER DATABASE need not be named.
+// The engine resets the session between the commits of a batch, but the server does not list custom
+// settings, so the engine cannot tell which ones to restore. Without this option, each commit with
+// your statements therefore gets its own transaction. Writes without your statements do not wait
+// for those commits.
 //
-// With this option, a setting that a step's function makes for the session ends with its step. Without it, the setting
-// stays on the connection, as it does through pgx. The role is reset either way. Settings and temporary tables of a
-// pooler's connect_query stay, and a session on which others have made temporary tables shares no batch even with this
-// option. Writes without the application's statements do not wait for those that go one at a time.
+// With this option, any custom setting that you do not name is reset. Behind a pooler, that affects
+// its other clients too. A session-level setting made by a step's SQL function ends with the step.
+// Without the option, it stays on the connection, as with pgx. The role is reset in both cases.
+//
+// The settings and temporary tables from a pooler's connect_query are kept. If others have created
+// temporary tables in a session, its commits are not batched even with this option.
 func WithSessionSettings(names ...string) Option {
 	return func(o *options) {
 		o.sessionSettings = append(o.sessionSettings, names...)
@@ -121,31 +126,34 @@ func WithSessionSettings(names ...string) Option {
 	}
 }
 
-// WithSchema names the schema of Quorate's tables, without quotes. The engine's connections have it in front of their
-// search_path, so the application's own need not have it. Behind it comes the path of the connection string or of
-// AfterConnect, or else "$user",public: not that of ALTER ROLE or ALTER DATABASE.
+// WithSchema sets the schema for Quorate's tables. Pass the name without quotes. The engine puts it
+// first on the search_path of its own connections, so your application's path need not include it.
+// The rest of the path comes from the connection string or AfterConnect, and defaults to
+// "$user",public. A path from ALTER ROLE or ALTER DATABASE is ignored.
 //
-// Opening fails with [engine.ErrSchema] if the schema does not exist or the role may not use it, and if the path
-// leads to Quorate's tables in another schema.
+// Opening fails with [engine.ErrSchema] if the schema does not exist, if the role may not use it,
+// or if the path leads to Quorate's tables in another schema.
 func WithSchema(name string) Option { return func(o *options) { o.schema = name } }
 
-// WithTrustedOwners names roles whose tables and functions may be used, beside those
-// that the package's documentation lists: for example the role of another service that
-// created the tables.
+// WithTrustedOwners allows the engine to use tables and functions that belong to these roles, such
+// as the role of another service that created the tables. See "Trusted owners" in the package
+// comment.
 func WithTrustedOwners(roles ...string) Option {
 	return func(o *options) { o.trustedOwners = append(o.trustedOwners, roles...) }
 }
 
-// WithPassword sets a function that supplies the password of each new connection, in place of the
-// connection string's: for tokens that expire, such as those of a cloud's IAM. addr is host:port, or the
-// path of a socket. The function must be safe for concurrent use and return when ctx ends, which it does
-// after connect_timeout. If it fails, the server counts as unreachable: see [WithRetryTimeout].
+// WithPassword sets a function that supplies the password for each new connection, overriding the
+// connection string. Use it for expiring tokens, such as those of a cloud's IAM. addr is host:port,
+// or a socket path.
+//
+// The function must be safe for concurrent use, and return when ctx ends, which happens after
+// connect_timeout. If it fails, the server counts as unreachable: see [WithRetryTimeout].
 func WithPassword(get func(ctx context.Context, addr, user string) (string, error)) Option {
 	return func(o *options) { o.password = get }
 }
 
-// WithTLS sets the TLS configuration, in place of what the URL says about it. The
-// configuration is copied; its ServerName is the host's where it is empty.
+// WithTLS sets the TLS configuration, overriding the connection string. The configuration is
+// copied. An empty ServerName defaults to the host's name.
 func WithTLS(cfg *tls.Config) Option { return func(o *options) { o.tls = cfg.Clone() } }
 
 // WithDialContext sets the function that opens network connections. By default a
@@ -155,7 +163,6 @@ func WithDialContext(dial func(ctx context.Context, network, addr string) (net.C
 	return func(o *options) { o.dial = dial }
 }
 
-// WithLogger sets where the engine logs, by default [slog.Default]. It logs the
-// beginning and the end of an outage and a pooler found, never single requests, never
-// credentials.
+// WithLogger sets the logger for events such as the start and end of an outage, or the detection of
+// a pooler. Individual requests and credentials are never logged. The default is [slog.Default].
 func WithLogger(l *slog.Logger) Option { return func(o *options) { o.logger = l } }

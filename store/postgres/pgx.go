@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Pgx adapts a pgx.Tx, to send events in it. It returns nil for nil.
+// Pgx adapts a pgx.Tx for methods such as SendTx and EnqueueTx. It returns nil if tx is nil.
 func Pgx(tx interface {
 	Exec(ctx context.Context, sql string, args ...any) (pgconn.CommandTag, error)
 	Commit(ctx context.Context) error // never called; it keeps a pool from passing for a transaction

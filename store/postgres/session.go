@@ -181,9 +181,9 @@ func (c *conn) judge(results []engine.Result) error {
 	return fmt.Errorf("%w: %s: drop it, change its owner, or trust the role with trusted_owners=ROLE in the connection string or with WithTrustedOwners", ErrForeignOwner, c.scrub.Text(what))
 }
 
-// ErrForeignOwner: a table or function that the engine would use belongs to a role that
-// is not trusted, and could do anything with the rights of this connection. See the
-// package's documentation.
+// ErrForeignOwner means that a table or function that the engine would use belongs to an untrusted
+// role, which could use it to run code with this connection's privileges. See "Trusted owners" in
+// the package comment.
 var ErrForeignOwner = errors.New("an object in the schema belongs to a role that is not trusted")
 
 // sqlForeign names an object on the search path that statements of ours could reach, and

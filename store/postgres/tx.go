@@ -35,17 +35,16 @@ type tx struct {
 
 var beginTx = engine.Statement{SQL: "BEGIN ISOLATION LEVEL READ COMMITTED"}
 
-// Begin starts a transaction at READ COMMITTED: each statement sees what was committed
-// before it, and the rows that it writes or locks stay locked until the end. It waits for
-// the locks of others as long as ctx allows. Errors as for [Engine.Exec], always
-// [engine.ErrNotApplied].
+// Begin starts a transaction at READ COMMITTED: each statement sees earlier commits, and the rows
+// that it writes or locks stay locked until the transaction ends. Statements wait for locks until
+// their context ends. Begin fails like [Engine.Exec], but always with [engine.ErrNotApplied].
 //
-// A deadlock, or the end of a connection, in the middle of a transaction cannot be
-// repaired here: its methods then fail with [engine.ErrUnavailable], and the
-// transaction may be run again from its beginning.
+// The engine cannot retry an interactive transaction. After a deadlock or a lost connection, its
+// methods fail with [engine.ErrUnavailable], and you can run it again from the start.
 //
-// The server ends the transaction if this process is frozen for 15 seconds, as by SIGSTOP or a debugger. If the session
-// has an idle_in_transaction_session_timeout, that applies instead, and also to a process that is only slow.
+// The server aborts the transaction if this process is frozen for 15 seconds, for example by
+// SIGSTOP or a debugger. If the session has an idle_in_transaction_session_timeout, that applies
+// instead, even to a process that is merely slow.
 func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 	t, m := &tx{e: e}, patient|keeping
 	stage, _ := heldup.Of(ctx)

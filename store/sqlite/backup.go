@@ -16,20 +16,17 @@ import (
 // backupPages is how many pages are copied between two looks at the context: 4 MiB.
 const backupPages = 1024
 
-// Backup writes a copy of the database to a new file at path, which only its user may
-// read. Others go on reading and writing; the copy is the state of one moment, and a
-// database that can be opened like this one. It is complete and on disk when Backup
-// returns nil. Until then it has another name in the same folder, which is removed if
-// Backup fails.
+// Backup writes a consistent snapshot of the database to a new file at path, which only its owner
+// can read. The file is a complete database, and has been synced to disk when Backup returns nil.
+// Until then it has a temporary name in the same directory, and it is removed if Backup fails.
+// Reads and writes continue during a backup, but the write-ahead log grows because it cannot be
+// restarted.
 //
-// The copy is built from the rows, so it has nothing of those that were deleted. That is
-// impossible if the application's tables need a function or collation of its own. Then
-// the file's pages are copied as they are, and a warning is logged.
+// The copy is rebuilt from the rows, so it contains no traces of deleted data. If your tables need
+// a custom function or collation, Backup instead copies the file page by page, and logs a warning.
 //
-// The log cannot start over while the copy is made, so it grows under load.
-//
-// A file that exists is never replaced: that is [fs.ErrExist]. To keep one name, rename
-// the new copy. Errors wrap [engine.ErrNotApplied].
+// Backup fails with [fs.ErrExist] if path exists. To replace a backup, write a new file and rename
+// it. All errors match [engine.ErrNotApplied].
 func (e *Engine) Backup(ctx context.Context, path string) error {
 	const op = "backup"
 	if err := e.usable(op, ctx); err != nil {

@@ -7,9 +7,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Define runs schema statements in one transaction, in order. Each must be idempotent;
-// one that adds an existing column counts as done. Many processes may define one file's
-// schema at once. It blocks and fails as [Engine.Exec] does.
+// Define runs schema statements in order in one transaction. Each must be idempotent, except that
+// adding an existing column also succeeds. Several processes may call Define on one file
+// concurrently. It blocks and fails like [Engine.Exec].
 func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	if len(ddl) == 0 {
 		return e.usable("define", ctx)

@@ -9,10 +9,9 @@ import (
 	"github.com/ncruces/go-sqlite3/vfs"
 )
 
-// ErrMoved says that the path no longer leads to the open database file, because it was
-// moved, replaced or deleted. It comes with [engine.ErrUnavailable]. Writes fail with it,
-// and are not applied, until the file is back in its place. To use another file, open
-// that.
+// ErrMoved means that the database file was moved, replaced or deleted while it was open. The error
+// also matches [engine.ErrUnavailable]. Writes fail without effect until the original file is back
+// at its path. To use a different file, open a new engine.
 var ErrMoved = errors.New("the database file was moved, replaced or deleted")
 
 // identify notes which file a connection has opened, and checks that it is the

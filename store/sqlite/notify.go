@@ -23,8 +23,8 @@ const sqlNotify = "SELECT ?1 AS quorate_notify"
 // of changes.
 const lookInterval = 20 * time.Millisecond
 
-// Notification returns a statement that wakes those who [Engine.Listen] to a channel, in
-// any process, when its transaction commits. It does nothing in [Engine.Query].
+// Notification returns a statement that wakes the channel's listeners, in all processes, when its
+// transaction commits: see [Engine.Listen]. It has no effect in [Engine.Query].
 func (e *Engine) Notification(channel string) engine.Statement {
 	return engine.Statement{SQL: sqlNotify, Args: []engine.Value{engine.Text(channel)}}
 }
@@ -54,13 +54,12 @@ type listener struct {
 
 func (l *listener) ring() { bell.Ring(l.bell) }
 
-// Listen calls wake when it begins to listen to a channel and after each notification,
-// until ctx ends or the engine closes, and returns why.
+// Listen calls wake when it starts listening, and after each notification on the channel. It blocks
+// until ctx ends or the engine is closed, and returns the reason.
 //
-// A commit that notifies touches the database file: its time of modification changes.
-// That is how other processes learn of it, within a fraction of a millisecond on Linux
-// and 20 ms elsewhere. It does not tell them the channel, so they wake the listeners of
-// all channels.
+// A notification updates the database file's modification time. Other processes notice that within
+// a millisecond on Linux, and within 20 ms elsewhere. They cannot tell which channel was notified,
+// so they wake the listeners of all channels.
 func (e *Engine) Listen(ctx context.Context, channel string, wake func()) error {
 	const op = "listen"
 	if err := e.usable(op, ctx); err != nil {

@@ -50,22 +50,23 @@ var _ engine.Engine = (*Engine)(nil)
 // memorySerial numbers the databases in memory, so that no two share one.
 var memorySerial atomic.Int64
 
-// Open opens the database file at path, and creates it if there is none (see
-// [WithMustExist]). Its folder must exist. The path ":memory:" opens a new, empty
-// database in memory, which belongs to this Engine and lives until [Engine.Close].
+// Open opens the database file at path, and creates it if necessary (see [WithMustExist]). The
+// directory must exist. The path ":memory:" creates a private in-memory database, which lasts until
+// [Engine.Close].
 //
-// Open changes nothing in a database that exists. The first write switches it to WAL
-// mode, which stays with the file. Open waits for a file that others keep locked, up
-// to the busy timeout, so any number of processes may open one file at the same time,
-// even a new one.
+// Open does not modify an existing database. The first write permanently switches the file to WAL
+// mode. Open waits for a locked file up to the busy timeout, so several processes can open or
+// create the same file concurrently.
 //
-// A bad option gives an [*engine.InvalidError]. Other errors are an [*engine.Error]
-// with reason [engine.ErrReadOnly] if the file or its folder cannot be written,
-// [engine.ErrProtocol] if the file is not a SQLite database, and
-// [engine.ErrUnavailable] otherwise: a missing folder, a path that is a folder, a file
-// that stays locked, that is mounted without its folder, that is a backup beside the log
-// of another file, or that another SQLite driver in this process
-// has locked (see the package's documentation).
+// An invalid option fails with an [*engine.InvalidError]. Any other error is an [*engine.Error]
+// with one of these reasons:
+//
+//   - [engine.ErrReadOnly] if the file or its directory is not writable.
+//   - [engine.ErrProtocol] if the file is not a SQLite database.
+//   - [engine.ErrUnavailable] otherwise. For example, the directory is missing, path is a
+//     directory, or the file stays locked. Open also rejects a file that is mounted without its
+//     directory, a backup next to another database's log, and a file that another SQLite driver in
+//     this process has locked.
 func Open(path string, opts ...Option) (*Engine, error) {
 	o, err := newOptions(path, opts)
 	if err != nil {
@@ -82,8 +83,8 @@ func Open(path string, opts ...Option) (*Engine, error) {
 	return e, nil
 }
 
-// File returns a source for store.Open and actor.Open that opens the database file at
-// path as [Open] does.
+// File returns a source that opens the database file at path with [Open]. Pass it to actor.Open,
+// fleet.Open or store.Open.
 func File(path string, opts ...Option) engine.Source {
 	return func(context.Context) (engine.Engine, error) {
 		e, err := Open(path, opts...)
@@ -281,11 +282,10 @@ func (e *Engine) Traits() engine.Traits {
 
 const maxBatchBytes = 4 << 20
 
-// Close waits for running calls, which end promptly: a COMMIT that has begun is
-// finished, everything else ends with [engine.ErrClosed]. An open interactive
-// transaction is rolled back. Close then moves the log into the database, unless
-// another process uses it, and closes the file. A database in memory is gone. Closing
-// twice is no error.
+// Close interrupts running calls, which fail with [engine.ErrClosed], and waits for them. A COMMIT
+// that has started is completed, and an open interactive transaction is rolled back. Close then
+// checkpoints the log, unless another process is using it, and closes the file. An in-memory
+// database is discarded. It is safe to call Close more than once.
 func (e *Engine) Close() error {
 	e.closeOnce.Do(func() {
 		e.closing.Store(true)

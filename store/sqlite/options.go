@@ -11,19 +11,17 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Durability is what a commit survives.
+// Durability specifies which failures an acknowledged commit survives.
 type Durability uint8
 
 const (
-	// Full durability, the default: an acknowledged commit survives a crash of the
-	// process, of the operating system, and a loss of power. Each transaction waits
-	// for the disk once (PRAGMA synchronous=FULL). On macOS that includes the drive's
-	// cache (PRAGMA fullfsync), which takes much longer than a plain sync there.
+	// Full, the default, makes commits survive a process crash, an operating system crash and a
+	// power failure. Each transaction waits for one fsync (PRAGMA synchronous=FULL). On macOS, it
+	// also flushes the drive's cache (PRAGMA fullfsync), which takes much longer.
 	Full Durability = iota
 
-	// Normal durability: an acknowledged commit survives a crash of the process. A
-	// crash of the operating system or a loss of power may take back the latest
-	// commits, newest first, but never damages the database (PRAGMA
+	// Normal makes commits survive a process crash. An operating system crash or a power failure
+	// may lose the most recent commits, but never corrupts the database (PRAGMA
 	// synchronous=NORMAL).
 	Normal
 )
@@ -39,7 +37,7 @@ func (d Durability) String() string {
 	return "invalid"
 }
 
-// Option changes a default of [Open].
+// Option configures an engine in [Open] or [File].
 type Option func(*options)
 
 type options struct {
@@ -85,7 +83,7 @@ func newOptions(path string, opts []Option) (options, error) {
 	)
 }
 
-// WithDurability sets what a commit survives. The default is [Full].
+// WithDurability sets which failures an acknowledged commit survives. The default is [Full].
 func WithDurability(d Durability) Option { return func(o *options) { o.durability = d } }
 
 // WithBusyTimeout sets how long an operation waits for a file that another
@@ -94,9 +92,8 @@ func WithDurability(d Durability) Option { return func(o *options) { o.durabilit
 // The default is 5 s.
 func WithBusyTimeout(d time.Duration) Option { return func(o *options) { o.busyTimeout = d } }
 
-// WithReaders sets how many connections read at once, at most 64. They are opened
-// when first needed, and kept. The default is GOMAXPROCS, but at least 2 and at most
-// 4.
+// WithReaders sets the number of read connections, at most 64. They are opened on demand, and stay
+// open. The default is GOMAXPROCS, but at least 2 and at most 4.
 func WithReaders(n int) Option { return func(o *options) { o.readers = n } }
 
 // WithMaxResponse sets how many bytes the rows of one call may take in memory. A call
@@ -104,23 +101,21 @@ func WithReaders(n int) Option { return func(o *options) { o.readers = n } }
 // 256 MiB.
 func WithMaxResponse(bytes int64) Option { return func(o *options) { o.maxResponse = bytes } }
 
-// WithFileMode sets the permissions of a database file that [Open] creates, whatever
-// the umask. The default is 0600. A file that exists keeps its own. Its log and
-// shared memory always have the permissions of the database. Windows ignores it.
+// WithFileMode sets the permissions of a database file that [Open] creates, regardless of the
+// umask. The default is 0600. An existing file keeps its permissions, and the -wal and -shm files
+// always get those of the database. The option has no effect on Windows.
 func WithFileMode(mode fs.FileMode) Option { return func(o *options) { o.mode = mode } }
 
 // WithMustExist makes [Open] fail with [fs.ErrNotExist] if there is no file, instead
 // of creating one.
 func WithMustExist() Option { return func(o *options) { o.mustExist = true } }
 
-// WithReadOnly opens an existing file for reading only. It needs no permission to
-// write, works beside processes that write, and changes nothing; writes fail with
-// [engine.ErrReadOnly]. While no process writes, no file is created beside the
-// database. Only after a crash, when a log is left over, SQLite may need to create
-// its shared memory to read it.
+// WithReadOnly opens an existing file for reading only, which needs no write permission. Writes
+// fail with [engine.ErrReadOnly], but other processes can keep writing. While no process is
+// writing, the engine creates no files next to the database. The exception is a log left over from
+// a crash, for which SQLite may have to create the -shm file.
 func WithReadOnly() Option { return func(o *options) { o.readOnly = true } }
 
-// WithLogger sets where the engine logs what no caller learns: connections it had to
-// replace, checkpoints that failed, a log that others keep from shrinking. The default
-// is [slog.Default].
+// WithLogger sets the logger for background problems, such as replaced connections, failed
+// checkpoints or a write-ahead log that cannot shrink. The default is [slog.Default].
 func WithLogger(l *slog.Logger) Option { return func(o *options) { o.logger = l } }

@@ -7,11 +7,10 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Ping reports whether Exec would work now. It checks that the file is still in its
-// place, reads from it, and takes its write lock and gives it back, under ctx and the busy
-// timeout, unless a transaction of this Engine is running. It writes nothing, so a full
-// disk shows only in Exec. Of a database that is open for reading only it reports whether
-// Query would work. Errors wrap [engine.ErrUnavailable], [engine.ErrReadOnly] or
+// Ping returns nil if Exec would currently work or, with [WithReadOnly], if Query would. It checks
+// that the file has not moved, and reads from it. Unless this engine is already writing, it also
+// takes and releases the write lock, subject to ctx and the busy timeout. Ping writes nothing, so
+// it does not detect a full disk. It can fail with [engine.ErrUnavailable], [engine.ErrReadOnly] or
 // [engine.ErrClosed].
 func (e *Engine) Ping(ctx context.Context) error {
 	const op = "ping"

@@ -14,14 +14,14 @@ type readers struct {
 	idle  []*conn // the last one used is taken first, so that its cache stays warm
 }
 
-// Query runs read-only stmts on one snapshot of the database and returns one Result for
-// each. The snapshot contains every commit that any process acknowledged before Query was
-// called, so level is always met.
+// Query runs read-only stmts on one snapshot, and returns one Result for each. It ignores level,
+// because the snapshot always contains every commit that any process had acknowledged before the
+// call.
 //
-// It waits for a free reader, under ctx; if ctx ends, the running statement is
-// interrupted. Errors wrap [engine.ErrNotApplied]. A statement that SQLite refuses, or that
-// would write, gives an error that wraps a [*engine.StatementError]; rows above
-// [WithMaxResponse] give [engine.ErrTooLarge].
+// Query waits for a free read connection, and is interrupted when ctx ends. All errors match
+// [engine.ErrNotApplied]. If SQLite rejects a statement, or a statement tries to write, the error
+// wraps a [*engine.StatementError]. A result that exceeds [WithMaxResponse] fails with
+// [engine.ErrTooLarge].
 func (e *Engine) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
 	if len(stmts) == 0 {
 		return nil, e.usable("query", ctx)

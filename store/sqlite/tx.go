@@ -10,13 +10,12 @@ import (
 
 var _ engine.Transactor = (*Engine)(nil)
 
-// Begin starts a transaction that may write. It waits for its turn in this Engine, and
-// for other connections to the file, under ctx and the busy timeout. Until it ends, it is
-// the only one that writes to the database. Errors wrap [engine.ErrNotApplied].
+// Begin starts a read-write transaction. It waits for the database's write lock, subject to ctx and
+// the busy timeout. Errors match [engine.ErrNotApplied].
 //
-// The caller must end it. Otherwise no one else can write, through this Engine or to the
-// file, until [Engine.Close] rolls it back. Calls of this Engine that write wait for the
-// transaction to end, so its own goroutine must not make any.
+// The transaction blocks all other writers, in every process, until you end it or [Engine.Close]
+// rolls it back. Do not write through the Engine from the goroutine that holds the transaction,
+// because that write would wait for the transaction.
 func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 	if err := e.acquireWriter(ctx, "begin"); err != nil {
 		return nil, err

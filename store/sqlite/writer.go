@@ -21,21 +21,22 @@ type writer struct {
 	queue []*write // calls of Exec that wait
 }
 
-// Exec runs stmts in one transaction, in order, and returns one Result for each.
+// Exec runs stmts in order in one transaction, and returns one Result for each. Statements must not
+// begin or end transactions, attach databases, or change the connection's settings.
 //
-// It waits for its turn in this Engine, and for other connections to the file, under
-// ctx and the busy timeout. If ctx ends before COMMIT has begun, the transaction is
-// rolled back and the error wraps ctx.Err() and [engine.ErrNotApplied]. COMMIT is not
-// interrupted. Calls that wait together may share a transaction, but fail alone.
+// Exec waits for the write lock, subject to ctx and the busy timeout. Concurrent calls may share a
+// transaction, but they fail independently. If ctx ends before COMMIT starts, the transaction is
+// rolled back, and the error matches ctx.Err() and [engine.ErrNotApplied]. COMMIT itself is not
+// interrupted.
 //
-// A statement that SQLite refuses gives an error that wraps a [*engine.StatementError];
-// a full disk [engine.ErrFull]; a file that cannot be written [engine.ErrReadOnly]; a
-// file that others keep locked [engine.ErrUnavailable]; one that was moved [ErrMoved]. In
-// all these cases nothing was applied, and the Engine goes on working. Only an I/O error
-// of COMMIT gives [engine.ErrOutcomeUnknown].
+// Only an I/O error during COMMIT causes [engine.ErrOutcomeUnknown]. After the following errors,
+// nothing was applied and the engine remains usable:
 //
-// Statements may not begin or end transactions, attach databases, or change the
-// connection's settings.
+//   - a [*engine.StatementError] if SQLite rejects a statement;
+//   - [engine.ErrFull] if the disk is full;
+//   - [engine.ErrReadOnly] if the file is not writable;
+//   - [engine.ErrUnavailable] if the file stays locked;
+//   - [ErrMoved] if the file has been moved.
 func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	if err := e.usable("exec", ctx); err != nil || len(stmts) == 0 {
 		return nil, err
@@ -59,8 +60,9 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	return results, nil
 }
 
-// Trouble returns an error that matches [engine.ErrFull] for 10 seconds after [Engine.Exec] has failed with that,
-// and otherwise nil. With [WithReadOnly] there are no writes to learn from, so on Linux it looks at the disk's free space.
+// Trouble returns an error that matches [engine.ErrFull] if [Engine.Exec] has found the disk full
+// in the last 10 seconds, and nil otherwise. With [WithReadOnly] on Linux, it checks the disk's
+// free space instead.
 func (e *Engine) Trouble() error {
 	if e.opts.readOnly && lacksRoom(e.target) {
 		return engine.ErrFull

@@ -10,9 +10,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Append is entries on their way to the end of a log, checked and encoded. It shares no
-// memory with what the caller passed in. Make one with [Store.PrepareAppend] and send it
-// with [Store.Apply], once.
+// Append is a validated and encoded list of entries for one log. Create it with
+// [Store.PrepareAppend], and pass it to [Store.Apply] once. It shares no memory with the caller.
 type Append struct {
 	ref     Ref
 	token   string
@@ -25,8 +24,8 @@ type Append struct {
 	head, ts, zone int64
 }
 
-// PrepareAppend checks and encodes entries. Errors: [ErrInvalid], and [ErrDuplicate] for
-// an id that is given twice.
+// PrepareAppend validates and encodes entries for [Store.Apply]. It can fail with [ErrInvalid], or
+// with [ErrDuplicate] if two entries have the same id.
 func (s *Store) PrepareAppend(ref Ref, entries ...Entry) (*Append, error) {
 	if err := ref.check(); err != nil {
 		return nil, err
@@ -58,7 +57,7 @@ func (s *Store) PrepareAppend(ref Ref, entries ...Entry) (*Append, error) {
 // Ref returns the workspace.
 func (a *Append) Ref() Ref { return a.ref }
 
-// Size is about how many bytes it takes on its way to the database.
+// Size returns the approximate number of bytes that the append adds to a request.
 func (a *Append) Size() int { return a.size }
 
 // Envelopes returns the entries as they are in the log, in order. Call it only after
@@ -73,14 +72,14 @@ func (a *Append) Envelopes() []Envelope {
 
 func (r record) id() engine.Value { return engine.Text(r.entry.ID) }
 
-// Append adds entries to the end of a log, in order and all or none, and returns them as
-// they are there. It is one request and never conflicts. All entries get the same time.
-// No entries are no error.
+// Append atomically adds entries to the end of a log, in order, and returns them with their
+// positions. All entries get the same timestamp. It takes one request, and never conflicts with
+// other writes. An empty list does nothing.
 //
-// An id that is already in the log gives a [*DuplicateError], which says where the event
-// is and whether it is the same one. So appending the same entries again settles an
-// unknown outcome. Other errors: [ErrInvalid], [ErrNested], [ErrUnavailable],
-// [ErrClosed], the context's, an [engine.StatementError], an [*UnknownError].
+// If an id is already in the log, Append fails with a [*DuplicateError], which has the stored event
+// and tells whether its content is the same. After an [*UnknownError], append the same entries
+// again to learn the outcome. Append can also fail with [ErrInvalid], [ErrNested],
+// [ErrUnavailable], [ErrClosed], an [engine.StatementError] or the context's error.
 func (s *Store) Append(ctx context.Context, ref Ref, entries ...Entry) ([]Envelope, error) {
 	if err := s.Outside(ctx); err != nil {
 		return nil, err
@@ -96,14 +95,14 @@ func (s *Store) Append(ctx context.Context, ref Ref, entries ...Entry) ([]Envelo
 	return a.Envelopes(), nil
 }
 
-// Apply sends appends in one transaction and reports the verdict of each through report,
-// by its position: nil if it was applied. It reports each one once, on the calling
-// goroutine, and returns when all are reported. Appends to one workspace land in order.
+// Apply sends a batch of prepared appends in one transaction. Before it returns, it calls report
+// once for each append, on the calling goroutine, with the append's index and its error or nil.
+// Appends to the same workspace are applied in order.
 //
-// They fail one by one: a duplicate fails its own append only, and one that the database
-// refuses is found by halving the batch. A request without a definite answer is sent
-// again until there is one. If ctx ends or the store's time limit passes before that,
-// the error is an [*UnknownError].
+// Appends fail independently. A duplicate fails only its own append, and if the database rejects
+// the batch, Apply splits it to find the offending append. If a response is lost, Apply resends the
+// request. If ctx ends or the store's time limit passes before the outcome is known, the error is
+// an [*UnknownError].
 func (s *Store) Apply(ctx context.Context, appends []*Append, report func(i int, err error)) {
 	ctx, cancel := context.WithTimeoutCause(ctx, s.timeout, failure.ErrTimeout)
 	defer cancel()

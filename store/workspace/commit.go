@@ -42,8 +42,8 @@ const (
 // remembered is how many revisions of a workspace have their transaction on record.
 const remembered = 4096
 
-// CommitRef identifies the commit of a transaction. Keep it to ask later what became of a
-// commit whose outcome was unknown.
+// CommitRef identifies a transaction's commit. If the outcome is unknown, keep the CommitRef and
+// pass it to [Store.Resolve] later.
 type CommitRef struct {
 	Ref
 	// Base is the revision that the transaction was built on.
@@ -207,11 +207,14 @@ func (s *Store) settleOnce(ctx context.Context, c *commit) (store.Resolution, er
 	return v, tx.Commit(ctx)
 }
 
-// Resolve reports what became of a transaction that ended with an [*UnknownError], whose
-// Commit it takes. An open one was not applied, but still may be while a request is on its
-// way; the next transaction that writes to the workspace settles it. Resolve blocks for one
-// linearizable read, and on PostgreSQL until the synchronous standby has what was read.
-// Errors: [ErrInvalid], [ErrUnavailable], [ErrClosed], the context's.
+// Resolve looks up the outcome of a transaction that failed with an [*UnknownError]. Pass the
+// error's Commit field. [store.ResolutionOpen] means that the transaction has not been applied, but
+// a delayed request could still apply it. The next transaction that writes to the workspace makes
+// the outcome final.
+//
+// Resolve takes one read. On PostgreSQL, it also waits until any synchronous standby has the data
+// that it read. It can fail with [ErrInvalid], [ErrUnavailable], [ErrClosed] or the context's
+// error.
 func (s *Store) Resolve(ctx context.Context, ref CommitRef) (store.Resolution, error) {
 	if err := ref.check(); err != nil {
 		return store.ResolutionUnclear, err

@@ -14,8 +14,8 @@ const (
 		` ON CONFLICT(tenant_id,workspace_id,name) DO UPDATE SET seq=excluded.seq WHERE quorate_ws_cursors.seq<excluded.seq`
 )
 
-// Cursor returns the position up to which a consumer has handled the log, or 0. It blocks
-// for one linearizable read.
+// Cursor returns the position that [Store.SaveCursor] has stored for the named consumer, or 0 if
+// there is none.
 func (s *Store) Cursor(ctx context.Context, ref Ref, name string) (int64, error) {
 	if err := cmp.Or(ref.checkStored(), checkStoredName("cursor name", name)); err != nil {
 		return 0, err
@@ -31,13 +31,14 @@ func (s *Store) Cursor(ctx context.Context, ref Ref, name string) (int64, error)
 	return r.int("seq"), r.err
 }
 
-// SaveCursor stores the position up to which a consumer has handled the log, for consumers
-// whose work is not in the database. A cursor never moves back: of several saves, in any
-// order, the furthest counts. It neither waits for transactions nor disturbs them. A position
-// that must move together with a transaction's writes is a [Document].
+// SaveCursor stores the position up to which the named consumer has handled the log. Use it if the
+// consumer's effects are outside the database. To save a position atomically with a transaction's
+// writes, use a [Document] instead. A cursor never moves backwards, so saving a lower position has
+// no effect.
 //
-// It blocks for one request. Errors: [ErrInvalid], [ErrNested], [ErrUnavailable],
-// [ErrClosed], the context's, [ErrOutcomeUnknown]; saving again is safe.
+// SaveCursor takes one request, does not wait for or conflict with transactions, and is safe to
+// retry. It can fail with [ErrInvalid], [ErrNested], [ErrUnavailable], [ErrClosed],
+// [ErrOutcomeUnknown] or the context's error.
 func (s *Store) SaveCursor(ctx context.Context, ref Ref, name string, seq int64) error {
 	if err := cmp.Or(ref.check(), checkName("cursor name", name)); err != nil {
 		return err

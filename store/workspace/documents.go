@@ -14,8 +14,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Document is JSON that a workspace keeps beside its log, under a kind and a name: a consumer's position, the state of
-// an order, a schedule's last run. The value is stored byte for byte.
+// Document is a JSON value that a workspace stores under a kind and a name, such as a consumer's
+// position or an order's state. The value is stored byte for byte.
 type Document struct {
 	Name  string
 	Value json.RawMessage
@@ -37,7 +37,8 @@ func (s *Store) documentsOfKind() string {
 	return `quorate_ws_documents WHERE ` + ofWorkspace + ` AND ` + query.Rare(s.dialect(), `kind=?3`)
 }
 
-// Load returns the document of this kind and name, decoded, and whether there is one.
+// Load reads the document with the given kind and name, and decodes it into a T. found is false if
+// the document does not exist.
 func Load[T any](ctx context.Context, tx *Tx, kind, name string) (v T, found bool, err error) {
 	docs, err := tx.Get(ctx, kind, name)
 	if err != nil || len(docs) == 0 {
@@ -49,8 +50,8 @@ func Load[T any](ctx context.Context, tx *Tx, kind, name string) (v T, found boo
 	return v, true, nil
 }
 
-// Save stores v as the document of this kind and name. The error is [ErrInvalid], or
-// [ErrTxDone].
+// Save encodes v as JSON, and stores it as the document with the given kind and name. It can fail
+// with [ErrInvalid] or [ErrTxDone].
 func Save[T any](tx *Tx, kind, name string, v T) error {
 	body, err := strictjson.Marshal(v)
 	if err != nil {
@@ -59,8 +60,7 @@ func Save[T any](tx *Tx, kind, name string, v T) error {
 	return tx.Put(kind, Document{name, []byte(body)})
 }
 
-// Get returns the documents of a kind with these names, in the order asked for, without
-// those that do not exist.
+// Get returns the named documents of a kind in the requested order, omitting missing ones.
 func (t *Tx) Get(ctx context.Context, kind string, names ...string) ([]Document, error) {
 	if err := checkNames("name of a document", names); err != nil {
 		return nil, err
@@ -106,7 +106,7 @@ func (d *documents) has(name string) bool {
 	return ok
 }
 
-// List returns all documents of a kind, by name in the order of bytes.
+// List returns all documents of a kind, sorted bytewise by name.
 func (t *Tx) List(ctx context.Context, kind string) ([]Document, error) {
 	own := t.docs[kind]
 	var out []Document
@@ -158,8 +158,7 @@ func documentsOf(results []engine.Result) (out []Document, err error) {
 	return out, nil
 }
 
-// Put stores documents of a kind, each in the place of the one with its name. It does not
-// block.
+// Put stores documents of a kind, replacing any with the same names. It does not block.
 func (t *Tx) Put(kind string, docs ...Document) error {
 	for _, d := range docs {
 		if err := cmp.Or(checkName("Document.Name", d.Name), checkDocument("Document.Value", d.Value)); err != nil {
@@ -173,8 +172,7 @@ func (t *Tx) Put(kind string, docs ...Document) error {
 	})
 }
 
-// Delete deletes the documents of a kind with these names; those that do not exist are no
-// error. It does not block.
+// Delete removes the named documents of a kind, and ignores missing ones. It does not block.
 func (t *Tx) Delete(kind string, names ...string) error {
 	if err := checkNames("name of a document", names); err != nil {
 		return err
@@ -210,8 +208,8 @@ func (t *Tx) change(kind string, f func(own *documents)) error {
 	return nil
 }
 
-// Documents returns all documents of a kind, by name in the order of bytes. It blocks for
-// one linearizable read. Errors: [ErrInvalid], [ErrUnavailable], [ErrClosed], the context's.
+// Documents returns all documents of a kind, sorted bytewise by name. It can fail with
+// [ErrInvalid], [ErrUnavailable], [ErrClosed] or the context's error.
 func (s *Store) Documents(ctx context.Context, ref Ref, kind string) ([]Document, error) {
 	if err := cmp.Or(ref.checkStored(), checkStoredName("kind", kind)); err != nil {
 		return nil, err

@@ -9,47 +9,48 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Errors of this package, for errors.Is. An error of a write that matches
-// ErrOutcomeUnknown may have been applied; every other error means that it was not.
+// These are the package's errors. Test for them with errors.Is. If a write's error matches
+// ErrOutcomeUnknown, the write may have been applied. After any other error, it was not.
 var (
-	// ErrDuplicate: an event with that id is in the log. The error is a
+	// ErrDuplicate means that the log already has an event with the same id. The error is a
 	// [*DuplicateError].
 	ErrDuplicate = errors.New("already in the log")
-	// ErrMismatch: the event with that id in the log is a different one. It comes with
-	// ErrDuplicate, in the same [*DuplicateError].
+	// ErrMismatch means that the log has an event with the same id but different content. The error
+	// is a [*DuplicateError], and also matches ErrDuplicate.
 	ErrMismatch = errors.New("the event in the log differs")
-	// ErrConflict: other writes came first too often. The error is a [*ConflictError].
-	// Only engines without interactive transactions give it.
+	// ErrConflict means that a transaction conflicted with other writes in every attempt. The error
+	// is a [*ConflictError]. It occurs only on engines without interactive transactions, such as
+	// rqlite.
 	ErrConflict = store.ErrConflict
-	// ErrInvalid: the input was refused before anything was sent. The error is an
+	// ErrInvalid means that the input was rejected before anything was sent. The error is an
 	// [*engine.InvalidError].
 	ErrInvalid = engine.ErrInvalid
-	// ErrNested: the context belongs to an open transaction of this store; the call
+	// ErrNested means that the call was made inside one of this store's transactions, where it
 	// would deadlock.
 	ErrNested = errors.New("called within a transaction")
-	// ErrTxDone: the transaction was used after its function had returned.
+	// ErrTxDone means that a transaction was used after its function had returned.
 	ErrTxDone = errors.New("the transaction is over")
-	// ErrOutcomeUnknown: the write was sent and no definite answer came. It may have
-	// been applied, or may still be. The error is an [*UnknownError].
+	// ErrOutcomeUnknown means that a write was sent, but no definite response arrived. The write
+	// may have been applied, or may still be. The error is an [*UnknownError].
 	ErrOutcomeUnknown = engine.ErrOutcomeUnknown
-	// ErrUnavailable: the database could not be reached, or has no leader.
+	// ErrUnavailable means that the database is unreachable or has no leader.
 	ErrUnavailable = engine.ErrUnavailable
-	// ErrClosed: the store or its engine is closed.
+	// ErrClosed means that the store or its engine is closed.
 	ErrClosed = engine.ErrClosed
 )
 
-// DuplicateError says that an event with this id is in the log, or was given twice.
-// Nothing was added for it. It matches [ErrDuplicate], and also [ErrMismatch] if the
-// event in the log is a different one.
+// DuplicateError reports that an append added nothing, because an id is already in the log or was
+// passed twice. It matches [ErrDuplicate], and also [ErrMismatch] if the stored event has different
+// content.
 type DuplicateError struct {
 	// ID is the event's id.
 	ID string
 	// Envelope is the event in the log, with its position. Its Seq is 0 if the id was
 	// given twice, in one call or one transaction.
 	Envelope Envelope
-	// Same says that the two are equal in everything but their time. It is about this entry
-	// alone. One duplicate fails the whole append, so Same means success only if exactly
-	// the same entries were repeated: any others may be missing from the log.
+	// Same reports whether this entry equals the stored event, apart from the timestamp. Treat that
+	// as success only if you are retrying exactly the same list of entries. One duplicate fails the
+	// whole append, so any new entries in the list were not stored.
 	Same bool
 }
 
@@ -70,8 +71,8 @@ func (e *DuplicateError) Is(target error) bool {
 	return target == ErrDuplicate || target == ErrMismatch && differs
 }
 
-// ConflictError says that a transaction lost against others as often as it may be
-// tried. It left nothing behind. It matches [ErrConflict].
+// ConflictError reports that a transaction wrote nothing, because each of its attempts conflicted
+// with another write: see [WithAttempts]. It matches [ErrConflict].
 type ConflictError struct {
 	// Ref is the workspace.
 	Ref Ref
@@ -97,11 +98,11 @@ type UnknownError struct {
 	Commit CommitRef
 	// Ref is the workspace.
 	Ref Ref
-	// Err is why no definite answer came.
+	// Err is the failure that prevented a definite response.
 	Err error
 }
 
-// Error describes what is known.
+// Error names the workspace and the cause.
 func (e *UnknownError) Error() string {
 	return fmt.Sprintf("workspace %v: outcome of the write is unknown: %v", e.Ref, e.Err)
 }

@@ -12,40 +12,40 @@ import (
 	"github.com/quorate/quorate/internal/json/strictjson"
 )
 
-// Entry is what a caller appends to a log.
+// Entry is an event to append to a log. Create one with [NewEntry].
 type Entry struct {
 	// ID identifies the event in its workspace; [NewID] makes one.
 	ID string `json:"id"`
-	// Headers say more about the event, such as who caused it, the id of the event that
-	// began the chain, or a trace context. May be nil.
+	// Headers hold optional metadata, such as the acting user, a correlation id or a trace context.
 	Headers map[string]string `json:"headers,omitempty"`
 	// Event is the application's data: a JSON object that begins with the key "type",
 	// such as {"type":"order:placed","total":5}. Its bytes are kept as they are.
 	Event json.RawMessage `json:"event"`
 }
 
-// Envelope is an event in a log.
+// Envelope is a stored event, with its position and timestamp.
 type Envelope struct {
-	// Seq is its position, from 1 and without gaps.
+	// Seq is the event's position in the log. Positions start at 1, and have no gaps.
 	Seq int64 `json:"seq"`
-	// TS is when it was appended, in UTC and in microseconds. It never goes back along a
-	// log. The package comment says whose clock it is.
+	// TS is when the event was appended, in UTC with microsecond precision. It never decreases
+	// within a log: see "Timestamps" in the package comment.
 	TS time.Time `json:"ts"`
 	// Type is the event's type, from its JSON.
 	Type string `json:"-"`
 	Entry
 }
 
-// NewID returns an id for an event: 32 hexadecimal digits that begin with the time, so
-// that events appended together lie together in the index of ids.
+// NewID returns a new event id of 32 hexadecimal digits. It begins with a timestamp, so that new
+// events are adjacent in the index of ids.
 func NewID() string { return ids.Ordered() }
 
-// NewEntry returns an entry with a new id for a payload that encodes as a JSON object
-// without a key "type"; typ becomes that key. The error is [ErrInvalid].
+// NewEntry returns an entry with a new id. Its event is the JSON of payload, with typ added under
+// the key "type". payload must encode to a JSON object that lacks that key, or NewEntry fails with
+// [ErrInvalid].
 //
-// To make publishing repeatable, set the entry's ID to one of your own, and treat a
-// [*DuplicateError] whose Same is true as success. With several entries, that holds only
-// if you repeat exactly the same ones: one duplicate fails the whole append.
+// To make publishing idempotent, set the entry's ID yourself, and treat a [*DuplicateError] whose
+// Same is true as success. If you append several entries, retry exactly the same list, because one
+// duplicate fails the whole append.
 func NewEntry[T any](typ string, payload T) (Entry, error) {
 	event, err := NewEvent(typ, payload)
 	return Entry{ID: NewID(), Event: event}, err

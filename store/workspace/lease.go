@@ -14,18 +14,18 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// AcquireLease gives holder the workspace's lease with this key for ttl, and reports whether
-// it did. It succeeds if the lease is free, has expired, or is holder's already; that renews
-// it, and may shorten it. The same key in another workspace or tenant is another lease.
+// AcquireLease tries to take a lease for holder that expires after ttl, and reports whether it
+// succeeded. It succeeds if the lease is free or has expired. If holder already has it, the lease
+// is reset to ttl, which may shorten it. Keys are scoped to the workspace.
 //
-// Leases do not take the workspace's lock, so they neither wait for its transactions nor make
-// them run again. (SQLite still has one writer at a time.) Nor is a lease a fence: its holder
-// may be paused past the end, so check its work again in a transaction.
+// Leases do not wait for or conflict with the workspace's transactions, although SQLite still has
+// only one writer at a time. A holder can be paused beyond the end of its lease, so validate its
+// work in a transaction.
 //
-// This is [coordination.Provider.AcquireLease] on [LeaseName], by the clock of [WithClock] if
-// there is one. The first use creates the tables of package coordination if they are missing.
-// Errors: [ErrInvalid], [ErrNested], [ErrUnavailable], [ErrClosed], the context's, and
-// [ErrOutcomeUnknown], after which calling again is safe.
+// The method calls [coordination.Provider.AcquireLease] with [LeaseName], using the clock from
+// [WithClock] if one is set. The first call creates the coordination tables if necessary. It can
+// fail with [ErrInvalid], [ErrNested], [ErrUnavailable], [ErrClosed], the context's error, or
+// [ErrOutcomeUnknown], after which it is safe to retry.
 func (s *Store) AcquireLease(ctx context.Context, ref Ref, key, holder string, ttl time.Duration) (acquired bool, err error) {
 	err = s.onLease(ctx, ref, key, func(p *coordination.Provider, name string) (err error) {
 		acquired, err = p.AcquireLease(ctx, name, holder, ttl)

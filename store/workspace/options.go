@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Option sets up a [Store]. See [New].
+// Option configures a [Store] in [New].
 type Option func(*options)
 
 type options struct {
@@ -21,13 +21,13 @@ type options struct {
 	log      *slog.Logger
 }
 
-// WithClock sets the clock for the times of events and leases, in place of the engine's.
-// Events keep its zone. It must be safe for concurrent use.
+// WithClock replaces the engine's clock for event timestamps and leases. Timestamps keep the time
+// zone that now returns. The function must be safe for concurrent use.
 func WithClock(now func() time.Time) Option { return func(o *options) { o.clock = now } }
 
-// WithPollInterval sets how often subscriptions look for events that other processes
-// appended; the default is 0.5 s. It is one query for all subscriptions of the store.
-// Events that this store appended are seen at once.
+// WithPollInterval sets how often subscriptions poll for events from other processes. The default
+// is 0.5 s. One query serves all of the store's subscriptions. Events appended through this store
+// are delivered immediately.
 func WithPollInterval(d time.Duration) Option { return func(o *options) { o.poll = d } }
 
 // WithNotifications lets writes wake the subscriptions of other processes, which then
@@ -35,9 +35,8 @@ func WithPollInterval(d time.Duration) Option { return func(o *options) { o.poll
 // cannot notify (see [engine.Notifier]) ignore it.
 func WithNotifications() Option { return func(o *options) { o.notify = true } }
 
-// WithTimeLimit bounds how long a write may take to get a definite answer once it was
-// sent, whatever its context says; the default is 30 s. After that it ends with
-// [ErrOutcomeUnknown].
+// WithTimeLimit sets how long the store waits for the outcome of a write that it has sent, even if
+// the context allows more. The write then fails with [ErrOutcomeUnknown]. The default is 30 s.
 func WithTimeLimit(d time.Duration) Option { return func(o *options) { o.timeout = d } }
 
 // WithAttempts sets how often [Store.Transact] runs its function before it returns
@@ -45,8 +44,8 @@ func WithTimeLimit(d time.Duration) Option { return func(o *options) { o.timeout
 // it more than once.
 func WithAttempts(n int) Option { return func(o *options) { o.attempts = n } }
 
-// WithLogger sets the logger for what an operator must know; the default is
-// [slog.Default]. Nothing is logged per operation.
+// WithLogger sets the logger for conditions that need an operator's attention. Individual
+// operations are not logged. The default is [slog.Default].
 func WithLogger(l *slog.Logger) Option { return func(o *options) { o.log = l } }
 
 // complete fills in the defaults and refuses what makes no sense.

@@ -12,18 +12,19 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Query describes events of a log. The zero Query describes all of them.
+// Query selects events from a log. The zero value selects all events.
 type Query struct {
-	// After leaves out events up to and including this position.
+	// After selects only events with a greater position.
 	After int64
-	// Before leaves out events from this position on; 0 leaves out none.
+	// Before, if not 0, selects only events with a lower position.
 	Before int64
-	// Types leaves out events of other types; nil leaves out none, an empty list all.
+	// Types selects events with any of these types. Nil selects all events, but an empty slice
+	// selects none.
 	Types []string
 	// Limit is how many events to return at most; 0 means all.
 	Limit int
-	// Last takes the last events up to the limit, not the first. They still come in the
-	// order of the log.
+	// Last selects the last Limit events instead of the first. They are still returned in log
+	// order.
 	Last bool
 }
 
@@ -140,9 +141,9 @@ func checkNames(field string, names []string) error {
 	return nil
 }
 
-// Read returns the events of a log that q describes, in order. A log that does not exist is
-// empty. Read blocks for one linearizable read, and holds all that it returns in memory.
-// Errors: [ErrInvalid], [ErrUnavailable], [ErrClosed], the context's.
+// Read returns the events that q selects, in log order. A missing log reads as empty. The whole
+// result is held in memory. Read can fail with [ErrInvalid], [ErrUnavailable], [ErrClosed] or the
+// context's error.
 func (s *Store) Read(ctx context.Context, ref Ref, q Query) ([]Envelope, error) {
 	if err := q.check(); err != nil || q.nothing() {
 		return nil, err
@@ -151,8 +152,8 @@ func (s *Store) Read(ctx context.Context, ref Ref, q Query) ([]Envelope, error) 
 	return envelopes(found), err
 }
 
-// ByID returns the events with these ids, in the order of the log, without those that are
-// not in it. It blocks for one linearizable read. Errors as for [Store.Read].
+// ByID returns the events with the given ids in log order, omitting missing ones. It returns the
+// same errors as [Store.Read].
 func (s *Store) ByID(ctx context.Context, ref Ref, eventIDs ...string) ([]Envelope, error) {
 	if err := checkNames("id", eventIDs); err != nil || len(eventIDs) == 0 {
 		return nil, err
@@ -161,8 +162,8 @@ func (s *Store) ByID(ctx context.Context, ref Ref, eventIDs ...string) ([]Envelo
 	return envelopes(found), err
 }
 
-// At returns the events at these positions, in the order of the log, without those beyond
-// its end. It blocks for one linearizable read. Errors as for [Store.Read].
+// At returns the events at the given positions in log order, ignoring positions beyond the end. It
+// returns the same errors as [Store.Read].
 func (s *Store) At(ctx context.Context, ref Ref, seqs ...int64) ([]Envelope, error) {
 	if len(seqs) == 0 {
 		return nil, nil
@@ -185,8 +186,7 @@ func (s *Store) events(ctx context.Context, level engine.Consistency, ref Ref, s
 	return nil, fmt.Errorf("read log of workspace %v: %w", ref, err)
 }
 
-// HeadSeq returns the position of a log's last event, or 0 if it has none. It blocks for
-// one linearizable read.
+// HeadSeq returns the position of a log's last event, or 0 if the log is empty.
 func (s *Store) HeadSeq(ctx context.Context, ref Ref) (int64, error) {
 	if err := ref.checkStored(); err != nil {
 		return 0, err
@@ -199,8 +199,7 @@ func (s *Store) HeadSeq(ctx context.Context, ref Ref) (int64, error) {
 	return row.seq, err
 }
 
-// Workspaces returns all workspaces whose log holds an event, by tenant and then by id. It
-// blocks for one linearizable read.
+// Workspaces returns all workspaces that have at least one event, sorted by tenant and then by id.
 func (s *Store) Workspaces(ctx context.Context) ([]Ref, error) {
 	results, err := s.query(ctx, engine.Linearizable, engine.Statement{SQL: "SELECT tenant_id AS tenant_id,workspace_id AS workspace_id FROM quorate_ws_workspaces WHERE head_seq>0"})
 	if err != nil {

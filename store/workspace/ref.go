@@ -11,13 +11,13 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Ref names a workspace: the unit of isolation, order and locking. It can be the key of
-// a map. Two tenants may use the same workspace id.
+// Ref identifies a workspace, which is the unit of isolation, ordering and locking. It can be used
+// as a map key. Different tenants may use the same workspace id.
 //
-// Nothing creates a workspace: it exists from the first write on, and
-// [Store.Workspaces] lists it once its log holds an event.
+// A workspace is created implicitly by its first write. [Store.Workspaces] lists it once it has an
+// event.
 type Ref struct {
-	// Tenant is the outer boundary. It never appears in an event.
+	// Tenant is the namespace to which the workspace belongs. It is not included in events.
 	Tenant string
 	// Workspace is the id within the tenant.
 	Workspace string
@@ -34,10 +34,10 @@ func (r Ref) compare(other Ref) int {
 	return cmp.Or(strings.Compare(r.Tenant, other.Tenant), strings.Compare(r.Workspace, other.Workspace))
 }
 
-// Limits of what one call may carry.
+// These limits apply to the input of each call.
 const (
-	// MaxName is the largest size of an id or name, in bytes. PostgreSQL can index four
-	// of them together.
+	// MaxName is the maximum size of an id or name, in bytes. It allows four names to fit in one
+	// PostgreSQL index entry.
 	MaxName = 512
 	// MaxDocument is the largest size of an event or document, in bytes.
 	MaxDocument = 16 << 20

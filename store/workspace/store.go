@@ -20,8 +20,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Store keeps workspaces on an engine. It is safe for concurrent use. Make one
-// with [New].
+// Store holds the event logs and documents of all workspaces in a database. Create one with [New].
+// It is safe for concurrent use.
 type Store struct {
 	eng    engine.Engine
 	tr     engine.Transactor // nil if the engine has no interactive transactions
@@ -40,24 +40,26 @@ type Store struct {
 	closeOnce sync.Once
 }
 
-// Stats is a snapshot of what happened in a store.
+// Stats is a snapshot of a store's counters.
 type Stats struct {
-	// Reruns counts transactions whose function ran again because another write came
-	// first, Conflicts those that gave up.
+	// Reruns counts retries of transactions after a conflict. Conflicts counts transactions that
+	// ran out of attempts.
 	Reruns, Conflicts uint64
-	// Unknown counts requests that ended without a definite answer, Recovered the
-	// writes that turned out to have been applied by one of them.
+	// Unknown counts requests that ended without a definite response. Recovered counts the writes
+	// in those requests that turned out to have been applied.
 	Unknown, Recovered uint64
 	// Polls counts queries for events of other processes.
 	Polls uint64
-	// Waiting is how many transactions wait for another one of this store now.
+	// Waiting is the number of transactions that are currently queued behind another transaction of
+	// this store.
 	Waiting int
 }
 
-// New returns a store on an open engine and creates the tables that are missing. Many
-// processes may do so at once. The engine stays open: close it after the store. New
-// blocks until the tables are there or ctx ends. Errors: [ErrInvalid] for an option,
-// [ErrUnavailable], the context's.
+// New returns a store on an open engine, and creates any missing tables. Several processes may call
+// it concurrently. Close the store before you close the engine.
+//
+// New blocks until the tables are ready or ctx ends. It can fail with [ErrInvalid],
+// [ErrUnavailable] or the context's error.
 func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error) {
 	if eng == nil {
 		return nil, invalid("engine", "is nil")
@@ -81,9 +83,9 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 	return s, nil
 }
 
-// Close ends all subscriptions, with [ErrClosed], and waits for the store's own
-// goroutines. Calls for leases fail from then on; those that are held expire in their
-// time. Other calls go on. The engine stays open. Closing twice is no error.
+// Close ends all subscriptions with [ErrClosed], and waits for the store's goroutines. Lease
+// methods fail afterwards, and held leases expire normally. Other methods keep working, because the
+// engine stays open. It is safe to call Close more than once.
 func (s *Store) Close() error {
 	s.closeOnce.Do(func() {
 		s.watch.mu.Lock()
@@ -96,7 +98,7 @@ func (s *Store) Close() error {
 	return nil
 }
 
-// Engine returns the engine, for what else lives in the same database.
+// Engine returns the underlying engine, for access to other data in the same database.
 func (s *Store) Engine() engine.Engine { return s.eng }
 
 // Traits describes the engine.
@@ -105,7 +107,7 @@ func (s *Store) Traits() engine.Traits { return s.eng.Traits() }
 // TimeLimit returns how long a write may take: see [WithTimeLimit].
 func (s *Store) TimeLimit() time.Duration { return s.timeout }
 
-// Stats returns a snapshot of what happened so far.
+// Stats returns a snapshot of the store's counters.
 func (s *Store) Stats() Stats {
 	return Stats{
 		Reruns:    s.stats.reruns.Load(),
@@ -186,8 +188,8 @@ func (s *Store) write(ctx context.Context, what string, ref Ref, stmt engine.Sta
 // within marks the context of a function inside a transaction.
 type within struct{ s *Store }
 
-// Outside returns [ErrNested] if ctx belongs to a function inside a transaction of this
-// store: a write with that context would wait for its end. It does not block.
+// Outside returns [ErrNested] if ctx comes from one of this store's transactions, and nil
+// otherwise. Call it before a write that would deadlock inside a transaction. It does not block.
 func (s *Store) Outside(ctx context.Context) error {
 	if ctx.Value(within{s}) != nil {
 		return ErrNested

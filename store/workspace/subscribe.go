@@ -12,17 +12,17 @@ import (
 // pageSize is how many events a subscription reads at once.
 const pageSize = 500
 
-// Subscribe returns the events of a log behind position after, in order, without a gap or
-// a repetition: those that are there, and then those that come. A consumer resumes with the
-// position of the last event that it has handled. A position beyond the end waits for what
-// comes behind it.
+// Subscribe returns an iterator over a log's existing and future events with positions greater than
+// after. It yields them in order, without gaps or duplicates. To resume, pass the position of the
+// last event that you handled. after may be beyond the end of the log. Each use of the iterator
+// starts again from after.
 //
-// The iterator ends when the consumer stops, when ctx ends, whose error it yields, or by
-// yielding an error of the database that does not pass by itself, such as [ErrClosed]. It
-// waits for an unavailable database. It reads 500 events at a time and holds no connection
-// between reads, so a slow consumer delays no one else. Events that this Store appends are seen
-// at once, others within the poll interval (see [WithPollInterval]). The iterator may be used
-// several times, each time from after on.
+// Events appended through this Store arrive immediately, and others within [WithPollInterval]. The
+// iterator reads 500 events at a time, and holds no connection in between, so a slow consumer does
+// not delay others.
+//
+// The iterator waits while the database is unavailable. It yields an error and stops when ctx ends,
+// or after a permanent failure such as [ErrClosed].
 func (s *Store) Subscribe(ctx context.Context, ref Ref, after int64) iter.Seq2[Envelope, error] {
 	return func(yield func(Envelope, error) bool) {
 		err := ref.check()

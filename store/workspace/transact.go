@@ -21,31 +21,38 @@ import (
 // moves the end of the log, but a transaction depends on that only if its function has seen it. Positions and times
 // are given when a write lands, so a transaction can append behind whatever was appended meanwhile.
 
-// Transact runs fn in a transaction on one workspace. Nothing that fn has read changes
-// before it commits, and either all that it writes is applied or nothing. It commits when
-// fn returns nil. An error of fn is returned as it is and, like a panic, undoes everything.
+// Transact runs fn in a transaction on one workspace, and commits if fn returns nil. The writes are
+// atomic, and nothing that fn has read changes before the commit. If fn returns an error or panics,
+// the transaction is rolled back. Its error is returned unchanged. Do not act on fn's results until
+// Transact has returned nil.
 //
-// Transactions of one workspace take turns; within a process, in the order in which they
-// began. On SQLite, all workspaces share one turn. Within fn use only its Tx. Writes through
-// the store, with the context that fn got, fail with [ErrNested]. fn must not wait for other
-// writes or reads of the same engine either: on PostgreSQL a transaction holds a connection,
-// on SQLite it is the only writer. PostgreSQL ends the transaction of a process that is frozen for 10 to 15 s.
-// Its writes then fail. If it has none, it returns what was true before the freeze.
+// The transactions of one workspace run one at a time and, within a process, in the order in which
+// they started. On SQLite, only one transaction runs across all workspaces.
 //
-// On rqlite, which has no interactive transactions, fn runs on a snapshot, and runs again
-// if another write came first. So fn must take what it needs from its Tx, have no effect
-// outside it, and set outer variables again in each run. On every engine, what fn decided
-// counts only once Transact has returned nil.
+// Inside fn, use only tx. Writing through the store with fn's context fails with [ErrNested]. Do
+// not wait for other reads or writes on the same engine either, because the transaction holds a
+// connection on PostgreSQL, and the write lock on SQLite.
 //
-// Appends disturb only a transaction that has seen the end of the log: by [Tx.HeadSeq], by
-// a [Tx.Read] that found less than its limit, or by looking for an event that is not there.
-// A consumer that reads no further than it knows the log to go never runs twice because of
-// a publisher. One that lost twice holds other writers back while it runs, so it gets on
-// too, unless fn takes more than about 5 s.
+// If ctx ends before the commit is sent, nothing is applied. Transact can fail with [ErrInvalid],
+// [ErrConflict], [ErrUnavailable], [ErrClosed], an [engine.StatementError], the context's error, or
+// an [*UnknownError] for [Store.Resolve].
 //
-// If ctx ends before the commit is sent, nothing is applied. Errors: [ErrInvalid],
-// [ErrConflict], [ErrUnavailable], [ErrClosed], the context's, an [engine.StatementError],
-// and [ErrOutcomeUnknown], which carries a reference for [Store.Resolve].
+// # On rqlite
+//
+// rqlite has no interactive transactions, so fn runs on a snapshot, and runs again after a
+// conflicting write. It must therefore read its inputs through tx, have no external side effects,
+// and reassign any outer variables in each run.
+//
+// An append conflicts only with a transaction that has observed the end of the log: through
+// [Tx.HeadSeq], a [Tx.Read] that returned fewer events than its limit, or a lookup of a missing
+// event. A consumer that reads only events that it knows to exist never conflicts with publishers.
+// After two conflicts, a transaction blocks other writers while it runs, so it makes progress
+// unless fn takes more than about 5 s.
+//
+// # On PostgreSQL
+//
+// The server aborts the transaction if the process is frozen for 10 to 15 s, and its writes then
+// fail. A transaction without writes returns what it read before the freeze.
 func (s *Store) Transact(ctx context.Context, ref Ref, fn func(ctx context.Context, tx *Tx) error) error {
 	if err := ref.check(); err != nil {
 		return err

@@ -11,13 +11,12 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Tx is a transaction on one workspace, inside the function given to [Store.Transact],
-// and for its goroutine only. Every read sees the transaction's own events and documents.
+// Tx is a transaction on one workspace. Use it only in the function passed to [Store.Transact], and
+// only on that goroutine. Afterwards, its methods fail with [ErrTxDone].
 //
-// Writes are kept until the function returns. An operation that is refused leaves the
-// transaction as it was, and it may go on and commit. A failure of the database ends it.
-// Operations that take a context may block. After the function has returned, all of them
-// give [ErrTxDone].
+// Writes are buffered until the function returns, but reads see the transaction's own events and
+// documents. Only methods that take a context may block. If a method rejects its input, the
+// transaction is unchanged and can still commit. A database failure ends the transaction.
 type Tx struct {
 	s      *Store
 	ref    Ref
@@ -70,8 +69,8 @@ func (t *Tx) usable() error {
 	return t.failed
 }
 
-// Query runs SELECT statements inside the transaction, for tables of your own: see
-// [Tx.Exec]. It does not see what Exec was given. A failure ends the transaction.
+// Query runs SELECT statements on your own tables inside the transaction. It does not see the
+// writes of [Tx.Exec], which run only at commit. A failure ends the transaction.
 func (t *Tx) Query(ctx context.Context, stmts ...engine.Statement) ([]engine.Result, error) {
 	if err := t.usable(); err != nil {
 		return nil, err
@@ -84,11 +83,12 @@ func (t *Tx) Query(ctx context.Context, stmts ...engine.Statement) ([]engine.Res
 	return results, err
 }
 
-// Exec adds statements that write to tables of your own. They run when the transaction
-// commits, in order and behind its other writes, exactly once or not at all. So a
-// projection of the log can live in a table of any shape. Only transactions of this
-// workspace should write the rows that they touch: on rqlite nothing else guards them. It
-// does not block.
+// Exec adds statements that write to your own tables, for example to maintain a projection of the
+// log. It does not block. The statements run in order at commit, after the transaction's other
+// writes, and take effect exactly once or not at all.
+//
+// Only this workspace's transactions should write the affected rows, because on rqlite nothing
+// protects them from other writers.
 func (t *Tx) Exec(stmts ...engine.Statement) error {
 	if err := t.usable(); err != nil {
 		return err
@@ -107,10 +107,11 @@ func (t *Tx) HeadSeq() int64 {
 	return t.base.seq + int64(len(t.log))
 }
 
-// Append adds entries to the end of the log, in order. Their positions are known once the
-// transaction has committed; a read inside it shows them, and then depends on the end of
-// the log. An id that is in the log, or is given twice, is a [*DuplicateError]; then none
-// of the entries is added. No entries are no error.
+// Append adds entries to the end of the log, in order. If an id is already in the log or is passed
+// twice, it adds nothing and returns a [*DuplicateError]. An empty list does nothing.
+//
+// Positions are assigned at commit. You can read the new events within the transaction, but that
+// counts as observing the end of the log: see [Store.Transact].
 func (t *Tx) Append(ctx context.Context, entries ...Entry) error {
 	if err := t.usable(); err != nil {
 		return err
@@ -205,8 +206,9 @@ func (t *Tx) ownEvents(ctx context.Context, keep func(e *Envelope) bool) ([]Enve
 	return out, nil
 }
 
-// Read returns the events that q describes, in order. The transaction then depends on the
-// end of the log, unless it found as many as Limit asks for, or Before is not beyond the end.
+// Read returns the events that q selects, in log order. It counts as observing the end of the log
+// (see [Store.Transact]), unless q.Before is within the log, or it finds q.Limit stored events
+// without q.Last.
 func (t *Tx) Read(ctx context.Context, q Query) ([]Envelope, error) {
 	if err := cmp.Or(t.usable(), q.check()); err != nil || q.nothing() {
 		return nil, err
@@ -241,8 +243,7 @@ func (t *Tx) Read(ctx context.Context, q Query) ([]Envelope, error) {
 	return out, nil
 }
 
-// ByID returns the events with these ids, in the order of the log, without those that are
-// not in it.
+// ByID returns the events with the given ids in log order, omitting missing ones.
 func (t *Tx) ByID(ctx context.Context, eventIDs ...string) ([]Envelope, error) {
 	if err := checkNames("id", eventIDs); err != nil {
 		return nil, err
@@ -254,8 +255,7 @@ func (t *Tx) ByID(ctx context.Context, eventIDs ...string) ([]Envelope, error) {
 	return t.withOwn(ctx, found, len(eventIDs), func(e *Envelope) bool { return slices.Contains(eventIDs, e.ID) })
 }
 
-// At returns the events at these positions, in the order of the log, without those beyond
-// its end.
+// At returns the events at the given positions in log order, ignoring positions beyond the end.
 func (t *Tx) At(ctx context.Context, seqs ...int64) ([]Envelope, error) {
 	var found []stored
 	if t.base.seq > 0 && len(seqs) > 0 {

@@ -10,23 +10,24 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Policy tells [Store.Due] what rules ask for, by their names. A rule in no list asks for
-// nothing.
+// Policy restricts which runs [Store.Due] returns. Each field lists rule names. A rule that is not
+// listed has no restrictions.
 type Policy struct {
 	// Disabled rules have no due runs.
 	Disabled []string
-	// Ordered rules have the runs of one scope executed one after the other: a waiting run is
-	// due only if no earlier run of its scope waits or runs.
+	// Ordered rules execute the runs of each scope one at a time. A waiting run is due only if no
+	// earlier run in its scope is waiting or running.
 	Ordered []string
-	// Blocking rules are ordered rules whose dead runs hold up those behind them too.
+	// Blocking rules also hold back runs behind a [Dead] run. They must be listed in Ordered too.
 	Blocking []string
 }
 
-// Due returns at most limit runs of all workspaces that are due at now, the longest due first:
-// those that wait or run and whose NextAttemptAt has come. It takes no lock and promises
-// nothing: to claim a run, look again in a transaction. It blocks for one linearizable read.
-// Errors: [workspace.ErrInvalid], [workspace.ErrUnavailable], [workspace.ErrClosed], the
-// context's.
+// Due returns up to limit runs from all workspaces, most overdue first. A run is due if it is
+// pending, retrying or running, and its NextAttemptAt is not after now.
+//
+// Due takes one read, and does not lock the runs. To claim a run, check and update it in a
+// transaction. Due can fail with [workspace.ErrInvalid], [workspace.ErrUnavailable],
+// [workspace.ErrClosed] or the context's error.
 func (s *Store) Due(ctx context.Context, now time.Time, limit int, p Policy) ([]Found, error) {
 	if limit < 0 {
 		return nil, &engine.InvalidError{Field: "limit", Reason: "is negative"}

@@ -1,8 +1,7 @@
-// Package rules keeps the runs of a rule engine beside an event log: each firing of a rule,
-// its attempts, and what became of it. It is for applications that react to a log of package
-// workspace with rules of their own and want retries, order within a scope, and runs that
-// another process takes over. It stores and finds runs; it neither evaluates rules nor
-// executes anything.
+// Package rules provides storage for your own rule engine on top of an event log from package
+// workspace. It records each firing of a rule as a run, with its attempts and outcome, and finds
+// the runs that are due. That supports retries, ordering within a scope, and takeover by another
+// process. The package does not evaluate rules or execute runs.
 //
 //	engine, err := rules.New(ctx, ws) // ws is a *workspace.Store
 //	err = engine.Transact(ctx, ref, func(ctx context.Context, tx *rules.Tx) error {
@@ -12,10 +11,10 @@
 //	})
 //	due, err := engine.Due(ctx, time.Now(), 10, rules.Policy{}) // in any process
 //
-// What else a rule engine remembers are documents of the workspace (see
-// [workspace.Tx.Put]): a rule's position, its state for each scope, its versions, events that
-// it could not evaluate, the last tick of a schedule. All of it changes together with the
-// runs, in one transaction. The program in examples/rules is such an engine.
+// Keep the rule engine's other state in workspace documents ([workspace.Tx.Put]), such as each
+// rule's position, state, versions and dead letters. A transaction changes runs, documents and the
+// log atomically, and reads have the same guarantees as in package workspace. examples/rules is a
+// complete rule engine.
 package rules
 
 import (
@@ -31,11 +30,11 @@ import (
 	"github.com/quorate/quorate/store/workspace"
 )
 
-// Status is where a run stands. Any move from one to another is allowed.
+// Status is the state of a run. The package allows any transition between statuses.
 type Status string
 
-// The statuses of a run. Pending and retrying runs wait for their next attempt; those from
-// Succeeded on have come to an end.
+// These are the statuses of a run. Pending and Retrying runs wait for their next attempt.
+// Succeeded, Dead, Cancelled and Skipped runs have finished.
 const (
 	Pending   Status = "pending"
 	Retrying  Status = "retrying"
@@ -46,30 +45,30 @@ const (
 	Skipped   Status = "skipped"
 )
 
-// Run is one firing of a rule and what became of it.
+// Run records one firing of a rule, with its attempts and outcome.
 type Run struct {
 	// ID identifies the run in its workspace.
 	ID string `json:"id"`
 	// Rule is the name of the rule.
 	Rule string `json:"rule"`
-	// ScopeKey names what the run is about, such as `["o-17"]`, or [] for a rule without
-	// scopes. It is only compared.
+	// ScopeKey identifies the run's subject, such as `["o-17"]`, or is [] for a rule without
+	// scopes. The package only compares it for equality.
 	ScopeKey string `json:"scope_key"`
-	// FiredSeq is the position of the event that fired the run, Matched the positions of all
-	// events that took part.
+	// FiredSeq is the position of the event that fired the rule. Matched holds the positions of all
+	// events that contributed.
 	FiredSeq int64   `json:"fired_seq"`
 	Matched  []int64 `json:"matched,omitempty"`
 
 	Status Status `json:"status"`
 	// Attempts counts the attempts so far.
 	Attempts int `json:"attempts"`
-	// NextAttemptAt is when a waiting run is due. For a running one it is when another
-	// process may take it over; the process that executes it saves a later time before that.
+	// NextAttemptAt is when a waiting run is due. For a running run, it is when another process may
+	// take over, so the executing process must extend it in time.
 	NextAttemptAt time.Time `json:"next_attempt_at"`
 	// Error is why the last attempt failed.
 	Error string `json:"error,omitempty"`
-	// Data is JSON of the application's own: checkpoints, output, times. Its keys keep
-	// their order, and its numbers their digits.
+	// Data is your own JSON, such as checkpoints or output. Key order and numbers are preserved
+	// exactly.
 	Data json.RawMessage `json:"data,omitempty"`
 }
 
@@ -92,9 +91,9 @@ func sqlSave(d engine.Dialect) string {
 // Store finds runs in all workspaces of a [workspace.Store]. It is safe for concurrent use.
 type Store struct{ ws *workspace.Store }
 
-// New returns a store on ws, which stays the caller's, and creates the table of runs if it is
-// missing. It blocks until the table is there or ctx ends. Errors: [workspace.ErrInvalid],
-// [workspace.ErrUnavailable], the context's.
+// New returns a store on ws, and creates the table of runs if necessary. The caller remains
+// responsible for closing ws. New blocks until the table is ready or ctx ends. It can fail with
+// [workspace.ErrInvalid], [workspace.ErrUnavailable] or the context's error.
 func New(ctx context.Context, ws *workspace.Store) (*Store, error) {
 	if ws == nil {
 		return nil, &engine.InvalidError{Field: "store", Reason: "is nil"}
@@ -154,7 +153,7 @@ func decodeRun(body string) (r Run, err error) {
 	return r, nil
 }
 
-// Filter narrows [Store.Runs]. Zero fields narrow nothing.
+// Filter selects runs for [Store.Runs]. Zero fields are ignored.
 type Filter struct {
 	ID       string
 	Rule     string
@@ -164,9 +163,9 @@ type Filter struct {
 	Limit int
 }
 
-// Runs returns the runs of a workspace that match all of the filter, the newest first. Saving
-// a run again does not move it. It blocks for one linearizable read. Errors:
-// [workspace.ErrInvalid], [workspace.ErrUnavailable], [workspace.ErrClosed], the context's.
+// Runs returns a workspace's runs that match f, most recently created first. It takes one read, and
+// can fail with [workspace.ErrInvalid], [workspace.ErrUnavailable], [workspace.ErrClosed] or the
+// context's error.
 func (s *Store) Runs(ctx context.Context, ref workspace.Ref, f Filter) ([]Run, error) {
 	if f.Limit < 0 {
 		return nil, &engine.InvalidError{Field: "Filter.Limit", Reason: "is negative"}

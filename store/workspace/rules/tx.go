@@ -14,8 +14,8 @@ import (
 	"github.com/quorate/quorate/store/workspace"
 )
 
-// Tx is a transaction on a workspace and its runs, inside the function given to
-// [Store.Transact]. What is said about [workspace.Tx] holds for it too.
+// Tx extends [workspace.Tx] with access to runs, and follows the same rules. [Store.Transact]
+// creates it.
 type Tx struct {
 	*workspace.Tx
 	dialect engine.Dialect
@@ -31,8 +31,8 @@ type savedRun struct {
 	body           string
 }
 
-// SaveRuns stores runs, each in the place of the one with its id. It does not block. The errors
-// are [workspace.ErrInvalid] and [workspace.ErrTxDone].
+// SaveRuns stores runs, replacing any with the same ids. It does not block. It can fail with
+// [workspace.ErrInvalid] or [workspace.ErrTxDone].
 func (t *Tx) SaveRuns(runs ...Run) error {
 	stmts := make([]engine.Statement, len(runs))
 	bodies := make([]string, len(runs))

@@ -149,30 +149,30 @@ func (h *hold) fail(op string, err error) error {
 	return &Error{op + " " + h.kind, h.name, err}
 }
 
-// Context returns a context that ends when the lease may no longer be held: it was
-// released, lost, or has run out by the monotonic clock of this process. The cause is
-// then [ErrNotHeld] or [ErrLost]. Do the work that needs the lock under it. A process
-// that was paused notices a moment after it resumes; where that is too late, let the
-// fencing token decide.
+// Context returns a context for the work that needs the lock. It is cancelled when the lock is
+// released or lost, or when the lease expires by this process's monotonic clock. The cause is
+// [ErrNotHeld] or [ErrLost]. A paused process notices the expiry only shortly after it resumes, so
+// use the fencing token where that is too late.
 func (h *hold) Context() context.Context { return h.ctx }
 
 // Valid reports whether the lease is certainly held at this moment.
 func (h *hold) Valid() bool { return h.state() == nil }
 
-// Until returns the time until which the lease is certain, unless it is renewed or
-// released: the moment before it was requested, plus the lease. It carries a monotonic
-// reading, so it does not move when the clock is set.
+// Until returns when the lease expires, unless it is renewed or released. The lease is measured
+// from just before its request was sent. The time has a monotonic reading, so setting the clock
+// does not affect it.
 func (h *hold) Until() time.Time {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.until
 }
 
-// Renew prolongs the lease by its full length from now. It blocks until the answer is
-// there or ctx ends. [ErrLost] means that the lease had ended or another has taken
-// over; [ErrNotHeld], that it was released. Then the context has ended, and the object
-// can acquire again. After any other error the lease may have been renewed or not, and
-// is certain only until [Held.Until]; calling again is safe.
+// Renew extends the lease to its full duration, measured from now. It blocks until the database
+// responds or ctx ends.
+//
+// It fails with [ErrLost] if the lease has expired or been taken over, and with [ErrNotHeld] if it
+// has been released. The lock's context has then ended, and you can acquire the lock again. After
+// any other error, rely on the lease only until [Held.Until]. It is safe to retry.
 func (h *hold) Renew(ctx context.Context) error {
 	if err := h.state(); err != nil {
 		return h.fail("renew", err)
@@ -238,16 +238,15 @@ func (h *hold) prolong(sent time.Time) error {
 	return nil
 }
 
-// Release gives the lock back. For the holder it is over at once, before anything is
-// sent. The request is carried out in the background for up to the provider's time
-// limit, even if ctx has ended: ctx only bounds the waiting, and its end gives
-// [engine.ErrOutcomeUnknown]. So a deferred Release with a cancelled context works, if
-// the process goes on or ends with [Provider.Close], which waits for it.
+// Release cancels the lock's context, and then releases the lock. The request runs in the
+// background for up to the provider's time limit. If ctx ends first, Release returns
+// [engine.ErrOutcomeUnknown], but the request continues. A deferred Release therefore works with a
+// cancelled context, provided that the process keeps running or calls [Provider.Close].
 //
-// nil means that the lock was held until now and is free. [ErrLost] means that the
-// lease had ended before; [ErrNotHeld], that it was released before. After any other
-// error it may be called again. If answers were lost and others have held the lock
-// since, the outcome stays unknown, and the lock is not held.
+// Release returns nil if the lock was held until now, [ErrLost] if the lease had expired, and
+// [ErrNotHeld] if it had already been released. It is safe to retry after any other error. If
+// responses were lost and others have held the lock since, the outcome remains unknown, but this
+// process no longer holds the lock.
 func (h *hold) Release(ctx context.Context) error {
 	h.mu.Lock()
 	if h.over != nil {

@@ -122,7 +122,8 @@ func TestInstallAsTheReadmeSays(t *testing.T) {
 	for _, block := range fenced.FindAllStringSubmatch(repository(t, "README.md")["README.md"], -1) {
 		blocks[block[1]] = append(blocks[block[1]], block[2])
 	}
-	fromClone := blocks["sh"][1]
+	fromClone := blocks["sh"][2]
+	storeProgram, jobProgram := blocks["go"][0], blocks["go"][2]
 	lines := strings.SplitAfter(fromClone, "\n")
 	published := lines[0] + "go install " + module + "/client/quorate@latest"
 
@@ -138,9 +139,13 @@ func TestInstallAsTheReadmeSays(t *testing.T) {
 			u := arrive(t)
 			way.provide(u)
 			u.run(way.script)
-			write(t, u.dir, "main.go", blocks["go"][0])
-			if out := u.run("go run -mod=mod ."); !strings.HasSuffix(out, "\nsent a mail to ann\n") {
-				t.Errorf("the first program prints %q", out)
+			write(t, u.dir, "main.go", storeProgram)
+			if out := u.run("go run -mod=mod ."); !strings.Contains(out, "\n10000 commits in ") {
+				t.Errorf("the store program prints %q", out)
+			}
+			write(t, u.dir, "main.go", jobProgram)
+			if out := u.run("go run -mod=mod ."); !strings.HasSuffix(out, "sent a mail to ann\n") {
+				t.Errorf("the job program prints %q", out)
 			}
 			if out := u.run("quorate -db fleet.db jobs"); !strings.Contains(out, "welcome") || !strings.Contains(out, "done") {
 				t.Errorf("the CLI lists %q", out)

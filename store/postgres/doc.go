@@ -60,7 +60,7 @@
 //     table. If no transaction is blocking a table, the whole batch is retried with limits of 0.4,
 //     0.8 and 1.6 s.
 //   - Waiting and slow writes may use a quarter of the pool, plus one connection that checks
-//     whether a lock is free. The parts of split batches may use an eighth, and interactive
+//     whether a lock is free. The parts of blocked batches may use an eighth, and interactive
 //     transactions three quarters.
 //   - In an actor.Store or actor.Log, at most 1,024 writes may wait for locks, and at most half of
 //     actor.WithMaxPending. Further blocked writes fail with [engine.ErrLocked] or

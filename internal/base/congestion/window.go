@@ -106,6 +106,7 @@ func (w *Window) tryEnter() (crowd int, hasPlace bool) {
 	if w.isFull() && time.Since(w.progress) >= patience {
 		w.limit = min(2*w.limit, widest)
 		w.samples = 0
+		w.baseline *= 2 // The server may have moved away. If it has only paused, the next quick answer undoes this.
 		w.progress = time.Now()
 	}
 	if w.isFull() {

@@ -2,6 +2,7 @@ package congestion
 
 import (
 	"context"
+	"math"
 	"math/rand/v2"
 	"slices"
 	"sync"
@@ -11,6 +12,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // crowd sends n requests by 256 callers, and returns how long that took. A request is told how many are under way.
@@ -380,6 +382,47 @@ func TestASwampedServerGainsThroughput(t *testing.T) {
 			with, without := crowd(w, 2000, uneven), crowd(nil, 2000, uneven)
 			if with > without/2 {
 				t.Errorf("after a pause of %v the requests took %v, and %v without a window", pause, with, without)
+			}
+		})
+	}
+}
+
+// medianWait sends requests at random moments for about eight seconds, and returns the median time until they were answered.
+func medianWait(w *Window, random *rand.Rand, perSecond int, rtt time.Duration) time.Duration {
+	waits := make([]time.Duration, 8*perSecond)
+	var callers sync.WaitGroup
+	for i := range waits {
+		time.Sleep(time.Duration(random.ExpFloat64() * float64(time.Second) / float64(perSecond)))
+		arrived := time.Now()
+		takes := rtt + time.Duration(random.Int64N(int64(rtt/10)))
+		callers.Go(func() {
+			w.Do(context.Background(), func() bool {
+				time.Sleep(takes)
+				return true
+			})
+			waits[i] = time.Since(arrived)
+		})
+	}
+	callers.Wait()
+	slices.Sort(waits)
+	return waits[len(waits)/2]
+}
+
+func TestTheLimitFollowsRandomChangesOfLatency(t *testing.T) {
+	testkit.Slow(t)
+	for seed := range testkit.Size[uint64](10, 300) {
+		faketime.Test(t, func(t *testing.T) {
+			random := rand.New(rand.NewPCG(seed, 0))
+			w := NewWindow()
+			perSecond := 50 + random.IntN(450)
+			var before time.Duration
+			for range 8 {
+				// Each order of magnitude from 0.3 ms to 300 ms is equally likely.
+				rtt := time.Duration(float64(300*time.Microsecond) * math.Pow(1000, random.Float64()))
+				if wait := medianWait(w, random, perSecond, rtt); wait < rtt || wait > 5*rtt {
+					t.Errorf("seed %d, %d per second: after a change from %v to %v, the median request took %v", seed, perSecond, before, rtt, wait)
+				}
+				before = rtt
 			}
 		})
 	}

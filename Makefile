@@ -139,9 +139,8 @@ vuln: ## Look for known vulnerabilities in what the code uses
 .PHONY: bench
 bench: ## Compare the asynchronous with the synchronous store on SQLite, and on rqlite also with bare tables: real nodes if there is an rqlited, else simulated ones at a distance
 	$(GO) run ./bench -engine sqlite -mode sync-pool,raw-batch,actor -op commit,load -callers 1,256 -duration 3s
-	@rtt=0; if ! command -v "$${RQLITED:-rqlited}" >/dev/null 2>&1; then rtt=20ms; \
-		echo "note: no rqlited on PATH or in RQLITED, so the nodes are simulated, and so is their distance of $$rtt"; fi; \
-	set -x; $(GO) run ./bench -engine rqlite -rtt $$rtt -limit-reads -mode bare,sync-pool,actor,channel -op commit,load -callers 1,4,32,256,1024 -best -duration 3s
+	@command -v "$${RQLITED:-rqlited}" >/dev/null 2>&1 || echo "note: no rqlited on PATH or in RQLITED, so the nodes are simulated, and so is their distance"
+	$(GO) run ./bench -engine rqlite -node-rtt 0,20ms -limit-reads -mode bare,sync-pool,actor,channel -op commit,load -callers 1,32,256,1024 -best -duration 3s
 
 .PHONY: peers
 peers: ## Compare with River and DBOS on SQLite and PostgreSQL, a private one without QUORATE_POSTGRES_URL; RQLITED, RESTATE_SERVER and TEMPORAL add those (ARGS=flags)

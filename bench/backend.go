@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"time"
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/bench/internal/database"
@@ -19,11 +20,11 @@ type backend struct{ *database.Database }
 // inMemory is the -db that gives each mode a database in memory.
 const inMemory = ":memory:"
 
-func openBackend(ctx context.Context, cfg *config) (*backend, error) {
+func openBackend(ctx context.Context, cfg *config, nodeRTT time.Duration) (*backend, error) {
 	if cfg.engine == "null" {
-		return &backend{&database.Database{Options: cfg.database(), About: "null (answers at once; what remains is the library's own cost)"}}, nil
+		return &backend{&database.Database{Options: cfg.database(nodeRTT), About: "null (answers at once; what remains is the library's own cost)"}}, nil
 	}
-	db, err := database.Create(ctx, cfg.database())
+	db, err := database.Create(ctx, cfg.database(nodeRTT))
 	return &backend{db}, err
 }
 

@@ -48,16 +48,21 @@ var barsTemplate = template.Must(template.New("bars").Parse(barsText))
 // bars writes the throughput of all results as an SVG image.
 func (r *report) bars(w io.Writer) error {
 	c := &barChart{Title: "Operations per second by added round-trip time, -engine " + r.cfg.engine, Height: 34}
+	distance := func(l *line) float64 { return l.RTT }
+	if len(r.cfg.rtts) == 1 && slices.Max(r.cfg.nodeRTTs) > 0 {
+		c.Title = "Operations per second by round-trip time between rqlite's nodes"
+		distance = func(l *line) float64 { return l.NodeRTT }
+	}
 	most := 0.0
 	for _, l := range slices.Concat(r.groups...) {
 		most = max(most, l.PerSecond)
 	}
-	panels := len(r.groups) / len(r.cfg.rtts) // each delay has the same contests
+	panels := len(r.groups) / r.cfg.distances() // each delay has the same contests
 	for panel, first := range r.groups[:panels] {
 		c.Height += panelGap
 		c.Panels = append(c.Panels, label{fmt.Sprintf("%s, %s callers", first[0].Op, meter.Thousands(first[0].Callers)), c.Height})
 		for i := panel; i < len(r.groups); i += panels {
-			c.addGroup(r.groups[i], most)
+			c.addGroup(r.groups[i], distance(r.groups[i][0]), most)
 		}
 	}
 	c.Height += 2 * groupGap
@@ -69,9 +74,9 @@ func (r *report) bars(w io.Writer) error {
 	return barsTemplate.Execute(w, c)
 }
 
-func (c *barChart) addGroup(lines []*line, most float64) {
+func (c *barChart) addGroup(lines []*line, distance, most float64) {
 	c.Height += groupGap
-	c.Groups = append(c.Groups, label{fmt.Sprintf("%g ms", lines[0].RTT), c.Height + (len(lines)+1)*barPitch/2})
+	c.Groups = append(c.Groups, label{fmt.Sprintf("%g ms", distance), c.Height + (len(lines)+1)*barPitch/2})
 	best := 0.0
 	for i, l := range lines {
 		text := meter.Thousands(int64(l.PerSecond))

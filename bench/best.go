@@ -11,7 +11,7 @@ func (r *report) showBest() error {
 		return nil
 	}
 	for _, lines := range bestOf(r.groups) {
-		fmt.Fprintf(r.out, "\n%s: each mode with the callers that suit it best, in ratio to the first\n", heading(lines[0].Op, lines[0].RTT))
+		fmt.Fprintf(r.out, "\n%s: each mode with the callers that suit it best, in ratio to the first\n", lines[0].heading())
 		if err := r.table(lines); err != nil {
 			return err
 		}
@@ -24,7 +24,7 @@ func (r *report) showBest() error {
 func bestOf(contests [][]*line) (tables [][]*line) {
 	var best []*line
 	for _, lines := range contests {
-		if best == nil || best[0].Op != lines[0].Op || best[0].RTT != lines[0].RTT {
+		if best == nil || best[0].heading() != lines[0].heading() {
 			best = slices.Clone(lines)
 			tables = append(tables, best)
 		}

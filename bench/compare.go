@@ -8,25 +8,36 @@ import (
 )
 
 // compareModes measures the operations at each delay, and reports them.
-func compareModes(ctx context.Context, cfg *config, stdout, stderr io.Writer) (err error) {
+func compareModes(ctx context.Context, cfg *config, stdout, stderr io.Writer) error {
 	data, err := newDataset(cfg.state, cfg.seed)
 	if err != nil {
 		return err
 	}
-	b, err := openBackend(ctx, cfg)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, b.Close()) }()
-	env := &environment{cfg: cfg, backend: b, data: data}
-	rep := newReport(cfg, b, stdout)
-	for _, rtt := range cfg.rtts {
-		b.RTT = rtt
-		if err := env.runContests(ctx, rep, stderr); err != nil {
+	var rep *report
+	for _, nodeRTT := range cfg.nodeRTTs {
+		b, err := openBackend(ctx, cfg, nodeRTT)
+		if err != nil {
+			return err
+		}
+		if rep == nil {
+			rep = newReport(cfg, b, stdout)
+		}
+		env := &environment{cfg: cfg, backend: b, data: data}
+		if err := errors.Join(env.runAtEachRTT(ctx, rep, stderr), b.Close()); err != nil {
 			return err
 		}
 	}
 	return rep.finish()
+}
+
+func (env *environment) runAtEachRTT(ctx context.Context, rep *report, stderr io.Writer) error {
+	for _, rtt := range env.cfg.rtts {
+		env.backend.RTT = rtt
+		if err := env.runContests(ctx, rep, stderr); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // runContests opens the modes, measures each operation with each number of callers, and verifies.
@@ -49,7 +60,7 @@ func (env *environment) runContests(ctx context.Context, rep *report, stderr io.
 			each = []int{o.callers}
 		}
 		for _, callers := range each {
-			c := &contest{op: o, callers: callers, rtt: env.backend.RTT}
+			c := &contest{op: o, callers: callers, rtt: env.backend.RTT, nodeRTT: env.backend.NodeRTT}
 			for _, m := range modes {
 				if !m.does(cfg, o) || !cfg.selects(m) {
 					continue

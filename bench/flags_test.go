@@ -57,7 +57,7 @@ func TestWarmupAndDurability(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		b, err := openBackend(t.Context(), cfg)
+		b, err := openBackend(t.Context(), cfg, 0)
 		if err != nil {
 			t.Fatal(err)
 		}

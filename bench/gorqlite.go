@@ -10,7 +10,7 @@ import (
 
 	"github.com/rqlite/gorqlite"
 
-	"github.com/quorate/quorate/bench/internal/delay"
+	"github.com/quorate/quorate/internal/testing/delay"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -7,6 +7,7 @@
 //	go run ./bench -engine sqlite -op event -mode raw-batch,fleet -callers 1000
 //	go run ./bench -engine null -cpuprofile cpu.out -mode actor -op commit
 //	go run ./bench -engine postgres -op commit -rtt 0,2ms,20ms -svg chart.svg
+//	go run ./bench -engine rqlite -op commit -mode bare,actor -node-rtt 0,20ms,60ms
 //	go run ./bench -engine postgres -op procs,floor
 //
 // All modes do the same work on the same database in the same run, in rounds that
@@ -63,6 +64,7 @@ type config struct {
 	shape       shape.Options
 	callers     []int
 	rtts        []time.Duration
+	nodeRTTs    []time.Duration
 	duration    time.Duration
 	warmup      time.Duration
 	rounds      int
@@ -81,7 +83,10 @@ type config struct {
 // window is how long each round is measured.
 func (cfg *config) window() time.Duration { return cfg.duration / time.Duration(cfg.rounds) }
 
-func (cfg *config) database() database.Options {
+// distances is how many combinations of -rtt and -node-rtt are measured.
+func (cfg *config) distances() int { return len(cfg.rtts) * len(cfg.nodeRTTs) }
+
+func (cfg *config) database(nodeRTT time.Duration) database.Options {
 	return database.Options{
 		Engine:     cfg.engine,
 		URL:        cfg.url,
@@ -89,6 +94,7 @@ func (cfg *config) database() database.Options {
 		Unsynced:   cfg.durability == "normal",
 		Tuned:      cfg.tuneNodes,
 		LimitReads: cfg.limitReads,
+		NodeRTT:    nodeRTT,
 	}
 }
 
@@ -143,6 +149,7 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 	opList := fs.String("op", "commit,load", "comma-separated `operations` of those below")
 	callerList := fs.String("callers", "1,16,256", "comma-separated `numbers` of concurrent callers")
 	rttList := fs.String("rtt", "0", "postgres, rqlite: comma-separated `times`, such as 0,2ms,20ms, to add to each round trip to the database")
+	nodeRTTList := fs.String("node-rtt", "0", "rqlite: comma-separated round-trip `times` between the nodes, such as 0,20ms,60ms; each gets a new cluster")
 	fs.DurationVar(&cfg.duration, "duration", 3*time.Second, "measured `time` of each mode, operation and number of callers, over all rounds")
 	fs.DurationVar(&cfg.warmup, "warmup", 0, "unmeasured `time` before each round; event-backlog and timers have none (default a quarter of a round)")
 	fs.IntVar(&cfg.rounds, "rounds", 3, "`number` of rounds in which the modes take turns")
@@ -155,7 +162,7 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 	fs.BoolVar(&cfg.json, "json", false, "print one JSON object per line instead of a table")
 	fs.BoolVar(&cfg.best, "best", false, "end with a table of each mode at the number of callers that suits it best")
 	fs.StringVar(&cfg.html, "html", "", "also write a page with charts to this `file`")
-	fs.StringVar(&cfg.svg, "svg", "", "also write a bar chart of operations per second by -rtt to this `file`")
+	fs.StringVar(&cfg.svg, "svg", "", "also write a bar chart of operations per second by -rtt or -node-rtt to this `file`")
 	fs.StringVar(&cfg.cpuprofile, "cpuprofile", "", "write a CPU profile to this `file`")
 	fs.StringVar(&cfg.memprofile, "memprofile", "", "write an allocation profile to this `file` at the end")
 	shapeFlags(fs, &cfg.shape)
@@ -204,12 +211,12 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 		}
 		cfg.callers = append(cfg.callers, n)
 	}
-	for text := range strings.SplitSeq(*rttList, ",") {
-		rtt, err := time.ParseDuration(text)
-		if err != nil || rtt < 0 {
-			return nil, fmt.Errorf("-rtt: %q is no time such as 2ms", text)
-		}
-		cfg.rtts = append(cfg.rtts, rtt)
+	var err error
+	if cfg.rtts, err = parseTimes("-rtt", *rttList); err != nil {
+		return nil, err
+	}
+	if cfg.nodeRTTs, err = parseTimes("-node-rtt", *nodeRTTList); err != nil {
+		return nil, err
 	}
 	most := slices.Max(cfg.callers)
 	cfg.ids = cmp.Or(cfg.ids, max(4096, 4*most))
@@ -237,8 +244,12 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 		return nil, errors.New("-best goes neither with -json nor with shapes")
 	case slices.Max(cfg.rtts) > 0 && cfg.engine != "postgres" && cfg.engine != "rqlite":
 		return nil, errors.New("-rtt needs a server: -engine postgres or rqlite")
-	case len(cfg.rtts) > 1 && cfg.html != "":
-		return nil, errors.New("-html shows one -rtt: use -svg for several")
+	case slices.Max(cfg.nodeRTTs) > 0 && !startsNodes:
+		return nil, errors.New("-node-rtt starts nodes: it needs -engine rqlite without -url")
+	case len(cfg.rtts) > 1 && len(cfg.nodeRTTs) > 1:
+		return nil, errors.New("only one of -rtt and -node-rtt can list several times")
+	case cfg.distances() > 1 && cfg.html != "":
+		return nil, errors.New("-html shows one -rtt and one -node-rtt: use -svg for several")
 	case cfg.db == inMemory && slices.Contains(cfg.ops, opEventRemote):
 		return nil, errors.New("event-remote needs a second connection, which -db :memory: cannot have")
 	case cfg.ids < most && !cfg.contended:
@@ -248,6 +259,19 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 		cfg.warmup = cfg.window() / 4
 	}
 	return cfg, cfg.checkShapes(given)
+}
+
+// parseTimes reads the comma-separated durations of a flag.
+func parseTimes(name, list string) ([]time.Duration, error) {
+	var times []time.Duration
+	for text := range strings.SplitSeq(list, ",") {
+		d, err := time.ParseDuration(text)
+		if err != nil || d < 0 {
+			return nil, fmt.Errorf("%s: %q is no time such as 2ms", name, text)
+		}
+		times = append(times, d)
+	}
+	return times, nil
 }
 
 // measure runs everything and reports it.

@@ -185,6 +185,8 @@ func TestUsage(t *testing.T) {
 		"-durability off":    "neither full nor normal",
 		"-engine null -db x": "need -engine sqlite",
 		"-rtt 2":             `"2" is no time`,
+		"-node-rtt 2":        `"2" is no time`,
+		"-node-rtt 2ms":      "needs -engine rqlite",
 		"-rtt 2ms":           "needs a server",
 		"-rtt 0,0 -html x":   "use -svg",
 		"-op floor,load":     "in separate runs",

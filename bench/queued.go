@@ -9,7 +9,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/quorate/quorate/bench/internal/delay"
+	"github.com/quorate/quorate/internal/testing/delay"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -40,6 +40,9 @@ func newReport(cfg *config, b *backend, out io.Writer) *report {
 	if slices.Max(cfg.rtts) > 0 {
 		r.settings["rtt"] = fmt.Sprintf("%v added between client and database", cfg.rtts)
 	}
+	if slices.Max(cfg.nodeRTTs) > 0 {
+		r.settings["node rtt"] = fmt.Sprintf("%v added between the nodes", cfg.nodeRTTs)
+	}
 	if cfg.inFlight > 0 {
 		r.settings["in flight"] = fmt.Sprint(cfg.inFlight)
 	}
@@ -58,12 +61,15 @@ func list(w io.Writer, texts map[string]string) {
 	}
 }
 
-// heading names an operation at a delay in milliseconds.
-func heading(op string, rtt float64) string {
-	if rtt == 0 {
-		return op
+// heading names an operation at its delays, which are in milliseconds.
+func heading(op string, rtt, nodeRTT float64) string {
+	if rtt > 0 {
+		op += fmt.Sprintf(", %g ms away", rtt)
 	}
-	return fmt.Sprintf("%s, %g ms away", op, rtt)
+	if nodeRTT > 0 {
+		op += fmt.Sprintf(", nodes %g ms apart", nodeRTT)
+	}
+	return op
 }
 
 // add reports a contest.
@@ -86,8 +92,8 @@ func (r *report) add(c *contest) error {
 		return nil
 	}
 	fmt.Fprintln(r.out)
-	if n := len(r.groups); n == 1 || r.groups[n-2][0].Op != c.op.name || r.groups[n-2][0].RTT != lines[0].RTT {
-		fmt.Fprintf(r.out, "%s: %s\n", heading(c.op.name, lines[0].RTT), c.op.about)
+	if n := len(r.groups); n == 1 || r.groups[n-2][0].heading() != lines[0].heading() {
+		fmt.Fprintf(r.out, "%s: %s\n", lines[0].heading(), c.op.about)
 	}
 	return r.table(lines)
 }

@@ -29,7 +29,8 @@ type line struct {
 	Op      string  `json:"op"`
 	Mode    string  `json:"mode"`
 	Callers int     `json:"callers"`
-	RTT     float64 `json:"rtt_ms"` // added by -rtt
+	RTT     float64 `json:"rtt_ms"`      // added by -rtt
+	NodeRTT float64 `json:"node_rtt_ms"` // added by -node-rtt
 
 	PerSecond  float64 `json:"ops_per_s"` // the median of the rounds
 	Ratio      float64 `json:"ratio"`     // of it to that of the first mode
@@ -47,6 +48,8 @@ type line struct {
 	Settings map[string]string `json:"settings"`
 }
 
+func (l *line) heading() string { return heading(l.Op, l.RTT, l.NodeRTT) }
+
 // lines sums up the contest.
 func (c *contest) lines() []*line {
 	var out []*line
@@ -54,7 +57,7 @@ func (c *contest) lines() []*line {
 		median := meter.Median(r.rounds)
 		ops, all := float64(r.sum.ops), float64(r.sum.allOps)
 		l := &line{
-			Op: c.op.name, Mode: r.mode.Name, Callers: c.callers, RTT: millis(c.rtt),
+			Op: c.op.name, Mode: r.mode.Name, Callers: c.callers, RTT: millis(c.rtt), NodeRTT: millis(c.nodeRTT),
 			PerSecond: median, Ratio: 1, Spread: meter.Spread(r.rounds), Rounds: r.rounds,
 			P50: r.sum.latency.quantile(0.5), P99: r.sum.latency.quantile(0.99), P999: r.sum.latency.quantile(0.999),
 			Max:        r.sum.latency.quantile(1),

@@ -11,8 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/bench/internal/delay"
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/delay"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
 
@@ -75,5 +76,24 @@ func TestDelayReachesTheModesAndTheChart(t *testing.T) {
 				t.Errorf("the longest bar has %d pixels", longest)
 			}
 		})
+	}
+}
+
+func TestDistanceBetweenNodesDelaysEveryCommit(t *testing.T) {
+	testkit.Slow(t)
+	path := filepath.Join(t.TempDir(), "chart.svg")
+	code, out, errs := bench(t, quick("-engine", "rqlite", "-mode", "bare,actor", "-op", "commit", "-callers", "1", "-node-rtt", "0,10ms", "-svg", path, "-json")...)
+	if code != 0 {
+		t.Fatalf("exit status %d: %s", code, errs)
+	}
+	lines := json.NewDecoder(strings.NewReader(out))
+	for _, rtt := range []float64{0, 0, 10, 10} {
+		var l line
+		if err := lines.Decode(&l); err != nil || l.NodeRTT != rtt || l.P50 < 0.99*rtt {
+			t.Errorf("%v, line %+v", err, l)
+		}
+	}
+	if image, err := os.ReadFile(path); err != nil || !strings.Contains(string(image), ">10 ms<") {
+		t.Errorf("%v, the chart lacks the distance:\n%s", err, image)
 	}
 }

@@ -27,6 +27,7 @@ type contest struct {
 	op      *op
 	callers int
 	rtt     time.Duration
+	nodeRTT time.Duration
 	results []*result
 }
 

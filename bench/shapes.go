@@ -35,6 +35,8 @@ func (cfg *config) checkShapes(given map[string]bool) error {
 		return fmt.Errorf("%s is a shape and %s is not: measure them in separate runs", cfg.shapes[0].Name, cfg.ops[0].name)
 	case cfg.engine == "null" || cfg.db != "" || cfg.engine == "rqlite" && cfg.url != "":
 		return errors.New("shapes make their own empty databases: -engine null, -db and rqlite's -url do not go with them")
+	case len(cfg.nodeRTTs) > 1:
+		return errors.New("shapes take a single -node-rtt")
 	case o.Rate < 0 || o.Long < 0 || o.Spread < 0 || o.Keep < 0:
 		return errors.New("-rate, -long, -spread and -keep cannot be negative")
 	case o.Sleep <= 0 || o.Waiting <= 0:
@@ -53,6 +55,7 @@ type shapeLine struct {
 	Op       string               `json:"op"`
 	Case     string               `json:"case"`
 	RTT      float64              `json:"rtt_ms"`
+	NodeRTT  float64              `json:"node_rtt_ms"`
 	Figures  map[string]float64   `json:"figures"` // medians
 	Rounds   map[string][]float64 `json:"rounds"`
 	Settings map[string]string    `json:"settings"`
@@ -61,10 +64,11 @@ type shapeLine struct {
 // measureShapes runs each shape at each delay, and reports it.
 func measureShapes(ctx context.Context, cfg *config, stdout, stderr io.Writer) error {
 	o := cfg.shape
-	o.Database, o.Rounds, o.Duration, o.Scale = cfg.database(), cfg.rounds, cfg.duration, 1
+	o.Database, o.Rounds, o.Duration, o.Scale = cfg.database(cfg.nodeRTTs[0]), cfg.rounds, cfg.duration, 1
 	settings := meter.Host(os.TempDir())
 	settings["flags"] = fmt.Sprintf("-rounds %d -rate %d -sleep %v -long %d -spread %v -fresh=%t -waiting %d -duration %v -keep %v",
 		o.Rounds, o.Rate, o.Sleep, o.Long, o.Spread, o.Fresh, o.Waiting, o.Duration, o.Keep)
+	nodeRTT := millis(o.Database.NodeRTT)
 	for _, rtt := range cfg.rtts {
 		o.Database.RTT = rtt
 		for _, s := range cfg.shapes {
@@ -75,14 +79,14 @@ func measureShapes(ctx context.Context, cfg *config, stdout, stderr io.Writer) e
 			}
 			settings["engine"], settings["cpu"] = result.Engine, result.CPUScope
 			if !cfg.json {
-				fmt.Fprintf(stdout, "%s: %s\n", heading(s.Name, millis(rtt)), s.About)
+				fmt.Fprintf(stdout, "%s: %s\n", heading(s.Name, millis(rtt), nodeRTT), s.About)
 				if err := shapeTable(stdout, result); err != nil {
 					return err
 				}
 				continue
 			}
 			for _, c := range result.Cases {
-				if err := json.NewEncoder(stdout).Encode(shapeLine{s.Name, c.Name, millis(rtt), c.Medians(), c.Rounds, settings}); err != nil {
+				if err := json.NewEncoder(stdout).Encode(shapeLine{s.Name, c.Name, millis(rtt), nodeRTT, c.Medians(), c.Rounds, settings}); err != nil {
 					return err
 				}
 			}

@@ -50,6 +50,13 @@ func (c *caller) act(ctx context.Context) {
 	}
 }
 
+// idle loads so rarely that its client can miss an election, and then ask a leader that has been deposed.
+func (c *caller) idle(ctx context.Context) {
+	for retry.Sleep(ctx, trouble.Between(c.rng, 500*time.Millisecond, 5*time.Second)) {
+		c.load(c.contested(c.rng))
+	}
+}
+
 // renew gives the caller a new execution of its own.
 func (c *caller) renew() {
 	x := c.journal.execution("own")

@@ -20,6 +20,8 @@
 //	go run ./bench/chaos -duration 1m -seed 7
 //	RQLITED=/path/to/rqlited go run ./bench/chaos -duration 10m -callers 256
 //
+// With -node-rtt 60ms, the real nodes are that far apart, and some further clients are mostly idle.
+//
 // Run by root on Linux, it also fills the disk of a node for a moment. Such a node may lack
 // rows afterwards, so it is rebuilt, as docs/restore.md asks for.
 //

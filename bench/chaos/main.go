@@ -23,10 +23,18 @@ func command(args []string, stdout, stderr io.Writer) int {
 	simulate := fs.Bool("simulate", false, "use simulated nodes even if there is an rqlited")
 	return trouble.Command(fs, args, stdout, stderr, func(ctx context.Context, s trouble.Settings) (report *trouble.Report, err error) {
 		cfg.Settings = s
+		_, hasBinary := rqlited.Find()
+		isReal := hasBinary && !*simulate
+		if s.NodeRTT > 0 {
+			if !isReal {
+				return nil, trouble.ErrNoNodes
+			}
+			cfg.idlers = 8
+		}
 		var cl cluster
-		if _, real := rqlited.Find(); real && !*simulate {
+		if isReal {
 			cfg.faultEvery = 5 * time.Second
-			cl, err = startActual(ctx)
+			cl, err = startActual(ctx, s.NodeRTT)
 		} else {
 			cfg.faultEvery = time.Second
 			cl, err = newSimulated(s.Seed, rqlitetest.Latency(2*time.Millisecond, 500*time.Microsecond))

@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/testing/delay"
 )
 
 // actual is a cluster of real nodes on this machine.
@@ -26,7 +27,7 @@ type actual struct {
 	faults  int
 }
 
-func startActual(ctx context.Context) (*actual, error) {
+func startActual(ctx context.Context, nodeRTT time.Duration) (*actual, error) {
 	dir, err := os.MkdirTemp("", "chaos-")
 	if err != nil {
 		return nil, err
@@ -36,7 +37,7 @@ func startActual(ctx context.Context) (*actual, error) {
 		a.disk = nil
 		fmt.Fprintln(os.Stderr, "chaos: no disk is filled, since that needs root on Linux:", err)
 	}
-	if a.Cluster, err = rqlited.Start(ctx, rqlited.Options{Dir: dir}); err != nil {
+	if a.Cluster, err = rqlited.Start(ctx, delay.BetweenNodes(nodeRTT, rqlited.Options{Dir: dir})); err != nil {
 		return nil, errors.Join(err, a.removeDir())
 	}
 	return a, nil

@@ -21,6 +21,7 @@ type config struct {
 	trouble.Settings
 	callers    int
 	processes  int           // clients that they are spread over
+	idlers     int           // further clients, which only load now and then
 	faultEvery time.Duration // from the start of one fault to the next
 	limit      time.Duration // the stores' time limit
 	slack      time.Duration // how much longer a future may take before it counts as hung
@@ -93,7 +94,7 @@ func execute(ctx context.Context, cl cluster, cfg config) (*trouble.Report, erro
 	for range 4 {
 		r.hot = append(r.hot, r.journal.execution("hot"))
 	}
-	for i := range cfg.processes {
+	for i := range cfg.processes + cfg.idlers {
 		p, err := openProcess(ctx, cl, cfg, i)
 		if err != nil {
 			return nil, errors.Join(fmt.Errorf("open a store: %w", err), r.closeProcesses())
@@ -114,8 +115,12 @@ func (r *run) load(ctx context.Context, cl cluster) {
 	var all sync.WaitGroup
 	defer all.Wait()
 	for i := range r.cfg.callers {
-		c := &caller{run: r, p: r.procs[i%len(r.procs)], rng: r.cfg.Rand(i + 1000)}
+		c := &caller{run: r, p: r.procs[i%r.cfg.processes], rng: r.cfg.Rand(i + 1000)}
 		all.Go(func() { c.act(ctx) })
+	}
+	for i, p := range r.procs[r.cfg.processes:] {
+		c := &caller{run: r, p: p, rng: r.cfg.Rand(i + 500)}
+		all.Go(func() { c.idle(ctx) })
 	}
 	for i, inflict := range cl.lanes() {
 		all.Go(func() { r.inflict(ctx, inflict, r.cfg.Rand(i)) })

@@ -13,7 +13,7 @@ import (
 
 // execute lets workers fight while they fail, and judges.
 func execute(ctx context.Context, s trouble.Settings, cfg config, on string) (report *trouble.Report, err error) {
-	db, err := trouble.Open(ctx, on, "")
+	db, err := trouble.Open(ctx, on, "", s.NodeRTT)
 	if err != nil {
 		return nil, err
 	}

@@ -48,10 +48,13 @@ const tearAt = "north"
 // execute runs the workers and the faults, and judges.
 func execute(ctx context.Context, s trouble.Settings, cfg config) (report *trouble.Report, err error) {
 	var db *trouble.Database
-	if cfg.ownServers() {
+	switch {
+	case !cfg.ownServers():
+		db, err = trouble.Open(ctx, cfg.engine, cfg.postgres, s.NodeRTT)
+	case s.NodeRTT > 0:
+		err = trouble.ErrNoNodes
+	default:
 		db, err = cfg.deployment.Open(ctx)
-	} else {
-		db, err = trouble.Open(ctx, cfg.engine, cfg.postgres)
 	}
 	if err != nil {
 		return nil, err

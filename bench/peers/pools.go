@@ -9,7 +9,7 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/quorate/quorate/bench/internal/database"
-	"github.com/quorate/quorate/bench/internal/delay"
+	"github.com/quorate/quorate/internal/testing/delay"
 )
 
 func hasSQLiteDriver() bool { return slices.Contains(sql.Drivers(), "sqlite") }

@@ -27,6 +27,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/retry"
 )
 
@@ -107,7 +108,12 @@ type Options struct {
 	// TLS, if set, says that the nodes serve HTTPS (ExtraArgs has -http-cert and
 	// -http-key); it is what Start, Leader and Restart connect with.
 	TLS *tls.Config
+
+	relay
 }
+
+// relay lets Quorate's own tests and benchmarks put a relay in front of each node's Raft address.
+type relay = hidden.Field[func(target string) (addr string, stop func(), err error)]
 
 // Cluster is a running rqlite cluster. Its methods are safe for concurrent use.
 // Nodes are named by their position, from zero.
@@ -117,6 +123,8 @@ type Cluster struct {
 	remove bool
 	nodes  []*node
 	probe  *http.Client
+
+	stopRelays []func()
 
 	mu     sync.Mutex
 	closed bool
@@ -164,7 +172,9 @@ func (c *Cluster) boot(ctx context.Context) error {
 		n := &node{
 			id:   "n" + strconv.Itoa(i+1),
 			http: "127.0.0.1:" + strconv.Itoa(ports[2*i]),
-			raft: "127.0.0.1:" + strconv.Itoa(ports[2*i+1]),
+		}
+		if err := c.setAddresses(n, ports[2*i+1]); err != nil {
+			return err
 		}
 		n.dir = filepath.Join(c.dir, n.id)
 		n.log = filepath.Join(c.dir, n.id+".log")
@@ -172,7 +182,6 @@ func (c *Cluster) boot(ctx context.Context) error {
 		c.nodes = append(c.nodes, n)
 	}
 	for _, n := range c.nodes {
-		n.args = []string{"-node-id", n.id, "-http-addr", n.http, "-raft-addr", n.raft}
 		if len(c.nodes) > 1 {
 			// All nodes look for each other, so the order of start is free.
 			n.args = append(n.args,
@@ -192,6 +201,24 @@ func (c *Cluster) boot(ctx context.Context) error {
 	}
 	_, err = c.Leader(ctx)
 	return err
+}
+
+// setAddresses gives a node its Raft port, and resets its arguments to its id and addresses.
+func (c *Cluster) setAddresses(n *node, raftPort int) error {
+	n.raft = "127.0.0.1:" + strconv.Itoa(raftPort)
+	n.args = []string{"-node-id", n.id, "-http-addr", n.http, "-raft-addr", n.raft}
+	startRelay := *hidden.Of(&c.opts)
+	if startRelay == nil {
+		return nil
+	}
+	advertised, stop, err := startRelay(n.raft)
+	if err != nil {
+		return fmt.Errorf("rqlited: %w", err)
+	}
+	c.stopRelays = append(c.stopRelays, stop)
+	n.raft = advertised
+	n.args = append(n.args, "-raft-adv-addr", advertised)
+	return nil
 }
 
 // Len returns the number of nodes, running or not.
@@ -271,14 +298,17 @@ func (c *Cluster) Rejoin(ctx context.Context, i int, id string) error {
 		return fmt.Errorf("rqlited: %w", err)
 	}
 	n := c.nodes[i]
-	n.id, n.raft = id, "127.0.0.1:"+strconv.Itoa(ports[0])
+	n.id = id
+	if err := c.setAddresses(n, ports[0]); err != nil {
+		return err
+	}
 	var others []string
 	for k, other := range c.nodes {
 		if k != i {
 			others = append(others, other.raft)
 		}
 	}
-	n.args = []string{"-node-id", n.id, "-http-addr", n.http, "-raft-addr", n.raft, "-join", strings.Join(others, ",")}
+	n.args = append(n.args, "-join", strings.Join(others, ","))
 	n.args = append(append(n.args, c.opts.ExtraArgs...), n.dir)
 	return c.Restart(ctx, i)
 }
@@ -302,6 +332,9 @@ func (c *Cluster) Close() error {
 	var errs []error
 	for _, n := range c.nodes {
 		errs = append(errs, n.kill())
+	}
+	for _, stop := range c.stopRelays {
+		stop()
 	}
 	c.probe.CloseIdleConnections()
 	if c.remove {

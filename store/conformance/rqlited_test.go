@@ -4,15 +4,19 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"flag"
 	"fmt"
 	"net/http"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/client/rqlited"
+	"github.com/quorate/quorate/internal/testing/delay"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/storetest"
 )
+
+var nodeRTT = flag.Duration("node-rtt", 0, "round-trip time between the nodes of a real rqlite cluster")
 
 func TestRqlited(t *testing.T) {
 	for _, nodes := range []int{1, 3} {
@@ -26,7 +30,7 @@ func rqlitedHarness(tb testing.TB, nodes int) storetest.Harness {
 	bin := rqlited.Require(tb)
 	ctx, cancel := context.WithTimeout(tb.Context(), 2*time.Minute)
 	defer cancel()
-	cluster, err := rqlited.Start(ctx, rqlited.Options{Binary: bin, Nodes: nodes})
+	cluster, err := rqlited.Start(ctx, delay.BetweenNodes(*nodeRTT, rqlited.Options{Binary: bin, Nodes: nodes}))
 	if err != nil {
 		tb.Fatal(err)
 	}

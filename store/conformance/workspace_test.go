@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testing/delay"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
@@ -111,7 +112,7 @@ func TestWorkspaceWhenLeadersAreKilled(t *testing.T) {
 	bin := rqlited.Require(t)
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
-	cluster, err := rqlited.Start(ctx, rqlited.Options{Binary: bin, Nodes: 3})
+	cluster, err := rqlited.Start(ctx, delay.BetweenNodes(*nodeRTT, rqlited.Options{Binary: bin, Nodes: 3}))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,9 +7,9 @@ import (
 	"os"
 	"time"
 
-	"github.com/quorate/quorate/bench/internal/delay"
 	"github.com/quorate/quorate/bench/internal/meter"
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/testing/delay"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
 	"github.com/quorate/quorate/store/sqlite"
@@ -24,6 +24,7 @@ type Options struct {
 	Tuned      bool          // rqlite's nodes get client.WithNodeTuning
 	LimitReads bool          // the nodes that are started get rqlited.ReadLimitArgs
 	RTT        time.Duration // added to each round trip to a server
+	NodeRTT    time.Duration // between the nodes of rqlite that are started
 }
 
 // Database is one that is ready. As JSON it tells another process how to connect.

@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/bench/internal/meter"
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testing/delay"
 )
 
 // createRqlite uses the cluster at the URL, or else starts one: of real nodes if there is an
@@ -23,7 +24,7 @@ func createRqlite(ctx context.Context, o Options) (*Database, error) {
 		if o.LimitReads {
 			args = rqlited.ReadLimitArgs(ctx, binary)
 		}
-		nodes, err := rqlited.Start(ctx, rqlited.Options{Binary: binary, Nodes: 3, ExtraArgs: args})
+		nodes, err := rqlited.Start(ctx, delay.BetweenNodes(o.NodeRTT, rqlited.Options{Binary: binary, Nodes: 3, ExtraArgs: args}))
 		if err != nil {
 			return nil, err
 		}
@@ -37,7 +38,7 @@ func createRqlite(ctx context.Context, o Options) (*Database, error) {
 		}
 		return d, nil
 	}
-	nodes, err := rqlitetest.New(rqlitetest.Nodes(3), rqlitetest.LogLimit(1))
+	nodes, err := rqlitetest.New(rqlitetest.Nodes(3), rqlitetest.LogLimit(1), rqlitetest.Latency(o.NodeRTT, o.NodeRTT))
 	if err != nil {
 		return nil, err
 	}

@@ -16,6 +16,7 @@ import (
 // Settings are the flags that all chaos programs have.
 type Settings struct {
 	Duration time.Duration
+	NodeRTT  time.Duration // between the nodes of rqlite
 	Seed     uint64
 	Progress Progress
 }
@@ -32,6 +33,7 @@ func Command(fs *flag.FlagSet, args []string, stdout, stderr io.Writer, run func
 	s := Settings{Progress: Progress{Writer: stderr}}
 	fs.SetOutput(stderr)
 	fs.DurationVar(&s.Duration, "duration", time.Minute, "how long things fail")
+	fs.DurationVar(&s.NodeRTT, "node-rtt", 0, "round-trip `time` between the real nodes of rqlite, such as 60ms")
 	fs.Uint64Var(&s.Seed, "seed", 0, "seed of the random choices; 0 chooses one and prints it")
 	fs.BoolVar(&s.Progress.Verbose, "v", false, "tell of each fault")
 	if fs.Parse(args) != nil {
@@ -39,6 +41,10 @@ func Command(fs *flag.FlagSet, args []string, stdout, stderr io.Writer, run func
 	}
 	if fs.NArg() > 0 {
 		fs.Usage()
+		return 2
+	}
+	if s.NodeRTT < 0 {
+		fmt.Fprintf(stderr, "%s: -node-rtt cannot be negative\n", fs.Name())
 		return 2
 	}
 	s.Seed = cmp.Or(s.Seed, rand.Uint64N(1e9)+1)

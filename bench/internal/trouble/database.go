@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
+	"github.com/quorate/quorate/internal/testing/delay"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
 	"github.com/quorate/quorate/store/sqlite"
@@ -32,15 +33,21 @@ type Database struct {
 	servers *servers     // of a Deployment
 }
 
+// ErrNoNodes refuses a distance between nodes in a run that has none.
+var ErrNoNodes = errors.New("-node-rtt needs a run on real rqlite nodes, from an rqlited on PATH or in " + rqlited.EnvBinary)
+
 // Open returns a database for a run: a file in a folder of its own for "sqlite", three nodes that it
-// starts for "rqlite", and the server with this URL for "postgres".
-func Open(ctx context.Context, engine, url string) (*Database, error) {
+// starts nodeRTT apart for "rqlite", and the server with this URL for "postgres".
+func Open(ctx context.Context, engine, url string, nodeRTT time.Duration) (*Database, error) {
+	if nodeRTT > 0 && engine != "rqlite" {
+		return nil, ErrNoNodes
+	}
 	switch engine {
 	case "sqlite":
 		dir, err := os.MkdirTemp("", "chaos-")
 		return &Database{Engine: engine, Where: []string{filepath.Join(dir, "chaos.db")}, dir: dir}, err
 	case "rqlite":
-		c, err := rqlited.Start(ctx, rqlited.Options{})
+		c, err := rqlited.Start(ctx, delay.BetweenNodes(nodeRTT, rqlited.Options{}))
 		if err != nil {
 			return nil, err
 		}

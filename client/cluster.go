@@ -19,6 +19,7 @@ import (
 	"golang.org/x/sync/singleflight"
 
 	failures "github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -36,6 +37,7 @@ type cluster struct {
 	log   *slog.Logger
 	limit *rateLimit // nil: none
 
+	refused  *heldup.RefusalLimit
 	fullness failures.Fullness
 	identity atomic.Pointer[identity] // nil while the store has shown none
 
@@ -61,6 +63,7 @@ func newCluster(nodes *endpoints, o *options) *cluster {
 		nodes:          nodes,
 		lead:           newLeadership(),
 		stats:          new(counters),
+		refused:        heldup.NewRefusalLimit(o.maxConns),
 		vetting:        make(slots, 1),
 		log:            o.logger,
 		attemptTimeout: o.attemptTimeout,

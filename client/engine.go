@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 
 	"github.com/quorate/quorate/internal/base/dispensable"
+	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -57,6 +58,12 @@ var _ engine.Engine = (*Engine)(nil)
 func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	if len(stmts) == 0 {
 		return nil, e.usable("exec")
+	}
+	if stage, _ := heldup.Of(ctx); stage.State == heldup.Refused {
+		if err := e.c.refused.Enter(ctx, stage.Group); err != nil {
+			return nil, err
+		}
+		defer e.c.refused.Leave()
 	}
 	w, err := e.replicate(ctx, stmts)
 	if err != nil {

@@ -17,7 +17,7 @@ type part struct {
 	stage  heldup.Stage
 }
 
-// finish sends a batch, and then the parts of what was held up, unless the taker sends those.
+// finish sends a batch, and then the parts of what was held up or refused, unless the taker sends those.
 func (a *applying) finish(batch []*Write) {
 	if batch = a.handOver(batch, isOwn); len(batch) == 0 {
 		return
@@ -26,6 +26,9 @@ func (a *applying) finish(batch []*Write) {
 	for {
 		a.run(batch)
 		for _, p := range a.parts() {
+			if !engine.HeldUp(a.cause) {
+				p.stage = a.stage.AfterRefusal(groupOf(p.writes[0]))
+			}
 			switch p.stage.Patient = p.writes[0].rows.Kind == plan.KindSend; {
 			case a.taker != nil && !a.s.givesWay(p) && a.taker(positions(p.writes), p.stage):
 			case a.taker != nil, a.several && a.stage.Waits() && !p.stage.Patient:
@@ -58,6 +61,17 @@ func (a *applying) handOver(batch []*Write, needsOwn func(*Write) bool) []*Write
 		}
 	}
 	return rest
+}
+
+// groupOf returns the [heldup.Stage.Group] of a part that begins with w.
+func groupOf(w *Write) string {
+	switch {
+	case hasStatements(w):
+		return w.rows.Statements[0].SQL
+	case w.IsCommit():
+		return w.rows.Definition
+	}
+	return ""
 }
 
 func positions(writes []*Write) []int {

@@ -166,16 +166,11 @@ func (a *applying) runIsolated(batch []*Write, needsOwn func(*Write) bool) {
 	}
 }
 
-// runWithoutLosers goes on after a commit with statements has lost, and undone its batch. One read
-// finds those whose executions have moved on. If there are none, as when an event is gone, halving does.
-func (a *applying) runWithoutLosers(batch []*Write) {
-	var ids []string
-	for _, w := range batch {
-		if w.rows.HasStatements() {
-			ids = append(ids, w.rows.ID)
-		}
-	}
-	rows, _ := a.s.look(a.ctx, ids) // halving needs no rows
+// runWithoutLosers goes on after a commit with statements has lost, and undone its batch. One read finds the commits
+// whose executions have moved on. If there are none, as when an event is gone, the batch is divided like a refused one.
+func (a *applying) runWithoutLosers(batch []*Write, refusal error) {
+	suspects := slices.DeleteFunc(slices.Clone(batch), func(w *Write) bool { return !hasStatements(w) })
+	rows, _ := a.lookAt(suspects) // Dividing the batch needs no rows.
 	var decided []*Write
 	rest := slices.DeleteFunc(slices.Clone(batch), func(w *Write) bool {
 		row, there := rows[w.rows.ID]
@@ -185,9 +180,13 @@ func (a *applying) runWithoutLosers(batch []*Write) {
 		}
 		return moved
 	})
-	if len(decided) > 0 {
-		a.judge(decided, nil)
-	} else {
+	switch {
+	case len(decided) > 0:
+		a.judgeBy(rows, nil, decided, nil)
+	case a.sortsOut(batch):
+		a.sortOut(batch, refusal)
+		return
+	default:
 		var first []*Write
 		first, rest = a.halves(batch)
 		a.s.counters.splits.Add(1)

@@ -56,6 +56,12 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	if !stage.Waits() && slices.ContainsFunc(stmts, beginsOwnTransaction) {
 		stage.State = heldup.Own
 	}
+	if stage.State == heldup.Refused {
+		if err := e.lanes.refused.Enter(ctx, stage.Group); err != nil {
+			return nil, err
+		}
+		defer e.lanes.refused.Leave()
+	}
 	in, allowed, f := e.admit(ctx, stage)
 	if f != nil {
 		return nil, f.toError("exec")

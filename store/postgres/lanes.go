@@ -23,6 +23,7 @@ import (
 //	Slow     as the server allows                                 a quarter
 //	Alone    as First                                             a quarter, and 4 at most
 //	Own      as First                                             half
+//	Refused  as First                                             seven eighths
 //
 // Requests with fewer tries go first, so a new batch never queues behind the search in an old one.
 //
@@ -42,6 +43,8 @@ type lanes struct {
 	// queue here, so that batches and reads get the next connection that is free.
 	singles lane
 
+	refused *heldup.RefusalLimit
+
 	metAt atomic.Pointer[time.Time] // when a first try last used up its whole allowance
 
 	saidAlone sync.Once // for the warning that commits share no batch
@@ -58,6 +61,7 @@ func newLanes(maxConns int) *lanes {
 		own:   lane{free: max(1, maxConns/2)},
 
 		singles: lane{free: maxConns},
+		refused: heldup.NewRefusalLimit(maxConns),
 	}
 }
 
@@ -87,7 +91,7 @@ func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*lane, allowance, *
 	switch s.State {
 	case heldup.Direct:
 		return nil, allowance{}, nil
-	case heldup.First:
+	case heldup.First, heldup.Refused:
 		return nil, firstTry, nil
 	case heldup.Alone:
 		return &l.alone, firstTry, e.awaitTurn(ctx, &l.alone)

@@ -6,6 +6,8 @@
 // nor a connection that others need. store/aside.go parts a batch of commits, and actor/aside.go takes the parts out
 // of their flight. Event logs and coordination part their batches in the same way. store/postgres/lanes.go has what
 // each [State] is granted.
+//
+// A batch that a server has refused is divided in the same way, until each write to blame is alone: see [RefusalLimit].
 package heldup
 
 import (
@@ -31,6 +33,7 @@ const (
 	Slow                 // they take long
 	Alone                // it is one commit, whose statements can share a transaction with no others
 	Own                  // it is one commit that has asked for a real transaction
+	Refused              // they were in a request that the database has refused
 )
 
 // Stage is the state of a request, and how it got there.
@@ -46,6 +49,8 @@ type Stage struct {
 	// Patient tells that the writes wait however many others do. Their caller would have to send them
 	// again, and could not keep their order.
 	Patient bool
+	// Group is the same for [Refused] requests whose writes are alike, and therefore likely to fail alike.
+	Group string
 }
 
 // Part returns the stage of a part of a request that has failed with err.

@@ -164,7 +164,7 @@ func New(c Config, sink Sink) *Feed {
 func (f *Feed) Add(now time.Time, definition string, id int64, has func(execution string) bool) {
 	s := &slot{has: has, id: id, definition: definition, added: f.reads, workedAt: now}
 	f.slots[id] = s
-	i := slices.IndexFunc(f.backlogs, func(b *scan) bool { return b.definition == definition && b.served == 0 && b.done == 0 })
+	i := slices.IndexFunc(f.backlogs, func(b *scan) bool { return b.definition == definition && b.isNew() })
 	if i < 0 {
 		i = len(f.backlogs)
 		f.backlogs = append(f.backlogs, &scan{definition: definition, start: now.Add(minSettle)}) // slots come in groups

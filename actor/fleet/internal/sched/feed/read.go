@@ -86,7 +86,8 @@ type Read struct {
 	audit        []Span
 	// siblingsUntil, if set, adds the rows of the page's executions that have a due time up to it.
 	siblingsUntil time.Time
-	fallen        fallen // of a backlog
+	fallen        fallen  // of a backlog
+	sharers       []*scan // other new backlogs that the page serves
 
 	scan    *scan  // or
 	sweep   *sweep // or

@@ -33,6 +33,9 @@ func (s *scan) add(slot *slot) {
 	s.slots = append(s.slots, slot)
 }
 
+// isNew reports whether a backlog has slots that were just gained, and has not been read yet.
+func (s *scan) isNew() bool { return s.served == 0 && s.done == 0 }
+
 func (s *scan) rewind(to int64) {
 	s.done = min(s.done, to)
 	s.at = s.done
@@ -51,6 +54,20 @@ func slotsOf(scans ...*scan) []int64 {
 	return ids
 }
 
+// sharersOf returns the other scans that the next page of s serves. New backlogs share their first page, which is usually
+// their last. With a read for each definition, a distant worker would stand still for seconds whenever it gains slots.
+func (f *Feed) sharersOf(now time.Time, s *scan) (others []*scan) {
+	if s == &f.live || !s.isNew() {
+		return nil
+	}
+	for _, b := range f.backlogs {
+		if b != s && b.isNew() && !b.start.After(now) && f.sink.Room(b.definition) == Plenty {
+			others = append(others, b)
+		}
+	}
+	return others
+}
+
 // scanRead prepares the next page of a scan.
 func (f *Feed) scanRead(now time.Time, s *scan) *Read {
 	live := s == &f.live
@@ -60,8 +77,15 @@ func (f *Feed) scanRead(now time.Time, s *scan) *Read {
 	if !live && s.at <= f.stable {
 		s.at = s.done // a new pass settles what this one has read
 	}
+	sharers := f.sharersOf(now, s)
 	s.served = f.reads
 	r := &Read{scan: s, fallen: s.fallen, first: s.at == s.done, query: store.InboxQuery{Slots: slotsOf(s), After: s.at, Until: inboxrow.DelegatedAt, Limit: f.Page}}
+	if len(sharers) > 0 {
+		r.sharers, r.query.Slots = sharers, slotsOf(append(sharers, s)...)
+	}
+	for _, b := range sharers {
+		b.served, b.started = f.reads, f.sink.Started(b.definition)
+	}
 	if live {
 		r.query.Until = now.Add(f.Horizon)
 		if r.first {
@@ -80,13 +104,21 @@ func (f *Feed) scanRead(now time.Time, s *scan) *Read {
 
 // scanned takes a page of a scan.
 func (f *Feed) scanned(now time.Time, r *Read, res *Result) {
-	s, rows := r.scan, res.rows
+	f.unmarked += len(res.rows)
+	f.takePage(now, r.scan, r, res)
+	for _, s := range r.sharers {
+		f.takePage(now, s, r, res)
+	}
+}
+
+// takePage delivers the rows of a page that belong to s, and advances s.
+func (f *Feed) takePage(now time.Time, s *scan, r *Read, res *Result) {
+	rows := res.rows
 	var last int64
 	if len(rows) > 0 {
 		last = rows[len(rows)-1].Seq
 	}
 	f.top = max(f.top, last)
-	f.unmarked += len(rows)
 	if r.first {
 		s.top, s.stable = max(r.top, last), f.stable
 		if res.before != nil {

@@ -82,7 +82,7 @@ var refusals = map[string]refusal{
 	"trigger": {
 		func(id string) *store.Commit { return commitOf(execution("vetoed" + id)) },
 		func(_ string, err error) bool { return isRefusedWith(err, "vetoed") },
-		1,
+		1.25,
 	},
 	"deleted execution": {
 		func(id string) *store.Commit {

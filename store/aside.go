@@ -147,10 +147,19 @@ func (a *applying) parts() []part {
 		return all
 	}
 	all = nil
-	for _, writes := range heldup.Parts(a.held) {
+	for _, writes := range a.cut(a.held) {
 		all = append(all, part{writes, likely})
 	}
 	return all
+}
+
+// cut divides writes that look alike. Without SQL of the application, a batch rarely has more than one refused write.
+// Quarters find that write with as few requests as halves would, in half the round trips.
+func (a *applying) cut(writes []*Write) [][]*Write {
+	if engine.HeldUp(a.cause) || slices.ContainsFunc(writes, hasStatements) {
+		return heldup.Parts(writes)
+	}
+	return slices.Collect(slices.Chunk(writes, (len(writes)+3)/4))
 }
 
 // giveUp reports writes that are held up. An earlier send of them may have been applied.

@@ -61,7 +61,7 @@
 //     0.8 and 1.6 s.
 //   - Waiting and slow writes may use a quarter of the pool, plus one connection that checks
 //     whether a lock is free. The parts of blocked batches may use an eighth, and interactive
-//     transactions three quarters.
+//     transactions three quarters. The parts of batches that the server has refused may use seven eighths.
 //   - In an actor.Store or actor.Log, at most 1,024 writes may wait for locks, and at most half of
 //     actor.WithMaxPending. Further blocked writes fail with [engine.ErrLocked] or
 //     [engine.ErrInterrupted], and a fleet retries their steps later. Sends are exempt, and always

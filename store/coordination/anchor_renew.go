@@ -3,6 +3,7 @@ package coordination
 import (
 	"context"
 	"encoding/json"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -35,8 +36,20 @@ const (
 
 	anchorRenewSQL = `UPDATE quorate_rwlock_holders SET version=version+1,deadline_us=lease_us+?4 WHERE ` + lease.IsAnchor +
 		` AND token=?1 AND deadline_us>?3 AND deadline_us<=lease_us+?4 AND ?5=`
-	freeStraySQL = `UPDATE quorate_locks SET version=version+1,deadline_us=0 WHERE name>=?1 AND name<=?2 AND token=?3`
+
+	expireSlotsWhere = `UPDATE quorate_locks SET version=version+1,deadline_us=0 WHERE `
+	slotsOfAnchor    = `name>=?1 AND name<=?2 AND ` + lease.AnchorToken + `=?3`
 )
+
+// freeStraysSQL expires the slots of the anchor ?3 whose ids are in the JSON array ?4. Ids have no index, so the
+// statement reads all slots with names from ?1 to ?2.
+var freeStraysSQL = [...]string{
+	engine.SQLite: expireSlotsWhere + slotsOfAnchor + ` AND ` + lease.SlotID + ` IN (SELECT value FROM json_each(?4))`,
+	// IS TRUE makes the planner hash the ids. As a join, it might go through all of them for each row.
+	// A row that another transaction has locked is skipped, or it would keep all the other slots from being freed.
+	engine.PostgreSQL: expireSlotsWhere + `name=ANY(ARRAY(SELECT name FROM quorate_locks WHERE ` + slotsOfAnchor +
+		` AND (` + lease.SlotID + ` IN (SELECT json_array_elements_text(CAST(?4 AS json)))) IS TRUE FOR NO KEY UPDATE SKIP LOCKED))`,
+}
 
 // The names of all slots lie between these.
 const firstSlot, lastSlot = "~0", "~~"
@@ -149,11 +162,11 @@ func (a *anchor) listed(sent time.Time, ids engine.Value) {
 	}
 }
 
-// free gives up tied slots whose holds are over. If that fails, a later renewal lists them again.
+// free gives up tied slots whose holds are over. An outage during a handover can leave thousands of them, so they share
+// one statement. If a slot is not freed, a later renewal lists it again.
 func (a *anchor) free(ids map[string]bool) {
-	var stmts []engine.Statement
-	for id := range ids {
-		stmts = append(stmts, statement(freeStraySQL, engine.Text(firstSlot), engine.Text(lastSlot), engine.Text(id+"/"+a.token)))
-	}
-	a.p.spawn(func(ctx context.Context) { _, _ = a.p.writes.do(ctx, "", "lock "+firstSlot, stmts) })
+	list, _ := json.Marshal(slices.Sorted(maps.Keys(ids)))
+	stmt := statement(freeStraysSQL[a.p.traits.Dialect],
+		engine.Text(firstSlot), engine.Text(lastSlot), engine.Text(a.token), engine.Text(string(list)))
+	a.p.spawn(func(ctx context.Context) { _, _ = a.p.writes.do(ctx, "", "lock "+firstSlot, []engine.Statement{stmt}) })
 }

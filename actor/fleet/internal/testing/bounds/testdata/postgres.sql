@@ -2903,6 +2903,22 @@ WHERE name=?1 AND token=?2 AND deadline_us>?3;
 -- UPDATE quorate_locks
 UPDATE quorate_locks
 SET version=version+1,deadline_us=0
+WHERE name=ANY(
+  ARRAY(
+    SELECT name
+    FROM quorate_locks
+    WHERE name>=?1
+      AND name<=?2
+      AND substr(quorate_locks.token,31)=?3
+      AND (
+        substr(quorate_locks.token,1,29) IN (SELECT json_array_elements_text(CAST(?4 AS json)))
+      ) IS TRUE FOR NO KEY UPDATE SKIP LOCKED
+  )
+);
+
+-- UPDATE quorate_locks
+UPDATE quorate_locks
+SET version=version+1,deadline_us=0
 WHERE name>=?1
   AND name<=?2
   AND quorate_locks.deadline_us>=9000000000000000
@@ -2937,9 +2953,6 @@ WHERE name=?1 AND token=?2 AND deadline_us>?3;
 
 -- UPDATE quorate_locks
 UPDATE quorate_locks SET token='',version=version+1,deadline_us=0 WHERE name=?1 AND version=?2;
-
--- UPDATE quorate_locks
-UPDATE quorate_locks SET version=version+1,deadline_us=0 WHERE name>=?1 AND name<=?2 AND token=?3;
 
 -- UPDATE quorate_rwlock_holders
 UPDATE quorate_rwlock_holders

@@ -1905,6 +1905,14 @@ WHERE name>=?1
 
 -- UPDATE quorate_locks
 UPDATE quorate_locks
+SET version=version+1,deadline_us=0
+WHERE name>=?1
+  AND name<=?2
+  AND substr(quorate_locks.token,31)=?3
+  AND substr(quorate_locks.token,1,29) IN (SELECT value FROM json_each(?4));
+
+-- UPDATE quorate_locks
+UPDATE quorate_locks
 SET version=version+1,deadline_us=9000000000000000,lease_us=1000000000000000
 FROM json_each(?3) AS w
 WHERE name=w.key
@@ -1925,9 +1933,6 @@ WHERE name=?1 AND token=?2 AND deadline_us>?3;
 
 -- UPDATE quorate_locks
 UPDATE quorate_locks SET token='',version=version+1,deadline_us=0 WHERE name=?1 AND version=?2;
-
--- UPDATE quorate_locks
-UPDATE quorate_locks SET version=version+1,deadline_us=0 WHERE name>=?1 AND name<=?2 AND token=?3;
 
 -- UPDATE quorate_locks (rqlite)
 UPDATE quorate_locks

@@ -24,7 +24,7 @@ func must(t *testing.T, err error) {
 	}
 }
 
-func enqueue[In any](t *testing.T, job *fleet.Method[In, struct{}], in In, opts ...fleet.SendOption) (id string) {
+func enqueue[In, Out any](t *testing.T, job *fleet.Method[In, Out], in In, opts ...fleet.SendOption) (id string) {
 	t.Helper()
 	receipt, err := job.Enqueue(t.Context(), in, opts...).Await(t.Context())
 	must(t, err)

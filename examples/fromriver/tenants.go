@@ -2,6 +2,7 @@ package fromriver
 
 import (
 	"context"
+	"errors"
 	"strings"
 	"time"
 
@@ -30,4 +31,20 @@ func PauseTenants(isPaused func(ctx context.Context, tenant string) bool) fleet.
 		}
 		return next(ctx)
 	})
+}
+
+// PausableRate is a rate that no tenant should reach until ThrottleTenant lowers it.
+func PausableRate() fleet.Option {
+	return fleet.WithLimit(fleet.Limit{Name: "pause", Rate: 10_000, By: tenantOf})
+}
+
+// ThrottleTenant keeps a paused tenant's backlog from snoozing again and again. Call it when you pause or resume a tenant.
+func ThrottleTenant(ctx context.Context, f *fleet.Fleet, tenant string, isPaused bool) error {
+	if tenant == "" {
+		return errors.New("the tenant is empty") // SetLimit would throttle all tenants.
+	}
+	if isPaused {
+		return f.SetLimit(ctx, "pause", tenant, fleet.Limit{Rate: 1, Per: time.Hour})
+	}
+	return f.ResetLimit(ctx, "pause", tenant)
 }

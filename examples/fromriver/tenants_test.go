@@ -52,3 +52,36 @@ func TestPausedTenantLosesNoAttempts(t *testing.T) {
 		wantState(t, mail, acme, fleet.JobDone)
 	}, pause, fleet.WithMaxAttempts(1))
 }
+
+func TestThrottledTenantStopsSnoozing(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		var resumed atomic.Bool
+		var snoozes, runs atomic.Int32
+		pause := fromriver.PauseTenants(func(_ context.Context, tenant string) bool {
+			isPaused := tenant == "acme" && !resumed.Load()
+			if isPaused {
+				snoozes.Add(1)
+			}
+			return isPaused
+		})
+		mail := fleet.Job(f.Fleet, "mail", func(context.Context, int) (int32, error) { return runs.Add(1), nil }, pause, fromriver.PausableRate())
+		if fromriver.ThrottleTenant(t.Context(), f.Fleet, "", true) == nil {
+			t.Error("an empty tenant was accepted")
+		}
+		must(t, fromriver.ThrottleTenant(t.Context(), f.Fleet, "acme", true))
+		for i := range 10 {
+			enqueue(t, mail, i, fleet.Under("acme/"))
+			enqueue(t, mail, i, fleet.Under("globex/"))
+		}
+		f.AdvanceExactly(70 * time.Second)
+		if snoozes.Load() != 1 || runs.Load() != 10 {
+			t.Errorf("%d snoozes and %d runs, want 1 and the other tenant's 10", snoozes.Load(), runs.Load())
+		}
+		resumed.Store(true)
+		must(t, fromriver.ThrottleTenant(t.Context(), f.Fleet, "acme", false))
+		f.AdvanceExactly(10 * time.Second)
+		if runs.Load() != 20 {
+			t.Errorf("%d jobs have run after the pause, want all 20", runs.Load())
+		}
+	})
+}

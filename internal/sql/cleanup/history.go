@@ -47,9 +47,13 @@ func (r *Retention) argsOfExpiredJobs(from int64, before time.Time, limit int64)
 	return []engine.Value{engine.Text(r.Definition), engine.Text(string(r.Ending)), engine.Int(from), engine.Int(before.UnixMicro()), engine.Now(-r.Keep), engine.Int(limit)}
 }
 
+func (r *Retention) findOldestExpiredJob(from int64, before time.Time) engine.Statement {
+	return engine.Statement{Name: "expired earlier jobs", SQL: `SELECT finished AS finished` + expiredJobs, Args: r.argsOfExpiredJobs(from, before, 1)}
+}
+
 // oldestExpiredJob returns when that has finished, or 0 if there is none.
 func (r *Retention) oldestExpiredJob(ctx context.Context, db DB, from int64, before time.Time) (int64, error) {
-	oldest, err := db.Rows(ctx, "expired earlier jobs", `SELECT finished AS finished`+expiredJobs, r.argsOfExpiredJobs(from, before, 1)...)
+	oldest, err := db.AllRows(ctx, r.findOldestExpiredJob(from, before))
 	if err != nil {
 		return 0, fmt.Errorf("list earlier jobs: %w", err)
 	}

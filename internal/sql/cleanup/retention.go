@@ -74,7 +74,9 @@ func (r *Retention) Run(ctx context.Context, db DB, report func(error)) {
 	for ctx.Err() == nil {
 		next := time.Now().Add(Interval)
 		var err error
-		if r.Keep > 0 {
+		if r.skipsFullPass(ctx, db) {
+			next = next.Add(fullPassInterval - Interval)
+		} else if r.Keep > 0 {
 			var looked time.Duration
 			looked, err = r.pass(ctx, db)
 			next = next.Add(restAfter(max(looked-quickRead, 0), lookShare))
@@ -87,6 +89,39 @@ func (r *Retention) Run(ctx context.Context, db DB, report func(error)) {
 		}
 		retry.Sleep(ctx, time.Until(next))
 	}
+}
+
+// skipsFullPass reports whether a full pass is due but nothing can expire within fullPassInterval. It then counts as that
+// pass, so an idle definition costs one request in that interval. After an error, the pass runs and reports its own.
+func (r *Retention) skipsFullPass(ctx context.Context, db DB) bool {
+	began, upTo := time.Now(), db.now().Add(-r.Keep)
+	isShort := r.Keep < fullPassInterval+overlap // An execution could both finish and expire during the sleep.
+	if isShort || began.Before(r.fullPass) {
+		return false
+	}
+	if found, err := r.expiresWithin(ctx, db, fullPassInterval); found || err != nil {
+		return false
+	}
+	r.passed, r.refused = upTo, time.Time{}
+	r.fullPass = began.Add(restAfter(time.Since(began), fullPassShare))
+	return true
+}
+
+// expiresWithin reports whether a stored execution or earlier job will have expired after d.
+func (r *Retention) expiresWithin(ctx context.Context, db DB, d time.Duration) (bool, error) {
+	shorter := Retention{Definition: r.Definition, Ending: r.Ending, Keep: r.Keep - d}
+	before := db.now().Add(-shorter.Keep)
+	stmts := []engine.Statement{finished(r.Definition, r.Ending, 0, before.UnixMicro(), 1)}
+	if r.Job {
+		stmts = append(stmts, shorter.findOldestExpiredJob(0, before))
+	}
+	results, err := db.Query(ctx, stmts)
+	if err != nil {
+		return false, err
+	}
+	hasExecution := query.FirstOf(results[0]).Int(0) > 0
+	hasEarlierJob := r.Job && results[1].Len() > 0
+	return hasExecution || hasEarlierJob, nil
 }
 
 // through returns the time before which retention has dealt with all that finished.

@@ -158,6 +158,7 @@ func (w *world) fillFleet(now time.Time) {
 	w.executions(w.n, "other/failed/", "other", store.StatusFailed, now.Add(-60*day))
 	w.own(`INSERT INTO executions(id,definition_id,version,data) VALUES('order/broken','order',1,'{')`)
 	w.executions(w.n, "slow/done/", "slow", store.StatusDone, now.Add(-60*day)) // for retention
+	w.executions(1, "slow/failed/", "slow", store.StatusFailed, now.Add(-60*day))
 
 	// Jobs of a definition whose workers have left.
 	for _, sql := range jobsInEachState("post", "i", now) {

@@ -102,7 +102,7 @@ func (o Object) Get(key string, v any) (found bool, err error) {
 			return true, nil
 		}
 	}
-	if err := json.Unmarshal([]byte(literal), v); err != nil {
+	if err := strictjson.UnmarshalStandard([]byte(literal), v); err != nil {
 		return true, fmt.Errorf("store: decode the value of key %q: %w", key, err)
 	}
 	return true, nil
@@ -210,7 +210,7 @@ func (o Object) Len() int { return len(o.Keys()) }
 
 // Decode decodes the whole object into v, a pointer, as encoding/json does.
 func (o Object) Decode(v any) error {
-	if err := json.Unmarshal([]byte(o.Raw()), v); err != nil {
+	if err := strictjson.UnmarshalStandard([]byte(o.Raw()), v); err != nil {
 		return fmt.Errorf("store: decode an object: %w", err)
 	}
 	return nil
@@ -328,7 +328,7 @@ func (l *List) Append(v any) error {
 
 // Decode decodes the whole array into v, a pointer, as encoding/json does.
 func (l List) Decode(v any) error {
-	if err := json.Unmarshal([]byte(l.Raw()), v); err != nil {
+	if err := strictjson.UnmarshalStandard([]byte(l.Raw()), v); err != nil {
 		return fmt.Errorf("store: decode a list: %w", err)
 	}
 	return nil

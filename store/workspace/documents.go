@@ -44,7 +44,7 @@ func Load[T any](ctx context.Context, tx *Tx, kind, name string) (v T, found boo
 	if err != nil || len(docs) == 0 {
 		return v, false, err
 	}
-	if err := json.Unmarshal(docs[0].Value, &v); err != nil {
+	if err := strictjson.UnmarshalStandard(docs[0].Value, &v); err != nil {
 		return v, false, fmt.Errorf("document %q of kind %q: %w", name, kind, err)
 	}
 	return v, true, nil

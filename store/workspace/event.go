@@ -79,7 +79,7 @@ func NewEvent[T any](typ string, payload T) (json.RawMessage, error) {
 // Decode decodes an event's JSON, its "type" included.
 func Decode[T any](e Envelope) (T, error) {
 	var v T
-	if err := json.Unmarshal(e.Event, &v); err != nil {
+	if err := strictjson.UnmarshalStandard(e.Event, &v); err != nil {
 		return v, fmt.Errorf("event %q at %d: %w", e.ID, e.Seq, err)
 	}
 	return v, nil

@@ -4,7 +4,6 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"unicode"
 )
 
 // Field is a struct field that is encoded.
@@ -15,7 +14,8 @@ type Field struct {
 	// OmitEmpty, OmitZero and Quoted are the tag options omitempty, omitzero and string.
 	OmitEmpty, OmitZero, Quoted bool
 
-	index []int
+	index        []int
+	isCaseStrict bool
 }
 
 // In returns the field's value in a struct, or its zero value if it is promoted through a nil
@@ -34,6 +34,18 @@ func (f *Field) Lookup(v reflect.Value) (reflect.Value, bool) {
 	return field, err == nil
 }
 
+// Allocate returns the field's value in a settable struct, after it has filled the nil pointers through which the
+// field is promoted. The struct must not be [Fragile].
+func (f *Field) Allocate(v reflect.Value) reflect.Value {
+	for _, i := range f.index {
+		if v.Kind() == reflect.Pointer && v.IsNil() {
+			v.Set(reflect.New(v.Type().Elem()))
+		}
+		v = reflect.Indirect(v).Field(i)
+	}
+	return v
+}
+
 // Member returns the field that a JSON name decodes into, or nil. Like encoding/json it falls
 // back to the first field whose name differs only in case.
 func (t *Type) Member(name string) *Field {
@@ -41,7 +53,7 @@ func (t *Type) Member(name string) *Field {
 		return f
 	}
 	for i := range t.Members {
-		if strings.EqualFold(t.Members[i].Name, name) {
+		if strings.EqualFold(t.Members[i].Name, name) && !t.Members[i].isCaseStrict {
 			return &t.Members[i]
 		}
 	}
@@ -64,7 +76,7 @@ func (c *candidate) beats(other *candidate) bool {
 }
 
 func (g graph) addFields(t *Type) {
-	all := t.candidates(t.Type, nil, nil)
+	all := g.candidates(t, t.Type, nil, nil)
 	for i, c := range all {
 		wins := true
 		for j := range all {
@@ -78,6 +90,7 @@ func (g graph) addFields(t *Type) {
 		t.Members = append(t.Members, Field{
 			Name: c.name, Key: `"` + c.name + `":`, Type: g.add(c.Type), index: c.Index,
 			OmitEmpty: slices.Contains(c.options, "omitempty"), OmitZero: slices.Contains(c.options, "omitzero"), Quoted: slices.Contains(c.options, "string"),
+			isCaseStrict: HasV2 && slices.Contains(c.options, "case:strict"),
 		})
 	}
 	t.byName = make(map[string]*Field, len(t.Members))
@@ -94,7 +107,7 @@ func (g graph) addFields(t *Type) {
 
 // candidates flattens the struct s, which is embedded in t at index by way of the outer types.
 // It records in t the fields that cannot be encoded under any name.
-func (t *Type) candidates(s reflect.Type, index []int, outer []reflect.Type) (all []candidate) {
+func (g graph) candidates(t *Type, s reflect.Type, index []int, outer []reflect.Type) (all []candidate) {
 	outer = append(slices.Clip(outer), s)
 	for f := range s.Fields() {
 		tag := f.Tag.Get("json")
@@ -102,12 +115,8 @@ func (t *Type) candidates(s reflect.Type, index []int, outer []reflect.Type) (al
 			continue
 		}
 		f.Index = slices.Concat(index, f.Index)
-		options := strings.Split(tag, ",")
-		tagged := isValidName(options[0])
-		target := f.Type
-		if target.Kind() == reflect.Pointer {
-			target = target.Elem()
-		}
+		_, options := parseTag(f)
+		at, target := g.placementIn(t, f), targetOf(f)
 		embedded := f.Anonymous && target.Kind() == reflect.Struct
 		if embedded && !f.IsExported() && target != f.Type {
 			t.own |= Fragile
@@ -117,14 +126,15 @@ func (t *Type) candidates(s reflect.Type, index []int, outer []reflect.Type) (al
 			if !keepsOnlyBookkeeping(s) && !isLock(target) {
 				t.Skipped = append(t.Skipped, f)
 			}
-		case tagged:
-			all = append(all, candidate{f, options[0], options[1:], true})
-		case !embedded:
-			all = append(all, candidate{f, f.Name, options[1:], false})
+		case !at.isEmbedded:
+			all = append(all, candidate{f, at.name, options, at.isTagged})
+		case target.Kind() != reflect.Struct:
+			// An embedded map stays a member, so that its values are checked. Its own name is never written.
+			all = append(all, candidate{f, at.name, []string{"omitempty"}, false})
 		case slices.Contains(outer, target):
 			t.Skipped = append(t.Skipped, f)
 		default:
-			all = append(all, t.candidates(target, f.Index, outer)...)
+			all = append(all, g.candidates(t, target, f.Index, outer)...)
 		}
 	}
 	return all
@@ -137,12 +147,3 @@ func keepsOnlyBookkeeping(s reflect.Type) bool {
 }
 
 func isLock(t reflect.Type) bool { return t.PkgPath() == "sync" && t.Name() != "Map" }
-
-func isValidName(name string) bool {
-	return name != "" && !strings.ContainsFunc(name, func(r rune) bool {
-		if r < unicode.MaxASCII {
-			return r < ' ' || strings.ContainsRune("\"'`\\", r)
-		}
-		return !unicode.IsLetter(r) && !unicode.IsDigit(r)
-	})
-}

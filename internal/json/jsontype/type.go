@@ -6,20 +6,21 @@ import (
 	"encoding"
 	"encoding/json"
 	"reflect"
+	"slices"
 	"sync"
 	"time"
 )
 
 // Traits are the ways in which a value may fail to survive a round trip through JSON.
-type Traits uint16
+type Traits uint32
 
 const (
-	// Marshaler has MarshalJSON or MarshalText.
+	// Marshaler has a method that encodes it, such as MarshalJSON or MarshalText.
 	Marshaler Traits = 1 << iota
 	// PointerMarshaler has such a method on its pointer, which encoding/json ignores unless the
 	// value is addressable.
 	PointerMarshaler
-	// Unmarshaler has UnmarshalJSON or UnmarshalText.
+	// Unmarshaler has a method that decodes it, such as UnmarshalJSON or UnmarshalText.
 	Unmarshaler
 	// Time is time.Time. It has no other trait, since its methods are known.
 	Time
@@ -29,13 +30,28 @@ const (
 	Skips
 	// Opaque is a struct that has nothing but skipped fields.
 	Opaque
-	// Fragile may encode to something that it cannot decode: an interface with methods, a map
+	// Fragile may encode to something that it cannot decode, such as an interface with methods, a map
 	// whose keys have text methods, or a struct that embeds a pointer to an unexported type.
 	Fragile
 	// Zeroer has an IsZero method, which decides what the option omitzero leaves out.
 	Zeroer
 	// Value is a trait of every type, for a [Walk] that skips nothing.
 	Value
+
+	// The remaining traits occur only with [HasV2].
+
+	// Bypassed has a v2 method or tag that this analysis ignores, because stored values lack its effect.
+	Bypassed
+	// Retagged is a struct with a tag that only the v2 rules obey.
+	Retagged
+	// WriteOnly has a v2 method that encodes it or its map keys, and no method that decodes the result.
+	WriteOnly
+	// ReadOnly has UnmarshalJSONFrom, and no method that encodes it.
+	ReadOnly
+	// SharesDecoder is an Unmarshaler only by UnmarshalJSONFrom, which reads with the options of its caller.
+	SharesDecoder
+	// v2PointerMarshaler has a v2 method on its pointer that encodes it.
+	v2PointerMarshaler
 )
 
 // Type is the analysis of a Go type. It is immutable.
@@ -48,8 +64,11 @@ type Type struct {
 	// Skipped are the fields that are left out without a `json:"-"` tag: unexported ones, and
 	// those whose name another field takes.
 	Skipped []reflect.StructField
+	// Moved are the fields of a [Retagged] struct that Go 1.26 puts elsewhere, outer fields first.
+	Moved []MovedField
 
 	own, reachable Traits
+	obeysV2        bool
 	byName         map[string]*Field
 }
 
@@ -71,32 +90,43 @@ type zeroer interface{ IsZero() bool }
 
 var cache sync.Map // reflect.Type -> *Type
 
-// Of returns the analysis of t.
+// Of returns the analysis of t, for the form in which its values are stored.
 func Of(t reflect.Type) *Type {
 	if known, ok := cache.Load(t); ok {
 		return known.(*Type)
 	}
-	g := graph{}
-	root := g.add(t)
-	g.propagate()
+	root := analyse(t, false)
+	if HasV2 && !root.keepsV1Form() {
+		root = Standard(t)
+	}
 	cache.Store(t, root)
 	return root
 }
 
+func analyse(t reflect.Type, obeysV2 bool) *Type {
+	g := graph{types: make(map[reflect.Type]*Type), obeysV2: obeysV2}
+	root := g.add(t)
+	g.propagate()
+	return root
+}
+
 // graph holds the types that are reachable from one root. It may have cycles.
-type graph map[reflect.Type]*Type
+type graph struct {
+	types   map[reflect.Type]*Type
+	obeysV2 bool
+}
 
 func (g graph) add(rt reflect.Type) *Type {
-	if t := g[rt]; t != nil {
+	if t := g.types[rt]; t != nil {
 		return t
 	}
-	t := &Type{Type: rt, own: Value}
-	g[rt] = t
+	t := &Type{Type: rt, own: Value, obeysV2: g.obeysV2}
+	g.types[rt] = t
 	if rt == reflect.TypeFor[time.Time]() {
 		t.own |= Time
 		return t
 	}
-	t.own |= methodsOf(rt)
+	t.own |= v1Methods.of(rt) | g.v2Traits(rt)
 	if z := reflect.TypeFor[zeroer](); rt.Implements(z) || reflect.PointerTo(rt).Implements(z) {
 		t.own |= Zeroer
 	}
@@ -107,8 +137,10 @@ func (g graph) add(rt reflect.Type) *Type {
 			t.own |= Fragile
 		}
 	case reflect.Map:
-		if methodsOf(rt.Key()) != 0 {
+		if v1Methods.of(rt.Key()) != 0 {
 			t.own |= Fragile
+		} else if isAppendedKey(rt.Key()) {
+			t.own |= g.writeOnly()
 		}
 		t.Item = g.add(rt.Elem())
 	case reflect.Pointer, reflect.Slice, reflect.Array:
@@ -122,7 +154,7 @@ func (g graph) add(rt reflect.Type) *Type {
 func (g graph) propagate() {
 	for changed := true; changed; {
 		changed = false
-		for _, t := range g {
+		for _, t := range g.types {
 			all := t.own
 			if t.Item != nil {
 				all |= t.Item.reachable
@@ -136,9 +168,17 @@ func (g graph) propagate() {
 	}
 }
 
-func methodsOf(t reflect.Type) (traits Traits) {
+// methods are interfaces that encoding/json calls, in the order in which it prefers them.
+type methods struct{ marshal, unmarshal []reflect.Type }
+
+var v1Methods = methods{
+	marshal:   []reflect.Type{reflect.TypeFor[json.Marshaler](), reflect.TypeFor[encoding.TextMarshaler]()},
+	unmarshal: []reflect.Type{reflect.TypeFor[json.Unmarshaler](), reflect.TypeFor[encoding.TextUnmarshaler]()},
+}
+
+func (m methods) of(t reflect.Type) (traits Traits) {
 	p := reflect.PointerTo(t)
-	for _, method := range []reflect.Type{reflect.TypeFor[json.Marshaler](), reflect.TypeFor[encoding.TextMarshaler]()} {
+	for _, method := range m.marshal {
 		if p.Implements(method) {
 			traits |= Marshaler
 			if !t.Implements(method) {
@@ -147,7 +187,7 @@ func methodsOf(t reflect.Type) (traits Traits) {
 			break
 		}
 	}
-	if p.Implements(reflect.TypeFor[json.Unmarshaler]()) || p.Implements(reflect.TypeFor[encoding.TextUnmarshaler]()) {
+	if slices.ContainsFunc(m.unmarshal, p.Implements) {
 		traits |= Unmarshaler
 	}
 	return traits

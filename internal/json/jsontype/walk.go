@@ -38,7 +38,7 @@ func Children(v reflect.Value, t *Type, visit func(reflect.Value, *Type) error) 
 	switch v.Kind() {
 	case reflect.Interface:
 		if !v.IsNil() {
-			return visit(v.Elem(), Of(v.Elem().Type()))
+			return visit(v.Elem(), Within(t, v.Elem().Type()))
 		}
 	case reflect.Pointer:
 		if !v.IsNil() {
@@ -97,8 +97,24 @@ func Addressable(v reflect.Value) reflect.Value {
 	return c
 }
 
-// KeyName returns the JSON name of a map key.
+// KeyName returns the name that encoding/json gives a map key.
 func KeyName(key reflect.Value) string {
+	if HasV2 && isAppendedKey(key.Type()) && reflect.Indirect(key).IsValid() {
+		if m, ok := reflect.TypeAssert[encoding.TextAppender](key); ok {
+			text, _ := m.AppendText(nil) // Encoding the map reports the error.
+			return string(text)
+		}
+	}
+	return V1KeyName(key)
+}
+
+// isAppendedKey reports whether encoding/json calls AppendText on map keys of a type.
+func isAppendedKey(t reflect.Type) bool {
+	return HasV2 && t.Kind() != reflect.String && t.Implements(reflect.TypeFor[encoding.TextAppender]())
+}
+
+// V1KeyName returns the name of a map key in the v1 form.
+func V1KeyName(key reflect.Value) string {
 	if key.Kind() == reflect.String {
 		return key.String()
 	}

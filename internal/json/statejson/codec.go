@@ -92,7 +92,7 @@ func (c *Codec) check(text string, state any) error {
 			return err
 		}
 	}
-	if !c.root.Contains(custom | jsontype.Fragile) {
+	if !c.root.Contains(custom | jsontype.Fragile | jsontype.Bypassed) {
 		return nil
 	}
 	back := reflect.New(c.root.Type)
@@ -110,6 +110,12 @@ func (c *Codec) merge(stored, next string) (string, error) {
 	if err != nil || base == stored {
 		return next, err
 	}
+	if jsontype.HasV2 {
+		// Fields that Go 1.26 has stored elsewhere move to where this program writes them, so that no stale copy stays.
+		if standard := jsontype.Standard(c.root.Type); withFieldsMoved(base, standard) == base {
+			stored = withFieldsMoved(stored, standard)
+		}
+	}
 	root := place{t: c.root}
 	if err := checkSpellings(stored, root); err != nil {
 		return "", err
@@ -125,6 +131,9 @@ func (c *Codec) merge(stored, next string) (string, error) {
 	if err := m.checkMoves(); err != nil {
 		return "", err
 	}
+	if c.root.Contains(jsontype.Bypassed) && !c.decodeAlike(merged, next) {
+		return "", errMixedForms
+	}
 	for _, t := range m.dropping {
 		if c.OnDrop != nil {
 			c.OnDrop(t)
@@ -133,13 +142,32 @@ func (c *Codec) merge(stored, next string) (string, error) {
 	return merged, nil
 }
 
+var errMixedForms = errors.New("the state was stored by other JSON methods or tags than this program uses for it")
+
+// decodeAlike reports whether two texts hold the same state.
+func (c *Codec) decodeAlike(a, b string) bool {
+	x, y := reflect.New(c.root.Type), reflect.New(c.root.Type)
+	areRead := strictjson.Unmarshal(a, x.Interface()) == nil && strictjson.Unmarshal(b, y.Interface()) == nil
+	return areRead && compare(x.Elem(), y.Elem(), c.root) == nil
+}
+
+// withFieldsMoved is [strictjson.MoveFields] for a text whose errors are reported when it is decoded.
+func withFieldsMoved(text string, t *jsontype.Type) string {
+	if jsontype.HasV2 && text != "" {
+		if moved, err := strictjson.MoveFields(text, t); err == nil {
+			return moved
+		}
+	}
+	return text
+}
+
 // reencode returns what t understands of text.
 func reencode(text string, t *jsontype.Type) (string, error) {
 	v := reflect.New(t.Type).Interface()
-	if err := strictjson.Unmarshal(text, v); err != nil {
+	if err := strictjson.UnmarshalWithin(t, text, v); err != nil {
 		return "", err
 	}
-	return strictjson.Marshal(v)
+	return strictjson.MarshalWithin(t, v)
 }
 
 // Retire makes Decode remove a field, given as in [UnknownFieldError], from the struct type that the

@@ -57,7 +57,7 @@ func compare(v, back reflect.Value, t *jsontype.Type) error {
 		if reflect.DeepEqual(v.Interface(), back.Interface()) {
 			return nil
 		}
-		if !encodeAlike(v, back) {
+		if !encodeAlike(v, back, t) {
 			return compareDecoded(v, back, t)
 		}
 		// A type with both methods decides what is equal: 1.50 may come back as 1.5. Methods
@@ -71,12 +71,12 @@ func compare(v, back reflect.Value, t *jsontype.Type) error {
 	case t.Is(jsontype.Time):
 		same = !v.CanInterface() || v.Interface().(time.Time).Equal(back.Interface().(time.Time))
 	case kind == reflect.Interface: // keeps its JSON, not its Go type
-		same = !back.IsNil() || encodeAlike(v, back)
+		same = !back.IsNil() || encodeAlike(v, back, t)
 	case kind == reflect.Pointer:
 		if !v.IsNil() && !back.IsNil() {
 			return compare(v.Elem(), back.Elem(), t.Item)
 		}
-		same = v.IsNil() == back.IsNil() || encodeAlike(v, back)
+		same = v.IsNil() == back.IsNil() || encodeAlike(v, back, t)
 	case kind == reflect.Struct:
 		for _, f := range t.Members {
 			field, other := f.In(v), f.In(back)
@@ -97,7 +97,7 @@ func compare(v, back reflect.Value, t *jsontype.Type) error {
 	case kind == reflect.Map:
 		return compareMaps(v, back, t)
 	case t.Type == reflect.TypeFor[json.Number](): // "" is written as 0
-		same = encodeAlike(v, back)
+		same = encodeAlike(v, back, t)
 	default:
 		equal := v.Comparable() && v.Equal(back)
 		same = equal || v.IsZero() && back.IsZero()
@@ -111,10 +111,10 @@ func compare(v, back reflect.Value, t *jsontype.Type) error {
 // compareDecoded is for a value whose text differs from that of back. That means nothing if its method writes another
 // text each time, as with a nonce. Such a value is kept if back has all of its parts, and decodes to itself again.
 func compareDecoded(v, back reflect.Value, t *jsontype.Type) error {
-	if !t.Is(jsontype.Unmarshaler) || encodeAlike(v, v) || hasLostAPart(v, back) {
+	if !t.Is(jsontype.Unmarshaler) || encodeAlike(v, v, t) || hasLostAPart(v, back) {
 		return differs(t)
 	}
-	again, decoded := roundTrip(back)
+	again, decoded := roundTrip(back, t)
 	if !decoded {
 		return differs(t)
 	}
@@ -122,17 +122,17 @@ func compareDecoded(v, back reflect.Value, t *jsontype.Type) error {
 		return nil
 	}
 	// If one value decodes to two, the type keeps its nonce, and a difference tells nothing.
-	if once, _ := roundTrip(back); reflect.DeepEqual(again, once) {
+	if once, _ := roundTrip(back, t); reflect.DeepEqual(again, once) {
 		return differs(t)
 	}
 	return nil
 }
 
 // roundTrip returns what the encoding of a value decodes to.
-func roundTrip(v reflect.Value) (back any, decoded bool) {
-	text, err := strictjson.Marshal(v.Interface())
+func roundTrip(v reflect.Value, t *jsontype.Type) (back any, decoded bool) {
+	text, err := strictjson.MarshalWithin(t, v.Interface())
 	p := reflect.New(v.Type())
-	if err != nil || strictjson.Unmarshal(text, p.Interface()) != nil {
+	if err != nil || strictjson.UnmarshalWithin(t, text, p.Interface()) != nil {
 		return nil, false
 	}
 	return p.Elem().Interface(), true
@@ -190,7 +190,7 @@ func embedsMarshaler(t *jsontype.Type) bool {
 		return false
 	}
 	for f := range t.Fields() {
-		if f.Anonymous && jsontype.Of(f.Type).Deref().Is(jsontype.Marshaler|jsontype.Time) {
+		if f.Anonymous && jsontype.Within(t, f.Type).Deref().Is(jsontype.Marshaler|jsontype.Time) {
 			return true
 		}
 	}
@@ -198,12 +198,12 @@ func embedsMarshaler(t *jsontype.Type) bool {
 }
 
 // encodeAlike ignores order, since a set is often written in the order of a map iteration.
-func encodeAlike(a, b reflect.Value) bool {
+func encodeAlike(a, b reflect.Value, t *jsontype.Type) bool {
 	if !a.CanInterface() {
 		return false
 	}
-	x, errX := strictjson.Marshal(a.Interface())
-	y, errY := strictjson.Marshal(b.Interface())
+	x, errX := strictjson.MarshalWithin(t, a.Interface())
+	y, errY := strictjson.MarshalWithin(t, b.Interface())
 	if errX != nil || errY != nil {
 		return false
 	}

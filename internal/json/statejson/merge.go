@@ -38,6 +38,8 @@ func (m *merger) merge(stored, base, next string, p place) (string, error) {
 			m.dropping = append(m.dropping, p.t.Type)
 		}
 		return next, nil
+	case isReshaped(base, p.t), isReshaped(next, p.t):
+		return next, nil
 	case stored[0] == '{' && next[0] == '{':
 		return m.mergeObject(stored, base, next, p)
 	case stored[0] == '[' && next[0] == '[':
@@ -60,6 +62,9 @@ func (m *merger) mergeObject(stored, base, next string, p place) (string, error)
 			if values, err = m.mergeMember(values, understood.values[name], now.values[name], inner, isStruct(p.t)); err != nil {
 				return "", err
 			}
+		} else if !slices.Equal(understood.values[name], now.values[name]) {
+			// The type writes a name that none of its fields has, as for an embedded map.
+			values = now.values[name]
 		}
 		for _, value := range values {
 			out = append(out, key+":"+value)

@@ -31,7 +31,7 @@ func CheckKnown(text string, t reflect.Type) error {
 	if !isStruct(p.t) {
 		return nil
 	}
-	c := compareFields(text, p, nil)
+	c := compareFields(withFieldsMoved(text, p.t), p, nil)
 	c.absent = slices.DeleteFunc(c.absent, mayBeNil)
 	if c.checkSuits(t) == nil {
 		return nil
@@ -80,7 +80,8 @@ func structs(text string, t reflect.Type) iter.Seq2[string, place] {
 		if text == "" {
 			return
 		}
-		for object, p := range containers(text, place{t: jsontype.Of(t)}) {
+		root := jsontype.Of(t)
+		for object, p := range containers(withFieldsMoved(text, root), place{t: root}) {
 			if isStruct(p.t) && !yield(object, p) {
 				return
 			}
@@ -147,7 +148,7 @@ func (c fields) checkKnown(root reflect.Type) error {
 func (c fields) checkSuits(root reflect.Type) error {
 	for _, lost := range c.lost {
 		for _, f := range c.absent {
-			if isAlwaysWritten(f) && strictjson.Unmarshal(lost.value, reflect.New(f.Type.Type).Interface()) == nil {
+			if isAlwaysWritten(f) && strictjson.UnmarshalWithin(f.Type, lost.value, reflect.New(f.Type.Type).Interface()) == nil {
 				return fmt.Errorf("the value does not fit %s: it has %s but no %s; if that is no new name for it, keep the old field or give the new one the option omitzero", root, c.prefix+lost.name, c.prefix+f.Name)
 			}
 		}

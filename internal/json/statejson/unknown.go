@@ -28,6 +28,21 @@ func isStruct(t *jsontype.Type) bool {
 	return t.Kind() == reflect.Struct && !t.Is(custom|jsontype.Time)
 }
 
+// isReshaped reports whether text is not the object or list that the kind of t calls for, because a v2 method has written it.
+// Such a text is taken as a whole, like that of a custom type.
+func isReshaped(text string, t *jsontype.Type) bool {
+	if !jsontype.HasV2 || !t.Is(jsontype.Bypassed|jsontype.WriteOnly) || text == "null" {
+		return false
+	}
+	switch t.Kind() {
+	case reflect.Struct, reflect.Map:
+		return text[0] != '{'
+	case reflect.Slice, reflect.Array:
+		return text[0] != '['
+	}
+	return true
+}
+
 // place is a position in the state's type.
 type place struct {
 	t      *jsontype.Type
@@ -56,6 +71,9 @@ func containers(text string, p place) iter.Seq2[string, place] {
 
 func yieldContainers(text string, p place, yield func(string, place) bool) bool {
 	if p.t = p.t.Deref(); p.t.Is(custom|jsontype.Interface) || text[0] != '{' && text[0] != '[' {
+		return true
+	}
+	if isReshaped(text, p.t) {
 		return true
 	}
 	if !yield(text, p) {

@@ -1,6 +1,7 @@
 package strictjson
 
 import (
+	"bytes"
 	"encoding/json"
 	"reflect"
 	"strconv"
@@ -13,11 +14,63 @@ import (
 // Unmarshal decodes valid compact JSON into v, a pointer to a zero value, as encoding/json does,
 // but for one thing: in an interface, a number that float64 would round becomes a [json.Number].
 // Errors name the field.
-func Unmarshal(text string, v any) error {
-	t := jsontype.Of(reflect.TypeOf(v))
-	if p := reflect.ValueOf(v); p.Kind() == reflect.Pointer && !p.IsNil() && decodeDirect(text, p.Elem(), t.Item) {
+func Unmarshal(text string, v any) error { return UnmarshalWithin(nil, text, v) }
+
+// UnmarshalWithin is [Unmarshal] for a part of a larger value: see [jsontype.Within].
+func UnmarshalWithin(outer *jsontype.Type, text string, v any) error {
+	t := jsontype.Within(outer, reflect.TypeOf(v))
+	if jsontype.HasV2 && outer == nil {
+		warnOfV2Rules(t)
+	}
+	p := reflect.ValueOf(v)
+	isTarget := p.Kind() == reflect.Pointer && !p.IsNil()
+	if isTarget && mayBeDirect(t) && decodeDirect(text, p.Elem(), t.Item) {
 		return nil
 	}
+	if jsontype.HasV2 && isTarget && t.Contains(twoForms) {
+		return decodeEitherForm(text, v, t, decodeAndLocate)
+	}
+	return decodeAndLocate(text, v, t)
+}
+
+// UnmarshalStandard is [json.Unmarshal], except that it reads each type in the form that [Marshal] writes.
+func UnmarshalStandard(data []byte, v any) error {
+	p := reflect.ValueOf(v)
+	if !jsontype.HasV2 || p.Kind() != reflect.Pointer || p.IsNil() {
+		return json.Unmarshal(data, v)
+	}
+	t := jsontype.Of(p.Type())
+	warnOfV2Rules(t)
+	if !t.Contains(twoForms) {
+		return json.Unmarshal(data, v)
+	}
+	return decodeEitherForm(string(data), v, t, func(text string, v any, _ *jsontype.Type) error {
+		return json.Unmarshal([]byte(text), v)
+	})
+}
+
+// twoForms are the traits of types whose stored values encoding/json may misread.
+const twoForms = jsontype.Bypassed | jsontype.Retagged
+
+// decodeEitherForm reads the v1 form itself, and passes any other text to standard, which uses encoding/json.
+func decodeEitherForm(text string, v any, t *jsontype.Type, standard func(string, any, *jsontype.Type) error) error {
+	var compact bytes.Buffer
+	if err := json.Compact(&compact, []byte(text)); err != nil {
+		return err
+	}
+	text = compact.String()
+	if hasV1Form(text, t.Item) && readV1Form(text, reflect.ValueOf(v).Elem(), t.Item) {
+		return nil
+	}
+	t = jsontype.Standard(t.Type)
+	text, err := MoveFields(text, t)
+	if err != nil {
+		return err
+	}
+	return standard(text, v, t)
+}
+
+func decodeAndLocate(text string, v any, t *jsontype.Type) error {
 	if err := decode(text, v, t); err != nil {
 		return locateDecodeError(text, t, err, maxPath)
 	}
@@ -37,7 +90,8 @@ func decode(text string, v any, t *jsontype.Type) error {
 
 // restoreFloats applies [withFloats] to each interface in v that encoding/json has filled.
 func restoreFloats(v reflect.Value, t *jsontype.Type) {
-	if !t.Contains(jsontype.Interface) || t.Is(jsontype.Unmarshaler) {
+	hasOwnDecoder := t.Is(jsontype.Unmarshaler) && !t.Is(jsontype.SharesDecoder)
+	if !t.Contains(jsontype.Interface) || hasOwnDecoder {
 		return
 	}
 	switch v.Kind() {
@@ -111,7 +165,7 @@ func locateDecodeError(text string, t *jsontype.Type, err error, depth int) erro
 	}
 	try := func(part string, t *jsontype.Type) error {
 		v := reflect.New(t.Type)
-		if err := decode(part, v.Interface(), jsontype.Of(v.Type())); err != nil {
+		if err := decode(part, v.Interface(), jsontype.Within(t, v.Type())); err != nil {
 			return locateDecodeError(part, t, err, depth-1)
 		}
 		return nil

@@ -21,7 +21,7 @@ const maxDirectDepth = 64
 
 // decodeDirect reports whether it has set v, a zero value. Otherwise v is still zero.
 func decodeDirect(text string, v reflect.Value, t *jsontype.Type) bool {
-	if t.Contains(jsontype.Interface|jsontype.Unmarshaler|jsontype.Fragile) || !v.IsZero() {
+	if t.Contains(jsontype.NotReadDirectly) || !v.IsZero() {
 		return false
 	}
 	r := reader{text: text}

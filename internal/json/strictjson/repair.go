@@ -30,23 +30,25 @@ func repair(text string, v reflect.Value, t *jsontype.Type) (_ string, err error
 		if at, ok := reflect.TypeAssert[time.Time](v); ok {
 			return encode(at.UTC())
 		}
-		return Marshal(v.Interface())
+		return MarshalWithin(t, v.Interface())
 	case !t.Contains(repairable), t.Is(jsontype.Marshaler):
 		return text, nil
 	case v.Kind() == reflect.Pointer, v.Kind() == reflect.Interface:
 		if v.IsNil() {
 			return text, nil
 		}
-		return repair(text, v.Elem(), jsontype.Of(v.Elem().Type()))
+		return repair(text, v.Elem(), jsontype.Within(t, v.Elem().Type()))
 	}
 	var entries map[string]reflect.Value
 	if v.Kind() == reflect.Map {
 		entries = jsontype.Entries(v)
 	}
+	isObject := v.Kind() == reflect.Struct || v.Kind() == reflect.Map
 	i := 0
 	text = jsontext.Rewrite(text, func(key, part string) (string, bool) {
 		switch {
 		case err != nil:
+		case isObject != (key != ""): // A v2 method has given the value another shape.
 		case v.Kind() == reflect.Struct:
 			if f := t.Member(jsontext.Unquote(key)); f != nil {
 				if part, err = repair(part, f.In(v), f.Type); err != nil {

@@ -26,15 +26,45 @@ var ErrText = errors.New("holds text that is not valid UTF-8")
 //   - Text that is not valid UTF-8 gives [ErrText].
 //   - A struct that holds data but has no field to encode, as most errors do, is refused.
 //
+// Some types are written without the methods and tags that Go 1.27 added, and get a warning: see [jsontype.Bypassed].
+//
 // Errors name the field.
 func Marshal(v any) (string, error) {
+	if jsontype.HasV2 && v != nil {
+		return marshalV2(v)
+	}
+	return MarshalWithin(nil, v)
+}
+
+// marshalV2 adds the warning and the checks for types that have two forms.
+func marshalV2(v any) (string, error) {
+	t := jsontype.Of(reflect.TypeOf(v))
+	warnOfV2Rules(t)
+	text, err := MarshalWithin(t, v)
+	switch {
+	case err != nil:
+	case t.Contains(jsontype.Bypassed):
+		err = checkForm(text, reflect.ValueOf(v), t)
+	case t.Contains(jsontype.Retagged):
+		err = checkUnmoved(text, t)
+	}
+	if err != nil {
+		return "", err
+	}
+	return text, nil
+}
+
+// MarshalWithin is [Marshal] for a part of a larger value: see [jsontype.Within].
+func MarshalWithin(outer *jsontype.Type, v any) (string, error) {
 	if v == nil {
 		return "null", nil
 	}
 	value := reflect.ValueOf(v)
-	t := jsontype.Of(value.Type())
-	if text, ok := encodeDirect(value, t); ok {
-		return text, nil
+	t := jsontype.Within(outer, value.Type())
+	if mayBeDirect(t) {
+		if text, ok := encodeDirect(value, t); ok {
+			return text, nil
+		}
 	}
 	if t.Contains(jsontype.PointerMarshaler) && value.Kind() != reflect.Pointer {
 		value = jsontype.Addressable(value)
@@ -44,9 +74,8 @@ func Marshal(v any) (string, error) {
 	if err != nil {
 		return "", locateEncodeError(value, t, err, maxPath)
 	}
-	// What is replaced becomes the escape \ufffd. A valid U+FFFD is written as it is, but
-	// a text that is JSON already may hold the escape, and keeps it.
-	if strings.Contains(text, `\ufffd`) {
+	// Valid text may contain the replacement too, so only the value tells whether anything was replaced.
+	if strings.Contains(text, replacement) {
 		if err := jsontype.Walk(value, t, jsontype.Value, checkText); err != nil {
 			return "", err
 		}
@@ -67,6 +96,13 @@ func Marshal(v any) (string, error) {
 	}
 	return text, nil
 }
+
+// replacement is what encoding/json writes for a byte that is not valid UTF-8. It is U+FFFD, which only some releases
+// of Go escape.
+var replacement = func() string {
+	text, _ := encode("\xff") // After an error the text is empty, so that every value is checked.
+	return strings.Trim(text, `"`)
+}()
 
 func encode(v any) (string, error) {
 	e := encoders.Get().(*encoder)
@@ -127,7 +163,11 @@ func checkText(v reflect.Value, t *jsontype.Type) error {
 	valid := true
 	switch {
 	case t.Is(jsontype.Marshaler) && v.CanInterface():
-		switch m := jsontype.Addressable(v).Addr().Interface().(type) {
+		marshaler := jsontype.Addressable(v).Addr().Interface()
+		if jsontype.WritesInvalidText(marshaler) {
+			return ErrText
+		}
+		switch m := marshaler.(type) {
 		case json.Marshaler: // its output is taken as it is
 		case encoding.TextMarshaler:
 			text, err := m.MarshalText()

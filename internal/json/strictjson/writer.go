@@ -19,10 +19,11 @@ import (
 // Most states and events are plain data, without methods or interfaces. They are checked and written
 // in one pass, byte for byte as encoding/json would. At anything else, including all that has to be
 // refused or repaired, that gives up and leaves the whole value to encoding/json.
+// The values at which it gives up must stay the same, because they decide the stored form of some types (v1form.go).
 
 // encodeDirect returns the JSON of v, unless it gives up.
 func encodeDirect(v reflect.Value, t *jsontype.Type) (text string, ok bool) {
-	if t.Contains(jsontype.Interface | jsontype.Marshaler | jsontype.Fragile | jsontype.Skips) {
+	if t.Contains(jsontype.NotWrittenDirectly) {
 		return "", false
 	}
 	w := writers.Get().(*writer)
@@ -179,7 +180,7 @@ func (w *writer) entries(v reflect.Value, t *jsontype.Type, depth int) bool {
 	for it := v.MapRange(); it.Next(); {
 		key.SetIterKey(it)
 		entry.SetIterValue(it)
-		name, from := jsontype.KeyName(key), len(w.text)
+		name, from := jsontype.V1KeyName(key), len(w.text)
 		ok := w.quoted(name)
 		w.text = append(w.text, ':')
 		if !ok || !w.value(entry, t.Item, depth) {

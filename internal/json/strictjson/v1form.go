@@ -1,0 +1,182 @@
+package strictjson
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log/slog"
+	"reflect"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/internal/json/jsontext"
+	"github.com/quorate/quorate/internal/json/jsontype"
+)
+
+// This file handles the types that keep their v1 form although encoding/json would give them another:
+// see jsontype/v2.go. They are written as release 0.8 wrote them, so that both releases can share a database.
+
+// mayBeDirect leaves values to the encoding/json of an unknown release of Go, unless that would change their stored form.
+func mayBeDirect(t *jsontype.Type) bool { return isComparedGo || t.Contains(jsontype.Bypassed) }
+
+var warned sync.Map // The keys are of type reflect.Type.
+
+// warnOfV2Rules logs once for each type whose v2 methods or tags may not do what its author expects.
+func warnOfV2Rules(t *jsontype.Type) {
+	if !t.Contains(jsontype.Bypassed | jsontype.WriteOnly | jsontype.ReadOnly) {
+		return
+	}
+	if _, again := warned.LoadOrStore(t.Deref().Type, nil); again {
+		return
+	}
+	text := "quorate: a type contains MarshalJSONTo, AppendText or UnmarshalJSONFrom without a method for the other direction, " +
+		"so its values may not be read back as they were; add that method"
+	if t.Contains(jsontype.Bypassed) {
+		text = "quorate: a type may be stored without the methods and tags that encoding/json obeys since Go 1.27 " +
+			"(MarshalJSONTo, UnmarshalJSONFrom, AppendText, embed); add MarshalJSON and UnmarshalJSON or remove the tag, " +
+			"and convert the values that are already stored"
+	}
+	slog.Warn(text, "type", t.Deref().String())
+}
+
+// hasV1Form reports whether the direct writer can have written text, perhaps for another version of the type.
+// That writer leaves some values to encoding/json, which gives them the v2 form.
+func hasV1Form(text string, t *jsontype.Type) bool {
+	v := reflect.New(t.Type).Elem()
+	if t.Contains(jsontype.NotReadDirectly) || !readV1Form(text, v, t) {
+		return false
+	}
+	_, isDirect := encodeDirect(v, t)
+	return isDirect
+}
+
+// readV1Form decodes text into v without the v2 rules, and reports whether it fits. Unlike the direct reader, it accepts
+// all that the direct writer writes, and also unknown or reordered fields.
+func readV1Form(text string, v reflect.Value, t *jsontype.Type) bool {
+	switch kind := v.Kind(); {
+	case !v.CanSet():
+		return false
+	case !t.Contains(jsontype.Bypassed):
+		return json.Unmarshal([]byte(text), v.Addr().Interface()) == nil
+	case text == "null":
+		if kind == reflect.Pointer || kind == reflect.Map || kind == reflect.Slice {
+			v.SetZero()
+		}
+		return true
+	case kind == reflect.Pointer:
+		if v.IsNil() {
+			v.Set(reflect.New(t.Elem()))
+		}
+		return readV1Form(text, v.Elem(), t.Item)
+	case kind == reflect.Struct:
+		return text[0] == '{' && readV1Fields(text, v, t)
+	case kind == reflect.Map:
+		return readV1Entries(text, v, t)
+	case kind == reflect.Slice && t.Item.Kind() == reflect.Uint8:
+		var data []byte
+		err := json.Unmarshal([]byte(text), &data)
+		v.SetBytes(data)
+		return err == nil
+	case kind == reflect.Slice, kind == reflect.Array:
+		return readV1Elements(text, v, t)
+	}
+	scalar := reader{text: text}
+	return scalar.value(v, t, 1)
+}
+
+func readV1Fields(text string, v reflect.Value, t *jsontype.Type) bool {
+	for key, part := range jsontext.Parts(text) {
+		f := t.Member(jsontext.Unquote(key))
+		if f == nil && t.Is(jsontype.Bypassed) { // The name may belong to the struct's v2 form.
+			return false
+		}
+		if f != nil && !readV1Form(part, f.Allocate(v), f.Type) {
+			return false
+		}
+	}
+	return true
+}
+
+func readV1Entries(text string, v reflect.Value, t *jsontype.Type) bool {
+	parts := reflect.New(reflect.MapOf(t.Key(), reflect.TypeFor[json.RawMessage]()))
+	if json.Unmarshal([]byte(text), parts.Interface()) != nil {
+		return false
+	}
+	if v.IsNil() {
+		v.Set(reflect.MakeMap(t.Type))
+	}
+	for key, part := range parts.Elem().Seq2() {
+		entry := reflect.New(t.Elem()).Elem()
+		if !readV1Form(string(part.Bytes()), entry, t.Item) {
+			return false
+		}
+		v.SetMapIndex(key, entry)
+	}
+	return true
+}
+
+func readV1Elements(text string, v reflect.Value, t *jsontype.Type) bool {
+	var parts []json.RawMessage
+	if json.Unmarshal([]byte(text), &parts) != nil {
+		return false
+	}
+	v.SetZero()
+	if v.Kind() == reflect.Slice {
+		v.Set(reflect.MakeSlice(t.Type, len(parts), len(parts)))
+	}
+	for i := range min(len(parts), v.Len()) {
+		if !readV1Form(string(parts[i]), v.Index(i), t.Item) {
+			return false
+		}
+	}
+	return true
+}
+
+var errMisread = errors.New("would be read back as a different value; give its type MarshalJSON and UnmarshalJSON too")
+
+// checkForm refuses text, the encoding of v, if it has one form and would silently be read as the other.
+func checkForm(text string, v reflect.Value, t *jsontype.Type) error {
+	back := reflect.New(t.Type)
+	if UnmarshalWithin(t, text, back.Interface()) != nil {
+		return nil // The reader gets that error, and some values are only written for other programs.
+	}
+	if again, err := MarshalWithin(t, back.Elem().Interface()); err == nil && again == text {
+		return nil
+	}
+	// A method may write another text each time, as with a nonce.
+	if !sameFields(v, back.Elem(), t) {
+		return fmt.Errorf("a value in %s that has MarshalJSONTo, UnmarshalJSONFrom or AppendText %w", t.Deref(), errMisread)
+	}
+	return nil
+}
+
+// sameFields reports whether two values agree in the plain data of their v1 form. Nil and empty are the same.
+func sameFields(a, b reflect.Value, t *jsontype.Type) bool {
+	same := true
+	switch kind := a.Kind(); {
+	case !a.IsValid() || !b.IsValid():
+		return a.IsValid() == b.IsValid()
+	case t.Is(jsontype.Marshaler | jsontype.Unmarshaler), !a.CanInterface():
+	case t.Is(jsontype.Time):
+		return a.Interface().(time.Time).Equal(b.Interface().(time.Time))
+	case kind == reflect.Pointer:
+		return sameFields(a.Elem(), b.Elem(), t.Item)
+	case kind == reflect.Struct:
+		for _, f := range t.Members {
+			same = same && sameFields(f.In(a), f.In(b), f.Type)
+		}
+	case kind == reflect.Slice, kind == reflect.Array:
+		same = a.Len() == b.Len()
+		for i := range a.Len() {
+			same = same && sameFields(a.Index(i), b.Index(i), t.Item)
+		}
+	case kind == reflect.Map:
+		same = a.Len() == b.Len()
+		for key, entry := range a.Seq2() {
+			same = same && sameFields(entry, b.MapIndex(key), t.Item)
+		}
+	case a.Comparable():
+		return a.Equal(b)
+	}
+	return same
+}

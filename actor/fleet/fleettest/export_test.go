@@ -3,3 +3,5 @@ package fleettest
 import "time"
 
 func init() { standstill = 3 * time.Second }
+
+var CheckHeader = checkHeader

@@ -105,6 +105,9 @@ func RunOn(t *testing.T, source engine.Source, test func(t *testing.T, f *Fleet)
 	faketime.Test(t, func(t *testing.T) {
 		goroutine, bubble := here()
 		w.bubble.Store(bubble)
+		if err := checkHeader(labelledStack()); err != nil {
+			t.Fatalf("fleettest: %v", err)
+		}
 		log := slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn}))
 		quiet := []fleet.Option{fleet.WithLogger(log), fleet.WithLease(24 * time.Hour)} // renewing leases costs time
 		quiet = append(quiet, turn.Option[fleet.Option](func(s *turn.Settings) { s.Verify = true }))

@@ -1,16 +1,36 @@
 package fleettest
 
 import (
+	"context"
 	"fmt"
 	"regexp"
 	"runtime"
+	"runtime/pprof"
 	"strings"
 	"sync/atomic"
 	"time"
 )
 
 // A goroutine's stack begins with a line like: goroutine 8 [select, synctest bubble 7]:
-var header = regexp.MustCompile(`^goroutine (\d+) \[(.*), synctest bubble (\d+)\]:`)
+// GOTRACEBACK=system adds addresses before the bracket, and profiler labels may follow the number of the bubble.
+var header = regexp.MustCompile(`^goroutine (\d+) [^[\n]*\[([^]{\n]*), synctest bubble (\d+)`)
+
+// checkHeader returns an error unless the stack of a goroutine in a bubble begins as expected. Go does not promise
+// that format, and without it a handler that runs would be taken for a missing one.
+func checkHeader(stack string) error {
+	if header.MatchString(stack) {
+		return nil
+	}
+	line, _, _ := strings.Cut(stack, "\n")
+	return fmt.Errorf("cannot parse the stack header %q of %s; update Quorate, or use an earlier release of Go", line, runtime.Version())
+}
+
+// labelledStack returns the stack of a goroutine that has profiler labels, as those of handlers do.
+func labelledStack() string {
+	found := make(chan string)
+	go pprof.Do(context.Background(), pprof.Labels("definition", "probe"), func(context.Context) { found <- stack(false) })
+	return <-found
+}
 
 // here returns the numbers of the goroutine that calls it and of its bubble, empty outside of one.
 func here() (goroutine, bubble string) {

@@ -64,7 +64,7 @@ func (r *Run) stopIfDoomed() {
 	switch cause, site := unwoundBy(); cause {
 	case "runtime.Goexit":
 		r.abort(fleet.Permanent(errors.New("the workflow has ended its goroutine")))
-	case "runtime.gopanic":
+	case panicFunction:
 		if !r.isStrict() {
 			r.stopUnlessRecovered(site)
 		} else if !r.m.header.CancelledTwice { // see overlooksPanic
@@ -80,7 +80,7 @@ func unwoundBy() (cause, site string) {
 	for _, pc := range stack[:runtime.Callers(3, stack[:])] {
 		switch name := functionAt(pc - 1); {
 		case name == "":
-		case name == "runtime.Goexit", name == "runtime.gopanic":
+		case name == "runtime.Goexit", name == panicFunction:
 			cause = name
 		case cause != "" && !strings.HasPrefix(name, "runtime.") && !strings.HasPrefix(name, "internal/"):
 			file, line := runtime.FuncForPC(pc - 1).FileLine(pc - 1)
@@ -89,6 +89,18 @@ func unwoundBy() (cause, site string) {
 	}
 	return "", ""
 }
+
+// panicFunction is the name of the runtime's function that runs deferred calls during a panic. It is not exported,
+// so a release of Go may rename it.
+var panicFunction = func() (name string) {
+	defer func() {
+		var caller [1]uintptr
+		runtime.Callers(2, caller[:])
+		name = functionAt(caller[0] - 1)
+		_ = recover()
+	}()
+	panic("flow: looking for the function that panics")
+}()
 
 // functions holds names by address. Each new step asks for them, and the runtime builds that of a generic function anew each time.
 var functions sync.Map

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"runtime"
 	"runtime/debug"
+	"sync"
 )
 
 // The methods of a Step take no context, and the function of a Memo may use its handler's. So only the goroutine tells
@@ -19,13 +20,12 @@ type goroutine struct {
 
 // caller returns the calling goroutine.
 func (t *tracking) caller() *goroutine {
-	var header [64]byte
-	id := numberAfter(header[:runtime.Stack(header[:], false)], "goroutine ")
-	g := t.goroutine(id)
+	if !areStacksUnderstood() {
+		panic("fleet: checkpoints cannot parse the stack traces of " + runtime.Version() + "; update Quorate, or use an earlier release of Go")
+	}
+	g := t.goroutine(ownID())
 	if g.creator == nil {
-		stack := debug.Stack()
-		_, origin, _ := bytes.Cut(stack, []byte("\ncreated by "))
-		if creator := numberAfter(origin, " in goroutine "); creator != "" {
+		if creator := creatorID(); creator != "" {
 			g.creator = t.goroutine(creator)
 		}
 	}
@@ -37,6 +37,26 @@ func (t *tracking) goroutine(id string) *goroutine {
 		t.goroutines[id] = new(goroutine)
 	}
 	return t.goroutines[id]
+}
+
+// areStacksUnderstood tests the format of stack traces, which Go does not promise. With another format, a checkpoint
+// would silently keep the requests of other goroutines.
+var areStacksUnderstood = sync.OnceValue(func() bool {
+	creator := make(chan string)
+	go func() { creator <- creatorID() }()
+	id := ownID()
+	return <-creator == id && id != ""
+})
+
+func ownID() string {
+	var header [64]byte
+	return numberAfter(header[:runtime.Stack(header[:], false)], "goroutine ")
+}
+
+// creatorID returns the id of the goroutine that has started the calling one, or "" if there is none.
+func creatorID() string {
+	_, origin, _ := bytes.Cut(debug.Stack(), []byte("\ncreated by "))
+	return numberAfter(origin, " in goroutine ")
 }
 
 // numberAfter returns the digits behind the first marker in a stack trace.

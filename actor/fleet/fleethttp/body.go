@@ -41,12 +41,25 @@ func decode[In any](body []byte, allowUnknown bool) (in In, err error) {
 	// Types that decode themselves, such as time.Time, do not say which field they are.
 	path := culprit(json.RawMessage(trimmed), "", "", maxPath, func(part string) bool {
 		again := into(new(In), part)
-		return again != nil && again.Error() == err.Error()
+		return again != nil && withoutIndexes(again) == withoutIndexes(err)
 	})
 	if path != "" {
 		return in, fmt.Errorf("does not fit at %.200s: %w", strings.TrimPrefix(path, "."), err)
 	}
 	return in, fmt.Errorf("does not fit: %w", err)
+}
+
+// withoutIndexes returns the text of a decoding error without the list indexes that Go 1.27 puts into a field's path.
+// An element that is decoded by itself has another index.
+func withoutIndexes(err error) string {
+	mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err)
+	if !ok {
+		return err.Error()
+	}
+	isIndex := func(step string) bool { return strings.Trim(step, "0123456789") == "" }
+	bare := *mismatch
+	bare.Field = strings.Join(slices.DeleteFunc(strings.Split(bare.Field, "."), isIndex), ".")
+	return bare.Error()
 }
 
 func isScalar(k reflect.Kind) bool {

@@ -32,6 +32,7 @@ func TestBodiesAsPeopleWriteThem(t *testing.T) {
 			{"/book", "", "{\n\"Note\":\"é\",}", 400, "line 2, column 12"},
 			{"/book", "", "{\"Note\":\"\xe9\"}", 400, "line 1, column 10"},
 			{"/book", "", `{"Note":"x","Legs":[{},{"At":"2026-01-31 10:00:00"}]}`, 400, "at Legs[1].At: "},
+			{"/book", "", `{"Note":"x","Legs":[{},7]}`, 400, "at Legs[1]: "},
 		} {
 			if w := serveJSON(h, "POST "+c.path, c.header, c.body); w.Code != c.status || !strings.Contains(w.Body.String(), c.want) {
 				t.Errorf("%s %q: %d %s", c.path, c.body, w.Code, w.Body)

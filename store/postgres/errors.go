@@ -167,9 +167,21 @@ func unreachable(s *scrub.Scrubber, err error) *failure {
 	return f
 }
 
+// Sockets on Windows have error numbers of their own, which do not match [syscall.ECONNRESET] and the like.
+// No other system uses numbers this large.
+const (
+	windowsNetUnreachable  syscall.Errno = 10051
+	windowsNetReset        syscall.Errno = 10052 // A keepalive probe has failed.
+	windowsConnAborted     syscall.Errno = 10053
+	windowsConnReset       syscall.Errno = 10054
+	windowsTimedOut        syscall.Errno = 10060
+	windowsHostUnreachable syscall.Errno = 10065
+)
+
 // broke reports whether the other side went away or fell silent, and so refused nothing.
 func broke(err error) bool {
 	return errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, syscall.ECONNRESET) || errors.Is(err, syscall.EPIPE) ||
+		errors.Is(err, windowsConnReset) || errors.Is(err, windowsConnAborted) ||
 		errors.Is(err, context.DeadlineExceeded) || errors.Is(err, os.ErrDeadlineExceeded)
 }
 

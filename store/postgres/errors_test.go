@@ -259,6 +259,8 @@ func TestASessionThatIsCutShortIsTriedAgain(t *testing.T) {
 	for cause, want := range map[error]error{
 		io.ErrUnexpectedEOF:             engine.ErrUnavailable,
 		io.EOF:                          engine.ErrUnavailable,
+		windowsConnReset:                engine.ErrUnavailable,
+		windowsConnAborted:              engine.ErrUnavailable,
 		syscall.ECONNRESET:              engine.ErrUnavailable,
 		os.ErrDeadlineExceeded:          engine.ErrUnavailable,
 		context.DeadlineExceeded:        engine.ErrUnavailable,

@@ -121,7 +121,9 @@ var errSiblingDead = errors.New("another connection to the server was found dead
 
 // isDead reports whether the kernel has given a connection up. It names the last routing error, if there was one.
 func isDead(err error) bool {
-	return errors.Is(err, syscall.ETIMEDOUT) || errors.Is(err, syscall.EHOSTUNREACH) || errors.Is(err, syscall.ENETUNREACH)
+	return errors.Is(err, syscall.ETIMEDOUT) || errors.Is(err, syscall.EHOSTUNREACH) || errors.Is(err, syscall.ENETUNREACH) ||
+		errors.Is(err, windowsTimedOut) || errors.Is(err, windowsHostUnreachable) || errors.Is(err, windowsNetUnreachable) ||
+		errors.Is(err, windowsNetReset)
 }
 
 // endSiblings ends the connections that seem to share the fate of one that was found dead. Otherwise each would take

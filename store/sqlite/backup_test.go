@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"sync"
 	"testing"
@@ -38,7 +39,7 @@ func TestBackupIsOneMomentOfALiveDatabase(t *testing.T) {
 		must(t, err)
 		info, err := os.Stat(path)
 		must(t, err)
-		if got := info.Mode().Perm(); got != 0o600 {
+		if got := info.Mode().Perm(); got != 0o600 && runtime.GOOS != "windows" { // Windows has no such modes.
 			t.Errorf("mode %o", got)
 		}
 		if entries, _ := os.ReadDir(filepath.Dir(path)); len(entries) != 1 {

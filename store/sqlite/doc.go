@@ -77,9 +77,10 @@
 //
 // # Memory
 //
-// A connection may use up to 1 GiB (on 32-bit systems 32 MiB), which is enough for
+// A connection may use up to 1 GiB, which is enough for
 // SQLite's JSON functions on states and commits of the store's default limits.
-// It grows as needed and keeps what it has until [Engine.Close]. A statement that
+// On 32-bit systems it may use 32 MiB, which is enough for states of about 4 MiB.
+// Its memory grows as needed and keeps what it has until [Engine.Close]. A statement that
 // needs more, and an answer above [WithMaxResponse], fail with
 // [engine.ErrTooLarge].
 //
@@ -105,10 +106,9 @@
 //
 // # Times through database/sql
 //
-// With _timefmt, the driver scans only that format into a time.Time, and only from a column
-// declared as DATETIME or similar. For max(at), CURRENT_TIMESTAMP or rows that were written without
-// _timefmt, scan into sqlite3.TimeFormatAuto.Scanner(&t). "WHERE at=?" does not match such rows
-// until you rewrite their times.
+// With _timefmt, the driver scans only that format into a time.Time. With Go 1.26, the column must also be declared
+// as DATETIME or the like. For max(at), CURRENT_TIMESTAMP or rows that were written without _timefmt, scan into
+// sqlite3.TimeFormatAuto.Scanner(&t). "WHERE at=?" misses such rows until you rewrite their times.
 //
 // # Restoring a backup
 //

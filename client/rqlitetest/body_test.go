@@ -164,7 +164,9 @@ func FuzzAppendString(f *testing.F) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := appendString(nil, s); string(got) != string(want) {
+		// Only some releases of Go escape the U+FFFD that replaces an invalid byte.
+		escape := strings.NewReplacer("\ufffd", `\ufffd`).Replace
+		if got := appendString(nil, s); escape(string(got)) != escape(string(want)) {
 			t.Errorf("%q: got %s, want %s", s, got, want)
 		}
 	})

@@ -59,7 +59,7 @@ func main() {
 	deliveries, err := s.Log(ctx, "acme")
 	check(err)
 	for _, d := range deliveries {
-		fmt.Printf("log: %s was answered with %s, last error %q\n", d.Input, d.Result, d.Error)
+		fmt.Printf("log: %s was answered with %s, last error %q\n", string(d.Input), string(d.Result), d.Error)
 	}
 }
 

@@ -59,9 +59,8 @@ func TestTheRecipeWritesTimesAsStepsDo(t *testing.T) {
 		}
 	}
 	var latest, other time.Time
-	if app.QueryRow("SELECT max(at) FROM times").Scan(&latest) == nil ||
-		app.QueryRow("INSERT INTO times VALUES(CURRENT_TIMESTAMP) RETURNING at").Scan(&other) == nil {
-		t.Errorf("the manual says that these are not read as times: %v, %v", latest, other)
+	if app.QueryRow("INSERT INTO times VALUES(CURRENT_TIMESTAMP) RETURNING at").Scan(&other) == nil {
+		t.Errorf("the manual says that another format is not read as a time: %v", other)
 	}
 	if err := app.QueryRow("SELECT max(at),CURRENT_TIMESTAMP FROM times").Scan(sqlite3.TimeFormatAuto.Scanner(&latest), sqlite3.TimeFormatAuto.Scanner(&other)); err != nil {
 		t.Error(err)

@@ -123,7 +123,7 @@ func describe(t *testing.T, job *fleet.Method[string, string], id string) string
 	if err != nil {
 		return err.Error()
 	}
-	return fmt.Sprintf("%s in=%s out=%s attempts=%d+%d errors=%q,%q", info.State, info.Input, info.Result, info.Attempts, info.AttemptsLeft, info.EarlierErrors, info.Error)
+	return fmt.Sprintf("%s in=%s out=%s attempts=%d+%d errors=%q,%q", info.State, string(info.Input), string(info.Result), info.Attempts, info.AttemptsLeft, info.EarlierErrors, info.Error)
 }
 
 func (o *office) await(job *fleet.Method[string, string], id, want string) {

@@ -41,7 +41,7 @@ func (w *world) wantHistory(id string, want ...string) []fleet.JobInfo {
 	var got, details, viewed []string
 	for _, job := range jobs {
 		got = append(got, fmt.Sprint(job.State, " ", strings.Trim(string(job.Input), `"`)))
-		details = append(details, fmt.Sprintf("%s|%s|%s|%s|%d|%s|%s", job.State, job.Input, job.Result, job.Error, job.Attempts, job.Process, job.Key))
+		details = append(details, fmt.Sprintf("%s|%s|%s|%s|%d|%s|%s", job.State, string(job.Input), string(job.Result), job.Error, job.Attempts, job.Process, job.Key))
 	}
 	if !slices.Equal(got, want) {
 		w.Errorf("the history of %s is %q, want %q", id, got, want)

@@ -1,10 +1,12 @@
 package jobstest
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/store"
@@ -46,6 +48,9 @@ func TestBadInputIsInvalidAndNotApplied(t *testing.T) {
 				return err
 			},
 			"Method.Call": func(in input) error {
+				// Nothing handles a call that is wrongly accepted, so it would wait for ever.
+				ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+				defer cancel()
 				_, err := m.Call(ctx, in.id, in.data).Await(ctx)
 				return err
 			},

@@ -175,7 +175,7 @@ func (t *tenant) awaitBatch(running context.Context, want fleet.JobState) bool {
 		}
 		t.checkBatch(info)
 		if !info.FinishedAt.IsZero() {
-			t.see("the bad batch is %s with the result %q", info.State, info.Result)
+			t.see("the bad batch is %s with the result %q", info.State, string(info.Result))
 			return info.State == want
 		}
 	}
@@ -186,7 +186,7 @@ func (t *tenant) checkBatch(info fleet.JobInfo) {
 	input, err := json.Marshal(batchOf(badBatch))
 	t.check(err)
 	if string(info.Input) != string(input) {
-		t.see("%s the bad batch is %s with the input %q", wrong, info.State, info.Input)
+		t.see("%s the bad batch is %s with the input %q", wrong, info.State, string(info.Input))
 	}
 	if info.State == fleet.JobFailed && !strings.Contains(info.Error, errBadRow.Error()) {
 		t.see("%s the bad batch has failed with %q", wrong, info.Error)

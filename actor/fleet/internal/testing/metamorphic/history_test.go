@@ -71,7 +71,7 @@ func (t *tenant) awaitHistory(jobs *fleet.Method[int, int], id string, latest in
 		}
 		got := ""
 		for _, job := range history {
-			got += fmt.Sprintf("%s %s, ", job.State, job.Input)
+			got += fmt.Sprintf("%s %s, ", job.State, string(job.Input))
 		}
 		if got != want {
 			t.see("%s the history is %s", wrong, got)

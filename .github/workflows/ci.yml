@@ -15,7 +15,7 @@ jobs:
     timeout-minutes: 90
     # .ci/run installs what it lacks from Debian, as root. Tests kill processes, whose children need an init.
     container:
-      image: golang:1.26-bookworm
+      image: golang:1.26-bookworm # .ci/run downloads Go 1.27 into the module cache, and uses both.
       options: --init --shm-size=1g
     steps:
       - uses: actions/checkout@v5

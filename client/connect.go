@@ -12,23 +12,24 @@ import (
 // minAttempt is the least time that one attempt to connect gets.
 const minAttempt = time.Second
 
-// Open connects to an rqlite cluster. It returns when a node has answered and one leads, so a
-// worker may start beside its cluster: by default it tries 30 times, 1 s apart
-// ([WithConnectAttempts], [WithConnectInterval]), as long as ctx allows. The first failure is
-// logged at once. Ctx bounds the opening only.
+// minStep is the least time for each further step of an attempt, once a node has named a leader. Reaching that leader
+// can take a dozen round trips, which do not fit into minAttempt if the cluster is far away.
+const minStep = 5 * time.Second
+
+// Open connects to an rqlite cluster, and waits until the cluster has a leader. A program can therefore start at the same
+// time as its cluster. By default Open makes 30 attempts, 1 s apart (see [WithConnectAttempts] and [WithConnectInterval]),
+// and logs the first failure. The context limits only the call to Open, not the life of the engine.
 //
-// Each URL is the HTTP address of a node, such as http://10.0.0.1:4001, or a comma-separated
-// list of them: http://user:password@host1:4001,host2:4001. The scheme is http or https and
-// carries over to the elements of a list that have none. A path is put before rqlite's own
-// paths. Credentials in URLs are percent-encoded, and all that are given must be the same. One
-// URL suffices, as the other nodes are found by it, if the user may read /nodes (permission
-// "status"); more URLs help when that node is down.
+// Each URL is the HTTP or HTTPS address of a node, such as http://10.0.0.1:4001, or a comma-separated list such as
+// http://user:password@host1:4001,host2:4001. An address without a scheme inherits the previous one. A path is used as a
+// prefix for rqlite's own paths. Credentials must be percent-encoded, and be the same in all URLs that have them.
 //
-// A URL or an option that cannot be used is an [*engine.InvalidError]. Wrong credentials
-// ([engine.ErrUnauthorized]), a TLS failure ([engine.ErrInsecure]) and a server that is not
-// rqlite ([engine.ErrProtocol]) end the opening at once. When the attempts are used up, or ctx
-// ends, the error is [engine.ErrUnavailable] and wraps the last failure. No error holds a
-// password.
+// One URL is enough if the user has rqlite's permission "status", which lets the client discover the other nodes. With the
+// URLs of all nodes, Open is faster, and also works while one node is down.
+//
+// Open fails immediately for an invalid URL or option ([*engine.InvalidError]), wrong credentials
+// ([engine.ErrUnauthorized]), a TLS failure ([engine.ErrInsecure]), or a server that is not rqlite ([engine.ErrProtocol]).
+// If it runs out of attempts or ctx ends, the error matches [engine.ErrUnavailable] and wraps the last failure.
 func Open(ctx context.Context, urls []string, opts ...Option) (*Engine, error) {
 	o, err := newOptions(opts)
 	if err != nil {
@@ -105,14 +106,12 @@ func (c *cluster) connectOnce(ctx context.Context, limit time.Duration) error {
 		return closedFailure().toError("connect", false)
 	}
 	defer c.end()
-	ctx, cancel := context.WithTimeout(ctx, limit)
-	defer cancel()
-	f := c.askAll(ctx, c.nodes.ours(), c.askWhoLeads)
+	f := c.findFirstLeader(ctx, limit)
 	if f.leader == nil {
 		return f.why.toError("connect", false)
 	}
 	c.lead.replace(nil, f.leader)
-	if err := c.ping(ctx, "connect", limit); err != nil {
+	if err := c.ping(ctx, "connect", max(limit, minStep)); err != nil {
 		return err
 	}
 	// Without the permission for it, the configured nodes are all there is.
@@ -122,8 +121,24 @@ func (c *cluster) connectOnce(ctx context.Context, limit time.Duration) error {
 	return nil
 }
 
-// Cluster returns a source for store.Open and actor.Open, which connects to an
-// rqlite cluster as [Open] does.
+// findFirstLeader asks all nodes for the leader. It gives up if none has named one within limit.
+func (c *cluster) findFirstLeader(ctx context.Context, limit time.Duration) finding {
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	timeout := time.AfterFunc(limit, func() { cancel(context.DeadlineExceeded) })
+	defer timeout.Stop()
+	return c.askAll(ctx, c.nodes.ours(), func(ctx context.Context, n *node) finding {
+		f := c.probeLeader(ctx, n)
+		isRedirect := f != nil && f.redirect != ""
+		if isRedirect && timeout.Stop() {
+			timeout.Reset(max(limit, minStep))
+		}
+		return c.followProbe(ctx, n, f)
+	})
+}
+
+// Cluster returns a source to pass to actor.Open, fleet.Open or store.Open. The source connects to an rqlite cluster by
+// calling [Open] with these arguments.
 func Cluster(urls []string, opts ...Option) engine.Source {
 	return func(ctx context.Context) (engine.Engine, error) {
 		e, err := Open(ctx, urls, opts...)

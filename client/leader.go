@@ -342,7 +342,7 @@ func (c *cluster) askAll(ctx context.Context, nodes []*node, ask question) findi
 			if i > 0 {
 				return best
 			}
-			best.why = &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, err: ctx.Err(), transient: true, noAnswer: true}
+			best.why = &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, err: context.Cause(ctx), transient: true, noAnswer: true}
 			return best
 		}
 	}
@@ -362,7 +362,11 @@ func weight(f *failure) int {
 // askWhoLeads sends a node a query that only a leader answers; others name the leader in a
 // redirect. It needs the permission for queries only.
 func (c *cluster) askWhoLeads(ctx context.Context, n *node) finding {
-	f := c.probeLeader(ctx, n)
+	return c.followProbe(ctx, n, c.probeLeader(ctx, n))
+}
+
+// followProbe finds the way to the leader from f, the result of probeLeader at n.
+func (c *cluster) followProbe(ctx context.Context, n *node, f *failure) finding {
 	switch {
 	case f == nil:
 		return finding{from: n, leader: n}

@@ -225,8 +225,8 @@ func TestRealClusterBehindABalancer(t *testing.T) {
 func TestAnswerThatCannotBeForwarded(t *testing.T) {
 	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, _ *client.Engine) {
 		latin1 := []engine.Statement{{SQL: `SELECT 'caf'||x'e9'`}}
-		if _, err := (balancer{nodes: []int{1, 2, 0}}).open(t, c).Query(within(t, 5*time.Second), engine.Linearizable, latin1); err != nil {
-			t.Errorf("with a balancer that also leads to the leader: %v", err)
+		if _, err := (balancer{nodes: []int{1, 2, 0}}).open(t, c).Query(within(t, 5*time.Second), engine.Linearizable, latin1); !errors.As(err, new(*client.DecodeError)) {
+			t.Errorf("with a balancer that also leads to the leader: %v, want the leader's answer", err)
 		}
 		_, err := balancer{nodes: []int{1}}.open(t, c).Query(within(t, 5*time.Second), engine.Linearizable, latin1)
 		if wantKinds(t, err, engine.ErrUnavailable); !strings.Contains(fmt.Sprint(err), "UTF-8") {

@@ -67,7 +67,7 @@ func (f *failure) toError(op string, write bool) *engine.Error {
 	return e
 }
 
-// ServerError is a text with which a server refused a request as a whole.
+// ServerError is an error message from rqlite or a proxy that concerns a whole request, rather than a mistake in one statement.
 type ServerError struct {
 	// Status is the HTTP status code; 200 if the text came in a regular answer.
 	Status int

@@ -43,6 +43,7 @@ type cluster struct {
 
 	attemptTimeout time.Duration
 	maxResponse    int64
+	strongReads    bool
 
 	search  singleflight.Group
 	vetting slots           // one listed node at a time: see member.go
@@ -68,6 +69,7 @@ func newCluster(nodes *endpoints, o *options) *cluster {
 		log:            o.logger,
 		attemptTimeout: o.attemptTimeout,
 		maxResponse:    o.maxResponse,
+		strongReads:    o.strongReads,
 	}
 	c.base, c.cancel = context.WithCancel(context.Background())
 	c.pool = newPool(c.base, o, c.stats)
@@ -127,6 +129,8 @@ type call struct {
 	spread bool // any node may serve it
 	probe  bool // one attempt, and not counted as a request
 	urgent bool // exempt from the rate limit
+	empty  bool // reads no data, so its answer cannot be stale
+	exact  bool // returns rows to the application: see format.go
 	whole  bool // results can be lost only after the whole list was applied
 
 	// linear says that the query asks for the level linearizable, which servers
@@ -246,20 +250,22 @@ func (c *cluster) do(ctx context.Context, cl *call) (reply, *engine.Error) {
 // that has refused it. It reports needsStrong if a linearizable read has to be repeated as a strong one.
 func (c *cluster) exchange(ctx context.Context, n *node, cl *call) (r reply, f *failure, needsStrong bool) {
 	defer n.slots.release()
+	sent := time.Now()
 	r, f = c.attempt(ctx, n, cl)
-	askedLinear := f == nil && cl.linear && !r.strong
+	isAnswered := f == nil
+	askedLinear := isAnswered && cl.linear && !r.strong
 	if askedLinear && n.version().before(linearizableSince) {
 		// Only now is the node known to be too old.
 		r.buf.release()
 		return reply{}, nil, true
 	}
-	if f == nil && cl.accept != nil {
-		if f = cl.accept(r.buf.b, n.version()); f != nil {
+	if isAnswered {
+		f = c.judge(n, cl, r)
+		if askedLinear && !cl.empty && n.mayBeStale(sent, f) {
+			f = cmp.Or(c.verifyLeader(ctx, n), f)
+		}
+		if f != nil {
 			r.buf.release()
-			if n.forwards {
-				f.forwarded()
-			}
-			f.err = c.explain(n, f.err)
 		}
 	}
 	if f == nil {
@@ -274,6 +280,22 @@ func (c *cluster) exchange(ctx context.Context, n *node, cl *call) (r reply, f *
 	}
 	c.learn(ctx, cl, n, f)
 	return reply{}, f, false
+}
+
+// judge returns the failure that the call finds in an answer with status 200, if any.
+func (c *cluster) judge(n *node, cl *call, r reply) *failure {
+	if cl.accept == nil {
+		return nil
+	}
+	f := cl.accept(r.buf.b, n.version())
+	if f == nil {
+		return nil
+	}
+	if n.forwards {
+		f.forwarded()
+	}
+	f.err = c.explain(n, f.err)
+	return f
 }
 
 // gaveUp says that the context ended, and what the last failure was.
@@ -465,7 +487,7 @@ func (c *cluster) attempt(ctx context.Context, n *node, cl *call) (reply, *failu
 			before = own.offered.Load()
 		}
 	}}
-	strong := cl.linear && (cl.strong || n.version().before(linearizableSince))
+	strong := cl.linear && (c.strongReads || cl.strong || n.version().before(linearizableSince))
 	req := &http.Request{
 		Method: cl.method,
 		URL: &url.URL{
@@ -475,6 +497,11 @@ func (c *cluster) attempt(ctx context.Context, n *node, cl *call) (reply, *failu
 		Proto: "HTTP/1.1", ProtoMajor: 1, ProtoMinor: 1,
 		Header: n.header,
 		Host:   n.base.Host,
+	}
+	if cl.linear && c.strongReads {
+		// Every node runs the query to its end even if the caller has left, and applies no write meanwhile. With this
+		// limit, a slow query fails instead of being sent again, and the writes behind it do not time out.
+		req.URL.RawQuery += "&db_timeout=" + inMillis(limit/2)
 	}
 	if n.forwards && strings.HasPrefix(cl.path, "/db/") {
 		req.URL.RawQuery = withoutRedirect(req.URL.RawQuery)

@@ -14,8 +14,8 @@ import (
 
 // A server is trusted with its data only. So memory for an answer is taken after its rows have been counted.
 
-// DecodeError says that a value in an answer could not be represented exactly.
-// It comes inside an [*engine.Error] with reason [engine.ErrProtocol].
+// DecodeError reports a value that could not be read exactly from rqlite's response, such as bytes that rqlite has corrupted.
+// It is wrapped in an [*engine.Error] that matches [engine.ErrProtocol].
 type DecodeError struct {
 	// Statement is the position of the statement in the request.
 	Statement int
@@ -34,7 +34,12 @@ func (e *DecodeError) Error() string {
 // what went wrong. They take at most memory bytes. Undone says that one statement that fails
 // undoes the others.
 func readResults(body []byte, statements int, memory int64, undone bool) ([]engine.Result, *failure) {
-	d, err := decodeAnswer(body, statements, memory)
+	return format{}.readResults(body, statements, memory, undone)
+}
+
+// readResults is the function of the same name for an answer in this format.
+func (f format) readResults(body []byte, statements int, memory int64, undone bool) ([]engine.Result, *failure) {
+	d, err := decodeAnswer(body, statements, memory, f)
 	switch {
 	case errors.Is(err, engine.ErrTooLarge):
 		return nil, &failure{reason: engine.ErrTooLarge, err: err}
@@ -71,8 +76,8 @@ type decoded struct {
 // float64, unless they are reals. Strings are copied, so data may be reused. The error is about
 // the syntax of the answer; errors that the answer reports are in the result. What is decoded
 // takes at most memory bytes; if it needs more the error is [engine.ErrTooLarge].
-func decodeAnswer(data []byte, want int, memory int64) (decoded, error) {
-	p := parser{memory: memory}
+func decodeAnswer(data []byte, want int, memory int64, f format) (decoded, error) {
+	p := parser{memory: memory, format: f}
 	p.Text = unsafe.String(unsafe.SliceData(data), len(data)) // nothing keeps a part of it
 	out := decoded{failed: -1}
 	sawResults := false
@@ -268,7 +273,7 @@ func classOf(decl string) class {
 		return classInt
 	case strings.Contains(s, "char"), strings.Contains(s, "clob"), strings.Contains(s, "text"):
 		return classOther
-	case s == "blob":
+	case strings.Contains(s, "blob"):
 		return classBlob
 	case strings.Contains(s, "real"), strings.Contains(s, "floa"), strings.Contains(s, "doub"):
 		return classReal
@@ -281,22 +286,31 @@ func classOf(decl string) class {
 func (p *parser) value(cl class) (v engine.Value, problem string, err error) {
 	switch p.Next() {
 	case '"':
+		from := p.Pos
 		s, err := p.string()
-		if err == nil && cl == classBlob {
+		if err != nil {
+			return v, "", err
+		}
+		if p.format.refusesReplaced && hasReplacedBytes(p.Text[from:p.Pos]) {
+			return v, "rqlite has replaced bytes that are not UTF-8: select hex() of the value instead", nil
+		}
+		if cl == classBlob && !p.format.blobArrays {
 			// Blobs arrive in base64. A text in a blob column does not, and is
 			// rarely valid base64.
 			if b, err := base64.StdEncoding.Strict().DecodeString(s); err == nil {
 				return engine.Blob(string(b)), "", nil
 			}
 		}
-		return engine.Text(s), "", err
+		return engine.Text(s), "", nil
 	case 'n':
 		return engine.Null(), "", p.skip()
 	case 't':
 		return engine.Int(1), "", p.skip()
 	case 'f':
 		return engine.Int(0), "", p.skip()
-	case '[', '{':
+	case '[':
+		return p.blob()
+	case '{':
 		return v, "not a scalar", p.skip()
 	}
 	text, err := p.number()

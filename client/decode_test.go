@@ -21,7 +21,7 @@ func TestMissingCountsAreZero(t *testing.T) {
 		`{"results":[{"rows_affected":1,"last_insert_id":2}]}`: {1, 2},
 		`{"results":[{"rows_affected":null}]}`:                 {0, 0},
 	} {
-		d, err := decodeAnswer([]byte(body), 1, 1<<20)
+		d, err := decodeAnswer([]byte(body), 1, 1<<20, format{})
 		if err != nil {
 			t.Errorf("%s: %v", body, err)
 			continue
@@ -30,7 +30,7 @@ func TestMissingCountsAreZero(t *testing.T) {
 			t.Errorf("%s: %v, want %v", body, got, want)
 		}
 	}
-	d, err := decodeAnswer([]byte(`{"results":[{},{"rows_affected":1}]}`), 2, 1<<20)
+	d, err := decodeAnswer([]byte(`{"results":[{},{"rows_affected":1}]}`), 2, 1<<20, format{})
 	if err != nil || d.results[0].RowsAffected != 0 || d.results[1].RowsAffected != 1 {
 		t.Errorf("a count went to another statement: %+v, %v", d.results, err)
 	}
@@ -74,12 +74,14 @@ func TestNumbersAreExact(t *testing.T) {
 		{"", "7.25", engine.Float(7.25), ""},
 		{"", "100000000000000000000", engine.Float(1e20), ""},
 		{"blob", `"AP8="`, engine.Blob("\x00\xff"), ""},
+		{"blob(16)", `"AP8="`, engine.Blob("\x00\xff"), ""},
+		{"uuid", `[0, 255]`, engine.Blob("\x00\xff"), ""},
 		{"blob", `"not base64"`, engine.Text("not base64"), ""},
 		{"text", `"AP8="`, engine.Text("AP8="), ""},
 		{"varchar(10)", `"x"`, engine.Text("x"), ""},
 	} {
 		body := `{"results":[{"columns":["id","v"],"types":["text",` + strconv.Quote(c.typ) + `],"values":[["a",` + c.token + `]]}]}`
-		d, err := decodeAnswer([]byte(body), 1, 1<<20)
+		d, err := decodeAnswer([]byte(body), 1, 1<<20, format{})
 		if err != nil {
 			t.Errorf("%s %s: %v", c.typ, c.token, err)
 			continue
@@ -105,7 +107,7 @@ func TestColumnsAreFoundByName(t *testing.T) {
 		`{"results":[{"values":[["a",3]],"types":["text","integer"],"columns":["id","v"],"time":0.1}]}`,
 		`{"time":1e-3, "results" : [ { "columns":["id","v"], "extra":{"a":[1,{"b":null}]}, "types":["text","integer"], "values":[ ["a", 3] ] } ] } ` + "\n",
 	} {
-		d, err := decodeAnswer([]byte(body), 1, 1<<20)
+		d, err := decodeAnswer([]byte(body), 1, 1<<20, format{})
 		if err != nil {
 			t.Errorf("%s: %v", body, err)
 			continue
@@ -122,7 +124,7 @@ func TestColumnsAreFoundByName(t *testing.T) {
 }
 
 func TestMissingRowsAreNoRows(t *testing.T) {
-	d, err := decodeAnswer([]byte(`{"results":[{"columns":["id"],"types":["integer"]},{"columns":["id"],"types":["integer"],"values":[]}]}`), 2, 1<<20)
+	d, err := decodeAnswer([]byte(`{"results":[{"columns":["id"],"types":["integer"]},{"columns":["id"],"types":["integer"],"values":[]}]}`), 2, 1<<20, format{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -151,18 +153,18 @@ func TestMalformedAnswersAreRefused(t *testing.T) {
 		"{\"results\":[{\"columns\":[\"a\nb\"]}]}", `{"results":[{"columns":["\x"]}]}`, `{"results":[{"columns":["\u12"]}]}`,
 		`{"results":[{"x":` + strings.Repeat("[", 100_000) + `]}]}`,
 	} {
-		if _, err := decodeAnswer([]byte(body), 1, 1<<20); err == nil {
+		if _, err := decodeAnswer([]byte(body), 1, 1<<20, format{}); err == nil {
 			t.Errorf("%.80s: accepted", body)
 		}
 	}
 }
 
 func TestErrorsInAnswersAreFound(t *testing.T) {
-	d, err := decodeAnswer([]byte(`{"results":[],"error":"leadership \u003cl\u003e"}`), 1, 1<<20)
+	d, err := decodeAnswer([]byte(`{"results":[],"error":"leadership \u003cl\u003e"}`), 1, 1<<20, format{})
 	if err != nil || !d.hasTop || d.top != "leadership <l>" {
 		t.Errorf("%+v, %v", d, err)
 	}
-	d, err = decodeAnswer([]byte(`{"results":[{"rows_affected":1},{"error":"UNIQUE constraint failed: t.id"}]}`), 3, 1<<20)
+	d, err = decodeAnswer([]byte(`{"results":[{"rows_affected":1},{"error":"UNIQUE constraint failed: t.id"}]}`), 3, 1<<20, format{})
 	if err != nil || d.failed != 1 || d.message != "UNIQUE constraint failed: t.id" || d.hasTop {
 		t.Errorf("%+v, %v", d, err)
 	}
@@ -195,6 +197,7 @@ func FuzzDecode(f *testing.F) {
 		`{"results":[],"error":"leadership lost while committing log"}`,
 		`{"results":[{"columns":["a"],"types":["integer"],"values":[[9223372036854775808]]}]}`,
 		`{"results":[{"rows_affected":1}]}x`,
+		`{"results":[{"columns":["b"],"types":["blob"],"values":[[[0,255]],[[]],[[256]],["\\\ufffd"]]}]}`,
 		`<html><body>502</body></html>`,
 		``,
 	} {
@@ -202,7 +205,10 @@ func FuzzDecode(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
 		before := string(data)
-		d, err := decodeAnswer(data, 4, 1<<20)
+		if _, err := decodeAnswer(data, 4, 1<<20, format{blobArrays: true, refusesReplaced: true}); err == nil && !json.Valid(data) {
+			t.Fatalf("accepted invalid JSON for the application: %q", data)
+		}
+		d, err := decodeAnswer(data, 4, 1<<20, format{})
 		if string(data) != before {
 			t.Fatal("the answer was changed")
 		}
@@ -266,7 +272,7 @@ func FuzzNumber(f *testing.F) {
 // An empty name takes three bytes in an answer and sixteen in memory.
 func TestEndlessColumnsAreRefusedEarly(t *testing.T) {
 	widest := strings.Repeat(`"",`, 32766) + `""`
-	if _, err := decodeAnswer([]byte(`{"results":[{"columns":[`+widest+`],"types":[`+widest+`]}]}`), 1, 256<<20); err != nil {
+	if _, err := decodeAnswer([]byte(`{"results":[{"columns":[`+widest+`],"types":[`+widest+`]}]}`), 1, 256<<20, format{}); err != nil {
 		t.Errorf("the widest result that SQLite can have: %v", err)
 	}
 	for name, shape := range map[string][3]string{

@@ -16,10 +16,10 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Define runs schema statements in one transaction. Each must be idempotent; one that adds a
-// column which is already there counts as done, and the others are sent again without it. Since
-// repeating them is safe, Define goes on after an unknown outcome, until ctx ends. It fails with the
-// same errors as [Engine.Exec]. It logs a warning for a default, trigger or view that reads the clock or draws random values.
+// Define runs schema statements in one transaction. Each statement must be idempotent, because Define retries after an unknown
+// outcome until ctx ends. A statement that adds an existing column is skipped. The errors are those of [Engine.Exec].
+//
+// Define logs a warning for a column default, trigger or view that reads the clock or draws random values.
 func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	if len(ddl) == 0 {
 		return e.usable("define")

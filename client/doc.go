@@ -1,89 +1,102 @@
-// Package client is the rqlite engine: it stores Quorate's executions in an rqlite cluster, over
-// HTTP.
+// Package client connects Quorate to an rqlite cluster over HTTP. It finds the leader, follows it when it changes, and
+// retries a request whenever that is safe.
+//
+// Most programs only pass [Cluster] to actor.Open, fleet.Open or store.Open:
 //
 //	s, err := actor.Open(ctx, client.Cluster([]string{"http://node1:4001", "http://node2:4001"}))
 //	if err != nil {
 //		return err
 //	}
 //	defer s.Close(ctx)
-//	done, err := s.Commit(ctx, &store.Commit{Execution: store.NewExecution("invoice")}).Await(ctx)
 //
-// [Open] returns the [Engine] itself, for programs that bring their own SQL.
+// To run your own SQL without a store, call [Open], which returns the [Engine]. docs/rqlite.md explains how to set up a
+// cluster.
 //
-// # What happens to a request
+// # Guarantees
 //
-// It goes directly to the leader, since a follower that forwards a write may do so twice. If that
-// node does not lead, or cannot be reached, one search finds the new leader for all callers, with a
-// handful of requests per second, and one request tries the new leader before the others follow. A
-// write is sent again only if it was surely not applied; a read also if it may have been answered.
-// If a request hangs for half a second, the client asks the other nodes whether they have another
-// leader; if they do, it gives up at the old one at once. If they reach the leader and the client does not,
-// requests go through one of them, as behind a load balancer, until the leader answers again.
+//   - [Engine.Exec] applies its statements atomically and at most once. It resends them only if they were certainly not
+//     applied.
+//   - The error of a write says whether the write was not applied, was applied, or has an unknown outcome.
+//   - A read is retried after any temporary failure, until its context ends.
+//   - A linearizable read sees every write that was acknowledged before the read began. By default there is a rare
+//     exception after the leader has been paused, which [WithStrongReads] removes. See "What a read sees" in docs/rqlite.md.
+//   - Errors and logs never contain credentials. Text that they quote from a server is limited to one line of 1 KiB.
 //
-// A node whose disk is full is avoided for 30 s. If it stays leader without being able to store
-// rows, it is asked to step down, for which the user needs rqlite's permission "leader-ops".
+// # Failover
 //
-// The first worker gives a store an identity in quorate_migrations, which backups and "quorate copy" take along. An engine
-// that was opened after that, or serves a worker, asks each new connection for it, and refuses another store with
-// [engine.ErrUnavailable]. A store whose identity is younger than the engine's last new connection is taken for a restore
-// of an older backup, with a warning.
+// The client sends requests directly to the leader, because a follower that forwards a write may send it twice. When the
+// leader is lost, all callers share one search for its successor, which makes a few requests per second. One request then
+// tries the new leader before the others follow.
+//
+// If a request hangs for half a second, the client asks the other nodes which node leads. If they have elected a new leader,
+// the client abandons its requests to the old one. If they can reach the leader but the client cannot, the client sends
+// its requests through a follower until the leader responds again.
+//
+// A node whose disk is full is avoided for 30 s. If it remains the leader although it cannot store rows, the client asks it
+// to step down. That requires rqlite's permission "leader-ops".
 //
 // # Behind a load balancer
 //
-// One address in front of the nodes is enough. If the address that the leader advertises has never
-// answered, requests go to the configured one, and the node that gets them forwards them. A write then
-// leaves a token in the table quorate_forwarded, so that a second copy does nothing; if there was one,
-// the error is [engine.ErrApplied], which the store settles by itself. The first such write creates the
-// table, and it keeps the last 100,000 tokens. A hung node is noticed only by [WithAttemptTimeout].
+// The address of a load balancer can be the only URL. If the leader's advertised address is unreachable, or leads to a
+// different cluster, the client uses the configured address, and the node that receives a request forwards it.
 //
-// Requests are also forwarded if another cluster listens at the leader's address, as localhost may through a tunnel.
-// During a change of leader, the error of a forwarded write may be [engine.ErrOutcomeUnknown]. rqlite cannot forward
-// text that is not UTF-8, which only another program can write. A read of such a row is retried until the balancer
-// picks the leader, so avoid balancers that pin a client to one node.
+// Each forwarded write inserts a token into the table quorate_forwarded, so that a duplicate has no effect. The first such
+// write creates the table, which keeps the last 100,000 tokens. If a write was duplicated, its error matches
+// [engine.ErrApplied]. During a change of leader, the error may match [engine.ErrOutcomeUnknown]. The store handles both.
+//
+// Behind a load balancer, only [WithAttemptTimeout] detects a node that hangs, and only [WithStrongReads] protects
+// against stale reads. Avoid load balancers that pin a client to one node: rqlite cannot forward text that is not UTF-8,
+// so a read of such text is retried until it reaches the leader directly. Quorate itself never writes such text.
 //
 // # Who gets the credentials
 //
-// Every request carries them, and requests go to these nodes only:
-//   - the configured ones, at the very URLs that were given;
-//   - those that a node of this set lists as nodes of its cluster, at most 128 of them, and never one
-//     without TLS if the node that lists it has TLS. [WithConfiguredNodesOnly] leaves these out.
+// Every request carries the credentials. The client sends requests only to:
+//   - the URLs that you have configured;
+//   - up to 128 nodes that a known node lists as members of its cluster, unless you use [WithConfiguredNodesOnly]. A node
+//     with TLS cannot add a node without TLS.
 //
-// A listed address may lead elsewhere from here, as localhost does through a tunnel. So it gets none of the
-// application's statements until it has shown that it shares the Raft log of the configured nodes. That takes
-// four reads at the level strong, once for each engine, and rqlite 8.38.1.
+// A redirect is followed only to one of these nodes, with the same method, body and parameters.
 //
-// A redirect can only choose among these nodes. It is followed as POST, with the whole body and parameters.
+// # Protection against the wrong cluster
+//
+// An advertised address can lead to a different cluster, as localhost does when you connect through a tunnel. Before a
+// discovered node gets any of your statements, the client checks that it shares the Raft log of the configured nodes.
+// The check takes four strong reads per node, and requires rqlite 8.38.1.
+//
+// The first worker also records an identity for the store in quorate_migrations. Backups and "quorate copy" preserve it.
+// An engine that is opened later, or that serves a worker, checks the identity on each new connection, and refuses a
+// different store with [engine.ErrUnavailable]. If the identity was created after the engine's last check, the engine
+// assumes that an older backup was restored, logs a warning, and continues.
 //
 // # Your own SQL
 //
-// Each node runs a write for itself, so the client puts its own time and random values into the statement. docs/rqlite.md
-// has the common differences from SQLite. These are the others:
+// Every node executes a write separately, so the client substitutes the current time and random values before it sends a
+// statement. docs/rqlite.md lists the common differences from SQLite, and [Engine.Query] lists those in returned values.
+// These are the rare ones:
 //
-//   - The client cannot do that for a column's default, a trigger or a view, and warns of those in [Open] and
-//     [Engine.Define]. So do not write from a view that reads the clock, such as quorate_jobs.
-//   - randomblob() for several rows of an UPDATE or SELECT is refused. So is a size that is neither a number nor an
-//     argument, and so is total_changes(). Pass the values as arguments.
+//   - The client cannot substitute values in a column default, a trigger or a view. [Open] and [Engine.Define] log a warning
+//     about those. Do not write rows that you select from a view that reads the clock, such as quorate_jobs.
+//   - randomblob() is refused for several rows of an UPDATE or SELECT, and with a size that is neither a number nor an
+//     argument. total_changes() is refused too. Pass the values as arguments.
 //   - random() for several rows fails in an aggregate and in a recursive query. It also fails in a condition or window over
-//     a join, a view or a table without rowids. Where it works it is evenly spread, but four of its values give away the
-//     others.
-//   - random() goes by rowids in a SELECT from one table. Over a join, a view, groups, a WITH or a table without rowids it goes
-//     by the order of reading, as randomblob() does in any SELECT with FROM. Each node plans by its own statistics, so they
-//     may then differ, and the client warns. It does not warn of a LIMIT without a full ORDER BY, which has the same risk.
-//   - A VACUUM of one node may change the rowids of a table that has no INTEGER PRIMARY KEY, and with them its random values.
-//   - A write may miss an index on a function for times during the first second after somebody else has made it.
-//   - 'localtime' and 'utc' go by each node's zone, and the client warns of them. Give all nodes one zone.
-//   - last_insert_rowid() and changes() start at 0 on a node that has restarted. Use them only after their write, in the
-//     same commit.
-//   - [Engine.Query] returns a DATE, DATETIME or TIMESTAMP column as RFC 3339. It takes an integer there for Unix time, and
-//     a text that is no time for the year 1. A BOOLEAN is 0 or 1. To get what is stored in a column at, select +at.
-//   - rqlite returns the rows of RETURNING only if its own parser understands the statement. It does not understand
-//     names in square brackets, for example. Such a write is applied, and its error is [engine.ErrApplied].
-//   - An argument of the form x'…' is refused, since rqlite would store a blob. Pass bytes, and cast them.
+//     a join, a view or a table without rowids. Elsewhere its values are uniform, but any four of them reveal the rest.
+//   - In a SELECT from one table, random() is derived from the rowid. Over a join, a view, groups, a WITH or a table without
+//     rowids, it depends on the order in which rows are read. So does randomblob() in any SELECT with FROM. Nodes can choose
+//     different query plans and then diverge, so the client logs a warning. A LIMIT without a full ORDER BY has the same
+//     risk, but gets no warning.
+//   - A VACUUM on one node may change the rowids of a table that has no INTEGER PRIMARY KEY, and so its random values.
+//   - For one second after another client has created an index on a date or time function, a write may not use that index.
+//   - 'localtime' and 'utc' depend on each node's time zone, so the client logs a warning. Give all nodes the same zone.
+//   - last_insert_rowid() and changes() start at 0 on a node that has restarted. Use them only in the same commit as the
+//     write that they refer to.
+//   - rqlite returns the rows of RETURNING only if its own parser understands the statement. For example, it does not
+//     understand names in square brackets. Such a write is applied, and its error matches [engine.ErrApplied].
+//   - A text argument of the form x'…' is refused, because rqlite would store a blob. Pass bytes, and cast them to text.
 //
 // # What an error means
 //
-// A URL or an option that cannot be used is an [*engine.InvalidError]. All other errors are
-// [*engine.Error] and match one of three kinds:
+// An invalid URL or option is reported as an [*engine.InvalidError]. Every other error is an [*engine.Error], and matches
+// one of three kinds:
 //
 //	situation                                          kind                      reason
 //	no node reachable, or no leader, until ctx ended   engine.ErrNotApplied      engine.ErrUnavailable, engine.ErrNoLeader
@@ -103,6 +116,5 @@
 //	an answer that makes no sense                      engine.ErrOutcomeUnknown  engine.ErrProtocol
 //	the engine is closed                               by what was sent          engine.ErrClosed
 //
-// Reads change nothing, so their errors are always engine.ErrNotApplied. What an error or the log
-// quotes of a server is on one line, at most 1 KiB long, and without the credentials.
+// A read changes nothing, so its error always matches [engine.ErrNotApplied].
 package client

@@ -44,6 +44,9 @@ type node struct {
 	downTill time.Time // leave it alone until then
 	fullTill time.Time // its disk was full; prefer others until then
 	flights  map[*flight]struct{}
+
+	lastAnswer   time.Time
+	silenceEnded time.Time // when it last answered after a long silence: see stale.go
 }
 
 // slots is a counting semaphore: a send takes one.
@@ -91,8 +94,13 @@ func (n *node) noteVersion(s string) {
 func (n *node) noteAnswer() {
 	n.answered.Store(true)
 	n.mu.Lock()
+	defer n.mu.Unlock()
 	n.failures, n.downTill = 0, time.Time{}
-	n.mu.Unlock()
+	now := time.Now()
+	if now.Sub(n.lastAnswer) >= longSilence {
+		n.silenceEnded = now
+	}
+	n.lastAnswer = now
 }
 
 func (n *node) noteSilence() {
@@ -167,7 +175,7 @@ func newEndpoints(urls []string, o *options) (*endpoints, error) {
 		return nil, err
 	}
 	user, pass, hasAuth := o.username, o.password, o.hasAuth
-	secrets := []string{pass, user + ":" + pass}
+	secrets := secretsOf(user, pass)
 	for i, u := range parsed {
 		field := fmt.Sprintf("node URL %d", i+1)
 		if o.tls != nil && u.Scheme != "https" {
@@ -178,7 +186,7 @@ func newEndpoints(urls []string, o *options) (*endpoints, error) {
 		}
 		name := u.User.Username()
 		p, _ := u.User.Password()
-		secrets = append(secrets, p, name+":"+p)
+		secrets = append(secrets, secretsOf(name, p)...)
 		switch {
 		case o.hasAuth:
 		case strings.ContainsFunc(name+p, isControl):
@@ -206,6 +214,14 @@ func newEndpoints(urls []string, o *options) (*endpoints, error) {
 		n.mayBalance = !e.fixed || len(e.nodes) == 1 // see WithConfiguredNodesOnly
 	}
 	return e, nil
+}
+
+// secretsOf returns the texts that errors and logs must hide for these credentials.
+func secretsOf(user, password string) []string {
+	if user == "" && password == "" {
+		return nil // A colon alone is no secret.
+	}
+	return []string{password, user + ":" + password}
 }
 
 func (e *endpoints) newNode(base url.URL, configured bool) *node {

@@ -21,12 +21,11 @@ import (
 //
 // Times, ids and random values always come from the client, also where SQL asks for them: see replicate.go.
 //
-// The level strong writes each read into the Raft log, whereas linearizable gives the same answer after a heartbeat.
-// But after a change of its members, an idle cluster answers no linearizable read until something is written. That is
-// when a read falls back to strong.
+// The level strong writes each read into the Raft log. The level linearizable needs only a heartbeat, so it is the default,
+// although a leader that was paused can answer it with old data: see stale.go. After a change of its members, an idle
+// cluster answers no linearizable read until something is written. A read then falls back to strong.
 
-// Engine is an rqlite cluster as an [engine.Engine]. It is safe for concurrent
-// use. See [Open].
+// Engine implements [engine.Engine] for an rqlite cluster. Create one with [Open]. It is safe for concurrent use.
 type Engine struct {
 	c      *cluster
 	rows   int // per statement
@@ -39,22 +38,16 @@ const defaultRows = 1024
 
 var _ engine.Engine = (*Engine)(nil)
 
-// Exec runs stmts in one transaction, in order, and returns one result for each.
+// Exec runs stmts in one transaction, in order, and returns one result for each. Where a statement reads the clock or draws
+// random values, this process supplies them.
 //
-// The list goes to the leader in one request. What was surely not applied is
-// sent again, to the leader of the moment, until ctx ends; then the error is
-// [engine.ErrNotApplied] with reason [engine.ErrUnavailable], and wraps the
-// context's error and the last failure. When a request may have been applied,
-// but there is no answer, Exec returns an error that is
-// [engine.ErrOutcomeUnknown] at once and sends nothing again.
+// The statements go to the leader in one request. After a temporary failure that certainly left them unapplied, Exec retries
+// until ctx ends. The error then matches [engine.ErrNotApplied] and [engine.ErrUnavailable], and wraps the context's error
+// and the last failure. If the statements may have been applied, Exec does not retry, and the error matches
+// [engine.ErrOutcomeUnknown]. If they were applied but their results are unreadable, it matches [engine.ErrApplied].
 //
-// Where a statement reads the clock, it gets this process's time, and its random values are drawn here.
-//
-// Other errors are not applied: a statement that the database refuses, or that cannot have one result on all nodes
-// ([*engine.StatementError]), one that cannot be sent unchanged
-// ([*engine.InvalidError]), refused credentials ([engine.ErrUnauthorized]), untrusted
-// TLS ([engine.ErrInsecure]), a closed engine ([engine.ErrClosed]). A write whose
-// results are lost or unreadable is [engine.ErrApplied].
+// A statement that the database refuses, or that could give different results on different nodes, is reported as an
+// [*engine.StatementError]. The package documentation lists all errors.
 func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	if len(stmts) == 0 {
 		return nil, e.usable("exec")
@@ -108,11 +101,14 @@ func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen 
 			cl.whole = false
 		}
 	}
+	if returning && isFromApplication(ctx) {
+		cl.askForExactValues()
+	}
 	var results []engine.Result
 	cl.accept = func(body []byte, v version) (f *failure) {
 		// Before a certain version a failing list with RETURNING in it was not always
 		// undone.
-		results, f = readResults(body, len(stmts), e.c.maxResponse, !returning || !v.before(rollbackSince))
+		results, f = cl.format(v).readResults(body, len(stmts), e.c.maxResponse, !returning || !v.before(rollbackSince))
 		if f != nil {
 			return f.afterReceipt(receiptLen)
 		}
@@ -130,15 +126,21 @@ func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen 
 	return results, nil
 }
 
-// Query runs read-only stmts on one snapshot and returns one result for each.
+// Query runs read-only stmts on one snapshot and returns one result for each. Each text must hold a single statement.
 //
-// [engine.Linearizable] and [engine.Weak] queries go to the leader,
-// [engine.Stale] ones to any node. Servers older than 8.32.4 get the level
-// strong in place of linearizable, and so do newer ones that wait in vain to be up to date.
-// Since reads are safe to repeat, Query sends
-// them again after any failure that may pass, until ctx ends. All its errors are
-// [engine.ErrNotApplied], with the same reasons as [Engine.Exec]. A value that
-// cannot be represented exactly is a [*DecodeError].
+// [engine.Linearizable] and [engine.Weak] queries go to the leader, and [engine.Stale] queries go to any node. "What a read
+// sees" in docs/rqlite.md states what a linearizable query guarantees. Such a query is sent at rqlite's level "strong" with
+// [WithStrongReads], to servers older than 8.32.4, and after the leader has timed out waiting to apply its log.
+//
+// Query retries after any temporary failure, until ctx ends. All its errors match [engine.ErrNotApplied], with the same
+// reasons as those of [Engine.Exec].
+//
+// The values are those that embedded SQLite returns, except where rqlite converts them:
+//   - A blob from an expression, an untyped column or a text column is returned as text. If it is not valid UTF-8, rqlite
+//     corrupts it, and Query fails with a [*DecodeError]. Select hex(x) instead.
+//   - A DATE, DATETIME or TIMESTAMP column is returned in RFC 3339 format. An integer is taken for Unix time, and a text
+//     that is not a time becomes the year 1. A BOOLEAN column is returned as 0 or 1. Select +x to get the stored value.
+//   - A whole number can change between integer and real if its column mixes the two, or if it is a real above 2^53.
 func (e *Engine) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
 	if len(stmts) == 0 {
 		return nil, e.usable("query")
@@ -157,13 +159,20 @@ func (e *Engine) Query(ctx context.Context, level engine.Consistency, stmts []en
 	default:
 		return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Err: fmt.Errorf("invalid consistency level %d", level)}
 	}
+	if isFromApplication(ctx) {
+		var err error
+		if stmts, err = prepareQueries(stmts); err != nil {
+			return nil, err
+		}
+		cl.askForExactValues()
+	}
 	cl.query += "&norwtime" // see asWritten
 	if len(stmts) > 1 {
 		cl.query += "&transaction"
 	}
 	var results []engine.Result
-	cl.accept = func(body []byte, _ version) (f *failure) {
-		results, f = readResults(body, len(stmts), e.c.maxResponse, true)
+	cl.accept = func(body []byte, v version) (f *failure) {
+		results, f = cl.format(v).readResults(body, len(stmts), e.c.maxResponse, true)
 		return f
 	}
 	if err := e.send(ctx, &cl, stmts); err != nil {
@@ -196,18 +205,15 @@ func (e *Engine) usable(op string) error {
 	return nil
 }
 
-// Traits describes rqlite over HTTP: up to 32,766 parameters per statement, and
-// many rows per statement, since the server parses the text of each statement.
-// If Open met a server older than 9.4.2, which does not always undo a list in which a statement
-// with RETURNING fails, it is one row per statement, which needs no RETURNING.
-// Measured on three nodes, the rows per second that multi-row inserts reach grow
-// with their size up to 1 MiB and fall beyond 2 MiB.
+// Traits returns the limits by which the store sizes its requests: up to 32,766 parameters and 1,024 rows per statement, and
+// 1 MiB per batch. If [Open] found a server older than 9.4.2, the limit is one row per statement. Statements with more rows
+// need RETURNING, after whose failure those servers do not always roll back.
 func (e *Engine) Traits() engine.Traits {
 	return engine.Traits{
 		Name:             "rqlite",
 		MaxParams:        32766,
 		RowsPerStatement: e.rows,
-		MaxBatchBytes:    1 << 20,
+		MaxBatchBytes:    1 << 20, // On three nodes, throughput grows up to this size and falls beyond 2 MiB.
 		Writers:          4,
 		Readers:          4,
 		OwnClock:         true,
@@ -217,9 +223,8 @@ func (e *Engine) Traits() engine.Traits {
 // Stats returns a snapshot of the engine's counters. It does not block.
 func (e *Engine) Stats() Stats { return e.c.stats.snapshot() }
 
-// Close ends all calls that are under way, closes all connections, and returns
-// when no goroutine of the engine is left. Later calls fail with
-// [engine.ErrClosed]. Closing twice is no error.
+// Close cancels all calls in progress, closes all connections, and waits for the engine's goroutines to exit. Later calls
+// fail with [engine.ErrClosed]. It is safe to call Close more than once.
 func (e *Engine) Close() error {
 	if e.closed.Swap(true) {
 		return nil
@@ -242,5 +247,5 @@ func (e *Engine) String() string {
 	return b.String()
 }
 
-// GoString is String, so that no format prints credentials.
+// GoString returns the same text as [Engine.String], so that %#v does not print credentials.
 func (e *Engine) GoString() string { return e.String() }

@@ -13,6 +13,7 @@ const maxDepth = 64
 // parser walks over an answer.
 type parser struct {
 	jsontext.Scanner
+	format  format
 	memory  int64 // what may still be kept, in bytes
 	scratch []byte
 }

@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Option changes how [Open] sets up an engine. Open checks all options together: a
-// bad one is an [*engine.InvalidError]. Zero and nil mean the default.
+// Option configures the engine that [Open] or [Cluster] creates. Open reports an invalid option as an [*engine.InvalidError].
+// A zero or nil argument selects the default.
 type Option func(*options)
 
 type options struct {
@@ -22,6 +22,7 @@ type options struct {
 	hasAuth            bool
 	configuredOnly     bool
 	tuneNodes          bool
+	strongReads        bool
 
 	tls    *tls.Config
 	dial   dialFunc
@@ -59,19 +60,30 @@ func newOptions(opts []Option) (*options, error) {
 
 func isControl(r rune) bool { return r < 0x20 || r == 0x7f }
 
-// WithBasicAuth sets the credentials. It overrides those in URLs. Unlike there,
-// nothing is percent-encoded here. See the package's documentation for who gets them.
+// WithBasicAuth sets the user name and password, and overrides any in the URLs. Do not percent-encode them. The package
+// documentation says which nodes receive them.
 func WithBasicAuth(username, password string) Option {
 	return func(o *options) { o.username, o.password, o.hasAuth = username, password, true }
 }
 
-// WithConfiguredNodesOnly sends requests, and with them the credentials, to no node
-// but those whose URLs were given to [Open]. Give all nodes that may lead then: a
-// leader that is not among them is not followed. A single URL may be a load balancer: the
-// nodes behind it forward requests to their leader. By default the nodes that a known node
-// lists belong to the cluster as well.
+// WithConfiguredNodesOnly sends requests and credentials only to the URLs that were passed to [Open]. By default, the client
+// also uses the nodes that it discovers.
+//
+// List every node that can become the leader, because the client does not follow a redirect to any other. Alternatively, pass
+// a single URL, such as that of a load balancer. The node that receives a request then forwards it to the leader.
 func WithConfiguredNodesOnly() Option {
 	return func(o *options) { o.configuredOnly = true }
+}
+
+// WithStrongReads sends every [engine.Linearizable] read, including the store's loads, through the Raft log. rqlite calls
+// this the consistency level "strong". Such a read is never stale, even if the leader was paused or is behind a load
+// balancer. Weak and stale reads are not affected. "What a read sees" in docs/rqlite.md compares this with the default.
+//
+// Each read then costs about as much as a write, and fails if the nodes' disks are full. Every node runs the query, and
+// applies no write until it has finished. The nodes therefore cancel a query after half of [WithAttemptTimeout], which
+// is 5 s by default. Run slow queries at the level [engine.Weak].
+func WithStrongReads() Option {
+	return func(o *options) { o.strongReads = true }
 }
 
 // WithNodeTuning lets each node write with a page cache of 64 MiB instead of 2, and keep temporary
@@ -89,10 +101,9 @@ func WithNodeTuning() Option {
 	return func(o *options) { o.tuneNodes = true }
 }
 
-// WithTLS sets the TLS configuration: the authorities to trust and, for mutual TLS,
-// the client's certificate. All URLs must begin with https then. The configuration is
-// copied; connections speak HTTP/1.1 whatever NextProtos says. By default the system's
-// authorities are trusted and TLS 1.2 is the least version.
+// WithTLS sets the TLS configuration, such as the trusted certificate authorities and a client certificate. All URLs must
+// then begin with https. The configuration is copied, and its NextProtos is ignored, because the client always uses HTTP/1.1.
+// By default, the client trusts the system's authorities and requires TLS 1.2 or later.
 func WithTLS(cfg *tls.Config) Option {
 	return func(o *options) { o.tls = cfg.Clone() }
 }
@@ -110,25 +121,24 @@ func WithLogger(l *slog.Logger) Option {
 	return func(o *options) { o.logger = l }
 }
 
-// WithMaxConns sets how many connections to one node there may be, by default 32. All
-// are kept open for reuse. Requests beyond that wait for a connection, as long as their
-// context allows. The store needs a handful; more than the default pays only if many
-// goroutines send requests of their own.
+// WithMaxConns limits the number of connections to each node. The default is 32. Connections are reused, and when all are
+// busy, a request waits for one until its context ends. The asynchronous store needs only a few. Raise the limit if many
+// goroutines use the engine or the synchronous store directly.
 func WithMaxConns(n int) Option {
 	return func(o *options) { o.maxConns = n }
 }
 
-// WithAttemptTimeout sets how long one attempt at a request may take, by default 10 s;
-// the caller's context bounds the whole call. The outcome of a write that is cut off is
-// unknown, while the server may still be busy with it, so a short time adds to the load
-// of a slow cluster. A hung leader is noticed sooner: after half a second the other nodes
-// are asked whether they have another one.
+// WithAttemptTimeout limits the duration of each attempt at a request. The default is 10 s. The caller's context limits the
+// whole call, including retries.
+//
+// A write that times out has an unknown outcome, and the server may still be working on it, so a short timeout adds load to a
+// slow cluster. Failover does not wait for this timeout, except behind a load balancer.
 func WithAttemptTimeout(d time.Duration) Option {
 	return func(o *options) { o.attemptTimeout = d }
 }
 
-// WithMaxResponse sets how many bytes an answer may have, by default 256 MiB. Its rows
-// may take as many again in memory. A larger answer fails with [engine.ErrTooLarge].
+// WithMaxResponse limits the size of a response. The default is 256 MiB. The decoded rows may use the same amount of memory
+// again. Each byte of a blob takes up to four bytes in a response. A larger response fails with [engine.ErrTooLarge].
 //
 // The store reads large states, events, spawns and trace steps in requests of about 16 MiB, which costs round trips within
 // its time limit. If the server's SQLite is older than 3.43, it logs a warning and does not split its reads. A page over
@@ -138,8 +148,7 @@ func WithMaxResponse(bytes int64) Option {
 	return func(o *options) { o.maxResponse = bytes }
 }
 
-// WithConnectAttempts sets how often [Open] tries to find a cluster that answers and has
-// a leader, by default 30 times.
+// WithConnectAttempts sets how many times [Open] tries to reach the cluster's leader. The default is 30.
 func WithConnectAttempts(n int) Option {
 	return func(o *options) { o.connectAttempts = n }
 }
@@ -150,15 +159,12 @@ func WithConnectInterval(d time.Duration) Option {
 	return func(o *options) { o.connectInterval = d }
 }
 
-// WithRateLimit bounds the calls that are sent to the cluster: in any period of t seconds
-// at most burst + t*perSecond, so after a quiet spell burst calls go at once. A call waits
-// for its turn as long as its context allows, and one that gives up leaves its turn to the
-// next. Retries of a call and the search for a leader are not counted; they have limits of
-// their own. By default there is no limit.
+// WithRateLimit limits the engine to perSecond calls per second, with bursts of up to burst calls. A call waits for its turn
+// until its context ends. By default there is no limit.
 //
-// It counts the requests of one engine, each of which may hold many commits. [Engine.Ping] is not counted. A fleet's polls
-// and lease renewals are, so leave room for them. Under a limit a worker asks for new events less often: it finds those of
-// other processes within 0.5 s, where it otherwise takes 0.15 s.
+// One call may contain many commits. Retries, confirmations of reads, the search for a leader and [Engine.Ping] are not
+// counted. A fleet's polls and lease renewals are counted, so leave room for them. With a limit, a worker polls less often:
+// it finds the events of other processes within 0.5 s instead of 0.15 s.
 func WithRateLimit(perSecond float64, burst int) Option {
 	return func(o *options) { o.perSecond, o.burst = perSecond, burst }
 }

@@ -46,7 +46,7 @@ func (e *Engine) replicate(ctx context.Context, stmts []engine.Statement) (repli
 			return w, refuseStatement("exec", i, err.Error())
 		}
 		e.note(r)
-		st.SQL = r.SQL
+		st.SQL = trimSQL(r.SQL)
 		if st.Returning {
 			st.SQL = appsql.SpaceAfterReturning(st.SQL)
 		}

@@ -4,8 +4,8 @@ import "sync/atomic"
 
 // Stats is a snapshot of an engine's counters since it was opened.
 type Stats struct {
-	// Requests is the number of HTTP requests sent for callers, retries among
-	// them.
+	// Requests is the number of HTTP requests sent for callers, including retries and
+	// the confirmations of reads.
 	Requests uint64
 	// Probes is the number of HTTP requests sent to find the leader.
 	Probes uint64
@@ -13,8 +13,8 @@ type Stats struct {
 	Retries uint64
 	// Redirects is the number of answers that named another node as leader.
 	Redirects uint64
-	// LeaderChanges is the number of times that a new leader was found, the
-	// first among them.
+	// LeaderChanges is the number of times that a new leader was found, including
+	// the first leader.
 	LeaderChanges uint64
 	// Unknown is the number of writes that ended with an unknown outcome.
 	Unknown uint64
@@ -22,7 +22,7 @@ type Stats struct {
 	Connections uint64
 	// OpenConnections is the number of network connections open now.
 	OpenConnections int64
-	// BytesSent and BytesReceived count all bytes on the network, TLS among them.
+	// BytesSent and BytesReceived count all bytes on the network, including TLS overhead.
 	BytesSent, BytesReceived uint64
 }
 

@@ -9,11 +9,11 @@ import (
 
 var _ engine.Troubled = (*Engine)(nil)
 
-// Trouble returns why no leader is known at the moment, or nil if one is. The
-// error matches [engine.ErrUnavailable], and [engine.ErrNoLeader] if the nodes
-// answered that there is none, and [engine.ErrFull] if the disk of one was full within 30 seconds.
-// For 10 seconds after [Engine.Exec] has failed with
-// [engine.ErrFull], it returns an error that matches that instead.
+// Trouble returns the reason why no leader is currently known, or nil if one is. The error matches [engine.ErrUnavailable].
+// It also matches [engine.ErrNoLeader] if the nodes have reported that they have no leader, and [engine.ErrFull] if a node's
+// disk was full in the last 30 s.
+//
+// For 10 s after [Engine.Exec] has failed with [engine.ErrFull], Trouble reports that failure instead.
 func (e *Engine) Trouble() error {
 	if full := e.c.fullness.Trouble(); full != nil {
 		return full

@@ -14,6 +14,9 @@ var (
 	// Older servers take a level they do not know for weak.
 	linearizableSince = version{8, 32, 4}
 
+	// blobArraysSince: older servers ignore the parameter blob_array.
+	blobArraysSince = version{8, 22, 0}
+
 	// rollbackSince: before it a failing statement with RETURNING did not always
 	// undo the statements before it.
 	rollbackSince = version{9, 4, 2}

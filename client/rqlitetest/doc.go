@@ -90,7 +90,8 @@
 // linearizable and strong see all that was committed before; weak and none read
 // the node's own state. All nodes read one database except those that lag, are
 // frozen, or were paused as leader or cut off; these get a copy when the next
-// write comes.
+// write comes. The real server is weaker in one case: a leader that resumes after
+// a pause can answer a linearizable read from its old state.
 //
 // The answers are compared with the real server's by a test in this
 // package: shapes, key order, counters, error texts, status codes and headers.

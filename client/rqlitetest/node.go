@@ -12,10 +12,14 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/quorate/quorate/internal/base/hidden"
 )
 
 // Node is one node of a [Cluster]. All methods are safe for concurrent use.
 type Node struct {
+	countsOldAcks
+
 	cluster  *Cluster
 	number   int
 	id       string
@@ -41,6 +45,7 @@ type Node struct {
 	paused     bool
 	isolated   bool
 	stale      bool          // was replaced as leader and has not noticed
+	hasOldAcks bool          // while stale: see countsOldAcks
 	stopped    chan struct{} // closed while the node is down
 	leads      bool          // takes itself for the leader
 	view       *Node         // the leader it knows of
@@ -49,6 +54,11 @@ type Node struct {
 	contact    time.Time // when it last heard of the leader; zero while in touch
 	copy       *replica  // nil while it is up to date
 }
+
+// countsOldAcks is a switch for the tests of this module, which reach it with [hidden.Of]. It adds a fault of the real
+// server to [Node.ResumeStale]: the node takes acknowledgements from before its pause as proof that it still leads. So it
+// serves linearizable reads from its old state, if they arrive before it has answered the first of them.
+type countsOldAcks = hidden.Field[atomic.Bool]
 
 type credentials struct {
 	on             bool
@@ -181,6 +191,7 @@ func (n *Node) ResumeStale(window time.Duration) {
 	n.paused = false
 	if n.leads && c.leader != n && window > 0 {
 		n.stale = true
+		n.hasOldAcks = hidden.Of(n).Load()
 		stopped := n.stopped
 		time.AfterFunc(window, func() {
 			c.mu.Lock()

@@ -79,6 +79,10 @@ func (n *Node) serveQuery(op *operation) outcome {
 		lvl = levelWeak // all nodes vote
 	}
 	term, leads := n.leadership()
+	if lvl == levelLinearizable && n.isConfirmedByOldAcks() {
+		defer n.consumeOldAcks()
+		return n.read(op, levelWeak)
+	}
 	if lvl == levelLinearizable {
 		strong, err := n.confirm(op, term, leads)
 		if err != nil {
@@ -185,6 +189,19 @@ func (n *Node) confirm(op *operation, term uint64, leads bool) (strong bool, err
 		return false, errNotLeader
 	}
 	return false, nil
+}
+
+// isConfirmedByOldAcks reports whether the node would serve a linearizable read although it has been replaced.
+func (n *Node) isConfirmedByOldAcks() bool {
+	n.cluster.mu.Lock()
+	defer n.cluster.mu.Unlock()
+	return n.stale && n.hasOldAcks && n.strongTerm == n.term
+}
+
+func (n *Node) consumeOldAcks() {
+	n.cluster.mu.Lock()
+	defer n.cluster.mu.Unlock()
+	n.hasOldAcks = false
 }
 
 // read serves a read from the node's own state.

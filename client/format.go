@@ -1,0 +1,71 @@
+package client
+
+import (
+	"context"
+	"strconv"
+	"strings"
+
+	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// rqlite's JSON loses information about bytes in two ways. A blob is sent in base64 by default, which cannot be told from a
+// text. And a blob from an expression, an untyped column or a text column is sent as a text, in which every byte that is
+// not UTF-8 is replaced. For the application's statements, the client avoids the first loss and reports the second.
+//
+// Quorate's own statements need neither. They read no blobs, and one row that another program has damaged must not fail
+// a whole batch of loads.
+
+// format says how to decode the values of an answer.
+type format struct {
+	blobArrays      bool // Blobs are arrays of numbers, so every string is a text.
+	refusesReplaced bool // A text with replaced bytes is an error.
+}
+
+// isFromApplication reports whether the context belongs to a call by the application rather than by Quorate.
+func isFromApplication(ctx context.Context) bool { return !byindex.IsMarked(ctx) }
+
+// askForExactValues makes the call ask for blobs as arrays, and refuse replaced bytes.
+func (cl *call) askForExactValues() {
+	cl.exact = true
+	cl.query = "blob_array&" + cl.query
+}
+
+// format returns the format in which a server of the given version answers the call.
+func (cl *call) format(v version) format {
+	return format{blobArrays: cl.exact && !v.before(blobArraysSince), refusesReplaced: cl.exact}
+}
+
+// hasReplacedBytes reports whether the server has replaced bytes in a valid JSON string. Its encoder writes the escape
+// \ufffd for such a byte, but does not escape a U+FFFD that is really in the text.
+func hasReplacedBytes(quoted string) bool {
+	for {
+		_, escape, found := strings.Cut(quoted, `\`)
+		if !found {
+			return false
+		}
+		if strings.HasPrefix(escape, "ufffd") {
+			return true
+		}
+		quoted = escape[1:]
+	}
+}
+
+// blob reads an array of bytes. Its results are those of [parser.value].
+func (p *parser) blob() (v engine.Value, problem string, err error) {
+	var bytes strings.Builder
+	err = p.array(func() error {
+		p.Next()
+		from := p.Pos
+		if err := p.skip(); err != nil {
+			return err
+		}
+		b, err := strconv.ParseUint(p.Text[from:p.Pos], 10, 8)
+		if err != nil {
+			problem = "not a scalar"
+		}
+		bytes.WriteByte(byte(b))
+		return p.take(1)
+	})
+	return engine.Blob(bytes.String()), problem, err
+}

@@ -138,8 +138,8 @@ func TestAJobDoesNotWaitForAResponseThatHangs(t *testing.T) {
 				return send()
 			})
 			s.job.Enqueue(t.Context(), 0)
-			extraWait := min(untilCommit, 125*time.Millisecond) + 10*time.Millisecond
-			s.wantOneStart(t, untilCommit+extraWait)
+			const untilNextPoll = time.Second + 10*time.Millisecond
+			s.wantOneStart(t, untilCommit+untilNextPoll)
 		}
 	})
 }

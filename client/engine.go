@@ -102,7 +102,7 @@ func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen 
 		}
 	}
 	if returning && isFromApplication(ctx) {
-		cl.askForExactValues()
+		cl.askForExactValues(e.c.maxResponse)
 	}
 	var results []engine.Result
 	cl.accept = func(body []byte, v version) (f *failure) {
@@ -164,7 +164,7 @@ func (e *Engine) Query(ctx context.Context, level engine.Consistency, stmts []en
 		if stmts, err = prepareQueries(stmts); err != nil {
 			return nil, err
 		}
-		cl.askForExactValues()
+		cl.askForExactValues(e.c.maxResponse)
 	}
 	cl.query += "&norwtime" // see asWritten
 	if len(stmts) > 1 {

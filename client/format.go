@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"math"
 	"strconv"
 	"strings"
 
@@ -26,7 +27,9 @@ type format struct {
 func isFromApplication(ctx context.Context) bool { return !byindex.IsMarked(ctx) }
 
 // askForExactValues makes the call ask for blobs as arrays, and refuse replaced bytes.
-func (cl *call) askForExactValues() {
+func (cl *call) askForExactValues(maxResponse int64) {
+	// An array is up to three times as long as base64. The decoded rows are still held to the limit itself.
+	cl.maxAnswer = max(maxResponse, 3*min(maxResponse, math.MaxInt64/4))
 	cl.exact = true
 	cl.query = "blob_array&" + cl.query
 }

@@ -138,7 +138,8 @@ func WithAttemptTimeout(d time.Duration) Option {
 }
 
 // WithMaxResponse limits the size of a response. The default is 256 MiB. The decoded rows may use the same amount of memory
-// again. Each byte of a blob takes up to four bytes in a response. A larger response fails with [engine.ErrTooLarge].
+// again. A larger response fails with [engine.ErrTooLarge]. The response to your own query may be three times as long,
+// because its blobs are sent as lists of numbers.
 //
 // The store reads large states, events, spawns and trace steps in requests of about 16 MiB, which costs round trips within
 // its time limit. If the server's SQLite is older than 3.43, it logs a warning and does not split its reads. A page over

@@ -305,6 +305,24 @@ func TestNumberOutOfRangeIsATypedError(t *testing.T) {
 	})
 }
 
+func TestABlobThatFitsInBase64IsNotTooLarge(t *testing.T) {
+	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, _ *client.Engine) {
+		const size = 70_000
+		e := open(t, c, client.WithMaxResponse(100_000))
+		if err := e.Define(t.Context(), []string{"CREATE TABLE files(data BLOB)"}); err != nil {
+			t.Fatal(err)
+		}
+		blob := engine.Blob(strings.Repeat("\xff", size))
+		if _, err := e.Exec(t.Context(), []engine.Statement{{SQL: "INSERT INTO files VALUES(?)", Args: []engine.Value{blob}}}); err != nil {
+			t.Fatal(err)
+		}
+		results, err := e.Query(t.Context(), engine.Linearizable, []engine.Statement{{SQL: "SELECT data FROM files"}})
+		if err != nil || results[0].Row(0)[0] != blob {
+			t.Errorf("the blob has not come back: %v", err)
+		}
+	})
+}
+
 func TestLargeAnswersAreBounded(t *testing.T) {
 	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, _ *client.Engine) {
 		e := open(t, c, client.WithMaxResponse(1<<20))

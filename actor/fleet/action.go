@@ -189,8 +189,7 @@ func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 // action for its errors. Unlike [Fleet.DoAll], Do applies [ActionDelete] even to an unfinished execution.
 //
 // A parked job counts as a queued execution, so set the summary's Status to [StatusQueued] to act on it. Once the job
-// is cancelled, it no longer counts as queued. If a cancelled job still has a parked event, remove the event with
-// [Fleet.Discard].
+// is cancelled, it no longer counts as queued, and its parked start is removed.
 func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
 	if plan := actions[a].plan; plan != nil {
 		return f.mender().Do(ctx, plan, it)

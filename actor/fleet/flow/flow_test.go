@@ -299,7 +299,7 @@ func TestFlowCancel(t *testing.T) {
 				f.Wait()
 				wantRunError(t, w, "x", flow.ErrCancelled, "")
 				s.want(t, want)
-				if left := f.Waiting("x"); f.Execution("x").Status != store.StatusCancelled || len(left) > 0 != (where == "parked") {
+				if left := f.Waiting("x"); f.Execution("x").Status != store.StatusCancelled || len(left) > 0 {
 					t.Errorf("%s, with %v", f.Execution("x").Status, left)
 				}
 			})

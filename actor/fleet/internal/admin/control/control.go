@@ -38,6 +38,9 @@ type Operator struct {
 func (o Operator) Terminate(ctx context.Context, id string) error {
 	return o.retryConflicts(ctx, func() error {
 		err := o.changeOrCreate(ctx, id, lifecycle.Terminate)
+		if err == nil {
+			o.removeParkedStarts(ctx, id)
+		}
 		if errors.Is(err, store.ErrInvalidData) {
 			if _, broken := o.Store.Load(ctx, id).Await(ctx); errors.Is(broken, store.ErrInvalidData) {
 				last, err := lookup.LastSeq(ctx, o.Store.Sync())

@@ -112,7 +112,11 @@ func (o Operator) carryOutCancel(ctx context.Context, events lookup.Events, kind
 	s.Check(o.WithdrawBefore(ctx, x, request))
 	s.WakeAfterCancel(request.Seq)
 	s.Commit.Take(request)
-	return o.commitStep(ctx, s)
+	if err := o.commitStep(ctx, s); err != nil {
+		return err
+	}
+	o.removeParkedStarts(ctx, x.ID)
+	return nil
 }
 
 // coveredStart returns the first job that a request cancels, or nil. stored may be nil.

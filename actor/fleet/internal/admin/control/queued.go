@@ -42,6 +42,9 @@ func (o Operator) ChangeQueued(ctx context.Context, q *queued.Execution, in life
 	if err == nil && q.Stored != nil && !isKept {
 		o.reportReplaced(q.Stored.ID, in)
 	}
+	if err == nil && in == lifecycle.Terminate {
+		o.removeParkedStarts(ctx, s.ID)
+	}
 	switch {
 	case !errors.Is(err, store.ErrConflict):
 		return err

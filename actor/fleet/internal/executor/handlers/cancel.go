@@ -53,7 +53,6 @@ func (t *Executor) cancel(request *store.InboxEntry) error {
 
 // cancelExecution runs the cleanup of an execution, and adds what follows from it.
 func (t *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) error {
-	wasParkedRun := t.def.Workflow && record.PhaseOf(c.Stored) == record.Halted
 	if err := t.Step(s, c.Request, c.First, false); err != nil {
 		return err
 	}
@@ -87,10 +86,6 @@ func (t *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) e
 		}
 	}
 	t.keepJob(c.Execution, start)
-	wasParkedJob := t.def.Job && start != nil && start.Parked
-	if wasParkedJob || wasParkedRun {
-		t.removeParkedStartOfChild(s, c.Execution)
-	}
 	if ending.Withdraw {
 		t.withdrawCovered(s, c)
 	}
@@ -98,21 +93,6 @@ func (t *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) e
 		s.WakeAfterCancel(c.Request.Seq)
 	}
 	return t.Add(s)
-}
-
-// removeParkedStartOfChild is for a job or a run whose cleanup has run. If that has ended a child, its start can never run
-// again, and would keep the alarm for parked events on.
-func (t *Executor) removeParkedStartOfChild(s *effects.Step, x *store.Execution) {
-	if x.ParentID == "" || !x.Status.Finished() {
-		return
-	}
-	start, err := t.inbox.FindLasting(t.ctx, func(e *store.InboxEntry) bool {
-		return e.Parked && record.StartsChild(e) && !record.ClaimsID(x, e)
-	})
-	s.Check(fault.Unreachable(err))
-	if start != nil {
-		s.Commit.Take(start)
-	}
 }
 
 // cancelChildJob ends a job that is a child at a chosen id, and removes only its own start.

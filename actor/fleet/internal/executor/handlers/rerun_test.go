@@ -48,7 +48,7 @@ func TestTerminateCoversJobsBehindAHaltThatWasResumed(t *testing.T) {
 		time.Sleep(time.Second)
 		must(t, f.Terminate(t.Context(), "a"))
 		f.Advance(5 * time.Second)
-		if x := f.Execution("a"); runs.Load() != 1 || x.Outcome != "terminated" || len(f.Waiting("a")) != 1 {
+		if x := f.Execution("a"); runs.Load() != 1 || x.Outcome != "terminated" || len(f.Waiting("a")) != 0 {
 			t.Errorf("it ran %d times, and ended as %q; %v waits", runs.Load(), x.Outcome, f.Waiting("a"))
 		}
 	})

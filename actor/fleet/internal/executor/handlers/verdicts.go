@@ -106,6 +106,7 @@ func (t *Executor) Step(s *effects.Step, e *store.InboxEntry, first, childEnds b
 	if x.Status.Finished() {
 		t.keepJob(x, e)
 		s.Ended()
+		t.wakeForParkedStart(s)
 	}
 	return s.Err
 }
@@ -200,7 +201,7 @@ func (t *Executor) completeEnd(e *store.InboxEntry) error {
 		return err
 	}
 	s := t.StepFor(e)
-	if err := t.removeCancelledAhead(s); err != nil {
+	if err := t.removeCancelledStart(s); err != nil {
 		return err
 	}
 	if record.WakeIn(e).Outside {

@@ -200,6 +200,9 @@ func ParkRun(x *store.Execution, e *store.InboxEntry) {
 	}
 }
 
+// WasParkedAsRun reports whether a run was parked and has not been resumed. That includes a run that has no journal yet.
+func WasParkedAsRun(x *store.Execution) bool { return x.History.Has(runParkedBy) }
+
 // RunParkedBy returns the id of the event that has parked a run which is suspended, or "".
 func RunParkedBy(x *store.Execution) (id string) {
 	if x.Status == store.StatusSuspended && (IsRun(x) || x.History.Has(runParkedBy)) {

@@ -92,13 +92,7 @@ func (w *world) cancel(x *execution, e *event) {
 		if !x.begun {
 			x.stopTimer() // of an earlier run
 		}
-		creator := w.creator(x, &request)
-		isParkedJob := r.shape == job && creator != nil && creator.place == parked
-		isParkedRun := r.shape == workflow && stored && x.haltedBy != ""
 		w.abort(x, "cancelled", request.accepted)
-		if x.parent != "" && (isParkedJob || isParkedRun) {
-			x.events = slices.DeleteFunc(x.events, func(o event) bool { return o.place == parked && w.isSpent(x, o) })
-		}
 	}
 }
 

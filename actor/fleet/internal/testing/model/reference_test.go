@@ -52,6 +52,12 @@ func (w *world) moves(x *execution) (moves []move) {
 	if i := slices.IndexFunc(x.events, func(e event) bool { return e.kind == cancelRequest }); i >= 0 && r.shape == job && w.up && !w.live(x) {
 		moves = append(moves, move{func(w *world, x *execution) { w.cancel(x, &x.events[i]) }, true})
 	}
+	for _, e := range x.events { // A worker or the operator removes the parked start of a cancelled job or run.
+		isCancelledStart := e.kind == sent && !e.note && e.covered && !w.claims(x, e)
+		if (r.shape == job || r.shape == workflow) && e.place == parked && isCancelledStart {
+			moves = append(moves, move{func(_ *world, x *execution) { x.take(e, "discarded") }, true})
+		}
+	}
 	if !w.live(x) {
 		return moves
 	}

@@ -80,7 +80,7 @@ func (r *storedRun) whyFinal() string {
 	case r.x.ParentID != "":
 		return fmt.Sprintf("its parent was told of its end after step %q failed", failed.Name)
 	case len(r.header.Reopens) > 0:
-		return fmt.Sprintf(`step %q is a child, which only Fleet.RetryJobs, "quorate jobs -retry" and the web UI retry`, failed.Name)
+		return fmt.Sprintf(`step %q is a child, so the run needs Fleet.RetryJobs or "quorate jobs -retry"`, failed.Name)
 	case failed.Kind != runlog.Step:
 		return fmt.Sprintf("step %q is a %s, which cannot run again", failed.Name, failed.Kind)
 	default:

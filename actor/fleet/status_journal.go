@@ -219,7 +219,7 @@ func (r *storedRun) prospects(waiting []store.InboxEntry) string {
 	}
 	switch from, refusal := r.retryFrom(); {
 	case len(r.header.Reopens) > 0 && r.x.ParentID == "":
-		return ` It can be retried with its failed children: by "quorate jobs -id ID -retry", or in the web UI.`
+		return " It can be retried with its failed children."
 	case refusal != "":
 		return " It cannot be retried: " + refusal + "."
 	case slices.ContainsFunc(waiting, func(e store.InboxEntry) bool { return lifecycle.IsRetryRequest(&e) }):

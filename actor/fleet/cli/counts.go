@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -69,4 +70,19 @@ func (m *metrics) writeExactCounts(out *bytes.Buffer) {
 			fmt.Fprintf(out, "quorate_jobs_exact{quorate_definition=\"%s\",quorate_state=\"%s\"} %d\n", label(s.DefinitionID), state, counts[state].N)
 		}
 	}
+}
+
+// listCommand returns the command that lists a definition's jobs or runs in some states. If it has none, the trouble is with
+// handlers or other events, which only the command otherwise can show.
+func (c counted) listCommand(definition, otherwise string, states []jobrows.State) string {
+	var found []string
+	for _, state := range states {
+		if c.census[definition][state].N > 0 {
+			found = append(found, string(state))
+		}
+	}
+	if len(found) == 0 {
+		return otherwise
+	}
+	return "jobs -state " + strings.Join(found, ",") + " -definition " + quote(definition)
 }

@@ -65,7 +65,8 @@ func TestEachDefinitionThatFailsHasARowInTheOverview(t *testing.T) {
 			s.waiting("old", 64, 0, "dead letter "+string(letter))
 		}
 		s.mail("ann", "invoice", "invoice")
-		s.browse("?", "2 no address jobs of mail have failed", "of oldest are parked", "dead letter", "and 3 more")
+		s.browse("?", "more errors in .*oldest")
+		s.browse("?errors=all", "2 no address jobs of mail have failed", "of oldest are parked", "dead letter", "and 3 more")
 	})
 }
 

@@ -59,6 +59,7 @@ func (c *call) showEarlier(id string, earlier earlierJobs, mustWait bool) {
 			when = "once the job above has ended: "
 		}
 		fmt.Fprintf(c.out, "  → %s%s retry -job %s %s\n", when, c.self, quote(earlier.jobs[i].Key), argument(id))
+		_ = c.warnOfEarlierJob(id, earlier.jobs[i].Key) // A hint is not worth a failed command.
 	}
 }
 
@@ -133,6 +134,9 @@ func (c *call) mendJob() error {
 	}
 	id := c.args[0]
 	c.name = string(fleet.ActionMend)
+	if err := c.warnOfEarlierJob(id, c.job); err != nil {
+		return err
+	}
 	c.beginChange([]string{"-job", c.job, id}, c.args)
 	err := c.MendJob(c, id, c.job)
 	if errors.Is(err, store.ErrNotFound) {
@@ -144,4 +148,11 @@ func (c *call) mendJob() error {
 	}
 	c.audit.Changed++
 	return c.done("To be retried: the job %s of %s", c.job, id)
+}
+
+// warnOfEarlierJob prints the warnings for the retry of a failed job by its key.
+func (c *call) warnOfEarlierJob(id, key string) error {
+	risks, err := selection.RisksOfRetry(c, c.Fleet, []string{id}, func(job *joblist.Row) bool { return job.Key == key })
+	c.warn(risks)
+	return err
 }

@@ -6,6 +6,8 @@ import (
 	"flag"
 	"fmt"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -48,6 +50,7 @@ func enqueue(c *call) error {
 	if err := c.checkJobName(name); err != nil {
 		return err
 	}
+	c.warnOfOpenPrefix()
 	job := fleet.NewMethod[json.RawMessage, struct{}](c.Fleet, name, fleet.Start)
 	c.progress.show("enqueuing")
 	c.beginChange(c.args[:1], nil)
@@ -70,6 +73,17 @@ func enqueue(c *call) error {
 		return c.done("Nothing was enqueued: the key belongs to %s", argument(receipt.ID))
 	}
 	return c.done("Enqueued %s. To see how it stands: %s show %s", name, c.self, argument(receipt.ID))
+}
+
+// warnOfOpenPrefix points out a value of -under that does not end with a separator.
+func (c *call) warnOfOpenPrefix() {
+	for _, g := range c.given {
+		last, _ := utf8.DecodeLastRuneInString(g.value)
+		lacksSeparator := unicode.IsLetter(last) || unicode.IsDigit(last)
+		if g.name == "under" && lacksSeparator {
+			c.note("Warning: -under %s does not end with a slash, so -prefix %s will not find this job.", quote(g.value), quote(g.value+"/"))
+		}
+	}
 }
 
 // noteDueTime shows how -at was understood, since a date without a zone is easily taken for local time.

@@ -255,7 +255,17 @@ func (c *call) namedEvents() ([]int64, error) {
 	if len(found) < len(seqs) {
 		return nil, fmt.Errorf("nothing was changed: these events do not wait any more: %v", slices.DeleteFunc(seqs, func(seq int64) bool { return found[seq] }))
 	}
-	return seqs, nil
+	return seqs, c.warnOfReplay(seqs)
+}
+
+// warnOfReplay prints the warnings for the jobs among some events, unless the command discards them.
+func (c *call) warnOfReplay(seqs []int64) error {
+	if c.name == "discard" {
+		return nil
+	}
+	risks, err := selection.RisksOfReplay(c, c.Fleet, seqs)
+	c.warn(risks)
+	return err
 }
 
 // selectedEvents returns the events that the filters select, after a confirmation.
@@ -271,5 +281,8 @@ func (c *call) selectedEvents() ([]int64, error) {
 	}
 	c.nameErrors(selection.EventTexts(groups))
 	seqs := selection.Seqs(groups)
+	if err := c.warnOfReplay(seqs); err != nil {
+		return nil, err
+	}
 	return seqs, c.confirm(fmt.Sprintf("%s %s%s?", capitalize(c.name), number(len(seqs), "event"), c.rate.For(len(seqs))))
 }

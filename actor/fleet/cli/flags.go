@@ -54,7 +54,7 @@ func (f *flags) set() *flag.FlagSet {
 	s.BoolVar(&f.all, "all", false, "select everything, if no other filter is given")
 	s.BoolVar(&f.roots, "roots", false, "without a parent")
 	s.BoolVar(&f.retrying, "retrying", false, "events that wait for a retry, instead of parked ones")
-	s.BoolVar(&f.exact, "exact", false, "match -error to the letter")
+	s.BoolVar(&f.exact, "exact", false, "match the text of -error exactly")
 	s.Func("definition", "of this definition, by `NAME`", textFilter(&f.definition))
 	s.Func("parent", "the children of the execution `ID`", textFilter(&f.parent))
 	s.Func("error", "with this error `TEXT`; numbers and ids may differ, status codes may not", textFilter(&f.errorText))
@@ -67,13 +67,13 @@ func (f *flags) set() *flag.FlagSet {
 	s.Func("prefix", "whose id begins with this `TEXT`", textFilter(&f.prefix))
 	s.Func("contains", "with this `TEXT` in their error, ignoring case", textFilter(&f.contains))
 	s.Func("job", "an earlier failed job of the id, by the `KEY` that show lists", textFilter(&f.job))
-	s.Func("step", "runs that stand at the step `NAME`", textFilter(&f.step))
+	s.Func("step", "runs that are at the step `NAME`", textFilter(&f.step))
 	s.Func("state", "jobs and runs in this `STATE`: scheduled, queued, running, retrying, parked, failed, …; jobs takes a list", f.addStates)
 	f.jobFlags.addTo(s)
-	s.BoolVar(&f.anyDefinition, "any-definition", false, "with -state, change jobs and handlers too; without it or -definition, only runs of workflows")
-	s.BoolVar(&f.waiting, "waiting", false, "with -error, -contains or -label, take jobs that wait or are parked too; a list without -json always does")
+	s.BoolVar(&f.anyDefinition, "any-definition", false, "with -state, change jobs and handlers too; without it or -definition, only workflow runs")
+	s.BoolVar(&f.waiting, "waiting", false, "with -error, -contains or -label, include waiting and parked jobs; a list without -json always does")
 	s.Func("group", "only for this `GROUP` of the limit", textFilter(&f.group))
-	s.BoolVar(&f.named, "named", false, "list the numbers of named limits instead, with what was set")
+	s.BoolVar(&f.named, "named", false, "list the named limits and their overrides instead")
 	s.BoolVar(&f.newest, "newest", false, "list the newest first")
 	s.Func("late", "exit with 5 if an event has been due for longer than this `TIME`", func(text string) (err error) {
 		f.late, err = selection.ParseDuration(text)
@@ -83,7 +83,7 @@ func (f *flags) set() *flag.FlagSet {
 		f.rate, err = selection.ParseRate(text)
 		return err
 	})
-	s.Func("priority", "in place of the definition's: a `NUMBER` from 0 to 4, the most urgent", func(text string) error {
+	s.Func("priority", "override the priority: a `NUMBER` from 0 to 4, where 4 runs first", func(text string) error {
 		n, err := strconv.Atoi(text)
 		if err != nil || record.NewPriority(n) == 0 {
 			return errors.New("is not a number from 0 to 4")
@@ -250,6 +250,17 @@ func (f *flags) sameFilters(except ...string) string {
 		case isSwitch(new(flags).set().Lookup(g.name)):
 			fmt.Fprintf(&b, " -%s=%s", g.name, g.value)
 		default:
+			fmt.Fprintf(&b, " -%s %s", g.name, quote(g.value))
+		}
+	}
+	return b.String()
+}
+
+// onlyFilters is sameFilters for some filters that have values.
+func (f *flags) onlyFilters(names ...string) string {
+	var b strings.Builder
+	for _, g := range f.given {
+		if slices.Contains(names, g.name) {
 			fmt.Fprintf(&b, " -%s %s", g.name, quote(g.value))
 		}
 	}

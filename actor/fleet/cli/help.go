@@ -39,17 +39,17 @@ type helpGroup struct {
 // everydayCommands are what "quorate help" describes. They have one way to try again and one to
 // remove, so that a newcomer need not choose among verbs that sound alike.
 var everydayCommands = []helpGroup{
-	{"Look", []string{"status", "jobs", "show", "schedules", "serve"}},
+	{"Inspect", []string{"status", "jobs", "show", "schedules", "serve"}},
 	{"Change", []string{"enqueue", "retry", "cancel", "delete", "pause", "unpause"}},
 }
 
 // moreCommands are all the others, which "quorate help more" describes.
 var moreCommands = []helpGroup{
-	{"Look closer", []string{"top", "list", "parked", "retrying", "steps", "versions", "trace", "workers", "limits", "audit"}},
+	{"Inspect in detail", []string{"top", "list", "parked", "retrying", "steps", "versions", "trace", "workers", "limits", "audit"}},
 	{"Start", []string{"run-now", "send"}},
-	{"Try again", []string{"mend", "restart", "replay", "retry-step"}},
+	{"Retry", []string{"mend", "restart", "replay", "retry-step"}},
 	{"Remove", []string{"discard", "purge", "erase"}},
-	{"Hold or end", []string{"suspend", "resume", "terminate"}},
+	{"Suspend or terminate", []string{"suspend", "resume", "terminate"}},
 	{"Set limits", []string{"set-limit", "reset-limit"}},
 	{"The database", []string{"migrate", "schema", "backup", "copy", "check"}},
 	{"This program", []string{"completion", "version"}},
@@ -61,7 +61,7 @@ func printHelp(out io.Writer, args []string) error {
 		return printOverview(out)
 	}
 	if args[1] == "more" {
-		fmt.Fprintln(out, `These are the commands beyond those of "quorate help".`)
+		fmt.Fprintln(out, `"quorate help" lists the everyday commands. These are the others.`)
 		return printGroups(out, moreCommands)
 	}
 	k, err := findCommand(args[1])

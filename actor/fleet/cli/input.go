@@ -35,6 +35,7 @@ func (c *call) confirm(question string) error {
 	if c.yes {
 		return nil
 	}
+	c.hasAsked = true
 	fmt.Fprintf(c.stderr, "%s [y/N] ", question)
 	answer, _ := interruptible(c, func() (string, error) { return bufio.NewReader(c.in).ReadString('\n') })
 	if a := strings.ToLower(strings.TrimSpace(answer)); a == "y" || a == "yes" {

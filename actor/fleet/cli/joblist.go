@@ -124,6 +124,7 @@ func (c *call) listAllJobs() error {
 	}
 	if !c.json {
 		t.print(c.out)
+		c.suggestRetryOfList()
 	}
 	return nil
 }
@@ -160,6 +161,7 @@ func (c *call) listNewestJobs() error {
 	}
 	if shown > 0 && !c.json {
 		t.print(c.out)
+		c.suggestRetryOfList()
 	}
 	switch {
 	case page.Next != "" && shown >= c.limit:

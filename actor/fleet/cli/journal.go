@@ -59,7 +59,7 @@ func stepBar(r runview.Row) string {
 	from, mark := min(int(r.From*barWidth), barWidth-1), "█"
 	if r.GaveUp() {
 		mark = "×"
-	} else if r.IsWait() {
+	} else if !r.IsWork() {
 		mark = "░"
 	}
 	return strings.Repeat(" ", from) + strings.Repeat(mark, max(1, int(r.To*barWidth)-from))

@@ -17,6 +17,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/report/timeline"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
@@ -92,6 +93,10 @@ func printStatus(out io.Writer, self string, all []fleet.Status, counted counted
 			t.add(name, lateness, words.Count(s.Due), words.Count(s.Retrying), words.Count(s.Parked), words.Count(s.Delayed), words.Count(s.Running), words.Count(s.Failed), runBy)
 		}
 
+		listing := func(otherwise string, states ...jobrows.State) string {
+			return self + " " + counted.listCommand(s.DefinitionID, otherwise, states)
+		}
+		only := " -definition " + quote(s.DefinitionID)
 		if stranded := oncall.Stranded(&s); stranded != "" {
 			notes[0].add(name, stranded, self+" show "+argument(s.Stranded.Example))
 			notes[0].add("", line(s.Stranded.Reason, 600))
@@ -117,26 +122,30 @@ func printStatus(out io.Writer, self string, all []fleet.Status, counted counted
 		case s.DueExecution != "":
 			notes[0].add(name, why, self+" show "+argument(s.DueExecution))
 		default:
-			notes[0].add(name, why, self+" list -definition "+quote(s.DefinitionID)+" -idle 1m")
+			notes[0].add(name, why, listing("list"+only+" -idle 1m", jobrows.Queued, jobrows.Running))
 		}
 		for i, step := range s.FailingSteps.All()[:min(len(s.FailingSteps.All()), 4)] {
 			if i == 3 {
-				notes[1].add(name, "more steps fail", self+" steps -definition "+quote(s.DefinitionID))
+				notes[1].add(name, "more steps fail", listing("steps"+only, jobrows.Retrying, jobrows.Parked))
 				break
 			}
 			state := string(oncall.StateOf(step))
+			stateOfRuns := jobrows.State(state)
+			if step.Hung {
+				stateOfRuns = jobrows.Running
+			}
 			notes[1].add(name, fmt.Sprintf("%s %s at %s %s", words.Number(step.Runs, "run"), state, line(step.Step, 30), oncall.Outlook(step)),
-				self+" list -definition "+quote(s.DefinitionID)+" -step "+quote(step.Step)+" -state "+state)
+				listing("list"+only+" -step "+quote(step.Step)+" -state "+state, stateOfRuns))
 			notes[1].add("", errorLine(step.Error, 120))
 		}
 		if runs := oncall.RetryingRuns(&s); s.Retrying.N > runs {
-			notes[3].add(name, words.Number(store.Count{N: s.Retrying.N - runs, More: s.Retrying.More}, countedAs(&s, s.Retrying, fleet.JobRetrying, "event"))+" retrying", self+" retrying -by error -definition "+quote(s.DefinitionID))
+			notes[3].add(name, words.Number(store.Count{N: s.Retrying.N - runs, More: s.Retrying.More}, countedAs(&s, s.Retrying, fleet.JobRetrying, "event"))+" retrying", listing("retrying -by error"+only, jobrows.Retrying))
 		}
 		if s.Parked.N > 0 {
-			notes[1].add(name, words.Number(s.Parked, countedAs(&s, s.Parked, fleet.JobParked, "event"))+" parked", self+" parked -by error -definition "+quote(s.DefinitionID))
+			notes[1].add(name, words.Number(s.Parked, countedAs(&s, s.Parked, fleet.JobParked, "event"))+" parked", listing("parked -by error"+only, jobrows.Parked))
 		}
 		if s.Suspended.N > 0 {
-			notes[2].add(name, words.Number(s.Suspended, "execution")+" suspended", self+" list -status suspended -definition "+quote(s.DefinitionID))
+			notes[2].add(name, words.Number(s.Suspended, "execution")+" suspended", listing("list -status suspended"+only, jobrows.Parked, joblist.Suspended))
 		}
 		if s.Failed.N > 0 {
 			to, what := &notes[2], words.Number(s.Failed, countedAs(&s, s.Failed, fleet.JobFailed, "execution"))+" failed"
@@ -145,11 +154,7 @@ func printStatus(out io.Writer, self string, all []fleet.Status, counted counted
 			} else {
 				harmless++
 			}
-			command := " list -by error -status failed"
-			if s.Jobs != nil {
-				command = " jobs -state failed"
-			}
-			to.add(name, what, self+command+" -definition "+quote(s.DefinitionID))
+			to.add(name, what, listing("list -by error -status failed"+only, jobrows.Failed))
 		}
 	}
 	for _, counts := range []*table{jobs, t} {

@@ -201,7 +201,7 @@ Waiting
 …`},
 		{"show o-7", "", 3, `
 quorate: execution "o-7": not found
-  → find its id with: quorate list
+  → find its id with: quorate jobs WORD (for handlers: quorate list)
 `},
 		{"trace o-1", "", 0, `It has no trace…`},
 		{"parked", "", 0, `
@@ -234,7 +234,7 @@ Its definition is paused.
   → quorate unpause order
 …`},
 		{"list -definition quorate/fleet", "", 0, "There is no such execution.\n"},
-		{"unpause order", "", 0, "order goes on within seconds.\n"},
+		{"unpause order", "", 0, "order is unpaused. Workers continue within seconds.\n"},
 		{"unpause order", "", 0, "order was not paused.\n"},
 		{"pause ordr", "", 4, `There is no definition "ordr" here (did you mean "order"?). Pause it all the same? [y/N] …`},
 		{"send ordr o-9 placed", "", 4, `…nothing was changed…`},
@@ -265,7 +265,7 @@ ok               0  the file is whole
 		{"list -yes", "", 2, "quorate: -yes means nothing for list: see \"quorate help list\"\n"},
 		{"sent", "", 2, "quorate: there is no command \"sent\" (did you mean \"send\"?): see \"quorate help\"\n"},
 		{"help", "", 0, `…
-  cancel [ID...]        ask executions to end, and their children
+  cancel [ID...]        cancel jobs, runs or other executions, and their children
 …`},
 		{"help cancel", "", 0, `…
   -label NAME=VALUE     with the label NAME=VALUE; may be repeated

@@ -38,13 +38,13 @@ func TestFiltersCountAndMendOnlyWhatIsStuck(t *testing.T) {
 	inShop(t, func(s *shop) {
 		stuckShop(s)
 		s.cli("parked", `WAITS SINCE`, `other/1 +start +3s ago`)
-		s.browse("?view=events&prefix=other/", `Waits since`, `other/1 start 3s ago`, "!acme")
+		s.browse("?view=events&prefix=other/", `Waiting since`, `other/1 start 3s ago`, "!acme")
 		s.browse("do=replay&prefix=other/", `Retry 2 events\?`, "Rate")
 		s.cli("retry-step -prefix gift/", "no such execution to retry")
 		s.cli("retry-step other/1", "no workflow steps; .*mend it")
 		s.cli("mend gift/1 acme/1", `nothing was changed:\n"gift/1" cannot be mended`)
-		s.browse("do=mend&prefix=gift/", "applies to none")
-		s.browse("?view=executions", "All of them: Retry Restart Cancel", "!Send a message")
+		s.browse("do=mend&prefix=gift/", "does not apply to anything")
+		s.browse("?view=executions", "Apply to all: Retry Restart Cancel", "!Send a message")
 		s.browse("?id=gift/1", "gift/1 Cancel Terminate Suspend Send a message")
 		s.browse("?id=other/1", "other/1 Retry Cancel")
 		s.cli("show acme/r1", "→ quorate jobs -state parked -id acme/r1 -retry")
@@ -57,7 +57,7 @@ func TestFiltersCountAndMendOnlyWhatIsStuck(t *testing.T) {
 		s.cli("mend -all", `4 × order, retrying: step "charge": payments`, `2 × invoice, parked: payments`, `Mend 6 executions\?`, "retried: 6 executions")
 		s.has(9, store.StatusDone)
 		s.cli("mend -all", "no such execution to mend")
-		s.browse("?view=executions&status=done", "All of them: Delete")
+		s.browse("?view=executions&status=done", "Apply to all: Delete")
 		s.cli("audit -execution other/1", `mend -all +6 changed`)
 	})
 }
@@ -184,7 +184,7 @@ func TestReadersMendNothing(t *testing.T) {
 		stuckShop(s)
 		s.access = monitor.Read
 		for _, form := range []string{"do=mend&sure=yes", "do=mend&id=acme/1", "do=restart&sure=yes&rate=1", "do=send&id=gift/1&kind=approval&sure=yes", "do=stop"} {
-			s.browse(form, "change nothing")
+			s.browse(form, "read-only access")
 		}
 		s.browse("?id=acme/1", "!Retry", "!Send a message")
 		s.browse("?view=executions&definition=order", "!Retry", "!Restart", "!Send a message")

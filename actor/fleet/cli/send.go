@@ -70,7 +70,7 @@ func sendToSelected(c *call) error {
 	kind := c.args[0]
 	c.warnOfKind(c.definition, kind)
 	c.warnIfUnserved(c.definition)
-	return c.changeAll(targets, "send "+kind+" to", "", "Sent "+kind, c.query().Sending(c.Fleet, kind, data, c.sendOptions...))
+	return c.changeAll(targets, "", "send "+kind+" to", "Sent "+kind, c.query().Sending(c.Fleet, kind, data, c.sendOptions...))
 }
 
 // warnOfKind names an event that no handler is going to take, as far as the database tells. Such an event waits for a newer
@@ -138,8 +138,9 @@ func (c *call) eventData(rest []string) (store.Object, error) {
 
 // hintFile explains how to read a file whose name was given in place of JSON, with or without curl's @.
 func (c *call) hintFile(arg string) {
-	path := strings.TrimPrefix(arg, "@")
-	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
+	path, hasAt := strings.CutPrefix(arg, "@")
+	info, err := os.Stat(path)
+	if isFile := err == nil && info.Mode().IsRegular(); isFile || hasAt {
 		c.note("To read the data from that file, end the command with: - < %s", quote(path))
 	}
 }

@@ -144,7 +144,7 @@ func TestAnOutageUnderStepsShows(t *testing.T) {
 		w.begin("basket", "basket/", 1)
 		time.Sleep(20 * time.Second)
 		counted := `(120|1,000\+)`
-		w.says("status", `order +- +0 +`+counted+` +0 +(30|1,000\+) `, counted+` runs retrying at charge for 20s, 24 attempts left +quorate list -definition order -step charge -state retrying`, `connection refused`, `!All is well`)
+		w.says("status", `order +- +0 +`+counted+` +0 +(30|1,000\+) `, counted+` runs retrying at charge for 20s, 24 attempts left +quorate jobs -state retrying -definition order`, `connection refused`, `!All is well`)
 		w.says("?", words.Thousands(n)+` being retried`, `connection refused runs of order are retrying at charge for 20s, 24 attempts left`, `!executions have this error`)
 		w.says("metrics", `quorate_events\{quorate_definition="order",quorate_state="retrying"\} (120|1000)\n`, `quorate_step_failing_seconds\{quorate_definition="order",quorate_step="charge",quorate_state="retrying"\} 20\n`)
 		w.says("retrying -by error", words.Thousands(n)+` +order +charge +20s ago +24 +payment \d+: connection refused\n`, `mend -definition order -step charge -state retrying`)

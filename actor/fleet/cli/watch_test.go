@@ -29,7 +29,7 @@ func TestAllIsNotWellBesideRunsThatRest(t *testing.T) {
 		stop()
 		time.Sleep(25 * time.Hour)
 		s.cli("status", "Nothing is late or has failed", "Not moved for a day: 2", "!All is well")
-		s.browse("?", "Nothing is late or has failed", "Not moved for a day: 2", "!All is well")
+		s.browse("?", "Nothing is late or has failed", "Idle for a day: 2", "!All is well")
 	})
 }
 

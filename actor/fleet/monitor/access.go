@@ -66,11 +66,11 @@ func readOnLoopback(r *http.Request) Access {
 func (r *request) check() error {
 	switch {
 	case r.access < Read:
-		return &refusal{http.StatusForbidden, "This page answers on its own machine only, by the name localhost, unless its program says who may see it: see monitor.WithAccess."}
+		return &refusal{http.StatusForbidden, "This page is available only on its own machine, at localhost. To give others access, see monitor.WithAccess."}
 	case r.Method != http.MethodPost:
 		return nil
 	case r.access < Change:
-		return &refusal{http.StatusForbidden, "You may look here, and change nothing."}
+		return &refusal{http.StatusForbidden, "You have read-only access."}
 	}
 	var guard http.CrossOriginProtection
 	if err := guard.Check(r.Request); err != nil {

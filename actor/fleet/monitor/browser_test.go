@@ -156,6 +156,8 @@ func TestBrowserUndoesACancellation(t *testing.T) {
 	wants(t, b.text(), "2 acme-eu/, 1 acme/")
 	b.click("Yes, cancel 3 jobs")
 	b.await("3 changed, finished")
+	b.click("To undo this, list the cancelled jobs and run them again")
+	b.await("Run all again")
 	b.open(address + "?view=list&prefix=acme-eu/&state=cancelled")
 	b.accessible("cancelled jobs")
 	b.click("Run all again")

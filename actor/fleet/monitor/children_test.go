@@ -42,7 +42,7 @@ func TestManyChildrenAreSummedUp(t *testing.T) {
 		f.Send("whole", "w", fleet.Start, nil)
 		f.Advance(time.Second)
 		page := v.get("?id=w")
-		wants(t, page, ">107 done</a>", ">2 failed</a>", ">1 running</a>", "&lt;bad&gt; part", "All of them", "109 of 110 have ended", "prepare")
+		wants(t, page, ">107 done</a>", ">2 failed</a>", ">1 running</a>", "&lt;bad&gt; part", "All children", "109 of 110 have ended", "prepare")
 		if rows := strings.Count(page, `<th scope="row"`); rows != 14 || strings.Contains(page, "Steps left out") {
 			t.Errorf("%d rows, want ten children, the input, a step and two folds:\n%s", rows, page)
 		}

@@ -55,7 +55,7 @@ func TestOverviewHasEachFailedJobOnce(t *testing.T) {
 		p.f.Send("order", "o-2", "placed", nil)
 		p.f.Send("order", "o-1", "lost", nil)
 		p.f.Advance(2 * time.Second)
-		wants(t, p.get(""), "jobs of <b>trace</b> have failed", "other execution has this error")
+		wants(t, p.get("?errors=all"), "jobs of <b>trace</b> have failed", "other execution has this error")
 	})
 }
 
@@ -120,5 +120,18 @@ func TestRowOfFailedJobsListsAndRetriesExactlyItsOwn(t *testing.T) {
 		wants(t, question, "Retry 2 jobs?")
 		p.answer(question)
 		wants(t, p.get("?view=list&state=failed"), "stolen", "<span>failed</span> <b>2</b>")
+	})
+}
+
+func TestOverviewShowsTheLargestErrorsAndLinksToTheRest(t *testing.T) {
+	atPost(t, func(t *testing.T, p post) {
+		fleet.Job(p.f.Fleet, "charge", func(_ context.Context, l letter) (int, error) { return 0, fleet.Permanent(errors.New(l.To)) })
+		for i, cause := range strings.Fields("stolen expired expired declined declined blocked blocked") {
+			p.send("charge", fmt.Sprint("card-", i), cause)
+		}
+		page := p.get("")
+		wants(t, page, "expired", "declined", "blocked", " in charge")
+		lacks(t, page, "stolen")
+		wants(t, p.get(linkWith(t, page, "errors=all")), "stolen")
 	})
 }

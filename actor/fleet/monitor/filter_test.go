@@ -67,7 +67,7 @@ func TestErrorFilter(t *testing.T) {
 			wants(t, question("do="+do+"&error=c1:+status+402&match=exact"), " 1 "+thing+"?")
 			wants(t, question("do="+do+"&error=two%0D%0Alines"), " 1 "+thing+"?")
 		}
-		groups := regexp.MustCompile(`(?s)<li class="parked">\s*<span class="n">(\d+).*?</li>`).FindAllStringSubmatch(v.get(""), -1)
+		groups := regexp.MustCompile(`(?s)<li class="parked">\s*<span class="n">(\d+).*?</li>`).FindAllStringSubmatch(v.get("?errors=all"), -1)
 		if len(groups) != 4 {
 			t.Errorf("%d groups, want 4", len(groups))
 		}

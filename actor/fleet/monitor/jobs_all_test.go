@@ -93,7 +93,7 @@ func TestChangesOfListsAreGuarded(t *testing.T) {
 		for _, bad := range []string{"", "&q=+", "&state=dead", "&state=parked&prefix=", "&state=parked&status=done", "&since=soon", "&q=a&q=b", "&q=a&sure=yes", "&q=a&counted=*"} {
 			p.ask(form("/", "do=delete-list"+bad+confirmed()), http.StatusBadRequest)
 		}
-		wants(t, p.question("do=delete-list&q=secret"), "applies to none")
+		wants(t, p.question("do=delete-list&q=secret"), "does not apply to anything")
 		if after := p.get("?view=list"); after != before {
 			t.Errorf("the list was\n%s\nand is\n%s", before, after)
 		}

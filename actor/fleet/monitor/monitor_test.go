@@ -308,7 +308,7 @@ func TestOverview(t *testing.T) {
 		v.post("do=suspend&id=o-1")
 		wants(t, v.get(""), "is suspended")
 		f.Advance(25 * time.Hour)
-		wants(t, v.get(""), "Not moved for a day", "3 executions</a>")
+		wants(t, v.get(""), "Idle for a day", "3 executions</a>")
 	})
 }
 
@@ -515,7 +515,7 @@ func TestHiddenData(t *testing.T) {
 		f.Send("order", "o-1", "placed", order{Note: "secret"})
 		f.Send("order", "o-1", "paid", map[string]string{"card": "secret"})
 		f.Waiting("o-1")
-		if page := v.get("?id=o-1"); strings.Contains(page, "secret") || !strings.Contains(page, "It is not shown here.") {
+		if page := v.get("?id=o-1"); strings.Contains(page, "secret") || !strings.Contains(page, "This data is hidden.") {
 			t.Error(page)
 		}
 		v.ask(httptest.NewRequest("GET", "/?id=o-1&raw=1", nil), http.StatusForbidden)
@@ -525,7 +525,7 @@ func TestHiddenData(t *testing.T) {
 // The chart shows what came in since the page was made.
 func TestTraffic(t *testing.T) {
 	on(t, func(t *testing.T, f *fleettest.Fleet, v *visitor, _ *atomic.Bool) {
-		wants(t, v.get(""), "counting begins")
+		wants(t, v.get(""), "no data yet")
 		synctest.Wait() // for the first count
 		for i := range 50 {
 			f.Fleet.Send(t.Context(), "order", fmt.Sprint("o-", i), "lost", nil)
@@ -535,6 +535,6 @@ func TestTraffic(t *testing.T) {
 		if n := strings.Count(page, "<rect"); n != 1 {
 			t.Errorf("%d bars:\n%s", n, page)
 		}
-		wants(t, page, "10 at most")
+		wants(t, page, "<b>50</b>", "now 10 per second")
 	})
 }

@@ -23,7 +23,9 @@ const (
 	lateAfter = time.Minute
 	// lookedAt bounds what the first view reads of each kind.
 	lookedAt = 1000
-	// mostErrors is how many different errors the first view lists.
+	// fewErrors is how many errors the overview lists at first, so that the charts stay on the first screen.
+	fewErrors = 3
+	// mostErrors is how many it lists on request.
 	mostErrors = 15
 	// mostFailingSteps is how many it lists of the steps and errors of one workflow.
 	mostFailingSteps = 5
@@ -38,6 +40,7 @@ type overview struct {
 	Steps         []fleet.FailingStep
 	Failing       []failing
 	MoreFailing   int
+	Folded        foldedErrors
 	Stuck         []stuck
 	MoreSuspended bool
 	Resting       store.Count // executions that have not moved for a day
@@ -82,7 +85,12 @@ func (r *request) overview(w http.ResponseWriter) error {
 	if err != nil {
 		return err
 	}
-	o.arrangeErrors()
+	o.completeErrors()
+	if r.Get("errors") == "all" {
+		o.arrangeErrors()
+	} else {
+		o.keepLargestErrors()
+	}
 	o.sumUp(o.census)
 	o.sortOutJobs(o.census)
 	o.Traffic = r.h.traffic.view()

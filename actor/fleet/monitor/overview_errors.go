@@ -1,15 +1,17 @@
 package monitor
 
 import (
+	"maps"
 	"slices"
 
+	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/store"
 )
 
 // The groups of errors come from samples, and the overview has room for few. Neither may hide that a definition fails.
 
-// arrangeErrors chooses the groups to show. Each definition gets a row before any gets a second.
-func (o *overview) arrangeErrors() {
+// completeErrors accounts for the failures that the samples have missed.
+func (o *overview) completeErrors() {
 	o.Failing = slices.Clone(o.Failing) // other viewers share it
 	for _, s := range o.Status {
 		o.squareWith(s.DefinitionID, "parked", s.Parked)
@@ -18,6 +20,41 @@ func (o *overview) arrangeErrors() {
 			o.squareWith(s.DefinitionID, "retrying", s.Jobs.Retrying)
 		}
 	}
+}
+
+// foldedErrors describes the rows behind the link to more errors.
+type foldedErrors struct {
+	Count       int
+	Definitions []string
+}
+
+// keepLargestErrors keeps the few rows that stand for the most jobs, and names the definitions of the others.
+func (o *overview) keepLargestErrors() {
+	steps := slices.SortedStableFunc(slices.Values(o.Steps), func(a, b fleet.FailingStep) int { return b.Runs.N - a.Runs.N })
+	groups := slices.SortedStableFunc(slices.Values(o.Failing), func(a, b failing) int { return b.N - a.N })
+	o.Steps, o.Failing = nil, nil
+	for range min(fewErrors, len(steps)+len(groups)) {
+		if len(groups) == 0 || len(steps) > 0 && steps[0].Runs.N >= groups[0].N {
+			o.Steps = append(o.Steps, steps[0])
+			steps = steps[1:]
+		} else {
+			o.Failing = append(o.Failing, groups[0])
+			groups = groups[1:]
+		}
+	}
+	definitions := make(map[string]bool)
+	for _, step := range steps {
+		definitions[step.DefinitionID] = true
+	}
+	for _, group := range groups {
+		definitions[group.DefinitionID] = true
+	}
+	delete(definitions, "")
+	o.Folded = foldedErrors{Count: len(steps) + len(groups), Definitions: slices.Sorted(maps.Keys(definitions))}
+}
+
+// arrangeErrors chooses the groups of the longer list. Each definition gets a row before any gets a second.
+func (o *overview) arrangeErrors() {
 	type subject struct{ definition, kind string }
 	var ofDefinitions, ofKinds, others []failing
 	hasRow := make(map[subject]bool)

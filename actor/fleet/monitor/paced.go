@@ -3,6 +3,7 @@ package monitor
 import (
 	"context"
 	"errors"
+	"html/template"
 	"net/http"
 	"strconv"
 	"sync"
@@ -32,6 +33,21 @@ type paced struct {
 	err     error     // set when it has ended
 	endedAt time.Time // likewise
 	remarks []string  // likewise
+	next    *nextStep // likewise, or nil
+}
+
+// nextStep is a link that follows a change.
+type nextStep struct {
+	Text string
+	Link template.URL
+}
+
+// Next returns the link that follows the change once it has ended, or nil.
+func (p *paced) Next() *nextStep {
+	if p.Ended() {
+		return p.next
+	}
+	return nil
 }
 
 // Changed returns how many it has changed so far.

@@ -69,7 +69,7 @@ func (b *tab) takeManual(site string) {
 		name, view string
 		height     int
 	}{
-		{"monitor", "?view=list", 700}, {"run", firstOrder, 1020}, {"overview", "?", 845},
+		{"monitor", "?view=list", 700}, {"run", firstOrder, 1020}, {"overview", "?", 760},
 		{"steps", "?view=steps", 620}, {"timeline", "?id=return/1001", 590},
 	} {
 		b.emulate("light", 1100, p.height)

@@ -57,8 +57,8 @@ func outcomeOf(it store.Summary) string {
 type choice struct{ Value, Text string }
 
 var times = []choice{
-	{"since 15m", "moved in the last 15 minutes"}, {"since 1h", "moved in the last hour"}, {"since 24h", "moved in the last day"},
-	{"idle 1h", "not moved for an hour"}, {"idle 24h", "not moved for a day"}, {"idle 168h", "not moved for a week"},
+	{"since 15m", "updated in the last 15 minutes"}, {"since 1h", "updated in the last hour"}, {"since 24h", "updated in the last day"},
+	{"idle 1h", "idle for an hour"}, {"idle 24h", "idle for a day"}, {"idle 168h", "idle for a week"},
 	{"finished 1h", "finished an hour ago"}, {"finished 24h", "finished a day ago"}, {"finished 720h", "finished 30 days ago"},
 }
 

@@ -73,7 +73,7 @@ func parseTick(text string) (t tick, ok bool) {
 var tickedDeeds = []deed{
 	{"retry-rows", "Retry", "", "To be retried", "job", false},
 	{"run-rows", "Run now", "", "To run now", "job", false},
-	{"cancel-rows", "Cancel", meaningOfCancel, "Asked to end", "job", true},
+	{"cancel-rows", "Cancel", meaningOfCancel, "Cancellation requested", "job", true},
 	{"rerun-rows", runAgain, meaningOfRerun, "Enqueued again", "job", true},
 	{"delete-rows", "Delete", meaningOfDelete, "Deleted", "job", true},
 }
@@ -100,9 +100,9 @@ func (r *request) checkTickedForm() error {
 	}
 	switch n := len(r.values["job"]); {
 	case n == 0:
-		return badRequest("No row was ticked. Nothing was changed.")
+		return badRequest("No row was selected. Nothing was changed.")
 	case n > pageSize:
-		return badRequest("More rows were ticked than a page has. Nothing was changed.")
+		return badRequest("More rows were selected than a page has. Nothing was changed.")
 	}
 	return nil
 }
@@ -145,9 +145,13 @@ func (r *request) tickedJobs(d *deed) (*target, error) {
 		Splits:     preview.Breakdown.Splits(),
 		Named:      preview.IDs,
 		Remarks:    preview.Remarks(),
+		Risks:      preview.Risks,
 		None:       preview.Changed == 0,
 		executions: preview.IDs,
 	}
+	// Several ticks count as a filter, which promises to leave out abandoned children. It cannot check those without a parent.
+	hasUncheckedChildren := len(ticks) > 1 && preview.Risks[jobaction.Orphaned] > 0
+	t.asks = len(t.Remarks) > 0 || hasUncheckedChildren
 	if r.Get("sure") == "" && !t.None { // the answer is about no other ids
 		r.values.Set("counted", preview.Counted.String())
 		r.values["job"] = slices.DeleteFunc(r.values["job"], func(text string) bool {
@@ -158,6 +162,7 @@ func (r *request) tickedJobs(d *deed) (*target, error) {
 	t.do = func(ctx context.Context, _ selection.Rate, _ func(int)) (int, error) {
 		outcome, err := action.Do(ctx)
 		t.leftOut = len(ticks) - outcome.Changed
+		t.newID = outcome.NewID
 		return outcome.Changed, err
 	}
 	return t, nil

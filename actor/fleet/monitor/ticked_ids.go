@@ -27,8 +27,8 @@ import (
 
 var tickedIDDeeds = []deed{
 	{"retry-jobs", "Retry", "", "To be retried", "job", false},
-	{"cancel-jobs", "Cancel", "They are asked to end, and their children too. That can take as long as a handler runs.", "Asked to end", "job", true},
-	{"delete-jobs", "Delete", "They are deleted permanently. One that waits never runs.", "Deleted", "job", true},
+	{"cancel-jobs", "Cancel", meaningOfCancel, "Cancellation requested", "job", true},
+	{"delete-jobs", "Delete", meaningOfDelete, "Deleted", "job", true},
 }
 
 // leftOut is why an action does not apply to a row.
@@ -49,6 +49,7 @@ func (r *request) tickedIDs(d *deed) (*target, error) {
 		if why, isLeftOut := errors.AsType[leftOut](err); isLeftOut {
 			t.Remarks = append(t.Remarks, fmt.Sprintf("%s is left out: %s.", job.id, why))
 			t.leftOut++
+			t.asks = true
 			continue
 		} else if err != nil {
 			return nil, err

@@ -77,16 +77,19 @@ func (t *traffic) note(r reading, known bool) {
 // trafficView is the traffic as it is shown.
 type trafficView struct {
 	Plot      plot
-	Now, Most string // a second
+	Sum       int    // of the plot
+	Now       string // per second
 	Known     bool
+	IsPartial bool // it covers less than an hour
 }
 
 func (t *traffic) view() trafficView {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	most, now := 0.0, 0.0
+	sum, now := 0.0, 0.0
 	for _, rate := range t.bars {
-		most, now = max(most, rate), max(0, rate)
+		now = max(0, rate)
+		sum += now * trafficInterval.Seconds()
 	}
 	minutes := make([]point, trafficKept/perMinute)
 	for i, rate := range t.bars {
@@ -97,7 +100,7 @@ func (t *traffic) view() trafficView {
 		minutes[i].title = words.Number(store.Count{N: int(math.Round(minutes[i].good))}, "event")
 	}
 	picture := newPlot("Events that were sent in each of the last 60 minutes", minutes, lastHour, wholeNumber)
-	return trafficView{Plot: picture, Now: rateText(now), Most: rateText(most), Known: len(t.bars) > 0}
+	return trafficView{Plot: picture, Sum: int(math.Round(sum)), Now: rateText(now), Known: len(t.bars) > 0, IsPartial: len(t.bars) < trafficKept}
 }
 
 func rateText(rate float64) string {

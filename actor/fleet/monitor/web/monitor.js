@@ -24,7 +24,7 @@ function sync(to, from) {
 }
 
 const address = new URL(location.href);
-const saidOnce = ["did", "n", "left", "unrecorded"];
+const saidOnce = ["did", "n", "left", "new", "risk", "unrecorded"];
 if (saidOnce.some(name => address.searchParams.has(name))) {
   saidOnce.forEach(name => address.searchParams.delete(name));
   history.replaceState(null, "", address);

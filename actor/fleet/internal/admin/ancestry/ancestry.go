@@ -96,6 +96,20 @@ func (t *Tree) DepthBelow(waiters []string) (depth int) {
 	return depth
 }
 
+// AnyAbove reports whether an execution that has these parents and callers has one of some ids as an ancestor.
+func (t *Tree) AnyAbove(waiters []string, ids map[string]bool) bool {
+	seen := make(map[string]bool) // Runs may call each other.
+	var reaches func(id string) bool
+	reaches = func(id string) bool {
+		if seen[id] {
+			return false
+		}
+		seen[id] = true
+		return ids[id] || slices.ContainsFunc(t.waiters[id], reaches)
+	}
+	return slices.ContainsFunc(waiters, reaches)
+}
+
 func (t *Tree) depthOf(id string) int {
 	if _, isKnown := t.depths[id]; !isKnown {
 		t.depths[id] = 0 // This ends the recursion if runs call each other.

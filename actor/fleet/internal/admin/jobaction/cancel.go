@@ -18,7 +18,7 @@ import (
 // may have to compensate. Any other job is ended at once, which needs no worker and reaches no other job of its id.
 
 func (w *work) planCancellations(ctx context.Context, plans []*plan) error {
-	known := make(map[string]control.Definition)
+	known := make(definitions)
 	for _, p := range plans {
 		w.leaveOut(p, p.refusalIfJustCancelled)
 		// No handler would ever get these.
@@ -27,18 +27,36 @@ func (w *work) planCancellations(ctx context.Context, plans []*plan) error {
 		if len(p.Selected) == 0 {
 			continue
 		}
-		name := p.Selected[0].Definition
-		if _, isKnown := known[name]; !isKnown {
-			d, err := w.Mender.DefinitionOf(ctx, name)
-			if err != nil {
-				return err
-			}
-			known[name] = d
+		d, err := known.read(ctx, w.Mender.Operator, p.Selected[0].Definition)
+		if err != nil {
+			return err
 		}
-		w.planCancellation(p, known[name])
-		p.irreversible = len(p.Selected) - p.countRerunnable(known[name])
+		w.planCancellation(p, d)
+		w.noteRerunnable(p, d)
 	}
 	return nil
+}
+
+// definitions caches the definitions of one batch by name.
+type definitions map[string]control.Definition
+
+func (known definitions) read(ctx context.Context, o control.Operator, name string) (control.Definition, error) {
+	if d, isKnown := known[name]; isKnown {
+		return d, nil
+	}
+	d, err := o.DefinitionOf(ctx, name)
+	if err == nil {
+		known[name] = d
+	}
+	return d, err
+}
+
+func (w *work) noteRerunnable(p *plan, d control.Definition) {
+	n := p.countRerunnable(d)
+	p.irreversible = len(p.Selected) - n
+	if n > 0 {
+		w.outcome.Rerunnable = addID(w.outcome.Rerunnable, p.ID, mostIDs)
+	}
 }
 
 // countRerunnable returns how many of the selected jobs a rerun can bring back after their cancellation, at most.
@@ -118,7 +136,10 @@ func (w *work) askToEnd(ctx context.Context, d control.Definition, p *plan) erro
 	if !d.IsJob {
 		return w.discardHaltingStart(ctx, p.stored)
 	}
-	return w.Mender.Discard(ctx, seqsOf(startsIn(jobs, jobrows.Parked))...) // no worker comes to these
+	if d.History > 1 { // The worker records the parked jobs before it removes them.
+		return nil
+	}
+	return w.Mender.Discard(ctx, seqsOf(startsIn(jobs, jobrows.Parked))...)
 }
 
 // discardHaltingStart is for a run that was parked in its first turn, and has been asked to end. Its start would outlast it, and

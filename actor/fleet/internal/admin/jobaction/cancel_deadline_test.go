@@ -11,20 +11,23 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// cancellationsOfTenant are the ways to cancel all work of acme from Go.
+var cancellationsOfTenant = map[string]func(context.Context, *fleet.Fleet) (int, error){
+	"CancelJobs": func(ctx context.Context, f *fleet.Fleet) (int, error) {
+		changed, err := f.CancelJobs(ctx, fleet.JobQuery{Prefix: "acme/"})
+		return changed.Count, err
+	},
+	"DoAll": func(ctx context.Context, f *fleet.Fleet) (int, error) {
+		found, _, err := f.Find(ctx, store.ListQuery{IDPrefix: "acme/", Status: []store.Status{store.StatusRunning, fleet.StatusQueued}}, 100)
+		if err != nil {
+			return 0, err
+		}
+		return f.DoAll(ctx, fleet.ActionCancel, found)
+	},
+}
+
 func TestCancelMeetsAShortDeadlineWhileWorkersAreBusy(t *testing.T) {
-	for name, cancel := range map[string]func(context.Context, *fleet.Fleet) (int, error){
-		"CancelJobs": func(ctx context.Context, f *fleet.Fleet) (int, error) {
-			changed, err := f.CancelJobs(ctx, fleet.JobQuery{Prefix: "acme/"})
-			return changed.Count, err
-		},
-		"DoAll": func(ctx context.Context, f *fleet.Fleet) (int, error) {
-			found, _, err := f.Find(ctx, store.ListQuery{IDPrefix: "acme/", Status: []store.Status{store.StatusRunning, fleet.StatusQueued}}, 100)
-			if err != nil {
-				return 0, err
-			}
-			return f.DoAll(ctx, fleet.ActionCancel, found)
-		},
-	} {
+	for name, cancel := range cancellationsOfTenant {
 		t.Run(name, func(t *testing.T) {
 			harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 				r := &rig{t: t, worker: harness.Open(t, eng, fleet.WithConcurrency(1)), operator: harness.Open(t, eng)}

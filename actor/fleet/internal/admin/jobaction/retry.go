@@ -62,13 +62,10 @@ func (w *work) leaveOutAbandoned(ctx context.Context, plans []*plan) (err error)
 	if len(w.Query.IDs) == 1 || w.Query.Parent != "" {
 		return nil
 	}
-	w.ancestors.EndBatch() // The previous batch has needed its ancestors until its jobs were counted.
 	for _, p := range plans {
 		w.leaveOut(p, func(job joblist.Row) (why string) {
-			// An ancestor waits for the compensations of its children, so those must remain retryable.
-			isCleaningUp := job.FinishedAt.IsZero() && (job.IsEnding || job.IsCompensating)
-			if err == nil && !isCleaningUp {
-				why, err = w.ancestors.WhyAbandoned(ctx, job.Parent, job.FinishedAt)
+			if err == nil {
+				why, err = w.whyAbandoned(ctx, job)
 			}
 			if why != "" && !job.IsRun {
 				why += "; to retry it anyway, select it by its id or its parent"
@@ -77,6 +74,14 @@ func (w *work) leaveOutAbandoned(ctx context.Context, plans []*plan) (err error)
 		})
 	}
 	return err
+}
+
+func (w *work) whyAbandoned(ctx context.Context, job joblist.Row) (string, error) {
+	// An ancestor waits for the compensations of its children, so those must remain retryable.
+	if isCleaningUp := job.FinishedAt.IsZero() && (job.IsEnding || job.IsCompensating); isCleaningUp {
+		return "", nil
+	}
+	return w.ancestors.WhyAbandoned(ctx, job.Parent, job.FinishedAt)
 }
 
 func isRun(job joblist.Row) bool { return job.IsRun }

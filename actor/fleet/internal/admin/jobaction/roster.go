@@ -14,6 +14,9 @@ import (
 //
 // It is a sorted list with one number for each job. From the top, a number has a hash of the id, the low bits of the time at
 // which the job was sent, and a bit that is set unless the job is a run that has begun.
+//
+// A cancellation has a hash of the start event in place of that time. A run remembers this event, which tells it apart from
+// the next run of a reused id. The other verbs need the time, because a finished job has no start event any more.
 type Roster []uint64
 
 const (
@@ -22,23 +25,33 @@ const (
 	notBegun = 1
 )
 
-func entryOf(job joblist.Row) uint64 {
-	sum := sha256.Sum256([]byte(job.ID))
-	id := binary.BigEndian.Uint64(sum[:]) >> (64 - idBits)
-	sent := uint64(job.SentAt.UnixMilli()) % (1 << timeBits)
-	entry := (id<<timeBits | sent) << 1
+func entryOf(v Verb, job joblist.Row) uint64 {
+	mark := uint64(job.SentAt.UnixMilli())
+	if v == Cancel && !job.IsRun {
+		mark = hashOf(job.StartID)
+	}
+	entry := (hashOf(job.ID)>>(64-idBits)<<timeBits | mark%(1<<timeBits)) << 1
 	if !job.IsRun {
 		entry |= notBegun
 	}
 	return entry
 }
 
-func (r Roster) has(job joblist.Row) bool {
-	entry := entryOf(job)
+func hashOf(text string) uint64 {
+	sum := sha256.Sum256([]byte(text))
+	return binary.BigEndian.Uint64(sum[:])
+}
+
+func (r Roster) has(v Verb, job joblist.Row) bool {
+	entry := entryOf(v, job)
 	if _, found := slices.BinarySearch(r, entry); found || !job.IsRun {
 		return found
 	}
 	// The run may have been counted before it began.
+	if v == Cancel && job.IsReusable {
+		job.IsRun = false
+		return r.has(v, job)
+	}
 	const perID = 1 << (timeBits + 1)
 	first := entry - entry%perID
 	from, _ := slices.BinarySearch(r, first)
@@ -79,7 +92,7 @@ func ParseRoster(text string) (_ Roster, ok bool) {
 // refusalOfUncounted returns why a confirmation does not cover a job, or "".
 func (w *work) refusalOfUncounted(job joblist.Row) string {
 	switch {
-	case w.Counted != nil && !w.Counted.has(job):
+	case w.Counted != nil && !w.Counted.has(w.Verb, job):
 		return "it was not counted when you were asked"
 	case w.Counted == nil && !w.Asked.IsZero() && job.SentAt.After(w.Asked):
 		return "it began after you were asked"

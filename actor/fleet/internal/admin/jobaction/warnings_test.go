@@ -1,6 +1,7 @@
 package jobaction_test
 
 import (
+	"maps"
 	"slices"
 	"testing"
 	"time"
@@ -59,7 +60,11 @@ func TestRetryWarnsOfChildrenWhoseRunIsGone(t *testing.T) {
 		r.run()
 		r.wantOutcome(r.on(jobaction.Delete, joblist.Query{IDs: []string{refunded}}), 1)
 		retry := r.on(jobaction.Retry, joblist.Query{Prefix: "acme/"})
-		r.wantRemarks(retry, "Warning: this includes 1 failed job whose parent is no longer stored, and may have compensated for the failure.")
+		preview, err := retry.Preview(t.Context(), 100)
+		harness.Must(t, err)
+		if want := (jobaction.Risks{jobaction.Orphaned: 1, "starts-over": 2}); !maps.Equal(preview.Risks, want) {
+			t.Errorf("the risks are %v, want %v", preview.Risks, want)
+		}
 		r.wantOutcome(retry, 3)
 	})
 }

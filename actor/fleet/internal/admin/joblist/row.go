@@ -28,6 +28,10 @@ type Row struct {
 	Step record.Position
 	// Seq is the number of its start while that waits in the inbox, and otherwise 0.
 	Seq int64
+	// StartID is the id of the event that starts it. It is empty for a finished job.
+	StartID string
+	// IsReusable tells that it is a run whose id can have further runs.
+	IsReusable bool
 	// CreatedAt tells the executions apart that have had one id. It is zero for a start and for an earlier job.
 	CreatedAt time.Time
 	// At is the time that gives it its place: when a start was sent, and when an execution last moved.
@@ -97,6 +101,7 @@ func rowOf(it *tables.JobRow) (Row, bool) {
 func (row *Row) describeStart(it *tables.JobRow) {
 	parent, _ := record.ParentIn(&it.Start.Event)
 	row.Rank, row.Parent = it.Rank(), parent.ID
+	row.StartID = it.Start.Event.ID
 	row.Waiters = record.WaitersIn(&it.Start.Event)
 	row.Prefix = record.PrefixIn(&it.Start.Event)
 	row.RerunOf = record.RerunIn(&it.Start.Event)
@@ -125,6 +130,8 @@ func (row *Row) describeRun(x *store.Execution, firstEntry string) {
 	row.Attempts, row.AttemptsLeft = row.Step.Failed, row.Step.Left
 	row.Error = cmp.Or(row.Step.Error, x.Error)
 	h, _, _ := runlog.HeaderOf(x)
+	row.StartID = h.Start
+	row.IsReusable = record.IsReusable(x)
 	row.IsEnding = h.Cancelled
 	row.IsCompensating = h.Failure != nil && !x.Status.Finished()
 	switch {

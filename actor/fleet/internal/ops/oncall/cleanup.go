@@ -38,9 +38,9 @@ func Cleanup(all []fleet.Status) []Finding {
 		if late := s.Cleanup.RetentionLate; late > retentionLate {
 			advice := "see the workers' log if this does not shrink"
 			if s.Paused {
-				advice = "it rests while the definition is paused"
+				advice = "retention stops while the definition is paused"
 			} else if s.Processes == 0 {
-				advice = "it works only while a process runs the definition"
+				advice = "retention works only while a process runs the definition"
 			}
 			found = append(found, Finding{s.DefinitionID, "retention is behind by " + words.Short(late), advice, true})
 		}

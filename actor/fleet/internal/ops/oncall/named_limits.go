@@ -13,7 +13,7 @@ import (
 // NamedLimits lists the numbers of the limits that have a name: first those of the program, and then what was set.
 var NamedLimits = List[NamedLimit]{
 	Title: "Named limits", Empty: "No worker has used a limit with a name within a week.",
-	About:    "A group goes by what was set for it, or else by what was set for all groups, or else by the program.",
+	About:    "A setting for one group overrides a setting for all groups, which overrides the limit in the program.",
 	Headings: []string{"Limit", "Group", "Numbers", "From"},
 	read:     namedLimits,
 }

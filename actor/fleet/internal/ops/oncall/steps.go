@@ -16,7 +16,7 @@ import (
 // Steps counts the unfinished runs of each workflow by the step at which they stand.
 var Steps = List[Stand]{
 	Title: "Steps", Empty: "No run of a workflow is under way.",
-	About:    "Where the unfinished runs of each workflow stand, and for how long.",
+	About:    "The current steps of unfinished workflow runs, and how long the runs have been there.",
 	Headings: []string{"Workflow", "Step", "State", "Runs", "Longest", "Median", "Error"},
 	read:     stands,
 }

@@ -18,7 +18,7 @@ import (
 // Workers lists processes by the leases that they hold anyway.
 var Workers = List[Worker]{
 	Title: "Workers", Empty: "No worker is running.",
-	About:    "Processes by host and process id. One that has died is listed until its lease ends.",
+	About:    "Processes by host and process id. A process that has died is listed until its lease expires.",
 	Headings: []string{"Worker", "Definition", "Slots", "Lease"},
 	read:     workers,
 }

@@ -64,6 +64,9 @@ func New(j *fleet.Journal) (c Chart) {
 // Title is its name; the input has none of its own.
 func (r Row) Title() string { return cmp.Or(r.Name, r.Kind) }
 
+// IsWork reports whether the chart shows it as work: that of the run itself, or of a child.
+func (r Row) IsWork() bool { return !r.IsWait() || r.Kind == "child" }
+
 // IsWait reports whether no code of the run works for it.
 func (r Row) IsWait() bool { return r.Kind != "step" && r.Kind != "undo" || r.State == "registered" }
 

@@ -28,3 +28,14 @@ func TestASleepDoesNotFlattenSteps(t *testing.T) {
 		t.Errorf("%v are shortened, and %s is the slowest", c.Shortened, c.Slowest().Name)
 	}
 }
+
+func TestAChildIsNotShortened(t *testing.T) {
+	at := time.Unix(1e9, 0)
+	c := New(&fleet.Journal{Entries: []fleet.JournalEntry{
+		{Kind: "step", Name: "pay", State: "done", Began: at, Ended: at.Add(time.Second)},
+		{Kind: "child", Name: "ship", State: "done", Began: at.Add(time.Second), Ended: at.Add(time.Hour)},
+	}})
+	if c.ShortenWaits(); len(c.Shortened) > 0 || c.Slowest().Name != "ship" {
+		t.Errorf("%v are shortened, and %v is the slowest", c.Shortened, c.Slowest())
+	}
+}

@@ -138,3 +138,6 @@ func parseDate(text string) (time.Time, bool) {
 	}
 	return time.Time{}, false
 }
+
+// FormatCutoff writes a time for [ParseCutoff], rounded down to the millisecond.
+func FormatCutoff(t time.Time) string { return t.UTC().Format("2006-01-02T15:04:05.000Z") }

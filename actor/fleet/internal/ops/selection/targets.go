@@ -261,11 +261,3 @@ func IsTroubled(in *fleet.Inspection) bool {
 	canBeRetried := in.Journal != nil && in.Journal.NoRetry == "" && !in.Restarts()
 	return canBeRetried || slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return e.Parked || e.Error != "" })
 }
-
-// Warning returns what an operator has to know before an action, beyond its name, or "".
-func Warning(a fleet.Action) string {
-	if a == fleet.ActionRestart {
-		return "Each run begins anew with its input, and loses its journal. All steps run again with new idempotency keys, so what has succeeded and was not compensated is done twice."
-	}
-	return ""
-}

@@ -1,0 +1,96 @@
+package selection
+
+import (
+	"context"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
+)
+
+// Survey is what an operator has to know about the jobs and runs among some executions, before an action changes them.
+type Survey struct {
+	Risks jobaction.Risks
+	// Counted names the unfinished jobs that a confirmation covers. It is nil unless the action ends or deletes them.
+	Counted jobaction.Roster
+	// Rerunnable has some of the ids at which a rerun can undo the action.
+	Rerunnable []string
+}
+
+// SurveyOf reads the survey for an action.
+func SurveyOf(ctx context.Context, f *fleet.Fleet, a fleet.Action, found []store.Summary) (s Survey, err error) {
+	switch a {
+	case fleet.ActionRestart:
+		s.Risks = jobaction.Risks{jobaction.Restarts: len(found)}
+	case fleet.ActionMend:
+		isMended := func(job *joblist.Row) bool { return job.State != jobrows.Scheduled && !job.IsEarlier() }
+		s.Risks, err = RisksOfRetry(ctx, f, idsOf(found), isMended)
+	case fleet.ActionCancel, fleet.ActionTerminate, fleet.ActionDelete:
+		var ended jobaction.Outcome
+		ended, err = cancellation(f).Survey(ctx, unfinishedIDs(found))
+		s.Counted = ended.Counted
+		if a == fleet.ActionCancel {
+			s.Risks, s.Rerunnable = ended.Risks, ended.Rerunnable
+		}
+	}
+	return s, err
+}
+
+// StillCovered returns the executions whose ids have got no new job or run since the survey.
+func (s Survey) StillCovered(ctx context.Context, f *fleet.Fleet, found []store.Summary) ([]store.Summary, error) {
+	if s.Counted == nil {
+		return found, nil
+	}
+	hasNewJob, err := cancellation(f).Uncounted(ctx, unfinishedIDs(found), s.Counted)
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(slices.Clone(found), func(it store.Summary) bool { return hasNewJob[it.ID] }), nil
+}
+
+// RisksOfRetry returns the risks of retrying some of the jobs at some ids.
+func RisksOfRetry(ctx context.Context, f *fleet.Fleet, ids []string, isRetried func(*joblist.Row) bool) (jobaction.Risks, error) {
+	outcome, err := hidden.Of(f).OnJobs(jobaction.Retry, joblist.Query{Only: isRetried}).Survey(ctx, ids)
+	return outcome.Risks, err
+}
+
+// RisksOfReplay returns the risks of replaying the parked jobs among some events.
+func RisksOfReplay(ctx context.Context, f *fleet.Fleet, seqs []int64) (jobaction.Risks, error) {
+	const eventsPerRequest = 500
+	var ids []string
+	isReplayed := make(map[int64]bool)
+	for part := range slices.Chunk(seqs, eventsPerRequest) {
+		parked, err := tables.Inbox{Store: f.Store().Sync()}.Outlines(ctx, part, true)
+		if err != nil {
+			return nil, err
+		}
+		for _, e := range parked {
+			if e.Event.Kind == fleet.Start {
+				ids = append(ids, e.ExecutionID)
+				isReplayed[e.Seq] = true
+			}
+		}
+	}
+	return RisksOfRetry(ctx, f, ids, func(job *joblist.Row) bool { return isReplayed[job.Seq] })
+}
+
+func cancellation(f *fleet.Fleet) jobaction.Action {
+	return hidden.Of(f).OnJobs(jobaction.Cancel, joblist.Query{})
+}
+
+// unfinishedIDs skips finished executions, whose versions already keep an action from reaching a later job.
+func unfinishedIDs(found []store.Summary) []string {
+	return idsOf(slices.DeleteFunc(slices.Clone(found), func(it store.Summary) bool { return it.Status.Finished() }))
+}
+
+func idsOf(found []store.Summary) (ids []string) {
+	for _, it := range found {
+		ids = append(ids, it.ID)
+	}
+	return ids
+}

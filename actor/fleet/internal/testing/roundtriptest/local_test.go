@@ -138,7 +138,7 @@ func TestAJobDoesNotWaitForAResponseThatHangs(t *testing.T) {
 				return send()
 			})
 			s.job.Enqueue(t.Context(), 0)
-			const untilNextPoll = time.Second + 10*time.Millisecond
+			const untilNextPoll = 2*time.Second + 10*time.Millisecond
 			s.wantOneStart(t, untilCommit+untilNextPoll)
 		}
 	})

@@ -17,12 +17,12 @@ func (o Operator) removeParkedStarts(ctx context.Context, id string) {
 }
 
 func (o Operator) discardParkedStarts(ctx context.Context, id string) error {
-	seqs, err := o.EventsOf("", id).Lasting(ctx, lifecycle.IsParkedStart)
-	if err != nil || len(seqs) == 0 {
-		return err
-	}
 	ended, err := o.loadOrNil(ctx, id)
 	if err != nil || ended == nil {
+		return err
+	}
+	seqs, err := o.EventsOf(ended.DefinitionID, id).Lasting(ctx, lifecycle.IsParkedStart)
+	if err != nil || len(seqs) == 0 {
 		return err
 	}
 	kind, err := o.kindOf(ctx, ended.DefinitionID)

@@ -207,7 +207,7 @@ func (c *Cluster) boot(ctx context.Context) error {
 func (c *Cluster) setAddresses(n *node, raftPort int) error {
 	n.raft = "127.0.0.1:" + strconv.Itoa(raftPort)
 	n.args = []string{"-node-id", n.id, "-http-addr", n.http, "-raft-addr", n.raft}
-	startRelay := *hidden.Of(&c.opts)
+	startRelay := *hidden.Of(&c.opts.relay)
 	if startRelay == nil {
 		return nil
 	}

@@ -191,7 +191,7 @@ func (n *Node) ResumeStale(window time.Duration) {
 	n.paused = false
 	if n.leads && c.leader != n && window > 0 {
 		n.stale = true
-		n.hasOldAcks = hidden.Of(n).Load()
+		n.hasOldAcks = hidden.Of(&n.countsOldAcks).Load()
 		stopped := n.stopped
 		time.AfterFunc(window, func() {
 			c.mu.Lock()

@@ -5,6 +5,9 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 // leading is the node of rqlite that leads.
@@ -13,8 +16,19 @@ type leading struct {
 	logEntries int64 // in its Raft log so far
 }
 
-// leader asks all nodes.
+// leader finds the leader, and waits if an election is under way. A stalled disk can cause one during a measurement.
 func leader(ctx context.Context, urls []string) (leading, error) {
+	const longestElection = 15 * time.Second
+	began := time.Now()
+	for {
+		l, err := askNodes(ctx, urls)
+		if err == nil || time.Since(began) > longestElection || !retry.Sleep(ctx, 100*time.Millisecond) {
+			return l, err
+		}
+	}
+}
+
+func askNodes(ctx context.Context, urls []string) (leading, error) {
 	var errs []error
 	for _, url := range urls {
 		var raft struct {

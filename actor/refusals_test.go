@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/testing/testkit"
@@ -23,11 +24,16 @@ const farTrip = 120 * time.Millisecond
 const insertCode = "INSERT INTO codes VALUES(?,?)"
 
 // openFar returns a store on a distant cluster. Its table "codes" has the code "taken".
-func openFar(t *testing.T) *Store {
-	_, open := newCluster(t, rqlitetest.Latency(farTrip, farTrip), rqlitetest.ForeignKeys())
-	s := open()
+func openFar(t *testing.T, opts ...client.Option) *Store {
+	c, _ := newCluster(t, rqlitetest.Latency(farTrip, farTrip), rqlitetest.ForeignKeys())
+	eng, err := client.Open(t.Context(), c.URLs(), append(opts, client.WithDialContext(c.DialContext))...)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = eng.Close() })
+	s := newStore(t, eng)
 	t.Cleanup(func() { mustClose(t, s) })
-	err := s.Sync().Engine().Define(t.Context(), []string{
+	err = s.Sync().Engine().Define(t.Context(), []string{
 		"CREATE TABLE codes(code TEXT PRIMARY KEY,parent TEXT REFERENCES codes DEFERRABLE INITIALLY DEFERRED)",
 		"INSERT INTO codes VALUES('taken',NULL)",
 		"CREATE TRIGGER vetoes BEFORE INSERT ON executions WHEN new.id LIKE 'vetoed%' BEGIN SELECT RAISE(ABORT,'vetoed'); END",
@@ -151,6 +157,43 @@ func TestRefusedCommitsCostFewRoundTrips(t *testing.T) {
 				})
 			})
 		}
+	}
+}
+
+func TestABurstWithRefusedCommitsMeetsTheTimeLimit(t *testing.T) {
+	testkit.Slow(t)
+	for _, c := range []struct {
+		name, kind     string
+		option         client.Option
+		commits, oneIn int
+	}{
+		{"two connections", "unique key", client.WithMaxConns(2), 500, 33},
+		{"two connections and no culprit", "deferred key", client.WithMaxConns(2), 500, 33},
+		{"a rate limit", "unique key", client.WithRateLimit(5, 1), 200, 20},
+		{"a large burst", "unique key", client.WithMaxConns(0), testkit.Size(2000, 10000), 25},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			faketime.Test(t, func(t *testing.T) {
+				ctx, s, kind := t.Context(), openFar(t, c.option), refusals[c.kind]
+				var valid, refused []*CommitFuture
+				for i, id := range ids("e", c.commits) {
+					if i%c.oneIn == c.oneIn/2 {
+						refused = append(refused, s.Commit(ctx, kind.commit(id)))
+					} else {
+						valid = append(valid, s.Commit(ctx, validCommit(id)))
+					}
+				}
+				for _, future := range valid {
+					await(t, future)
+				}
+				for _, future := range refused {
+					if _, err := future.Await(ctx); !kind.isOwnError("", err) {
+						t.Fatal(err)
+					}
+				}
+				wantCodes(t, s, len(valid))
+			})
+		})
 	}
 }
 

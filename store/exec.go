@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/internal/sql/appsql"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -184,7 +185,7 @@ func (a *applying) runWithoutLosers(batch []*Write, refusal error) {
 	case len(decided) > 0:
 		a.judgeBy(rows, nil, decided, nil)
 	case a.sortsOut(batch):
-		a.sortOut(batch, refusal)
+		a.sortOut(batch, refusal, plan.Culprit{})
 		return
 	default:
 		var first []*Write

@@ -100,8 +100,11 @@ const ways = 16
 
 // Parts cuts a list into parts, in order.
 func Parts[T any](list []T) [][]T {
-	return slices.Collect(slices.Chunk(list, max(1, (len(list)+ways-1)/ways)))
+	return slices.Collect(slices.Chunk(list, PartSize(len(list))))
 }
+
+// PartSize returns the length of the [Parts] of a list of n items.
+func PartSize(n int) int { return max(1, (n+ways-1)/ways) }
 
 // Statement is the error of the application's statement at which a request was held up.
 type Statement struct {

@@ -30,7 +30,7 @@ type RefusalLimit struct {
 
 // NewRefusalLimit returns the limit for a pool of the given size.
 func NewRefusalLimit(maxConns int) *RefusalLimit {
-	return &RefusalLimit{places: make(chan struct{}, max(1, maxConns*7/8))}
+	return &RefusalLimit{places: make(chan struct{}, max(1, maxConns-maxConns/8))}
 }
 
 // Enter waits until a request of the group may be sent, or until ctx ends. Unless it fails, Leave must follow.

@@ -94,15 +94,49 @@ func (p *Plan) Blame(err error) error {
 		refused = &engine.StatementError{Index: last, Message: deferred}
 	}
 	at := min(refused.Index, last) // a notification may follow
+	first := p.firstOfApplication()
+	if at < first {
+		return err
+	}
+	return &engine.Error{Op: cause.Op, Outcome: engine.NotApplied, Reason: cause.Reason,
+		Err: fmt.Errorf("%w, in %.60q", &engine.StatementError{Index: at - first, Message: refused.Message}, p.Statements[at].SQL)}
+}
+
+// firstOfApplication returns the index of the application's first statement.
+func (p *Plan) firstOfApplication() int {
 	first := len(p.Statements)
 	for _, w := range p.commits {
 		if w.HasStatements() {
 			first -= len(w.Statements)
 		}
 	}
-	if at < first {
-		return err
+	return first
+}
+
+// A Culprit is the commit at whose SQL the database has refused a plan. It may still succeed alone, because it may
+// only have clashed with another commit of the plan.
+type Culprit struct {
+	Write  *Write // nil if the error names no statement of the application
+	Passed int    // the number of commits whose SQL succeeded before
+}
+
+// CulpritOf returns the commit that the engine's error points to.
+func (p *Plan) CulpritOf(err error) Culprit {
+	refused, ok := errors.AsType[*engine.StatementError](err)
+	end := p.firstOfApplication()
+	if !ok || refused.Index < end {
+		return Culprit{}
 	}
-	return &engine.Error{Op: cause.Op, Outcome: engine.NotApplied, Reason: cause.Reason,
-		Err: fmt.Errorf("%w, in %.60q", &engine.StatementError{Index: at - first, Message: refused.Message}, p.Statements[at].SQL)}
+	passed := 0
+	for _, w := range p.commits {
+		if !w.HasStatements() {
+			continue
+		}
+		end += len(w.Statements)
+		if refused.Index < end {
+			return Culprit{Write: w, Passed: passed}
+		}
+		passed++
+	}
+	return Culprit{}
 }

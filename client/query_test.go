@@ -146,6 +146,10 @@ func compareQueries(t *testing.T, e *client.Engine) {
 			}
 		}
 	}
+	afterPragma, err := e.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: "PRAGMA cache_size=-4000; SELECT 2 AS n"}})
+	if err != nil || !slices.Equal(afterPragma[0].Values, testkit.Values(2)) {
+		t.Errorf("a query after a pragma: %v, %v", afterPragma, err)
+	}
 	for _, sql := range corruptedQueries {
 		stmts := []engine.Statement{{SQL: sql}}
 		got, err := e.Query(ctx, engine.Linearizable, stmts)

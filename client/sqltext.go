@@ -47,6 +47,8 @@ func checkQuery(sql string) error {
 	verb, hasEnded := "", false
 	for l := (sqllex.Lexer{SQL: sql, SQLite: true}); l.Next(); {
 		switch token := sql[l.Start:l.End]; {
+		case token == ";" && verb == "PRAGMA":
+			verb = "" // A pragma that changes a setting takes effect when it is prepared, so a query may follow it.
 		case token == ";":
 			hasEnded = verb != ""
 		case hasEnded:

@@ -13,7 +13,7 @@ import (
 // Events whose sender did not get the database's answer at first are there once, and in order.
 func TestSendWithLostAnswer(t *testing.T) {
 	on(t, func(t *testing.T, source engine.Source) {
-		remote(t)
+		remote(t, source)
 		link := new(wire.Wire)
 		f := open(t, func(ctx context.Context) (engine.Engine, error) {
 			e, err := source(ctx)

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -91,9 +92,9 @@ func realCluster(t *testing.T) []string {
 }
 
 // remote skips the test on an embedded database, which loses no answers.
-func remote(t *testing.T) {
+func remote(t *testing.T, source engine.Source) {
 	t.Helper()
-	if strings.HasSuffix(t.Name(), "/sqlite") {
+	if nature.IsEmbedded(harness.OpenEngine(t, source).Traits()) {
 		t.Skip("an embedded database loses no answers: this runs on rqlitetest, and on PostgreSQL and real nodes if they are there")
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -84,9 +85,6 @@ func flood(t *testing.T, f *fleet.Fleet, tenant string, n int) {
 	must(t, err)
 }
 
-// undisturbed reports whether no request fails on this engine, so that a limit has to be used well.
-func undisturbed(t *testing.T) bool { return !strings.HasSuffix(t.Name(), "/rqlitetest") }
-
 func TestLimitOnRunningHandlers(t *testing.T) {
 	testkit.Slow(t)
 	for _, limit := range []int{1, 5} {
@@ -94,7 +92,7 @@ func TestLimitOnRunningHandlers(t *testing.T) {
 			everywhere(t, func(t *testing.T, eng engine.Engine) {
 				g := newGauge(500 * time.Millisecond)
 				took := g.workOff(t, eng, 20*limit, []string{"a"}, fleet.WithLimit(fleet.Limit{Running: limit}))
-				if t.Log(took); g.most[""] != limit || undisturbed(t) && took > 10600*time.Millisecond {
+				if t.Log(took); g.most[""] != limit || !harness.HasFaults(t) && took > 10600*time.Millisecond {
 					t.Errorf("%d ran at once, and 10 s of work began within %s", g.most[""], took)
 				}
 			})
@@ -116,7 +114,7 @@ func TestRateLimit(t *testing.T) {
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
 		g := newGauge(0)
 		took := g.workOff(t, eng, 100, []string{"a"}, fleet.WithLimit(fleet.Limit{Rate: 20}))
-		if t.Log(took); undisturbed(t) && took > 5500*time.Millisecond {
+		if t.Log(took); !harness.HasFaults(t) && took > 5500*time.Millisecond {
 			t.Errorf("100 calls took %s", took)
 		}
 		for i, at := range g.starts[30:] {

@@ -333,7 +333,7 @@ func (s strict) Query(ctx context.Context, level engine.Consistency, stmts []eng
 // A step takes effect once, whatever becomes of the answers to its commit.
 func TestLostAnswers(t *testing.T) {
 	on(t, func(t *testing.T, source engine.Source) {
-		remote(t)
+		remote(t, source)
 		const executions, events = 10, 10
 		f := open(t, func(ctx context.Context) (engine.Engine, error) {
 			e, err := source(ctx)

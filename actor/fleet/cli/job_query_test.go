@@ -24,6 +24,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/actor/fleet/monitor"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
@@ -259,7 +260,7 @@ func (s *tenants) inSQL(q fleet.JobQuery) (rows []string) {
 		state, _ := results[0].Row(i)[1].Bytes()
 		input = strings.Trim(input, `"`)
 		was, _, _ := strings.Cut(input, "-")
-		if goesByClock := was == "scheduled" || was == "running"; goesByClock && state == "queued" && !strings.HasSuffix(s.t.Name(), "sqlite") {
+		if goesByClock := was == "scheduled" || was == "running"; goesByClock && state == "queued" && !nature.IsEmbedded(s.eng.Traits()) {
 			state = was
 		}
 		if q.States == nil || slices.Contains(q.States, fleet.JobState(state)) {

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/realtime"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -17,15 +18,16 @@ import (
 // is told before each request of the fleet, and when there was none for some time. It does nothing for other engines.
 type serverClock struct {
 	t         *testing.T
-	outside   *outside
+	outside   *realtime.Runner
+	opening   *atomic.Bool // see watchdog
 	fleetRuns atomic.Bool
 
 	mu     sync.Mutex
-	server server      // nil unless the fleet has one that is open
-	timer  *time.Timer // nil unless the server's functions go by this clock
-	told   int64       // the last time, in microseconds
-	calls  int64       // of quorate_send before the test, if the functions could not be changed
-	denied error       // why they could not
+	server engine.Engine // nil unless the fleet has one that is open
+	timer  *time.Timer   // nil unless the server's functions go by this clock
+	told   int64         // the last time, in microseconds
+	calls  int64         // of quorate_send before the test, if the functions could not be changed
+	denied error         // why they could not
 }
 
 // maxLag is how far the server's fake time may fall behind. A sleep of a whole second does not end at the same instant.
@@ -36,14 +38,24 @@ const clockTimeout = 20 * time.Second
 
 // open opens a source outside of the bubble, as the engine that this clock is for.
 func (c *serverClock) open(ctx context.Context, source engine.Source) (engine.Engine, error) {
-	r, err := c.outside.open(ctx, source, c)
+	c.opening.Store(true)
+	defer c.opening.Store(false)
+	var eng engine.Engine
+	err := c.outside.Call(ctx, "connect", func(ctx context.Context) (err error) {
+		eng, err = source(ctx)
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.server = r.server
-	return r, nil
+	c.server = eng
+	return c.outside.Wrap(eng, c.tell, func() (err error) {
+		c.stop()
+		c.outside.Do(func() { err = eng.Close() })
+		return err
+	}), nil
 }
 
 // start lets the functions and views go by the fake time. They must exist.
@@ -159,7 +171,7 @@ func (c *serverClock) countCalls() (calls int64, err error) {
 }
 
 func (c *serverClock) request(work func(context.Context) error) (err error) {
-	c.outside.do(func() {
+	c.outside.Do(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), clockTimeout)
 		defer cancel()
 		err = work(ctx)

@@ -89,8 +89,8 @@ func RunOn(t *testing.T, source engine.Source, test func(t *testing.T, f *Fleet)
 	if _, bubble := here(); bubble != "" {
 		t.Fatal("fleettest: Run is called inside of Run; one fleet can have many definitions")
 	}
-	out := newOutside()
-	defer out.stop()
+	out := realtime.NewRunner()
+	defer out.Stop()
 	w := newWatchdog(out)
 	defer w.stop()
 	defer func() {
@@ -111,7 +111,7 @@ func RunOn(t *testing.T, source engine.Source, test func(t *testing.T, f *Fleet)
 		log := slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn}))
 		quiet := []fleet.Option{fleet.WithLogger(log), fleet.WithLease(24 * time.Hour)} // renewing leases costs time
 		quiet = append(quiet, turn.Option[fleet.Option](func(s *turn.Settings) { s.Verify = true }))
-		clock := &serverClock{t: t, outside: out}
+		clock := &serverClock{t: t, outside: out, opening: &w.opening}
 		inner, err := fleet.Open(realtime.With(t.Context(), clock.open), unwatched(source), append(quiet, opts...)...)
 		if err != nil {
 			t.Fatalf("fleettest: %v", err)

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"sync/atomic"
 	"time"
+
+	"github.com/quorate/quorate/internal/base/realtime"
 )
 
 // A goroutine's stack begins with a line like: goroutine 8 [select, synctest bubble 7]:
@@ -68,17 +70,18 @@ func handles(_, calls string) bool {
 // watchdog ends a test that stands still: while a goroutine in its bubble waits for something
 // that may come from outside, the clock does not move, and nothing else would end the test.
 type watchdog struct {
-	bubble atomic.Value // string
-	out    *outside
-	quit   chan struct{}
-	done   chan struct{}
+	bubble  atomic.Value // string
+	out     *realtime.Runner
+	opening atomic.Bool // an engine is being opened, which has a time limit of its own
+	quit    chan struct{}
+	done    chan struct{}
 }
 
 // standstill is how long a test may stand still, in real time.
 var standstill = 30 * time.Second
 
 // newWatchdog must be called outside the bubble.
-func newWatchdog(out *outside) *watchdog {
+func newWatchdog(out *realtime.Runner) *watchdog {
 	w := &watchdog{out: out, quit: make(chan struct{}), done: make(chan struct{})}
 	go w.watch()
 	return w
@@ -102,8 +105,8 @@ func (w *watchdog) watch() {
 			return !strings.Contains(state, "durable") && !strings.HasPrefix(state, "synctest")
 		})
 		working := strings.Contains(outside, " [run") || strings.Contains(outside, " [syscall")
-		ended := w.out.ended.Load()
-		serverAnswers := ended != requests || w.out.opening.Load()
+		ended := w.out.Ended.Load()
+		serverAnswers := ended != requests || w.opening.Load()
 		requests = ended
 		if outside == "" || working || serverAnswers || outside != last {
 			still, last = 0, outside

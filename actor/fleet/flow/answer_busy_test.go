@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -105,7 +106,7 @@ func TestCallsWaitForABusyRun(t *testing.T) {
 				}
 				story, err := resultOfRun(t, w, "x")
 				must(t, err)
-				if eng.Traits().Dialect == engine.PostgreSQL || strings.Contains(t.Name(), "/rqlite") {
+				if !nature.IsEmbedded(eng.Traits()) {
 					// Calls may change places if an outage outlasts a backoff.
 					story = string(slices.Sorted(slices.Values([]byte(story))))
 				}

@@ -2,19 +2,19 @@ package flow_test
 
 import (
 	"context"
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
 
 func TestTimerOvertakesNoEventThatHasNotBeenPolled(t *testing.T) {
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
-		if strings.HasSuffix(t.Name(), "/rqlitetest") {
+		if harness.HasFaults(t) {
 			t.Skip("an election may delay the events beyond their deadline")
 		}
 		var handled till

@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -220,7 +221,7 @@ func TestPeriodicFollowsDeployments(t *testing.T) {
 		ticksOn(0)
 		stop()
 		for tick, n := range runs {
-			if n != 1 && !strings.HasSuffix(t.Name(), "rqlitetest") { // there a commit may fail
+			if n != 1 && !harness.HasFaults(t) { // there a commit may fail
 				t.Errorf("tick %d ran %d times", tick, n)
 			}
 		}

@@ -210,7 +210,7 @@ func TestNoTableKeepsTheCustomersText(t *testing.T) {
 		if left := count(t, f, "quorate_sent WHERE token LIKE '~%'"); left != keys/2 || count(t, f, "quorate_erasing") > 0 {
 			t.Errorf("%d of %d tokens of keys are left, and %d notes", left, keys, count(t, f, "quorate_erasing"))
 		}
-		if want := (fleet.Erased{Executions: 8, Events: 12, Replies: 2}); n != want && !strings.Contains(t.Name(), "rqlitetest") { // which loses answers
+		if want := (fleet.Erased{Executions: 8, Events: 12, Replies: 2}); n != want && !harness.HasFaults(t) { // which loses answers
 			t.Errorf("got %+v, want %+v", n, want)
 		}
 		stop()

@@ -53,7 +53,7 @@ func interrupted(t *testing.T, eng engine.Engine) {
 func TestUnfinishedErasureGoesOnInACopy(t *testing.T) {
 	t.Parallel()
 	harness.Everywhere(t, func(t *testing.T, eng engine.Engine) {
-		if strings.Contains(t.Name(), "rqlitetest") {
+		if harness.HasFaults(t) {
 			t.Skip("a copy ends with the first election")
 		}
 		interrupted(t, eng)

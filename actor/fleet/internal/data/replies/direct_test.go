@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"runtime"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -122,7 +121,7 @@ func (k *desk) want(id string, n int, got ...int) {
 // took checks whether a direct commit was tried since warm, and whether anything went through the inbox.
 func (k *desk) took(direct, inbox bool) {
 	k.t.Helper()
-	if hasRandomFaults := strings.HasSuffix(k.t.Name(), "/rqlitetest"); hasRandomFaults {
+	if harness.HasFaults(k.t) {
 		return // A repeated write takes time, in which the desk may poll. Either path is correct then.
 	}
 	if tried, sent := k.tried.Load(), k.sent.Load(); (tried > 0) != direct || (sent > 0) != inbox {

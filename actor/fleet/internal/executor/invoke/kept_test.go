@@ -17,6 +17,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -326,7 +327,7 @@ func TestCutAttemptsLeaveWhatOneWould(t *testing.T) {
 				f.Wait()
 				cut := []*script{start("everywhere", func(int) bool { return true })}
 				// What a single cut leaves does not depend on the engine.
-				if strings.HasSuffix(t.Name(), "/sqlite") {
+				if nature.IsEmbedded(f.Store().Sync().Engine().Traits()) {
 					for place := range len(plain.places) {
 						cut = append(cut, start(fmt.Sprint(place), func(nth int) bool { return nth == place+1 }))
 					}

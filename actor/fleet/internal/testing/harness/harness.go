@@ -52,6 +52,8 @@ func (e Engines) each(t *testing.T, test func(t *testing.T, source engine.Source
 		if e.Calm {
 			test(t, bubble.Calm)
 		} else {
+			withFaults.Store(t.Name(), nil)
+			t.Cleanup(func() { withFaults.Delete(t.Name()) })
 			test(t, bubble.Troubled)
 		}
 	})
@@ -65,6 +67,15 @@ func (e Engines) each(t *testing.T, test func(t *testing.T, source engine.Source
 		e.begin(t)
 		test(t, bubble.Outside(t, postgres.Server(postgrestest.Schema(t))))
 	})
+}
+
+// withFaults holds the running tests whose engine has faults. Its keys are names, because a bubble has its own testing.T.
+var withFaults sync.Map
+
+// HasFaults reports whether [Engines] has given the test an engine that fails at random: see [bubble.Troubled].
+func HasFaults(t *testing.T) bool {
+	_, found := withFaults.Load(t.Name())
+	return found
 }
 
 func (e Engines) begin(t *testing.T) {

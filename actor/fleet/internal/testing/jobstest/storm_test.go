@@ -7,13 +7,13 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
@@ -35,7 +35,7 @@ func TestJobsInAStorm(t *testing.T) {
 		seed := *firstSeed + n
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			everywhere(t, func(t *testing.T, eng engine.Engine) {
-				link := &lossy{Engine: eng, remote: !strings.HasSuffix(t.Name(), "/sqlite"), rand: rand.New(rand.NewPCG(seed, 0))}
+				link := &lossy{Engine: eng, remote: !nature.IsEmbedded(eng.Traits()), rand: rand.New(rand.NewPCG(seed, 0))}
 				s := &storm{t: t, seed: seed, link: link, client: open(t, link)}
 				s.run()
 			})

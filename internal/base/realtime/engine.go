@@ -1,8 +1,7 @@
-package fleettest
+package realtime
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"sync"
 	"time"
@@ -17,53 +16,59 @@ type server interface {
 	engine.Notifier
 }
 
-// remote is the engine of a database server, as seen from the bubble. Its calls run outside and take no fake
-// time, and [engine.Now] means the bubble's clock.
+// Wrap returns eng for use inside the bubble. Its calls run outside and take no fake time, and [engine.Now] means the
+// bubble's clock. It has transactions and notifications if eng has both.
+//
+// It calls before ahead of each Exec, Query and Begin, and calls onClose instead of closing eng.
+func (r *Runner) Wrap(eng engine.Engine, before func(), onClose func() error) engine.Engine {
+	wrapped := &remote{Engine: eng, outside: r, before: before, onClose: onClose}
+	if s, ok := eng.(server); ok {
+		return &remoteServer{remote: wrapped, server: s, listeners: make(map[chan struct{}]string)}
+	}
+	return wrapped
+}
+
+// remote is an engine as seen from the bubble.
 type remote struct {
-	server
-	outside *outside
-	clock   *serverClock
+	engine.Engine
+	outside *Runner
+	before  func()
+	onClose func() error
+}
+
+// remoteServer adds transactions and notifications.
+type remoteServer struct {
+	*remote
+	server server
 
 	mu        sync.Mutex
 	listeners map[chan struct{}]string // the text of the statement that notifies each
 }
 
-// open opens a source outside of the bubble.
-func (o *outside) open(ctx context.Context, source engine.Source, clock *serverClock) (*remote, error) {
-	o.opening.Store(true)
-	defer o.opening.Store(false)
-	var eng engine.Engine
-	err := o.call(ctx, "connect", func(ctx context.Context) (err error) {
-		eng, err = source(ctx)
-		return err
-	})
-	if err != nil {
-		return nil, err
-	}
-	s, ok := eng.(server)
-	if !ok {
-		o.do(func() { _ = eng.Close() })
-		return nil, fmt.Errorf("the engine %s cannot be used in fake time", eng.Traits().Name)
-	}
-	return &remote{server: s, outside: o, clock: clock, listeners: make(map[chan struct{}]string)}, nil
-}
-
-// call runs a request outside. It gets only the values of ctx, whose deadline and channel belong to the bubble.
-func (o *outside) call(ctx context.Context, op string, request func(context.Context) error) (err error) {
+// Call runs a request outside. It gets only the values of ctx, whose deadline and channel belong to the bubble.
+func (r *Runner) Call(ctx context.Context, op string, request func(context.Context) error) (err error) {
 	if ctx.Err() != nil {
 		return &engine.Error{Op: op, Outcome: engine.NotApplied, Err: retry.Ended(ctx)}
 	}
-	o.do(func() { err = request(context.WithoutCancel(ctx)) })
+	r.Do(func() {
+		ctx := context.WithoutCancel(ctx)
+		if r.Timeout > 0 {
+			var cancel context.CancelFunc
+			ctx, cancel = context.WithTimeout(ctx, r.Timeout)
+			defer cancel()
+		}
+		err = request(ctx)
+	})
 	return err
 }
 
-// run is call for a request with statements.
-func (o *outside) run(ctx context.Context, op string, stmts []engine.Statement,
+// run is Call for a request with statements.
+func (r *Runner) run(ctx context.Context, op string, stmts []engine.Statement,
 	request func(context.Context, []engine.Statement) ([]engine.Result, error),
 ) ([]engine.Result, error) {
 	stmts = dated(stmts)
 	var results []engine.Result
-	err := o.call(ctx, op, func(ctx context.Context) (err error) {
+	err := r.Call(ctx, op, func(ctx context.Context) (err error) {
 		results, err = request(ctx, stmts)
 		return err
 	})
@@ -84,38 +89,42 @@ func dated(stmts []engine.Statement) []engine.Statement {
 }
 
 func (r *remote) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-	r.clock.tell()
-	results, err := r.outside.run(ctx, "exec", stmts, r.server.Exec)
+	r.before()
+	return r.outside.run(ctx, "exec", stmts, r.Engine.Exec)
+}
+
+func (r *remote) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
+	r.before()
+	return r.outside.run(ctx, "query", stmts, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+		return r.Engine.Query(ctx, level, stmts)
+	})
+}
+
+func (r *remote) Define(ctx context.Context, ddl []string) error {
+	return r.outside.Call(ctx, "define", func(ctx context.Context) error { return r.Engine.Define(ctx, ddl) })
+}
+
+func (r *remote) Ping(ctx context.Context) error {
+	return r.outside.Call(ctx, "ping", r.Engine.Ping)
+}
+
+func (r *remote) Close() error { return r.onClose() }
+
+func (r *remoteServer) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	results, err := r.remote.Exec(ctx, stmts)
 	if err == nil {
 		r.notify(stmts)
 	}
 	return results, err
 }
 
-func (r *remote) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
-	r.clock.tell()
-	return r.outside.run(ctx, "query", stmts, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-		return r.server.Query(ctx, level, stmts)
-	})
-}
-
-func (r *remote) Define(ctx context.Context, ddl []string) error {
-	return r.outside.call(ctx, "define", func(ctx context.Context) error { return r.server.Define(ctx, ddl) })
-}
-
-func (r *remote) Ping(ctx context.Context) error {
-	return r.outside.call(ctx, "ping", r.server.Ping)
-}
-
-func (r *remote) Close() (err error) {
-	r.clock.stop()
-	r.outside.do(func() { err = r.server.Close() })
-	return err
+func (r *remoteServer) Notification(channel string) engine.Statement {
+	return r.server.Notification(channel)
 }
 
 // Listen hears only of this engine's own commits, since a connection that waits for the server would stop the
 // clock for good. What others write is found by polling.
-func (r *remote) Listen(ctx context.Context, channel string, wake func()) error {
+func (r *remoteServer) Listen(ctx context.Context, channel string, wake func()) error {
 	bell := make(chan struct{}, 1)
 	r.mu.Lock()
 	r.listeners[bell] = r.Notification(channel).SQL
@@ -136,7 +145,7 @@ func (r *remote) Listen(ctx context.Context, channel string, wake func()) error 
 }
 
 // notify wakes the listeners for which committed statements have a notification.
-func (r *remote) notify(stmts []engine.Statement) {
+func (r *remoteServer) notify(stmts []engine.Statement) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for bell, notification := range r.listeners {
@@ -150,10 +159,10 @@ func (r *remote) notify(stmts []engine.Statement) {
 	}
 }
 
-func (r *remote) Begin(ctx context.Context) (engine.Tx, error) {
-	r.clock.tell()
+func (r *remoteServer) Begin(ctx context.Context) (engine.Tx, error) {
+	r.before()
 	tx := &remoteTx{remote: r}
-	err := r.outside.call(ctx, "begin", func(ctx context.Context) (err error) {
+	err := r.outside.Call(ctx, "begin", func(ctx context.Context) (err error) {
 		tx.inner, err = r.server.Begin(ctx)
 		return err
 	})
@@ -165,7 +174,7 @@ func (r *remote) Begin(ctx context.Context) (engine.Tx, error) {
 
 // remoteTx is an interactive transaction of a remote engine.
 type remoteTx struct {
-	remote *remote
+	remote *remoteServer
 	inner  engine.Tx
 	stmts  []engine.Statement // all so far, whose notifications wait for the commit
 }
@@ -181,7 +190,7 @@ func (tx *remoteTx) Exec(ctx context.Context, stmts []engine.Statement) ([]engin
 }
 
 func (tx *remoteTx) Commit(ctx context.Context) error {
-	if err := tx.remote.outside.call(ctx, "commit", tx.inner.Commit); err != nil {
+	if err := tx.remote.outside.Call(ctx, "commit", tx.inner.Commit); err != nil {
 		tx.Rollback()
 		return err
 	}
@@ -189,4 +198,4 @@ func (tx *remoteTx) Commit(ctx context.Context) error {
 	return nil
 }
 
-func (tx *remoteTx) Rollback() { tx.remote.outside.do(tx.inner.Rollback) }
+func (tx *remoteTx) Rollback() { tx.remote.outside.Do(tx.inner.Rollback) }

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync/atomic"
 
-	"github.com/quorate/quorate/internal/base/dispensable"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -145,8 +145,8 @@ func (e *Engine) Query(ctx context.Context, level engine.Consistency, stmts []en
 	if len(stmts) == 0 {
 		return nil, e.usable("query")
 	}
-	if e.c.limit != nil && dispensable.IsMarked(ctx) {
-		return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Err: dispensable.ErrRationed}
+	if e.c.limit != nil && enginectx.Dispensable.In(ctx) {
+		return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Err: enginectx.ErrRationed}
 	}
 	cl := call{op: "query", method: http.MethodPost, path: "/db/query", query: "redirect", deadline: true}
 	switch level {

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -24,7 +24,7 @@ type format struct {
 }
 
 // isFromApplication reports whether the context belongs to a call by the application rather than by Quorate.
-func isFromApplication(ctx context.Context) bool { return !byindex.IsMarked(ctx) }
+func isFromApplication(ctx context.Context) bool { return !enginectx.ByIndex.In(ctx) }
 
 // askForExactValues makes the call ask for blobs as arrays, and refuse replaced bytes.
 func (cl *call) askForExactValues(maxResponse int64) {

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store/engine"
@@ -71,7 +72,7 @@ func (c *cluster) learnIdentity(ctx context.Context) {
 // establishIdentity gives the store one if it has none, and the context of a call asks for that. The read is linearizable,
 // since a node that has just started may lead before it has applied its log.
 func (e *Engine) establishIdentity(ctx context.Context) {
-	if migration.IdentityWishOf(ctx) != migration.EstablishIdentity {
+	if enginectx.IdentityWishOf(ctx) != enginectx.EstablishIdentity {
 		return
 	}
 	var names []string

@@ -9,7 +9,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -156,7 +156,7 @@ func compareQueries(t *testing.T, e *client.Engine) {
 		if lost, ok := errors.AsType[*client.DecodeError](err); !ok || !strings.Contains(lost.Problem, "hex()") {
 			t.Errorf("%q: %v, %v, want a DecodeError", sql, got, err)
 		}
-		if _, err := e.Query(byindex.Mark(ctx), engine.Linearizable, stmts); err != nil {
+		if _, err := e.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, stmts); err != nil {
 			t.Errorf("%q as one of Quorate's own reads: %v", sql, err)
 		}
 	}

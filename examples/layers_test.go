@@ -100,6 +100,22 @@ func ownImports(t *testing.T, name, source string) (paths []string) {
 	return paths
 }
 
+// withContextKeys are the only places in and below the stores and engines that may add values to a context.
+var withContextKeys = []string{
+	"internal/base/enginectx", "internal/base/heldup",
+	// The values of these are not instructions from a caller to an engine.
+	"internal/base/local", "internal/base/realtime", "store/workspace/transact.go", "client/identity.go", "client/rqlitetest",
+}
+
+func TestContextValuesForEnginesAreInOnePlace(t *testing.T) {
+	for name, source := range repository(t, ".go") {
+		isExempt := isWithin(name, withContextKeys...) || strings.HasSuffix(name, "_test.go")
+		if isWithin(name, "internal", "store", "client") && !isExempt && strings.Contains(source, "context.WithValue(") {
+			t.Errorf("%s adds a context value; if it is for an engine, define it in internal/base/enginectx", name)
+		}
+	}
+}
+
 // aboveTables are the folders that leave SQL and dialects to actor/fleet/internal/tables. Below them lie the store, internal/sql and the engines.
 var aboveTables = []string{"actor/", "client/quorate/"}
 

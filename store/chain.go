@@ -5,9 +5,8 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/failure"
-	"github.com/quorate/quorate/internal/base/replicated"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -128,7 +127,7 @@ func (a *applying) sendRounds(plans []*plan.Plan) error {
 	if n, ok := a.s.eng.(engine.Notifier); ok && slices.ContainsFunc(plans, (*plan.Plan).Sends) {
 		stmts = append(stmts, n.Notification(InboxChannel))
 	}
-	results, err := a.s.eng.Exec(byindex.Mark(a.ctx), stmts)
+	results, err := a.s.eng.Exec(enginectx.ByIndex.Mark(a.ctx), stmts)
 	if err != nil {
 		return err
 	}
@@ -166,7 +165,7 @@ func (a *applying) lookForWinners(batch []*Write, cause error) (noneHasWon bool)
 		ids[i] = w.rows.ID
 	}
 	if slices.ContainsFunc(batch, func(w *Write) bool { return w.rows.Uncertain }) {
-		ctx = replicated.Require(ctx)
+		ctx = enginectx.Replicated.Mark(ctx)
 	}
 	slices.Sort(ids)
 	rows, err := a.s.look(ctx, slices.Compact(ids))

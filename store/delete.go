@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/cleanup"
@@ -140,7 +140,7 @@ func (s *Store) choreFailed(err error) {
 func (s *Store) exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, s.timeLimit, failure.ErrTimeout)
 	defer cancel()
-	results, err := s.observe(true, func() ([]engine.Result, error) { return s.eng.Exec(byindex.Mark(ctx), stmts) })
+	results, err := s.observe(true, func() ([]engine.Result, error) { return s.eng.Exec(enginectx.ByIndex.Mark(ctx), stmts) })
 	if err == nil && len(results) != len(stmts) {
 		err = &engine.Error{Op: "exec", Outcome: engine.Applied, Reason: engine.ErrProtocol, Err: errors.New("number of results differs from number of statements")}
 	}

@@ -6,11 +6,10 @@ import (
 	"fmt"
 
 	"github.com/quorate/quorate/internal/base/congestion"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/nature"
-	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/sql/plan"
-	"github.com/quorate/quorate/internal/sql/sequences"
 	"github.com/quorate/quorate/internal/sql/statistics"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -67,9 +66,9 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 	s.reportSurroundings(ctx)
 	if !s.mustExist {
 		// PostgreSQL's engine then checks the sequences with the read below.
-		ctx = sequences.Require(ctx)
+		ctx = enginectx.MendSequences.Mark(ctx)
 	}
-	if s.sendTables, err = findSendTables(migration.WithIdentityWish(ctx, migration.LearnIdentity), eng); err != nil {
+	if s.sendTables, err = findSendTables(enginectx.WithIdentityWish(ctx, enginectx.LearnIdentity), eng); err != nil {
 		return nil, fmt.Errorf("open store on %s: %w", s.traits.Name, err)
 	}
 	s.claimer = &plan.Claimer{Dialect: s.traits.Dialect, Tables: s.sendTables}

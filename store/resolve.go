@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/quorate/quorate/internal/base/replicated"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -113,7 +113,7 @@ func (s *Store) Resolve(ctx context.Context, ref CommitRef) (Resolution, error) 
 	if len(ref.Token) != 32 || ref.Base < 0 {
 		return ResolutionUnclear, &InvalidError{Field: "CommitRef", Reason: "is not one that a commit had"}
 	}
-	rows, err := s.look(replicated.Require(ctx), []string{ref.ID})
+	rows, err := s.look(enginectx.Replicated.Mark(ctx), []string{ref.ID})
 	if err != nil {
 		return ResolutionUnclear, fmt.Errorf("resolve execution %q: %w", ref.ID, err)
 	}

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/internal/base/byindex"
 	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/migration"
@@ -142,7 +142,7 @@ func (s *Store) recordVersion(ctx context.Context, found catalog, repair bool) e
 		stmts = append(s.repairs(found), stmts...)
 	}
 	for pause := retry.Pauses(); ; {
-		_, err := s.eng.Exec(byindex.Mark(ctx), stmts)
+		_, err := s.eng.Exec(enginectx.ByIndex.Mark(ctx), stmts)
 		if err == nil {
 			return nil
 		}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/base/topic"
 	"github.com/quorate/quorate/store"
@@ -22,7 +23,7 @@ type subscriber struct {
 }
 
 func (s *subscriber) Listen(ctx context.Context, channel string, wake func()) error {
-	s.topics.Store(new(topic.In(ctx, channel)))
+	s.topics.Store(new(enginectx.Topics(ctx, channel)))
 	return s.Notifier.Listen(ctx, channel, wake)
 }
 

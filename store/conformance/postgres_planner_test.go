@@ -8,7 +8,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/internal/testing/pgcluster"
 	"github.com/quorate/quorate/store/engine"
@@ -39,16 +39,16 @@ func TestPostgresPlansAlikeBehindAPooler(t *testing.T) {
 	for name, opts := range map[string][]postgres.Option{"alone": nil, "named": {postgres.WithSessionSettings()}} {
 		eng := openPostgres(t, pooled, opts...)
 		defer eng.Close()
-		for ctx, want := range map[context.Context]string{byindex.Mark(ctx): ofEngine, ctx: ofServer} {
+		for ctx, want := range map[context.Context]string{enginectx.ByIndex.Mark(ctx): ofEngine, ctx: ofServer} {
 			check("a query", must(eng.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: settings}}))(j), want)
 			check("a write", must(eng.Exec(ctx, []engine.Statement{own}))(j), want)
 			tx := must(eng.(engine.Transactor).Begin(ctx))(j)
 			check("a transaction", must(tx.Exec(ctx, []engine.Statement{own}))(j), want)
-			check("a marked call in it", must(tx.Exec(byindex.Mark(ctx), []engine.Statement{own}))(j), ofEngine)
+			check("a marked call in it", must(tx.Exec(enginectx.ByIndex.Mark(ctx), []engine.Statement{own}))(j), ofEngine)
 			check("the next call", must(tx.Exec(ctx, []engine.Statement{own}))(j), want)
 			tx.Rollback()
 		}
-		check(fmt.Sprint("a commit, ", name), must(eng.Exec(byindex.Mark(ctx), []engine.Statement{own, application, own}))(j), ofEngine, ofServer, ofEngine)
+		check(fmt.Sprint("a commit, ", name), must(eng.Exec(enginectx.ByIndex.Mark(ctx), []engine.Statement{own, application, own}))(j), ofEngine, ofServer, ofEngine)
 
 		must(0, eng.Define(ctx, []string{"CREATE TABLE " + name + " AS " + settings}))(j)
 		check("a definition", must(eng.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: "SELECT * FROM " + name}}))(j), ofServer)

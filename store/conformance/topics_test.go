@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/local"
 	"github.com/quorate/quorate/internal/base/topic"
 	"github.com/quorate/quorate/store"
@@ -59,7 +60,7 @@ func eventsWakeTheirOwner(t *testing.T, source engine.Source) {
 	listen := func(topics ...topic.Topic) chan struct{} {
 		woken := make(chan struct{}, 1000)
 		listeners.Go(func() {
-			_ = workers.Engine().(engine.Notifier).Listen(topic.With(ctx, topics), store.InboxChannel, func() { woken <- struct{}{} })
+			_ = workers.Engine().(engine.Notifier).Listen(enginectx.WithTopics(ctx, topics), store.InboxChannel, func() { woken <- struct{}{} })
 		})
 		await(woken, "a new listener")
 		return woken
@@ -133,7 +134,7 @@ func TestPostgresLocalEventsWakeOnlyListenersWithoutTopics(t *testing.T) {
 	listen := func(topics ...topic.Topic) chan struct{} {
 		woken := make(chan struct{}, 100)
 		listeners.Go(func() {
-			_ = s.Engine().(engine.Notifier).Listen(topic.With(ctx, topics), store.InboxChannel, func() { woken <- struct{}{} })
+			_ = s.Engine().(engine.Notifier).Listen(enginectx.WithTopics(ctx, topics), store.InboxChannel, func() { woken <- struct{}{} })
 		})
 		await(woken)
 		return woken

@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/sql/statistics"
@@ -61,7 +61,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Provider, err
 	if err != nil {
 		return nil, err
 	}
-	if err := migration.Coordination.Run(migration.WithIdentityWish(ctx, migration.EstablishIdentity), eng); err != nil {
+	if err := migration.Coordination.Run(enginectx.WithIdentityWish(ctx, enginectx.EstablishIdentity), eng); err != nil {
 		return nil, fmt.Errorf("open the coordination provider: %w", err)
 	}
 	p := &Provider{options: o, eng: eng, traits: eng.Traits(), phase: rand.Int64N(int64(time.Hour)), quit: make(chan struct{})}
@@ -70,10 +70,10 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Provider, err
 	p.slots = slotWatch{p: p, waiters: make(map[time.Duration][]*slotWaiter)}
 	p.writes = newLane(eng, "exec", o.limit, p.traits.Writers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 		p.statistics.Wrote(len(stmts))
-		return p.eng.Exec(byindex.Mark(ctx), stmts)
+		return p.eng.Exec(enginectx.ByIndex.Mark(ctx), stmts)
 	})
 	p.reads = newLane(eng, "query", o.limit, p.traits.Readers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-		return p.eng.Query(byindex.Mark(ctx), engine.Linearizable, stmts)
+		return p.eng.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, stmts)
 	})
 	p.ctx, p.abort = context.WithCancelCause(context.Background())
 	p.statistics = statistics.NewGuard(eng, o.log)

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/bell"
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -153,7 +153,7 @@ func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 	answers := make(chan answer, 1)
 	p.statistics.Wrote(len(stmts))
 	p.tasks.Go(func() {
-		results, err := p.eng.Exec(byindex.Mark(ctx), stmts)
+		results, err := p.eng.Exec(enginectx.ByIndex.Mark(ctx), stmts)
 		answers <- answer{results, err}
 	})
 	var results []engine.Result

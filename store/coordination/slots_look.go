@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -31,7 +31,7 @@ const (
 func LookAtSlots(ctx context.Context, eng engine.Engine, prefix string) (map[string]SlotsShare, error) {
 	from := "~" + prefix
 	args := []engine.Value{engine.Text(from), engine.Text(from + "\U0010FFFF"), engine.Now(0)}
-	results, err := eng.Query(byindex.Mark(ctx), engine.Linearizable, []engine.Statement{{SQL: takenSQL, Args: args}, {SQL: membersSQL, Args: args}})
+	results, err := eng.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, []engine.Statement{{SQL: takenSQL, Args: args}, {SQL: membersSQL, Args: args}})
 	if _, ok := errors.AsType[*engine.StatementError](err); ok && !errors.Is(err, engine.ErrUnauthorized) {
 		return nil, nil // the tables are not there
 	}

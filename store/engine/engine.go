@@ -28,6 +28,12 @@ import "context"
 // Engine is a SQL database as the store needs it. All methods are safe for
 // concurrent use.
 //
+// An engine that wraps another must pass on the values of each call's context, also in the methods
+// of [Notifier], [Transactor] and [Tx]. Quorate uses them to tell its own engines how to run a
+// request, for example to use indexes, or to read only what a standby has confirmed. Without them,
+// requests can be slower, and a commit that a failover would lose can be reported as applied. To
+// detach a call from its caller, use [context.WithoutCancel] instead of [context.Background].
+//
 // A third-party engine proves itself with the conformance suite in package
 // storetest.
 type Engine interface {

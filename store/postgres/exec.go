@@ -9,13 +9,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/heldup"
-	"github.com/quorate/quorate/internal/base/replicated"
 	"github.com/quorate/quorate/internal/base/retry"
-	"github.com/quorate/quorate/internal/base/snapshots"
 	"github.com/quorate/quorate/internal/sql/appsql"
-	"github.com/quorate/quorate/internal/sql/sequences"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -210,7 +207,7 @@ func (e *Engine) usable(ctx context.Context, op string) error {
 var (
 	begin = engine.Statement{SQL: "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"}
 	end   = engine.Statement{SQL: "COMMIT"}
-	// beginSeparate is for package snapshots.
+	// beginSeparate is for enginectx.SeparateSnapshots.
 	beginSeparate = engine.Statement{SQL: "BEGIN ISOLATION LEVEL READ COMMITTED READ ONLY"}
 )
 
@@ -227,9 +224,9 @@ func (e *Engine) Query(ctx context.Context, _ engine.Consistency, stmts []engine
 	}
 	// A lone SELECT is its own snapshot. Anything else runs in a read-only transaction.
 	single := len(stmts) == 1 && e.texts.get(stmts[0].SQL).reads
-	confirm := replicated.Required(ctx)
+	confirm := enginectx.Replicated.In(ctx)
 	opening := begin
-	if snapshots.AreSeparate(ctx) {
+	if enginectx.SeparateSnapshots.In(ctx) {
 		opening = beginSeparate
 	}
 	var results []engine.Result
@@ -237,12 +234,12 @@ func (e *Engine) Query(ctx context.Context, _ engine.Consistency, stmts []engine
 		if f := e.learnIdentity(ctx, c); f != nil {
 			return f
 		}
-		if sequences.Required(ctx) {
+		if enginectx.MendSequences.In(ctx) {
 			if f := e.mendSequences(c); f != nil {
 				return f
 			}
 		}
-		setup, list := e.readSettings(byindex.IsMarked(ctx)), stmts
+		setup, list := e.readSettings(enginectx.ByIndex.In(ctx)), stmts
 		if !single {
 			setup, list = slices.Insert(setup, 0, opening), append(slices.Clip(stmts), end)
 		}

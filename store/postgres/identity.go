@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -19,7 +20,7 @@ var errOtherStore = errors.New("the server has the tables of another store than 
 
 // learnIdentity does what the context of a call asks for.
 func (e *Engine) learnIdentity(ctx context.Context, c *conn) *failure {
-	wish := migration.IdentityWishOf(ctx)
+	wish := enginectx.IdentityWishOf(ctx)
 	if wish == 0 || e.identity.Load() != nil {
 		return nil
 	}
@@ -33,7 +34,7 @@ func (e *Engine) learnIdentity(ctx context.Context, c *conn) *failure {
 	return nil // The call may well work where this was refused, as on a full disk.
 }
 
-func (e *Engine) readIdentity(c *conn, wish migration.IdentityWish) ([]string, *failure) {
+func (e *Engine) readIdentity(c *conn, wish enginectx.IdentityWish) ([]string, *failure) {
 	names, err := migration.ReadIdentity(func(st engine.Statement) (engine.Result, error) {
 		results, err := e.runBeforehand(c, st)
 		if err != nil {
@@ -57,7 +58,7 @@ func (p *pool) vet(ctx context.Context, c *conn) *failure {
 	ctx, cancel := context.WithTimeout(ctx, c.server.cfg.ConnectTimeout)
 	defer cancel()
 	stop := context.AfterFunc(ctx, func() { _ = c.in.SetDeadline(time.Now()) })
-	shown, f := p.e.readIdentity(c, migration.LearnIdentity)
+	shown, f := p.e.readIdentity(c, enginectx.LearnIdentity)
 	var why error
 	switch {
 	case !stop():

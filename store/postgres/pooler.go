@@ -74,7 +74,7 @@ func setLocal(settings map[string]string) []engine.Statement {
 	return []engine.Statement{s}
 }
 
-// readSettings returns what a transaction that only reads has to begin with. For byIndex see package byindex.
+// readSettings returns what a transaction that only reads has to begin with. For byIndex see enginectx.ByIndex.
 func (e *Engine) readSettings(byIndex bool) []engine.Statement {
 	if !e.unprepared.Load() {
 		return nil

@@ -7,7 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -65,7 +65,7 @@ func (e *Engine) runConfirmedBy(runBlock blockRunner, c *conn, first, stmts []en
 	}
 	setup = slices.Concat(first, guard, setup)
 	if pooled {
-		setup = append(append(setup, e.writeSettings(lockTimeout(), byindex.IsMarked(c.caller))...), hasStandby)
+		setup = append(append(setup, e.writeSettings(lockTimeout(), enginectx.ByIndex.In(c.caller))...), hasStandby)
 	}
 	all, f := runBlock(c, setup, stmts)
 	if f != nil {

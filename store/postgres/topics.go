@@ -8,6 +8,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/topic"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -30,10 +31,10 @@ const broadcastTimeout = time.Second
 // narrow limits a notification at the end of stmts to the topics of ctx. If the write needs only the paced broadcast,
 // and one is due, narrow appends it.
 func (e *Engine) narrow(ctx context.Context, stmts []engine.Statement) []engine.Statement {
-	if topic.IsBroadcastOnly(ctx) && !e.pacer.MayNarrow() {
+	if enginectx.BroadcastOnly.In(ctx) && !e.pacer.MayNarrow() {
 		return append(slices.Clip(stmts), engine.Statement{SQL: notifyPaced})
 	}
-	last, topics := len(stmts)-1, topic.In(ctx, topic.Channel)
+	last, topics := len(stmts)-1, enginectx.Topics(ctx, topic.Channel)
 	if stmts[last].SQL != notifyAll || topics == nil {
 		return stmts
 	}
@@ -50,7 +51,7 @@ func (e *Engine) notified(ctx context.Context, stmts []engine.Statement) {
 	switch last := stmts[len(stmts)-1].SQL; {
 	case last == notifyAll, last == notifyBoth, last == notifyPaced:
 		e.pacer.SawBroadcast()
-	case last == notifyTopics, topic.IsBroadcastOnly(ctx):
+	case last == notifyTopics, enginectx.BroadcastOnly.In(ctx):
 		e.pacer.Narrowed(e.broadcast)
 	}
 }
@@ -67,7 +68,7 @@ func (e *Engine) broadcast() {
 
 // subscribe listens to a channel and to its topics in ctx.
 func (e *Engine) subscribe(ctx context.Context, c *conn, channel string) error {
-	channels := append(channelsOf(topic.In(ctx, channel)), channel)
+	channels := append(channelsOf(enginectx.Topics(ctx, channel)), channel)
 	_, err := c.pg.Exec(ctx, "LISTEN "+strings.Join(channels, ";LISTEN ")).ReadAll()
 	return err
 }
@@ -80,7 +81,7 @@ func (e *Engine) await(ctx context.Context, c *conn, channel string) error {
 		}
 		e.pacer.SawBroadcast()
 		// The caller renews the allowance of bytes.
-		if c.heard.Payload != paced || topic.In(ctx, channel) == nil || c.in.left.Load() < c.maxAnswer/2 {
+		if c.heard.Payload != paced || enginectx.Topics(ctx, channel) == nil || c.in.left.Load() < c.maxAnswer/2 {
 			return nil
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -127,7 +127,7 @@ func (t *tx) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Resul
 			*t.opening = t.e.lanes.now(*t.opening)
 			list = t.e.frameOpening(stmts, *t.opening)
 		}
-		setup := t.switchPlanner(byindex.IsMarked(ctx))
+		setup := t.switchPlanner(enginectx.ByIndex.In(ctx))
 		all, f := t.e.runAfter(c, setup, list.stmts, engine.NotApplied)
 		if f == nil {
 			all = all[len(setup):]

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/bell"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/topic"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -36,7 +37,7 @@ type notice struct {
 }
 
 func noticeOf(ctx context.Context, channel string) notice {
-	return notice{channel, topic.In(ctx, channel)}
+	return notice{channel, enginectx.Topics(ctx, channel)}
 }
 
 // listeners are those who wait for notifications.
@@ -69,7 +70,7 @@ func (e *Engine) Listen(ctx context.Context, channel string, wake func()) error 
 	var look <-chan time.Time
 	watched := false
 	if !e.memory {
-		stop, err := watch(e.path, topic.In(ctx, channel), l.ring, e.listeners.pacer.SawBroadcast)
+		stop, err := watch(e.path, enginectx.Topics(ctx, channel), l.ring, e.listeners.pacer.SawBroadcast)
 		if watched = err == nil; watched {
 			defer stop()
 		} else {

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/internal/base/ids"
@@ -221,7 +221,7 @@ func (a *applying) send(groups []*group) (again []int) {
 		a.s.statistics.Wrote(len(g.events))
 	}
 	for pause := retry.Pauses(); ; {
-		results, err := a.s.eng.Exec(byindex.Mark(heldup.With(a.ctx, a.stage, nil)), stmts)
+		results, err := a.s.eng.Exec(enginectx.ByIndex.Mark(heldup.With(a.ctx, a.stage, nil)), stmts)
 		if err == nil && len(results) != len(stmts) {
 			err = errResults("exec", engine.Applied)
 		}

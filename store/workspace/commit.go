@@ -7,10 +7,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/ids"
-	"github.com/quorate/quorate/internal/base/replicated"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
@@ -140,7 +139,7 @@ func (s *Store) land(ctx context.Context, c *commit) (won bool, err error) {
 	s.statistics.Wrote(len(c.stmts) + c.events)
 	uncertain := false
 	for pause := retry.Pauses(); ; {
-		results, err := s.eng.Exec(byindex.Mark(ctx), c.stmts)
+		results, err := s.eng.Exec(enginectx.ByIndex.Mark(ctx), c.stmts)
 		if err == nil && len(results) == len(c.stmts) {
 			s.announce(c, results)
 			return true, nil
@@ -196,7 +195,7 @@ func (s *Store) settleOnce(ctx context.Context, c *commit) (store.Resolution, er
 		return store.ResolutionUnclear, err
 	}
 	defer tx.Rollback()
-	results, err := tx.Exec(byindex.Mark(ctx), []engine.Statement{{SQL: sqlLock, Args: args(c.ref.Ref)}, c.ref.ask()})
+	results, err := tx.Exec(enginectx.ByIndex.Mark(ctx), []engine.Statement{{SQL: sqlLock, Args: args(c.ref.Ref)}, c.ref.ask()})
 	if err != nil {
 		return store.ResolutionUnclear, err
 	}
@@ -222,7 +221,7 @@ func (s *Store) Resolve(ctx context.Context, ref CommitRef) (store.Resolution, e
 	if ref.Base < 0 || ref.Token == "" {
 		return store.ResolutionUnclear, invalid("CommitRef", "is not one that a commit had")
 	}
-	results, err := s.query(replicated.Require(ctx), engine.Linearizable, ref.ask())
+	results, err := s.query(enginectx.Replicated.Mark(ctx), engine.Linearizable, ref.ask())
 	if err != nil {
 		return store.ResolutionUnclear, fmt.Errorf("resolve a commit to workspace %v: %w", ref.Ref, err)
 	}

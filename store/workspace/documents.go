@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/json/strictjson"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -136,7 +136,7 @@ func (t *Tx) documents(ctx context.Context, kind string, stmts []engine.Statemen
 	if err := checkName("kind", kind); err != nil || t.base.revision == 0 {
 		return nil, err
 	}
-	results, err := t.Query(byindex.Mark(ctx), stmts...)
+	results, err := t.Query(enginectx.ByIndex.Mark(ctx), stmts...)
 	if err != nil {
 		return nil, err
 	}

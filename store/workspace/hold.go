@@ -5,7 +5,7 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store/engine"
@@ -62,7 +62,7 @@ func (s *Store) hold(ctx context.Context, ref Ref, h *holdWatch, took time.Durat
 	last := h.own
 	h.own = ids.Random()
 	length := min(max(4*took, minHold), maxHold)
-	_, _ = s.eng.Exec(byindex.Mark(ctx), []engine.Statement{{SQL: sqlHold, Args: args(ref, engine.Text(h.own), engine.Int(length.Microseconds()), engine.Text(h.over), engine.Text(last))}})
+	_, _ = s.eng.Exec(enginectx.ByIndex.Mark(ctx), []engine.Statement{{SQL: sqlHold, Args: args(ref, engine.Text(h.own), engine.Int(length.Microseconds()), engine.Text(h.over), engine.Text(last))}})
 }
 
 // release removes the hold of a transaction that ended without a commit.
@@ -72,7 +72,7 @@ func (s *Store) release(ctx context.Context, ref Ref, h *holdWatch) {
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), minHold)
 	defer cancel()
-	_, _ = s.eng.Exec(byindex.Mark(ctx), []engine.Statement{{SQL: sqlRelease, Args: args(ref, engine.Text(h.own))}})
+	_, _ = s.eng.Exec(enginectx.ByIndex.Mark(ctx), []engine.Statement{{SQL: sqlRelease, Args: args(ref, engine.Text(h.own))}})
 }
 
 // awaitRow reads a workspace's row, and again until no other transaction holds it.

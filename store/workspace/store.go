@@ -8,8 +8,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/byindex"
 	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/internal/base/option"
@@ -148,7 +148,7 @@ func (s *Store) checkTime(ref Ref, us int64) {
 
 // query runs statements on one snapshot and checks that there is a result for each.
 func (s *Store) query(ctx context.Context, level engine.Consistency, stmts ...engine.Statement) ([]engine.Result, error) {
-	results, err := s.eng.Query(byindex.Mark(ctx), level, stmts)
+	results, err := s.eng.Query(enginectx.ByIndex.Mark(ctx), level, stmts)
 	if err == nil && len(results) != len(stmts) {
 		err = errResults("query", engine.NotApplied)
 	}
@@ -165,7 +165,7 @@ func (s *Store) write(ctx context.Context, what string, ref Ref, stmt engine.Sta
 	defer cancel()
 	uncertain, stage := false, heldup.Stage{State: heldup.First}
 	for pause := retry.Pauses(); ; {
-		_, err := s.eng.Exec(byindex.Mark(heldup.With(ctx, stage, nil)), []engine.Statement{stmt})
+		_, err := s.eng.Exec(enginectx.ByIndex.Mark(heldup.With(ctx, stage, nil)), []engine.Statement{stmt})
 		definite := engine.OutcomeOf(err) == engine.NotApplied
 		switch {
 		case engine.OutcomeOf(err) == engine.Applied:

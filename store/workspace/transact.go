@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/internal/base/retry"
@@ -105,7 +105,7 @@ func (s *Store) locked(ctx context.Context, ref Ref, fn func(context.Context, *T
 	}
 	c := t.commit(true)
 	s.statistics.Wrote(len(c.stmts) + c.events)
-	results, err = tx.Exec(byindex.Mark(ctx), c.stmts)
+	results, err = tx.Exec(enginectx.ByIndex.Mark(ctx), c.stmts)
 	if err == nil && len(results) != len(c.stmts) {
 		err = errResults("exec", engine.NotApplied)
 	}
@@ -132,7 +132,7 @@ func (s *Store) lock(ctx context.Context, ref Ref) (engine.Tx, []engine.Result, 
 		if err != nil {
 			return nil, nil, err
 		}
-		results, err := tx.Exec(byindex.Mark(ctx), []engine.Statement{{SQL: sqlLock, Args: args(ref)}, {SQL: sqlRow, Args: args(ref)}})
+		results, err := tx.Exec(enginectx.ByIndex.Mark(ctx), []engine.Statement{{SQL: sqlLock, Args: args(ref)}, {SQL: sqlRow, Args: args(ref)}})
 		if err == nil {
 			return tx, results, nil
 		}

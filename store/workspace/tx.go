@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -157,7 +157,7 @@ func (t *Tx) find(ctx context.Context, eventIDs []string) ([]stored, error) {
 }
 
 func (t *Tx) events(ctx context.Context, stmts ...engine.Statement) ([]stored, error) {
-	results, err := t.Query(byindex.Mark(ctx), stmts...)
+	results, err := t.Query(enginectx.ByIndex.Mark(ctx), stmts...)
 	if err != nil {
 		return nil, err
 	}
@@ -181,7 +181,7 @@ func (t *Tx) ownEvents(ctx context.Context, keep func(e *Envelope) bool) ([]Enve
 	}
 	us, known := t.now.Int()
 	if !known {
-		results, err := t.Query(byindex.Mark(ctx), engine.Statement{SQL: "SELECT ?1 AS now", Args: []engine.Value{t.now}})
+		results, err := t.Query(enginectx.ByIndex.Mark(ctx), engine.Statement{SQL: "SELECT ?1 AS now", Args: []engine.Value{t.now}})
 		if err != nil {
 			return nil, err
 		}

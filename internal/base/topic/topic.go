@@ -1,7 +1,7 @@
 // Package topic narrows the notifications of the inbox, so that an event wakes the process that owns
 // its slot and no other.
 //
-// Topics are a hint in the context of an engine's Exec or Listen, so they pass through wrappers, and an
+// Topics are a hint in the context of an engine's Exec or Listen (see package enginectx), and an
 // engine that ignores them is still correct. A notification without topics is a broadcast, which wakes
 // every listener. Listeners without topics get only broadcasts, for which a [Pacer] provides.
 //
@@ -12,10 +12,7 @@
 // SQLite, so other processes are not even scheduled.
 package topic
 
-import (
-	"context"
-	"strconv"
-)
+import "strconv"
 
 // Channel is the channel whose notifications have topics.
 const Channel = "quorate_inbox"
@@ -32,34 +29,3 @@ func Of(slot int64) Topic { return Topic(slot>>8&15<<6 | slot&63) }
 
 // String returns the name of the topic's own channel.
 func (t Topic) String() string { return Channel + "_" + strconv.Itoa(int(t)) }
-
-type key struct{}
-
-// With returns a context in which a notification of Channel concerns only these topics, and a
-// listener is woken for them.
-func With(ctx context.Context, topics []Topic) context.Context {
-	if len(topics) == 0 {
-		return ctx
-	}
-	return context.WithValue(ctx, key{}, topics)
-}
-
-// In returns the topics that ctx has for a channel.
-func In(ctx context.Context, channel string) []Topic {
-	if channel != Channel {
-		return nil
-	}
-	topics, _ := ctx.Value(key{}).([]Topic)
-	return topics
-}
-
-type broadcastOnlyKey struct{}
-
-// WithBroadcastOnly returns the context of a write that adds an event but has no notification, because the event's
-// owner needs none. The PostgreSQL engine still provides the paced broadcast for listeners without topics.
-func WithBroadcastOnly(ctx context.Context) context.Context {
-	return context.WithValue(ctx, broadcastOnlyKey{}, true)
-}
-
-// IsBroadcastOnly reports whether ctx comes from [WithBroadcastOnly].
-func IsBroadcastOnly(ctx context.Context) bool { return ctx.Value(broadcastOnlyKey{}) != nil }

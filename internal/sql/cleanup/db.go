@@ -10,8 +10,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/byindex"
 	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -32,9 +32,9 @@ func Over(eng engine.Engine, limit time.Duration, observe func(writes bool, took
 			defer cancel()
 			began := time.Now()
 			if writes {
-				results, err = eng.Exec(byindex.Mark(ctx), stmts)
+				results, err = eng.Exec(enginectx.ByIndex.Mark(ctx), stmts)
 			} else {
-				results, err = eng.Query(byindex.Mark(ctx), engine.Linearizable, stmts)
+				results, err = eng.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, stmts)
 			}
 			if err == nil && len(results) != len(stmts) {
 				err = engine.ErrProtocol

@@ -14,7 +14,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/base/topic"
 	"github.com/quorate/quorate/store/engine"
@@ -138,7 +138,7 @@ func (w *Watcher) retire() bool {
 func look(ctx context.Context, eng engine.Notifier, watched map[string]bool, sent bool) (map[string]bool, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestLimit)
 	defer cancel()
-	results, err := eng.Query(byindex.Mark(ctx), engine.Linearizable, []engine.Statement{{Name: "transactions", SQL: OpenTransactions}})
+	results, err := eng.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, []engine.Statement{{Name: "transactions", SQL: OpenTransactions}})
 	if err != nil {
 		return nil, err
 	}

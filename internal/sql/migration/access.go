@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -141,7 +141,7 @@ func LookAround(ctx context.Context, eng engine.Engine) (Surroundings, error) {
 	if eng.Traits().Dialect != engine.PostgreSQL {
 		return Surroundings{}, nil
 	}
-	results, err := eng.Query(byindex.Mark(ctx), engine.Linearizable, []engine.Statement{{Name: "surroundings", SQL: sqlSurroundings}})
+	results, err := eng.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, []engine.Statement{{Name: "surroundings", SQL: sqlSurroundings}})
 	if err != nil {
 		return Surroundings{}, fmt.Errorf("read who may use the tables: %w", err)
 	}

@@ -1,8 +1,7 @@
 package migration
 
 import (
-	"context"
-
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -15,28 +14,6 @@ import (
 // IdentityPrefix begins those names.
 const IdentityPrefix = "store "
 
-// IdentityWish is what a request asks of the engine beforehand.
-type IdentityWish int
-
-// The wishes.
-const (
-	LearnIdentity     IdentityWish = iota + 1 // it reads the identity, if it knows none
-	EstablishIdentity                         // it also stores one, if there is none and it may
-)
-
-type identityKey struct{}
-
-// WithIdentityWish marks a context. The mark passes through engines that wrap others.
-func WithIdentityWish(ctx context.Context, wish IdentityWish) context.Context {
-	return context.WithValue(ctx, identityKey{}, wish)
-}
-
-// IdentityWishOf returns the mark of a context, or 0.
-func IdentityWishOf(ctx context.Context) IdentityWish {
-	wish, _ := ctx.Value(identityKey{}).(IdentityWish)
-	return wish
-}
-
 // RecordIdentity returns the statement that gives a store one of its names.
 func RecordIdentity(name string) engine.Statement {
 	return statement(sqlRecord, engine.Text(name), engine.Int(0))
@@ -44,7 +21,7 @@ func RecordIdentity(name string) engine.Statement {
 
 // ReadIdentity returns the names of a store on PostgreSQL: none if it has none, or the role may not read them. run sends
 // one statement. It is never one that the role's rights would refuse, which would be in the server's log.
-func ReadIdentity(run func(engine.Statement) (engine.Result, error), wish IdentityWish) (names []string, _ error) {
+func ReadIdentity(run func(engine.Statement) (engine.Result, error), wish enginectx.IdentityWish) (names []string, _ error) {
 	const table = `to_regclass('quorate_migrations')`
 	rights, err := run(statement(`SELECT has_table_privilege(` + table + `,'SELECT')::int,` +
 		`(has_table_privilege(` + table + `,'INSERT') AND current_setting('transaction_read_only')='off')::int`))
@@ -56,7 +33,7 @@ func ReadIdentity(run func(engine.Statement) (engine.Result, error), wish Identi
 	for _, row := range query.RowsOf(found) {
 		names = append(names, row.Text(0))
 	}
-	if err != nil || names != nil || wish != EstablishIdentity || !mayWrite {
+	if err != nil || names != nil || wish != enginectx.EstablishIdentity || !mayWrite {
 		return names, err
 	}
 	name := IdentityPrefix + ids.Random()

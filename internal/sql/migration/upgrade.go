@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -80,7 +80,7 @@ func (c conversion) runPage(ctx context.Context, eng engine.Engine, guard string
 		}
 		stmts = append(stmts, more...)
 	}
-	_, err = eng.Exec(byindex.Mark(ctx), stmts)
+	_, err = eng.Exec(enginectx.ByIndex.Mark(ctx), stmts)
 	return rows[len(rows)-1], err
 }
 
@@ -90,7 +90,7 @@ func define(ctx context.Context, eng engine.Engine, ddl ...string) error {
 }
 
 func read(ctx context.Context, eng engine.Engine, sql string, args ...engine.Value) ([]query.Row, error) {
-	results, err := eng.Query(byindex.Mark(ctx), engine.Linearizable, []engine.Statement{statement(sql, args...)})
+	results, err := eng.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, []engine.Statement{statement(sql, args...)})
 	if err != nil {
 		return nil, err
 	}

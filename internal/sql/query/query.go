@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -64,7 +64,7 @@ func All(ctx context.Context, s Store, stmts ...engine.Statement) ([]engine.Resu
 	}
 	ctx, cancel := context.WithTimeout(ctx, s.TimeLimit())
 	defer cancel()
-	results, err := s.Engine().Query(byindex.Mark(ctx), engine.Linearizable, stmts)
+	results, err := s.Engine().Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, stmts)
 	if err == nil && len(results) != len(stmts) {
 		err = engine.ErrProtocol
 	}

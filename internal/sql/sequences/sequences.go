@@ -16,6 +16,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -210,20 +211,11 @@ func record(number string) engine.Statement {
 	return engine.Statement{SQL: `INSERT INTO quorate_migrations(component,version) VALUES(` + recordPrefix + `||` + number + `,0) ON CONFLICT DO NOTHING`}
 }
 
-type key struct{}
-
-// Require returns a context whose queries make the engine call [Mend] first, as it does by itself before
-// its first write to a server. The mark passes through engines that wrap others.
-func Require(ctx context.Context) context.Context { return context.WithValue(ctx, key{}, true) }
-
-// Required reports whether ctx comes from [Require].
-func Required(ctx context.Context) bool { return ctx.Value(key{}) != nil }
-
 // Prompt makes an engine look at its sequences now, if it has any.
 func Prompt(ctx context.Context, eng engine.Engine) error {
 	if eng.Traits().Dialect != engine.PostgreSQL {
 		return nil
 	}
-	_, err := eng.Query(Require(ctx), engine.Linearizable, []engine.Statement{{SQL: "SELECT 1"}})
+	_, err := eng.Query(enginectx.MendSequences.Mark(ctx), engine.Linearizable, []engine.Statement{{SQL: "SELECT 1"}})
 	return err
 }

@@ -23,7 +23,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -122,7 +122,7 @@ type Found struct {
 
 // query reads runs.
 func (s *Store) query(ctx context.Context, sql string, args []engine.Value) ([]Found, error) {
-	results, err := s.ws.Engine().Query(byindex.Mark(ctx), engine.Linearizable, []engine.Statement{{SQL: sql, Args: args}})
+	results, err := s.ws.Engine().Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, []engine.Statement{{SQL: sql, Args: args}})
 	if err != nil {
 		return nil, fmt.Errorf("read runs: %w", err)
 	}

@@ -6,7 +6,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/internal/json/strictjson"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -138,7 +138,7 @@ func (t *Tx) selectRuns(condition string, values ...string) engine.Statement {
 
 // query returns the runs that the statements find, by id.
 func (t *Tx) query(ctx context.Context, stmts ...engine.Statement) (map[string]storedRun, error) {
-	results, err := t.Query(byindex.Mark(ctx), stmts...)
+	results, err := t.Query(enginectx.ByIndex.Mark(ctx), stmts...)
 	if err != nil {
 		return nil, err
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -43,7 +43,7 @@ type Check struct {
 
 // Exceptions counts them. It may read whole tables.
 func (k Check) Exceptions(ctx context.Context, eng engine.Engine) (int64, error) {
-	results, err := eng.Query(byindex.Mark(ctx), engine.Linearizable, []engine.Statement{{Name: "check", SQL: k.sql}})
+	results, err := eng.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, []engine.Statement{{Name: "check", SQL: k.sql}})
 	if err != nil {
 		return 0, err
 	}
@@ -100,7 +100,7 @@ func sequenceChecks(ctx context.Context, eng engine.Engine) ([]Check, error) {
 		return nil, nil
 	}
 	found, err := sequences.Look(func(stmts ...engine.Statement) ([]engine.Result, error) {
-		return eng.Query(byindex.Mark(ctx), engine.Linearizable, stmts)
+		return eng.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, stmts)
 	})
 	if err != nil {
 		return nil, fmt.Errorf("check the sequences: %w", err)

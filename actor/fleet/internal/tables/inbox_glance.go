@@ -3,7 +3,7 @@ package tables
 import (
 	"context"
 
-	"github.com/quorate/quorate/internal/base/dispensable"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -17,7 +17,7 @@ func (t Inbox) HasCheapGlance() bool {
 
 // Glance returns the highest number that was given out, as far as one node knows. So it may be out of date.
 func (t Inbox) Glance(ctx context.Context) (int64, error) {
-	ctx, cancel := context.WithTimeout(dispensable.Mark(ctx), t.Store.TimeLimit())
+	ctx, cancel := context.WithTimeout(enginectx.Dispensable.Mark(ctx), t.Store.TimeLimit())
 	defer cancel()
 	results, err := t.Store.Engine().Query(ctx, engine.Weak, []engine.Statement{{Name: "last event", SQL: headSQLite}})
 	if err != nil {

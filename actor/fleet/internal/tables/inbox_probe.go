@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/hidden"
-	"github.com/quorate/quorate/internal/base/snapshots"
 	"github.com/quorate/quorate/internal/sql/commitwatch"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
@@ -137,7 +137,7 @@ func (t Inbox) Poll(ctx context.Context, p *Probe, q store.InboxQuery) (Polled, 
 	if p != nil {
 		before = p.statements(t.Store.Traits().Dialect)
 	}
-	ctx, cancel := context.WithTimeout(snapshots.Separate(ctx), t.Store.TimeLimit())
+	ctx, cancel := context.WithTimeout(enginectx.SeparateSnapshots.Mark(ctx), t.Store.TimeLimit())
 	defer cancel()
 	read, err := hidden.Of(t.Store).Poll(ctx, before, q)
 	page := Polled{Entries: read.Entries, Unstored: read.Unstored}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
@@ -113,7 +113,7 @@ func (t Labels) RemoveChanged(ctx context.Context, changed []Changed) (removed i
 	for i, c := range changed {
 		stmts[i] = engine.Statement{Name: "changed executions", SQL: `DELETE FROM quorate_labels WHERE execution_id=? AND name=? AND value=?`, Args: c.label}
 	}
-	results, err := t.Store.Engine().Exec(byindex.Mark(ctx), stmts)
+	results, err := t.Store.Engine().Exec(enginectx.ByIndex.Mark(ctx), stmts)
 	for i := range results {
 		removed += int(results[i].RowsAffected)
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -24,7 +24,7 @@ func timerCheck(ctx context.Context, eng engine.Engine) (Check, error) {
 	wakes := fmt.Sprintf(`name='%s' OR due<=%d OR attempts>0`, record.RunTimer, inboxrow.DelegatedAt.UnixMilli())
 	sql := `SELECT id AS id,count(*) OVER () AS n FROM (SELECT CAST(id AS TEXT) AS id FROM executions WHERE ` + sleeps +
 		` EXCEPT SELECT CAST(execution_id AS TEXT) FROM quorate_inbox WHERE parked=0 AND (` + wakes + `)) q ORDER BY id LIMIT ` + strconv.Itoa(namedRuns)
-	results, err := eng.Query(byindex.Mark(ctx), engine.Linearizable, []engine.Statement{{Name: "check", SQL: sql}})
+	results, err := eng.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, []engine.Statement{{Name: "check", SQL: sql}})
 	if err != nil {
 		return Check{}, fmt.Errorf("check the timers of runs: %w", err)
 	}

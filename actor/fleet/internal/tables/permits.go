@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -90,7 +90,7 @@ func (t Permits) Swap(ctx context.Context, rows []PermitRow) ([]bool, error) {
 			stmts[i].SQL, stmts[i].Args = updateSQL, append(args, engine.Text(row.Version))
 		}
 	}
-	results, err := t.Store.Engine().Exec(byindex.Mark(ctx), stmts)
+	results, err := t.Store.Engine().Exec(enginectx.ByIndex.Mark(ctx), stmts)
 	won := make([]bool, len(results))
 	for i := range results {
 		won[i] = results[i].RowsAffected == 1
@@ -172,7 +172,7 @@ func (t Permits) Sweep(ctx context.Context, after PermitKey, unusedFor time.Dura
 		}
 	}
 	if len(removals) > 0 {
-		_, err = t.Store.Engine().Exec(byindex.Mark(ctx), removals)
+		_, err = t.Store.Engine().Exec(enginectx.ByIndex.Mark(ctx), removals)
 	}
 	return last, err == nil && len(rows) == limit, err
 }

@@ -3,7 +3,7 @@ package tables
 import (
 	"context"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
@@ -43,5 +43,5 @@ func rowsIfCreated(ctx context.Context, s *store.Store, table, sql string, args 
 func write(ctx context.Context, s *store.Store, stmts []engine.Statement) ([]engine.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, s.TimeLimit())
 	defer cancel()
-	return s.Engine().Exec(byindex.Mark(ctx), stmts)
+	return s.Engine().Exec(enginectx.ByIndex.Mark(ctx), stmts)
 }

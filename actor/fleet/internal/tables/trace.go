@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -43,7 +43,7 @@ func (t AuditLog) Replace(ctx context.Context, old, with string) (bool, error) {
 	// The second text lets a repetition of the request find the row too.
 	update := engine.Statement{Name: "end of change", SQL: `UPDATE trace SET entry=?1 WHERE execution_id=?2 AND entry IN (?1,?3)`,
 		Args: []engine.Value{engine.Text(with), engine.Text(record.SettingsID), engine.Text(old)}}
-	results, err := t.Store.Engine().Exec(byindex.Mark(ctx), []engine.Statement{update})
+	results, err := t.Store.Engine().Exec(enginectx.ByIndex.Mark(ctx), []engine.Statement{update})
 	if err != nil {
 		return false, err
 	}

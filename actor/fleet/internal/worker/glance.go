@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
-	"github.com/quorate/quorate/internal/base/dispensable"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/retry"
 )
 
@@ -21,7 +21,7 @@ func (w *worker) glance(ctx context.Context) {
 	pause := feed.GlanceInterval
 	for retry.Sleep(ctx, pause) {
 		last, err := inbox.Glance(ctx)
-		if errors.Is(err, dispensable.ErrRationed) {
+		if errors.Is(err, enginectx.ErrRationed) {
 			return
 		}
 		if err != nil {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/source"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/base/topic"
 	"github.com/quorate/quorate/store"
@@ -63,7 +64,7 @@ const slotsSettle = 50 * time.Millisecond
 // listenToSlots listens for the events of the slots that this process has, until those change.
 func (w *worker) listenToSlots(ctx context.Context, n engine.Notifier) error {
 	topics := w.topics()
-	ctx, stop := context.WithCancel(topic.With(ctx, topics))
+	ctx, stop := context.WithCancel(enginectx.WithTopics(ctx, topics))
 	defer stop()
 	ended := make(chan error)
 	go func() {

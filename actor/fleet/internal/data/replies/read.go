@@ -7,7 +7,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
-	"github.com/quorate/quorate/internal/base/replicated"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/store"
 )
 
@@ -62,7 +62,7 @@ func readPage(ctx context.Context, s *store.Store, calls []*Call, audit bool, lo
 		asked[i] = tables.Call{Definition: c.Definition, Execution: c.Execution, ID: c.ID, Since: c.Since}
 	}
 	// A caller acts on its reply, so a failover must not lose that.
-	found, err := tables.Replies{Store: s}.Of(replicated.Require(ctx), asked, audit, longest)
+	found, err := tables.Replies{Store: s}.Of(enginectx.Replicated.Mark(ctx), asked, audit, longest)
 	if err != nil {
 		return nil, err
 	}

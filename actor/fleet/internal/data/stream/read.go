@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
-	"github.com/quorate/quorate/internal/base/replicated"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/store"
 )
 
@@ -50,7 +50,7 @@ func read(ctx context.Context, s *store.Store, from []position) ([]page, error) 
 		}
 	}
 	// Followers get only what a failover to a synchronous standby would keep.
-	found, err := tables.Streams{Store: s}.Pages(replicated.Require(ctx), places, span)
+	found, err := tables.Streams{Store: s}.Pages(enginectx.Replicated.Mark(ctx), places, span)
 	if err != nil {
 		return nil, err
 	}
@@ -86,13 +86,13 @@ type end struct {
 // readEnd returns the end of an event's stream, and the token of the row at a place. The error is
 // [store.ErrGone] if the event is not in the inbox.
 func readEnd(ctx context.Context, s *store.Store, e *store.InboxEntry, place int64) (_ end, token string, _ error) {
-	found, token, err := tables.Streams{Store: s}.End(replicated.Require(ctx), e, place)
+	found, token, err := tables.Streams{Store: s}.End(enginectx.Replicated.Mark(ctx), e, place)
 	return end{found.Place, found.Behind}, token, err
 }
 
 // Latest returns the last 20 entries of a stream, in order. One that cannot be read has only its cursor.
 func Latest(ctx context.Context, s *store.Store, id string) (entries []Entry[json.RawMessage], _ error) {
-	rows, err := tables.Streams{Store: s}.Latest(replicated.Require(ctx), id)
+	rows, err := tables.Streams{Store: s}.Latest(enginectx.Replicated.Mark(ctx), id)
 	for _, r := range slices.Backward(rows) {
 		e, _ := Decode[json.RawMessage](id, cursor{r.Place, r.Token}, r.Entry)
 		entries = append(entries, e)

@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/nature"
-	"github.com/quorate/quorate/internal/base/replicated"
 	"github.com/quorate/quorate/store"
 )
 
@@ -19,7 +19,7 @@ func IfReplicated(ctx context.Context, p *process.Process, x *store.Execution) (
 	if !nature.MayHaveStandby(s.Traits()) {
 		return x, nil
 	}
-	kept, err := s.Load(replicated.Require(ctx), x.ID)
+	kept, err := s.Load(enginectx.Replicated.Mark(ctx), x.ID)
 	if errors.Is(err, store.ErrNotFound) || err == nil && kept.Version != x.Version {
 		return nil, nil
 	}

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/sequences"
@@ -28,7 +28,7 @@ func (d database) isPostgres() bool { return d.Traits().Dialect == engine.Postgr
 
 // query returns rows of the given width.
 func (d database) query(ctx context.Context, width int, sql string, args ...engine.Value) ([]row, error) {
-	results, err := d.Query(byindex.Mark(ctx), engine.Linearizable, []engine.Statement{{Name: "copy", SQL: sql, Args: args}})
+	results, err := d.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, []engine.Statement{{Name: "copy", SQL: sql, Args: args}})
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", d.role, err)
 	}
@@ -57,7 +57,7 @@ func (d database) exec(ctx context.Context, stmts ...engine.Statement) error {
 	const attempts = 10
 	pauses := retry.Pauses()
 	for attempt := 1; ; attempt++ {
-		_, err := d.Exec(byindex.Mark(ctx), stmts)
+		_, err := d.Exec(enginectx.ByIndex.Mark(ctx), stmts)
 		if err == nil {
 			return nil
 		}
@@ -104,7 +104,7 @@ func (d database) checkWhole(ctx context.Context, tables []table) error {
 		}
 	}
 	found, err := sequences.Look(func(stmts ...engine.Statement) ([]engine.Result, error) {
-		return d.Query(byindex.Mark(ctx), engine.Linearizable, stmts)
+		return d.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, stmts)
 	})
 	if err == nil {
 		err = found.Err()

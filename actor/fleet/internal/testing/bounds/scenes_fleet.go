@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/store"
 )
 
@@ -164,7 +164,7 @@ func (w *world) playFleet() {
 	}
 	must(a.export.Send(ctx, "export/1", none{}).Await(ctx))
 	must(a.export.Send(ctx, "export/empty", none{}).Await(ctx))
-	must(w.eng.Exec(byindex.Mark(ctx), must(a.mail.SendStatements(ctx, "mail/tx/1", none{}, fleet.Once("key")))))
+	must(w.eng.Exec(enginectx.ByIndex.Mark(ctx), must(a.mail.SendStatements(ctx, "mail/tx/1", none{}, fleet.Once("key")))))
 	for range 2 {
 		must(a.mail.Enqueue(ctx, none{}, fleet.Once("key")).Await(ctx))
 	}

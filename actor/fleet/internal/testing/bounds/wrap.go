@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/byindex"
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -81,15 +81,15 @@ func keepingStatistics(eng engine.Engine) engine.Engine {
 	return &wrapped{eng.(engine.Transactor), around, directly}
 }
 
-// requiringMarks fails the test for a statement that looks for rows without the mark of package byindex. Behind a pooler it
+// requiringMarks fails the test for a statement that looks for rows without enginectx.ByIndex. Behind a pooler it
 // would not keep its bound.
 func requiringMarks(t *testing.T, eng engine.Engine) engine.Engine {
 	// These are the test's own, or read the small table of versions.
 	exempt := []string{ownStatement, "view of jobs", "SELECT quorate_migrations", "INSERT quorate_migrations"}
 	around := func(ctx context.Context, stmts []engine.Statement, next request) ([]engine.Result, error) {
 		for _, st := range stmts {
-			if len(st.Args) > 0 && !byindex.IsMarked(ctx) && !slices.Contains(exempt, identify(st)) {
-				t.Errorf("%q is sent without byindex.Mark: %.200s", identify(st), st.SQL)
+			if len(st.Args) > 0 && !enginectx.ByIndex.In(ctx) && !slices.Contains(exempt, identify(st)) {
+				t.Errorf("%q is sent without enginectx.ByIndex.Mark: %.200s", identify(st), st.SQL)
 			}
 		}
 		return next(ctx, stmts)

@@ -1,0 +1,96 @@
+// Package enginectx defines the context values that change how an engine runs a request.
+//
+// They are in the context so that they pass through engines that wrap other engines, as engine.Engine requires.
+// An engine ignores the values that do not apply to its database.
+//
+// One more value is in package heldup, with the rules that compute it: the stage of a write that has to wait.
+package enginectx
+
+import (
+	"context"
+	"errors"
+
+	"github.com/quorate/quorate/internal/base/topic"
+)
+
+// A Flag is a property of a request. It is a single byte, so using it as a context key does not allocate.
+type Flag uint8
+
+const (
+	// ByIndex marks Quorate's own statements, which are written to find their rows by indexes, whatever the statistics
+	// say. Behind a pooler, the PostgreSQL engine sets up the planner for them. The rqlite engine treats unmarked
+	// statements as the application's. Never pass such a context to the application, whose joins may need a scan.
+	ByIndex Flag = iota
+
+	// Replicated marks a query that decides whether a write succeeded. A PostgreSQL primary shows a commit whose wait
+	// for the synchronous standby was cancelled, although a failover would lose it. A marked query returns only once
+	// the standby has what was read.
+	Replicated
+
+	// SeparateSnapshots asks PostgreSQL for a new snapshot for each statement of a query. An engine may still use one
+	// snapshot, so a caller that depends on the difference must ask the database which it got.
+	SeparateSnapshots
+
+	// MendSequences makes the PostgreSQL engine call sequences.Mend before a query, as it does before its first write
+	// to a server.
+	MendSequences
+
+	// Dispensable marks a query that only makes something happen sooner. An rqlite engine with a limit on requests
+	// refuses it with [ErrRationed], to save them for the application.
+	Dispensable
+
+	// BroadcastOnly marks a write that adds an event without a notification, because the event's owner needs none.
+	// The PostgreSQL engine still sends the paced broadcast for listeners without topics.
+	BroadcastOnly
+)
+
+// ErrRationed is the cause of the refusal of a [Dispensable] query.
+var ErrRationed = errors.New("the requests of this engine are limited")
+
+// Mark returns a context that has the flag.
+func (f Flag) Mark(ctx context.Context) context.Context { return context.WithValue(ctx, f, true) }
+
+// In reports whether ctx has the flag.
+func (f Flag) In(ctx context.Context) bool { return ctx.Value(f) != nil }
+
+type topicsKey struct{}
+
+// WithTopics returns a context in which a notification of [topic.Channel] concerns only these topics, and a listener
+// is woken for them.
+func WithTopics(ctx context.Context, topics []topic.Topic) context.Context {
+	if len(topics) == 0 {
+		return ctx
+	}
+	return context.WithValue(ctx, topicsKey{}, topics)
+}
+
+// Topics returns the topics that ctx has for a channel.
+func Topics(ctx context.Context, channel string) []topic.Topic {
+	if channel != topic.Channel {
+		return nil
+	}
+	topics, _ := ctx.Value(topicsKey{}).([]topic.Topic)
+	return topics
+}
+
+// IdentityWish says what an engine should do about the store's identity before a request: see migration.ReadIdentity.
+type IdentityWish int
+
+// The wishes.
+const (
+	LearnIdentity     IdentityWish = iota + 1 // Read the identity, unless it is known.
+	EstablishIdentity                         // Also store one, if there is none and the role may write it.
+)
+
+type identityKey struct{}
+
+// WithIdentityWish returns a context that has the wish.
+func WithIdentityWish(ctx context.Context, wish IdentityWish) context.Context {
+	return context.WithValue(ctx, identityKey{}, wish)
+}
+
+// IdentityWishOf returns the wish in ctx, or 0.
+func IdentityWishOf(ctx context.Context) IdentityWish {
+	wish, _ := ctx.Value(identityKey{}).(IdentityWish)
+	return wish
+}

@@ -53,7 +53,7 @@ func Load[T any](ctx context.Context, tx *Tx, kind, name string) (v T, found boo
 // Save encodes v as JSON, and stores it as the document with the given kind and name. It can fail
 // with [ErrInvalid] or [ErrTxDone].
 func Save[T any](tx *Tx, kind, name string, v T) error {
-	body, err := strictjson.Marshal(v)
+	body, err := strictjson.MarshalStandard(v)
 	if err != nil {
 		return invalid("document", err.Error())
 	}

@@ -57,7 +57,7 @@ func NewEvent[T any](typ string, payload T) (json.RawMessage, error) {
 	if err != nil {
 		return nil, invalid("type", err.Error())
 	}
-	body, err := strictjson.Marshal(payload)
+	body, err := strictjson.MarshalStandard(payload)
 	if err != nil {
 		return nil, invalid("payload", err.Error())
 	}

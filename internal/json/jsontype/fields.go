@@ -35,10 +35,13 @@ func (f *Field) Lookup(v reflect.Value) (reflect.Value, bool) {
 }
 
 // Allocate returns the field's value in a settable struct, after it has filled the nil pointers through which the
-// field is promoted. The struct must not be [Fragile].
+// field is promoted. The result is invalid if such a pointer is unexported.
 func (f *Field) Allocate(v reflect.Value) reflect.Value {
 	for _, i := range f.index {
 		if v.Kind() == reflect.Pointer && v.IsNil() {
+			if !v.CanSet() {
+				return reflect.Value{}
+			}
 			v.Set(reflect.New(v.Type().Elem()))
 		}
 		v = reflect.Indirect(v).Field(i)

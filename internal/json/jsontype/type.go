@@ -44,6 +44,8 @@ const (
 	Bypassed
 	// Retagged is a struct with a tag that only the v2 rules obey.
 	Retagged
+	// Formatted is a struct with the tag option format. Go 1.27 refuses it, so it has only a v1 form.
+	Formatted
 	// WriteOnly has a v2 method that encodes it or its map keys, and no method that decodes the result.
 	WriteOnly
 	// ReadOnly has UnmarshalJSONFrom, and no method that encodes it.
@@ -95,7 +97,7 @@ func Of(t reflect.Type) *Type {
 	if known, ok := cache.Load(t); ok {
 		return known.(*Type)
 	}
-	root := analyse(t, false)
+	root := V1(t)
 	if HasV2 && !root.keepsV1Form() {
 		root = Standard(t)
 	}

@@ -32,18 +32,46 @@ func (t *Type) keepsV1Form() bool {
 	case isWritten: // encoding/json has read the v1 form if it had no method to call.
 		return t.Contains(WriteOnly)
 	case isRead: // encoding/json has written the v1 form if it had no method to call, or no address to call it on.
-		return t.Contains(ReadOnly | v2PointerMarshaler)
+		return t.Contains(ReadOnly) || t.Deref().mayMissPointerMethod(false, make(map[position]bool))
 	}
 	return false
 }
 
-var standardCache sync.Map // reflect.Type -> *Type
+// position is a type at a place where its values do or do not have an address.
+type position struct {
+	t          *Type
+	hasAddress bool
+}
+
+// mayMissPointerMethod reports whether t can hold a value that has a v2 marshal method on its pointer, but no address.
+func (t *Type) mayMissPointerMethod(hasAddress bool, seen map[position]bool) bool {
+	if !t.Contains(v2PointerMarshaler) || seen[position{t, hasAddress}] {
+		return false
+	}
+	seen[position{t, hasAddress}] = true
+	switch {
+	case t.Is(v2PointerMarshaler):
+		return !hasAddress
+	case t.Kind() == reflect.Array:
+		return t.Item.mayMissPointerMethod(hasAddress, seen)
+	case t.Item != nil:
+		return t.Item.mayMissPointerMethod(t.Kind() != reflect.Map, seen)
+	}
+	return slices.ContainsFunc(t.Members, func(f Field) bool { return f.Type.mayMissPointerMethod(hasAddress, seen) })
+}
+
+var standardCache, v1Cache sync.Map // reflect.Type -> *Type
 
 // Standard returns the analysis of t by all the rules that encoding/json obeys, even if t is stored in its v1 form.
-func Standard(t reflect.Type) *Type {
-	known, ok := standardCache.Load(t)
+func Standard(t reflect.Type) *Type { return analyseOnce(&standardCache, t, HasV2) }
+
+// V1 returns the analysis of t by the v1 rules, even if t is stored in its v2 form.
+func V1(t reflect.Type) *Type { return analyseOnce(&v1Cache, t, false) }
+
+func analyseOnce(cache *sync.Map, t reflect.Type, obeysV2 bool) *Type {
+	known, ok := cache.Load(t)
 	if !ok {
-		known, _ = standardCache.LoadOrStore(t, analyse(t, HasV2))
+		known, _ = cache.LoadOrStore(t, analyse(t, obeysV2))
 	}
 	return known.(*Type)
 }
@@ -103,6 +131,12 @@ type MovedField struct {
 	index []int
 }
 
+// In returns the field's value in a struct, after following a pointer. The result is invalid if a pointer is nil.
+func (m *MovedField) In(v reflect.Value) reflect.Value {
+	field, _ := v.FieldByIndexErr(m.index)
+	return reflect.Indirect(field)
+}
+
 // Owns reports whether a name in the v2 form of the struct t can be used for the field, or for a member of it,
 // because no other field has that name.
 func (m *MovedField) Owns(t *Type, name string) bool {
@@ -125,6 +159,9 @@ func (g graph) placementIn(t *Type, f reflect.StructField) placement {
 	current := v2Placement(f)
 	if current == old && !hasFormat(f) {
 		return old
+	}
+	if hasFormat(f) {
+		t.own |= Formatted
 	}
 	if !g.obeysV2 {
 		t.own |= Bypassed

@@ -87,19 +87,20 @@ func (c *Codec) Encode(stored string, memo *string, state any) (string, error) {
 // state again. It costs nothing for a type that always does.
 func (c *Codec) check(text string, state any) error {
 	v := reflect.ValueOf(state).Elem()
-	if c.root.Contains(jsontype.Skips) {
-		if err := jsontype.Walk(v, c.root, jsontype.Skips|jsontype.Unmarshaler, checkSkipped); err != nil {
+	t := strictjson.FormOf(v, c.root)
+	if t.Contains(jsontype.Skips) {
+		if err := jsontype.Walk(v, t, jsontype.Skips|jsontype.Unmarshaler, checkSkipped); err != nil {
 			return err
 		}
 	}
-	if !c.root.Contains(custom | jsontype.Fragile | jsontype.Bypassed) {
+	if !t.Contains(custom | jsontype.Fragile | jsontype.Bypassed) {
 		return nil
 	}
-	back := reflect.New(c.root.Type)
+	back := reflect.New(t.Type)
 	if err := strictjson.Unmarshal(text, back.Interface()); err != nil {
 		return fmt.Errorf("could not be read back: %w", err)
 	}
-	return compare(v, back.Elem(), c.root)
+	return compare(v, back.Elem(), t)
 }
 
 // merge returns next, the encoding of a state that was decoded from stored and then changed,
@@ -148,7 +149,10 @@ var errMixedForms = errors.New("the state was stored by other JSON methods or ta
 func (c *Codec) decodeAlike(a, b string) bool {
 	x, y := reflect.New(c.root.Type), reflect.New(c.root.Type)
 	areRead := strictjson.Unmarshal(a, x.Interface()) == nil && strictjson.Unmarshal(b, y.Interface()) == nil
-	return areRead && compare(x.Elem(), y.Elem(), c.root) == nil
+	areAlikeAs := func(p reflect.Value) bool {
+		return compare(x.Elem(), y.Elem(), strictjson.FormOf(p.Elem(), c.root)) == nil
+	}
+	return areRead && areAlikeAs(x) && areAlikeAs(y)
 }
 
 // withFieldsMoved is [strictjson.MoveFields] for a text whose errors are reported when it is decoded.

@@ -26,7 +26,7 @@ func CheckSkipped(value any) error {
 		return nil
 	}
 	v := reflect.ValueOf(value)
-	t := jsontype.Of(v.Type())
+	t := strictjson.FormOf(v, jsontype.Of(v.Type()))
 	if !t.Contains(jsontype.Skips | jsontype.Interface) {
 		return nil
 	}

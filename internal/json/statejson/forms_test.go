@@ -188,9 +188,6 @@ func TestValuesOfRelease08AreStillRead(t *testing.T) {
 			found++
 			stored, keepsForm := entry.Text, isSameGo && !entry.IsLucky
 			err := readsAs(stored, c.value(0))
-			if !isSameGo && isFormatError(err) {
-				continue
-			}
 			if err != nil {
 				t.Errorf("%s, %s: %v", name, c.name, err)
 			}

@@ -3,15 +3,19 @@
 package statejson_test
 
 import (
+	v1 "encoding/json"
 	"encoding/json/jsontext"
 	"encoding/json/v2"
 	"errors"
 	"maps"
 	"reflect"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/internal/json/strictjson"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 type (
@@ -114,10 +118,6 @@ func TestV2MethodsAreObeyedUnlessStoredValuesLackThem(t *testing.T) {
 			if err := readsAs(text, c.value); err != nil {
 				t.Errorf("%s: %v", typ, err)
 			}
-			got := reflect.New(typ).Interface()
-			if err := strictjson.UnmarshalStandard([]byte(" "+text), got); err != nil || !reflect.DeepEqual(got, c.value) {
-				t.Errorf("%s: the store reads %s as %v, %v", typ, text, got, err)
-			}
 		}
 		if n := warnings[typ.String()]; n != c.warnings {
 			t.Errorf("%s has %d warnings, want %d", typ, n, c.warnings)
@@ -148,10 +148,16 @@ func FuzzEitherForm(f *testing.F) {
 	}
 	f.Add(`{"Parts":[{"Secret":"a"}],"Price":1250,"Lists":{"1":[{"A":"a"},{}]},"Home":{"City":"a"}}`)
 	f.Add(`{"Price":12.5,"Lists":{"1":[["a","b"]]},"Parts":[{"sealed":"YQ=="}],"City":"a","Home":null}`)
+	f.Add(`{"At":null,"Count":"1","Any":[1],"Next":{"City":"a"}}`)
 	f.Fuzz(func(t *testing.T, text string) {
 		recordWarnings(t)
 		var v kept
-		if strictjson.UnmarshalStandard([]byte(text), &v) != nil {
+		compact := jsontext.Value(text)
+		if compact.Compact() != nil {
+			return
+		}
+		_ = strictjson.Unmarshal(string(compact), new(formatted)) // It cannot be stored again, but must not panic.
+		if strictjson.Unmarshal(string(compact), &v) != nil {
 			return
 		}
 		if stored, err := strictjson.Marshal(v); err == nil {
@@ -179,5 +185,143 @@ func TestAmbiguousEmbeddedNamesAreErrors(t *testing.T) {
 	var v open
 	if err := strictjson.Unmarshal(`{"Name":"outer","Extra":{"Name":"inner"}}`, &v); err == nil {
 		t.Errorf("read %+v", v)
+	}
+}
+
+func TestEmbeddedKeyCannotOverwriteAField(t *testing.T) {
+	recordWarnings(t)
+	type open[T any] struct {
+		Rest T   `json:",embed"`
+		B    int `json:",omitempty"`
+	}
+	for _, key := range []string{"B", "b", "other"} {
+		for _, value := range []any{
+			open[map[string]any]{map[string]any{key: 7}, 2},
+			open[*map[string]any]{&map[string]any{key: 7}, 0},
+			open[map[string]v1.Number]{map[string]v1.Number{key: "7"}, 0},
+			open[jsontext.Value]{jsontext.Value(`{ "` + key + `": 7 }`), 2},
+			[]any{open[map[string]int]{map[string]int{key: 7}, 2}},
+		} {
+			text, err := strictjson.Marshal(value)
+			isRefused := err != nil && strings.Contains(err.Error(), "would overwrite the field B")
+			if key == "other" && err != nil || key != "other" && !isRefused {
+				t.Errorf("%T with the key %s: %s, %v", value, key, text, err)
+			}
+		}
+	}
+}
+
+// These keep data in unexported fields, and have their methods on the pointer.
+type (
+	private     struct{ n int }
+	halfPrivate struct {
+		Unit int
+		n    int
+	}
+)
+
+func (p *private) MarshalJSONTo(e *jsontext.Encoder) error     { return json.MarshalEncode(e, p.n) }
+func (p *private) UnmarshalJSONFrom(d *jsontext.Decoder) error { return json.UnmarshalDecode(d, &p.n) }
+
+func (p *halfPrivate) MarshalJSONTo(e *jsontext.Encoder) error {
+	return json.MarshalEncode(e, struct{ U, N int }{p.Unit, p.n})
+}
+
+func (p *halfPrivate) UnmarshalJSONFrom(d *jsontext.Decoder) error {
+	var fields struct{ U, N int }
+	err := json.UnmarshalDecode(d, &fields)
+	*p = halfPrivate{fields.U, fields.N}
+	return err
+}
+
+type box[T any] struct{ V T }
+
+// checkComesBack stores first as an input, and then changes it to next as a state.
+func checkComesBack[T any](t *testing.T, first, next T) {
+	t.Helper()
+	value := box[T]{first}
+	text, err := strictjson.Marshal(value)
+	if err == nil {
+		err = errors.Join(readsAs(text, &value), statejson.CheckSkipped(value), statejson.CheckRenamed(text, reflect.TypeOf(value)))
+	}
+	if err != nil {
+		t.Errorf("%T: %v", first, err)
+	} else if !(formCase{t: reflect.TypeOf(value)}).checkChange(t, text, &box[T]{next}) {
+		t.Errorf("%T: a change is refused", first)
+	}
+}
+
+func TestPointerMethodsStoreUnexportedData(t *testing.T) {
+	warnings := recordWarnings(t)
+	checkComesBack(t, &private{4}, &private{5})
+	checkComesBack(t, private{4}, private{})
+	checkComesBack(t, []private{{4}}, []private{{}, {5}})
+	checkComesBack(t, map[string]private{"a": {4}}, map[string]private{"a": {5}, "b": {}})
+	checkComesBack(t, &halfPrivate{1, 4}, &halfPrivate{1, 5})
+	checkComesBack(t, halfPrivate{1, 4}, halfPrivate{1, 5})
+	checkComesBack(t, halfPrivate{1, 4}, halfPrivate{1, 0})
+	if warnings[reflect.TypeFor[box[*private]]().String()] > 0 {
+		t.Error("a type whose methods are always called has got a warning")
+	}
+	// Release 0.8 wrote these without the methods, and read them back.
+	err := errors.Join(readsAs(`{"V":{}}`, &box[private]{}), readsAs(`{"V":{"Unit":1}}`, &box[halfPrivate]{halfPrivate{Unit: 1}}))
+	if err != nil {
+		t.Error(err)
+	}
+}
+
+// formatted has the tag option format, next to fields that keep it from the direct reader.
+type formatted struct {
+	At    time.Time `json:",format:unix"`
+	Count int       `json:",string"`
+	Any   any
+	Next  *formatted
+	*hiddenAddress
+}
+
+type hiddenAddress Address
+
+func TestFormatOptionIsIgnoredInStoredValues(t *testing.T) {
+	const stored = `{"At":"1970-01-01T00:00:05Z","Removed":1,"Count":"2","Any":9007199254740993,"Next":{"Any":1}}`
+	want := &formatted{At: time.Unix(5, 0).UTC(), Count: 2, Any: v1.Number("9007199254740993"), Next: &formatted{Any: 1.0}, hiddenAddress: nil}
+	if err := readsAs(stored, want); err != nil {
+		t.Error(err)
+	}
+	// The callers of Marshal say that the value cannot be encoded.
+	if text, err := strictjson.Marshal(want); !isFormatError(err) || strings.Contains(err.Error(), "cannot be encoded") {
+		t.Errorf("%s, %v", text, err)
+	}
+}
+
+// In release 0.8, store.Object and package workspace read with json.Unmarshal, whoever had written the text.
+func TestStandardReaderKeepsTheRightResultsOfEncodingJSON(t *testing.T) {
+	testkit.Slow(t)
+	recordWarnings(t)
+	compared := 0
+	for c := range formCases() {
+		want := c.value(0)
+		isRight := func(unmarshal func([]byte, any) error, text string) bool {
+			got := reflect.New(c.t).Interface()
+			return unmarshal([]byte(text), got) == nil && reflect.DeepEqual(got, want)
+		}
+		// After an error the text is empty, and no reader accepts it.
+		byApplication, _ := v1.Marshal(c.argument(want))
+		byQuorate, _ := strictjson.Marshal(c.argument(want))
+		saved, err := strictjson.MarshalStandard(c.argument(want))
+		for _, text := range []string{string(byApplication), byQuorate} {
+			if !isRight(v1.Unmarshal, text) {
+				continue
+			}
+			compared++
+			if !isRight(strictjson.UnmarshalStandard, text) {
+				t.Errorf("%s: %s is misread", c.name, text)
+			}
+			if !isRight(strictjson.UnmarshalStandard, saved) {
+				t.Errorf("%s: saved as %s, %v", c.name, saved, err)
+			}
+		}
+	}
+	if t.Logf("%d texts were compared", compared); compared < 4000 {
+		t.Error("too few texts were compared")
 	}
 }

@@ -27,7 +27,7 @@ func HasFields(t reflect.Type) bool {
 // which the struct t has no field, and one of its values suits a field that t requires. A field is optional if it has
 // omitempty or omitzero, or is a pointer or an interface.
 func CheckKnown(text string, t reflect.Type) error {
-	p := place{t: jsontype.Of(t).Deref()}
+	p := place{t: formOfText(text, t).Deref()}
 	if !isStruct(p.t) {
 		return nil
 	}
@@ -80,13 +80,24 @@ func structs(text string, t reflect.Type) iter.Seq2[string, place] {
 		if text == "" {
 			return
 		}
-		root := jsontype.Of(t)
+		root := formOfText(text, t)
 		for object, p := range containers(withFieldsMoved(text, root), place{t: root}) {
 			if isStruct(p.t) && !yield(object, p) {
 				return
 			}
 		}
 	}
+}
+
+// formOfText is [strictjson.FormOf] for the value that text holds.
+func formOfText(text string, t reflect.Type) *jsontype.Type {
+	root := jsontype.Of(t)
+	if !root.Contains(jsontype.Bypassed) {
+		return root
+	}
+	p := reflect.New(t)
+	_ = strictjson.Unmarshal(text, p.Interface()) // The caller gets this error when it decodes the text.
+	return strictjson.FormOf(p.Elem(), root)
 }
 
 func isAlwaysWritten(f *jsontype.Field) bool { return !f.OmitEmpty && !f.OmitZero }

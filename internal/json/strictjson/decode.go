@@ -33,7 +33,8 @@ func UnmarshalWithin(outer *jsontype.Type, text string, v any) error {
 	return decodeAndLocate(text, v, t)
 }
 
-// UnmarshalStandard is [json.Unmarshal], except that it reads each type in the form that [Marshal] writes.
+// UnmarshalStandard is [json.Unmarshal], except that it also reads values that were stored without the v2 tags.
+// It calls UnmarshalJSONFrom even if [Unmarshal] would not, because the application may have written the text itself.
 func UnmarshalStandard(data []byte, v any) error {
 	p := reflect.ValueOf(v)
 	if !jsontype.HasV2 || p.Kind() != reflect.Pointer || p.IsNil() {
@@ -44,30 +45,47 @@ func UnmarshalStandard(data []byte, v any) error {
 	if !t.Contains(twoForms) {
 		return json.Unmarshal(data, v)
 	}
-	return decodeEitherForm(string(data), v, t, func(text string, v any, _ *jsontype.Type) error {
-		return json.Unmarshal([]byte(text), v)
-	})
+	if hasV2Reader(t) {
+		t = jsontype.Standard(t.Type)
+	}
+	return decodeEitherForm(string(data), v, t, decodeStandard)
+}
+
+// hasV2Reader reports whether encoding/json would call UnmarshalJSONFrom for some part of t.
+func hasV2Reader(t *jsontype.Type) bool {
+	return jsontype.Standard(t.Type).Contains(jsontype.SharesDecoder)
+}
+
+// A decoder uses encoding/json to decode text into v, a pointer of the type t.
+type decoder func(text string, v any, t *jsontype.Type) error
+
+func decodeStandard(text string, v any, _ *jsontype.Type) error {
+	return json.Unmarshal([]byte(text), v)
 }
 
 // twoForms are the traits of types whose stored values encoding/json may misread.
 const twoForms = jsontype.Bypassed | jsontype.Retagged
 
-// decodeEitherForm reads the v1 form itself, and passes any other text to standard, which uses encoding/json.
-func decodeEitherForm(text string, v any, t *jsontype.Type, standard func(string, any, *jsontype.Type) error) error {
+// decodeEitherForm reads the v1 form itself, and passes any other text to standard.
+func decodeEitherForm(text string, v any, t *jsontype.Type, standard decoder) error {
 	var compact bytes.Buffer
 	if err := json.Compact(&compact, []byte(text)); err != nil {
 		return err
 	}
 	text = compact.String()
-	if hasV1Form(text, t.Item) && readV1Form(text, reflect.ValueOf(v).Elem(), t.Item) {
+	if hasV1Form(text, t.Item) && standard.readV1Form(text, reflect.ValueOf(v).Elem(), t.Item) {
 		return nil
 	}
 	t = jsontype.Standard(t.Type)
-	text, err := MoveFields(text, t)
+	moved, err := MoveFields(text, t)
 	if err != nil {
 		return err
 	}
-	return standard(text, v, t)
+	// Only the v1 rules can have written a struct with the option format, and encoding/json would refuse to read it.
+	if holdsFormatted(moved, t) && standard.readV1Form(text, reflect.ValueOf(v).Elem(), jsontype.V1(t.Type).Item) {
+		return nil
+	}
+	return standard(moved, v, t)
 }
 
 func decodeAndLocate(text string, v any, t *jsontype.Type) error {

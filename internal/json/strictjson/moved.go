@@ -1,6 +1,7 @@
 package strictjson
 
 import (
+	"encoding/json"
 	"fmt"
 	"reflect"
 	"slices"
@@ -78,6 +79,38 @@ func movedMembers(object string, t *jsontype.Type, moved []jsontype.MovedField, 
 func checkUnmoved(text string, t *jsontype.Type) error {
 	if moved, err := MoveFields(text, t); err != nil || moved != text {
 		return fmt.Errorf("a map in %s has the tag option embed, and the name of its own field as a key", t.Deref())
+	}
+	return nil
+}
+
+// checkEmbeddedKeys refuses a struct whose embedded map or raw JSON has a key that would be read into another field.
+func checkEmbeddedKeys(v reflect.Value, t *jsontype.Type) error {
+	if t.Is(jsontype.Marshaler) {
+		return nil
+	}
+	for _, m := range t.Moved {
+		if m.Name != "" {
+			continue
+		}
+		for _, key := range keysOf(m.In(v)) {
+			if name := key.String(); !m.Owns(t, name) {
+				const text = "has the tag option embed and the key %.100q, which would overwrite the field %s"
+				return jsontype.InField(m.V1Name, fmt.Errorf(text, name, t.Member(name).Name))
+			}
+		}
+	}
+	return nil
+}
+
+// keysOf returns the keys of an embedded map or json.RawMessage, and none for an embedded struct.
+func keysOf(v reflect.Value) []reflect.Value {
+	switch v.Kind() {
+	case reflect.Map:
+		return v.MapKeys()
+	case reflect.Slice:
+		var members map[string]json.RawMessage
+		_ = json.Unmarshal(v.Bytes(), &members) // It has been encoded, so it is an object or empty.
+		return reflect.ValueOf(members).MapKeys()
 	}
 	return nil
 }

@@ -25,20 +25,20 @@ var ErrText = errors.New("holds text that is not valid UTF-8")
 //   - A time whose zone offset has seconds, which RFC 3339 cannot express, is written in UTC.
 //   - Text that is not valid UTF-8 gives [ErrText].
 //   - A struct that holds data but has no field to encode, as most errors do, is refused.
+//   - A map with the tag option embed is refused if one of its keys would be read into a field.
 //
 // Some types are written without the methods and tags that Go 1.27 added, and get a warning: see [jsontype.Bypassed].
 //
 // Errors name the field.
 func Marshal(v any) (string, error) {
 	if jsontype.HasV2 && v != nil {
-		return marshalV2(v)
+		return marshalV2(v, jsontype.Of(reflect.TypeOf(v)))
 	}
 	return MarshalWithin(nil, v)
 }
 
 // marshalV2 adds the warning and the checks for types that have two forms.
-func marshalV2(v any) (string, error) {
-	t := jsontype.Of(reflect.TypeOf(v))
+func marshalV2(v any, t *jsontype.Type) (string, error) {
 	warnOfV2Rules(t)
 	text, err := MarshalWithin(t, v)
 	switch {
@@ -52,6 +52,25 @@ func marshalV2(v any) (string, error) {
 		return "", err
 	}
 	return text, nil
+}
+
+// MarshalStandard is [Marshal] for a value that only [UnmarshalStandard] reads. It writes the v2 form of a value
+// whose v1 form UnmarshalJSONFrom would misread.
+func MarshalStandard(v any) (string, error) {
+	text, err := Marshal(v)
+	if !jsontype.HasV2 || v == nil {
+		return text, err
+	}
+	t := jsontype.Of(reflect.TypeOf(v))
+	if !t.Contains(jsontype.Bypassed) || !hasV2Reader(t) {
+		return text, err
+	}
+	back := reflect.New(t.Type)
+	isRead := err == nil && UnmarshalStandard([]byte(text), back.Interface()) == nil
+	if isRead && sameFields(reflect.ValueOf(v), back.Elem(), t) {
+		return text, nil
+	}
+	return marshalV2(v, jsontype.Standard(t.Type))
 }
 
 // MarshalWithin is [Marshal] for a part of a larger value: see [jsontype.Within].
@@ -74,6 +93,14 @@ func MarshalWithin(outer *jsontype.Type, v any) (string, error) {
 	if err != nil {
 		return "", locateEncodeError(value, t, err, maxPath)
 	}
+	if form := FormOf(value, t); form != t {
+		return MarshalWithin(form, v)
+	}
+	if t.Contains(jsontype.Bypassed) { // encoding/json has obeyed the tags that t ignores.
+		if err := jsontype.Walk(value, jsontype.Standard(t.Type), jsontype.Retagged, checkEmbeddedKeys); err != nil {
+			return "", err
+		}
+	}
 	// Valid text may contain the replacement too, so only the value tells whether anything was replaced.
 	if strings.Contains(text, replacement) {
 		if err := jsontype.Walk(value, t, jsontype.Value, checkText); err != nil {
@@ -81,12 +108,12 @@ func MarshalWithin(outer *jsontype.Type, v any) (string, error) {
 		}
 	}
 	wrong := false
-	err = jsontype.Walk(value, t, repairable|jsontype.Opaque, func(v reflect.Value, t *jsontype.Type) error {
+	err = jsontype.Walk(value, t, repairable|jsontype.Opaque|jsontype.Retagged, func(v reflect.Value, t *jsontype.Type) error {
 		if t.Is(jsontype.Opaque) && !v.IsZero() {
 			return fmt.Errorf("%s would be stored as {}: JSON leaves out all its fields, such as %s", t, t.Skipped[0].Name)
 		}
 		wrong = wrong || isMisencoded(v, t)
-		return nil
+		return checkEmbeddedKeys(v, t)
 	})
 	if err != nil {
 		return "", err
@@ -108,7 +135,7 @@ func encode(v any) (string, error) {
 	e := encoders.Get().(*encoder)
 	defer e.release()
 	if err := e.json.Encode(v); err != nil {
-		return "", fmt.Errorf("cannot be encoded: %w", err)
+		return "", err
 	}
 	return string(bytes.TrimSuffix(e.text.Bytes(), []byte("\n"))), nil
 }

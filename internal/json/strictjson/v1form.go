@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"reflect"
+	"slices"
 	"sync"
 	"time"
 
@@ -33,31 +34,86 @@ func warnOfV2Rules(t *jsontype.Type) {
 		"so its values may not be read back as they were; add that method"
 	if t.Contains(jsontype.Bypassed) {
 		text = "quorate: a type may be stored without the methods and tags that encoding/json obeys since Go 1.27 " +
-			"(MarshalJSONTo, UnmarshalJSONFrom, AppendText, embed); add MarshalJSON and UnmarshalJSON or remove the tag, " +
-			"and convert the values that are already stored"
+			"(MarshalJSONTo, UnmarshalJSONFrom, AppendText, embed), so store.Object and store.List may misread it; " +
+			"add MarshalJSON and UnmarshalJSON or remove the tag, and convert the values that are already stored"
 	}
 	slog.Warn(text, "type", t.Deref().String())
 }
+
+// FormOf returns the analysis by which v is stored. That is t, unless t keeps its v1 form and v has unexported data that
+// only a v2 method can write. The v1 form never held such a value. v must have no cycle.
+func FormOf(v reflect.Value, t *jsontype.Type) *jsontype.Type {
+	if !t.Contains(jsontype.Bypassed) || !t.Contains(jsontype.Skips) {
+		return t
+	}
+	standard := jsontype.Standard(t.Type)
+	if jsontype.Walk(v, standard, jsontype.SharesDecoder, findUnexportedData) == nil {
+		return t
+	}
+	text, err := MarshalWithin(standard, v.Interface())
+	if isMistakenForV1 := err == nil && decodeDirect(text, reflect.New(t.Type).Elem(), t); isMistakenForV1 {
+		return t
+	}
+	return standard
+}
+
+var errUnexportedData = errors.New("has unexported data")
+
+// findUnexportedData stops a walk at a value with a marshal method, if its exported fields may not hold all its data.
+func findUnexportedData(v reflect.Value, t *jsontype.Type) error {
+	if !t.Is(jsontype.Marshaler) || v.IsZero() {
+		return nil
+	}
+	isSet := func(f reflect.StructField) bool {
+		field, err := v.FieldByIndexErr(f.Index)
+		return err == nil && !field.IsZero()
+	}
+	// The parts are judged by their types, because a method can write a value that has a cycle.
+	mayBeInItem := t.Item != nil && hasSkips(t.Item)
+	mayBeInMember := slices.ContainsFunc(t.Members, func(f jsontype.Field) bool { return hasSkips(f.Type) })
+	if mayBeInItem || mayBeInMember || slices.ContainsFunc(t.Skipped, isSet) {
+		return errUnexportedData
+	}
+	return nil
+}
+
+func hasSkips(t *jsontype.Type) bool { return jsontype.V1(t.Type).Contains(jsontype.Skips) }
 
 // hasV1Form reports whether the direct writer can have written text, perhaps for another version of the type.
 // That writer leaves some values to encoding/json, which gives them the v2 form.
 func hasV1Form(text string, t *jsontype.Type) bool {
 	v := reflect.New(t.Type).Elem()
-	if t.Contains(jsontype.NotReadDirectly) || !readV1Form(text, v, t) {
+	if t.Contains(jsontype.NotReadDirectly) || !decoder(decodeStandard).readV1Form(text, v, t) {
 		return false
 	}
 	_, isDirect := encodeDirect(v, t)
 	return isDirect
 }
 
+// holdsFormatted reports whether encoding/json would come to a [jsontype.Formatted] struct in text.
+func holdsFormatted(text string, t *jsontype.Type) bool {
+	if t = t.Deref(); !t.Contains(jsontype.Formatted) || t.Is(jsontype.Unmarshaler) {
+		return false
+	}
+	if t.Is(jsontype.Formatted) {
+		return text[0] == '{'
+	}
+	for key, part := range jsontext.Parts(text) {
+		if inner := typeOfPart(t, key); inner != nil && holdsFormatted(part, inner) {
+			return true
+		}
+	}
+	return false
+}
+
 // readV1Form decodes text into v without the v2 rules, and reports whether it fits. Unlike the direct reader, it accepts
-// all that the direct writer writes, and also unknown or reordered fields.
-func readV1Form(text string, v reflect.Value, t *jsontype.Type) bool {
+// all that the direct writer writes, and also unknown or reordered fields. d gets the parts that have only one form.
+func (d decoder) readV1Form(text string, v reflect.Value, t *jsontype.Type) bool {
 	switch kind := v.Kind(); {
 	case !v.CanSet():
 		return false
-	case !t.Contains(jsontype.Bypassed):
-		return json.Unmarshal([]byte(text), v.Addr().Interface()) == nil
+	case !t.Contains(jsontype.Bypassed), t.Is(jsontype.Unmarshaler) && kind != reflect.Pointer:
+		return d(text, v.Addr().Interface(), jsontype.Standard(v.Addr().Type())) == nil
 	case text == "null":
 		if kind == reflect.Pointer || kind == reflect.Map || kind == reflect.Slice {
 			v.SetZero()
@@ -67,37 +123,49 @@ func readV1Form(text string, v reflect.Value, t *jsontype.Type) bool {
 		if v.IsNil() {
 			v.Set(reflect.New(t.Elem()))
 		}
-		return readV1Form(text, v.Elem(), t.Item)
+		return d.readV1Form(text, v.Elem(), t.Item)
 	case kind == reflect.Struct:
-		return text[0] == '{' && readV1Fields(text, v, t)
+		return text[0] == '{' && d.readV1Fields(text, v, t)
 	case kind == reflect.Map:
-		return readV1Entries(text, v, t)
+		return d.readV1Entries(text, v, t)
 	case kind == reflect.Slice && t.Item.Kind() == reflect.Uint8:
 		var data []byte
 		err := json.Unmarshal([]byte(text), &data)
 		v.SetBytes(data)
 		return err == nil
 	case kind == reflect.Slice, kind == reflect.Array:
-		return readV1Elements(text, v, t)
+		return d.readV1Elements(text, v, t)
 	}
 	scalar := reader{text: text}
 	return scalar.value(v, t, 1)
 }
 
-func readV1Fields(text string, v reflect.Value, t *jsontype.Type) bool {
+func (d decoder) readV1Fields(text string, v reflect.Value, t *jsontype.Type) bool {
 	for key, part := range jsontext.Parts(text) {
 		f := t.Member(jsontext.Unquote(key))
-		if f == nil && t.Is(jsontype.Bypassed) { // The name may belong to the struct's v2 form.
+		hasV2Form := t.Is(jsontype.Bypassed) && (!t.Is(jsontype.Formatted) || jsontype.Standard(t.Type).Is(jsontype.Unmarshaler))
+		if f == nil && hasV2Form { // The name may belong to that form.
 			return false
 		}
-		if f != nil && !readV1Form(part, f.Allocate(v), f.Type) {
+		if f != nil && !d.readV1Field(part, f.Allocate(v), f) {
 			return false
 		}
 	}
 	return true
 }
 
-func readV1Entries(text string, v reflect.Value, t *jsontype.Type) bool {
+// readV1Field leaves the option string to encoding/json, by way of a struct that has only this field.
+func (d decoder) readV1Field(text string, v reflect.Value, f *jsontype.Field) bool {
+	if !f.Quoted || f.Type.Contains(jsontype.Bypassed) || !v.CanSet() {
+		return d.readV1Form(text, v, f.Type)
+	}
+	holder := reflect.New(reflect.StructOf([]reflect.StructField{{Name: "V", Type: v.Type(), Tag: `json:",string"`}}))
+	err := d(`{"V":`+text+`}`, holder.Interface(), jsontype.Standard(holder.Type()))
+	v.Set(holder.Elem().Field(0))
+	return err == nil
+}
+
+func (d decoder) readV1Entries(text string, v reflect.Value, t *jsontype.Type) bool {
 	parts := reflect.New(reflect.MapOf(t.Key(), reflect.TypeFor[json.RawMessage]()))
 	if json.Unmarshal([]byte(text), parts.Interface()) != nil {
 		return false
@@ -107,7 +175,7 @@ func readV1Entries(text string, v reflect.Value, t *jsontype.Type) bool {
 	}
 	for key, part := range parts.Elem().Seq2() {
 		entry := reflect.New(t.Elem()).Elem()
-		if !readV1Form(string(part.Bytes()), entry, t.Item) {
+		if !d.readV1Form(string(part.Bytes()), entry, t.Item) {
 			return false
 		}
 		v.SetMapIndex(key, entry)
@@ -115,7 +183,7 @@ func readV1Entries(text string, v reflect.Value, t *jsontype.Type) bool {
 	return true
 }
 
-func readV1Elements(text string, v reflect.Value, t *jsontype.Type) bool {
+func (d decoder) readV1Elements(text string, v reflect.Value, t *jsontype.Type) bool {
 	var parts []json.RawMessage
 	if json.Unmarshal([]byte(text), &parts) != nil {
 		return false
@@ -125,7 +193,7 @@ func readV1Elements(text string, v reflect.Value, t *jsontype.Type) bool {
 		v.Set(reflect.MakeSlice(t.Type, len(parts), len(parts)))
 	}
 	for i := range min(len(parts), v.Len()) {
-		if !readV1Form(string(parts[i]), v.Index(i), t.Item) {
+		if !d.readV1Form(string(parts[i]), v.Index(i), t.Item) {
 			return false
 		}
 	}

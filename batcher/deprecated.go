@@ -1,6 +1,6 @@
 package batcher
 
-// Leftover counts the items that a Close gave up on.
+// Leftover is the former name of CloseError.
 //
 // Deprecated: Use [CloseError], which Close returns as its error.
 type Leftover = CloseError

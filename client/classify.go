@@ -76,7 +76,7 @@ type ServerError struct {
 	Message string
 }
 
-// Error returns the status, unless it is 200, and the text.
+// Error returns the server's message, with the HTTP status code if that is not 200.
 func (e *ServerError) Error() string {
 	switch {
 	case e.Status == http.StatusOK:

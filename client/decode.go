@@ -25,7 +25,7 @@ type DecodeError struct {
 	Problem string
 }
 
-// Error returns the statement, the column and the problem.
+// Error returns a message that says which statement and column could not be decoded, and why.
 func (e *DecodeError) Error() string {
 	return fmt.Sprintf("statement %d, column %q: %s", e.Statement, e.Column, e.Problem)
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// The defaults of the options.
+// These are the default values of the options for [Open].
 //
 // Deprecated: Leave the option out, or pass zero.
 const (
@@ -18,19 +18,19 @@ const (
 	DefaultConnectInterval = time.Second
 )
 
-// ErrInvalidURL matches the error for an unusable node URL, and for any other invalid input.
+// ErrInvalidURL is an alias of [engine.ErrInvalid]. It matches any invalid input, not only URLs.
 //
 // Deprecated: Use [engine.ErrInvalid].
 var ErrInvalidURL = engine.ErrInvalid
 
-// ErrUnbindable matches the error for a statement that cannot be sent unchanged, and for any
-// other invalid input.
+// ErrUnbindable is an alias of [engine.ErrInvalid]. It matches any invalid input, not only SQL
+// statements that cannot be sent.
 //
 // Deprecated: Use [engine.ErrInvalid].
 var ErrUnbindable = engine.ErrInvalid
 
-// WithConnectRetry sets how often [Open] tries to connect, and at which interval. An interval
-// of zero means no pause.
+// WithConnectRetry sets how many times [Open] tries to connect, and the interval between attempts.
+// An interval of zero means no pause.
 //
 // Deprecated: Use [WithConnectAttempts] and [WithConnectInterval].
 func WithConnectRetry(tries int, interval time.Duration) Option {

@@ -205,9 +205,11 @@ func (e *Engine) usable(op string) error {
 	return nil
 }
 
-// Traits returns the limits by which the store sizes its requests: up to 32,766 parameters and 1,024 rows per statement, and
-// 1 MiB per batch. If [Open] found a server older than 9.4.2, the limit is one row per statement. Statements with more rows
-// need RETURNING, after whose failure those servers do not always roll back.
+// Traits returns the engine's capabilities and limits: up to 32,766 parameters and 1,024 rows per
+// statement, and 1 MiB per batch.
+//
+// If [Open] found a server older than rqlite 9.4.2, the limit is one row per statement. Multi-row
+// statements need RETURNING, and those servers do not always roll back when such a statement fails.
 func (e *Engine) Traits() engine.Traits {
 	return engine.Traits{
 		Name:             "rqlite",

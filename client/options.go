@@ -86,13 +86,14 @@ func WithStrongReads() Option {
 	return func(o *options) { o.strongReads = true }
 }
 
-// WithNodeTuning lets each node write with a page cache of 64 MiB instead of 2, and keep temporary
-// data in memory instead of files. That saves the nodes CPU time, and changes no guarantee.
+// WithNodeTuning changes two SQLite settings on every rqlite node to save CPU time. Writes use a
+// page cache of 64 MiB instead of 2 MiB, and temporary data is kept in memory instead of files.
+// Durability and consistency are not affected.
 //
-// It costs memory on every node, and concerns all users of the cluster: the cache, a copy of each page
-// that a statement changes, the sorting for CREATE INDEX, and for VACUUM a copy of the whole database.
-// So do not use it with rqlite's -auto-vacuum-int on a large database. SQLite drops TEMP tables when
-// the setting changes.
+// The settings apply to all users of the cluster. Each node needs memory for the cache, for a copy
+// of each page that a statement changes, and for sorting during CREATE INDEX. VACUUM copies the
+// whole database into memory, so do not combine this option with rqlite's -auto-vacuum-int on a
+// large database. SQLite drops TEMP tables when the settings change.
 //
 // A node keeps the settings until it restarts or gets a snapshot. So [Open] sends them, and the engine repeats
 // that write each minute. Open fails if the cluster refuses it. To undo the tuning, remove the option
@@ -108,15 +109,15 @@ func WithTLS(cfg *tls.Config) Option {
 	return func(o *options) { o.tls = cfg.Clone() }
 }
 
-// WithDialContext sets the function that opens network connections, by default that of
-// a [net.Dialer]. It must be safe for concurrent use. TLS is spoken over the connection
-// that it returns. Proxies named by the environment are never used.
+// WithDialContext sets the function that opens network connections. The default is a [net.Dialer].
+// The function must be safe for concurrent use. For HTTPS, the client adds TLS to the returned
+// connection. Proxy environment variables are always ignored.
 func WithDialContext(dial func(ctx context.Context, network, addr string) (net.Conn, error)) Option {
 	return func(o *options) { o.dial = dial }
 }
 
-// WithLogger sets the logger, by default [slog.Default]. The engine logs changes of
-// leader and the first failure to find one, never single requests, never credentials.
+// WithLogger sets the logger. The default is [slog.Default]. The engine logs leader changes and the
+// first failure to find a leader. It never logs individual requests or credentials.
 func WithLogger(l *slog.Logger) Option {
 	return func(o *options) { o.logger = l }
 }

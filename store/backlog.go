@@ -220,10 +220,12 @@ const (
 	maxWaiting = 1000
 )
 
-// Waiting returns one execution's inbox events in handling order, followed by its parked events. It
-// returns at most 1,000 each of immediate, delayed and parked events. To find the immediate events,
-// it pages through the backlogs of the given definitions. It returns the same errors as
-// [Store.Inbox].
+// Waiting returns the inbox events of one execution in the order in which they will be handled,
+// followed by its parked events (dead letters). It returns at most 1,000 events of each kind:
+// immediate, delayed and parked.
+//
+// Waiting finds immediate events by scanning the waiting events of the given definitions, so
+// include the execution's own definition. It returns the same errors as [Store.Inbox].
 func (s *Store) Waiting(ctx context.Context, executionID string, definitionIDs ...string) ([]InboxEntry, error) {
 	return s.waiting(ctx, executionID, definitionIDs, math.MaxInt)
 }

@@ -12,8 +12,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Checkpoint is a named value that a handler saves before it has finished an event, so that a retry
-// can resume from there. It survives parking and replay, and is deleted with the event.
+// Checkpoint is a named value that a handler saves while it handles an event, so that a retry can
+// resume from there. It is kept until the event is deleted, even if the event becomes a dead
+// letter.
 type Checkpoint struct {
 	// Name is unique among the checkpoints of one event.
 	Name string
@@ -24,9 +25,11 @@ type Checkpoint struct {
 	Value string
 }
 
-// PrepareCheckpoint prepares a write that stores c for the event e. The write succeeds without
-// effect if the event has left the inbox, or has a checkpoint of that name that c cannot replace:
-// see [Write.Checkpointed]. Any error is an [*InvalidError]. The method exists for package fleet.
+// PrepareCheckpoint prepares a write for [Store.Apply] that stores the checkpoint c for the inbox
+// event e. Any error is an [*InvalidError]. The method exists for package fleet.
+//
+// The write succeeds but stores nothing if e is no longer in the inbox, or if [Checkpoint.Revision]
+// forbids replacing an existing checkpoint. Check the result with [Write.Checkpointed].
 func (s *Store) PrepareCheckpoint(e InboxEntry, c Checkpoint) (*Write, error) {
 	switch err := cmp.Or(s.limits.name("ExecutionID", e.ExecutionID), s.limits.name("Name", c.Name), document("Value", c.Value, s.limits.MaxState)); {
 	case err != nil:

@@ -5,9 +5,10 @@ import (
 	"fmt"
 )
 
-// Child is a parent's record of one child execution. Like an [Execution], it preserves the JSON
-// that it was decoded from. A stored value of the wrong type reads as the field's zero value, and
-// is preserved until you set the field.
+// Child is what a parent execution records about one of its children, such as the child's result.
+//
+// Like an [Execution], it preserves the JSON that it was decoded from. A stored value of the wrong
+// type reads as the field's zero value, and is preserved until you set the field.
 type Child struct {
 	// RootPath is the path in the definition at which the child starts.
 	RootPath string

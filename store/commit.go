@@ -82,9 +82,12 @@ type Commit struct {
 	journal
 }
 
-// Take adds e to Takes, and makes the commit fail with a conflict unless the inbox row still holds
-// the same event. The check matters after a failover or a restore, when the database may reuse
-// sequence numbers. The entry must come from a read of the inbox or from [Write.Sent].
+// Take marks the inbox event e as handled, so that the commit removes it from the inbox. e must
+// come from a read of the inbox or from [Write.Sent].
+//
+// The commit fails with a conflict if the event is gone. Unlike setting Takes directly, Take
+// detects this even if the database has reused the event's sequence number after a failover or a
+// restore.
 func (c *Commit) Take(e *InboxEntry) {
 	c.take(plan.InboxRow{Seq: e.Seq, Fingerprint: e.fingerprint})
 }
@@ -161,7 +164,8 @@ func (c *Commit) Join(next *Commit) {
 	c.statements = append(c.statements, next.statements...)
 }
 
-// Emit is an event for the outbox.
+// Emit is an outgoing event that a commit adds to the outbox. Read it for delivery with
+// [Store.PendingOutbox].
 type Emit struct {
 	// Target is the optional recipient, usually an execution id. The store does not interpret it.
 	Target string
@@ -241,7 +245,7 @@ type Spawn struct {
 	Context Object
 }
 
-// SeqRange is a run of sequence numbers without gaps.
+// SeqRange is a range of consecutive sequence numbers, such as those of a commit's outbox entries.
 type SeqRange struct {
 	// First is the first number.
 	First int64
@@ -249,7 +253,7 @@ type SeqRange struct {
 	Len int
 }
 
-// At returns the i-th number.
+// At returns the sequence number at index i of the range, counting from 0.
 func (r SeqRange) At(i int) int64 { return r.First + int64(i) }
 
 // CommitRef identifies a commit. If a commit's outcome is unknown, keep its CommitRef and pass it

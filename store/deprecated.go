@@ -30,28 +30,30 @@ func EpochSeconds(t time.Time) float64 { return toSeconds(t) }
 // Deprecated: Timers and executions hold a [time.Time].
 func EpochTime(s float64) time.Time { return fromSeconds(s) }
 
-// ID returns the id of the execution that is read.
+// ID returns the id of the execution that r reads.
 //
 // Deprecated: Keep the id that the read was prepared with.
 func (r *Read) ID() string { return r.id }
 
-// Event returns the id of the event that is asked about, if any.
+// Event returns the event id that was passed to [Store.PrepareLoadForEvent] or
+// [Store.PrepareIsProcessed]. It is empty for other reads.
 //
 // Deprecated: Keep the id that the read was prepared with.
 func (r *Read) Event() string { return r.event }
 
-// WithUpdateAttempts makes [Store.Update] return the conflict after n attempts.
+// WithUpdateAttempts limits [Store.Update] to n attempts. If all of them conflict with other
+// commits, Update fails with [ErrConflict].
 //
 // Deprecated: Bound updates by their context or with [WithTimeLimit].
 func WithUpdateAttempts(n int) Option { return func(o *options) { o.updateAttempts = n } }
 
-// UpdateAttempts returns how often the function [Update] tries: 16, unless
-// [WithUpdateAttempts] was given.
+// UpdateAttempts returns the maximum number of attempts that the package-level function [Update]
+// makes. The default is 16: see [WithUpdateAttempts].
 //
 // Deprecated: [Store.Update] tries until [Store.TimeLimit] has passed.
 func (s *Store) UpdateAttempts() int { return cmp.Or(s.updateAttempts, 16) }
 
-// Updater is what the function [Update] works on, such as a [*Store].
+// Updater is the set of store methods that the function [Update] needs. [*Store] implements it.
 //
 // Deprecated: Use [Store.Update].
 type Updater interface {

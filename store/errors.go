@@ -83,7 +83,7 @@ func (e *ConflictError) Is(target error) bool {
 // NotFoundError reports that no execution has the given id. It matches [ErrNotFound].
 type NotFoundError struct{ ID string }
 
-// Error names the execution.
+// Error returns a message with the id of the missing execution.
 func (e *NotFoundError) Error() string { return fmt.Sprintf("execution %q: not found", e.ID) }
 
 // Is reports whether target is ErrNotFound.
@@ -105,7 +105,7 @@ type InvalidDataError struct {
 	Reason string
 }
 
-// Error names the id and the reason.
+// Error returns a message that says which data is invalid, and why.
 func (e *InvalidDataError) Error() string {
 	if e.ID == "" {
 		return ErrInvalidData.Error() + ": " + e.Reason

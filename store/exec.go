@@ -12,6 +12,9 @@ import (
 // if the commit succeeds, and not at all otherwise. Statements run in the order in which they were
 // added, and count towards [Limits.MaxCommit] and [Limits.MaxRows].
 //
+// Create your tables with [engine.Engine.Define] and read them with [engine.Engine.Query], on the
+// engine that [Store.Engine] returns.
+//
 // sql must be a single INSERT, UPDATE, DELETE or WITH statement, without a final RETURNING clause.
 // SQLite and rqlite also accept REPLACE, and PostgreSQL accepts MERGE and SELECT. Anything else
 // fails the commit with [ErrInvalid]. Every engine accepts the placeholders ?, ?1 and $1, and $2

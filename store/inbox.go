@@ -52,8 +52,9 @@ type InboxQuery struct {
 // hashed.
 const Slots = plan.Slots
 
-// Slot returns the number of the slot to which an execution belongs. The slot numbers of one
-// definition differ only in their lowest byte, which is less than [Slots].
+// Slot returns the number of the inbox partition, or slot, that holds an execution's events. Use it
+// in [InboxQuery.Slots]. The lowest byte is less than [Slots], and the other bytes depend only on
+// the definition.
 func Slot(definitionID, executionID string) int64 { return plan.Slot(definitionID, executionID) }
 
 // Inbox returns the events that q selects, in the order in which they were accepted. It returns the
@@ -311,8 +312,9 @@ func (s *Store) PrepareDrop(seqs ...int64) (*Write, error) {
 	return s.prepareDrop(rows)
 }
 
-// PrepareDropEntries is like [Store.PrepareDrop], but skips a row whose sequence number now belongs
-// to another event: see [Commit.Take]. The method exists for package fleet.
+// PrepareDropEntries prepares a write that discards inbox entries without handling them. Unlike
+// [Store.PrepareDrop], it is safe if the database has reused a sequence number after a restore: it
+// keeps the new event with that number. The method exists for package fleet.
 func (s *Store) PrepareDropEntries(entries ...*InboxEntry) (*Write, error) {
 	rows := make([]plan.Drop, len(entries))
 	for i, e := range entries {
@@ -335,10 +337,12 @@ func (s *Store) prepareDrop(rows []plan.Drop) (*Write, error) {
 	return &Write{rows: plan.Write{Kind: plan.KindDrop, Plain: &plan.Plain{Drops: rows}}, size: int32(size)}, nil
 }
 
-// PrepareDefer prepares a write that records a failed attempt to handle e. It stores the fields
-// Attempts, Crashes, Error, RetryAt, Parked, Passed, ExhaustedAfter, ExhaustedBy, MaxAttempts and
-// EarlierErrors. The write has no effect if the row is already parked, or now holds another event:
-// see [Commit.Take]. The method exists for package fleet.
+// PrepareDefer prepares a write that records a failed attempt to handle the inbox event e. The
+// write has no effect if the event is gone, or is already parked as a dead letter. The method
+// exists for package fleet.
+//
+// It stores these fields of e: Attempts, Crashes, Error, RetryAt, Parked, Passed, ExhaustedAfter,
+// ExhaustedBy, MaxAttempts and EarlierErrors.
 func (s *Store) PrepareDefer(e InboxEntry) (*Write, error) {
 	storable := func(text string) string {
 		return strings.ReplaceAll(strings.ToValidUTF8(text, "\uFFFD"), "\x00", "\uFFFD") // PostgreSQL cannot hold a NUL
@@ -358,8 +362,8 @@ func (s *Store) PrepareDefer(e InboxEntry) (*Write, error) {
 	return &Write{rows: plan.Write{Kind: plan.KindDefer, Plain: &plan.Plain{Defer: &d}}, size: int32(size)}, nil
 }
 
-// Replay requeues parked events, ahead of all other events of their executions. The events keep
-// their ids and checkpoints, so the values that a handler derives from those do not change.
+// Replay requeues parked events (dead letters), so that they are handled again. Each goes ahead of
+// its execution's other events, and keeps its id and checkpoints.
 //
 // Events that are missing or not parked are ignored, so Replay is safe to retry. It blocks for at
 // most the store's time limit, and returns the errors of the engine's Exec.

@@ -34,7 +34,8 @@ type OutboxEntry struct {
 	Event Event
 }
 
-// SpawnEntry is a child that waits to be created.
+// SpawnEntry is a pending request to create a child execution, as returned by
+// [Store.PendingSpawns].
 type SpawnEntry struct {
 	// Seq identifies the entry; acknowledge it with [Store.AckSpawn].
 	Seq int64

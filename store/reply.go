@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/internal/sql/plan"
 )
 
-// Reply is an execution's answer to a call. Package actor/fleet reads replies, and removes those
-// that have expired.
+// Reply is an execution's response to a call, which is an event whose sender waits for a result.
+// Package actor/fleet reads replies, and removes those that have expired.
 type Reply struct {
 	// CallID identifies the call among those of its execution.
 	CallID string
@@ -19,9 +19,9 @@ type Reply struct {
 	Data Object
 }
 
-// PrepareReply prepares a write that removes a call from the inbox and stores its reply, without
-// changing the execution. The reply is stored only if this write removes the entry: see
-// [Store.PrepareDropEntries]. The method exists for package fleet.
+// PrepareReply prepares a write that removes a call's event from the inbox and stores its [Reply],
+// without changing the execution. If the event is already gone, the reply is not stored. The method
+// exists for package fleet.
 func (s *Store) PrepareReply(e *InboxEntry, r Reply) (*Write, error) {
 	w, err := s.PrepareDropEntries(e)
 	if err != nil {

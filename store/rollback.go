@@ -45,7 +45,8 @@ type RolledBackError struct {
 	Known, Found int64
 }
 
-// Error names the versions.
+// Error returns a message with the version that this process had seen, and the lower version that
+// the database now has.
 func (e *RolledBackError) Error() string {
 	return fmt.Sprintf("execution %q: rolled back from version %d to %d: the database lost commits, or was restored", e.ID, e.Known, e.Found)
 }

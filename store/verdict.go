@@ -21,7 +21,7 @@ type Committed struct {
 	write *Write
 }
 
-// Ref returns the commit's identity.
+// Ref returns the [CommitRef] that identifies this commit.
 func (c Committed) Ref() CommitRef {
 	if c.write == nil {
 		return CommitRef{}
@@ -98,8 +98,8 @@ func (e *UnknownError) Unwrap() []error {
 	return []error{ErrOutcomeUnknown, e.Err}
 }
 
-// Unknown returns the error to report when a caller stops waiting for a commit that has been sent.
-// err is the reason for stopping. w must be a commit.
+// Unknown returns an error which says that the outcome of the commit w is unknown, with err as the
+// cause. Use it if you stop waiting for a commit that has already been sent. w must be a commit.
 func (w *Write) Unknown(err error) *UnknownError {
 	return &UnknownError{Ref: w.Ref(), Err: err, write: w}
 }

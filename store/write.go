@@ -51,7 +51,7 @@ func (w *Write) Size() int { return int(w.size) }
 // IsCommit reports whether the write is a commit.
 func (w *Write) IsCommit() bool { return w.rows.Kind == plan.KindCommit }
 
-// Ref returns the identity of a commit.
+// Ref returns the [CommitRef] that identifies the commit w, for use with [Store.Resolve].
 func (w *Write) Ref() CommitRef {
 	r := CommitRef{ID: w.rows.ID, Token: w.rows.Token}
 	if w.IsCommit() {
@@ -61,9 +61,8 @@ func (w *Write) Ref() CommitRef {
 }
 
 // Next returns the execution as it will be if this commit succeeds, so that you can build the next
-// commit without waiting. That next commit checks this commit's token as well as the version. If
-// this commit fails, the next one therefore conflicts, whatever a competing commit has written. w
-// must be a commit.
+// commit without waiting. If this commit fails, any commit built on the result fails with a
+// conflict. w must be a commit.
 func (w *Write) Next() *Execution {
 	e := *w.state
 	e.Version++

@@ -37,9 +37,8 @@ const EnvBinary = "RQLITED"
 // ErrNotFound is returned by [Start] when there is no rqlited binary.
 var ErrNotFound = errors.New("rqlited: no binary on PATH or in " + EnvBinary)
 
-// Find returns the path of the rqlited binary: the one that the environment
-// variable RQLITED names, else the one on PATH. If RQLITED is set but names no
-// executable file, the answer is false.
+// Find returns the path of the rqlited binary, and reports whether it was found. It uses the
+// environment variable RQLITED, and searches PATH only if that is not set.
 func Find() (path string, ok bool) {
 	name := os.Getenv(EnvBinary)
 	name = cmp.Or(name, "rqlited")
@@ -53,8 +52,8 @@ func Find() (path string, ok bool) {
 	return path, true
 }
 
-// ReadLimitArgs returns the [Options.ExtraArgs] that keep a node to four reads at once. It
-// returns none if the binary's help does not list that flag, since an older rqlited would refuse to start.
+// ReadLimitArgs returns the [Options.ExtraArgs] that limit a node to four concurrent reads. The
+// result is empty if the rqlited binary is too old to support the limit.
 //
 // The limit suits only a cluster whose queries are all short, because four slow ones then block every client.
 // See "Limiting concurrent reads" in docs/rqlite.md.
@@ -84,9 +83,9 @@ func Require(tb TB) string {
 	return path
 }
 
-// Options say what [Start] starts. The zero value is a cluster of three nodes.
+// Options configures the cluster that [Start] starts. The zero value gives three nodes.
 type Options struct {
-	// Binary is the path of rqlited; empty means what Find finds.
+	// Binary is the path of rqlited. The default is the result of [Find].
 	Binary string
 
 	// Nodes is the number of nodes; zero means 3.
@@ -100,13 +99,12 @@ type Options struct {
 	// itself and before the data directory.
 	ExtraArgs []string
 
-	// Username and Password are used by Start, Leader and Restart to ask the
-	// nodes how they are, if ExtraArgs has -auth. The user needs the permissions
-	// ready and status.
+	// Username and Password authenticate the status checks of Start, Leader and Restart. Set them
+	// if ExtraArgs has -auth. The user needs the permissions "ready" and "status".
 	Username, Password string
 
-	// TLS, if set, says that the nodes serve HTTPS (ExtraArgs has -http-cert and
-	// -http-key); it is what Start, Leader and Restart connect with.
+	// TLS is the client configuration with which Start, Leader and Restart connect. Set it if the
+	// nodes serve HTTPS, that is, if ExtraArgs has -http-cert and -http-key.
 	TLS *tls.Config
 
 	relay
@@ -130,9 +128,8 @@ type Cluster struct {
 	closed bool
 }
 
-// Start starts a cluster and waits until every node is ready and one leads, or
-// ctx ends; then nothing is left running. The error holds the end of the first
-// failed node's log.
+// Start starts a cluster, and waits until every node is ready and there is a leader. If ctx ends
+// first, it stops all nodes. The error includes the end of the first failed node's log.
 func Start(ctx context.Context, opts Options) (*Cluster, error) {
 	opts.Nodes = cmp.Or(opts.Nodes, 3)
 	if opts.Nodes < 0 {
@@ -233,9 +230,8 @@ func (c *Cluster) URLs() []string {
 	return urls
 }
 
-// Leader returns the position of the node that leads. It waits until one does,
-// or ctx ends. Right after a pause the old leader may still think that it
-// leads; the node with the newest Raft term wins.
+// Leader returns the index of the leader, waiting until there is one or ctx ends. If several nodes
+// claim to lead, as can happen after a pause, it returns the one with the highest Raft term.
 func (c *Cluster) Leader(ctx context.Context) (int, error) {
 	for {
 		if i, ok := c.findLeader(ctx); ok {
@@ -263,7 +259,7 @@ func (c *Cluster) Pause(i int) error {
 	return err
 }
 
-// Resume lets a paused node i go on (SIGCONT).
+// Resume unfreezes node i after [Cluster.Pause] (SIGCONT).
 func (c *Cluster) Resume(i int) error {
 	_, err := c.nodes[i].signal(sigResume)
 	return err
@@ -288,10 +284,11 @@ func (c *Cluster) Restart(ctx context.Context, i int) error {
 	return c.awaitReady(ctx, i)
 }
 
-// Rejoin starts node i, which must not run and whose data directory must be empty, as a new
-// member with this id. It keeps its HTTP address and gets a new Raft address, so the cluster
-// does not take it for the old member, which has to be removed first. It waits until the node
-// is ready or ctx ends, and must not run beside other calls.
+// Rejoin starts node i as a new cluster member with the given id, and waits until it is ready or
+// ctx ends. The node keeps its HTTP address, and gets a new Raft address.
+//
+// First stop the node, empty its data directory, and remove the old member from the cluster. Do not
+// call Rejoin concurrently with other methods.
 func (c *Cluster) Rejoin(ctx context.Context, i int, id string) error {
 	ports, err := freePorts(1)
 	if err != nil {

@@ -177,8 +177,8 @@ func (c *Cache) Delete(ctx context.Context, keys ...string) error {
 	return c.invalidate(ctx, stmts)
 }
 
-// DeleteTags removes all keys of this cache that have any of the tags. A value that is being
-// computed with one of them is not stored.
+// DeleteTags removes all keys of this cache that have any of the tags. If [Cache.GetOrSet] is
+// computing a value with one of the tags, that value is not stored.
 func (c *Cache) DeleteTags(ctx context.Context, tags ...string) error {
 	if len(tags) == 0 {
 		return ctx.Err()
@@ -193,8 +193,8 @@ func (c *Cache) DeleteTags(ctx context.Context, tags ...string) error {
 	return c.invalidate(ctx, stmts)
 }
 
-// Clear removes all keys of this cache, and of no other. A value that is being computed is
-// not stored.
+// Clear removes all keys of this cache. Values that [Cache.GetOrSet] is still computing are not
+// stored. Caches with other prefixes are not affected.
 func (c *Cache) Clear(ctx context.Context) error {
 	return c.invalidate(ctx, append([]engine.Statement{c.begin(1)}, c.clearStatements()...))
 }

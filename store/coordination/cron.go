@@ -17,7 +17,7 @@ type CronError struct {
 	Reason string
 }
 
-// Error returns the expression, the field and the reason.
+// Error returns a message with the cron expression and what is wrong with it.
 func (e *CronError) Error() string { return (*cron.Error)(e).Error() }
 
 // Is reports whether target is ErrInvalid.

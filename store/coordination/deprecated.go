@@ -14,7 +14,8 @@ func Open(ctx context.Context, eng engine.Engine, opts ...Option) (*Provider, er
 	return New(ctx, eng, opts...)
 }
 
-// WithSweep sets the pause between two sweeps; a negative one turns them off.
+// WithSweep sets how often expired cache and limiter rows are deleted. A negative interval disables
+// the deletion.
 //
 // Deprecated: Use [WithSweepInterval].
 func WithSweep(interval time.Duration) Option {
@@ -24,22 +25,24 @@ func WithSweep(interval time.Duration) Option {
 	return WithSweepInterval(interval)
 }
 
-// JobOption is one setting of a job. [Runner.Every] and [Runner.Cron] take exactly one.
+// JobOption is an alias of JobOptions, which configures a job in [Runner.Every] or [Runner.Cron].
 //
 // Deprecated: Use [JobOptions].
 type JobOption = JobOptions
 
-// CatchUp runs the last n ticks that were missed.
+// CatchUp returns options that make a job catch up on its last n missed runs, however late they
+// are.
 //
 // Deprecated: Set [JobOptions.CatchUp].
 func CatchUp(n int) JobOption { return JobOptions{CatchUp: n} }
 
-// Overlap runs a tick even if an earlier one still runs.
+// Overlap returns options that let a job start on schedule even if its previous run has not
+// finished.
 //
 // Deprecated: Set [JobOptions.Overlap].
 func Overlap() JobOption { return JobOptions{Overlap: true} }
 
-// WithGrace sets how late a tick may still be run.
+// WithGrace returns options that let a job start up to d after its scheduled time.
 //
 // Deprecated: Set [JobOptions.Grace].
 func WithGrace(d time.Duration) JobOption { return JobOptions{Grace: d} }

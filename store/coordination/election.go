@@ -53,7 +53,8 @@ type ElectionOptions struct {
 	Retry time.Duration
 }
 
-// Change is what [ElectionOptions.OnChange] reports.
+// Change describes who leads an election after a change. It is passed to
+// [ElectionOptions.OnChange].
 type Change struct {
 	// Leading says whether this process leads.
 	Leading bool
@@ -151,8 +152,8 @@ func (e *Election) newHolder() string {
 	return old
 }
 
-// Holder returns the identity of this candidate: its ID, "#", and a random part that is
-// new after each release.
+// Holder returns this candidate's unique identity: [ElectionOptions.ID], "#" and a random suffix.
+// The suffix changes each time the candidate releases the leadership.
 func (e *Election) Holder() string {
 	e.mu.Lock()
 	defer e.mu.Unlock()

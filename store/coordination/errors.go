@@ -57,7 +57,8 @@ type Error struct {
 	Err error
 }
 
-// Error returns the operation, the name and the cause.
+// Error returns a message with the failed operation, the name of the lock or other object, and the
+// cause.
 func (e *Error) Error() string { return fmt.Sprintf("%s %q: %v", e.Op, e.Name, e.Err) }
 
 // Unwrap returns the cause.

@@ -151,7 +151,7 @@ func (l *Limiter) Peek(ctx context.Context, key string) (Decision, error) {
 	return d, nil
 }
 
-// Reset allows the key its full burst again.
+// Reset clears the recorded usage of key, so that its full [Rate.Burst] is available again.
 func (l *Limiter) Reset(ctx context.Context, key string) error {
 	if err := checkText("key", key); err != nil {
 		return err

@@ -15,7 +15,8 @@ type NameError struct {
 	Reason string
 }
 
-// Error returns the kind, the name, shortened, and the reason.
+// Error returns a message with the invalid name and what is wrong with it. A long name is
+// truncated.
 func (e *NameError) Error() string {
 	name := e.Name
 	if len(name) > maxName {

@@ -35,8 +35,8 @@ type JobOptions struct {
 	Location *time.Location
 }
 
-// Missed describes consecutive ticks that were not run. They are reported once, by the process that
-// claims the following tick.
+// Missed describes consecutive scheduled times (ticks) at which a job did not run. It is passed to
+// [RunnerOptions.OnMissed] once, in the process that claims the following tick.
 type Missed struct {
 	// Job is the name of the job.
 	Job string
@@ -50,7 +50,7 @@ type Missed struct {
 	Err error
 }
 
-// MissedReason is why ticks were not run.
+// MissedReason explains why a job did not run at a scheduled time.
 type MissedReason string
 
 // These are the reasons for missing a tick.
@@ -81,7 +81,8 @@ type Tick struct {
 	Due time.Time
 }
 
-// Job does the work of a tick. Its context ends with the context of [Runner.Run].
+// Job is the function that a [Runner] calls at each scheduled time. Its context ends with the
+// context of [Runner.Run].
 type Job func(ctx context.Context, t Tick) error
 
 // Runner runs periodic jobs. Each scheduled time, called a tick, runs in just one of the processes

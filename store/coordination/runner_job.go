@@ -21,7 +21,7 @@ type PanicError struct {
 	Stack []byte
 }
 
-// Error returns the value and the stack.
+// Error returns a message with the panic value and the stack trace.
 func (e *PanicError) Error() string { return fmt.Sprintf("panic: %v\n%s", e.Value, e.Stack) }
 
 // job is one job of a runner.

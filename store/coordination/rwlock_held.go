@@ -16,8 +16,8 @@ type ReadHeld struct {
 // Name returns the lock's name.
 func (h *ReadHeld) Name() string { return h.name }
 
-// Generation returns the fencing token of the latest writer before this reader, or 0 if
-// there was none. What is read under the lock was written by that writer.
+// Generation returns the [WriteHeld.Token] of the last writer that held the lock before this
+// reader, or 0 if there was none. It identifies the version of the data that the lock protects.
 func (h *ReadHeld) Generation() int64 { return h.generation }
 
 // WriteHeld is the handle of a write lock. Its methods are safe for concurrent use.
@@ -31,8 +31,8 @@ type WriteHeld struct {
 // Name returns the lock's name.
 func (h *WriteHeld) Name() string { return h.name }
 
-// Token returns the fencing token: see [Held.Token]. Readers after this writer see it
-// as their generation.
+// Token returns the fencing token, a number that increases with each writer: see [Held.Token].
+// Readers that follow this writer get it from [ReadHeld.Generation].
 func (h *WriteHeld) Token() int64 { return h.generation }
 
 // Poisoned reports that the previous writer's lease ended before it released the lock,

@@ -135,9 +135,9 @@ func (s *Schedule) repaired(res *engine.Result) {
 	}
 }
 
-// LastFired returns the latest claimed time or, before the first claim, the time from which a
-// [Runner] started the schedule. It returns false if there is neither. Any error is an [*Error]
-// that wraps the engine's error.
+// LastFired returns the latest time that has been claimed with [Schedule.Claim]. Before the first
+// claim, it returns the start time that a [Runner] recorded, or false if there is none. Any error
+// is an [*Error] that wraps the engine's error.
 func (s *Schedule) LastFired(ctx context.Context) (time.Time, bool, error) {
 	fired, _, err := s.look(ctx)
 	return fired, !fired.IsZero(), err

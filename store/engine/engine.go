@@ -25,7 +25,7 @@ package engine
 
 import "context"
 
-// Engine is a SQL database as the store needs it. All methods are safe for
+// Engine is the interface through which the store runs SQL on a database. All methods are safe for
 // concurrent use.
 //
 // An engine that wraps another must pass on the values of each call's context, also in the methods
@@ -34,8 +34,7 @@ import "context"
 // requests can be slower, and a commit that a failover would lose can be reported as applied. To
 // detach a call from its caller, use [context.WithoutCancel] instead of [context.Background].
 //
-// A third-party engine proves itself with the conformance suite in package
-// storetest.
+// To test your own implementation, run the conformance suite in package storetest.
 type Engine interface {
 	// Exec runs stmts in order in one transaction, and returns one Result for each. It blocks until
 	// the outcome is definite or ctx ends. An error's outcome applies to all statements: see

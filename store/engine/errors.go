@@ -133,7 +133,8 @@ func (e *Error) Error() string {
 	return b.String()
 }
 
-// Unwrap returns the sentinel of the outcome, the reason, and the cause.
+// Unwrap returns the errors that e matches in errors.Is: the sentinel error for its Outcome, such
+// as [ErrNotApplied], and its Reason and Err.
 func (e *Error) Unwrap() []error {
 	errs := make([]error, 0, 3)
 	errs = append(errs, e.Outcome.sentinel())
@@ -175,7 +176,7 @@ type StatementError struct {
 	Miscounted bool
 }
 
-// Error returns the position and the database's text.
+// Error returns a message that identifies the rejected statement and includes the database's error.
 func (e *StatementError) Error() string {
 	return fmt.Sprintf("statement %d: %s", e.Index, e.Message)
 }

@@ -18,10 +18,11 @@ type InvalidError struct {
 	TooLarge bool
 }
 
-// Error returns the field and the reason.
+// Error returns a message that says which input is invalid, and why.
 func (e *InvalidError) Error() string { return "invalid input: " + e.Field + " " + e.Reason }
 
-// Is reports whether target is ErrInvalid or ErrNotApplied, or ErrTooLarge for a limit.
+// Is reports whether target is ErrInvalid or ErrNotApplied. If e.TooLarge is set, ErrTooLarge also
+// matches.
 func (e *InvalidError) Is(target error) bool {
 	if target == ErrTooLarge {
 		return e.TooLarge

@@ -93,8 +93,8 @@ func (v Value) At(t time.Time) Value {
 	return Int(t.UnixMicro() + int64(v.bits))
 }
 
-// Offset returns the offset in microseconds of a value made by [Now] and true,
-// or false if the value is of another kind.
+// Offset returns the offset that was passed to [Now], in microseconds. The boolean is false if the
+// value was not created by Now.
 func (v Value) Offset() (int64, bool) { return int64(v.bits), v.kind == KindNow }
 
 // Kind returns the type of the value.

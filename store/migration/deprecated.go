@@ -18,7 +18,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Errors of [Run], for errors.Is.
+// These are the errors that [Run] returns. Test for them with errors.Is.
 var (
 	// ErrNewer means that a newer release has migrated the database. The error is a [*NewerError].
 	ErrNewer = errors.New("schema of a newer release")
@@ -27,16 +27,17 @@ var (
 	ErrSteps = errors.New("invalid migration")
 )
 
-// NewerError says that a component's tables are of a version that this release
-// does not know. Nothing was changed. It matches [ErrNewer].
+// NewerError reports that the database's schema version is higher than that of the last step passed
+// to [Run]. Nothing was changed. It matches [ErrNewer].
 type NewerError struct {
-	// Component names the owner of the tables.
+	// Component is the name that was passed to [Run] to identify the set of tables.
 	Component string
 	// Found is the version recorded in the database. Known is the highest version passed to Run.
 	Found, Known int
 }
 
-// Error names the component and both versions.
+// Error returns a message with the schema version found in the database, and the highest version
+// that this program supports.
 func (e *NewerError) Error() string {
 	return fmt.Sprintf("tables of %s: version %d was made by a newer release, this one knows up to %d", e.Component, e.Found, e.Known)
 }
@@ -44,8 +45,8 @@ func (e *NewerError) Error() string {
 // Is reports whether target is ErrNewer.
 func (e *NewerError) Is(target error) bool { return target == ErrNewer }
 
-// Step is one version of a component's schema. Steps are never changed once
-// released; a change is a new step.
+// Step is one numbered schema change for [Run]. Never edit a step that has been released. Add a new
+// step instead.
 type Step struct {
 	// Version counts from 1 without gaps.
 	Version int
@@ -63,9 +64,11 @@ const (
 	sqlClaim = `INSERT INTO quorate_migrations(component,version) VALUES(?,?)`
 )
 
-// Run applies the component's steps that the database does not have yet. Each step is applied and
-// recorded in one transaction, so it takes effect completely and once. Several processes may call
-// Run concurrently. It writes nothing if the tables are up to date.
+// Run applies the migration steps that the database does not have yet. component is your name for
+// the set of tables, under which their version is recorded.
+//
+// Each step is applied and recorded in one transaction, so it takes effect completely and once.
+// Several processes may call Run concurrently. It writes nothing if the tables are up to date.
 //
 // Run blocks until the tables are ready or ctx ends. It can fail with [ErrSteps], a [*NewerError]
 // or an error from the engine.

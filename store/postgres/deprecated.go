@@ -2,7 +2,7 @@ package postgres
 
 import "time"
 
-// The defaults of the options.
+// These are the default values of [WithMaxConns], [WithMaxLifetime] and [WithRetryTimeout].
 //
 // Deprecated: Leave the option out, or pass zero.
 const (

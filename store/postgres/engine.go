@@ -21,7 +21,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Engine is a PostgreSQL database. It is safe for concurrent use.
+// Engine implements [engine.Engine] for a PostgreSQL database. Create one with [Open]. It is safe
+// for concurrent use.
 type Engine struct {
 	opts       *options
 	pool       *pool
@@ -98,7 +99,8 @@ func connectEngine(ctx context.Context, o *options, servers []*server) (*Engine,
 	return e, nil
 }
 
-// Traits describes the engine.
+// Traits returns the engine's SQL dialect, capabilities and limits. The store uses them to choose
+// the size of its batches, and how many to send concurrently.
 func (e *Engine) Traits() engine.Traits {
 	n := e.opts.maxConns
 	return engine.Traits{

@@ -88,9 +88,9 @@ func WithMaxConns(n int) Option { return func(o *options) { o.maxConns = n } }
 // no state is lost.
 func WithMaxLifetime(d time.Duration) Option { return func(o *options) { o.maxLifetime = d } }
 
-// WithRetryTimeout sets how long a call keeps trying, with growing pauses, while the
-// server cannot be reached, is starting, is still a standby, or has no room for another
-// connection; by default 30 seconds. The call's context may end it earlier.
+// WithRetryTimeout sets how long a call retries, with backoff, while the server is unavailable.
+// That includes a server that is starting, is still a standby, or has no free connection. The
+// default is 30 seconds. The call's context may end the retries earlier.
 func WithRetryTimeout(d time.Duration) Option { return func(o *options) { o.retryTimeout = d } }
 
 // WithMaxResponse sets how many bytes the answer to one call may take, in memory and on
@@ -103,10 +103,12 @@ func WithMaxResponse(bytes int64) Option { return func(o *options) { o.maxRespon
 // loses a prepared statement.
 func WithUnpreparedStatements() Option { return func(o *options) { o.unprepared = true } }
 
-// WithSessionSettings lets commits with your own SQL share batches when sessions are initialised by
-// a pooler's connect_query, a login trigger or AfterConnect. Pass the names of all custom settings
-// that these make, such as app.region, or no names if they make none. You need not name settings
-// from the connection string, ALTER ROLE or ALTER DATABASE.
+// WithSessionSettings declares the custom settings, such as app.region, that a pooler's
+// connect_query, a login trigger or an AfterConnect hook sets on each connection. With such a
+// setup, the engine needs this option to batch commits that contain your own SQL.
+//
+// Pass no names if there are no custom settings. You need not name settings from the connection
+// string, ALTER ROLE or ALTER DATABASE.
 //
 // The engine resets the session between the commits of a batch, but the server does not list custom
 // settings, so the engine cannot tell which ones to restore. Without this option, each commit with
@@ -156,9 +158,9 @@ func WithPassword(get func(ctx context.Context, addr, user string) (string, erro
 // copied. An empty ServerName defaults to the host's name.
 func WithTLS(cfg *tls.Config) Option { return func(o *options) { o.tls = cfg.Clone() } }
 
-// WithDialContext sets the function that opens network connections. By default a
-// [net.Dialer] does. It must be safe for concurrent use. TLS, if wanted, is spoken over the
-// connection that it returns.
+// WithDialContext sets the function that opens network connections. The default is a [net.Dialer].
+// The function must be safe for concurrent use. If TLS is enabled, the engine adds it to the
+// returned connection.
 func WithDialContext(dial func(ctx context.Context, network, addr string) (net.Conn, error)) Option {
 	return func(o *options) { o.dial = dial }
 }

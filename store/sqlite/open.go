@@ -266,8 +266,8 @@ func (e *Engine) acquire(ctx context.Context, op string, slot chan struct{}) err
 	return nil
 }
 
-// Traits describes the engine: one writer, and as many readers as [WithReaders] says.
-// Statements carry one row each, since they stay prepared.
+// Traits returns the engine's capabilities and limits, which the store uses to size its batches.
+// The engine has one writer, and the number of readers set by [WithReaders].
 func (e *Engine) Traits() engine.Traits {
 	return engine.Traits{
 		Name:             "sqlite",

@@ -54,7 +54,7 @@ func (s *Store) PrepareAppend(ref Ref, entries ...Entry) (*Append, error) {
 	return a, nil
 }
 
-// Ref returns the workspace.
+// Ref identifies the workspace to whose log the entries are appended.
 func (a *Append) Ref() Ref { return a.ref }
 
 // Size returns the approximate number of bytes that the append adds to a request.

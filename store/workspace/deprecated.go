@@ -29,7 +29,8 @@ type Counters = Stats
 // Deprecated: Use [Store.Stats].
 func (s *Store) Counters() Counters { return s.Stats() }
 
-// Waiting returns how many transactions of this store are queued on a workspace.
+// Waiting returns the number of this store's transactions that are waiting to start on the given
+// workspace.
 //
 // Deprecated: Use [Stats.Waiting], which counts all workspaces.
 func (s *Store) Waiting(ref Ref) int { return s.queues.Waiting(ref) }
@@ -55,24 +56,24 @@ func only[T any](found []T, err error) (v T, ok bool, _ error) {
 	return found[0], true, nil
 }
 
-// ReadOption is one condition on events. [Store.Read] takes exactly one.
+// ReadOption is an alias of Query, which selects the events that [Store.Read] returns.
 //
 // Deprecated: Use [Query].
 type ReadOption = Query
 
-// After leaves out events up to and including this position.
+// After returns a query for the events whose position in the log is greater than seq.
 //
 // Deprecated: Set [Query.After].
 func After(seq int64) ReadOption { return Query{After: seq} }
 
-// Before leaves out events from this position on.
+// Before returns a query for the events whose position in the log is less than seq.
 //
-// Deprecated: Set [Query.Before], where 0 leaves out none.
+// Deprecated: Set [Query.Before]. In that field, 0 means no upper bound.
 func Before(seq int64) ReadOption { return Query{Before: cmp.Or(seq, 1)} }
 
-// First takes the first n events.
+// First returns a query for the first n events of a log.
 //
-// Deprecated: Set [Query.Limit], where 0 takes all.
+// Deprecated: Set [Query.Limit]. In that field, 0 means no limit.
 func First(n int) ReadOption {
 	if n == 0 {
 		return Types()
@@ -80,18 +81,19 @@ func First(n int) ReadOption {
 	return Query{Limit: n}
 }
 
-// Last takes the last n events.
+// Last returns a query for the last n events of a log.
 //
-// Deprecated: Set [Query.Last] and [Query.Limit], where 0 takes all.
+// Deprecated: Set [Query.Last] and [Query.Limit]. A Limit of 0 means no limit.
 func Last(n int) ReadOption {
 	q := First(n)
 	q.Last = true
 	return q
 }
 
-// Types leaves out events of other types. No types leave out all.
+// Types returns a query for the events that have one of the given types. Without arguments, the
+// query selects no events.
 //
-// Deprecated: Set [Query.Types], where nil leaves out none.
+// Deprecated: Set [Query.Types]. In that field, nil selects all events.
 func Types(types ...string) ReadOption { return Query{Types: append([]string{}, types...)} }
 
 // The kinds of the documents that replaced a table each. The migration writes the same.
@@ -103,9 +105,11 @@ const (
 	storedRuleKind   = "rules:rule"
 )
 
-// State is what a rule remembers about one scope.
+// State is the JSON data that an application's event-processing rule stores about one subject, such
+// as an order. ScopeKey identifies the subject.
 //
-// Deprecated: Use a [Document] of the kind "rules:state:" + rule, named by the scope key. Its body is your JSON.
+// Deprecated: Store the JSON in a [Document] whose kind is "rules:state:" + rule, and whose name is
+// the scope key.
 type State struct {
 	ScopeKey string
 	Value    json.RawMessage
@@ -113,7 +117,8 @@ type State struct {
 
 func statesKind(rule string) (string, error) { return statesKindPrefix + rule, checkName("rule", rule) }
 
-// States returns the states of a rule's scopes in the order asked for, without missing ones.
+// States returns the rule's saved [State] for each of scopeKeys, in that order. Keys without a
+// saved state are omitted.
 //
 // Deprecated: Use [Tx.Get]; see [State].
 func (t *Tx) States(ctx context.Context, rule string, scopeKeys ...string) ([]State, error) {
@@ -129,7 +134,8 @@ func (t *Tx) States(ctx context.Context, rule string, scopeKeys ...string) ([]St
 	return states, err
 }
 
-// SaveStates stores states of a rule; those of other scopes stay.
+// SaveStates stores the given [State] values for the named rule. Each replaces any saved state with
+// the same ScopeKey.
 //
 // Deprecated: Use [Tx.Put]; see [State].
 func (t *Tx) SaveStates(rule string, states ...State) error {
@@ -144,7 +150,7 @@ func (t *Tx) SaveStates(rule string, states ...State) error {
 	return t.Put(kind, docs...)
 }
 
-// ClearStates deletes all states of a rule.
+// ClearStates deletes every [State] that is saved for the named rule.
 //
 // Deprecated: Use [Tx.Clear]; see [State].
 func (t *Tx) ClearStates(rule string) error {
@@ -155,7 +161,8 @@ func (t *Tx) ClearStates(rule string) error {
 	return t.Clear(kind)
 }
 
-// LoadState returns the state of one scope, decoded, and whether there is one.
+// LoadState reads the [State] saved under rule and scopeKey, and decodes its JSON into a T. found
+// is false if there is no such state.
 //
 // Deprecated: Use [Load]; see [State].
 func LoadState[T any](ctx context.Context, t *Tx, rule, scopeKey string) (v T, found bool, err error) {
@@ -166,7 +173,7 @@ func LoadState[T any](ctx context.Context, t *Tx, rule, scopeKey string) (v T, f
 	return Load[T](ctx, t, kind, scopeKey)
 }
 
-// SaveState stores the state of one scope, encoded as JSON.
+// SaveState encodes v as JSON, and stores it as the [State] for rule and scopeKey.
 //
 // Deprecated: Use [Save]; see [State].
 func SaveState[T any](t *Tx, rule, scopeKey string, v T) error {
@@ -216,10 +223,10 @@ func (t *Tx) creationOf(ctx context.Context, kind, name string) (creation, error
 	return c, err
 }
 
-// Progress is how far a rule has come in a log.
+// Progress records how much of a workspace's log an application's event-processing rule has read.
 //
-// Deprecated: Use a [Document] of the kind "rules:progress", named by the rule. Its body has these
-// fields, and "position", the order of creation.
+// Deprecated: Use a [Document] with the kind "rules:progress" and the rule's name. Its JSON has the
+// fields of this struct, and "position", which numbers the documents in order of creation.
 type Progress struct {
 	// Cursor is the position of the last event that the rule has evaluated.
 	Cursor int64 `json:"cursor"`
@@ -227,13 +234,13 @@ type Progress struct {
 	Generation int64 `json:"generation"`
 	// Definition is a hash of the rule.
 	Definition string `json:"definition"`
-	// Deadlines are times to come, by scope key.
+	// Deadlines holds the rule's pending deadlines, keyed by [State.ScopeKey].
 	Deadlines map[string]time.Time `json:"deadlines,omitempty"`
 	// SilentThrough is the position up to which nothing is recorded.
 	SilentThrough int64 `json:"silent_through,omitempty"`
 }
 
-// RuleProgress is the progress of one rule.
+// RuleProgress pairs a rule's name with its [Progress] through the log.
 //
 // Deprecated: Use a [Document]; see [Progress].
 type RuleProgress struct {
@@ -246,14 +253,15 @@ type progressBody struct {
 	Progress
 }
 
-// Progress returns a rule's progress, and whether there is any.
+// Progress returns the [Progress] that was saved for the named rule, or false if there is none.
 //
 // Deprecated: Use [Load]; see [Progress].
 func (t *Tx) Progress(ctx context.Context, rule string) (Progress, bool, error) {
 	return Load[Progress](ctx, t, progressKind, rule)
 }
 
-// SaveProgress stores a rule's progress. A negative cursor is [ErrInvalid].
+// SaveProgress records how much of the log the named rule has read. It fails with [ErrInvalid] if
+// p.Cursor is negative.
 //
 // Deprecated: Use [Save]; see [Progress].
 func (t *Tx) SaveProgress(ctx context.Context, rule string, p Progress) error {
@@ -280,10 +288,12 @@ func (s *Store) Progress(ctx context.Context, ref Ref) ([]RuleProgress, error) {
 	return out, err
 }
 
-// Tick is the last tick of a schedule, in UTC and whole microseconds.
+// Tick records when a named recurring schedule last fired, as saved by [Tx.SaveSchedule]. At is in
+// UTC, with microsecond precision.
 //
-// Deprecated: Use a [Document] of the kind "rules:schedule", named by the schedule. Its body has
-// "position", the order of creation, and "ticked_at" in microseconds since 1970.
+// Deprecated: Use a [Document] with the kind "rules:schedule" and the schedule's name. In its JSON,
+// "ticked_at" is the time in Unix microseconds, and "position" numbers the documents in order of
+// creation.
 type Tick struct {
 	Schedule string
 	At       time.Time
@@ -294,7 +304,8 @@ type tickBody struct {
 	TickedAt int64 `json:"ticked_at"` // microseconds since 1970
 }
 
-// Schedule returns the time of a schedule's last tick, and whether there was one.
+// Schedule returns when the named schedule last fired, as saved by [Tx.SaveSchedule]. It returns
+// false if no time has been saved.
 //
 // Deprecated: Use [Load]; see [Tick].
 func (t *Tx) Schedule(ctx context.Context, name string) (time.Time, bool, error) {
@@ -305,7 +316,8 @@ func (t *Tx) Schedule(ctx context.Context, name string) (time.Time, bool, error)
 	return instant(tick.TickedAt, 0), true, nil
 }
 
-// SaveSchedule stores the time of a schedule's last tick. The zero time is [ErrInvalid].
+// SaveSchedule records when the named schedule last fired. It fails with [ErrInvalid] if at is the
+// zero time.
 //
 // Deprecated: Use [Save]; see [Tick].
 func (t *Tx) SaveSchedule(ctx context.Context, name string, at time.Time) error {
@@ -319,7 +331,8 @@ func (t *Tx) SaveSchedule(ctx context.Context, name string, at time.Time) error 
 	return Save(t, scheduleKind, name, tickBody{c, at.UnixMicro()})
 }
 
-// Schedules returns the last ticks of all schedules, in the order in which they were first saved.
+// Schedules returns when each of a workspace's schedules last fired. The schedules are in the order
+// in which they were first saved.
 //
 // Deprecated: Use [Store.Documents]; see [Tick].
 func (s *Store) Schedules(ctx context.Context, ref Ref) ([]Tick, error) {
@@ -332,16 +345,18 @@ func (s *Store) Schedules(ctx context.Context, ref Ref) ([]Tick, error) {
 	return out, err
 }
 
-// DeadLetter is an event that a rule could not evaluate.
+// DeadLetter records that an application's rule failed to process the event at log position Seq.
 //
-// Deprecated: Use a [Document] of the kind "rules:dead-letter", whose name sorts by age. Its body has these fields.
+// Deprecated: Store this struct's JSON in a [Document] of the kind "rules:dead-letter". Choose
+// document names that sort from oldest to newest.
 type DeadLetter struct {
 	Rule  string `json:"rule"`
 	Seq   int64  `json:"seq"`
 	Error string `json:"error"`
 }
 
-// DeadLetter adds to the dead letters. Bytes of an error that are not UTF-8 become U+FFFD.
+// DeadLetter records events that a rule failed to process. Invalid UTF-8 in an error message is
+// replaced with U+FFFD.
 //
 // Deprecated: Use [Save]; see [DeadLetter].
 func (t *Tx) DeadLetter(letters ...DeadLetter) error {
@@ -361,7 +376,8 @@ func (t *Tx) DeadLetter(letters ...DeadLetter) error {
 	return t.Put(deadLetterKind, docs...)
 }
 
-// DeadLetters returns the dead letters of a rule, or all if rule is empty, the oldest first.
+// DeadLetters returns the failures that [Tx.DeadLetter] recorded for the named rule, oldest first.
+// If rule is empty, it returns the failures of all rules.
 //
 // Deprecated: Use [Store.Documents]; see [DeadLetter].
 func (s *Store) DeadLetters(ctx context.Context, ref Ref, rule string) ([]DeadLetter, error) {
@@ -375,10 +391,11 @@ func (s *Store) DeadLetters(ctx context.Context, ref Ref, rule string) ([]DeadLe
 	return out, err
 }
 
-// StoredRule is the latest version of a rule that is kept as data.
+// StoredRule is the JSON definition of an application's event-processing rule, saved in a
+// workspace. Only its latest version is kept.
 //
-// Deprecated: Use a [Document] of the kind "rules:rule", named by the rule. Its body has "version",
-// "status", "rule" and "provenance".
+// Deprecated: Use a [Document] with the kind "rules:rule" and the rule's name. Its JSON has the
+// keys "version", "status", "rule" and "provenance".
 type StoredRule struct {
 	Name string
 	// Version counts from 1.
@@ -389,7 +406,7 @@ type StoredRule struct {
 	Rule, Provenance json.RawMessage
 }
 
-// The statuses of a stored rule.
+// These are the possible values of [StoredRule.Status].
 //
 // Deprecated: Keep the status in a [Document]; see [StoredRule].
 const (
@@ -397,12 +414,14 @@ const (
 	RuleArchived = "archived"
 )
 
-// ErrVersion matches a [*VersionError].
+// ErrVersion means that [Tx.SaveStoredRule] was given the wrong version number. The error is a
+// [*VersionError].
 //
 // Deprecated: Compare versions in the transaction that saves the [Document].
 var ErrVersion = errors.New("not the next version")
 
-// VersionError says that a stored rule was given the version Got where Want comes next.
+// VersionError reports that [Tx.SaveStoredRule] was given the wrong version number. Got is the
+// given number, and Want is the stored version plus one.
 //
 // Deprecated: Compare versions in the transaction that saves the [Document].
 type VersionError struct {
@@ -410,7 +429,7 @@ type VersionError struct {
 	Want, Got int64
 }
 
-// Error names the rule and both versions.
+// Error returns a message with the rule's name, the given version and the expected version.
 func (e *VersionError) Error() string {
 	return fmt.Sprintf("rule %q: version %d was given, %d comes next", e.Rule, e.Got, e.Want)
 }
@@ -418,7 +437,8 @@ func (e *VersionError) Error() string {
 // Is reports whether target is ErrVersion.
 func (e *VersionError) Is(target error) bool { return target == ErrVersion }
 
-// StoredRule returns a stored rule, archived or not, and whether there is one.
+// StoredRule returns the named rule's definition, even if it is archived. It returns false if there
+// is no such rule.
 //
 // Deprecated: Use [Load]; see [StoredRule].
 func (t *Tx) StoredRule(ctx context.Context, name string) (StoredRule, bool, error) {
@@ -429,7 +449,8 @@ func (t *Tx) StoredRule(ctx context.Context, name string) (StoredRule, bool, err
 	return rule, found, err
 }
 
-// SaveStoredRule stores the next version of a rule. Any other version is a [*VersionError].
+// SaveStoredRule creates or replaces a rule's definition. rule.Version must be the stored version
+// plus one, or 1 for a new rule. Otherwise it returns a [*VersionError].
 //
 // Deprecated: Use [Save]; see [StoredRule].
 func (t *Tx) SaveStoredRule(ctx context.Context, rule StoredRule) error {
@@ -454,14 +475,14 @@ func (t *Tx) SaveStoredRule(ctx context.Context, rule StoredRule) error {
 	return t.Put(storedRuleKind, Document{rule.Name, body})
 }
 
-// StoredRules returns the active rules, by name.
+// StoredRules returns the rule definitions with the status [RuleActive], sorted by name.
 //
 // Deprecated: Use [Tx.List]; see [StoredRule].
 func (t *Tx) StoredRules(ctx context.Context) ([]StoredRule, error) {
 	return activeRules(t.List(ctx, storedRuleKind))
 }
 
-// StoredRules returns the active rules of a workspace, by name.
+// StoredRules returns a workspace's rule definitions with the status [RuleActive], sorted by name.
 //
 // Deprecated: Use [Store.Documents]; see [StoredRule].
 func (s *Store) StoredRules(ctx context.Context, ref Ref) ([]StoredRule, error) {

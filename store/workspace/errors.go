@@ -54,7 +54,8 @@ type DuplicateError struct {
 	Same bool
 }
 
-// Error names the id and the position.
+// Error returns a message with the duplicate event's id and, if it is stored, its position in the
+// log.
 func (e *DuplicateError) Error() string {
 	switch {
 	case e.Envelope.Seq == 0:
@@ -65,7 +66,8 @@ func (e *DuplicateError) Error() string {
 	return fmt.Sprintf("event %q: already in the log at %d, with other content", e.ID, e.Envelope.Seq)
 }
 
-// Is reports whether target is ErrDuplicate, or ErrMismatch for a different event.
+// Is reports whether target is ErrDuplicate. ErrMismatch also matches if the stored event has the
+// same id but different content.
 func (e *DuplicateError) Is(target error) bool {
 	differs := !e.Same && e.Envelope.Seq > 0
 	return target == ErrDuplicate || target == ErrMismatch && differs
@@ -102,7 +104,8 @@ type UnknownError struct {
 	Err error
 }
 
-// Error names the workspace and the cause.
+// Error returns a message that identifies the workspace, and says why the write's outcome is
+// unknown.
 func (e *UnknownError) Error() string {
 	return fmt.Sprintf("workspace %v: outcome of the write is unknown: %v", e.Ref, e.Err)
 }

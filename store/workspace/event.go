@@ -51,7 +51,8 @@ func NewEntry[T any](typ string, payload T) (Entry, error) {
 	return Entry{ID: NewID(), Event: event}, err
 }
 
-// NewEvent returns the JSON of an event: see [NewEntry].
+// NewEvent encodes payload as a JSON object for [Entry.Event], and adds typ under the key "type".
+// It fails like [NewEntry].
 func NewEvent[T any](typ string, payload T) (json.RawMessage, error) {
 	name, err := strictjson.Marshal(typ)
 	if err != nil {
@@ -76,7 +77,7 @@ func NewEvent[T any](typ string, payload T) (json.RawMessage, error) {
 	return out, nil
 }
 
-// Decode decodes an event's JSON, its "type" included.
+// Decode unmarshals the JSON in e.Event into a T. That JSON includes the key "type".
 func Decode[T any](e Envelope) (T, error) {
 	var v T
 	if err := strictjson.UnmarshalStandard(e.Event, &v); err != nil {

@@ -23,7 +23,7 @@ type Ref struct {
 	Workspace string
 }
 
-// String returns both parts, quoted.
+// String returns the tenant and the workspace id, each in quotes.
 func (r Ref) String() string { return fmt.Sprintf("%q of tenant %q", r.Workspace, r.Tenant) }
 
 func (r Ref) check() error {

@@ -101,7 +101,8 @@ func (s *Store) Close() error {
 // Engine returns the underlying engine, for access to other data in the same database.
 func (s *Store) Engine() engine.Engine { return s.eng }
 
-// Traits describes the engine.
+// Traits returns the capabilities and limits of the underlying database engine, such as its SQL
+// dialect.
 func (s *Store) Traits() engine.Traits { return s.eng.Traits() }
 
 // TimeLimit returns how long a write may take: see [WithTimeLimit].

@@ -55,7 +55,7 @@ func newTx(s *Store, ref Ref, base snapshot) *Tx {
 	return t
 }
 
-// Ref returns the workspace.
+// Ref identifies the workspace on which the transaction runs.
 func (t *Tx) Ref() Ref { return t.ref }
 
 // dirty reports whether the transaction wrote anything.
@@ -100,8 +100,8 @@ func (t *Tx) Exec(stmts ...engine.Statement) error {
 	return nil
 }
 
-// HeadSeq returns the position of the last event of the log, this transaction's own
-// included, or 0 if there is none. It does not block.
+// HeadSeq returns the position of the log's last event, or 0 if the log is empty. It includes
+// events that this transaction has appended, and does not block.
 func (t *Tx) HeadSeq() int64 {
 	t.sawEnd = true
 	return t.base.seq + int64(len(t.log))
@@ -110,8 +110,8 @@ func (t *Tx) HeadSeq() int64 {
 // Append adds entries to the end of the log, in order. If an id is already in the log or is passed
 // twice, it adds nothing and returns a [*DuplicateError]. An empty list does nothing.
 //
-// Positions are assigned at commit. You can read the new events within the transaction, but that
-// counts as observing the end of the log: see [Store.Transact].
+// The events get their final positions at commit. You can read them within the transaction, but on
+// rqlite a concurrent append then makes the transaction run again: see [Store.Transact].
 func (t *Tx) Append(ctx context.Context, entries ...Entry) error {
 	if err := t.usable(); err != nil {
 		return err
@@ -206,9 +206,12 @@ func (t *Tx) ownEvents(ctx context.Context, keep func(e *Envelope) bool) ([]Enve
 	return out, nil
 }
 
-// Read returns the events that q selects, in log order. It counts as observing the end of the log
-// (see [Store.Transact]), unless q.Before is within the log, or it finds q.Limit stored events
-// without q.Last.
+// Read returns the events that q selects, in log order. It includes events that this transaction
+// has appended.
+//
+// On rqlite, if a read reaches the end of the log, a concurrent append makes the transaction run
+// again: see [Store.Transact]. To avoid that, use q.Before or q.Limit to stop at an event that is
+// already stored. With q.Last, only q.Before has that effect.
 func (t *Tx) Read(ctx context.Context, q Query) ([]Envelope, error) {
 	if err := cmp.Or(t.usable(), q.check()); err != nil || q.nothing() {
 		return nil, err

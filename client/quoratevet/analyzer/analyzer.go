@@ -8,7 +8,8 @@ import (
 	"golang.org/x/tools/go/analysis"
 )
 
-// New returns the analyzer. Its flag shallow keeps it within each package.
+// New returns the quoratevet analyzer. With the flag -shallow, the analyzer does not follow calls
+// into other packages, which is faster.
 func New() *analysis.Analyzer {
 	a := &analysis.Analyzer{
 		Name: "quoratevet",

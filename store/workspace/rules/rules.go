@@ -104,8 +104,8 @@ func New(ctx context.Context, ws *workspace.Store) (*Store, error) {
 	return &Store{ws}, nil
 }
 
-// Transact runs fn in a transaction, as [workspace.Store.Transact] does, on the log, the
-// documents and the runs of a workspace.
+// Transact runs fn in a transaction on one workspace, like [workspace.Store.Transact]. The
+// transaction can also read and save the workspace's [Run] records.
 func (s *Store) Transact(ctx context.Context, ref workspace.Ref, fn func(ctx context.Context, tx *Tx) error) error {
 	return s.ws.Transact(ctx, ref, func(ctx context.Context, tx *workspace.Tx) error {
 		return fn(ctx, &Tx{Tx: tx, dialect: s.dialect(), saved: make(map[string]savedRun)})
@@ -114,7 +114,7 @@ func (s *Store) Transact(ctx context.Context, ref workspace.Ref, fn func(ctx con
 
 func (s *Store) dialect() engine.Dialect { return s.ws.Engine().Traits().Dialect }
 
-// Found is a run and its workspace.
+// Found pairs a run that [Store.Due] returned with the workspace to which it belongs.
 type Found struct {
 	workspace.Ref
 	Run Run

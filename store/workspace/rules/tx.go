@@ -80,8 +80,8 @@ func (t *Tx) Run(ctx context.Context, id string) (Run, bool, error) {
 	return found[id].Run, true, nil
 }
 
-// ScopeRuns returns the runs of a rule and scope that have not succeeded, in the order in which
-// they fired: by FiredSeq, then by creation.
+// ScopeRuns returns the runs with the given rule name and [Run.ScopeKey], omitting those that have
+// succeeded. They are sorted by [Run.FiredSeq], and then by order of creation.
 func (t *Tx) ScopeRuns(ctx context.Context, rule, scopeKey string) ([]Run, error) {
 	all := []Run{}
 	stmts := []engine.Statement{ // with <> it would go through all that have succeeded

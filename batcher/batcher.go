@@ -183,7 +183,8 @@ type Stats struct {
 	Dropped uint64
 }
 
-// New returns a batcher. It fails if cfg.Flush is nil or a limit is negative.
+// New returns a batcher that passes the submitted items to cfg.Flush in batches. Stop it with
+// [Batcher.Close]. New fails if cfg.Flush is nil or a limit is negative.
 func New[T any](cfg Config[T]) (*Batcher[T], error) {
 	if cfg.Flush == nil {
 		return nil, errors.New("batcher: no Flush")

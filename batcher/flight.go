@@ -182,8 +182,8 @@ func (b *Batcher[T]) settle(f *flight[T], alive bool) {
 	}
 }
 
-// Detach lets Flush return before a slow item of its batch has finished, so that the next batch can
-// start. Call it only from Flush. The item stays in flight, and later items with its key keep
+// Detach lets Flush return before t, a slow item of its batch, has finished, so that the next batch
+// can start. Call it only from Flush. The item stays in flight, and later items with its key keep
 // waiting, until you call done. Call done exactly once. Close waits for that call.
 func (b *Batcher[T]) Detach(t *Ticket[T]) (done func()) {
 	b.mu.Lock()

@@ -69,7 +69,8 @@ func (f *failure) toError(op string, write bool) *engine.Error {
 
 // ServerError is an error message from rqlite or a proxy that concerns a whole request, rather than a mistake in one statement.
 type ServerError struct {
-	// Status is the HTTP status code; 200 if the text came in a regular answer.
+	// Status is the HTTP status code. It is 200 if the error was in the body of an otherwise
+	// successful response.
 	Status int
 	// Message is the server's text on one line, at most 1 KiB of it, without
 	// credentials. It may be empty.

@@ -19,7 +19,8 @@ import (
 // Define runs schema statements in one transaction. Each statement must be idempotent, because Define retries after an unknown
 // outcome until ctx ends. A statement that adds an existing column is skipped. The errors are those of [Engine.Exec].
 //
-// Define logs a warning for a column default, trigger or view that reads the clock or draws random values.
+// Define logs a warning for a column default, trigger or view that reads the clock or draws random
+// values, because each node would compute a different value.
 func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	if len(ddl) == 0 {
 		return e.usable("define")

@@ -126,7 +126,8 @@ func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen 
 	return results, nil
 }
 
-// Query runs read-only stmts on one snapshot and returns one result for each. Each text must hold a single statement.
+// Query runs read-only stmts on one snapshot and returns one result for each. Each
+// [engine.Statement] must hold a single statement.
 //
 // [engine.Linearizable] and [engine.Weak] queries go to the leader, and [engine.Stale] queries go to any node. "What a read
 // sees" in docs/rqlite.md states what a linearizable query guarantees. Such a query is sent at rqlite's level "strong" with

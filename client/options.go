@@ -138,9 +138,10 @@ func WithAttemptTimeout(d time.Duration) Option {
 	return func(o *options) { o.attemptTimeout = d }
 }
 
-// WithMaxResponse limits the size of a response. The default is 256 MiB. The decoded rows may use the same amount of memory
-// again. A larger response fails with [engine.ErrTooLarge]. The response to your own query may be three times as long,
-// because its blobs are sent as lists of numbers.
+// WithMaxResponse limits the size of one HTTP response from rqlite. The default is 256 MiB. The
+// decoded rows may use the same amount of memory again. A larger response fails with
+// [engine.ErrTooLarge]. The response to your own query may be three times as long, because its
+// blobs are sent as lists of numbers.
 //
 // The store reads large states, events, spawns and trace steps in requests of about 16 MiB, which costs round trips within
 // its time limit. If the server's SQLite is older than 3.43, it logs a warning and does not split its reads. A page over
@@ -161,8 +162,9 @@ func WithConnectInterval(d time.Duration) Option {
 	return func(o *options) { o.connectInterval = d }
 }
 
-// WithRateLimit limits the engine to perSecond calls per second, with bursts of up to burst calls. A call waits for its turn
-// until its context ends. By default there is no limit.
+// WithRateLimit limits the engine to perSecond database calls, such as [Engine.Exec] and
+// [Engine.Query], per second, with bursts of up to burst calls. A call waits for its turn until its
+// context ends. By default there is no limit.
 //
 // One call may contain many commits. Retries, confirmations of reads, the search for a leader and [Engine.Ping] are not
 // counted. A fleet's polls and lease renewals are counted, so leave room for them. With a limit, a worker polls less often:

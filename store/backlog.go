@@ -16,9 +16,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Backlog summarises the executions and waiting events of one definition. To keep the query cheap,
-// each count stops at 1,000. The counts of delayed and of parked events each cover only the first
-// 10,000 such events across all definitions.
+// Backlog holds counts of the executions and inbox events of one definition, as returned by
+// [Store.Backlogs]. To keep the query cheap, each count stops at 1,000. The counts of delayed and
+// of parked events each cover only the first 10,000 such events across all definitions.
 type Backlog struct {
 	DefinitionID string
 	// Running, Suspended and Failed count the executions with these statuses.
@@ -59,9 +59,9 @@ func definitionsIn(rows string) engine.Statement {
 	return engine.Statement{Name: "definitions", SQL: `WITH RECURSIVE ` + query.Definitions(rows) + ` SELECT x AS x FROM d WHERE x IS NOT NULL`}
 }
 
-// Backlogs returns the backlog of each definition that has executions or events, sorted by name. It
-// takes three reads, or a few more if a backlog is large. It returns the same errors as
-// [Store.List].
+// Backlogs counts executions and waiting inbox events by definition. It returns a [Backlog] for
+// each definition that has either, sorted by DefinitionID. It takes three reads, or a few more if a
+// backlog is large. It returns the same errors as [Store.List].
 //
 // rqlite cannot record the arrival time of events that other services insert. On rqlite, Backlogs
 // therefore fills in the missing times that it finds, if it has permission to write.
@@ -193,8 +193,9 @@ func (s *Store) countTimers(ctx context.Context, all []Backlog) error {
 	return nil
 }
 
-// Accepted returns the total number of events that the inbox has ever accepted. Subtract two
-// results to measure the arrival rate. It returns the same errors as [Store.List].
+// Accepted returns the total number of events that have ever been added to the inbox, including
+// those already handled. Subtract two results to measure the arrival rate. It returns the same
+// errors as [Store.List].
 //
 // On PostgreSQL, the total includes events that were sent but then rejected. It is 0 if the role
 // may not read the inbox's sequence.
@@ -225,7 +226,8 @@ const (
 // immediate, delayed and parked.
 //
 // Waiting finds immediate events by scanning the waiting events of the given definitions, so
-// include the execution's own definition. It returns the same errors as [Store.Inbox].
+// definitionIDs must include the execution's own [Execution.DefinitionID]. It returns the same
+// errors as [Store.Inbox].
 func (s *Store) Waiting(ctx context.Context, executionID string, definitionIDs ...string) ([]InboxEntry, error) {
 	return s.waiting(ctx, executionID, definitionIDs, math.MaxInt)
 }

@@ -58,9 +58,10 @@ const (
 	checkpointPageBytes = 1 << 20
 )
 
-// Checkpoints returns the event's checkpoint with the given name, if it exists. If name is empty,
-// it returns all of the event's checkpoints, sorted by name. The error matches [ErrGone] if the
-// event is not in the inbox. Other errors are the same as for [Store.Inbox].
+// Checkpoints returns the [Checkpoint] values that were saved while the inbox event e was being
+// handled. A non-empty name selects only that checkpoint, and the result is empty if there is none.
+// If name is empty, it returns all of the event's checkpoints, sorted by name. The error matches
+// [ErrGone] if the event is not in the inbox. Other errors are the same as for [Store.Inbox].
 func (s *Store) Checkpoints(ctx context.Context, e InboxEntry, name string) ([]Checkpoint, error) {
 	if err := cmp.Or(s.limits.name("ExecutionID", e.ExecutionID), s.limits.text("name", name)); err != nil {
 		return nil, err

@@ -10,7 +10,8 @@ import (
 // Like an [Execution], it preserves the JSON that it was decoded from. A stored value of the wrong
 // type reads as the field's zero value, and is preserved until you set the field.
 type Child struct {
-	// RootPath is the path in the definition at which the child starts.
+	// RootPath is the state at which the child starts: see [Execution.RootPath]. A fleet stores the
+	// name of the child's definition here.
 	RootPath string
 	// Finished reports whether the child has ended.
 	Finished bool
@@ -35,8 +36,9 @@ func (c *Child) values() [len(childFields)]any {
 	return [...]any{&c.RootPath, &c.Finished, &c.Outcome, &c.Result, &c.Submachine, &c.Key}
 }
 
-// Child looks up a child in e.Children by its id. If the stored value is not a valid child, the
-// error is an [*InvalidDataError] with e's id.
+// Child returns e's record of the child execution with the given id, from e.Children. found is
+// false if there is no such record. If the stored value is not a valid child, the error is an
+// [*InvalidDataError] with e's id.
 func (e *Execution) Child(id string) (child Child, found bool, err error) {
 	m, found := e.Children.find(id)
 	if !found {
@@ -49,8 +51,8 @@ func (e *Execution) Child(id string) (child Child, found bool, err error) {
 	return child, true, nil
 }
 
-// SetChild replaces the child with the given id in e.Children, or appends it. It returns the same
-// errors as [Object.Set].
+// SetChild stores child in e.Children under the child execution's id, replacing any existing
+// record. The change is saved when you commit e. SetChild returns the same errors as [Object.Set].
 func (e *Execution) SetChild(id string, child Child) error {
 	text, err := child.MarshalJSON()
 	if err != nil {

@@ -40,9 +40,10 @@ const (
 	childPageBytes = 4 << 20
 )
 
-// Children returns one page of the rows that q selects, ordered by position. Pages are limited in
-// both rows and bytes, so set q.After to the last position and repeat until a page is empty. It
-// returns the same errors as [Store.Load], except that a missing parent yields an empty page.
+// Children returns one page of a parent's records of its child executions, as written by
+// [Commit.Children], ordered by [ChildRow.Position]. Pages are limited in both rows and bytes, so
+// set q.After to the last position and repeat until a page is empty. It returns the same errors as
+// [Store.Load], except that a missing parent yields an empty page.
 func (s *Store) Children(ctx context.Context, q ChildQuery) ([]ChildRow, error) {
 	if err := s.limits.name("ParentID", q.ParentID); err != nil {
 		return nil, err

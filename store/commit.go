@@ -63,7 +63,7 @@ type Commit struct {
 	// that matches no event is ignored.
 	Stops []string
 
-	// Replies are the responses to the calls that this commit handles.
+	// Replies are the responses to handled events whose senders wait for a result: see [Reply].
 	Replies []Reply
 
 	// Labels are name-value pairs, such as a customer id, by which [ListQuery] can find the
@@ -188,7 +188,8 @@ type Send struct {
 
 // InboxEntry is an event in the inbox, with the state of its delivery.
 type InboxEntry struct {
-	// Seq identifies the entry, and orders the events of an execution.
+	// Seq is the entry's sequence number, which identifies it in the inbox and orders the events of
+	// an execution.
 	Seq int64
 	Send
 	// Attempts is the number of failed attempts to handle the event. Error is the latest error.
@@ -231,15 +232,18 @@ func appendEntries(entries []InboxEntry, sends []Send, rows []plan.Send) []Inbox
 	return entries
 }
 
-// InboxChannel is the notification channel that announces new inbox events, on engines that
-// implement [engine.Notifier]. During a burst, one notification covers up to 300 ms of events.
+// InboxChannel is the name of the notification channel that announces new inbox events, on engines
+// that implement [engine.Notifier]. Pass it to [engine.Notifier.Listen]. During a burst, one
+// notification covers up to 300 ms of events.
 const InboxChannel = "quorate_inbox"
 
-// Spawn is a request to create a child execution.
+// Spawn is a request to create a child execution. Add it to [Commit.Spawns]. The store only records
+// the request: read it with [Store.PendingSpawns], and create the child yourself.
 type Spawn struct {
 	// ChildID is the id of the execution to create.
 	ChildID string
-	// RootPath is the path within the parent that spawns it.
+	// RootPath is a path within the parent's state machine, for the program that creates the child.
+	// The store does not interpret it.
 	RootPath string
 	// Context is the child's initial data.
 	Context Object

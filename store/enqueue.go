@@ -24,7 +24,8 @@ import (
 type Receipt struct {
 	// ID is the id of the job or run. For a duplicate, it is the id of the earlier one.
 	ID string
-	// Duplicate reports that nothing was enqueued, because the key or the subject was in use.
+	// Duplicate reports that nothing was enqueued, because an earlier job or run has the same key
+	// (fleet.Once) or subject (fleet.For).
 	Duplicate bool
 }
 

@@ -30,7 +30,8 @@ var (
 	ErrOutcomeUnknown = engine.ErrOutcomeUnknown
 	// ErrUnavailable means that the database is unreachable or has no leader.
 	ErrUnavailable = engine.ErrUnavailable
-	// ErrOverloaded means that the queue is full. Nothing was sent.
+	// ErrOverloaded means that the queue of the asynchronous store (package actor) is full. Nothing
+	// was sent.
 	ErrOverloaded = errors.New("overloaded")
 	// ErrClosed means that the store is closed. Nothing was written.
 	ErrClosed = engine.ErrClosed

@@ -33,8 +33,8 @@ type Event struct {
 	origin *jsonDocument
 }
 
-// NewEvent returns an event with a new id and the current time in UTC. It encodes data with
-// [NewObject], and treats nil as {}. Any error matches [ErrInvalid].
+// NewEvent returns an event of the given kind, such as "paid", with a new id and the current time
+// in UTC. It encodes data with [NewObject], and treats nil as {}. Any error matches [ErrInvalid].
 func NewEvent(kind string, data any) (Event, error) {
 	e := Event{ID: NewID(), Kind: kind, CreatedTime: time.Now().UTC().Round(0)}
 	if data == nil {

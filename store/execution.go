@@ -28,13 +28,14 @@ type Execution struct {
 	// DefinitionFQN is the fully qualified name of the definition, or "". It belongs to the format of
 	// harel, whose tables Quorate shares (see docs/sharing.md). A fleet leaves it as it is.
 	DefinitionFQN string
-	// RootPath is the path in the definition at which the run starts.
+	// RootPath is the path of the state at which the execution starts, for programs that run state
+	// machines.
 	RootPath string
-	// Status is one of the seven statuses, [StatusPending] in a new Execution.
+	// Status is the execution's lifecycle state. NewExecution sets it to [StatusPending].
 	Status Status
-	// Outcome says how the run ended, or "".
+	// Outcome describes how the execution ended. It may be empty.
 	Outcome string
-	// Error is the message of the error that made the run fail, or "".
+	// Error is the message of the error that made the execution fail, or "".
 	Error string
 	// ActivePath is the path of the current state within the definition, or "".
 	ActivePath string
@@ -46,19 +47,22 @@ type Execution struct {
 	// Version is the version that was loaded, or 0 for a new execution. Each commit checks it
 	// against the stored version, and then increments the stored version.
 	Version int64
-	// Priority is 0 to 4, by default 0.
+	// Priority is a number from 0 to 4 for the application's use, by default 0. It does not affect
+	// the order of commits or events.
 	Priority int
 	// ParentID is the id of the execution that spawned this one. ChildID identifies this execution
 	// among that parent's children. Both may be empty.
 	ParentID string
 	ChildID  string
-	// Deferred are events put aside to be handled later.
+	// Deferred holds events that the application's state machine has postponed. The store does not
+	// deliver them.
 	Deferred List
 	// Children maps each child's id to its [Child] record: see [Execution.Child] and
 	// [Execution.SetChild]. A fleet empties this field once there are many children, so use
 	// [ListQuery.ParentID] to list them.
 	Children Object
-	// InvokeSeq maps a path to the number of invocations there.
+	// InvokeSeq counts the invocations that the application's state machine has made, keyed by the
+	// state's path. The store never changes it.
 	InvokeSeq Object
 	// CreatedAt, UpdatedAt and FinishedAt belong to the application; the store never
 	// changes them. The zero time means null.
@@ -103,8 +107,8 @@ func (e *Execution) values(version *int64) [len(executionFields)]any {
 
 const maxPriority = 4
 
-// NewExecution returns an execution of the given definition, with an id from [NewID],
-// [StatusPending] and version 0. It is not stored until you commit it.
+// NewExecution returns an execution whose type is definitionID, such as "order", with an id from
+// [NewID], [StatusPending] and version 0. It is not stored until you commit it.
 func NewExecution(definitionID string) *Execution {
 	return &Execution{ID: NewID(), DefinitionID: definitionID, Status: StatusPending}
 }

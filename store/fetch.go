@@ -9,9 +9,10 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Fetch performs a batch of prepared reads on one snapshot of the database. It calls report exactly
-// once for each read, with its index, on the calling goroutine. Get a successful read's result from
-// [Read.Loaded]. A row with invalid data fails only the reads of that row.
+// Fetch performs a batch of reads, from methods such as [Store.PrepareLoad], on one snapshot of the
+// database. It calls report exactly once for each read, with its index in reads and its error or
+// nil, on the calling goroutine. Get a successful read's result from [Read.Loaded]. A row with
+// invalid data fails only the reads of that row.
 //
 // Fetch normally takes one request. On rqlite, large executions are fetched in further requests of
 // up to 16 MiB. If one of them changes in the meantime, all reads are repeated in a single request.

@@ -24,7 +24,7 @@ import (
 // event between executions costs one insert and one delete, and its removal is the proof
 // that it took effect. Package actor/fleet is built on it.
 
-// InboxQuery selects entries of the inbox.
+// InboxQuery selects the events that [Store.Inbox] returns.
 type InboxQuery struct {
 	// Slots selects events whose execution is in one of these slots: see [Slot]. Nil selects all
 	// slots.
@@ -48,8 +48,8 @@ type InboxQuery struct {
 	Limit int
 }
 
-// Slots is the number of partitions, called slots, into which each definition's executions are
-// hashed.
+// Slots is the number of inbox partitions, called slots, per definition. Executions are hashed to
+// slots so that processes can divide the events among themselves: see [Slot].
 const Slots = plan.Slots
 
 // Slot returns the number of the inbox partition, or slot, that holds an execution's events. Use it
@@ -57,9 +57,9 @@ const Slots = plan.Slots
 // the definition.
 func Slot(definitionID, executionID string) int64 { return plan.Slot(definitionID, executionID) }
 
-// Inbox returns the events that q selects, in the order in which they were accepted. It returns the
-// same errors as [Store.PendingOutbox], except that an invalid event is reported in
-// [InboxEntry.Err].
+// Inbox returns the unhandled events that q selects, without removing them. They are in the order
+// in which they were added, unless q.Delayed is set. Inbox returns the same errors as
+// [Store.PendingOutbox], except that an invalid event is reported in [InboxEntry.Err].
 func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 	sql, args := s.inboxSQL(q, "")
 	if sql == "" {
@@ -227,8 +227,8 @@ func inSlots(slots []int64) (condition string, args []engine.Value) {
 	return "((CASE slot>>6" + strings.Repeat(" WHEN ? THEN ?", len(masks)) + " ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0", args
 }
 
-// PrepareSend prepares a write that adds events to the inbox. It does not block. Any error is an
-// [*InvalidError].
+// PrepareSend prepares a write for [Store.Apply] that adds events to the inbox. It does not block.
+// Any error is an [*InvalidError].
 func (s *Store) PrepareSend(sends ...Send) (*Write, error) {
 	if len(sends) > s.limits.MaxRows {
 		return nil, tooLarge("number of events", len(sends), s.limits.MaxRows)
@@ -274,8 +274,8 @@ func onceKey(e *Send, key string) string {
 	return hex.EncodeToString(sum[:16])
 }
 
-// Sent returns the events that a successful write added to the inbox. An entry's Seq is 0 if its
-// sequence number is unknown.
+// Sent returns the events that w added to the inbox. Call it after [Store.Apply] has reported
+// success. An entry's Seq is 0 if its sequence number is unknown.
 func (w *Write) Sent() []InboxEntry {
 	isDuplicate := w.rows.IsClaim() && !w.rows.Won
 	if w.sends == nil || isDuplicate {
@@ -302,8 +302,8 @@ func (w *Write) noteUnstored(began time.Time) {
 	*hidden.Of(&event.unstoredAt) = &began
 }
 
-// PrepareDrop prepares a write that discards inbox entries without handling them. The method exists
-// for package fleet.
+// PrepareDrop prepares a write for [Store.Apply] that deletes events from the inbox without
+// handling them. seqs are the events' [InboxEntry.Seq] values. The method exists for package fleet.
 func (s *Store) PrepareDrop(seqs ...int64) (*Write, error) {
 	rows := make([]plan.Drop, len(seqs))
 	for i, seq := range seqs {
@@ -312,7 +312,8 @@ func (s *Store) PrepareDrop(seqs ...int64) (*Write, error) {
 	return s.prepareDrop(rows)
 }
 
-// PrepareDropEntries prepares a write that discards inbox entries without handling them. Unlike
+// PrepareDropEntries prepares a write for [Store.Apply] that deletes events from the inbox without
+// handling them. Pass entries that you have read, for example with [Store.Inbox]. Unlike
 // [Store.PrepareDrop], it is safe if the database has reused a sequence number after a restore: it
 // keeps the new event with that number. The method exists for package fleet.
 func (s *Store) PrepareDropEntries(entries ...*InboxEntry) (*Write, error) {
@@ -337,9 +338,9 @@ func (s *Store) prepareDrop(rows []plan.Drop) (*Write, error) {
 	return &Write{rows: plan.Write{Kind: plan.KindDrop, Plain: &plan.Plain{Drops: rows}}, size: int32(size)}, nil
 }
 
-// PrepareDefer prepares a write that records a failed attempt to handle the inbox event e. The
-// write has no effect if the event is gone, or is already parked as a dead letter. The method
-// exists for package fleet.
+// PrepareDefer prepares a write for [Store.Apply] that records a failed attempt to handle the inbox
+// event e. The write has no effect if the event is gone, or is already parked as a dead letter. The
+// method exists for package fleet.
 //
 // It stores these fields of e: Attempts, Crashes, Error, RetryAt, Parked, Passed, ExhaustedAfter,
 // ExhaustedBy, MaxAttempts and EarlierErrors.
@@ -362,8 +363,9 @@ func (s *Store) PrepareDefer(e InboxEntry) (*Write, error) {
 	return &Write{rows: plan.Write{Kind: plan.KindDefer, Plain: &plan.Plain{Defer: &d}}, size: int32(size)}, nil
 }
 
-// Replay requeues parked events (dead letters), so that they are handled again. Each goes ahead of
-// its execution's other events, and keeps its id and checkpoints.
+// Replay requeues parked events (dead letters), so that they are handled again. seqs are their
+// [InboxEntry.Seq] values. Each event goes ahead of its execution's other events, and keeps its id
+// and checkpoints.
 //
 // Events that are missing or not parked are ignored, so Replay is safe to retry. It blocks for at
 // most the store's time limit, and returns the errors of the engine's Exec.

@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/internal/base/option"
 )
 
-// Limits restricts the size of a call's input: see [WithLimits]. A zero field selects its default.
+// Limits restricts the size of the names, states and commits that a store accepts: see
+// [WithLimits]. A zero field selects its default.
 type Limits struct {
 	// MaxName is the maximum size of an id, path or other name, in bytes. The default is 1,024. It
 	// cannot exceed 1,300, because PostgreSQL could not index longer names.

@@ -66,7 +66,7 @@ type ListQuery struct {
 	Consistency Consistency
 }
 
-// Page is one page of a list.
+// Page is one page of the execution summaries that [Store.List] returns.
 type Page struct {
 	// Items are in the byte order of their ids, or by time: see [ListQuery].
 	Items []Summary
@@ -209,8 +209,9 @@ func errorCounts(d engine.Dialect) string {
 		` FROM g WHERE g.error IS NOT NULL LIMIT ?`
 }
 
-// Errors groups the executions that q selects by error, most frequent first. It examines the first
-// 1,000 groups in order of their text, and counts each up to 1,000. It fails in the same ways as
+// Errors counts the executions that q selects by error message, and returns the counts, largest
+// first. Messages with the same [ErrorGroup] are counted together. Errors examines the first 1,000
+// groups in order of their text, and counts each up to 1,000. It fails in the same ways as
 // [Store.List].
 func (s *Store) Errors(ctx context.Context, q ListQuery) ([]ErrorCount, error) {
 	q.Limit, q.Cursor = 1000, ""

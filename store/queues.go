@@ -24,7 +24,8 @@ const (
 	Stale        = engine.Stale
 )
 
-// OutboxEntry is an event that waits for delivery.
+// OutboxEntry is an event from [Commit.Emits] that awaits delivery, as returned by
+// [Store.PendingOutbox].
 type OutboxEntry struct {
 	// Seq identifies the entry; acknowledge it with [Store.AckOutbox].
 	Seq int64
@@ -53,7 +54,7 @@ type TraceStep struct {
 	Entry Object
 }
 
-// OutboxQuery selects entries of the outbox.
+// OutboxQuery selects the entries that [Store.PendingOutbox] returns.
 type OutboxQuery struct {
 	// Target, if set, selects the entries for one recipient. The outbox has no index on the target,
 	// so also set After to avoid rescanning other entries. If millions of those accumulate, create
@@ -66,9 +67,9 @@ type OutboxQuery struct {
 	Limit int
 }
 
-// PendingOutbox returns unacknowledged outbox entries, oldest first. Delivery is at least once: an
-// entry remains, with the same event id, until you call [Store.AckOutbox]. Concurrent readers get
-// the same entries.
+// PendingOutbox returns the events from [Commit.Emits] that have not been acknowledged yet, oldest
+// first. Delivery is at least once: an entry remains, with the same event id, until you call
+// [Store.AckOutbox]. Concurrent readers get the same entries.
 //
 // Sequence numbers are never reused, and become visible in order. On PostgreSQL, that order holds
 // only within one execution, so reset q.After to 0 periodically to find entries that appeared late.
@@ -143,7 +144,7 @@ func (s *Store) PendingSpawns(ctx context.Context, q SpawnQuery) ([]SpawnEntry, 
 	return out, errors.Join(invalid...)
 }
 
-// TimerQuery selects timers.
+// TimerQuery selects the timers that [Store.DueTimers] returns.
 type TimerQuery struct {
 	// Due selects the timers that are due at or before this time. The zero time means now.
 	Due time.Time
@@ -193,7 +194,8 @@ func (s *Store) DueTimers(ctx context.Context, q TimerQuery) ([]Timer, error) {
 	return out, errors.Join(invalid...)
 }
 
-// ReadTrace returns the retained steps of an execution's trace, oldest first: see [WithTraceMax].
+// ReadTrace returns the trace of the execution with the given id, oldest step first. The trace is
+// the log that [Commit.Trace] and [Store.AppendTrace] write, and [WithTraceMax] limits its length.
 // The result is empty if there are none. It returns the same errors as [Store.PendingOutbox].
 func (s *Store) ReadTrace(ctx context.Context, id string) ([]TraceStep, error) {
 	if err := s.limits.name("id", id); err != nil {

@@ -45,7 +45,9 @@ type Loaded struct {
 	Processed bool
 }
 
-// Loaded returns the result of a read that has been fetched. Each call returns an independent copy.
+// Loaded returns the result of r. Call it after [Store.Fetch] has reported success. After
+// [Store.PrepareIsProcessed], only the field Processed is meaningful. Each call returns an
+// independent copy.
 func (r *Read) Loaded() Loaded {
 	if r.exec == nil {
 		return Loaded{Processed: r.processed}
@@ -53,8 +55,8 @@ func (r *Read) Loaded() Loaded {
 	return Loaded{Execution: r.exec.Clone(), Processed: r.processed}
 }
 
-// PrepareLoad prepares a [Store.Load] for [Store.Fetch]. It does not block. Any error is an
-// [*InvalidError].
+// PrepareLoad prepares a read for [Store.Fetch] that loads the execution with the given id, like
+// [Store.Load]. It does not block. Any error is an [*InvalidError].
 func (s *Store) PrepareLoad(id string) (*Read, error) {
 	if err := s.limits.name("id", id); err != nil {
 		return nil, err
@@ -62,12 +64,15 @@ func (s *Store) PrepareLoad(id string) (*Read, error) {
 	return &Read{kind: readLoad, id: id}, nil
 }
 
-// PrepareLoadForEvent is like [Store.PrepareLoad], but prepares a [Store.LoadForEvent].
+// PrepareLoadForEvent is like [Store.PrepareLoad], but the read also checks whether the execution
+// has processed an event, like [Store.LoadForEvent]. event is the [Event.ID].
 func (s *Store) PrepareLoadForEvent(id, event string) (*Read, error) {
 	return s.prepareForEvent(readLoadForEvent, id, event)
 }
 
-// PrepareIsProcessed is like [Store.PrepareLoad], but prepares a [Store.IsProcessed].
+// PrepareIsProcessed prepares a read for [Store.Fetch] that checks whether the execution with the
+// given id has processed an event, like [Store.IsProcessed]. event is the [Event.ID]. The answer is
+// the field Processed of [Read.Loaded].
 func (s *Store) PrepareIsProcessed(id, event string) (*Read, error) {
 	return s.prepareForEvent(readIsProcessed, id, event)
 }
@@ -95,9 +100,10 @@ func (s *Store) Load(ctx context.Context, id string) (*Execution, error) {
 	return r.exec, nil
 }
 
-// LoadForEvent loads an execution and checks whether it has already processed an event, both on one
-// snapshot. If the execution does not exist, the result's Execution is nil and there is no error.
-// Other errors are the same as for [Store.Load].
+// LoadForEvent loads the execution with the given id and checks whether it has already processed an
+// event, both on one snapshot. event is the event's id, as recorded by [Commit.ProcessedEvent]. If
+// the execution does not exist, the result's Execution is nil and there is no error. Other errors
+// are the same as for [Store.Load].
 func (s *Store) LoadForEvent(ctx context.Context, id, event string) (Loaded, error) {
 	r, err := s.PrepareLoadForEvent(id, event)
 	if err != nil {
@@ -109,9 +115,9 @@ func (s *Store) LoadForEvent(ctx context.Context, id, event string) (Loaded, err
 	return Loaded{Execution: r.exec, Processed: r.processed}, nil
 }
 
-// IsProcessed reports whether a commit of the execution has recorded the event in
-// [Commit.ProcessedEvent]. It can fail with an [*InvalidError], [ErrUnavailable], [ErrClosed] or
-// the context's error.
+// IsProcessed reports whether a commit of the execution with the given id has recorded event, an
+// [Event.ID], in [Commit.ProcessedEvent]. It can fail with an [*InvalidError], [ErrUnavailable],
+// [ErrClosed] or the context's error.
 func (s *Store) IsProcessed(ctx context.Context, id, event string) (bool, error) {
 	r, err := s.PrepareIsProcessed(id, event)
 	if err != nil {

@@ -19,9 +19,9 @@ type Reply struct {
 	Data Object
 }
 
-// PrepareReply prepares a write that removes a call's event from the inbox and stores its [Reply],
-// without changing the execution. If the event is already gone, the reply is not stored. The method
-// exists for package fleet.
+// PrepareReply prepares a write for [Store.Apply] that removes the event e from the inbox, and
+// stores r as the response for its waiting sender. The execution is not changed. If the event is
+// already gone, the reply is not stored. The method exists for package fleet.
 func (s *Store) PrepareReply(e *InboxEntry, r Reply) (*Write, error) {
 	w, err := s.PrepareDropEntries(e)
 	if err != nil {

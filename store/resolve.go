@@ -11,8 +11,9 @@ import (
 )
 
 // Overtaken predicts whether the unsent commit w will conflict, so that the caller can save a
-// request. earlier is a previous write to the same execution, and err is its result. Overtaken
-// returns the conflict if it is certain, and nil if w may still succeed.
+// request. earlier is a previous write to the same execution, and err is the result that
+// [Store.Apply] reported for it. Overtaken returns a [*ConflictError] if the conflict is certain,
+// and nil if w may still succeed.
 func (w *Write) Overtaken(earlier *Write, err error) error {
 	if !w.IsCommit() || !earlier.IsCommit() {
 		return nil

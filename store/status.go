@@ -29,7 +29,7 @@ var allStatuses = []Status{
 	StatusPending, StatusRunning, StatusDone, StatusCancelled, StatusSuspended, StatusCancelling, StatusFailed,
 }
 
-// Valid reports whether s is one of the seven statuses. The empty Status is not.
+// Valid reports whether s is one of this package's Status constants. The empty Status is not.
 func (s Status) Valid() bool {
 	switch s {
 	case StatusPending, StatusRunning, StatusDone, StatusCancelled,

@@ -31,9 +31,9 @@ func (s *Store) apply(ctx context.Context, w *Write) (err error) {
 	return err
 }
 
-// AckOutbox removes delivered entries from the outbox. It ignores sequence numbers that do not
-// exist, so it is safe to retry. It can fail with [ErrInvalid], [ErrOutcomeUnknown],
-// [ErrUnavailable] or [ErrClosed].
+// AckOutbox removes delivered entries from the outbox. seqs are their [OutboxEntry.Seq] values,
+// from [Store.PendingOutbox]. AckOutbox ignores sequence numbers that do not exist, so it is safe
+// to retry. It can fail with [ErrInvalid], [ErrOutcomeUnknown], [ErrUnavailable] or [ErrClosed].
 func (s *Store) AckOutbox(ctx context.Context, seqs ...int64) error {
 	w, err := s.PrepareAckOutbox(seqs...)
 	if err != nil || len(seqs) == 0 {
@@ -42,8 +42,8 @@ func (s *Store) AckOutbox(ctx context.Context, seqs ...int64) error {
 	return s.apply(ctx, w)
 }
 
-// AckSpawn removes spawn requests whose children have been created. It otherwise behaves like
-// [Store.AckOutbox].
+// AckSpawn removes spawn requests whose children have been created. seqs are their [SpawnEntry.Seq]
+// values, from [Store.PendingSpawns]. AckSpawn otherwise behaves like [Store.AckOutbox].
 func (s *Store) AckSpawn(ctx context.Context, seqs ...int64) error {
 	w, err := s.PrepareAckSpawn(seqs...)
 	if err != nil || len(seqs) == 0 {
@@ -52,8 +52,9 @@ func (s *Store) AckSpawn(ctx context.Context, seqs ...int64) error {
 	return s.apply(ctx, w)
 }
 
-// DeleteTimer removes a timer that has fired. It does nothing if the timer no longer exists, or has
-// been rescheduled to a different FireAt. It returns the same errors as [Store.AckOutbox].
+// DeleteTimer removes t, a timer from [Store.DueTimers], without a commit. It does nothing if the
+// timer no longer exists, or has been rescheduled to a different FireAt. It returns the same errors
+// as [Store.AckOutbox].
 func (s *Store) DeleteTimer(ctx context.Context, t Timer) error {
 	w, err := s.PrepareDeleteTimer(t)
 	if err != nil {
@@ -62,9 +63,10 @@ func (s *Store) DeleteTimer(ctx context.Context, t Timer) error {
 	return s.apply(ctx, w)
 }
 
-// AppendTrace appends a step to an execution's trace without a commit. The execution does not have
-// to exist. The step is stored once even if the store has to resend the request. AppendTrace can
-// fail with [ErrInvalid], [ErrOutcomeUnknown], [ErrUnavailable] or [ErrClosed].
+// AppendTrace appends step, any JSON object, to the trace of the execution with the given id,
+// without a commit. The trace is a log that you can read with [Store.ReadTrace]. The execution does
+// not have to exist. The step is stored once even if the store has to resend the request.
+// AppendTrace can fail with [ErrInvalid], [ErrOutcomeUnknown], [ErrUnavailable] or [ErrClosed].
 func (s *Store) AppendTrace(ctx context.Context, id string, step Object) error {
 	w, err := s.PrepareAppendTrace(id, step)
 	if err != nil {

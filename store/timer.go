@@ -18,13 +18,15 @@ type TimerOp struct {
 	Cancel bool
 }
 
-// Schedule returns an operation that sets the timer named path. It replaces the execution's
+// Schedule returns an operation for [Commit.Timers] that sets a timer to be due at the given time.
+// path is your name for the timer within its execution. The operation replaces the execution's
 // existing timer with that name.
 func Schedule(path string, at time.Time) TimerOp {
 	return TimerOp{Path: path, FireAt: at}
 }
 
-// CancelTimer returns an operation that removes the timer named path.
+// CancelTimer returns an operation for [Commit.Timers] that removes the execution's timer named
+// path, if it exists.
 func CancelTimer(path string) TimerOp { return TimerOp{Path: path, Cancel: true} }
 
 // Timer is a stored timer, as returned by [Store.DueTimers].

@@ -48,7 +48,8 @@ func (w *Write) Key() string { return w.rows.ID }
 // Size returns the approximate number of bytes that the write adds to a request.
 func (w *Write) Size() int { return int(w.size) }
 
-// IsCommit reports whether the write is a commit.
+// IsCommit reports whether w stores an execution's state, as a write from [Store.PrepareCommit]
+// does. It is false for other writes, such as sends and acknowledgements.
 func (w *Write) IsCommit() bool { return w.rows.Kind == plan.KindCommit }
 
 // Ref returns the [CommitRef] that identifies the commit w, for use with [Store.Resolve].
@@ -446,13 +447,15 @@ func (sp *Spawn) encode(l *Limits, row *plan.Spawn) error {
 	return document("Context", row.Context, l.MaxState)
 }
 
-// PrepareAckOutbox prepares a [Store.AckOutbox] for [Store.Apply]. It does not block. Any error is
-// an [*InvalidError].
+// PrepareAckOutbox prepares a write for [Store.Apply] that removes the outbox entries with the
+// given [OutboxEntry.Seq] values, like [Store.AckOutbox]. It does not block. Any error is an
+// [*InvalidError].
 func (s *Store) PrepareAckOutbox(seqs ...int64) (*Write, error) {
 	return s.prepareAck(plan.KindAckOutbox, seqs)
 }
 
-// PrepareAckSpawn prepares a [Store.AckSpawn] for [Store.Apply]. It does not block. Any error is an
+// PrepareAckSpawn prepares a write for [Store.Apply] that removes the spawn requests with the given
+// [SpawnEntry.Seq] values, like [Store.AckSpawn]. It does not block. Any error is an
 // [*InvalidError].
 func (s *Store) PrepareAckSpawn(seqs ...int64) (*Write, error) {
 	return s.prepareAck(plan.KindAckSpawns, seqs)
@@ -466,8 +469,8 @@ func (s *Store) prepareAck(kind plan.Kind, seqs []int64) (*Write, error) {
 	return &Write{rows: plan.Write{Kind: kind, Plain: plain}, size: int32(64 + 12*len(seqs))}, nil
 }
 
-// PrepareDeleteTimer prepares a [Store.DeleteTimer] for [Store.Apply]. It does not block. Any error
-// is an [*InvalidError].
+// PrepareDeleteTimer prepares a write for [Store.Apply] that removes t, a timer from
+// [Store.DueTimers], like [Store.DeleteTimer]. It does not block. Any error is an [*InvalidError].
 func (s *Store) PrepareDeleteTimer(t Timer) (*Write, error) {
 	if err := s.limits.name("Timer.ExecutionID", t.ExecutionID); err != nil {
 		return nil, err
@@ -482,8 +485,9 @@ func (s *Store) PrepareDeleteTimer(t Timer) (*Write, error) {
 	}, nil
 }
 
-// PrepareAppendTrace prepares a [Store.AppendTrace] for [Store.Apply]. It does not block. Any error
-// is an [*InvalidError].
+// PrepareAppendTrace prepares a write for [Store.Apply] that appends step to the trace of the
+// execution with the given id, like [Store.AppendTrace]. It does not block. Any error is an
+// [*InvalidError].
 func (s *Store) PrepareAppendTrace(id string, step Object) (*Write, error) {
 	if err := s.limits.name("id", id); err != nil {
 		return nil, err

@@ -66,9 +66,9 @@ type Cache struct {
 	flights map[flightKey]*loading
 }
 
-// Cache returns the cache with the given prefix, which must be a valid name. Each prefix has its
-// own keys and tags. All processes should use the same options for a prefix. Cache can fail with
-// [ErrInvalidName] or [ErrInvalid].
+// Cache returns the cache whose name is prefix: see "Names" in the package comment. Each prefix has
+// its own keys and tags. All processes should use the same options for a prefix. Cache can fail
+// with [ErrInvalidName] or [ErrInvalid].
 func (p *Provider) Cache(prefix string, o CacheOptions) (*Cache, error) {
 	if err := checkName("cache", prefix); err != nil {
 		return nil, err
@@ -134,10 +134,11 @@ func (c *Cache) GetMany(ctx context.Context, keys ...string) (map[string][]byte,
 	return found, nil
 }
 
-// Set stores a value that expires after ttl, replacing the key's previous value and tags. ttl must
-// be positive and at most a year. If the response is lost, Set does not retry, because it could
-// overwrite a newer value. It can fail with [ErrInvalid], [engine.ErrTooLarge], or an [*Error] that
-// wraps the engine's error.
+// Set stores a value that expires after ttl, replacing the key's previous value and tags. Tags are
+// labels by which [Cache.DeleteTags] can remove several keys at once. ttl must be positive and at
+// most a year. If the response is lost, Set does not retry, because it could overwrite a newer
+// value. It can fail with [ErrInvalid], [engine.ErrTooLarge], or an [*Error] that wraps the
+// engine's error.
 func (c *Cache) Set(ctx context.Context, key string, value []byte, ttl time.Duration, tags ...string) error {
 	return c.SetMany(ctx, map[string][]byte{key: value}, ttl, tags...)
 }
@@ -177,8 +178,9 @@ func (c *Cache) Delete(ctx context.Context, keys ...string) error {
 	return c.invalidate(ctx, stmts)
 }
 
-// DeleteTags removes all keys of this cache that have any of the tags. If [Cache.GetOrSet] is
-// computing a value with one of the tags, that value is not stored.
+// DeleteTags removes all keys of this cache that were stored with any of the tags, for example by
+// [Cache.Set]. If [Cache.GetOrSet] is computing a value with one of the tags, that value is not
+// stored.
 func (c *Cache) DeleteTags(ctx context.Context, tags ...string) error {
 	if len(tags) == 0 {
 		return ctx.Err()

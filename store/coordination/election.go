@@ -167,8 +167,8 @@ func (e *Election) IsLeader() bool {
 	return ok
 }
 
-// Term returns this process's current term, or false if it is not the leader: see
-// [Election.IsLeader].
+// Term returns this process's current period of leadership, with its fencing token. It returns
+// false if this process is not the leader: see [Election.IsLeader].
 func (e *Election) Term() (Term, bool) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -189,13 +189,13 @@ func (e *Election) Leader(ctx context.Context) (Leader, bool, error) {
 	return r.Leader, true, nil
 }
 
-// Resign gives up leadership. It cancels the term's context and then releases the lease, so that
-// another candidate can take over immediately. A running campaign continues after a pause of two
-// RetryIntervals.
+// Resign gives up leadership. It cancels the context that [Election.Lead] passed to its function,
+// and then releases the lease, so that another candidate can take over immediately. A running
+// campaign continues after a pause of two RetryIntervals.
 //
-// Resign blocks for at most twice the provider's time limit. It fails with [ErrNotHeld] if this
-// process is not the leader, with [ErrLost] if another has already taken over, or with an error
-// from the engine. If the outcome is unknown, the lease still expires normally.
+// Resign blocks for at most twice the provider's time limit ([WithTimeLimit]). It fails with
+// [ErrNotHeld] if this process is not the leader, with [ErrLost] if another has already taken over,
+// or with an error from the engine. If the outcome is unknown, the lease still expires normally.
 func (e *Election) Resign(ctx context.Context) error {
 	e.mu.Lock()
 	t := e.current()

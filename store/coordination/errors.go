@@ -22,8 +22,8 @@ var (
 	// ErrTimeout means that the lock was still taken at the context's deadline. It also matches
 	// ErrWouldBlock and [context.DeadlineExceeded].
 	ErrTimeout error = &kindError{"timed out", []error{ErrWouldBlock, context.DeadlineExceeded}}
-	// ErrReentrant means that the same object already holds the lock, is waiting for it, or is
-	// already running. Nothing was sent.
+	// ErrReentrant means that the same [Lock] or [RWLock] value already holds or awaits the lock,
+	// or that the same [Election], [Runner] or [Slots] value is already running. Nothing was sent.
 	ErrReentrant = errors.New("already in use by the same object")
 	// ErrUpgrade means that the holder of a read lock asked for the write lock. Nothing was sent.
 	ErrUpgrade = errors.New("a read lock cannot become a write lock")

@@ -29,8 +29,9 @@ ON CONFLICT(name) DO UPDATE SET token=?3,version=quorate_locks.version+1,lease_u
 // maxHolder is the longest name of a holder, in bytes.
 const maxHolder = 1024
 
-// AcquireLease tries to take the named lock for holder, and reports whether it succeeded. It does
-// not wait for another holder. If holder already has the lock, the lease is reset to ttl, which may
+// AcquireLease tries to take the named lock for the duration ttl, and reports whether it succeeded.
+// holder is an id that you choose for the owner, such as a worker's name. AcquireLease does not
+// wait for another holder. If holder already has the lock, the lease is reset to ttl, which may
 // shorten it. Measure ttl from before the call.
 //
 // The lease and a [Lock] with the same name exclude each other. Unlike a Lock, the lease has no

@@ -71,8 +71,9 @@ RETURNING tat,stamp,granted`
 	resetSQL = `DELETE FROM quorate_limits WHERE name=?1 AND key=?2`
 )
 
-// Limiter returns the named rate limiter. All processes should use the same Rate for a name.
-// Limiter can fail with [ErrInvalidName] or [ErrInvalid].
+// Limiter returns the named rate limiter, which applies the rate r to each key separately. All
+// processes should use the same Rate for a name. Limiter can fail with [ErrInvalidName] or
+// [ErrInvalid].
 func (p *Provider) Limiter(name string, r Rate) (*Limiter, error) {
 	if err := checkName("limiter", name); err != nil {
 		return nil, err
@@ -96,8 +97,10 @@ func (p *Provider) Limiter(name string, r Rate) (*Limiter, error) {
 	return &Limiter{p: p, name: name, unit: unit, capacity: unit * r.Burst, burst: r.Burst}, nil
 }
 
-// Allow charges cost to key if the rate currently allows it. cost must be between 1 and the burst
-// size. Keys follow the same rules as in a [Cache].
+// Allow checks whether a request is within the rate limit of key, such as a user's id, and if so
+// charges it to that key. [Decision.Allowed] has the answer. cost is the number of units of
+// [Rate.Limit] that the request uses, from 1 to [Rate.Burst]. Keys follow the same rules as in a
+// [Cache].
 //
 // If the response is lost, Allow does not retry, because it could charge twice. It returns
 // [engine.ErrOutcomeUnknown], and the key may have been charged. Other errors are [ErrInvalid], or
@@ -136,8 +139,8 @@ func (l *Limiter) Allow(ctx context.Context, key string, cost int64) (Decision, 
 	return l.decide(tat-stamp, charge, granted > 0), nil
 }
 
-// Peek returns the state of the key without charging it. Allowed reports whether a cost of 1
-// would be allowed.
+// Peek returns the remaining allowance of key, without using any of it. [Decision.Allowed] reports
+// whether a cost of 1 would be allowed.
 func (l *Limiter) Peek(ctx context.Context, key string) (Decision, error) {
 	if err := checkText("key", key); err != nil {
 		return Decision{}, err

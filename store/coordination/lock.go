@@ -209,7 +209,7 @@ func (l *Lock) contend(ctx context.Context, wait bool) (*Held, error) {
 
 // LockState is a snapshot of a lock: see [Lock.State].
 type LockState struct {
-	// Held reports whether the lock is held, or kept closed by MinHold.
+	// Held reports whether the lock is held, or still unavailable because of [LockOptions.MinHold].
 	Held bool
 	// Token is the fencing token of the latest holder, or 0 if there was none.
 	Token int64

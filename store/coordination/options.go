@@ -33,8 +33,8 @@ func newOptions(opts []Option) (options, error) {
 // and wrong clocks. The default is [slog.Default].
 func WithLogger(l *slog.Logger) Option { return func(o *options) { o.log = l } }
 
-// WithTimeLimit sets the maximum time from submitting a request to its response. A write that times
-// out may have an unknown outcome. The default is 5 s.
+// WithTimeLimit sets the maximum time from submitting a database request to its response. A write
+// that times out may have an unknown outcome. The default is 5 s.
 func WithTimeLimit(d time.Duration) Option { return func(o *options) { o.limit = d } }
 
 // WithSweepInterval sets how often expired cache and limiter rows are deleted, in small

@@ -12,11 +12,11 @@ import (
 
 // RunnerOptions configures a [Runner]. A zero field selects its default.
 type RunnerOptions struct {
-	// Grace is how late a tick may still be run. The default is a minute.
+	// Grace is how long after its scheduled time a job may still start. The default is a minute.
 	Grace time.Duration
 
-	// OnMissed is called for ticks that were not run, and OnRun for each run when it has
-	// ended. Several jobs may call them at once, and a job's later ticks wait for
+	// OnMissed is called for scheduled times (ticks) at which a job did not run, and OnRun for each
+	// run when it has ended. Several jobs may call them at once, and a job's later ticks wait for
 	// OnMissed. The defaults log missed ticks as warnings and failed runs as errors.
 	OnMissed func(Missed)
 	OnRun    func(Run)
@@ -26,10 +26,10 @@ type RunnerOptions struct {
 type JobOptions struct {
 	// Grace overrides [RunnerOptions.Grace].
 	Grace time.Duration
-	// CatchUp is how many missed ticks are run, oldest first, however late they are; up to
-	// 100. By default only the latest one is run, if it is within Grace.
+	// CatchUp is how many missed scheduled times are run, oldest first, however late they are; up
+	// to 100. By default only the latest one is run, if it is within Grace.
 	CatchUp int
-	// Overlap runs a tick even if an earlier one of the job still runs in this process.
+	// Overlap starts the job on schedule even if its previous run in this process has not finished.
 	Overlap bool
 	// Location is the time zone of a cron expression. The default is UTC.
 	Location *time.Location
@@ -53,7 +53,7 @@ type Missed struct {
 // MissedReason explains why a job did not run at a scheduled time.
 type MissedReason string
 
-// These are the reasons for missing a tick.
+// These are the reasons why a job did not run at a scheduled time, which is called a tick.
 const (
 	// MissedLate means that no process claimed the tick in time.
 	MissedLate MissedReason = "late"
@@ -128,7 +128,8 @@ type Runner struct {
 	running bool
 }
 
-// Runner returns a runner with no jobs. It fails with [ErrInvalid] if an option is invalid.
+// Runner returns a scheduler for periodic jobs. Add jobs with [Runner.Every] or [Runner.Cron], and
+// then call [Runner.Run]. Runner fails with [ErrInvalid] if an option is invalid.
 func (p *Provider) Runner(o RunnerOptions) (*Runner, error) {
 	o.Grace = cmp.Or(o.Grace, time.Minute)
 	if o.Grace < 0 {
@@ -149,10 +150,10 @@ func (p *Provider) Runner(o RunnerOptions) (*Runner, error) {
 	return &Runner{p: p, opts: o}, nil
 }
 
-// Every adds a job that runs at each multiple of interval since the Unix epoch, so that all
-// processes agree on its ticks. The interval must be a whole number of microseconds, from 1 ms to a
-// year. Add jobs before you call Run, or Every fails with [ErrReentrant]. It can also fail with
-// [ErrInvalidName] or [ErrInvalid].
+// Every adds a job that calls fn at each multiple of interval since the Unix epoch, so that all
+// processes agree on the times. name identifies the job across processes. The interval must be a
+// whole number of microseconds, from 1 ms to a year. Add jobs before you call Run, or Every fails
+// with [ErrReentrant]. It can also fail with [ErrInvalidName] or [ErrInvalid].
 func (r *Runner) Every(name string, interval time.Duration, fn Job, o JobOptions) error {
 	switch {
 	case interval < time.Millisecond || interval > maxLease:
@@ -163,8 +164,9 @@ func (r *Runner) Every(name string, interval time.Duration, fn Job, o JobOptions
 	return r.add(name, cron.Every(interval), fn, o)
 }
 
-// Cron adds a job that runs on a cron schedule, in the time zone [JobOptions.Location]. It fails
-// like [Runner.Every], or with a [*CronError].
+// Cron adds a job that calls fn at the times that match the cron expression expr, in the time zone
+// [JobOptions.Location]. name identifies the job across processes. Cron fails like [Runner.Every],
+// or with a [*CronError].
 //
 // An expression has five fields (minute, hour, day of month, month, day of week), or six with
 // seconds first. A field is a list of values, ranges (1-5) and steps (*/15, 10-40/10, or 5/20 to
@@ -225,9 +227,9 @@ func (r *Runner) add(name string, ticks cron.Schedule, fn Job, o JobOptions) err
 }
 
 // Run runs the jobs until ctx ends, waits for running jobs, and returns the context's cause. It
-// logs database errors, and after an outage runs the ticks that are still within their Grace. It
-// returns [ErrReentrant] if the runner is already running, and [ErrClosed] if the provider or the
-// engine is closed.
+// logs database errors, and after an outage starts overdue jobs that are still within
+// [RunnerOptions.Grace]. It returns [ErrReentrant] if the runner is already running, and
+// [ErrClosed] if the provider or the engine is closed.
 func (r *Runner) Run(ctx context.Context) error {
 	r.mu.Lock()
 	if r.running {

@@ -35,7 +35,8 @@ type Schedule struct {
 	watch claimWatch
 }
 
-// Schedule returns the named schedule. It can fail with [ErrInvalidName].
+// Schedule returns the named [Schedule], on which processes claim points in time so that only one
+// of them acts on each. It can fail with [ErrInvalidName].
 func (p *Provider) Schedule(name string) (*Schedule, error) {
 	if err := checkName("schedule", name); err != nil {
 		return nil, err
@@ -43,9 +44,10 @@ func (p *Provider) Schedule(name string) (*Schedule, error) {
 	return &Schedule{p: p, name: name}, nil
 }
 
-// Claim tries to claim the time due, with microsecond precision. It returns true to at most one
-// caller across all processes. It returns false if a later time has already been claimed, or if due
-// is more than a minute ahead of the engine's clock.
+// Claim tries to reserve due, a scheduled time, for this caller, and reports whether it succeeded.
+// Times have microsecond precision. For each time, Claim returns true to at most one caller across
+// all processes. It returns false if a later time has already been claimed, or if due is more than
+// a minute ahead of the engine's clock.
 //
 // Claim a time before you do its work. The work then runs at most once, and is skipped if the
 // process crashes in between. If a wrong clock has claimed a time more than a minute ahead, the

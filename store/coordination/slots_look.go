@@ -11,7 +11,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// SlotsShare is a snapshot of the ownership of one set of [Slots].
+// SlotsShare holds the numbers of owned slots and of participating processes in one set of [Slots],
+// as returned by [LookAtSlots].
 type SlotsShare struct {
 	// Name is the name that was passed to [Provider.Slots].
 	Name string
@@ -25,9 +26,10 @@ const (
 	membersSQL = `SELECT name AS name FROM quorate_rwlock_holders WHERE name>=? AND name<? AND name<>'` + lease.AnchorName + `' AND kind='r' AND deadline_us>?`
 )
 
-// LookAtSlots returns the ownership of each set of slots whose name begins with prefix, keyed by
-// name. It only reads, and needs no [Provider]. If the coordination tables do not exist, the result
-// is empty. Errors come from the engine.
+// LookAtSlots counts the owned slots and the participating processes of each set of [Slots] whose
+// name begins with prefix. The map is keyed by the name that was passed to [Provider.Slots].
+// LookAtSlots only reads, and needs no [Provider]. If the coordination tables do not exist, the
+// result is empty. Errors come from the engine.
 func LookAtSlots(ctx context.Context, eng engine.Engine, prefix string) (map[string]SlotsShare, error) {
 	from := "~" + prefix
 	args := []engine.Value{engine.Text(from), engine.Text(from + "\U0010FFFF"), engine.Now(0)}

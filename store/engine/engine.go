@@ -42,8 +42,9 @@ type Engine interface {
 	// [*StatementError]. An empty list does nothing.
 	Exec(ctx context.Context, stmts []Statement) ([]Result, error)
 
-	// Query runs read-only stmts on one snapshot of the database and returns one
-	// Result for each. It blocks until the rows are there or ctx ends.
+	// Query runs read-only stmts on one snapshot of the database and returns one Result for each.
+	// level specifies how fresh the snapshot must be. Query blocks until it has all rows or ctx
+	// ends.
 	Query(ctx context.Context, level Consistency, stmts []Statement) ([]Result, error)
 
 	// Define runs schema statements in order. Each must be idempotent. If the dialect lacks ADD
@@ -122,7 +123,7 @@ const (
 	PostgreSQL
 )
 
-// String returns the name of the database.
+// String returns "SQLite" or "PostgreSQL".
 func (d Dialect) String() string {
 	if d == PostgreSQL {
 		return "PostgreSQL"
@@ -148,7 +149,7 @@ const (
 	Stale
 )
 
-// String returns the level's name.
+// String returns "linearizable", "weak" or "stale", or "invalid" for any other value.
 func (c Consistency) String() string {
 	switch c {
 	case Linearizable:
@@ -190,7 +191,7 @@ type Statement struct {
 	Arrays bool
 }
 
-// Result is the outcome of one statement.
+// Result holds the rows that one statement returned, and the number of rows that it changed.
 type Result struct {
 	// RowsAffected is the number of rows that an INSERT, UPDATE or DELETE
 	// changed. It means nothing for other statements.
@@ -234,7 +235,8 @@ func (r *Result) Fields(i, n int) []Value {
 	return row[:n]
 }
 
-// Column returns the position of the named column, or -1.
+// Column returns the index of the named column in r.Columns and in each row, or -1 if there is no
+// such column.
 func (r *Result) Column(name string) int {
 	for i, c := range r.Columns {
 		if c == name {

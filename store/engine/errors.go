@@ -79,7 +79,7 @@ const (
 	Applied
 )
 
-// String returns the outcome in words.
+// String returns "not applied", "applied, results lost" or "outcome unknown".
 func (o Outcome) String() string {
 	switch o {
 	case NotApplied:
@@ -167,7 +167,8 @@ func OutcomeOf(err error) Outcome {
 // constraint, a syntax error or a missing table. It is wrapped in an [*Error] with the outcome
 // NotApplied.
 type StatementError struct {
-	// Index is the position of the statement in the list.
+	// Index is the position of the rejected statement among those that the caller passed, counting
+	// from 0.
 	Index int
 	// Message is the database's error message.
 	Message string

@@ -8,13 +8,14 @@ import "context"
 type Notifier interface {
 	Engine
 
-	// Notification returns a statement that wakes the listeners of a channel when
-	// its transaction commits. The channel's name consists of lower case letters
-	// and underscores. The statement's Result means nothing.
+	// Notification returns a statement that sends a notification when its transaction commits. Run
+	// it with Exec to wake the callers of Listen that passed the same channel name. The channel's
+	// name consists of lower case letters and underscores. The statement's Result means nothing.
 	Notification(channel string) Statement
 
-	// Listen calls wake once when it starts listening, and then after notifications on the channel.
-	// Several notifications may be merged into one call. wake must not block.
+	// Listen calls wake once when it starts listening, and then after notifications on the named
+	// notification channel. Send those by executing the statement from Notification. Several
+	// notifications may be merged into one call. wake must not block.
 	//
 	// Listen blocks until ctx ends or listening fails, and returns the reason. If notifications
 	// cannot work, as behind a connection pooler, the error matches [errors.ErrUnsupported], and

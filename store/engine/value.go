@@ -48,7 +48,7 @@ type Value struct {
 	untyped bool
 }
 
-// Null returns the null value.
+// Null returns a Value that represents SQL NULL.
 func Null() Value { return Value{} }
 
 // Int returns an integer value.
@@ -64,7 +64,8 @@ func Text(v string) Value { return Value{kind: KindText, text: v} }
 // timestamptz. On other databases, it is the same as [Text].
 func Untyped(v string) Value { return Value{kind: KindText, text: v, untyped: true} }
 
-// IsUntyped reports whether [Untyped] made the value.
+// IsUntyped reports whether v was created by [Untyped], and so is text that PostgreSQL converts to
+// the parameter's type.
 func (v Value) IsUntyped() bool { return v.untyped }
 
 // Blob returns a blob value; v holds its bytes.
@@ -84,8 +85,8 @@ func Now(offset time.Duration) Value {
 	return Value{kind: KindNow, bits: uint64(us)}
 }
 
-// At evaluates a [Now] value at time t, and returns any other value unchanged. Engines use it to
-// bind parameters.
+// At converts a value from [Now] to an integer value: t plus the offset, in Unix microseconds. It
+// returns any other value unchanged. Engines use it to bind parameters.
 func (v Value) At(t time.Time) Value {
 	if v.kind != KindNow {
 		return v

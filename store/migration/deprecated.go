@@ -18,7 +18,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// These are the errors that [Run] returns. Test for them with errors.Is.
+// [Run] can return these errors, in addition to those of the engine. Test for them with errors.Is.
 var (
 	// ErrNewer means that a newer release has migrated the database. The error is a [*NewerError].
 	ErrNewer = errors.New("schema of a newer release")

@@ -11,16 +11,18 @@ import (
 
 var _ engine.Notifier = (*Engine)(nil)
 
-// Notification returns a statement that wakes the listeners of a channel when its
-// transaction commits; see [Engine.Listen]. Transactions that notify commit one after the
-// other, since the server keeps notifications in the order of commits.
+// Notification returns a statement that sends a PostgreSQL notification (NOTIFY) when its
+// transaction commits. Run it with [Engine.Exec] to wake the callers of [Engine.Listen] that passed
+// the same channel name. Transactions that notify commit one after the other, since the server
+// keeps notifications in the order of commits.
 func (e *Engine) Notification(channel string) engine.Statement {
 	return engine.Statement{SQL: "SELECT pg_notify('" + strings.ReplaceAll(channel, "'", "''") + "','')"}
 }
 
-// Listen calls wake when it starts listening, and for each notification on the channel. It blocks
-// until ctx ends, the engine is closed or the connection breaks, and returns the reason. It uses a
-// dedicated connection, which does not count towards [WithMaxConns].
+// Listen calls wake when it starts listening, and for each notification on the named PostgreSQL
+// channel (LISTEN). Send a notification by executing the statement from [Engine.Notification].
+// Listen blocks until ctx ends, the engine is closed or the connection breaks, and returns the
+// reason. It uses a dedicated connection, which does not count towards [WithMaxConns].
 //
 // Poolers in transaction mode drop notifications. Behind one, or with [WithUnpreparedStatements],
 // Listen therefore fails immediately with [errors.ErrUnsupported]. With the default pool size,

@@ -93,8 +93,8 @@ func WithMaxLifetime(d time.Duration) Option { return func(o *options) { o.maxLi
 // default is 30 seconds. The call's context may end the retries earlier.
 func WithRetryTimeout(d time.Duration) Option { return func(o *options) { o.retryTimeout = d } }
 
-// WithMaxResponse sets how many bytes the answer to one call may take, in memory and on
-// the wire, by default 256 MiB. A larger answer fails with [engine.ErrTooLarge].
+// WithMaxResponse limits the size of the server's response to one call, both in memory and on the
+// network. The default is 256 MiB. A larger response fails with [engine.ErrTooLarge].
 func WithMaxResponse(bytes int64) Option { return func(o *options) { o.maxResponse = bytes } }
 
 // WithUnpreparedStatements disables the caching of prepared statements, so the server parses each

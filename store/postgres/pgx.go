@@ -11,7 +11,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Pgx adapts a pgx.Tx for methods such as SendTx and EnqueueTx. It returns nil if tx is nil.
+// Pgx wraps your pgx.Tx as an [engine.Execer], so that methods such as store.Store.SendTx and a
+// job's EnqueueTx can write in that transaction. It returns nil if tx is nil.
 func Pgx(tx interface {
 	Exec(ctx context.Context, sql string, args ...any) (pgconn.CommandTag, error)
 	Commit(ctx context.Context) error // never called; it keeps a pool from passing for a transaction

@@ -24,8 +24,9 @@ const sqlNotify = "SELECT ?1 AS quorate_notify"
 // of changes.
 const lookInterval = 20 * time.Millisecond
 
-// Notification returns a statement that wakes the channel's listeners, in all processes, when its
-// transaction commits: see [Engine.Listen]. It has no effect in [Engine.Query].
+// Notification returns a statement that sends a notification when its transaction commits. Run it
+// with [Engine.Exec] to wake the callers of [Engine.Listen], in all processes, that passed the same
+// channel name. It has no effect in [Engine.Query].
 func (e *Engine) Notification(channel string) engine.Statement {
 	return engine.Statement{SQL: sqlNotify, Args: []engine.Value{engine.Text(channel)}}
 }
@@ -55,8 +56,10 @@ type listener struct {
 
 func (l *listener) ring() { bell.Ring(l.bell) }
 
-// Listen calls wake when it starts listening, and after each notification on the channel. It blocks
-// until ctx ends or the engine is closed, and returns the reason.
+// Listen calls wake when it starts listening, and after each notification. channel is the name of
+// the notification channel to listen on. Send a notification by executing the statement that
+// [Engine.Notification] returns for that name. Listen blocks until ctx ends or the engine is
+// closed, and returns the reason.
 //
 // A notification updates the database file's modification time. Other processes notice that within
 // a millisecond on Linux, and within 20 ms elsewhere. They cannot tell which channel was notified,

@@ -284,8 +284,8 @@ const maxBatchBytes = 4 << 20
 
 // Close interrupts running calls, which fail with [engine.ErrClosed], and waits for them. A COMMIT
 // that has started is completed, and an open interactive transaction is rolled back. Close then
-// checkpoints the log, unless another process is using it, and closes the file. An in-memory
-// database is discarded. It is safe to call Close more than once.
+// copies the write-ahead log into the database file, unless another process is using it, and closes
+// the file. An in-memory database is discarded. It is safe to call Close more than once.
 func (e *Engine) Close() error {
 	e.closeOnce.Do(func() {
 		e.closing.Store(true)

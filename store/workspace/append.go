@@ -24,8 +24,9 @@ type Append struct {
 	head, ts, zone int64
 }
 
-// PrepareAppend validates and encodes entries for [Store.Apply]. It can fail with [ErrInvalid], or
-// with [ErrDuplicate] if two entries have the same id.
+// PrepareAppend validates and encodes entries for the log of the workspace ref. Nothing is written
+// until you pass the result to [Store.Apply]. PrepareAppend can fail with [ErrInvalid], or with
+// [ErrDuplicate] if two entries have the same id.
 func (s *Store) PrepareAppend(ref Ref, entries ...Entry) (*Append, error) {
 	if err := ref.check(); err != nil {
 		return nil, err
@@ -60,8 +61,8 @@ func (a *Append) Ref() Ref { return a.ref }
 // Size returns the approximate number of bytes that the append adds to a request.
 func (a *Append) Size() int { return a.size }
 
-// Envelopes returns the entries as they are in the log, in order. Call it only after
-// Apply has reported success.
+// Envelopes returns the appended events in order, with the positions and timestamps that the log
+// gave them. Call it only after [Store.Apply] has reported success.
 func (a *Append) Envelopes() []Envelope {
 	out := make([]Envelope, len(a.records))
 	for i := range a.records {
@@ -95,9 +96,9 @@ func (s *Store) Append(ctx context.Context, ref Ref, entries ...Entry) ([]Envelo
 	return a.Envelopes(), nil
 }
 
-// Apply sends a batch of prepared appends in one transaction. Before it returns, it calls report
-// once for each append, on the calling goroutine, with the append's index and its error or nil.
-// Appends to the same workspace are applied in order.
+// Apply sends a batch of appends from [Store.PrepareAppend] in one transaction. Before it returns,
+// it calls report once for each append, on the calling goroutine, with the append's index and its
+// error or nil. Appends to the same workspace are applied in order.
 //
 // Appends fail independently. A duplicate fails only its own append, and if the database rejects
 // the batch, Apply splits it to find the offending append. If a response is lost, Apply resends the

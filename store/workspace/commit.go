@@ -45,7 +45,8 @@ const remembered = 4096
 // pass it to [Store.Resolve] later.
 type CommitRef struct {
 	Ref
-	// Base is the revision that the transaction was built on.
+	// Base is the workspace's revision when the transaction began. Each transaction that writes
+	// increments the revision.
 	Base int64
 	// Token is the commit's random token.
 	Token string

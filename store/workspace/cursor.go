@@ -14,8 +14,8 @@ const (
 		` ON CONFLICT(tenant_id,workspace_id,name) DO UPDATE SET seq=excluded.seq WHERE quorate_ws_cursors.seq<excluded.seq`
 )
 
-// Cursor returns the position that [Store.SaveCursor] has stored for the named consumer, or 0 if
-// there is none.
+// Cursor returns the log position ([Envelope.Seq]) that [Store.SaveCursor] has stored for the named
+// consumer, or 0 if there is none.
 func (s *Store) Cursor(ctx context.Context, ref Ref, name string) (int64, error) {
 	if err := cmp.Or(ref.checkStored(), checkStoredName("cursor name", name)); err != nil {
 		return 0, err
@@ -31,10 +31,11 @@ func (s *Store) Cursor(ctx context.Context, ref Ref, name string) (int64, error)
 	return r.int("seq"), r.err
 }
 
-// SaveCursor stores the position up to which the named consumer has handled the log. Use it if the
-// consumer's effects are outside the database. To save a position atomically with a transaction's
-// writes, use a [Document] instead. A cursor never moves backwards, so saving a lower position has
-// no effect.
+// SaveCursor records that a consumer has handled the log up to the position seq, an [Envelope.Seq].
+// name is your name for the consumer, under which [Store.Cursor] reads the position back. Use
+// SaveCursor if the consumer's effects are outside the database. To save a position atomically with
+// a transaction's writes, use a [Document] instead. A cursor never moves backwards, so saving a
+// lower position has no effect.
 //
 // SaveCursor takes one request, does not wait for or conflict with transactions, and is safe to
 // retry. It can fail with [ErrInvalid], [ErrNested], [ErrUnavailable], [ErrClosed],

@@ -236,7 +236,8 @@ type Progress struct {
 	Definition string `json:"definition"`
 	// Deadlines holds the rule's pending deadlines, keyed by [State.ScopeKey].
 	Deadlines map[string]time.Time `json:"deadlines,omitempty"`
-	// SilentThrough is the position up to which nothing is recorded.
+	// SilentThrough is a log position up to which the application's rule should record no results.
+	// The store does not interpret it.
 	SilentThrough int64 `json:"silent_through,omitempty"`
 }
 

@@ -15,7 +15,8 @@ import (
 )
 
 // Document is a JSON value that a workspace stores under a kind and a name, such as a consumer's
-// position or an order's state. The value is stored byte for byte.
+// position or an order's state. The kind is a category that you choose, such as "order", and the
+// name is unique within it. The value is stored byte for byte.
 type Document struct {
 	Name  string
 	Value json.RawMessage
@@ -60,7 +61,8 @@ func Save[T any](tx *Tx, kind, name string, v T) error {
 	return tx.Put(kind, Document{name, []byte(body)})
 }
 
-// Get returns the named documents of a kind in the requested order, omitting missing ones.
+// Get returns the documents with the given names in that order, omitting missing ones. kind is
+// their category: see [Document].
 func (t *Tx) Get(ctx context.Context, kind string, names ...string) ([]Document, error) {
 	if err := checkNames("name of a document", names); err != nil {
 		return nil, err
@@ -106,7 +108,8 @@ func (d *documents) has(name string) bool {
 	return ok
 }
 
-// List returns all documents of a kind, sorted bytewise by name.
+// List returns all of the workspace's documents in the category kind (see [Document]), sorted
+// bytewise by name.
 func (t *Tx) List(ctx context.Context, kind string) ([]Document, error) {
 	own := t.docs[kind]
 	var out []Document
@@ -158,7 +161,9 @@ func documentsOf(results []engine.Result) (out []Document, err error) {
 	return out, nil
 }
 
-// Put stores documents of a kind, replacing any with the same names. It does not block.
+// Put stores docs under kind, a category that you choose, such as "order". It replaces any
+// documents with the same kind and name. It does not block, because the write is sent when the
+// transaction commits.
 func (t *Tx) Put(kind string, docs ...Document) error {
 	for _, d := range docs {
 		if err := cmp.Or(checkName("Document.Name", d.Name), checkDocument("Document.Value", d.Value)); err != nil {
@@ -172,7 +177,8 @@ func (t *Tx) Put(kind string, docs ...Document) error {
 	})
 }
 
-// Delete removes the named documents of a kind, and ignores missing ones. It does not block.
+// Delete removes the named documents in the category kind (see [Document]), and ignores missing
+// ones. It does not block.
 func (t *Tx) Delete(kind string, names ...string) error {
 	if err := checkNames("name of a document", names); err != nil {
 		return err
@@ -184,7 +190,8 @@ func (t *Tx) Delete(kind string, names ...string) error {
 	})
 }
 
-// Clear deletes all documents of a kind. It does not block.
+// Clear deletes all of the workspace's documents in the category kind (see [Document]). It does not
+// block.
 func (t *Tx) Clear(kind string) error {
 	return t.change(kind, func(own *documents) {
 		own.cleared = true
@@ -208,8 +215,9 @@ func (t *Tx) change(kind string, f func(own *documents)) error {
 	return nil
 }
 
-// Documents returns all documents of a kind, sorted bytewise by name. It can fail with
-// [ErrInvalid], [ErrUnavailable], [ErrClosed] or the context's error.
+// Documents returns all documents of the workspace ref in the category kind (see [Document]),
+// sorted bytewise by name. It can fail with [ErrInvalid], [ErrUnavailable], [ErrClosed] or the
+// context's error.
 func (s *Store) Documents(ctx context.Context, ref Ref, kind string) ([]Document, error) {
 	if err := cmp.Or(ref.checkStored(), checkStoredName("kind", kind)); err != nil {
 		return nil, err

@@ -78,7 +78,7 @@ func (e *DuplicateError) Is(target error) bool {
 type ConflictError struct {
 	// Ref is the workspace.
 	Ref Ref
-	// Attempts is how often the function ran.
+	// Attempts is the number of times that [Store.Transact] ran the transaction's function.
 	Attempts int
 }
 

@@ -14,9 +14,10 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// AcquireLease tries to take a lease for holder that expires after ttl, and reports whether it
-// succeeded. It succeeds if the lease is free or has expired. If holder already has it, the lease
-// is reset to ttl, which may shorten it. Keys are scoped to the workspace.
+// AcquireLease tries to take a lease, a lock that expires after ttl, and reports whether it
+// succeeded. key names the lease, and holder is an id that you choose for its owner, such as a
+// worker's name. AcquireLease succeeds if the lease is free or has expired. If holder already has
+// it, the lease is reset to ttl, which may shorten it. Keys are scoped to the workspace.
 //
 // Leases do not wait for or conflict with the workspace's transactions, although SQLite still has
 // only one writer at a time. A holder can be paused beyond the end of its lease, so validate its
@@ -34,17 +35,17 @@ func (s *Store) AcquireLease(ctx context.Context, ref Ref, key, holder string, t
 	return acquired, err
 }
 
-// ReleaseLease frees a lease, and does nothing if holder does not have it. Errors are as for
-// [Store.AcquireLease].
+// ReleaseLease frees the lease named key that holder took with [Store.AcquireLease]. It does
+// nothing if holder does not have the lease. Errors are as for [Store.AcquireLease].
 func (s *Store) ReleaseLease(ctx context.Context, ref Ref, key, holder string) error {
 	return s.onLease(ctx, ref, key, func(p *coordination.Provider, name string) error {
 		return p.ReleaseLease(ctx, name, holder)
 	})
 }
 
-// LeaseName returns the name of a workspace's lease in package coordination. Pass it to
-// [coordination.Provider.Lock] to wait for the lease, renew it in the background, or get a
-// fencing token.
+// LeaseName returns the name of the lock in package coordination that [Store.AcquireLease] takes
+// for ref and key. Pass it to [coordination.Provider.Lock] to wait for the lease, renew it in the
+// background, or get a fencing token.
 func LeaseName(ref Ref, key string) string { return lease.Name(ref.Tenant, ref.Workspace, key) }
 
 func (s *Store) onLease(ctx context.Context, ref Ref, key string, f func(p *coordination.Provider, name string) error) error {

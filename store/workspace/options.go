@@ -39,9 +39,9 @@ func WithNotifications() Option { return func(o *options) { o.notify = true } }
 // the context allows more. The write then fails with [ErrOutcomeUnknown]. The default is 30 s.
 func WithTimeLimit(d time.Duration) Option { return func(o *options) { o.timeout = d } }
 
-// WithAttempts sets how often [Store.Transact] runs its function before it returns
-// [ErrConflict]; the default is 32. Only engines without interactive transactions run
-// it more than once.
+// WithAttempts sets how many times [Store.Transact] tries a transaction that conflicts with other
+// writes, before it returns [ErrConflict]. The default is 32. Only engines without interactive
+// transactions, such as rqlite, try more than once.
 func WithAttempts(n int) Option { return func(o *options) { o.attempts = n } }
 
 // WithLogger sets the logger for conditions that need an operator's attention. Individual

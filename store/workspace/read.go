@@ -162,8 +162,8 @@ func (s *Store) ByID(ctx context.Context, ref Ref, eventIDs ...string) ([]Envelo
 	return envelopes(found), err
 }
 
-// At returns the events at the given positions in log order, ignoring positions beyond the end. It
-// returns the same errors as [Store.Read].
+// At returns the events whose positions ([Envelope.Seq]) are in seqs, in log order. It ignores
+// positions beyond the end of the log. It returns the same errors as [Store.Read].
 func (s *Store) At(ctx context.Context, ref Ref, seqs ...int64) ([]Envelope, error) {
 	if len(seqs) == 0 {
 		return nil, nil

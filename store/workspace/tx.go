@@ -209,7 +209,7 @@ func (t *Tx) ownEvents(ctx context.Context, keep func(e *Envelope) bool) ([]Enve
 // Read returns the events that q selects, in log order. It includes events that this transaction
 // has appended.
 //
-// On rqlite, if a read reaches the end of the log, a concurrent append makes the transaction run
+// On rqlite, if a read reaches the end of the log, a concurrent append can make the transaction run
 // again: see [Store.Transact]. To avoid that, use q.Before or q.Limit to stop at an event that is
 // already stored. With q.Last, only q.Before has that effect.
 func (t *Tx) Read(ctx context.Context, q Query) ([]Envelope, error) {
@@ -258,7 +258,8 @@ func (t *Tx) ByID(ctx context.Context, eventIDs ...string) ([]Envelope, error) {
 	return t.withOwn(ctx, found, len(eventIDs), func(e *Envelope) bool { return slices.Contains(eventIDs, e.ID) })
 }
 
-// At returns the events at the given positions in log order, ignoring positions beyond the end.
+// At returns the events whose positions ([Envelope.Seq]) are in seqs, in log order. It ignores
+// positions beyond the end of the log.
 func (t *Tx) At(ctx context.Context, seqs ...int64) ([]Envelope, error) {
 	var found []stored
 	if t.base.seq > 0 && len(seqs) > 0 {

@@ -15,15 +15,16 @@ import (
 type Policy struct {
 	// Disabled rules have no due runs.
 	Disabled []string
-	// Ordered rules execute the runs of each scope one at a time. A waiting run is due only if no
-	// earlier run in its scope is waiting or running.
+	// Ordered rules execute the runs of each scope ([Run.ScopeKey]) one at a time. A waiting run is
+	// due only if no earlier run in its scope is waiting or running.
 	Ordered []string
 	// Blocking rules also hold back runs behind a [Dead] run. They must be listed in Ordered too.
 	Blocking []string
 }
 
-// Due returns up to limit runs from all workspaces, most overdue first. A run is due if it is
-// pending, retrying or running, and its NextAttemptAt is not after now.
+// Due returns up to limit due runs from all workspaces, most overdue first, except those that p
+// holds back. A run is due if it is pending, retrying or running, and its NextAttemptAt is not
+// after now.
 //
 // Due takes one read, and does not lock the runs. To claim a run, check and update it in a
 // transaction. Due can fail with [workspace.ErrInvalid], [workspace.ErrUnavailable],

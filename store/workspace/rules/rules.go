@@ -88,12 +88,14 @@ func sqlSave(d engine.Dialect) string {
 		` ON CONFLICT(tenant_id,workspace_id,id) DO UPDATE SET rule=excluded.rule,scope_key=excluded.scope_key,status=excluded.status,fired_seq=excluded.fired_seq,next_attempt_at=excluded.next_attempt_at,body=excluded.body`
 }
 
-// Store finds runs in all workspaces of a [workspace.Store]. It is safe for concurrent use.
+// Store saves and finds the [Run] records of all workspaces in a [workspace.Store]. Create one with
+// [New]. It is safe for concurrent use.
 type Store struct{ ws *workspace.Store }
 
-// New returns a store on ws, and creates the table of runs if necessary. The caller remains
-// responsible for closing ws. New blocks until the table is ready or ctx ends. It can fail with
-// [workspace.ErrInvalid], [workspace.ErrUnavailable] or the context's error.
+// New returns a store that keeps [Run] records in the database of ws, and creates the table of runs
+// if necessary. The caller remains responsible for closing ws. New blocks until the table is ready
+// or ctx ends. It can fail with [workspace.ErrInvalid], [workspace.ErrUnavailable] or the context's
+// error.
 func New(ctx context.Context, ws *workspace.Store) (*Store, error) {
 	if ws == nil {
 		return nil, &engine.InvalidError{Field: "store", Reason: "is nil"}

@@ -64,7 +64,7 @@ func (t *Tx) SaveRuns(runs ...Run) error {
 	return nil
 }
 
-// Run returns the run with this id, and whether there is one.
+// Run reads the workspace's [Run] record with the given id. It returns false if there is none.
 func (t *Tx) Run(ctx context.Context, id string) (Run, bool, error) {
 	if saved, own := t.saved[id]; own {
 		if err := t.Exec(); err != nil { // the transaction is over or has failed

@@ -47,8 +47,8 @@ type Execution struct {
 	// Version is the version that was loaded, or 0 for a new execution. Each commit checks it
 	// against the stored version, and then increments the stored version.
 	Version int64
-	// Priority is a number from 0 to 4 for the application's use, by default 0. It does not affect
-	// the order of commits or events.
+	// Priority is a number from 0 to 4, by default 0. The store orders nothing by it. A fleet sets it,
+	// and favours executions with a higher priority when it assigns workers.
 	Priority int
 	// ParentID is the id of the execution that spawned this one. ChildID identifies this execution
 	// among that parent's children. Both may be empty.

@@ -141,7 +141,7 @@ type Count struct {
 	More bool
 }
 
-// String returns the number, as in "7" or "more than 1000".
+// String returns the number, as in "7", or as in "more than 1000" if counting stopped at a limit.
 func (c Count) String() string {
 	if c.More {
 		return "more than " + strconv.Itoa(c.N)

@@ -15,19 +15,20 @@ import (
 )
 
 // SendTx adds an event to the inbox within tx, your own transaction on the store's SQLite or
-// PostgreSQL database. A non-empty key deduplicates the event, as in [Store.PrepareSendOnce].
-// Expired keys are cleaned up during the store's own sends.
+// PostgreSQL database. If key is not empty, and an event with that key was sent to the same
+// execution in the last 24 hours, SendTx succeeds without adding the event. Older keys are deleted
+// when the store sends events in its own transactions.
 //
 // SendTx fails with [ErrInvalid] or an error from tx. A deadlock error also matches
 // [engine.ErrNotApplied]: roll back and retry the transaction.
 //
 // The event is as durable as tx. The store logs one warning if a SQLite transaction is less durable
-// than its own. Package sqlite shows how to open the database with the right settings.
+// than the store's transactions. Package sqlite shows the right settings.
 //
 // Passing a connection pool as tx fails with [ErrInvalid], even if the pool is wrapped. This check
 // takes an extra statement, unless tx is a [*sql.Tx], embeds one, or comes from postgres.Pgx.
 //
-// On PostgreSQL, the store wakes the workers once it sees that tx has ended, or when it is closed.
+// On PostgreSQL, the store wakes a fleet's workers once it sees that tx has ended, or when it is closed.
 // If that fails, it logs the failure, and the workers find the event with their next poll. On
 // SQLite, this method does not wake workers, because doing so is a write that would have to wait
 // for tx. The fleet's SendTx wakes them with an additional asynchronous write.

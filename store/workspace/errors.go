@@ -93,8 +93,8 @@ func (e *ConflictError) Is(target error) bool { return target == ErrConflict }
 // UnknownError says that a write was sent and that its outcome could not be learned. It
 // matches [ErrOutcomeUnknown] and whatever Err wraps.
 //
-// To settle an append, append the same entries again: those in the log are then reported
-// as duplicates. To settle a transaction, call [Store.Resolve].
+// After an append, retry with the same entries: any that were stored are reported as duplicates.
+// After a transaction, pass the Commit field to [Store.Resolve] to look up the outcome.
 type UnknownError struct {
 	// Commit identifies the transaction's commit. It is zero for other writes.
 	Commit CommitRef

@@ -100,7 +100,9 @@ var commands = []command{
 			"which leaves out jobs that have ended as failed. For an id that is a number, use mend."},
 	{name: "retry-step", args: "[ID...]", does: "continue workflow runs from the step that failed", flags: changeFilters + " rate yes", max: many, writes: true, run: each(actionRetryStep, "To be retried"),
 		more: "The step may be in backoff, or have parked or failed its run. Steps that have\nsucceeded do not run again. A run that was compensated cannot be retried."},
-	{name: "discard", args: "[SEQ...]", does: "delete parked events, or any waiting event by its sequence number", flags: eventFilters + " all rate retrying yes", max: many, writes: true, run: discard},
+	{name: "discard", args: "[SEQ...]", does: "delete parked events, or any waiting event by its sequence number", flags: eventFilters + " all rate retrying yes", max: many, writes: true, run: discard,
+		more: "It fails if a sequence number is not found. Cancelling a parked job by its id removes\n" +
+			"its start event, and discard accepts that event's number for another 24 hours."},
 	{name: "cancel", args: "[ID...]", does: "cancel jobs, runs or other executions, and their children", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionCancel, "Asked to end")},
 	{name: "terminate", args: "[ID...]", does: "end executions immediately, without cleanup or compensation", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionTerminate, "Terminated"),
 		more: "By id, it also ends an execution during its first event, or one whose JSON is broken."},

@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
@@ -221,7 +222,7 @@ func (c *call) eachFailed(done string, do func(context.Context, ...int64) error)
 	return c.done("%s: %s", done, number(c.audit.Changed, "event"))
 }
 
-// namedEvents returns the sequence numbers in the arguments, if all of these events exist.
+// namedEvents returns the sequence numbers in the arguments, unless one of these events is missing.
 func (c *call) namedEvents() ([]int64, error) {
 	var seqs []int64
 	for _, arg := range c.args {
@@ -252,10 +253,30 @@ func (c *call) namedEvents() ([]int64, error) {
 			}
 		}
 	}
-	if len(found) < len(seqs) {
-		return nil, fmt.Errorf("nothing was changed: these events do not wait any more: %v", slices.DeleteFunc(seqs, func(seq int64) bool { return found[seq] }))
+	gone := slices.DeleteFunc(slices.Clone(seqs), func(seq int64) bool { return found[seq] })
+	if err := c.checkGone(gone); err != nil {
+		return nil, err
 	}
 	return seqs, c.warnOfReplay(seqs)
+}
+
+// checkGone refuses events that no longer exist. A discard accepts the parked starts that a cancellation has removed.
+func (c *call) checkGone(gone []int64) (err error) {
+	if len(gone) == 0 {
+		return nil
+	}
+	missing := gone
+	if c.name == "discard" && !c.retrying {
+		missing, err = tables.RemovedStarts{Store: c.Store().Sync()}.Unknown(c, gone)
+		if err != nil {
+			return err
+		}
+	}
+	if len(missing) > 0 {
+		return fmt.Errorf("nothing was changed: these events do not wait any more: %v", missing)
+	}
+	c.note("Already removed by a cancellation: %s", number(len(gone), "event"))
+	return nil
 }
 
 // warnOfReplay prints the warnings for the jobs among some events, unless the command discards them.

@@ -75,6 +75,40 @@ func TestParkedStartsAreRemovedWithoutAWorker(t *testing.T) {
 	})
 }
 
+func TestDiscardingTheStartOfCancelledWorkSucceeds(t *testing.T) {
+	testkit.Slow(t)
+	const refused = "do not wait any more"
+	for _, verb := range []string{"cancel", "terminate"} {
+		for _, kind := range []string{"job", "tick", "child", "run"} {
+			withWork(t, verb+"/"+kind, kind, "parked", func(s *workScene) {
+				parked, err := s.fleet.Parked(s.Context(), 0, 0)
+				s.must(err)
+				seq := fmt.Sprint(parked[0].Seq)
+				s.cli(verb + " " + s.id)
+				s.settle()
+				s.wantNoStart()
+				s.cli("discard "+seq, "Already removed by a cancellation", "Removed: 1 event", "!quorate:")
+				s.matches("the web UI", s.press("do=discard&seq="+seq, func() {}), []string{"Discarded"})
+				s.must(s.fleet.Discard(s.Context(), parked[0].Seq))
+
+				s.cli("discard 4711 "+seq, refused+`: \[4711\]`)
+				s.cli("discard -retrying "+seq, refused)
+				s.cli("replay "+seq, refused)
+				s.browse("do=discard&seq=4711", "no longer waiting")
+				s.browse("do=replay&seq="+seq, "no longer waiting")
+			})
+		}
+	}
+	withWork(t, "a job that has run", "job", "parked", func(s *workScene) {
+		parked, err := s.fleet.Parked(s.Context(), 0, 0)
+		s.must(err)
+		s.fate.Store("done")
+		s.cli("retry " + s.id)
+		s.settle()
+		s.cli(fmt.Sprint("discard ", parked[0].Seq), refused)
+	})
+}
+
 func TestEachCancelledJobOfAnIDEntersItsHistory(t *testing.T) {
 	testkit.Slow(t)
 	for _, verb := range []string{"cancel", "terminate"} {

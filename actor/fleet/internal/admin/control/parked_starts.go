@@ -5,6 +5,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 
@@ -21,7 +22,9 @@ func (o Operator) discardParkedStarts(ctx context.Context, id string) error {
 	if err != nil || ended == nil {
 		return err
 	}
-	seqs, err := o.EventsOf(ended.DefinitionID, id).Lasting(ctx, lifecycle.IsParkedStart)
+	seqs, err := o.EventsOf(ended.DefinitionID, id).Lasting(ctx, func(e *store.InboxEntry) bool {
+		return lifecycle.IsCancelledParkedStart(ended, e)
+	})
 	if err != nil || len(seqs) == 0 {
 		return err
 	}
@@ -29,6 +32,11 @@ func (o Operator) discardParkedStarts(ctx context.Context, id string) error {
 	isJobOrRun := kind.IsJob || record.IsRun(ended) || record.WasParkedAsRun(ended)
 	if err != nil || !isJobOrRun {
 		return err
+	}
+	for _, seq := range seqs {
+		if err := untilKnown(ctx, func() error { return tables.RemovedStarts{Store: o.Store.Sync()}.Note(ctx, seq) }); err != nil {
+			return err
+		}
 	}
 	recorded, _ := record.JobOf(ended)
 	needsWorker := false

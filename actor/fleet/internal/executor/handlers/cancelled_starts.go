@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 
@@ -50,6 +51,11 @@ func (t *Executor) removeCancelledStart(s *effects.Step) error {
 		s.WakeAfterCancel(record.WithdrawnUpTo.Of(t.State))
 	}
 	start := starts[0]
+	if start.Parked {
+		if err := (tables.RemovedStarts{Store: t.store.Sync()}).Note(t.ctx, start.Seq); err != nil {
+			return fault.Unreachable(err)
+		}
+	}
 	if err := t.keepWithdrawn(start); err != nil {
 		return err
 	}

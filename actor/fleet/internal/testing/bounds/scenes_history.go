@@ -26,6 +26,7 @@ func (w *world) playHistory() {
 	}
 	busy := fleet.Job(a.Fleet, "delivery", deliver, fleet.WithHistory(2), fleet.WithoutParking(), fleet.WithRetention(time.Second, day))
 	failing := fleet.Job(a.Fleet, "retraction", deliver, fleet.WithoutParking())
+	parking := fleet.Job(a.Fleet, "notice", deliver)
 	defer w.run(a)()
 	time.Sleep(2 * time.Second)
 
@@ -51,4 +52,8 @@ func (w *world) playHistory() {
 	w.awaitNone(time.Minute, `quorate_history WHERE ending='done'`)
 	w.awaitNone(time.Minute, `executions WHERE definition_id='delivery' AND quorate_list='DONE'`)
 	w.ok(a.Do(ctx, fleet.ActionDelete, store.Summary{ID: "delivery/outlived", DefinitionID: "delivery"}))
+
+	w.scene("change what has not begun")
+	_, _ = parking.Call(ctx, "notice/1", true).Await(ctx)
+	w.ok(a.Terminate(ctx, "notice/1"))
 }

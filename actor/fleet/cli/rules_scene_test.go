@@ -29,6 +29,9 @@ var (
 	allStates   = append([]string{"failed", "done", "cancelled"}, openStates...)
 )
 
+// A timerTick is a tick without WithHistory. It is not a job and leaves no record, so it has its own tables.
+const timerTick = "timer"
+
 const untilPauseIsNoticed = 12 * time.Second
 
 // workScene is a shop with one piece of work.
@@ -134,10 +137,13 @@ func (s *workScene) define(f *fleet.Fleet) {
 		opts = append(opts, fleet.WithoutParking())
 	}
 	if s.kind == "tick" {
+		opts = append(opts, fleet.WithHistory(5))
+	}
+	if s.kind == "tick" || s.kind == timerTick {
 		fleet.Periodic(f, "work", "0 0 1 6 *", func(ctx context.Context, _ time.Time) error {
 			_, err := s.attempt(ctx, "")
 			return err
-		}, append(opts, fleet.WithHistory(5))...)
+		}, opts...)
 		return
 	}
 	work := fleet.Job(f, "work", s.attempt, opts...)
@@ -163,6 +169,9 @@ func (s *workScene) begin(fate string) {
 	case "tick": // This is what the schedule sends, which a pause would keep it from doing.
 		s.id = record.TickJobsID("work")
 		harness.Send(s.T, ctx, fleet.NewMethod[record.TickInput, struct{}](s.fleet, "work", fleet.Start), s.id, record.TickInput{}, fleet.Unique())
+	case timerTick:
+		s.id = record.PeriodicID("work")
+		s.cli("run-now work", "!quorate:")
 	case "child", "saga-child":
 		harness.Send(s.T, ctx, order, fleet.NewID(), "input")
 	default:

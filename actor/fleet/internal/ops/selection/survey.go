@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/jobaction"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/jobrows"
@@ -34,12 +35,18 @@ func SurveyOf(ctx context.Context, f *fleet.Fleet, a fleet.Action, found []store
 		var ended jobaction.Outcome
 		ended, err = cancellation(f).Survey(ctx, unfinishedIDs(found))
 		s.Counted = ended.Counted
+		s.Risks = jobaction.Risks{}
 		if a == fleet.ActionCancel {
 			s.Risks, s.Rerunnable = ended.Risks, ended.Rerunnable
+		}
+		if a != fleet.ActionDelete && slices.ContainsFunc(found, isSchedule) {
+			s.Risks[jobaction.KeepsTicking]++
 		}
 	}
 	return s, err
 }
+
+func isSchedule(it store.Summary) bool { return it.ID == record.PeriodicID(it.DefinitionID) }
 
 // StillCovered returns the executions whose ids have got no new job or run since the survey.
 func (s Survey) StillCovered(ctx context.Context, f *fleet.Fleet, found []store.Summary) ([]store.Summary, error) {

@@ -11646,6 +11646,9 @@ WHERE name='.error' AND value>? AND value<?
 ORDER BY value
 LIMIT 1;
 
+-- note removed start
+INSERT INTO quorate_replies(execution_id,call_id,expires,data) VALUES(?1,?2,?3,'{}') ON CONFLICT DO NOTHING;
+
 -- old job sums
 DELETE FROM quorate_cache WHERE space=?1 AND expires+0<?2;
 

@@ -297,12 +297,53 @@ func TestTheSuggestedUndoRevivesOnlyThatCancellation(t *testing.T) {
 	}
 }
 
+func TestARerunWarnsOfAnInterruptedAttempt(t *testing.T) {
+	testkit.Slow(t)
+	for state, want := range map[string]string{"running": "new idempotency key", "queued": "!Warning"} {
+		withWork(t, state, "job", state, func(s *workScene) {
+			s.cli("jobs -definition work -cancel", "!only some")
+			s.settle()
+			s.fate.Store("done")
+			s.cli("jobs -state cancelled -rerun", "Enqueued again: 1 job", want)
+		})
+	}
+}
+
+func TestTheSuggestedUndoSaysIfItIsPartial(t *testing.T) {
+	testkit.Slow(t)
+	for _, command := range []string{"cancel acme/work", "cancel -status queued", "jobs -prefix acme/ -cancel -yes"} {
+		withWork(t, command, "job", "retrying", func(s *workScene) {
+			s.begin("retrying")
+			s.cli(command, "brings back only some")
+		})
+	}
+}
+
+func TestAConfirmedDeletionKeepsAJobThatFinishedMeanwhile(t *testing.T) {
+	testkit.Slow(t)
+	for _, way := range waysTo("delete") {
+		withWork(t, way.name, "subject", "parked", func(s *workScene) {
+			told := way.act(s, "delete", func() {
+				time.Sleep(time.Second)
+				s.begin("done")
+			})
+			if len(s.jobs(fleet.JobQuery{States: []fleet.JobState{fleet.JobDone}})) != 1 {
+				s.Errorf("the record of the next job is lost after\n%.500s", told)
+			}
+		})
+	}
+}
+
 func TestHintsForCommonMistakes(t *testing.T) {
 	testkit.Slow(t)
 	withWork(t, "tick", "tick", "queued", func(s *workScene) {
 		s.cli("schedules", "work is paused.* quorate unpause work")
 		s.cli("run-now periodic/work", "quorate run-now work")
 		s.cli("show 4711", "quorate jobs")
+	})
+	withWork(t, "run that never began", "run", "queued", func(s *workScene) {
+		s.cli("terminate " + s.id)
+		s.cli("restart "+s.id, "no stored input, so delete the run")
 	})
 	withWork(t, "run", "run", "cancelled", func(s *workScene) {
 		s.cli("restart "+s.id, "delete the run, and enqueue it")

@@ -49,7 +49,7 @@ func TestNewcomer(t *testing.T) {
 	b.open(server.URL + "?view=list&state=parked")
 	b.js(`document.querySelector("[data-all]").click()`)
 	b.await("Paused")
-	b.shows("3 ticked")
+	b.shows("3 selected")
 	b.accessible("ticked rows")
 	b.follow("[value=retry-rows]:is(button)")
 	b.shows("To be retried: 3 jobs.")

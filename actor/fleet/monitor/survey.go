@@ -26,7 +26,7 @@ func (r *request) survey(a fleet.Action, found []store.Summary) (covered []store
 	if err != nil {
 		return nil, nil, err
 	}
-	covered, err = selection.Survey{Counted: counted}.StillCovered(r.Context(), r.h.fleet, found)
+	covered, err = selection.Survey{Counted: counted}.StillCovered(r.Context(), r.h.fleet, a, found)
 	return covered, nil, err
 }
 

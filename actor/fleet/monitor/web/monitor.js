@@ -64,7 +64,7 @@ document.addEventListener("click", event => {
   const n = boxes.filter(other => other.checked).length;
   all.checked = n === boxes.length;
   all.indeterminate = n > 0 && n < boxes.length;
-  document.querySelector(".ticked output").textContent = n + " ticked:";
+  document.querySelector(".ticked output").textContent = n + " selected:";
 });
 
 const live = document.querySelector("[data-live]");
@@ -98,7 +98,7 @@ if (live) {
     if (isInUse()) {
       say("held", "Paused");
     } else if (!document.hidden) {
-      await load().catch(() => say("offline", "No news since " + since.toLocaleTimeString()));
+      await load().catch(() => say("offline", "Not updated since " + since.toLocaleTimeString()));
     }
     setTimeout(refresh, every);
   };

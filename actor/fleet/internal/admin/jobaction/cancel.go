@@ -54,6 +54,9 @@ func (known definitions) read(ctx context.Context, o control.Operator, name stri
 func (w *work) noteRerunnable(p *plan, d control.Definition) {
 	n := p.countRerunnable(d)
 	p.irreversible = len(p.Selected) - n
+	if p.irreversible > 0 {
+		w.outcome.HasIrreversible = true
+	}
 	if n > 0 {
 		w.outcome.Rerunnable = addID(w.outcome.Rerunnable, p.ID, mostIDs)
 	}

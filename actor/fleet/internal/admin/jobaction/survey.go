@@ -12,7 +12,7 @@ import (
 // the same warnings as an action on a list, and the same protection for jobs that arrive during a confirmation.
 
 // Survey returns the Risks, Counted and Rerunnable of the jobs that the query selects at some ids. It leaves out only the jobs in
-// a state to which the verb does not apply.
+// a state that the verb cannot reach.
 func (a Action) Survey(ctx context.Context, ids []string) (Outcome, error) {
 	w, known := a.newWork(), make(definitions)
 	w.outcome.Counted = Roster{}
@@ -56,7 +56,9 @@ func (a Action) Uncounted(ctx context.Context, ids []string, counted Roster) (ma
 func (w *work) eachBatchAtAll(ctx context.Context, ids []string, visit visitor) error {
 	ids = slices.Compact(slices.Sorted(slices.Values(ids)))
 	ids = slices.DeleteFunc(ids, func(id string) bool { return joblist.Query{IDs: []string{id}}.Check() != nil })
-	w.Query.States = w.Verb.states()
+	if w.Verb != Delete { // Deleting an id reaches its running job too.
+		w.Query.States = w.Verb.states()
+	}
 	for w.Query.IDs = range slices.Chunk(ids, tables.MostJobRows) {
 		if err := w.eachBatch(ctx, w.Query, visit); err != nil {
 			return err

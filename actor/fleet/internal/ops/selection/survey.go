@@ -17,10 +17,12 @@ import (
 // Survey is what an operator has to know about the jobs and runs among some executions, before an action changes them.
 type Survey struct {
 	Risks jobaction.Risks
-	// Counted names the unfinished jobs that a confirmation covers. It is nil unless the action ends or deletes them.
+	// Counted names the jobs that a confirmation covers. It is nil unless the action ends or deletes them.
 	Counted jobaction.Roster
 	// Rerunnable has some of the ids at which a rerun can undo the action.
 	Rerunnable []string
+	// HasIrreversible tells that a rerun cannot undo all of the action.
+	HasIrreversible bool
 }
 
 // SurveyOf reads the survey for an action.
@@ -33,11 +35,12 @@ func SurveyOf(ctx context.Context, f *fleet.Fleet, a fleet.Action, found []store
 		s.Risks, err = RisksOfRetry(ctx, f, idsOf(found), isMended)
 	case fleet.ActionCancel, fleet.ActionTerminate, fleet.ActionDelete:
 		var ended jobaction.Outcome
-		ended, err = cancellation(f).Survey(ctx, unfinishedIDs(found))
+		ended, err = ending(f, a).Survey(ctx, unfinishedIDs(found))
 		s.Counted = ended.Counted
 		s.Risks = jobaction.Risks{}
 		if a == fleet.ActionCancel {
 			s.Risks, s.Rerunnable = ended.Risks, ended.Rerunnable
+			s.HasIrreversible = ended.HasIrreversible
 		}
 		if a != fleet.ActionDelete && slices.ContainsFunc(found, isSchedule) {
 			s.Risks[jobaction.KeepsTicking]++
@@ -49,11 +52,11 @@ func SurveyOf(ctx context.Context, f *fleet.Fleet, a fleet.Action, found []store
 func isSchedule(it store.Summary) bool { return it.ID == record.PeriodicID(it.DefinitionID) }
 
 // StillCovered returns the executions whose ids have got no new job or run since the survey.
-func (s Survey) StillCovered(ctx context.Context, f *fleet.Fleet, found []store.Summary) ([]store.Summary, error) {
+func (s Survey) StillCovered(ctx context.Context, f *fleet.Fleet, a fleet.Action, found []store.Summary) ([]store.Summary, error) {
 	if s.Counted == nil {
 		return found, nil
 	}
-	hasNewJob, err := cancellation(f).Uncounted(ctx, unfinishedIDs(found), s.Counted)
+	hasNewJob, err := ending(f, a).Uncounted(ctx, unfinishedIDs(found), s.Counted)
 	if err != nil {
 		return nil, err
 	}
@@ -86,7 +89,13 @@ func RisksOfReplay(ctx context.Context, f *fleet.Fleet, seqs []int64) (jobaction
 	return RisksOfRetry(ctx, f, ids, func(job *joblist.Row) bool { return isReplayed[job.Seq] })
 }
 
-func cancellation(f *fleet.Fleet) jobaction.Action {
+// ending selects the jobs that an action on their id would end. A deletion also removes finished jobs. The latest of those is
+// enough to notice that another job has finished.
+func ending(f *fleet.Fleet, a fleet.Action) jobaction.Action {
+	if a == fleet.ActionDelete {
+		isCurrent := func(job *joblist.Row) bool { return !job.IsEarlier() }
+		return hidden.Of(f).OnJobs(jobaction.Delete, joblist.Query{Only: isCurrent})
+	}
 	return hidden.Of(f).OnJobs(jobaction.Cancel, joblist.Query{})
 }
 

@@ -146,7 +146,7 @@ func TestAConfirmationMeansTheJobThatWasShown(t *testing.T) {
 					if !wasAsked && verb == "delete" && (s.isRun() || state == "running") {
 						return // Work that is under way cannot be deleted.
 					}
-					s.matches("the answer", told, []string{"since you were asked|after you were asked|when you were asked|changed meanwhile|under way|nothing to delete|: 0 executions"})
+					s.matches("the answer", told, []string{"since you were asked|after you were asked|when you were asked|changed meanwhile|not queued any more|under way|nothing to delete|: 0 executions"})
 					before := s.count("work")
 					s.settle()
 					s.fate.Store("done")

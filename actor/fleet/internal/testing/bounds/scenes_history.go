@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/store"
@@ -26,7 +27,6 @@ func (w *world) playHistory() {
 	}
 	busy := fleet.Job(a.Fleet, "delivery", deliver, fleet.WithHistory(2), fleet.WithoutParking(), fleet.WithRetention(time.Second, day))
 	failing := fleet.Job(a.Fleet, "retraction", deliver, fleet.WithoutParking())
-	parking := fleet.Job(a.Fleet, "notice", deliver)
 	defer w.run(a)()
 	time.Sleep(2 * time.Second)
 
@@ -52,8 +52,5 @@ func (w *world) playHistory() {
 	w.awaitNone(time.Minute, `quorate_history WHERE ending='done'`)
 	w.awaitNone(time.Minute, `executions WHERE definition_id='delivery' AND quorate_list='DONE'`)
 	w.ok(a.Do(ctx, fleet.ActionDelete, store.Summary{ID: "delivery/outlived", DefinitionID: "delivery"}))
-
-	w.scene("change what has not begun")
-	_, _ = parking.Call(ctx, "notice/1", true).Await(ctx)
-	w.ok(a.Terminate(ctx, "notice/1"))
+	w.ok(tables.RemovedStarts{Store: a.Store().Sync()}.Note(ctx, 1))
 }

@@ -2,7 +2,6 @@ package coordination
 
 import (
 	"context"
-	"crypto/rand"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -27,8 +26,10 @@ type anchor struct {
 	*ReadHeld
 	users int // calls of Slots.Run; guarded by anchors.mu
 
+	lastSerial atomic.Int64
+
 	mu       sync.Mutex
-	ties     map[string]*tie // by the id in the slot's token
+	ties     map[serial]*tie
 	renewals int
 }
 
@@ -52,16 +53,16 @@ func (h *hold) toTie() bool {
 	return t != nil && t.slots.mayTie.Load()
 }
 
-// slotToken returns a new token for a slot.
+// slotToken returns a new token for a slot. It is unique because the anchor's token is.
 func (a *anchor) slotToken() string {
-	return (lease.TokenPrefix + rand.Text())[:lease.IDLength] + "/" + a.token
+	return serial(a.lastSerial.Add(1)).id() + "/" + a.token
 }
 
 // add lets the anchor stand for a slot that has one of its tokens.
 func (a *anchor) add(t *tie) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	a.ties[t.hold.token[:lease.IDLength]] = t
+	a.ties[serialOf(t.hold.token)] = t
 	t.hold.tie.Store(t)
 }
 
@@ -91,7 +92,7 @@ func (as *anchors) use(ctx context.Context, opts LockOptions) (*anchor, error) {
 	if err != nil {
 		return nil, err
 	}
-	a := &anchor{ReadHeld: held, users: 1, ties: make(map[string]*tie)}
+	a := &anchor{ReadHeld: held, users: 1, ties: make(map[serial]*tie)}
 	held.anchor = a
 	as.p.keep(&held.hold, held.Until().Add(-opts.Lease))
 	as.mu.Lock()

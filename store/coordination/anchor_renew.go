@@ -3,9 +3,7 @@ package coordination
 import (
 	"context"
 	"encoding/json"
-	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/enginectx"
@@ -21,19 +19,7 @@ import (
 // follows, and a read of the list. RETURNING cannot carry it: rqlite answers with rows only if its own
 // parser understands the statement.
 
-// tiedSQL lists the ids of the slots that are tied to the anchor ?1, in order. It looks in ranges of
-// names: ?2 is a JSON object with the first as key, and the last as value.
-var tiedSQL = [...]string{
-	engine.SQLite: `SELECT coalesce(group_concat(l.id,' '),'') AS tied FROM (SELECT DISTINCT ` + lease.SlotID +
-		` AS id FROM json_each(?2) AS w CROSS JOIN quorate_locks WHERE ` + tiedInRange + ` ORDER BY 1) AS l`,
-	// The offset leaves the planner no choice but the index.
-	engine.PostgreSQL: `SELECT coalesce(string_agg(DISTINCT l.id,' ' ORDER BY l.id),'') AS tied FROM json_each_text(CAST(?2 AS json)) AS w,` +
-		`LATERAL (SELECT ` + lease.SlotID + ` AS id FROM quorate_locks WHERE ` + tiedInRange + ` OFFSET 0) AS l`,
-}
-
 const (
-	tiedInRange = `quorate_locks.name>=w.key AND quorate_locks.name<=w.value AND ` + lease.IsTied + ` AND ` + lease.AnchorToken + `=?1`
-
 	anchorRenewSQL = `UPDATE quorate_rwlock_holders SET version=version+1,deadline_us=lease_us+?4 WHERE ` + lease.IsAnchor +
 		` AND token=?1 AND deadline_us>?3 AND deadline_us<=lease_us+?4 AND ?5=`
 
@@ -67,20 +53,19 @@ var allSlots = map[string]string{firstSlot: lastSlot}
 func (a *anchor) countedRenewal() engine.Statement {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	var ids []string
+	var expected []serial
 	for id, t := range a.ties {
 		if (t.hold.tied() || t.hold.toTie()) && t.hold.Valid() {
-			ids = append(ids, id)
+			expected = append(expected, id)
 		}
 	}
-	slices.Sort(ids)
 	ranges := allSlots
 	a.renewals++
 	if a.renewals%auditRenewals != 0 {
 		ranges = a.ranges()
 	}
 	return statement(anchorRenewSQL+"("+tiedSQL[a.p.traits.Dialect]+")",
-		engine.Text(a.token), jsonText(ranges), a.p.judge(), a.p.now(0), engine.Text(strings.Join(ids, " ")))
+		engine.Text(a.token), jsonText(ranges), a.p.judge(), a.p.now(0), engine.Text(formatBitmap(expected)))
 }
 
 func jsonText(object map[string]string) engine.Value {
@@ -127,13 +112,10 @@ func (a *anchor) ranges() map[string]string {
 	return ranges
 }
 
-// listed takes the ids of the slots that were tied to the anchor after the moment sent.
-func (a *anchor) listed(sent time.Time, ids engine.Value) {
-	list, _ := ids.Text()
-	strays := make(map[string]bool)
-	for id := range strings.FieldsSeq(list) {
-		strays[id] = true
-	}
+// listed takes the bitmap of the slots that were tied to the anchor after the moment sent.
+func (a *anchor) listed(sent time.Time, bitmap engine.Value) {
+	text, _ := bitmap.Text()
+	strays := parseBitmap(text)
 	now := time.Now()
 	a.mu.Lock()
 	for id, t := range a.ties {
@@ -164,8 +146,12 @@ func (a *anchor) listed(sent time.Time, ids engine.Value) {
 
 // free gives up tied slots whose holds are over. An outage during a handover can leave thousands of them, so they share
 // one statement. If a slot is not freed, a later renewal lists it again.
-func (a *anchor) free(ids map[string]bool) {
-	list, _ := json.Marshal(slices.Sorted(maps.Keys(ids)))
+func (a *anchor) free(strays map[serial]bool) {
+	var ids []string
+	for n := range strays {
+		ids = append(ids, n.id())
+	}
+	list, _ := json.Marshal(ids)
 	stmt := statement(freeStraysSQL[a.p.traits.Dialect],
 		engine.Text(firstSlot), engine.Text(lastSlot), engine.Text(a.token), engine.Text(string(list)))
 	a.p.spawn(func(ctx context.Context) { _, _ = a.p.writes.do(ctx, "", "lock "+firstSlot, []engine.Statement{stmt}) })

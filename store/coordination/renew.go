@@ -234,7 +234,8 @@ func (p *Provider) renewalList(due []*hold, count bool) (stmts []engine.Statemen
 			most = min(rows, len(due))
 		}
 		sameSort := func(h *hold) bool {
-			return h.kind == due[0].kind && isSlot(h.name) == isSlot(due[0].name) && h.toTie() == tying
+			isAlike := h.kind == due[0].kind && isSlot(h.name) == isSlot(due[0].name) && h.toTie() == tying
+			return isAlike && (!counted || h.tokenSuffix() == due[0].tokenSuffix())
 		}
 		for n < most && sameSort(due[n]) {
 			n++

@@ -10,7 +10,8 @@ const KnowsStore7 = KnowsAnchors + "7-"
 const KnowsStore8 = KnowsStore7 + "8-"
 
 // An anchor is a lease that stands for many slots: a reader of the read-write lock AnchorName. The
-// token of a slot is an id of IDLength bytes, a slash, and the token of its holder's anchor.
+// token of a slot is an id of IDLength bytes, a slash, and the token of its holder's anchor. The id is unique only
+// within that anchor, and only the holder interprets it.
 //
 // A slot that is tied to its anchor is not renewed. Its row has a deadline and a lease that never
 // end, so that no release takes it by its own rules. It is held as long as the anchor.

@@ -45,7 +45,7 @@ type SlotsOptions struct {
 // process computes its fair share, releases any surplus, and takes free slots until it has its
 // share. One lease covers all of a provider's slots, so a renewal does not write their rows.
 type Slots struct {
-	bundling
+	forFleet
 	p    *Provider
 	name string
 	opts SlotsOptions
@@ -56,6 +56,8 @@ type Slots struct {
 	roster roster
 	locks  map[part]*Lock
 	anchor *anchor
+	begin  beginFunc
+	tasks  sync.WaitGroup // acquisitions, tenures and releases
 
 	// mayTie is false while a member could not take over tied slots.
 	mayTie atomic.Bool
@@ -65,6 +67,14 @@ type Slots struct {
 	running bool
 	mine    map[part]context.CancelCauseFunc // asks for a slot back; nil once it has
 }
+
+// forFleet is what only the fleet's worker can use.
+type forFleet = hidden.Field[struct {
+	// WantsBundle asks for the bundle: see slots_bundle.go.
+	WantsBundle bool
+	// Run is [Slots.Run] without a goroutine for each slot.
+	Run func(context.Context, beginFunc) error
+}]
 
 // Slot is a slot that this process holds.
 type Slot struct {
@@ -77,6 +87,7 @@ type Slot struct {
 	Abandoned bool
 
 	part   part
+	lock   *Lock
 	held   *Held
 	anchor *anchor
 }
@@ -108,9 +119,11 @@ func (p *Provider) Slots(name string, n int, o SlotsOptions) (*Slots, error) {
 	if err := lock.complete("SlotsOptions"); err != nil {
 		return nil, err
 	}
-	return &Slots{
+	s := &Slots{
 		p: p, name: "~" + name, opts: o, n: n, lock: lock, locks: make(map[part]*Lock), mine: make(map[part]context.CancelCauseFunc),
-	}, nil
+	}
+	hidden.Of(s).Run = s.run
+	return s, nil
 }
 
 const slotsSQL = `SELECT name,token,version,lease_us,CASE WHEN deadline_us>?1 THEN 1 ELSE 0 END AS live,fence FROM quorate_locks WHERE name>=?2 AND name<?3`
@@ -133,6 +146,15 @@ func (s *Slots) Run(ctx context.Context, work func(ctx context.Context, slot *Sl
 	if work == nil {
 		return invalid("work", "is nil")
 	}
+	return s.run(ctx, func(ctx context.Context, slot *Slot, done func()) {
+		go func() {
+			defer done()
+			work(ctx, slot)
+		}()
+	})
+}
+
+func (s *Slots) run(ctx context.Context, begin beginFunc) error {
 	s.mu.Lock()
 	if s.running {
 		s.mu.Unlock()
@@ -148,8 +170,8 @@ func (s *Slots) Run(ctx context.Context, work func(ctx context.Context, slot *Sl
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	defer s.dropAnchor(ctx)
-	var tasks sync.WaitGroup
-	defer tasks.Wait()
+	s.begin = begin
+	defer s.tasks.Wait()
 	var member *ReadHeld
 	defer func() { // before the slots are free, so that the others know their new shares
 		if member != nil {
@@ -163,7 +185,7 @@ func (s *Slots) Run(ctx context.Context, work func(ctx context.Context, slot *Sl
 			err = s.readMembers(ctx, member)
 		}
 		if err == nil {
-			err = s.balance(ctx, func(l *Lock, slot *Slot) { tasks.Go(func() { s.hold(ctx, l, slot, work) }) })
+			err = s.balance(ctx)
 		}
 		if errors.Is(err, ErrClosed) {
 			stop(err)
@@ -254,7 +276,7 @@ func (s *Slots) kept() (n int) {
 }
 
 // balance gives back what is above this process's share, and takes free slots up to it.
-func (s *Slots) balance(ctx context.Context, take func(*Lock, *Slot)) error {
+func (s *Slots) balance(ctx context.Context) error {
 	if len(s.roster.others) > 0 {
 		hidden.Of(s).WantsBundle = false
 	}
@@ -270,7 +292,7 @@ func (s *Slots) balance(ctx context.Context, take func(*Lock, *Slot)) error {
 	}
 	if hidden.Of(s).WantsBundle && isAnyTaken(rows) {
 		hidden.Of(s).WantsBundle = false
-		return s.balance(ctx, take)
+		return s.balance(ctx)
 	}
 	if row := rows[bundle]; row.live && !processes.dead(row.token) {
 		return nil
@@ -301,7 +323,8 @@ func (s *Slots) balance(ctx context.Context, take func(*Lock, *Slot)) error {
 			s.mine[p] = func(error) {}
 			missing--
 			s.locks[p].anchor = s.anchor
-			take(s.locks[p], &Slot{Number: p.slot, Abandoned: rows[p].token != "", part: p, anchor: s.anchor})
+			slot := &Slot{Number: p.slot, Abandoned: rows[p].token != "", part: p, lock: s.locks[p], anchor: s.anchor}
+			s.tasks.Go(func() { s.takeAlone(ctx, slot) })
 		}
 	}
 	return nil
@@ -396,44 +419,6 @@ func (s *Slots) partRows(res []engine.Result) map[part]lockRow {
 		}
 	}
 	return rows
-}
-
-// hold takes a slot, works while it has it, and gives it back.
-func (s *Slots) hold(ctx context.Context, l *Lock, slot *Slot, work func(context.Context, *Slot)) {
-	defer func() {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		delete(s.mine, slot.part)
-	}()
-	held, err := l.TryAcquire(ctx)
-	if err != nil {
-		return // another was faster, or the next look fails too
-	}
-	slot.held, slot.Token = held, held.Token()
-	defer func() { s.released(held.Release(context.WithoutCancel(ctx))) }()
-	if !slot.anchor.Valid() {
-		return
-	}
-	ctx, end := context.WithCancelCause(ctx)
-	defer end(nil)
-	defer context.AfterFunc(held.Context(), func() { end(ErrLost); s.lost() })()
-	defer context.AfterFunc(slot.anchor.Context(), func() { held.end(ErrLost) })()
-	slot.anchor.add(&tie{hold: &held.hold, slots: s, giveBack: func() { end(errGivenBack) }})
-	s.mu.Lock()
-	wanted := s.mine[slot.part] != nil
-	if wanted {
-		s.mine[slot.part] = end
-	}
-	s.mu.Unlock()
-	if slot.part == bundle {
-		wanted = wanted && s.isOnlyMember(ctx)
-	} else if wanted && s.opts.Split {
-		abandoned, err := s.awaitOverlapping(ctx, slot.part)
-		wanted, slot.Abandoned = err == nil, slot.Abandoned || abandoned
-	}
-	if wanted && ctx.Err() == nil {
-		work(ctx, slot)
-	}
 }
 
 // isSlot reports whether a lock is one of a slot: no caller's name begins like theirs.

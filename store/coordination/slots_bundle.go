@@ -16,9 +16,6 @@ import (
 // for members after taking it, so at least one side sees the other. Earlier releases know nothing of bundles, which
 // is why production never takes one.
 
-// bundling lets the fleet's worker ask for the bundle.
-type bundling = hidden.Field[struct{ WantsBundle bool }]
-
 var bundle = part{slot: lease.BundleNumber}
 
 // parts returns the locks that the members share.

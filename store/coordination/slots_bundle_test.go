@@ -16,7 +16,7 @@ func TestBundleIsGivenBackWhenAnotherMemberJoins(t *testing.T) {
 		join := func(wantsBundle bool) (leases *atomic.Int32) {
 			s, err := f.p.Slots("orders", 8, SlotsOptions{Interval: time.Second})
 			f.ok(err)
-			hidden.Of(&s.bundling).WantsBundle = wantsBundle
+			hidden.Of(s).WantsBundle = wantsBundle
 			leases = new(atomic.Int32)
 			go func() {
 				ended <- s.Run(ctx, func(ctx context.Context, _ *Slot) {

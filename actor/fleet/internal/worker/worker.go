@@ -166,7 +166,7 @@ func (w *worker) serve(ctx context.Context, d *Definition, slots *coordination.S
 	stop := sync.OnceFunc(func() { w.input(func(c *sched.Core) { c.Stop(d.Name) }) })
 	defer stop()
 	defer context.AfterFunc(ctx, stop)()
-	return slots.Run(ctx, func(ctx context.Context, s *coordination.Slot) { w.own(ctx, d, s) })
+	return hidden.Of(slots).Run(ctx, func(ctx context.Context, s *coordination.Slot, done func()) { w.own(ctx, d, s, done) })
 }
 
 // numbersOf returns the slots that a lease covers. That is a single slot, except in package fleettest.
@@ -181,8 +181,9 @@ func numbersOf(held *coordination.Slot) []int {
 	return numbers
 }
 
-// own handles the events of a lease's slots until ctx ends, and returns when the lease may be released.
-func (w *worker) own(ctx context.Context, d *Definition, lease *coordination.Slot) {
+// own handles the events of a lease's slots until ctx ends, and calls done when the lease may be released. It returns at
+// once, so that an idle slot costs no goroutine.
+func (w *worker) own(ctx context.Context, d *Definition, lease *coordination.Slot, done func()) {
 	numbers := numbersOf(lease)
 	slots, released := w.gain(d, lease, numbers)
 	tellOfEach := func(tell func(*sched.Core, *sched.Slot)) {
@@ -192,7 +193,7 @@ func (w *worker) own(ctx context.Context, d *Definition, lease *coordination.Slo
 			}
 		})
 	}
-	defer context.AfterFunc(lease.Lease(), func() { tellOfEach((*sched.Core).Lose) })()
+	unwatchLease := context.AfterFunc(lease.Lease(), func() { tellOfEach((*sched.Core).Lose) })
 	if numbers[0] == 0 && lease.Has("") {
 		w.tasks.Go(func() { w.watchChanges(ctx) })
 		w.tasks.Go(func() { w.watchSQLSends(ctx) })
@@ -201,26 +202,36 @@ func (w *worker) own(ctx context.Context, d *Definition, lease *coordination.Slo
 	for _, number := range numbers {
 		d.tenures[number].Store(lease)
 	}
-	w.schedulePeriodic(ctx, d, lease)
-	<-ctx.Done()
-	for _, number := range numbers {
-		d.tenures[number].CompareAndSwap(lease, nil)
+	if ownsSchedule(d, lease) {
+		released.Go(func() { w.schedulePeriodic(ctx, d) })
 	}
-	tellOfEach((*sched.Core).Drain)
-	if errors.Is(context.Cause(ctx), coordination.ErrLost) {
-		w.process.Observer.Lost(d.Name)
+	context.AfterFunc(ctx, func() {
+		for _, number := range numbers {
+			d.tenures[number].CompareAndSwap(lease, nil)
+		}
+		tellOfEach((*sched.Core).Drain)
+		if errors.Is(context.Cause(ctx), coordination.ErrLost) {
+			w.process.Observer.Lost(d.Name)
+		}
+		released.Wait()
+		unwatchLease()
+		done()
+	})
+}
+
+// ownsSchedule reports whether the definition is a periodic job whose schedule belongs to the slot.
+func ownsSchedule(d *Definition, slot *coordination.Slot) bool {
+	if !d.Periodic {
+		return false
 	}
-	released.Wait()
+	id := record.PeriodicPrefix + d.Name
+	number := int(store.Slot(d.Name, id) % store.Slots)
+	return slices.Contains(numbersOf(slot), number) && slot.Has(id)
 }
 
 // schedulePeriodic lets each new owner of a periodic job store its expression. If each process did
 // so at its start, an old one that restarts during a deployment could have the last word.
-func (w *worker) schedulePeriodic(ctx context.Context, d *Definition, slot *coordination.Slot) {
-	id := record.PeriodicPrefix + d.Name
-	number := int(store.Slot(d.Name, id) % store.Slots)
-	if !d.Periodic || !slices.Contains(numbersOf(slot), number) || !slot.Has(id) {
-		return
-	}
+func (w *worker) schedulePeriodic(ctx context.Context, d *Definition) {
 	for pause := time.Second; ; pause = min(2*pause, time.Minute) {
 		_, err := w.process.Send(ctx, time.Time{}, "", d.Name, record.PeriodicPrefix+d.Name, record.ScheduleKind, nil).Await(ctx)
 		if err == nil || !retry.Sleep(ctx, pause) {

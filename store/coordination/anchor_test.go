@@ -109,7 +109,7 @@ func TestTiedSlotThatNobodyHoldsIsFreed(t *testing.T) {
 			w.link.spoil(func(n int) (error, bool) {
 				w.link.mu.Lock()
 				defer w.link.mu.Unlock()
-				if w.link.execs[n][0].SQL == lockReleaseSQL {
+				if strings.HasPrefix(w.link.execs[n][0].SQL, vacateRows) {
 					return errDown, false
 				}
 				return nil, true

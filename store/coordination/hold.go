@@ -248,16 +248,9 @@ func (h *hold) prolong(sent time.Time) error {
 // responses were lost and others have held the lock since, the outcome remains unknown, but this
 // process no longer holds the lock.
 func (h *hold) Release(ctx context.Context) error {
-	h.mu.Lock()
-	if h.over != nil {
-		defer h.mu.Unlock()
-		return h.fail("release", h.over)
+	if err := h.beginLeaving(); err != nil {
+		return h.fail("release", err)
 	}
-	h.leaving = true
-	h.mu.Unlock()
-	h.cancel(ErrNotHeld)
-	h.p.keepNoMore(h)
-
 	answer := make(chan error, 1)
 	if !h.p.spawn(func(ctx context.Context) { answer <- h.vacate(ctx) }) {
 		return h.fail("release", unsent(ErrClosed))
@@ -275,6 +268,20 @@ func (h *hold) Release(ctx context.Context) error {
 	if err != nil {
 		return h.fail("release", err)
 	}
+	return nil
+}
+
+// beginLeaving ends the hold for its holder, and stops its renewals. If the hold is already over, it returns why.
+func (h *hold) beginLeaving() error {
+	h.mu.Lock()
+	if h.over != nil {
+		defer h.mu.Unlock()
+		return h.over
+	}
+	h.leaving = true
+	h.mu.Unlock()
+	h.cancel(ErrNotHeld)
+	h.p.keepNoMore(h)
 	return nil
 }
 

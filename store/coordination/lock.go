@@ -93,6 +93,7 @@ func (l *Lock) Name() string { return l.name }
 type Held struct {
 	hold
 	fence int64
+	sent  time.Time // when the request left that got it
 }
 
 // Name returns the lock's name.
@@ -150,17 +151,17 @@ func (l *Lock) leave() {
 	l.busy = false
 }
 
-func (l *Lock) contend(ctx context.Context, wait bool) (*Held, error) {
+// newHeld returns a hold with a new token, which has yet to be acquired and started.
+func (l *Lock) newHeld() *Held {
 	h := &Held{hold: hold{p: l.p, kind: kindLock, name: l.name, token: l.p.tokenFor(l.name), lease: l.opts.Lease}}
 	if l.anchor != nil {
 		h.token = l.anchor.slotToken()
 	}
-	var sent time.Time // when the request left that got it
 	h.renewal = func() engine.Statement { return l.p.lockRenew(h.name, h.token, h.lease) }
 	h.vacating = func(why leaving) []engine.Statement {
 		var linger time.Duration
 		if why == released && l.opts.MinHold > 0 {
-			linger = l.opts.MinHold - time.Since(sent)
+			linger = l.opts.MinHold - time.Since(h.sent)
 		}
 		return l.releasing(h.token, linger)
 	}
@@ -169,18 +170,22 @@ func (l *Lock) contend(ctx context.Context, wait bool) (*Held, error) {
 		l.leave()
 		l.p.wakeFirst(h.order())
 	}
+	return h
+}
 
+func (l *Lock) contend(ctx context.Context, wait bool) (*Held, error) {
+	h := l.newHeld()
 	seen := int64(never) // the version at which it may be taken from a dead holder
 	c := contender{
 		p: l.p, queue: h.order(), pause: l.opts.RetryInterval,
 		try: func(ctx context.Context) (bool, error) {
-			sent = time.Now()
+			h.sent = time.Now()
 			res, err := l.p.submit(ctx, h.token, h.order(), []engine.Statement{l.acquiring(h.token, seen)})
 			if err != nil || res[0].Len() == 0 {
 				return false, err
 			}
 			h.fence, _ = res[0].Row(0)[0].Int()
-			return h.start(sent)
+			return h.start(h.sent)
 		},
 		look: func(ctx context.Context) (bool, error) {
 			row, err := l.p.lockRow(ctx, l.name)
@@ -202,7 +207,7 @@ func (l *Lock) contend(ctx context.Context, wait bool) (*Held, error) {
 		return nil, err
 	}
 	if l.opts.KeepAlive {
-		l.p.keep(&h.hold, sent)
+		l.p.keep(&h.hold, h.sent)
 	}
 	return h, nil
 }

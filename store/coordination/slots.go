@@ -66,6 +66,7 @@ type Slots struct {
 	told    time.Time // when it was last said that slots were lost
 	running bool
 	mine    map[part]context.CancelCauseFunc // asks for a slot back; nil once it has
+	leaving map[*anchor][]*Slot              // wait for their release to be sent
 }
 
 // forFleet is what only the fleet's worker can use.
@@ -121,6 +122,7 @@ func (p *Provider) Slots(name string, n int, o SlotsOptions) (*Slots, error) {
 	}
 	s := &Slots{
 		p: p, name: "~" + name, opts: o, n: n, lock: lock, locks: make(map[part]*Lock), mine: make(map[part]context.CancelCauseFunc),
+		leaving: make(map[*anchor][]*Slot),
 	}
 	hidden.Of(s).Run = s.run
 	return s, nil
@@ -318,14 +320,25 @@ func (s *Slots) balance(ctx context.Context) error {
 	} else {
 		free = s.preferred(free)
 	}
+	var alone, set []*Slot
 	for _, p := range free {
-		if missing > 0 && !s.holdsPartOf(p.slot) {
-			s.mine[p] = func(error) {}
-			missing--
-			s.locks[p].anchor = s.anchor
-			slot := &Slot{Number: p.slot, Abandoned: rows[p].token != "", part: p, lock: s.locks[p], anchor: s.anchor}
-			s.tasks.Go(func() { s.takeAlone(ctx, slot) })
+		if missing == 0 || s.holdsPartOf(p.slot) {
+			continue
 		}
+		s.mine[p] = func(error) {}
+		missing--
+		s.locks[p].anchor = s.anchor
+		slot := &Slot{Number: p.slot, Abandoned: rows[p].token != "", part: p, lock: s.locks[p], anchor: s.anchor}
+		// Only a single lock can be taken from a dead holder before its deadline, and the bundle has a check of its own.
+		if rows[p].live || p == bundle {
+			alone = append(alone, slot)
+		} else {
+			set = append(set, slot)
+		}
+	}
+	s.takeEach(ctx, alone)
+	if len(set) > 0 {
+		s.tasks.Go(func() { s.takeSet(ctx, set) })
 	}
 	return nil
 }
@@ -333,7 +346,7 @@ func (s *Slots) balance(ctx context.Context) error {
 // lookAtParts reads the rows of all parts. It frees all whose anchors have ended, also for members that
 // could not do so.
 func (s *Slots) lookAtParts(ctx context.Context) (map[part]lockRow, *liveness, error) {
-	first, last := s.name+"/0", s.name+"/:" // the colon follows the digits
+	first, last := s.lockRange()
 	res, processes, err := s.p.lookTogether(ctx, append(s.partsQuery(first, last), s.p.anchors.query()))
 	if err != nil {
 		return nil, nil, err
@@ -399,6 +412,9 @@ func (s *Slots) preferred(free []part) []part {
 }
 
 func (s *Slots) lockName(p part) string { return s.name + "/" + p.String() }
+
+// lockRange returns the bounds of the names of all parts. The colon follows the digits.
+func (s *Slots) lockRange() (first, last string) { return s.name + "/0", s.name + "/:" }
 
 func (s *Slots) partsQuery(from, to string) []engine.Statement {
 	return []engine.Statement{statement(slotsSQL, s.p.judge(), engine.Text(from), engine.Text(to))}

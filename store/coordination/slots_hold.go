@@ -82,14 +82,6 @@ func (s *Slots) beginIfWanted(t tenure) {
 	s.begin(t.ctx, t.slot, t.done)
 }
 
-// release gives a slot back in the background.
-func (s *Slots) release(ctx context.Context, slot *Slot) {
-	s.tasks.Go(func() {
-		s.released(slot.held.Release(ctx))
-		s.forget(slot)
-	})
-}
-
 // forget lets a later round take the slots again.
 func (s *Slots) forget(slots ...*Slot) {
 	s.mu.Lock()

@@ -111,6 +111,16 @@ func (s *Slots) lineUp(parts, free []part, rows map[part]lockRow) []part {
 	return slices.Concat(free[ahead:], free[:ahead])
 }
 
+// isAnyFractionTaken reports whether a part that is less than a slot has a holder, live or dead.
+func isAnyFractionTaken(rows map[part]lockRow) bool {
+	for p, row := range rows {
+		if p.depth > 0 && row.token != "" {
+			return true
+		}
+	}
+	return false
+}
+
 // awaitOverlapping waits until nobody holds a part that overlaps one which this process has just
 // locked, and reports whether a holder had died. Of two who lock such parts, at least the second sees
 // the first. If both wait they count the members differently, which ends with the next round.

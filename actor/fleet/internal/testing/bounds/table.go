@@ -200,10 +200,11 @@ func cleanUp() []bound {
 func coordinating() []bound {
 	return slices.Concat(
 		byKey(0, "SELECT quorate_rwlocks", "SELECT quorate_elections", "SELECT quorate_schedules", "SELECT quorate_limits", "SELECT quorate_cache", "SELECT quorate_cache_tags"),
-		byKey(1, "INSERT quorate_locks", "DELETE quorate_locks", "INSERT quorate_rwlocks", "UPDATE quorate_rwlocks", "INSERT quorate_rwlock_holders",
+		byKey(1, "DELETE quorate_locks", "INSERT quorate_rwlocks", "UPDATE quorate_rwlocks", "INSERT quorate_rwlock_holders",
 			"INSERT quorate_elections", "UPDATE quorate_elections", "INSERT quorate_schedules", "INSERT quorate_limits", "DELETE quorate_limits", "INSERT quorate_cache", "INSERT quorate_cache_tags"),
 		[]bound{
 			is("SELECT quorate_locks", 2000, 0, "the 64 slots of each definition, with their anchors"),
+			is("INSERT quorate_locks", 512, 64, "the slots of one definition"),
 			is("SELECT json_each", 2000, 0, "the slots of one process").rare(),
 			is("SELECT json_each_text", 2000, 0, "the slots of one process").rare(),
 			is("UPDATE quorate_locks", 2000, 512, "the slots of one process"),

@@ -1,0 +1,170 @@
+package coordination
+
+import (
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Slots of one name that move together are taken or released by one statement. Each still has its own row, token, fence
+// and hold, so other processes see no difference.
+//
+// On PostgreSQL, such a statement is held up if another transaction has locked one of its rows. That includes a
+// deadlock, which is possible if the names of two operations in one request interleave. Nothing is applied then, and
+// each slot continues as a single lock, so that only the locked one waits.
+
+// takeSetSQL takes those locks that are vacant or expired. ?1 and ?2 are the results of packTokens, ?3 is the lease, ?4
+// the new deadline and ?5 the instant. Unlike lockAcquireSQL it never changes a live row, even when it is repeated.
+var takeSetSQL = [...]string{
+	engine.SQLite:     insertSetFrom + `json_each(?1) AS w WHERE true` + takeIfExpired,
+	engine.PostgreSQL: insertSetFrom + `json_each_text(CAST(?1 AS json)) AS w` + takeIfExpired,
+}
+
+const (
+	insertSetFrom = `INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us)
+SELECT w.key,w.value||?2,'',1,1,CAST(?3 AS BIGINT),CAST(?4 AS BIGINT) FROM `
+	takeIfExpired = `
+ON CONFLICT(name) DO UPDATE SET token=excluded.token,fence=quorate_locks.fence+1,version=quorate_locks.version+1,
+lease_us=excluded.lease_us,deadline_us=excluded.deadline_us
+WHERE quorate_locks.deadline_us<=?5 AND quorate_locks.released<>excluded.token`
+
+	vacateRows = `UPDATE quorate_locks SET token='',released=token,version=version+1,deadline_us=0`
+)
+
+// takeSet acquires slots of one anchor that were seen to be vacant or expired, and starts their work.
+func (s *Slots) takeSet(ctx context.Context, slots []*Slot) {
+	for _, slot := range slots {
+		slot.held = slot.lock.newHeld()
+	}
+	ids, suffix := packTokens(holdsOf(slots))
+	sent := time.Now() // The leases count from the first attempt, because a repetition does not renew them.
+	// The key keeps the release below from overtaking the acquisition.
+	key := s.name
+	err := s.writeSet(ctx, key, statement(takeSetSQL[s.p.traits.Dialect],
+		ids, suffix, engine.Int(micros(s.lock.Lease)), s.p.now(s.lock.Lease), s.p.judge()))
+	if engine.HeldUp(err) {
+		s.takeEach(ctx, slots)
+		return
+	}
+	if err != nil && engine.OutcomeOf(err) == engine.NotApplied {
+		s.forget(slots...)
+		return
+	}
+	var res []engine.Result
+	if err == nil {
+		res, err = s.p.reads.do(ctx, "", "", s.partsQuery(s.lockRange()))
+	}
+	if err != nil {
+		s.released(s.vacateSet(context.WithoutCancel(ctx), key, slots))
+		s.forget(slots...)
+		return
+	}
+	s.beginGranted(ctx, slots, s.partRows(res), sent)
+}
+
+// takeEach acquires each slot by a statement of its own, in the background.
+func (s *Slots) takeEach(ctx context.Context, slots []*Slot) {
+	for _, slot := range slots {
+		s.tasks.Go(func() { s.takeAlone(ctx, slot) })
+	}
+}
+
+// beginGranted starts the work in those slots whose tokens are in the rows. The rows were read after the acquisition, so
+// they also show whether anybody may hold an overlapping part: see awaitOverlapping.
+func (s *Slots) beginGranted(ctx context.Context, slots []*Slot, rows map[part]lockRow, sent time.Time) {
+	mayOverlap := isAnyFractionTaken(rows)
+	for _, slot := range slots {
+		held, row := slot.held, rows[slot.part]
+		if row.token != held.token || !row.live {
+			s.forget(slot)
+			continue
+		}
+		held.fence, held.sent = row.fence, sent
+		if isInTime, _ := held.start(sent); !isInTime {
+			held.abandon(unused)
+			s.forget(slot)
+			continue
+		}
+		s.p.keep(&held.hold, sent)
+		if t := s.adopt(ctx, slot); mayOverlap {
+			s.tasks.Go(func() { s.checkAndBegin(t) })
+		} else {
+			s.beginIfWanted(t)
+		}
+	}
+}
+
+// releasePause is how long a release waits for those of other slots.
+const releasePause = 5 * time.Millisecond
+
+// release ends a slot's lease for its holder, and frees its row in the background.
+func (s *Slots) release(ctx context.Context, slot *Slot) {
+	if isOver := slot.held.beginLeaving() != nil; isOver {
+		s.forget(slot)
+		return
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.leaving[slot.anchor] = append(s.leaving[slot.anchor], slot)
+	if len(s.leaving[slot.anchor]) > 1 {
+		return
+	}
+	othersMayFollow := len(s.mine) > 1
+	s.tasks.Go(func() {
+		if othersMayFollow {
+			retry.Sleep(ctx, releasePause)
+		}
+		s.mu.Lock()
+		slots := s.leaving[slot.anchor]
+		delete(s.leaving, slot.anchor)
+		s.mu.Unlock()
+		s.releaseSet(ctx, slots)
+	})
+}
+
+// releaseSet frees the rows of slots of one anchor.
+func (s *Slots) releaseSet(ctx context.Context, slots []*Slot) {
+	err := s.vacateSet(ctx, "", slots)
+	if !engine.HeldUp(err) {
+		s.finishRelease(err, slots...)
+		return
+	}
+	for _, slot := range slots {
+		s.tasks.Go(func() { s.finishRelease(slot.held.Release(ctx), slot) })
+	}
+}
+
+// finishRelease ends the holds even if their release has failed. The anchor's next renewal then frees the tied rows as
+// strays, and the other rows expire.
+func (s *Slots) finishRelease(err error, slots ...*Slot) {
+	s.released(err)
+	for _, slot := range slots {
+		slot.held.end(ErrNotHeld)
+	}
+	s.forget(slots...)
+}
+
+// vacateSet frees the live rows that have the slots' tokens. Their number does not matter: any other row has expired, has
+// another holder or was freed by an earlier attempt, and none of that leaves anything to do.
+func (s *Slots) vacateSet(ctx context.Context, key string, slots []*Slot) error {
+	ids, suffix := packTokens(holdsOf(slots))
+	return s.writeSet(ctx, key, statement(vacateRows+fromPacked[s.p.traits.Dialect]+` AND deadline_us>?3`, ids, suffix, s.p.judge()))
+}
+
+// writeSet sends a statement for a set, and repeats it while its outcome is unknown.
+func (s *Slots) writeSet(ctx context.Context, key string, stmt engine.Statement) error {
+	return persist(ctx, s.p.limit, func(ctx context.Context) error {
+		_, err := s.p.submit(ctx, key, "lock "+s.name+"/", []engine.Statement{stmt})
+		return err
+	})
+}
+
+func holdsOf(slots []*Slot) []*hold {
+	holds := make([]*hold, len(slots))
+	for i, slot := range slots {
+		holds[i] = &slot.held.hold
+	}
+	return holds
+}

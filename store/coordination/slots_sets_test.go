@@ -1,0 +1,111 @@
+package coordination
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+// sent counts the statements of writes that begin with prefix.
+func (e *tap) sent(prefix string) (n int) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	for _, stmt := range slices.Concat(e.execs...) {
+		if strings.HasPrefix(stmt.SQL, prefix) {
+			n++
+		}
+	}
+	return n
+}
+
+// atFirstSet applies the first acquisition of a set after calling before, and answers it with the error from that call.
+func (e *tap) atFirstSet(before func(engine.Statement) error) {
+	e.spoil(func(n int) (error, bool) {
+		e.mu.Lock()
+		first := e.execs[n][0]
+		e.mu.Unlock()
+		if strings.HasPrefix(first.SQL, insertSetFrom) && e.sent(insertSetFrom) == 1 {
+			return before(first), true
+		}
+		return nil, true
+	})
+}
+
+func (f *fixture) areTaken(want int64) {
+	f.Helper()
+	if got := f.number("SELECT count(*) FROM quorate_locks WHERE token<>''"); got != want {
+		f.Errorf("%d rows have a holder, want %d", got, want)
+	}
+}
+
+func TestSlotsMoveInOneStatement(t *testing.T) {
+	inBubble(t, func(f *fixture) {
+		o := newOwners(f.T)
+		stop := f.take(o, "a", f.p, 100)
+		after(time.Second)
+		o.has(100)
+		f.is(stop(), context.Canceled)
+		f.areTaken(0)
+		if takes, updates := f.tap.sent(insertSetFrom), f.tap.sent("UPDATE quorate_locks"); takes != 1 || updates != 1 {
+			f.Errorf("%d acquisitions and %d releases, want one of each", takes, updates)
+		}
+	})
+}
+
+func TestSetLeavesOutASlotThatAnotherHasJustTaken(t *testing.T) {
+	inBubble(t, func(f *fixture) {
+		f.tap.atFirstSet(func(engine.Statement) error {
+			_, err := f.tap.Engine.Exec(f.ctx, []engine.Statement{f.p.lockAcquire("~orders/2", "theirs", time.Hour, never)})
+			return err
+		})
+		o := newOwners(f.T)
+		stop := f.take(o, "a", f.p, 4)
+		after(time.Second)
+		o.has(3)
+		f.is(stop(), context.Canceled)
+		if token, fence, _, _ := f.row("~orders/2"); token != "theirs" || fence != 1 {
+			f.Errorf("the other's row has the token %q and the fence %d", token, fence)
+		}
+	})
+}
+
+func TestRepeatedAcquisitionOfASetChangesNothing(t *testing.T) {
+	inBubble(t, func(f *fixture) {
+		lost := make(chan engine.Statement, 1)
+		f.tap.atFirstSet(func(stmt engine.Statement) error { lost <- stmt; return errLost })
+		o := newOwners(f.T)
+		stop := f.take(o, "a", f.p, 4)
+		late := []engine.Statement{<-lost}
+		after(6 * time.Second)
+		o.has(4)
+		_, err := f.tap.Exec(f.ctx, late)
+		f.ok(err)
+		f.areTied(4)
+		f.is(stop(), context.Canceled)
+		_, err = f.tap.Exec(f.ctx, late)
+		f.ok(err)
+		f.areTaken(0)
+		if fence := f.number("SELECT max(fence) FROM quorate_locks"); fence != 1 {
+			f.Errorf("a slot was taken %d times", fence)
+		}
+	})
+}
+
+func TestSetThatCannotBeConfirmedIsReleased(t *testing.T) {
+	inBubble(t, func(f *fixture) {
+		f.tap.atFirstSet(func(engine.Statement) error { f.tap.blind(errDown); return nil })
+		o := newOwners(f.T)
+		stop := f.take(o, "a", f.p, 4)
+		after(time.Second)
+		o.has()
+		f.areTaken(0)
+		f.tap.blind(nil)
+		after(2 * time.Second)
+		o.has(4)
+		f.is(stop(), context.Canceled)
+	})
+}

@@ -14,9 +14,15 @@ import (
 // the next holder that they were abandoned.
 const (
 	endAnchorSQL = `DELETE FROM quorate_rwlock_holders WHERE ` + lease.IsAnchor + ` AND token=?1 AND (deadline_us<=?2 OR version=?3)`
-	reclaimSQL   = `UPDATE quorate_locks SET version=version+1,deadline_us=0 WHERE name>=?1 AND name<=?2 AND ` + lease.IsTied +
-		` AND ` + lease.AnchorToken + `=?3 AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders WHERE ` + lease.IsAnchor + ` AND token=?3)`
+	slotsOfEnded = slotsOfAnchor + ` AND ` + lease.IsTied +
+		` AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders WHERE ` + lease.IsAnchor + ` AND token=?3)`
 )
+
+var reclaimSQL = [...]string{
+	engine.SQLite: expireSlotsWhere + slotsOfEnded,
+	// A row that another transaction has locked is left for a later round, so that it does not hold up the others.
+	engine.PostgreSQL: expireSlotsWhere + `name=ANY(ARRAY(SELECT name FROM quorate_locks WHERE ` + slotsOfEnded + ` FOR NO KEY UPDATE SKIP LOCKED))`,
+}
 
 var tiedLease, _ = strconv.ParseInt(lease.TiedLease, 10, 64)
 
@@ -48,7 +54,7 @@ func (as *anchors) reclaim(ctx context.Context, first, last string, tokens []str
 			continue
 		}
 		end = append(end, statement(endAnchorSQL, engine.Text(token), as.p.judge(), engine.Int(version)))
-		free = append(free, statement(reclaimSQL, engine.Text(first), engine.Text(last), engine.Text(token)))
+		free = append(free, statement(reclaimSQL[as.p.traits.Dialect], engine.Text(first), engine.Text(last), engine.Text(token)))
 	}
 	as.mu.Unlock()
 	if len(end) == 0 {

@@ -9,20 +9,17 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/testing/bubble"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
-	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
-	"github.com/quorate/quorate/store/postgres"
-	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
 
 // slotOwner is a process that competes for 64 slots. Its writes fail while isDown is set.
 type slotOwner struct {
 	engine.Engine
 	isDown atomic.Bool
+	stop   func()
 
 	held, taken atomic.Int64
 	scans       atomic.Int64 // successful writes that have read a range of slots
@@ -47,9 +44,10 @@ func startSlotOwner(t *testing.T, eng engine.Engine) *slotOwner {
 	must(t, err)
 	slots, err := p.Slots("job", 64, coordination.SlotsOptions{})
 	must(t, err)
+	ctx, cancel := context.WithCancel(t.Context())
 	var running sync.WaitGroup
 	running.Go(func() {
-		_ = slots.Run(t.Context(), func(ctx context.Context, _ *coordination.Slot) {
+		_ = slots.Run(ctx, func(ctx context.Context, _ *coordination.Slot) {
 			o.taken.Add(1)
 			o.held.Add(1)
 			<-ctx.Done()
@@ -57,7 +55,8 @@ func startSlotOwner(t *testing.T, eng engine.Engine) *slotOwner {
 		})
 		_ = p.Close(context.Background())
 	})
-	t.Cleanup(running.Wait)
+	o.stop = func() { cancel(); running.Wait() }
+	t.Cleanup(o.stop)
 	return o
 }
 
@@ -98,27 +97,10 @@ func TestStraySlotsAreFreedInOneStatement(t *testing.T) {
 
 func TestLockedStraySlotDelaysNoOtherSlot(t *testing.T) {
 	testkit.Slow(t)
-	source := postgres.Server(postgrestest.Schema(t))
-	tx, err := harness.OpenEngine(t, source).(engine.Transactor).Begin(t.Context())
-	must(t, err)
-	// The transaction's connection has to stay outside of fake time.
-	proceed, done := make(chan struct{}), make(chan error, 2)
-	defer close(proceed)
-	go func() {
-		<-proceed
-		const keptAndStray = "SELECT name FROM quorate_locks WHERE name IN ('~job/0','~job/63') FOR UPDATE"
-		_, err := tx.Exec(t.Context(), []engine.Statement{{SQL: keptAndStray}})
-		done <- err
-		<-proceed
-		tx.Rollback()
-		done <- nil
-	}()
-	outside := bubble.Outside(t, source)
-	faketime.Test(t, func(t *testing.T) {
-		first, second := strandSlots(t, harness.OpenEngine(t, outside))
+	withLockedSlots(t, func(t *testing.T, eng engine.Engine, toggleLocks func()) {
+		first, second := strandSlots(t, eng)
 		for _, want := range []int64{31, 32} { // with the locks, and after the rollback
-			proceed <- struct{}{}
-			must(t, <-done)
+			toggleLocks()
 			time.Sleep(25 * time.Second)
 			wantSlots(t, first, second, want)
 		}

@@ -1900,6 +1900,16 @@ RETURNING tat,stamp,granted;
 
 -- INSERT quorate_locks
 INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us)
+SELECT w.key,w.value||?2,'',1,1,CAST(?3 AS BIGINT),CAST(?4 AS BIGINT)
+FROM json_each_text(CAST(?1 AS json)) AS w
+ON CONFLICT(name) DO UPDATE
+SET token=excluded.token,fence=quorate_locks.fence+1,version=quorate_locks.version+1,
+lease_us=excluded.lease_us,
+  deadline_us=excluded.deadline_us
+WHERE quorate_locks.deadline_us<=?5 AND quorate_locks.released<>excluded.token;
+
+-- INSERT quorate_locks
+INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us)
 VALUES('~','','',0,1,0,0)
 ON CONFLICT(name) DO UPDATE
 SET version=quorate_locks.version+1;
@@ -2041,16 +2051,20 @@ ON CONFLICT(tenant_id,workspace_id) DO UPDATE
 SET head_seq=quorate_ws_workspaces.head_seq;
 
 -- SELECT json_each_text
-SELECT coalesce(string_agg(DISTINCT l.id,' ' ORDER BY l.id),'') AS tied
-FROM json_each_text(CAST(?2 AS json)) AS w,
-  LATERAL (
-    SELECT substr(quorate_locks.token,1,29) AS id
-    FROM quorate_locks
-    WHERE quorate_locks.name>=w.key
-      AND quorate_locks.name<=w.value
-      AND quorate_locks.deadline_us>=9000000000000000
-      AND substr(quorate_locks.token,31)=?1 OFFSET 0
-  ) AS l;
+SELECT coalesce(string_agg(b.word||':'||b.bits,' ' ORDER BY b.word),'') AS tied
+FROM (
+  SELECT l.n/63 AS word,bit_or(CAST(1 AS BIGINT)<<CAST(l.n%63 AS INTEGER)) AS bits
+  FROM json_each_text(CAST(?2 AS json)) AS w,
+    LATERAL (
+      SELECT CAST(substr(quorate_locks.token,4,26) AS BIGINT) AS n
+      FROM quorate_locks
+      WHERE quorate_locks.name>=w.key
+        AND quorate_locks.name<=w.value
+        AND quorate_locks.deadline_us>=9000000000000000
+        AND substr(quorate_locks.token,31)=?1 OFFSET 0
+    ) AS l
+  GROUP BY 1
+) AS b;
 
 -- SELECT outbox
 SELECT q.n,greatest((SELECT max(seq) FROM outbox WHERE seq>q.n)),false,(extract(epoch FROM clock_timestamp())*1000000)::bigint
@@ -2897,6 +2911,12 @@ END IS NOT NULL
 
 -- UPDATE quorate_locks
 UPDATE quorate_locks
+SET token='',released=token,version=version+1,deadline_us=0
+FROM json_each_text(CAST(?1 AS json)) AS w
+WHERE name=ANY(ARRAY[w.key]) AND token=w.value||?2 AND deadline_us>?3;
+
+-- UPDATE quorate_locks
+UPDATE quorate_locks
 SET token=?4,released=?2,version=version+1,lease_us=?5,deadline_us=?6
 WHERE name=?1 AND token=?2 AND deadline_us>?3;
 
@@ -2919,21 +2939,27 @@ WHERE name=ANY(
 -- UPDATE quorate_locks
 UPDATE quorate_locks
 SET version=version+1,deadline_us=0
-WHERE name>=?1
-  AND name<=?2
-  AND quorate_locks.deadline_us>=9000000000000000
-  AND substr(quorate_locks.token,31)=?3
-  AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders WHERE name='~' AND kind='r' AND token=?3);
+WHERE name=ANY(
+  ARRAY(
+    SELECT name
+    FROM quorate_locks
+    WHERE name>=?1
+      AND name<=?2
+      AND substr(quorate_locks.token,31)=?3
+      AND quorate_locks.deadline_us>=9000000000000000
+      AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders WHERE name='~' AND kind='r' AND token=?3) FOR NO KEY UPDATE SKIP LOCKED
+  )
+);
 
 -- UPDATE quorate_locks
 UPDATE quorate_locks
 SET version=version+1,deadline_us=9000000000000000,lease_us=1000000000000000
-FROM json_each_text(CAST(?3 AS json)) AS w
+FROM json_each_text(CAST(?1 AS json)) AS w
 WHERE name=ANY(ARRAY[w.key])
+  AND token=w.value||?2
   AND EXISTS(SELECT 1 FROM quorate_migrations m WHERE m.component='coordination' AND m.version>=3)
-  AND token=w.value
-  AND deadline_us>?1
-  AND deadline_us<=lease_us+?2;
+  AND deadline_us>?3
+  AND deadline_us<=lease_us+?4;
 
 -- UPDATE quorate_locks
 UPDATE quorate_locks
@@ -2967,9 +2993,9 @@ RETURNING token,deadline_us-?4 AS beyond;
 
 -- UPDATE quorate_rwlock_holders
 UPDATE quorate_rwlock_holders
-SET version=version+1,deadline_us=lease_us+?2
-FROM json_each_text(CAST(?3 AS json)) AS w
-WHERE name=ANY(ARRAY[w.key]) AND kind='r' AND token=w.value AND deadline_us>?1 AND deadline_us<=lease_us+?2;
+SET version=version+1,deadline_us=lease_us+?4
+FROM json_each_text(CAST(?1 AS json)) AS w
+WHERE name=ANY(ARRAY[w.key]) AND token=w.value||?2 AND kind='r' AND deadline_us>?3 AND deadline_us<=lease_us+?4;
 
 -- UPDATE quorate_rwlock_holders
 UPDATE quorate_rwlock_holders
@@ -2980,16 +3006,20 @@ WHERE name='~'
   AND deadline_us>?3
   AND deadline_us<=lease_us+?4
   AND ?5=(
-    SELECT coalesce(string_agg(DISTINCT l.id,' ' ORDER BY l.id),'') AS tied
-    FROM json_each_text(CAST(?2 AS json)) AS w,
-      LATERAL (
-        SELECT substr(quorate_locks.token,1,29) AS id
-        FROM quorate_locks
-        WHERE quorate_locks.name>=w.key
-          AND quorate_locks.name<=w.value
-          AND quorate_locks.deadline_us>=9000000000000000
-          AND substr(quorate_locks.token,31)=?1 OFFSET 0
-      ) AS l
+    SELECT coalesce(string_agg(b.word||':'||b.bits,' ' ORDER BY b.word),'') AS tied
+    FROM (
+      SELECT l.n/63 AS word,bit_or(CAST(1 AS BIGINT)<<CAST(l.n%63 AS INTEGER)) AS bits
+      FROM json_each_text(CAST(?2 AS json)) AS w,
+        LATERAL (
+          SELECT CAST(substr(quorate_locks.token,4,26) AS BIGINT) AS n
+          FROM quorate_locks
+          WHERE quorate_locks.name>=w.key
+            AND quorate_locks.name<=w.value
+            AND quorate_locks.deadline_us>=9000000000000000
+            AND substr(quorate_locks.token,31)=?1 OFFSET 0
+        ) AS l
+      GROUP BY 1
+    ) AS b
   );
 
 -- UPDATE quorate_rwlocks

@@ -1045,6 +1045,17 @@ RETURNING tat,stamp,granted;
 
 -- INSERT quorate_locks
 INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us)
+SELECT w.key,w.value||?2,'',1,1,CAST(?3 AS BIGINT),CAST(?4 AS BIGINT)
+FROM json_each(?1) AS w
+WHERE true
+ON CONFLICT(name) DO UPDATE
+SET token=excluded.token,fence=quorate_locks.fence+1,version=quorate_locks.version+1,
+lease_us=excluded.lease_us,
+  deadline_us=excluded.deadline_us
+WHERE quorate_locks.deadline_us<=?5 AND quorate_locks.released<>excluded.token;
+
+-- INSERT quorate_locks
+INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us)
 VALUES('~','','',0,1,0,0)
 ON CONFLICT(name) DO UPDATE
 SET version=quorate_locks.version+1;
@@ -1186,16 +1197,20 @@ ON CONFLICT(tenant_id,workspace_id) DO UPDATE
 SET head_seq=quorate_ws_workspaces.head_seq;
 
 -- SELECT json_each
-SELECT coalesce(group_concat(l.id,' '),'') AS tied
+SELECT coalesce(group_concat(b.word||':'||b.bits,' '),'') AS tied
 FROM (
-  SELECT DISTINCT substr(quorate_locks.token,1,29) AS id
-  FROM json_each(?2) AS w CROSS JOIN quorate_locks
-  WHERE quorate_locks.name>=w.key
-    AND quorate_locks.name<=w.value
-    AND quorate_locks.deadline_us>=9000000000000000
-    AND substr(quorate_locks.token,31)=?1
+  SELECT l.n/63 AS word,sum(DISTINCT 1<<(l.n%63)) AS bits
+  FROM (
+    SELECT CAST(substr(quorate_locks.token,4,26) AS BIGINT) AS n
+    FROM json_each(?2) AS w CROSS JOIN quorate_locks
+    WHERE quorate_locks.name>=w.key
+      AND quorate_locks.name<=w.value
+      AND quorate_locks.deadline_us>=9000000000000000
+      AND substr(quorate_locks.token,31)=?1
+  ) AS l
+  GROUP BY 1
   ORDER BY 1
-) AS l;
+) AS b;
 
 -- SELECT quorate_cache
 SELECT 1 AS one FROM quorate_cache WHERE 1=0;
@@ -1891,6 +1906,12 @@ END IS NOT NULL
 
 -- UPDATE quorate_locks
 UPDATE quorate_locks
+SET token='',released=token,version=version+1,deadline_us=0
+FROM json_each(?1) AS w
+WHERE name=w.key AND token=w.value||?2 AND deadline_us>?3;
+
+-- UPDATE quorate_locks
+UPDATE quorate_locks
 SET token=?4,released=?2,version=version+1,lease_us=?5,deadline_us=?6
 WHERE name=?1 AND token=?2 AND deadline_us>?3;
 
@@ -1899,8 +1920,8 @@ UPDATE quorate_locks
 SET version=version+1,deadline_us=0
 WHERE name>=?1
   AND name<=?2
-  AND quorate_locks.deadline_us>=9000000000000000
   AND substr(quorate_locks.token,31)=?3
+  AND quorate_locks.deadline_us>=9000000000000000
   AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders WHERE name='~' AND kind='r' AND token=?3);
 
 -- UPDATE quorate_locks
@@ -1914,12 +1935,12 @@ WHERE name>=?1
 -- UPDATE quorate_locks
 UPDATE quorate_locks
 SET version=version+1,deadline_us=9000000000000000,lease_us=1000000000000000
-FROM json_each(?3) AS w
+FROM json_each(?1) AS w
 WHERE name=w.key
+  AND token=w.value||?2
   AND EXISTS(SELECT 1 FROM quorate_migrations m WHERE m.component='coordination' AND m.version>=3)
-  AND token=w.value
-  AND deadline_us>?1
-  AND deadline_us<=lease_us+?2;
+  AND deadline_us>?3
+  AND deadline_us<=lease_us+?4;
 
 -- UPDATE quorate_locks
 UPDATE quorate_locks
@@ -1953,9 +1974,9 @@ RETURNING token,deadline_us-?4 AS beyond;
 
 -- UPDATE quorate_rwlock_holders
 UPDATE quorate_rwlock_holders
-SET version=version+1,deadline_us=lease_us+?2
-FROM json_each(?3) AS w
-WHERE name=w.key AND kind='r' AND token=w.value AND deadline_us>?1 AND deadline_us<=lease_us+?2;
+SET version=version+1,deadline_us=lease_us+?4
+FROM json_each(?1) AS w
+WHERE name=w.key AND token=w.value||?2 AND kind='r' AND deadline_us>?3 AND deadline_us<=lease_us+?4;
 
 -- UPDATE quorate_rwlock_holders
 UPDATE quorate_rwlock_holders
@@ -1966,16 +1987,20 @@ WHERE name='~'
   AND deadline_us>?3
   AND deadline_us<=lease_us+?4
   AND ?5=(
-    SELECT coalesce(group_concat(l.id,' '),'') AS tied
+    SELECT coalesce(group_concat(b.word||':'||b.bits,' '),'') AS tied
     FROM (
-      SELECT DISTINCT substr(quorate_locks.token,1,29) AS id
-      FROM json_each(?2) AS w CROSS JOIN quorate_locks
-      WHERE quorate_locks.name>=w.key
-        AND quorate_locks.name<=w.value
-        AND quorate_locks.deadline_us>=9000000000000000
-        AND substr(quorate_locks.token,31)=?1
+      SELECT l.n/63 AS word,sum(DISTINCT 1<<(l.n%63)) AS bits
+      FROM (
+        SELECT CAST(substr(quorate_locks.token,4,26) AS BIGINT) AS n
+        FROM json_each(?2) AS w CROSS JOIN quorate_locks
+        WHERE quorate_locks.name>=w.key
+          AND quorate_locks.name<=w.value
+          AND quorate_locks.deadline_us>=9000000000000000
+          AND substr(quorate_locks.token,31)=?1
+      ) AS l
+      GROUP BY 1
       ORDER BY 1
-    ) AS l
+    ) AS b
   );
 
 -- UPDATE quorate_rwlocks

@@ -288,3 +288,25 @@ func (f *fixture) storm(seed uint64) {
 	runs.Wait()
 	late.Wait()
 }
+
+// With thousands of slots, the anchor's list may be read before some of the requests that tie them.
+func TestTiedSlotsAreNotRenewedWhileTheirListIsOutstanding(t *testing.T) {
+	bubble(t, func(f *fixture) {
+		workers := f.workers(f.tap.Engine, 1, 1, rangeFrom)
+		after(time.Second)
+		// A stray makes the anchor read its list, which fails.
+		f.foreign(fmt.Sprintf("INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us) "+
+			"SELECT name||'x','%s/'||%s,'',1,1,1,%s FROM quorate_locks WHERE name='~name0/1'", serial(0).id(), lease.AnchorToken, lease.TiedDeadline))
+		workers[0].link.blind(errDown)
+		after(10 * time.Second)
+		if n := workers[0].link.sent("UPDATE quorate_locks"); n != 1 {
+			f.Errorf("%d statements have renewed slots, want the one that ties them", n)
+		}
+		workers[0].link.blind(nil)
+		after(time.Minute)
+		f.eachHolds(workers, rangeFrom)
+		if fence := f.number("SELECT max(fence) FROM quorate_locks"); fence != 1 {
+			f.Errorf("a slot was taken %d times", fence)
+		}
+	})
+}

@@ -184,16 +184,20 @@ func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 		}
 		return
 	}
+	answered := time.Now()
 	var unclear []*hold
 	for i, part := range parts {
 		counted := !stmts[i].Returning
-		if counted && results[i].RowsAffected != int64(len(part)) {
-			unclear = append(unclear, part...)
+		if counted && results[i].RowsAffected != int64(len(part.holds)) {
+			unclear = append(unclear, part.holds...)
 			continue
 		}
 		of := renewals(&results[i])
-		for _, h := range part {
+		for _, h := range part.holds {
 			h.failing.Store(false)
+			if part.ties {
+				h.tie.Load().made.CompareAndSwap(nil, &answered)
+			}
 			if counted {
 				err = h.prolong(sent)
 			} else {
@@ -221,9 +225,15 @@ func (p *Provider) nextRenewal(h *hold, at time.Time) {
 	p.renew.wakeBy(h.due)
 }
 
+// renewalPart is what one statement renews.
+type renewalPart struct {
+	holds []*hold
+	ties  bool // the statement ties them to their anchor
+}
+
 // renewalList returns the statements that renew leases, and which each renews. Where
 // each statement costs much, one renews many locks.
-func (p *Provider) renewalList(due []*hold, count bool) (stmts []engine.Statement, parts [][]*hold) {
+func (p *Provider) renewalList(due []*hold, count bool) (stmts []engine.Statement, parts []renewalPart) {
 	rows := max(1, min(p.traits.RowsPerStatement, (p.traits.MaxParams-2)/2))
 	for len(due) > 0 {
 		n, counted, tying := 1, count && isSlot(due[0].name) && due[0].anchor == nil, due[0].toTie()
@@ -250,7 +260,7 @@ func (p *Provider) renewalList(due []*hold, count bool) (stmts []engine.Statemen
 		default:
 			stmts = append(stmts, p.lockRenewMany(due[:n]))
 		}
-		parts = append(parts, due[:n])
+		parts = append(parts, renewalPart{holds: due[:n], ties: counted && tying})
 		due = due[n:]
 	}
 	return stmts, parts

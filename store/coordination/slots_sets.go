@@ -4,7 +4,6 @@ import (
 	"context"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -96,10 +95,10 @@ func (s *Slots) beginGranted(ctx context.Context, slots []*Slot, rows map[part]l
 	}
 }
 
-// releasePause is how long a release waits for those of other slots.
-const releasePause = 5 * time.Millisecond
+// A release waits up to releaseWait for the other slots that are being given back, and looks for them at each releasePoll.
+const releaseWait, releasePoll = 100 * time.Millisecond, 5 * time.Millisecond
 
-// release ends a slot's lease for its holder, and frees its row in the background.
+// release ends a slot's lease for its holder, and frees its row in the background. ctx is that of Run.
 func (s *Slots) release(ctx context.Context, slot *Slot) {
 	if isOver := slot.held.beginLeaving() != nil; isOver {
 		s.forget(slot)
@@ -108,20 +107,32 @@ func (s *Slots) release(ctx context.Context, slot *Slot) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.leaving[slot.anchor] = append(s.leaving[slot.anchor], slot)
-	if len(s.leaving[slot.anchor]) > 1 {
-		return
+	if len(s.leaving[slot.anchor]) == 1 {
+		s.tasks.Go(func() { s.releaseSet(context.WithoutCancel(ctx), s.gatherLeaving(ctx, slot.anchor)) })
 	}
-	othersMayFollow := len(s.mine) > 1
-	s.tasks.Go(func() {
-		if othersMayFollow {
-			retry.Sleep(ctx, releasePause)
-		}
-		s.mu.Lock()
-		slots := s.leaving[slot.anchor]
-		delete(s.leaving, slot.anchor)
-		s.mu.Unlock()
-		s.releaseSet(ctx, slots)
-	})
+}
+
+// gatherLeaving returns the next set of an anchor's slots to release.
+func (s *Slots) gatherLeaving(ctx context.Context, a *anchor) []*Slot {
+	for began := time.Now(); s.areMoreLeaving(ctx, a) && time.Since(began) < releaseWait; {
+		time.Sleep(releasePoll)
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	slots := s.leaving[a]
+	delete(s.leaving, a)
+	return slots
+}
+
+// areMoreLeaving reports whether slots outside the anchor's next set are being given back. All are once ctx has ended.
+func (s *Slots) areMoreLeaving(ctx context.Context, a *anchor) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	staying := 0
+	if ctx.Err() == nil {
+		staying = s.kept()
+	}
+	return len(s.mine) > staying+len(s.leaving[a])
 }
 
 // releaseSet frees the rows of slots of one anchor.

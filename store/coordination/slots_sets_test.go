@@ -109,3 +109,27 @@ func TestSetThatCannotBeConfirmedIsReleased(t *testing.T) {
 		f.is(stop(), context.Canceled)
 	})
 }
+
+func TestReleaseWaitsOnlyBrieflyForBusySlots(t *testing.T) {
+	bubble(t, func(f *fixture) {
+		finishing := []time.Duration{0, 20 * time.Millisecond, 40 * time.Millisecond, time.Second}
+		s, err := f.p.Slots("orders", len(finishing), SlotsOptions{})
+		f.ok(err)
+		ctx, cancel := context.WithCancel(f.ctx)
+		ended := make(chan error)
+		go func() {
+			ended <- s.Run(ctx, func(ctx context.Context, slot *Slot) {
+				<-ctx.Done()
+				after(finishing[slot.Number])
+			})
+		}()
+		after(time.Second)
+		cancel()
+		after(200 * time.Millisecond)
+		f.areTaken(1)
+		f.is(<-ended, context.Canceled)
+		if n := f.tap.sent(vacateRows); n != 2 {
+			f.Errorf("%d releases, want one for the busy slot and one for the others", n)
+		}
+	})
+}

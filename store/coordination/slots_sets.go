@@ -87,7 +87,8 @@ func (s *Slots) beginGranted(ctx context.Context, slots []*Slot, rows map[part]l
 			continue
 		}
 		s.p.keep(&held.hold, sent)
-		if t := s.adopt(ctx, slot); mayOverlap {
+		t := s.adopt(ctx, slot)
+		if mayOverlap {
 			s.tasks.Go(func() { s.checkAndBegin(t) })
 		} else {
 			s.beginIfWanted(t)

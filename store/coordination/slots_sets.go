@@ -2,6 +2,8 @@ package coordination
 
 import (
 	"context"
+	"slices"
+	"sync"
 	"time"
 
 	"github.com/quorate/quorate/store/engine"
@@ -30,10 +32,16 @@ lease_us=excluded.lease_us,deadline_us=excluded.deadline_us
 WHERE quorate_locks.deadline_us<=?5 AND quorate_locks.released<>excluded.token`
 
 	vacateRows = `UPDATE quorate_locks SET token='',released=token,version=version+1,deadline_us=0`
+	// A token in an expired row tells the next holder that the slot was abandoned.
+	abandonRows = `UPDATE quorate_locks SET released=token,version=version+1,deadline_us=0`
 )
 
 // takeSet acquires slots of one anchor that were seen to be vacant or expired, and starts their work.
 func (s *Slots) takeSet(ctx context.Context, slots []*Slot) {
+	if s.p.usable() != nil {
+		s.forget(slots...)
+		return
+	}
 	for _, slot := range slots {
 		slot.held = slot.lock.newHeld()
 	}
@@ -56,11 +64,20 @@ func (s *Slots) takeSet(ctx context.Context, slots []*Slot) {
 		res, err = s.p.reads.do(ctx, "", "", s.partsQuery(s.lockRange()))
 	}
 	if err != nil {
-		s.released(s.vacateSet(context.WithoutCancel(ctx), key, slots))
-		s.forget(slots...)
+		s.undoSet(context.WithoutCancel(ctx), key, slots)
 		return
 	}
 	s.beginGranted(ctx, slots, s.partRows(res), sent)
+}
+
+// undoSet frees slots whose acquisition could not be confirmed. Nobody has worked in them, so those that were abandoned
+// must still look abandoned to their next holder.
+func (s *Slots) undoSet(ctx context.Context, key string, slots []*Slot) {
+	clean := slices.DeleteFunc(slices.Clone(slots), func(slot *Slot) bool { return slot.Abandoned })
+	abandoned := slices.DeleteFunc(slices.Clone(slots), func(slot *Slot) bool { return !slot.Abandoned })
+	s.released(s.vacateSet(ctx, key, vacateRows, clean))
+	s.released(s.vacateSet(ctx, key, abandonRows, abandoned))
+	s.forget(slots...)
 }
 
 // takeEach acquires each slot by a statement of its own, in the background.
@@ -108,8 +125,20 @@ func (s *Slots) release(ctx context.Context, slot *Slot) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.leaving[slot.anchor] = append(s.leaving[slot.anchor], slot)
-	if len(s.leaving[slot.anchor]) == 1 {
-		s.tasks.Go(func() { s.releaseSet(context.WithoutCancel(ctx), s.gatherLeaving(ctx, slot.anchor)) })
+	if len(s.leaving[slot.anchor]) > 1 {
+		return
+	}
+	// Both Run and the provider's Close wait for a release that has begun.
+	s.tasks.Add(1)
+	isOpen := s.p.spawn(func(sending context.Context) {
+		defer s.tasks.Done()
+		s.releaseSet(sending, s.gatherLeaving(ctx, slot.anchor))
+	})
+	if !isOpen {
+		go func() {
+			defer s.tasks.Done()
+			s.finishRelease(unsent(ErrClosed), s.gatherLeaving(ctx, slot.anchor)...)
+		}()
 	}
 }
 
@@ -138,14 +167,16 @@ func (s *Slots) areMoreLeaving(ctx context.Context, a *anchor) bool {
 
 // releaseSet frees the rows of slots of one anchor.
 func (s *Slots) releaseSet(ctx context.Context, slots []*Slot) {
-	err := s.vacateSet(ctx, "", slots)
+	err := s.vacateSet(ctx, "", vacateRows, slots)
 	if !engine.HeldUp(err) {
 		s.finishRelease(err, slots...)
 		return
 	}
+	var singles sync.WaitGroup
 	for _, slot := range slots {
-		s.tasks.Go(func() { s.finishRelease(slot.held.Release(ctx), slot) })
+		singles.Go(func() { s.finishRelease(slot.held.vacate(ctx), slot) })
 	}
+	singles.Wait()
 }
 
 // finishRelease ends the holds even if their release has failed. The anchor's next renewal then frees the tied rows as
@@ -160,15 +191,18 @@ func (s *Slots) finishRelease(err error, slots ...*Slot) {
 
 // vacateSet frees the live rows that have the slots' tokens. Their number does not matter: any other row has expired, has
 // another holder or was freed by an earlier attempt, and none of that leaves anything to do.
-func (s *Slots) vacateSet(ctx context.Context, key string, slots []*Slot) error {
+func (s *Slots) vacateSet(ctx context.Context, key, update string, slots []*Slot) error {
+	if len(slots) == 0 {
+		return nil
+	}
 	ids, suffix := packTokens(holdsOf(slots))
-	return s.writeSet(ctx, key, statement(vacateRows+fromPacked[s.p.traits.Dialect]+` AND deadline_us>?3`, ids, suffix, s.p.judge()))
+	return s.writeSet(ctx, key, statement(update+fromPacked[s.p.traits.Dialect]+` AND deadline_us>?3`, ids, suffix, s.p.judge()))
 }
 
 // writeSet sends a statement for a set, and repeats it while its outcome is unknown.
 func (s *Slots) writeSet(ctx context.Context, key string, stmt engine.Statement) error {
 	return persist(ctx, s.p.limit, func(ctx context.Context) error {
-		_, err := s.p.submit(ctx, key, "lock "+s.name+"/", []engine.Statement{stmt})
+		_, err := s.p.writes.do(ctx, key, "lock "+s.name+"/", []engine.Statement{stmt})
 		return err
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -131,5 +132,56 @@ func TestReleaseWaitsOnlyBrieflyForBusySlots(t *testing.T) {
 		if n := f.tap.sent(vacateRows); n != 2 {
 			f.Errorf("%d releases, want one for the busy slot and one for the others", n)
 		}
+	})
+}
+
+func TestSetThatCannotBeConfirmedStaysAbandoned(t *testing.T) {
+	inBubble(t, func(f *fixture) {
+		_, err := f.tap.Engine.Exec(f.ctx, []engine.Statement{f.p.lockAcquire("~orders/1", "dead", time.Second, never)})
+		f.ok(err)
+		after(2 * time.Second)
+		f.tap.atFirstSet(func(engine.Statement) error { f.tap.blind(errDown); return nil })
+		taken, stop := f.runTwoSlots()
+		after(time.Second)
+		f.tap.blind(nil)
+		for range 2 {
+			if slot := <-taken; slot.Abandoned != (slot.Number == 1) {
+				f.Errorf("slot %d: Abandoned is %t", slot.Number, slot.Abandoned)
+			}
+		}
+		stop()
+	})
+}
+
+// runTwoSlots passes on each slot that it gets. The work in slot 1 takes a second to stop.
+func (f *fixture) runTwoSlots() (_ <-chan *Slot, stop func()) {
+	s, err := f.p.Slots("orders", 2, SlotsOptions{})
+	f.ok(err)
+	ctx, cancel := context.WithCancel(f.ctx)
+	taken, ended := make(chan *Slot, 2), make(chan error)
+	go func() {
+		ended <- s.Run(ctx, func(ctx context.Context, slot *Slot) {
+			taken <- slot
+			<-ctx.Done()
+			time.Sleep(time.Duration(slot.Number) * time.Second)
+		})
+	}()
+	return taken, func() {
+		cancel()
+		<-ended
+	}
+}
+
+func TestCloseWaitsForTheReleaseOfASet(t *testing.T) {
+	bubble(t, func(f *fixture) {
+		_, stop := f.runTwoSlots()
+		after(time.Second)
+		f.areTaken(2)
+		var stopping sync.WaitGroup
+		stopping.Go(stop)
+		after(releaseWait / 2)
+		f.ok(f.p.Close(f.ctx))
+		f.areTaken(1)
+		stopping.Wait()
 	})
 }

@@ -124,7 +124,7 @@ func (p *Provider) Slots(name string, n int, o SlotsOptions) (*Slots, error) {
 		p: p, name: "~" + name, opts: o, n: n, lock: lock, locks: make(map[part]*Lock), mine: make(map[part]context.CancelCauseFunc),
 		leaving: make(map[*anchor][]*Slot),
 	}
-	hidden.Of(s).Run = s.run
+	hidden.Of(&s.forFleet).Run = s.run
 	return s, nil
 }
 

@@ -184,8 +184,10 @@ func TestJobsOfABacklogDoNotBeginOnceTheyAreTerminated(t *testing.T) {
 		sendWork(t, other, 0, 7000)
 		harness.Run(t, worker)
 		d.await(t, 50)
-		here := applyToAll(t, worker, (*fleet.Fleet).Terminate, 0, 300, 10)
+		// heardWithin does not hold at every moment: about a second after its start, the worker can be 200 ms later. The
+		// other process acts first, so that its moment does not depend on how long the worker's own calls take.
 		elsewhere := applyToAll(t, other, (*fleet.Fleet).Terminate, 5, 300, 10)
+		here := applyToAll(t, worker, (*fleet.Fleet).Terminate, 0, 300, 10)
 		d.await(t, 300)
 		for n, returned := range here {
 			d.wantNoneAfter(t, n, returned)

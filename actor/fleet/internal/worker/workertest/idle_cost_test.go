@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 	"runtime"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -69,13 +70,15 @@ func workerCosts(t *testing.T, eng engine.Engine, definitions int) map[string]in
 	return costs
 }
 
-// goroutinesInBubble leaves out the goroutines of other tests, which run in parallel.
+// goroutinesInBubble leaves out the goroutines of other tests, which run in parallel. It also leaves out those of HTTP
+// connections, whose number depends on how many requests have happened to overlap.
 func goroutinesInBubble() (n int64) {
 	synctest.Wait()
 	stacks := make([]byte, 32<<20)
-	bubbles := bubbleOfGoroutine.FindAllString(string(stacks[:runtime.Stack(stacks, true)]), -1)
-	for _, bubble := range bubbles {
-		if bubble == bubbles[0] { // The caller's stack comes first.
+	all := string(stacks[:runtime.Stack(stacks, true)])
+	ours := bubbleOfGoroutine.FindString(all) // The caller's stack comes first.
+	for stack := range strings.SplitSeq(all, "\n\n") {
+		if bubbleOfGoroutine.FindString(stack) == ours && !strings.Contains(stack, "created by net/http.") {
 			n++
 		}
 	}

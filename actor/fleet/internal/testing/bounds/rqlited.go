@@ -45,7 +45,7 @@ func RunOnRqlited(t *testing.T, connect func(urls []string) engine.Source, sizes
 	}
 	changed := func() (problems []string) {
 		for sql, plan := range sent.plans(w.ctx, ask) {
-			if plan != measured[sql] {
+			if !isCoveredBy(plan, measured[sql]) {
 				problems = append(problems, fmt.Sprintf("%s\nhas the plan\n%s\nbut its work was measured with\n%s", sql, plan, measured[sql]))
 			}
 		}
@@ -76,6 +76,19 @@ func RunOnRqlited(t *testing.T, connect func(urls []string) engine.Source, sizes
 			t.Errorf("%s has changed no plan, so this test shows nothing", gather)
 		}
 	}
+}
+
+// isCoveredBy reports whether a plan has the steps of the measured one. It may omit sorts, because some releases of
+// SQLite see that an index already gives the order.
+func isCoveredBy(plan, measured string) bool {
+	for step := range strings.Lines(measured) {
+		rest, hasStep := strings.CutPrefix(plan, step)
+		if !hasStep && strings.TrimSpace(step) != "USE TEMP B-TREE FOR ORDER BY" {
+			return false
+		}
+		plan = rest
+	}
+	return plan == ""
 }
 
 // sampling keeps a statement for each text.

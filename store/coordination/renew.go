@@ -79,7 +79,8 @@ func (p *Provider) renewals(ctx context.Context) {
 		case wake == nil:
 			return
 		case len(due) > 0:
-			p.tasks.Go(func() { p.renewAll(heldup.With(ctx, heldup.Stage{Batch: true}, nil), due, true) })
+			stage := heldup.Stage{Batch: true, Divisible: len(due) > 1}
+			p.tasks.Go(func() { p.renewAll(heldup.With(ctx, stage, nil), due, true) })
 			continue
 		}
 		timer.Reset(wait)

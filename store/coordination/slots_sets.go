@@ -202,7 +202,8 @@ func (s *Slots) vacateSet(ctx context.Context, key, update string, slots []*Slot
 // writeSet sends a statement for a set, and repeats it while its outcome is unknown.
 func (s *Slots) writeSet(ctx context.Context, key string, stmt engine.Statement) error {
 	return persist(ctx, s.p.limit, func(ctx context.Context) error {
-		_, err := s.p.writes.do(ctx, key, "lock "+s.name+"/", []engine.Statement{stmt})
+		set := &operation{order: "lock " + s.name + "/", stmts: []engine.Statement{stmt}, isSet: true}
+		_, err := s.p.writes.doOperation(ctx, key, set)
 		return err
 	})
 }

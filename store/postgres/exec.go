@@ -79,7 +79,8 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 		}
 		allowed = e.lanes.now(allowed)
 		limited := allowed
-		if allowed == firstTry && e.pool.servers[0].local["lock_timeout"] != "" {
+		mustNotWait := allowed == firstTry || stage.Divisible
+		if mustNotWait && e.pool.servers[0].local["lock_timeout"] != "" {
 			limited.lock = 200 * time.Millisecond // that of the connection string is for writes that wait alone
 		}
 		limited.lock = max(limited.lock, crowdedLock)

@@ -46,6 +46,9 @@ type Stage struct {
 	// Batch tells that the request serves many callers, and that its sender has few such under way.
 	// It does not queue behind the requests of single callers.
 	Batch bool
+	// Divisible marks a [Direct] request that its sender divides if it is held up. It waits only briefly for a lock,
+	// even if the user has configured a longer wait.
+	Divisible bool
 	// Patient tells that the writes wait however many others do. Their caller would have to send them
 	// again, and could not keep their order.
 	Patient bool

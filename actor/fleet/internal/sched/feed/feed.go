@@ -145,6 +145,7 @@ type slot struct {
 	definition string
 	has        func(execution string) bool // others may own a part of it
 	scan       *scan
+	index      int   // in scan.slots
 	added      int64 // the last read that began before
 	// workedAt is the latest time at which this process, or an earlier owner, may have stored one of its executions.
 	workedAt time.Time
@@ -176,7 +177,7 @@ func (f *Feed) Add(now time.Time, definition string, id int64, has func(executio
 func (f *Feed) Remove(id int64) {
 	s := f.slots[id]
 	delete(f.slots, id)
-	s.scan.slots = slices.DeleteFunc(s.scan.slots, func(other *slot) bool { return other == s })
+	s.scan.remove(s)
 	f.backlogs = slices.DeleteFunc(f.backlogs, func(b *scan) bool { return len(b.slots) == 0 })
 }
 
@@ -191,12 +192,12 @@ func (f *Feed) Throttle(definition string) {
 // setAside gives the live slots of a definition a scan of their own. It returns nil if there are none.
 func (f *Feed) setAside(definition string) *scan {
 	b := &scan{definition: definition, done: f.live.done, at: f.live.done}
-	f.live.slots = slices.DeleteFunc(f.live.slots, func(s *slot) bool {
+	for _, s := range slices.Backward(f.live.slots) { // A removal moves only a slot that this loop has passed.
 		if s.definition == definition {
+			f.live.remove(s)
 			b.add(s)
 		}
-		return s.scan == b
-	})
+	}
 	if len(b.slots) == 0 {
 		return nil
 	}

@@ -29,8 +29,16 @@ type scan struct {
 }
 
 func (s *scan) add(slot *slot) {
-	slot.scan = s
+	slot.scan, slot.index = s, len(s.slots)
 	s.slots = append(s.slots, slot)
+}
+
+// remove moves the last slot into the gap. It must take constant time, because a worker that stops removes thousands of slots.
+func (s *scan) remove(slot *slot) {
+	last := len(s.slots) - 1
+	moved := s.slots[last]
+	s.slots[slot.index], moved.index = moved, slot.index
+	s.slots = slices.Delete(s.slots, last, last+1)
 }
 
 // isNew reports whether a backlog has slots that were just gained, and has not been read yet.

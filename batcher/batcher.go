@@ -35,7 +35,8 @@ type Config[T any] struct {
 	MaxBytes int
 
 	// MaxPending is the maximum number of items that are queued or in flight. The default is
-	// 16,384. A quarter of MaxPending and of MaxPendingBytes is reserved for small items.
+	// 16,384. A quarter of MaxPending and of MaxPendingBytes is reserved for small items, whose
+	// size is at most 1/64 of MaxBytes.
 	MaxPending int
 
 	// MaxPendingBytes is the maximum total size of the items that are queued or in flight. A larger
@@ -58,10 +59,11 @@ type Config[T any] struct {
 	// promptly, because Close waits for it.
 	Flush func(ctx context.Context, batch []*Ticket[T])
 
-	// Skip, if set, can discard queued items that an earlier item has made obsolete. After earlier
-	// has been flushed, Skip is called with the next queued item of the same key. If it returns an
-	// error, next is passed to Drop with that error, and Skip is called for the following item,
-	// with the dropped item as earlier. The batcher holds no lock during the call.
+	// Skip, if set, can discard queued items that a previous item has made obsolete. After a flush,
+	// it is called with a flushed item (earlier) and the next queued item with the same key (next).
+	// Return nil to keep the queued item, or an error to pass it to Drop with that error. After a
+	// drop, Skip is called again with the dropped item and its successor. The batcher holds no lock
+	// during the call.
 	Skip func(next, earlier *Ticket[T]) error
 
 	// Drop, if set, is called for each accepted item that will never be flushed. The error is
@@ -328,8 +330,9 @@ func (b *Batcher[T]) makeReady(t *Ticket[T]) {
 // never be flushed, even if t had been dropped earlier. It returns false if t has already been
 // passed to Flush.
 //
-// If t has not been accepted yet, Withdraw returns true and does not call Drop. The submission then
-// fails with [ErrWithdrawn] at the point where it would have been accepted.
+// If t has not entered the queue yet, for example because [Batcher.Submit] is waiting for room,
+// Withdraw returns true and does not call Drop. The submission is not interrupted, but fails with
+// [ErrWithdrawn] once there is room.
 func (b *Batcher[T]) Withdraw(t *Ticket[T], err error) bool {
 	if b.withdraw(t, err) {
 		return true

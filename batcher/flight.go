@@ -182,9 +182,11 @@ func (b *Batcher[T]) settle(f *flight[T], alive bool) {
 	}
 }
 
-// Detach lets Flush return before t, a slow item of its batch, has finished, so that the next batch
-// can start. Call it only from Flush. The item stays in flight, and later items with its key keep
-// waiting, until you call done. Call done exactly once. Close waits for that call.
+// Detach keeps one slow item from delaying later batches. Call it only from [Config.Flush], with
+// the item's ticket t. Flush can then return while you finish the item in another goroutine.
+//
+// Call done exactly once, when the item has finished. Until then, the item stays in flight, and
+// both [Batcher.Close] and later items with the same key wait for it.
 func (b *Batcher[T]) Detach(t *Ticket[T]) (done func()) {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -92,11 +92,13 @@ func (b *Batcher[T]) expect(f *flight[T]) (from, target int, d time.Duration) {
 	return from, min(from+n-n/16, b.cfg.MaxItems), d
 }
 
-// ResultsComing is an optional hint that Flush is about to deliver results to its callers. Call it
-// from Flush, at most once, with the slice that Flush received.
+// ResultsComing is an optional hint that can shorten the pause between batches. Call it from
+// [Config.Flush], at most once, just before you deliver results to the goroutines that submitted
+// the items. batch must be the slice that Flush received.
 //
-// After a flush, the batcher may wait briefly for those callers to submit again. With the hint, it
-// also counts the callers that do so before Flush returns, and does not wait for them needlessly.
+// Those goroutines often submit again as soon as they have a result, so after a flush the batcher
+// may wait briefly for their next items. With the hint, it starts counting those items at this call
+// instead of when Flush returns, and so does not wait for items that are already queued.
 func (b *Batcher[T]) ResultsComing(batch []*Ticket[T]) {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -138,15 +138,18 @@ func WithAttemptTimeout(d time.Duration) Option {
 	return func(o *options) { o.attemptTimeout = d }
 }
 
-// WithMaxResponse limits the size of one HTTP response from rqlite. The default is 256 MiB. The
-// decoded rows may use the same amount of memory again. A larger response fails with
-// [engine.ErrTooLarge]. The response to your own query may be three times as long, because its
-// blobs are sent as lists of numbers.
+// WithMaxResponse limits the size of one HTTP response from rqlite. The default is 256 MiB. A
+// larger response fails with [engine.ErrTooLarge]. The decoded rows have a separate memory limit of
+// the same size. For your own SQL queries, the HTTP response may be three times the limit, because
+// their blobs are sent as lists of numbers.
 //
-// The store reads large states, events, spawns and trace steps in requests of about 16 MiB, which costs round trips within
-// its time limit. If the server's SQLite is older than 3.43, it logs a warning and does not split its reads. A page over
-// 256 MiB fails with store.ErrTooLarge: lower its Limit. Reads of workspaces and of the cache are bounded only by this
-// option.
+// Independently of this option, the store splits reads of large states, events, spawns and trace
+// steps into requests of about 16 MiB. The extra round trips count towards the store's time limit.
+// If one page of results exceeds 256 MiB, the read fails with store.ErrTooLarge, and you should
+// lower the query's Limit. If the server's SQLite is older than 3.43, the store logs a warning and
+// does not split its reads.
+//
+// The size of reads from workspaces and from the cache is limited only by this option.
 func WithMaxResponse(bytes int64) Option {
 	return func(o *options) { o.maxResponse = bytes }
 }

@@ -31,8 +31,9 @@ type Backlog struct {
 	// events of suspended executions, events whose handler is running within its timeout, and
 	// events that wait behind a retrying event of the same execution.
 	//
-	// If 1,000 ignored or retrying events come first, DueSince is taken from a sample. Only the
-	// 1,000 oldest overdue timers across all definitions are considered.
+	// With a large backlog, DueSince is an estimate. If the definition's first 1,000 events are all
+	// ignored or retrying, only a sample of the later events is examined. Of the overdue timers,
+	// only the oldest 1,000 across all definitions are sure to be examined.
 	DueSince time.Time `json:",omitzero"`
 	// DueExecution is the execution id of the oldest due event. It is empty if that event is a
 	// timer, or if no event is due.
@@ -63,8 +64,9 @@ func definitionsIn(rows string) engine.Statement {
 // each definition that has either, sorted by DefinitionID. It takes three reads, or a few more if a
 // backlog is large. It returns the same errors as [Store.List].
 //
-// rqlite cannot record the arrival time of events that other services insert. On rqlite, Backlogs
-// therefore fills in the missing times that it finds, if it has permission to write.
+// On rqlite, Backlogs may also write. Events that other services insert directly into the inbox may
+// have no arrival time, which [Backlog.DueSince] needs. When Backlogs finds such events, it sets
+// their arrival time to the current time, if it has permission to write.
 func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 	now := engine.Int(clock.Now(s.eng).UnixMilli())
 	until := engine.Text(inboxrow.Until(clock.Now(s.eng)))

@@ -10,8 +10,8 @@ import (
 // Like an [Execution], it preserves the JSON that it was decoded from. A stored value of the wrong
 // type reads as the field's zero value, and is preserved until you set the field.
 type Child struct {
-	// RootPath is the state at which the child starts: see [Execution.RootPath]. A fleet stores the
-	// name of the child's definition here.
+	// RootPath is the name of the child's definition, if a fleet created the child. Programs that
+	// run state machines store the child's initial state here instead: see [Execution.RootPath].
 	RootPath string
 	// Finished reports whether the child has ended.
 	Finished bool
@@ -19,7 +19,8 @@ type Child struct {
 	Outcome string
 	// Result is the child's output.
 	Result Object
-	// Submachine reports whether the child runs a separate definition that the parent invoked.
+	// Submachine reports whether the child runs a definition of its own, rather than a part of its
+	// parent's state machine. A fleet sets it for every child that it creates.
 	Submachine bool
 	// Key is the application's name for the child, or "".
 	Key string

@@ -71,8 +71,9 @@ type Commit struct {
 	// only when the execution is created.
 	Labels []Label
 
-	// Children are child rows to store. Each replaces any existing row with the same Position. They
-	// count towards [Limits.MaxCommit], but not towards [Limits.MaxRows].
+	// Children stores this execution's records of its child executions, for [Store.Children] to
+	// read. Each replaces any existing record with the same [ChildRow.Position]. They count towards
+	// [Limits.MaxCommit], but not towards [Limits.MaxRows].
 	Children []ChildRow
 
 	statements []appsql.Statement // see Exec
@@ -195,8 +196,9 @@ type InboxEntry struct {
 	// Attempts is the number of failed attempts to handle the event. Error is the latest error.
 	Attempts int
 	Error    string
-	// Crashes counts attempts that were recorded as started but never ended. A crash that this
-	// event probably caused counts several times.
+	// Crashes is the score by which a fleet detects an event whose handler crashes the process. An
+	// attempt that was recorded as started but never ended adds 1, or 3 if this event probably
+	// caused the crash.
 	Crashes int `json:",omitempty"`
 	// ExhaustedAfter is the number of attempts after which the fleet gave up and passed the event
 	// to its OnFailure handler, or 0. ExhaustedBy is the error of the last of those attempts.
@@ -210,9 +212,9 @@ type InboxEntry struct {
 	RetryAt time.Time
 	// Parked reports whether the event is a dead letter, which waits to be replayed or discarded.
 	Parked bool
-	// Passed reports that the process which owns the execution cannot handle the event, and has
-	// left it to other processes. A query whose Slots include -1 returns such events from all
-	// slots.
+	// Passed reports that the event has been delegated: processes other than the execution's owner
+	// may handle it, for example because the owner has no handler or no free worker for it. To read
+	// the delegated events of all slots, include -1 in [InboxQuery.Slots].
 	Passed bool
 	// Replayed reports whether [Store.Replay] has requeued the event.
 	Replayed bool `json:",omitempty"`

@@ -79,12 +79,14 @@ func (s *Store) delete(ctx context.Context, e *Execution, sparesFailedJobs bool)
 //
 // Purge deletes the same data as [Store.Delete], but keeps:
 //
-//   - executions whose finish time is unknown, or that have a parked cancellation request;
-//   - executions that a fleet may start again, while an event is waiting for them;
-//   - parked events other than timers, which still await an operator's decision;
-//   - replies and the keys of [Store.PrepareSendOnce] until they expire, because senders may still
-//     retry;
-//   - earlier failed jobs with the same id, unless q also selects [StatusFailed].
+//   - executions whose finish time is unknown;
+//   - executions with a cancellation request that is parked (has become a dead letter);
+//   - executions with a waiting event that may restart them, for example under fleet.WithReuse;
+//   - parked events, because they await an operator's decision (parked timers are deleted);
+//   - unexpired replies (see [Reply]) and deduplication keys (see [Store.PrepareSendOnce]), because
+//     senders may still retry;
+//   - the records of failed jobs that ran earlier under the same id, unless q also selects
+//     [StatusFailed].
 //
 // If the database refuses to delete one execution, Purge still deletes and counts the others, and
 // the error names that execution. Other errors are the same as for [Store.Delete].

@@ -51,9 +51,10 @@ type ConflictError struct {
 	// Expected is the version that the commit was based on, or 0 if it tried to create the
 	// execution.
 	Expected int64
-	// Found is the stored version, or [NoVersion] if the execution does not exist. Found can equal
-	// Expected if a competing commit wrote that version, instead of the commit that this one was
-	// based on.
+	// Found is the stored version, or [NoVersion] if the execution does not exist.
+	//
+	// Found can equal Expected. For example, you build a commit on a pending commit that should
+	// write version 5 (see [Write.Next]), but another writer stores its own version 5 first.
 	Found int64
 
 	token string // of the row at version Found, if it was read

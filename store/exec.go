@@ -60,8 +60,9 @@ import (
 // sqlite3.AutoExtension before you open the store. Pragmas and functions that you pass only to
 // driver.Open do not apply to this connection.
 //
-// If an index is usable only for some argument values, as with LIKE ?, the engine starts using it
-// after the statement has been slow without it.
+// SQLite initially plans each statement without looking at its arguments, so a condition such as
+// LIKE ? may scan the table instead of using an index. Once a statement has run slowly, the engine
+// plans it with its arguments, which lets SQLite use the index.
 //
 // # On PostgreSQL
 //

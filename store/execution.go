@@ -131,8 +131,11 @@ func (e Execution) MarshalJSON() ([]byte, error) {
 }
 
 // UnmarshalJSON decodes data into e, replacing its contents. It returns an [*InvalidDataError] if
-// data is not a valid execution. The result has no commit token, so a commit of it checks only the
-// ID and Version.
+// data is not a valid execution.
+//
+// Unlike a loaded execution, the result does not record which commit wrote its version (see
+// [Committed.Token]). When you commit it, the conflict check therefore compares only ID and
+// Version.
 func (e *Execution) UnmarshalJSON(data []byte) error {
 	parsed, err := parseExecution(string(data))
 	if err != nil {

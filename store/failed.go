@@ -26,9 +26,12 @@ type FailedQuery struct {
 	DefinitionID, ExecutionID string
 	// IDPrefix selects events whose execution id has this prefix. It is applied after Limit.
 	IDPrefix string
-	// Error, if set, selects events whose error has the same first line, ignoring numbers and ids.
-	// Status codes, as in "status 402", must match unless Error is the line's [ErrorGroup]. A
-	// single space selects events without an error message.
+	// Error, if set, selects events with a similar error message. Only first lines are compared,
+	// and numbers and ids are ignored, so "order 17 failed" matches "order 18 failed".
+	//
+	// Status codes are not ignored: "status 402" does not match "status 500". To match any code,
+	// pass the pattern that [ErrorGroup] returns, here "status #". To select events without an
+	// error message, pass a single space.
 	Error string
 	// Exact requires Error to equal the event's error, or the first line of that error.
 	Exact bool

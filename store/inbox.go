@@ -53,8 +53,8 @@ type InboxQuery struct {
 const Slots = plan.Slots
 
 // Slot returns the number of the inbox partition, or slot, that holds an execution's events. Use it
-// in [InboxQuery.Slots]. The lowest byte is less than [Slots], and the other bytes depend only on
-// the definition.
+// in [InboxQuery.Slots]. The number is h<<8 | i, where h is a hash of definitionID, and i is a hash
+// of executionID from 0 to [Slots] - 1.
 func Slot(definitionID, executionID string) int64 { return plan.Slot(definitionID, executionID) }
 
 // Inbox returns the unhandled events that q selects, without removing them. They are in the order

@@ -17,8 +17,8 @@ type Limits struct {
 	// cannot exceed 1,300, because PostgreSQL could not index longer names.
 	MaxName int
 	// MaxState is the maximum size of an execution's JSON, in bytes. The default is 16 MiB. A
-	// commit that changes the status may add 128 KiB outside Context, so that an execution at the
-	// limit can still be suspended or ended.
+	// commit that changes the status may exceed the limit by 128 KiB, so that an execution at the
+	// limit can still be suspended or ended. [Execution.Context] itself gets no extra room.
 	MaxState int
 	// MaxCommit is the maximum size of a commit with its side effects, in bytes. The default is 32
 	// MiB.

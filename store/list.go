@@ -53,9 +53,10 @@ type ListQuery struct {
 	MovedSince time.Time
 	// NewestFirst orders the results by time, newest first.
 	//
-	// In any list that is ordered by time, commits that do not change the status update an
-	// execution's position at most once every ten minutes. Combined with IDPrefix, Labels, ParentID
-	// or Error, such a list may scan many more rows than it returns.
+	// Ordering by time is approximate, with or without NewestFirst. An execution's sort time is
+	// updated when its status changes, but at most once every ten minutes by other commits. A query
+	// that is ordered by time and also sets IDPrefix, Labels, ParentID or Error may scan many more
+	// rows than it returns.
 	NewestFirst bool
 	// Limit is the page size. The default is 100.
 	Limit int
@@ -209,10 +210,10 @@ func errorCounts(d engine.Dialect) string {
 		` FROM g WHERE g.error IS NOT NULL LIMIT ?`
 }
 
-// Errors counts the executions that q selects by error message, and returns the counts, largest
-// first. Messages with the same [ErrorGroup] are counted together. Errors examines the first 1,000
-// groups in order of their text, and counts each up to 1,000. It fails in the same ways as
-// [Store.List].
+// Errors reports the most common errors among the executions that q selects. It groups similar
+// messages with [ErrorGroup], and returns the number of executions in each group, largest first. It
+// examines only the first 1,000 groups, in order of their text, and stops counting a group at 1,000
+// executions. It fails in the same ways as [Store.List].
 func (s *Store) Errors(ctx context.Context, q ListQuery) ([]ErrorCount, error) {
 	q.Limit, q.Cursor = 1000, ""
 	count := s.countErrors

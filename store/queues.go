@@ -196,7 +196,8 @@ func (s *Store) DueTimers(ctx context.Context, q TimerQuery) ([]Timer, error) {
 
 // ReadTrace returns the trace of the execution with the given id, oldest step first. The trace is
 // the log that [Commit.Trace] and [Store.AppendTrace] write, and [WithTraceMax] limits its length.
-// The result is empty if there are none. It returns the same errors as [Store.PendingOutbox].
+// The result is empty if the trace has no steps. ReadTrace returns the same errors as
+// [Store.PendingOutbox].
 func (s *Store) ReadTrace(ctx context.Context, id string) ([]TraceStep, error) {
 	if err := s.limits.name("id", id); err != nil {
 		return nil, err

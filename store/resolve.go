@@ -10,10 +10,13 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Overtaken predicts whether the unsent commit w will conflict, so that the caller can save a
-// request. earlier is a previous write to the same execution, and err is the result that
-// [Store.Apply] reported for it. Overtaken returns a [*ConflictError] if the conflict is certain,
-// and nil if w may still succeed.
+// Overtaken checks whether the unsent commit w is certain to conflict, so that the caller can skip
+// sending it. For example, w must conflict if another commit based on the same version has
+// succeeded.
+//
+// earlier is a previous write to the same execution, and err is the result that [Store.Apply]
+// reported for it. Overtaken returns a [*ConflictError] if the conflict is certain, and nil if w
+// may still succeed.
 func (w *Write) Overtaken(earlier *Write, err error) error {
 	if !w.IsCommit() || !earlier.IsCommit() {
 		return nil

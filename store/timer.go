@@ -47,9 +47,10 @@ func (t Timer) at() float64 {
 	return toSeconds(t.FireAt)
 }
 
-// EventID returns an event id for this firing of the timer. All services that share the tables
-// derive the same id, so recording it in [Commit.ProcessedEvent] lets them recognise a timer that
-// has been handled.
+// EventID returns an id with which to deduplicate this firing of the timer. Record it in
+// [Commit.ProcessedEvent] when you handle the timer. The id is derived from ExecutionID, Path and
+// FireAt, so every service that uses the same tables computes the same id, and can tell that the
+// timer has been handled.
 func (t Timer) EventID() string {
 	return "timeout:" + t.ExecutionID + ":" + t.Path + ":" + pythonFloat(t.at())
 }

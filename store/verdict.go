@@ -64,9 +64,10 @@ type UnknownError struct {
 	write *Write
 }
 
-// Again returns the original commit as a write that can be passed to [Store.Apply] again. The
-// commit is applied at most once, however often it is sent. Again returns nil if the error did not
-// originate in this process. Most callers should use [Store.Settle].
+// Again lets you retry the commit whose outcome is unknown: it returns a copy of the commit to pass
+// to [Store.Apply]. The commit is applied at most once, however often it is sent. Again returns nil
+// if the error did not originate in this process. Most callers should use [Store.Settle], which
+// does the resending.
 func (e *UnknownError) Again() *Write {
 	if e.write == nil {
 		return nil

@@ -74,8 +74,9 @@ func (e *Election) exit() {
 // fn's error. A panic in fn also releases the lease.
 //
 // If leadership is lost, fn's context is cancelled with the cause [ErrLost], no later than
-// RenewDeadline. fn must then return within the rest of the Lease. Lead ignores its result, and
-// campaigns again.
+// [ElectionOptions.RenewDeadline] after the last successful renewal was sent. fn must then return
+// before the lease expires, because another process can take over at that point. Lead ignores fn's
+// result, and campaigns again.
 //
 // When ctx ends, fn's context ends too. Lead keeps renewing the lease until fn returns, so that no
 // other leader starts early. It then releases the lease, and returns the context's cause.

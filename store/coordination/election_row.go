@@ -48,8 +48,9 @@ FROM quorate_elections WHERE name=?1`
 
 // Leader describes the current or most recent leader of an election.
 type Leader struct {
-	// ID is from the leader's [ElectionOptions]; Holder is its identity, which begins with
-	// the ID. Both are empty if nobody leads.
+	// ID is the leader's [ElectionOptions.ID], which need not be unique. Holder identifies the
+	// leader uniquely: it consists of ID, "#" and a random suffix. Both are empty if there is no
+	// leader.
 	ID, Holder string
 	// Term is the fencing token: it grows with every new term, even one of the same
 	// leader.

@@ -32,11 +32,15 @@ const maxHolder = 1024
 // AcquireLease tries to take the named lock for the duration ttl, and reports whether it succeeded.
 // holder is an id that you choose for the owner, such as a worker's name. AcquireLease does not
 // wait for another holder. If holder already has the lock, the lease is reset to ttl, which may
-// shorten it. Measure ttl from before the call.
+// shorten it. The lease starts before the call returns, so assume that it expires ttl after the
+// call began.
 //
 // The lease and a [Lock] with the same name exclude each other. Unlike a Lock, the lease has no
-// handle or fencing token, so any process that knows holder can renew or release it. If a lease was
-// taken while a clock was ahead, it blocks a provider that keeps trying for at most twice its ttl.
+// handle or fencing token, so any process that knows holder can renew or release it.
+//
+// A clock that is ahead can store an expiry time far in the future. Unless such a lease is renewed,
+// another holder can still take it within twice its ttl, by calling AcquireLease repeatedly on the
+// same Provider.
 //
 // AcquireLease takes one read and, if the lock is available, one write. It can fail with
 // [ErrInvalid], or with an [*Error] that wraps the engine's error. It is safe to retry after

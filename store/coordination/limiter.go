@@ -10,23 +10,26 @@ import (
 
 // Rate configures the sustained rate and the burst size of a [Limiter].
 type Rate struct {
-	// Limit is the total cost that each key may spend per Window. It must be at least 1.
+	// Limit is how many units each key, such as a user's id, may use per Window. Each request uses
+	// the number of units that you pass to [Limiter.Allow] as its cost. Limit must be at least 1.
 	Limit int64
 	// Window is the period to which Limit applies, from 1 ms to a year. Window/Limit must be at
 	// least a microsecond.
 	Window time.Duration
-	// Burst is the cost that an idle key may spend at once. It refills at the rate of Limit per
-	// Window. The default is Limit.
+	// Burst is how many units a key may use at once after it has been idle. This allowance refills
+	// at the rate of Limit per Window. The default is Limit.
 	Burst int64
 }
 
 // Decision is the result of [Limiter.Allow] or [Limiter.Peek].
 type Decision struct {
-	// Allowed reports whether the cost was allowed, and so charged.
+	// Allowed reports whether the request is within the rate limit. If so, Allow has deducted the
+	// request's cost from the key's allowance. Peek deducts nothing.
 	Allowed bool
-	// Limit is the burst: the greatest cost that can ever be allowed at once.
+	// Limit is the key's full allowance: the most that it can spend at once. It equals
+	// [Rate.Burst].
 	Limit int64
-	// Remaining is the cost that would be allowed now.
+	// Remaining is how much of the allowance the key can still spend now.
 	Remaining int64
 	// RetryAfter is how long to wait before the same cost can be allowed. It is 0 if Allowed is
 	// true.
@@ -38,9 +41,14 @@ type Decision struct {
 // Limiter enforces a rate limit per key, across all processes. Create it with [Provider.Limiter].
 // It is safe for concurrent use.
 //
-// It uses the generic cell rate algorithm (ITU-T I.371, virtual scheduling), which stores a
-// theoretical arrival time, tat, for each key. Let e be Window/Limit, rounded up to whole
-// microseconds so that the rate is never exceeded. A cost c is allowed if and only if
+// It behaves like a token bucket for each key. The bucket holds up to [Rate.Burst] tokens, and
+// refills at [Rate.Limit] tokens per [Rate.Window]. A request's cost is the number of tokens that
+// it takes.
+//
+// The implementation is the generic cell rate algorithm (ITU-T I.371, virtual scheduling). For each
+// key, it stores the time at which the bucket will be full again, called the theoretical arrival
+// time (tat). Let e be the time to refill one token: Window/Limit, rounded up to whole microseconds
+// so that the rate is never exceeded. A request of cost c is allowed if and only if
 //
 //	max(tat, now) + c*e - now <= Burst*e
 //

@@ -118,8 +118,8 @@ func (h *Held) Token() int64 { return h.fence }
 func (l *Lock) Acquire(ctx context.Context) (*Held, error) { return l.acquire(ctx, true) }
 
 // TryAcquire takes the lock if it is free, and fails with [ErrWouldBlock] otherwise. It sends one
-// write and, if the lock is taken, one read to check whether the holder has died. If the response
-// is lost, it resends the write for up to the provider's time limit.
+// write. If the lock already has a holder, it also sends one read to check whether that holder has
+// died. If the write's response is lost, it resends the write for up to the provider's time limit.
 //
 // It can also fail with [ErrReentrant] or an error from the engine. After
 // [engine.ErrOutcomeUnknown], a lock that may have been acquired is released in the background.

@@ -41,12 +41,14 @@ func WithTimeLimit(d time.Duration) Option { return func(o *options) { o.limit =
 // transactions. The default is one minute.
 func WithSweepInterval(d time.Duration) Option { return func(o *options) { o.sweepInterval = d } }
 
-// WithoutSharedClock makes the provider judge leases only by its own monotonic clock. Use it on
-// rqlite if the processes' clocks may differ by more than a small fraction of a lease. On SQLite
-// and PostgreSQL, all processes already share a clock. All processes on a database must agree on
-// this option.
+// WithoutSharedClock makes lease expiry independent of clock skew: the provider times other
+// processes' leases on its own monotonic clock, instead of trusting their stored expiry times. Use
+// it on rqlite if the processes' clocks may differ by more than a small fraction of a lease. On
+// SQLite and PostgreSQL, all processes already share a clock. All processes on a database must
+// agree on this option.
 //
 // A contender then takes over only after it has seen the holder's row unchanged for a whole lease.
-// A takeover after a crash therefore takes up to two leases instead of one, and requires waiting or
-// trying repeatedly with the same object.
+// A takeover after a crash therefore takes up to two leases instead of one. The contender must keep
+// watching for that long: for example, wait in [Lock.Acquire], or call [Lock.TryAcquire] repeatedly
+// on the same Lock value.
 func WithoutSharedClock() Option { return func(o *options) { o.noSharedClock = true } }

@@ -26,17 +26,17 @@ WHERE quorate_schedules.fired<excluded.fired OR (quorate_schedules.fired=exclude
 	firedSQL = `SELECT ?2 AS now,(SELECT fired FROM quorate_schedules WHERE name=?1) AS fired`
 )
 
-// Schedule lets processes claim points in time, so that only one process acts on each. It is the
-// building block of [Runner], which most programs should use instead. It is safe for concurrent
-// use.
+// Schedule ensures that only one process runs each occurrence of a recurring task. Every process
+// calls [Schedule.Claim] with the scheduled time, such as 09:00 today, and at most one succeeds.
+// Most programs should use [Runner], which is built on it. A Schedule is safe for concurrent use.
 type Schedule struct {
 	p     *Provider
 	name  string
 	watch claimWatch
 }
 
-// Schedule returns the named [Schedule], on which processes claim points in time so that only one
-// of them acts on each. It can fail with [ErrInvalidName].
+// Schedule returns the named [Schedule], which ensures that at most one process runs each
+// occurrence of a recurring task: see [Schedule.Claim]. It can fail with [ErrInvalidName].
 func (p *Provider) Schedule(name string) (*Schedule, error) {
 	if err := checkName("schedule", name); err != nil {
 		return nil, err
@@ -50,9 +50,12 @@ func (p *Provider) Schedule(name string) (*Schedule, error) {
 // a minute ahead of the engine's clock.
 //
 // Claim a time before you do its work. The work then runs at most once, and is skipped if the
-// process crashes in between. If a wrong clock has claimed a time more than a minute ahead, the
-// schedule is rewound, as "Wrong clocks" in [Runner] describes. The interval in those rules is the
-// time between the caller's last two claims.
+// process crashes in between.
+//
+// If a process with a wrong clock has claimed a time more than a minute ahead, the schedule is
+// rewound to the present: see "Wrong clocks" in [Runner]. On rqlite, the delay before the rewind
+// depends on how often the task recurs. Claim estimates that from the last two values of due that
+// were passed to this Schedule.
 //
 // If the response is lost, Claim retries until ctx ends or twice the provider's time limit has
 // passed. It fails with [engine.ErrOutcomeUnknown] if no response arrives, or if a later time has

@@ -26,14 +26,16 @@ type SlotsOptions struct {
 	// its death earlier. The default is 15 s.
 	Lease time.Duration
 
-	// Interval is how often the provider checks which processes are participating, with one read
-	// for all its Slots. Use the same value in all processes, because they share their
-	// observations. The default is one second.
+	// Interval is how often this process checks whether other processes have joined or left. The
+	// default is one second. One read serves all of a provider's Slots that have the same Interval.
+	// Use the same value in all processes, because each relies on the others to announce the
+	// changes that they detect.
 	Interval time.Duration
 
-	// Split divides slots when there are more processes than slots, so that each process gets a
-	// part of one. [Slot.Has] then tells which keys are in that part, and fencing tokens grow
-	// only within a part. All processes must agree on it.
+	// Split gives every process work even if there are more processes than slots, by dividing a
+	// slot's keys among several processes. Call [Slot.Has] to check whether this process owns a
+	// key. Each part of a divided slot has its own sequence of fencing tokens, so do not compare
+	// tokens between parts. All processes must use the same value for Split.
 	Split bool
 }
 
@@ -41,9 +43,10 @@ type SlotsOptions struct {
 // processes. Hash each record's id to a slot to give the record a single owner. Create a Slots with
 // [Provider.Slots]. It is safe for concurrent use.
 //
-// Each slot is a [Lock], and each participant registers as a reader of an [RWLock]. From these, a
-// process computes its fair share, releases any surplus, and takes free slots until it has its
-// share. One lease covers all of a provider's slots, so a renewal does not write their rows.
+// Each slot is a [Lock]. Processes count each other by holding read locks on a shared [RWLock].
+// Each process computes its fair share of the slots from that count, releases any surplus, and
+// takes free slots until it has its share. One lease covers all of a provider's slots, so renewing
+// it does not write a row per slot.
 type Slots struct {
 	forFleet
 	p    *Provider
@@ -77,7 +80,8 @@ type forFleet = hidden.Field[struct {
 	Run func(context.Context, beginFunc) error
 }]
 
-// Slot is a slot that this process holds.
+// Slot is one partition of the work that [Slots] distributes among processes. [Slots.Run] passes a
+// Slot to its work function for each partition that this process takes.
 type Slot struct {
 	// Number is the slot's index, starting at 0.
 	Number int
@@ -93,8 +97,9 @@ type Slot struct {
 	anchor *anchor
 }
 
-// Valid reports whether this process definitely still holds the slot. During a handover, it remains
-// true after the work's context has ended.
+// Valid reports whether this process definitely still holds the slot. When the slot should move to
+// another process, [Slots.Run] cancels the context of its work function, but Valid remains true
+// until that function returns or the lease is lost.
 func (s *Slot) Valid() bool { return s.held.Valid() && s.anchor.Valid() }
 
 // Lease returns a context that ends when the slot's lease is lost or released. Unlike the context

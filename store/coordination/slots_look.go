@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// SlotsShare holds the numbers of owned slots and of participating processes in one set of [Slots],
-// as returned by [LookAtSlots].
+// SlotsShare reports how many slots in a set of [Slots] have an owner, and how many processes share
+// the set. [LookAtSlots] returns it.
 type SlotsShare struct {
 	// Name is the name that was passed to [Provider.Slots].
 	Name string

@@ -71,8 +71,9 @@ func (p part) overlaps(other part) bool {
 	return p.slot == other.slot && p.index>>(p.depth-depth) == other.index>>(other.depth-depth)
 }
 
-// Has reports whether this holder owns key, which must belong to the slot. It always returns true
-// unless the slot is split: see [SlotsOptions.Split].
+// Has reports whether this process is responsible for key, such as a record's id, when several
+// processes share the slot: see [SlotsOptions.Split]. It always returns true if the slot is not
+// split. Pass only keys that you have mapped to this slot, because Has does not check that.
 func (s *Slot) Has(key string) bool {
 	if s.part.depth == 0 {
 		return true

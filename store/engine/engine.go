@@ -184,10 +184,13 @@ type Statement struct {
 	// its Result must have columns.
 	Returning bool
 
-	// Arrays binds each column as one array parameter, and requires [Traits.Arrays]. Args then
-	// holds Rows rows, one after another, and is not limited by RowsPerStatement or MaxParams. A
-	// column's non-null values must be of one kind, and must not be [Now] or [Untyped]. A column
-	// with only nulls has the type text.
+	// Arrays sends many rows as one array parameter per column, and requires [Traits.Arrays]. Put
+	// the values in Args row by row, and set Rows to the number of rows. For example, two rows with
+	// the values 1, "a", 2, "b" bind the arrays {1,2} and {a,b}.
+	//
+	// [Traits.RowsPerStatement] and [Traits.MaxParams] do not limit such Args. A column's non-null
+	// values must be of one kind, and must not be [Now] or [Untyped]. A column with only nulls has
+	// the type text.
 	Arrays bool
 }
 

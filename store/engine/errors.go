@@ -100,14 +100,16 @@ func (o Outcome) sentinel() error {
 	return ErrOutcomeUnknown
 }
 
-// Error is the error that engines return. In errors.Is, it matches the sentinel for its Outcome,
-// its Reason, and any error that Err wraps. It never contains credentials.
+// Error is the error that engines return. It tells why an operation failed, and whether its
+// statements took effect. In errors.Is, it matches Reason, Err and, depending on Outcome, one of
+// [ErrNotApplied], [ErrApplied] and [ErrOutcomeUnknown]. It never contains credentials.
 type Error struct {
 	// Op is the operation that failed, such as "exec", "query", "define", "ping" or "connect".
 	Op string
 	// Outcome tells whether the statements took effect.
 	Outcome Outcome
-	// Reason is one of this package's reason sentinels, or nil.
+	// Reason is the category of the failure: one of this package's errors, such as [ErrUnavailable]
+	// or [ErrFull], or nil.
 	Reason error
 	// Err is the underlying error, or nil.
 	Err error

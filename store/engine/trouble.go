@@ -5,7 +5,8 @@ package engine
 type Troubled interface {
 	Engine
 
-	// Trouble returns the reason why requests are currently failing, or nil. The error matches a
-	// reason, such as [ErrUnavailable], but not an outcome.
+	// Trouble returns the reason why requests are currently failing, such as an error that matches
+	// [ErrUnavailable], or nil. The error is not about a particular request, so it does not match
+	// [ErrNotApplied], [ErrApplied] or [ErrOutcomeUnknown].
 	Trouble() error
 }

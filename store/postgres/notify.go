@@ -13,8 +13,8 @@ var _ engine.Notifier = (*Engine)(nil)
 
 // Notification returns a statement that sends a PostgreSQL notification (NOTIFY) when its
 // transaction commits. Run it with [Engine.Exec] to wake the callers of [Engine.Listen] that passed
-// the same channel name. Transactions that notify commit one after the other, since the server
-// keeps notifications in the order of commits.
+// the same channel name. PostgreSQL delivers notifications in commit order, so it serialises the
+// commits of all transactions that send one.
 func (e *Engine) Notification(channel string) engine.Statement {
 	return engine.Statement{SQL: "SELECT pg_notify('" + strings.ReplaceAll(channel, "'", "''") + "','')"}
 }

@@ -72,14 +72,15 @@ func newOptions(opts []Option) (*options, error) {
 //
 // Without this option, the pool adapts to the server, as docs/postgres.md describes:
 //
-//   - It grows on demand to 16 connections while fewer than 48 sessions have its application_name,
-//     and shrinks to 3 when more than 64 do.
+//   - It grows on demand to 16 connections while the server has fewer than 48 sessions with the
+//     engine's application_name. With more than 64 such sessions, it shrinks to 3 connections.
 //   - It shrinks to as little as 1 connection, plus 1 per open interactive transaction, when the
 //     server reaches max_connections or the CONNECTION LIMIT of the role or database. At size 1,
 //     the listener also closes, and a fleet polls instead.
-//   - Interactive transactions and calls that take over 0.5 s do not count against the reduced
-//     size, and the reduction delays no call for longer than that. Slow calls therefore cannot
-//     starve lease renewals, but a slow server may get 16 connections from each process.
+//   - The reduced size is a soft limit: a call that has waited 0.5 s may exceed it. Interactive
+//     transactions do not count against it, nor do calls that have run for over 0.5 s. Slow calls
+//     therefore cannot starve lease renewals, but a slow server may get 16 connections from each
+//     process.
 //   - All connections except the last close after 20 idle seconds.
 func WithMaxConns(n int) Option { return func(o *options) { o.maxConns = n } }
 
@@ -103,24 +104,25 @@ func WithMaxResponse(bytes int64) Option { return func(o *options) { o.maxRespon
 // loses a prepared statement.
 func WithUnpreparedStatements() Option { return func(o *options) { o.unprepared = true } }
 
-// WithSessionSettings declares the custom settings, such as app.region, that a pooler's
-// connect_query, a login trigger or an AfterConnect hook sets on each connection. With such a
-// setup, the engine needs this option to batch commits that contain your own SQL.
+// WithSessionSettings lets the engine batch commits that contain your own SQL, even if connections
+// are set up by a pooler's connect_query, a login trigger or an AfterConnect hook. names lists the
+// custom settings that this setup makes, such as app.region. Pass no names if there are none. You
+// need not list settings from the connection string, ALTER ROLE or ALTER DATABASE.
 //
-// Pass no names if there are no custom settings. You need not name settings from the connection
-// string, ALTER ROLE or ALTER DATABASE.
+// The engine needs the names because it resets the session between the commits of a batch, and
+// PostgreSQL cannot list the custom settings to restore afterwards.
 //
-// The engine resets the session between the commits of a batch, but the server does not list custom
-// settings, so the engine cannot tell which ones to restore. Without this option, each commit with
-// your statements therefore gets its own transaction. Writes without your statements do not wait
-// for those commits.
+// Without this option, each commit with your SQL gets its own transaction on such connections.
+// Writes without your SQL do not wait for those commits. If a SQL function that a commit calls
+// changes a session-level setting, the change stays on the connection, as with pgx.
 //
-// With this option, any custom setting that you do not name is reset. Behind a pooler, that affects
-// its other clients too. A session-level setting made by a step's SQL function ends with the step.
-// Without the option, it stays on the connection, as with pgx. The role is reset in both cases.
+// With this option, that change ends with the commit, and any custom setting that you do not list
+// is reset. Behind a pooler, the reset affects the pooler's other clients too.
 //
-// The settings and temporary tables from a pooler's connect_query are kept. If others have created
-// temporary tables in a session, its commits are not batched even with this option.
+// The role is reset with or without this option. Built-in settings, listed custom settings and
+// temporary tables from a pooler's connect_query are kept. If a session has temporary tables that
+// were created outside Quorate's commits, commits with your SQL are not batched on it even with
+// this option.
 func WithSessionSettings(names ...string) Option {
 	return func(o *options) {
 		o.sessionSettings = append(o.sessionSettings, names...)

@@ -64,9 +64,13 @@ var memorySerial atomic.Int64
 //   - [engine.ErrReadOnly] if the file or its directory is not writable.
 //   - [engine.ErrProtocol] if the file is not a SQLite database.
 //   - [engine.ErrUnavailable] otherwise. For example, the directory is missing, path is a
-//     directory, or the file stays locked. Open also rejects a file that is mounted without its
-//     directory, a backup next to another database's log, and a file that another SQLite driver in
-//     this process has locked.
+//     directory, or the file stays locked.
+//
+// To prevent data loss, Open also fails with ErrUnavailable if it detects one of these mistakes:
+//
+//   - The file is mounted into a container without its -wal and -shm files. Mount its directory.
+//   - The file was restored from a backup, but the old database's -wal file is still next to it.
+//   - Another SQLite driver in this process has locked the file.
 func Open(path string, opts ...Option) (*Engine, error) {
 	o, err := newOptions(path, opts)
 	if err != nil {

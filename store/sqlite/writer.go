@@ -60,8 +60,9 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	return results, nil
 }
 
-// Trouble returns an error that matches [engine.ErrFull] if [Engine.Exec] has found the disk full
-// in the last 10 seconds, and nil otherwise. With [WithReadOnly] on Linux, it checks the disk's
+// Trouble implements [engine.Troubled] by reporting a full disk. It returns an error that matches
+// [engine.ErrFull] if [Engine.Exec] has failed for that reason in the last 10 seconds, and nil
+// otherwise. An engine opened with [WithReadOnly] never writes, so on Linux it checks the disk's
 // free space instead.
 func (e *Engine) Trouble() error {
 	if e.opts.readOnly && lacksRoom(e.target) {

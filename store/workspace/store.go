@@ -189,9 +189,10 @@ func (s *Store) write(ctx context.Context, what string, ref Ref, stmt engine.Sta
 // within marks the context of a function inside a transaction.
 type within struct{ s *Store }
 
-// Outside returns [ErrNested] if ctx is or derives from the context that this store's
-// [Store.Transact] passed to its function, and nil otherwise. Call it before a write that would
-// deadlock inside a transaction. It does not block.
+// Outside checks that the caller is not inside one of this store's transactions. Call it before a
+// write that would deadlock there. It returns [ErrNested] if ctx is the context that
+// [Store.Transact] passed to its function, or is derived from it, and nil otherwise. It does not
+// block.
 func (s *Store) Outside(ctx context.Context) error {
 	if ctx.Value(within{s}) != nil {
 		return ErrNested

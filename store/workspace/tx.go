@@ -211,7 +211,8 @@ func (t *Tx) ownEvents(ctx context.Context, keep func(e *Envelope) bool) ([]Enve
 //
 // On rqlite, if a read reaches the end of the log, a concurrent append can make the transaction run
 // again: see [Store.Transact]. To avoid that, use q.Before or q.Limit to stop at an event that is
-// already stored. With q.Last, only q.Before has that effect.
+// already stored. If q.Last is set, q.Limit counts back from the end of the log, so you must use
+// q.Before.
 func (t *Tx) Read(ctx context.Context, q Query) ([]Envelope, error) {
 	if err := cmp.Or(t.usable(), q.check()); err != nil || q.nothing() {
 		return nil, err

@@ -13,18 +13,22 @@ import (
 // Policy restricts which runs [Store.Due] returns. Each field lists rule names. A rule that is not
 // listed has no restrictions.
 type Policy struct {
-	// Disabled rules have no due runs.
+	// Disabled lists the rules whose runs Due never returns.
 	Disabled []string
-	// Ordered rules execute the runs of each scope ([Run.ScopeKey]) one at a time. A waiting run is
-	// due only if no earlier run in its scope is waiting or running.
+	// Ordered lists the rules whose runs must execute one at a time for each [Run.ScopeKey], such
+	// as an order id. Due omits a pending or retrying run until all earlier runs with the same
+	// workspace, rule and ScopeKey have finished.
 	Ordered []string
-	// Blocking rules also hold back runs behind a [Dead] run. They must be listed in Ordered too.
+	// Blocking lists the rules for which a run with the status [Dead] also blocks later runs with
+	// the same ScopeKey. These rules must be listed in Ordered too.
 	Blocking []string
 }
 
-// Due returns up to limit due runs from all workspaces, most overdue first, except those that p
-// holds back. A run is due if it is pending, retrying or running, and its NextAttemptAt is not
-// after now.
+// Due finds the runs that are ready for an attempt, in all workspaces. It returns up to limit runs,
+// most overdue first, and omits those that the policy p excludes.
+//
+// A pending or retrying run is due if its [Run.NextAttemptAt] is at or before now. The same applies
+// to a running run, so that another process can take over if its worker has died.
 //
 // Due takes one read, and does not lock the runs. To claim a run, check and update it in a
 // transaction. Due can fail with [workspace.ErrInvalid], [workspace.ErrUnavailable],

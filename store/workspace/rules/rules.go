@@ -51,8 +51,8 @@ type Run struct {
 	ID string `json:"id"`
 	// Rule is the name of the rule.
 	Rule string `json:"rule"`
-	// ScopeKey identifies the run's subject, such as `["o-17"]`, or is [] for a rule without
-	// scopes. The package only compares it for equality.
+	// ScopeKey identifies what the run is about, such as `["o-17"]` for one order. Use `[]` for a
+	// rule that does not track subjects separately. The package only compares keys for equality.
 	ScopeKey string `json:"scope_key"`
 	// FiredSeq is the position of the event that fired the rule. Matched holds the positions of all
 	// events that contributed.

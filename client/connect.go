@@ -20,9 +20,10 @@ const minStep = 5 * time.Second
 // time as its cluster. By default Open makes 30 attempts, 1 s apart (see [WithConnectAttempts] and [WithConnectInterval]),
 // and logs the first failure. The context limits only the call to Open, not the life of the engine.
 //
-// Each URL is the HTTP or HTTPS address of a node, such as http://10.0.0.1:4001, or a comma-separated list such as
-// http://user:password@host1:4001,host2:4001. An address without a scheme inherits the previous one. A path is used as a
-// prefix for rqlite's own paths. Credentials must be percent-encoded, and be the same in all URLs that have them.
+// Each URL is the HTTP or HTTPS address of a node, such as http://10.0.0.1:4001, or a
+// comma-separated list such as http://user:password@host1:4001,host2:4001. An address without a
+// scheme uses the scheme of the address before it. A path is used as a prefix for rqlite's own
+// paths. Credentials must be percent-encoded, and be the same in all URLs that have them.
 //
 // One URL is enough if the user has rqlite's permission "status", which lets the client discover the other nodes. With the
 // URLs of all nodes, Open is faster, and also works while one node is down.

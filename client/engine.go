@@ -38,8 +38,9 @@ const defaultRows = 1024
 
 var _ engine.Engine = (*Engine)(nil)
 
-// Exec runs stmts in one transaction, in order, and returns one result for each. Where a statement reads the clock or draws
-// random values, this process supplies them.
+// Exec runs stmts in one transaction, in order, and returns one result for each. If a statement
+// uses the current time or random values, the client computes them before it sends the statement,
+// so that all nodes store the same data.
 //
 // The statements go to the leader in one request. After a temporary failure that certainly left them unapplied, Exec retries
 // until ctx ends. The error then matches [engine.ErrNotApplied] and [engine.ErrUnavailable], and wraps the context's error
@@ -129,9 +130,10 @@ func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen 
 // Query runs read-only stmts on one snapshot and returns one result for each. Each
 // [engine.Statement] must hold a single statement.
 //
-// [engine.Linearizable] and [engine.Weak] queries go to the leader, and [engine.Stale] queries go to any node. "What a read
-// sees" in docs/rqlite.md states what a linearizable query guarantees. Such a query is sent at rqlite's level "strong" with
-// [WithStrongReads], to servers older than 8.32.4, and after the leader has timed out waiting to apply its log.
+// [engine.Linearizable] and [engine.Weak] queries go to the leader, and [engine.Stale] queries go
+// to any node. "What a read sees" in docs/rqlite.md states what a linearizable query guarantees. It
+// is sent through the Raft log (rqlite's level "strong") in three cases: if [WithStrongReads] is
+// set, if the server is older than 8.32.4, or if the leader has timed out waiting to apply its log.
 //
 // Query retries after any temporary failure, until ctx ends. All its errors match [engine.ErrNotApplied], with the same
 // reasons as those of [Engine.Exec].

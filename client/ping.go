@@ -9,9 +9,10 @@ import (
 // pingLimit bounds a Ping, so that a health check gets an answer in time.
 const pingLimit = 1500 * time.Millisecond
 
-// Ping checks that the cluster has a leader with a quorum, by making a linearizable read of no table. It takes at most 1.5 s.
-// Its error matches [engine.ErrUnavailable], [engine.ErrUnauthorized], [engine.ErrInsecure], [engine.ErrProtocol] or
-// [engine.ErrClosed]. If nodes respond but none leads, the error also matches [engine.ErrNoLeader].
+// Ping checks that the cluster has a leader with a quorum, by running a trivial linearizable query.
+// It takes at most 1.5 s. Its error matches [engine.ErrUnavailable], [engine.ErrUnauthorized],
+// [engine.ErrInsecure], [engine.ErrProtocol] or [engine.ErrClosed]. If nodes respond but none
+// leads, the error also matches [engine.ErrNoLeader].
 //
 // With [WithStrongReads], each Ping adds an entry to the Raft log, and can fail with [engine.ErrFull].
 func (e *Engine) Ping(ctx context.Context) error {

@@ -9,9 +9,10 @@ import (
 
 var _ engine.Troubled = (*Engine)(nil)
 
-// Trouble returns the reason why no leader is currently known, or nil if one is. The error matches [engine.ErrUnavailable].
-// It also matches [engine.ErrNoLeader] if the nodes have reported that they have no leader, and [engine.ErrFull] if a node's
-// disk was full in the last 30 s.
+// Trouble reports an ongoing problem with the cluster. It returns nil if the client knows the
+// leader, and otherwise an error that says why it does not. The error matches
+// [engine.ErrUnavailable]. It also matches [engine.ErrNoLeader] if the nodes have reported that
+// they have no leader, and [engine.ErrFull] if a node's disk was full in the last 30 s.
 //
 // For 10 s after [Engine.Exec] has failed with [engine.ErrFull], Trouble reports that failure instead.
 func (e *Engine) Trouble() error {

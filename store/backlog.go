@@ -17,8 +17,9 @@ import (
 )
 
 // Backlog holds counts of the executions and inbox events of one definition, as returned by
-// [Store.Backlogs]. To keep the query cheap, each count stops at 1,000. The counts of delayed and
-// of parked events each cover only the first 10,000 such events across all definitions.
+// [Store.Backlogs]. To keep the query cheap, each count stops at 1,000. The query also reads at
+// most 10,000 delayed events and 10,000 parked events (dead letters) in the whole database, so
+// those two counts can be too low if there are more.
 type Backlog struct {
 	DefinitionID string
 	// Running, Suspended and Failed count the executions with these statuses.
@@ -61,8 +62,8 @@ func definitionsIn(rows string) engine.Statement {
 }
 
 // Backlogs counts executions and waiting inbox events by definition. It returns a [Backlog] for
-// each definition that has either, sorted by DefinitionID. It takes three reads, or a few more if a
-// backlog is large. It returns the same errors as [Store.List].
+// each definition that has executions or events, sorted by DefinitionID. It takes three reads, or a
+// few more if a backlog is large. It returns the same errors as [Store.List].
 //
 // On rqlite, Backlogs may also write. Events that other services insert directly into the inbox may
 // have no arrival time, which [Backlog.DueSince] needs. When Backlogs finds such events, it sets

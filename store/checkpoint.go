@@ -48,8 +48,10 @@ func (s *Store) PrepareCheckpoint(e InboxEntry, c Checkpoint) (*Write, error) {
 	return &Write{rows: plan.Write{Kind: plan.KindCheckpoint, ID: key, Plain: &plan.Plain{Checkpoint: row}}, size: int32(size)}, nil
 }
 
-// Checkpointed reports whether a successful write from [Store.PrepareCheckpoint] is known to have
-// stored its checkpoint. If it returns false, read the stored value with [Store.Checkpoints].
+// Checkpointed reports whether w, a write from [Store.PrepareCheckpoint], has certainly stored its
+// checkpoint. Call it after [Store.Apply] has reported success, because such a write can succeed
+// without storing anything. If it returns false, use [Store.Checkpoints] to see which value is
+// stored.
 func (w *Write) Checkpointed() bool { return w.rows.Kind == plan.KindCheckpoint && w.rows.Won }
 
 // A page of checkpoints ends after this many rows, or with the row that reaches this many bytes.

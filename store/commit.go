@@ -18,9 +18,9 @@ import (
 // [ErrConflict].
 //
 // Committing does not modify the Execution, not even its Version, so committing the same value
-// twice causes a conflict. Build the next commit on [Committed.Execution], or on the result of the
-// future's Next method. You may change or reuse a Commit as soon as the call that received it
-// returns.
+// twice causes a conflict. Build the next commit on [Committed.Execution], or, with the
+// asynchronous store, on the result of actor.CommitFuture.Next. You may change or reuse a Commit as
+// soon as the call that received it returns.
 type Commit struct {
 	// Execution is the new state, with its Version left as it was loaded. It is required.
 	Execution *Execution
@@ -86,9 +86,9 @@ type Commit struct {
 // Take marks the inbox event e as handled, so that the commit removes it from the inbox. e must
 // come from a read of the inbox or from [Write.Sent].
 //
-// The commit fails with a conflict if the event is gone. Unlike setting Takes directly, Take
-// detects this even if the database has reused the event's sequence number after a failover or a
-// restore.
+// The commit fails with a conflict if the event is gone. Prefer Take to setting [Commit.Takes]
+// yourself. After a failover or a restore, the database may give the event's sequence number to
+// another event, and only Take detects that.
 func (c *Commit) Take(e *InboxEntry) {
 	c.take(plan.InboxRow{Seq: e.Seq, Fingerprint: e.fingerprint})
 }
@@ -131,9 +131,10 @@ type Label struct {
 	Value string
 }
 
-// Join merges next into c, so that both are stored as one commit. The state of next must be derived
-// from that of c. Its side effects follow those of c, so its Stops also remove delayed events that
-// c sends. If next sets ProcessedEvent or Trace, its value replaces that of c.
+// Join merges next into c, so that both are stored as one commit. next.Execution must be derived
+// from c.Execution, and replaces it. The side effects of next are applied after those of c, so
+// next.Stops can cancel a delayed event in c.Sends. If next sets ProcessedEvent or Trace, its value
+// replaces that of c.
 func (c *Commit) Join(next *Commit) {
 	c.Execution = next.Execution
 	if next.ProcessedEvent != "" {
@@ -235,8 +236,8 @@ func appendEntries(entries []InboxEntry, sends []Send, rows []plan.Send) []Inbox
 }
 
 // InboxChannel is the name of the notification channel that announces new inbox events, on engines
-// that implement [engine.Notifier]. Pass it to [engine.Notifier.Listen]. During a burst, one
-// notification covers up to 300 ms of events.
+// that implement [engine.Notifier]. Pass it to [engine.Notifier.Listen]. When many events arrive,
+// those within 300 ms may share one notification.
 const InboxChannel = "quorate_inbox"
 
 // Spawn is a request to create a child execution. Add it to [Commit.Spawns]. The store only records

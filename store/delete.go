@@ -26,8 +26,8 @@ import (
 // Version set.
 //
 // A later commit that is based on the deleted execution fails with a conflict. However, if the
-// commit that created the execution had an unknown outcome, settling that commit may create it
-// again.
+// commit that created the execution had an unknown outcome, resending that commit with
+// [Store.Settle] may create the execution again.
 //
 // Deleting a missing execution succeeds, so Delete is safe to retry. It can fail with [ErrInvalid],
 // [ErrConflict], [ErrRolledBack], [ErrOutcomeUnknown], [ErrUnavailable], [ErrClosed], an

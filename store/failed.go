@@ -55,8 +55,8 @@ type FailedGroup struct {
 
 // FailedEvents finds the inbox events that q selects, which are either dead letters or being
 // retried. It returns their sequence numbers, grouped by definition and error, largest group first.
-// more reports whether q.Limit left some events unexamined. It returns the same errors as
-// [Store.Inbox].
+// The result more is true if the search stopped at q.Limit, so that further events may match. It
+// returns the same errors as [Store.Inbox].
 func (s *Store) FailedEvents(ctx context.Context, q FailedQuery) (groups []FailedGroup, more bool, err error) {
 	return s.failedEvents(ctx, q, isRetried)
 }

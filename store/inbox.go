@@ -48,8 +48,9 @@ type InboxQuery struct {
 	Limit int
 }
 
-// Slots is the number of inbox partitions, called slots, per definition. Executions are hashed to
-// slots so that processes can divide the events among themselves: see [Slot].
+// Slots is the number of inbox partitions, called slots, that each definition has. It is 64.
+// Executions are hashed to slots so that processes can divide the events among themselves: see
+// [Slot].
 const Slots = plan.Slots
 
 // Slot returns the number of the inbox partition, or slot, that holds an execution's events. Use it
@@ -57,9 +58,10 @@ const Slots = plan.Slots
 // of executionID from 0 to [Slots] - 1.
 func Slot(definitionID, executionID string) int64 { return plan.Slot(definitionID, executionID) }
 
-// Inbox returns the unhandled events that q selects, without removing them. They are in the order
-// in which they were added, unless q.Delayed is set. Inbox returns the same errors as
-// [Store.PendingOutbox], except that an invalid event is reported in [InboxEntry.Err].
+// Inbox returns the unhandled events that q selects, without removing them. They are sorted by
+// arrival, or by due time if q.Delayed is set. An event that cannot be decoded is returned with
+// [InboxEntry.Err] set. Inbox can fail with [ErrInvalid], [ErrUnavailable], [ErrClosed] or the
+// context's error.
 func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 	sql, args := s.inboxSQL(q, "")
 	if sql == "" {
@@ -364,8 +366,8 @@ func (s *Store) PrepareDefer(e InboxEntry) (*Write, error) {
 }
 
 // Replay requeues parked events (dead letters), so that they are handled again. seqs are their
-// [InboxEntry.Seq] values. Each event goes ahead of its execution's other events, and keeps its id
-// and checkpoints.
+// [InboxEntry.Seq] values. A requeued event is handled before its execution's other waiting events,
+// and keeps its id and checkpoints.
 //
 // Events that are missing or not parked are ignored, so Replay is safe to retry. It blocks for at
 // most the store's time limit, and returns the errors of the engine's Exec.

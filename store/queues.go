@@ -155,9 +155,9 @@ type TimerQuery struct {
 	Limit int
 }
 
-// DueTimers returns the timers that are due, ordered by time, execution id and path. To handle and
-// remove a timer, add it to [Commit.Fires]. DueTimers returns the same errors as
-// [Store.PendingOutbox].
+// DueTimers returns the timers that are due, ordered by due time, execution id and name
+// ([Timer.Path]). To handle and remove a timer, add it to [Commit.Fires]. DueTimers returns the
+// same errors as [Store.PendingOutbox].
 func (s *Store) DueTimers(ctx context.Context, q TimerQuery) ([]Timer, error) {
 	due := toSeconds(q.Due)
 	if q.Due.IsZero() {

@@ -45,9 +45,9 @@ type Loaded struct {
 	Processed bool
 }
 
-// Loaded returns the result of r. Call it after [Store.Fetch] has reported success. After
-// [Store.PrepareIsProcessed], only the field Processed is meaningful. Each call returns an
-// independent copy.
+// Loaded returns the result of r. Call it after [Store.Fetch] has reported success. If r was
+// created by [Store.PrepareIsProcessed], use only the result's Processed field. Each call returns
+// an independent copy.
 func (r *Read) Loaded() Loaded {
 	if r.exec == nil {
 		return Loaded{Processed: r.processed}
@@ -115,9 +115,9 @@ func (s *Store) LoadForEvent(ctx context.Context, id, event string) (Loaded, err
 	return Loaded{Execution: r.exec, Processed: r.processed}, nil
 }
 
-// IsProcessed reports whether a commit of the execution with the given id has recorded event, an
-// [Event.ID], in [Commit.ProcessedEvent]. It can fail with an [*InvalidError], [ErrUnavailable],
-// [ErrClosed] or the context's error.
+// IsProcessed reports whether the execution with the given id has already processed an event. event
+// is the event's id, which a commit records by setting [Commit.ProcessedEvent]. It can fail with an
+// [*InvalidError], [ErrUnavailable], [ErrClosed] or the context's error.
 func (s *Store) IsProcessed(ctx context.Context, id, event string) (bool, error) {
 	r, err := s.PrepareIsProcessed(id, event)
 	if err != nil {
@@ -131,8 +131,8 @@ func (s *Store) IsProcessed(ctx context.Context, id, event string) (bool, error)
 
 // LoadMany loads several executions from one snapshot, and returns them in the order of ids. A
 // missing execution is nil, without an error. An execution with invalid data is also nil, and the
-// error wraps an [*InvalidDataError] for it. After any other error of [Store.Load], LoadMany
-// returns no executions.
+// error wraps an [*InvalidDataError] for it. LoadMany can also fail as a whole, with the other
+// errors of [Store.Load], and then returns no executions.
 func (s *Store) LoadMany(ctx context.Context, ids ...string) ([]*Execution, error) {
 	reads := make([]*Read, len(ids))
 	for i, id := range ids {

@@ -19,7 +19,7 @@ var ErrSkip = errors.New("skip this update")
 // Update loads an execution, passes it to fn in a [Commit], and commits the result. fn modifies the
 // commit's Execution, and may add side effects. After a conflict, Update starts again, so fn may
 // run several times and must not carry state between calls. If ctx ends or the store's time limit
-// passes first, Update returns the conflict.
+// passes first, Update returns the last conflict as its error.
 //
 // Updates of the same execution through one Store run one at a time, to avoid conflicts. If fn
 // takes more than 250 ms, the next update starts anyway. An update that is still waiting for its

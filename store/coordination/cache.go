@@ -66,9 +66,10 @@ type Cache struct {
 	flights map[flightKey]*loading
 }
 
-// Cache returns the cache whose name is prefix: see "Names" in the package comment. Each prefix has
-// its own keys and tags. All processes should use the same options for a prefix. Cache can fail
-// with [ErrInvalidName] or [ErrInvalid].
+// Cache returns a key-value cache that is shared by all processes. The argument prefix is the
+// cache's name, which must follow the rules under "Names" in the package comment. Each cache has
+// its own keys and tags. All processes should use the same options for it. Cache can fail with
+// [ErrInvalidName] or [ErrInvalid].
 func (p *Provider) Cache(prefix string, o CacheOptions) (*Cache, error) {
 	if err := checkName("cache", prefix); err != nil {
 		return nil, err

@@ -160,8 +160,9 @@ func (e *Election) Holder() string {
 	return e.holder
 }
 
-// IsLeader reports whether this process is currently the leader, without querying the database. It
-// becomes false no later than RenewDeadline after the last successful renewal was sent.
+// IsLeader reports whether this process is currently the leader, without querying the database. If
+// renewals of the lease fail, it becomes false within [ElectionOptions.RenewDeadline] of sending
+// the last successful one.
 func (e *Election) IsLeader() bool {
 	_, ok := e.Term()
 	return ok
@@ -190,8 +191,9 @@ func (e *Election) Leader(ctx context.Context) (Leader, bool, error) {
 }
 
 // Resign gives up leadership. It cancels the context that [Election.Lead] passed to its function,
-// and then releases the lease, so that another candidate can take over immediately. A running
-// campaign continues after a pause of two RetryIntervals.
+// and then releases the lease, so that another candidate can take over immediately. If
+// [Election.Campaign] or Lead is running, it competes again after twice
+// [ElectionOptions.RetryInterval].
 //
 // Resign blocks for at most twice the provider's time limit ([WithTimeLimit]). It fails with
 // [ErrNotHeld] if this process is not the leader, with [ErrLost] if another has already taken over,

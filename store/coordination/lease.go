@@ -64,8 +64,8 @@ func (p *Provider) AcquireLease(ctx context.Context, name, holder string, ttl ti
 }
 
 // ReleaseLease releases a lease from [Provider.AcquireLease]. It does nothing if holder does not
-// have the lease. It deletes the lease's row, unless a [Lock] has used the same name. It blocks and
-// fails like AcquireLease.
+// have the lease. The lease's database row is deleted, but is only marked as free if a [Lock] has
+// used the same name. It blocks and fails like AcquireLease.
 func (p *Provider) ReleaseLease(ctx context.Context, name, holder string) error {
 	if err := checkLease(name, holder); err != nil {
 		return err

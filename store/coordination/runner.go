@@ -35,8 +35,8 @@ type JobOptions struct {
 	Location *time.Location
 }
 
-// Missed describes consecutive scheduled times (ticks) at which a job did not run. It is passed to
-// [RunnerOptions.OnMissed] once, in the process that claims the following tick.
+// Missed describes consecutive scheduled times (ticks) at which a job did not run. Only one process
+// passes it to [RunnerOptions.OnMissed]: the one that takes on the job's next tick.
 type Missed struct {
 	// Job is the name of the job.
 	Job string

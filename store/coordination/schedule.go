@@ -140,9 +140,9 @@ func (s *Schedule) repaired(res *engine.Result) {
 	}
 }
 
-// LastFired returns the latest time that has been claimed with [Schedule.Claim]. Before the first
-// claim, it returns the start time that a [Runner] recorded, or false if there is none. Any error
-// is an [*Error] that wraps the engine's error.
+// LastFired returns the latest time that has been claimed with [Schedule.Claim]. If nothing has
+// been claimed yet, it returns false, unless a [Runner] has recorded a starting point for a job of
+// this name. It then returns that time. Any error is an [*Error] that wraps the engine's error.
 func (s *Schedule) LastFired(ctx context.Context) (time.Time, bool, error) {
 	fired, _, err := s.look(ctx)
 	return fired, !fired.IsZero(), err

@@ -62,8 +62,8 @@ func (t transient) Error() string { return string(t) }
 func (transient) Is(target error) bool { return target == ErrUnavailable }
 
 // HeldUp reports whether err means that a request was not applied because one of its statements
-// took too long ([ErrLocked] or [ErrInterrupted]). The other statements may succeed immediately if
-// they are resent without it.
+// took too long ([ErrLocked] or [ErrInterrupted]). You can then resend the request's other
+// statements without the slow one, and they may succeed immediately.
 func HeldUp(err error) bool {
 	return OutcomeOf(err) == NotApplied && (errors.Is(err, ErrLocked) || errors.Is(err, ErrInterrupted))
 }

@@ -55,7 +55,7 @@ const maxParams = 32766
 // primary. The package comment lists the supported keys.
 //
 // Without an sslmode, remote connections use TLS and verify the certificate, and local connections
-// use plain text. Neither falls back to the other.
+// use plain text. A failed TLS connection is never retried in plain text, or the reverse.
 //
 // While the server is unreachable or starting, Open retries until ctx ends or [WithRetryTimeout]
 // passes. It can fail with:

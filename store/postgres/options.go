@@ -64,7 +64,8 @@ func newOptions(opts []Option) (*options, error) {
 // WithMaxConns sets the maximum number of connections. They are opened on demand, and stay open.
 // When all are in use, a call waits until one is free or its context ends. An interactive
 // transaction holds a connection until it ends, and such transactions may use three quarters of the
-// pool. Listeners use additional connections, including one for event logs with notifications.
+// pool. Each call of [Engine.Listen] uses one more connection outside this limit, as does
+// workspace.WithNotifications.
 //
 // If the server refuses another connection, the pool continues with those that it has. If it has
 // none, it retries until [WithRetryTimeout] passes, and then the call or [Open] fails with

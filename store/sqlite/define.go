@@ -7,9 +7,10 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Define runs schema statements in order in one transaction. Each must be idempotent, except that
-// adding an existing column also succeeds. Several processes may call Define on one file
-// concurrently. It blocks and fails like [Engine.Exec].
+// Define runs schema statements in order in one transaction. Each must be idempotent, as CREATE
+// TABLE IF NOT EXISTS is. SQLite has no such form of ADD COLUMN, so Define treats adding an
+// existing column as a success. Several processes may call Define on one file concurrently. It
+// blocks and fails like [Engine.Exec].
 func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	if len(ddl) == 0 {
 		return e.usable("define", ctx)

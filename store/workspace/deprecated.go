@@ -117,10 +117,11 @@ type State struct {
 
 func statesKind(rule string) (string, error) { return statesKindPrefix + rule, checkName("rule", rule) }
 
-// States returns the rule's saved [State] for each of scopeKeys, in that order. Keys without a
-// saved state are omitted.
+// States returns the data that the named rule has saved about some subjects, such as orders.
+// scopeKeys are the subjects' keys, and give the order of the result. Keys without a saved state
+// are omitted.
 //
-// Deprecated: Use [Tx.Get]; see [State].
+// Deprecated: Use [Tx.Get]. The comment on the type [State] says which documents hold this data.
 func (t *Tx) States(ctx context.Context, rule string, scopeKeys ...string) ([]State, error) {
 	kind, err := statesKind(rule)
 	if err != nil {
@@ -137,7 +138,7 @@ func (t *Tx) States(ctx context.Context, rule string, scopeKeys ...string) ([]St
 // SaveStates stores the given [State] values for the named rule. Each replaces any saved state with
 // the same ScopeKey.
 //
-// Deprecated: Use [Tx.Put]; see [State].
+// Deprecated: Use [Tx.Put]. The comment on the type [State] says which documents hold this data.
 func (t *Tx) SaveStates(rule string, states ...State) error {
 	kind, err := statesKind(rule)
 	if err != nil {
@@ -152,7 +153,7 @@ func (t *Tx) SaveStates(rule string, states ...State) error {
 
 // ClearStates deletes every [State] that is saved for the named rule.
 //
-// Deprecated: Use [Tx.Clear]; see [State].
+// Deprecated: Use [Tx.Clear]. The comment on the type [State] says which documents hold this data.
 func (t *Tx) ClearStates(rule string) error {
 	kind, err := statesKind(rule)
 	if err != nil {
@@ -164,7 +165,7 @@ func (t *Tx) ClearStates(rule string) error {
 // LoadState reads the [State] saved under rule and scopeKey, and decodes its JSON into a T. found
 // is false if there is no such state.
 //
-// Deprecated: Use [Load]; see [State].
+// Deprecated: Use [Load]. The comment on the type [State] says which documents hold this data.
 func LoadState[T any](ctx context.Context, t *Tx, rule, scopeKey string) (v T, found bool, err error) {
 	kind, err := statesKind(rule)
 	if err != nil {
@@ -175,7 +176,7 @@ func LoadState[T any](ctx context.Context, t *Tx, rule, scopeKey string) (v T, f
 
 // SaveState encodes v as JSON, and stores it as the [State] for rule and scopeKey.
 //
-// Deprecated: Use [Save]; see [State].
+// Deprecated: Use [Save]. The comment on the type [State] says which documents hold this data.
 func SaveState[T any](t *Tx, rule, scopeKey string, v T) error {
 	kind, err := statesKind(rule)
 	if err != nil {
@@ -243,7 +244,8 @@ type Progress struct {
 
 // RuleProgress pairs a rule's name with its [Progress] through the log.
 //
-// Deprecated: Use a [Document]; see [Progress].
+// Deprecated: Use a [Document]. The comment on the type [Progress] says which documents hold this
+// data.
 type RuleProgress struct {
 	Rule string
 	Progress
@@ -254,9 +256,10 @@ type progressBody struct {
 	Progress
 }
 
-// Progress returns the [Progress] that was saved for the named rule, or false if there is none.
+// Progress returns how much of the log the named rule has read, as saved by [Tx.SaveProgress]. It
+// returns false if nothing has been saved.
 //
-// Deprecated: Use [Load]; see [Progress].
+// Deprecated: Use [Load]. The comment on the type [Progress] says which documents hold this data.
 func (t *Tx) Progress(ctx context.Context, rule string) (Progress, bool, error) {
 	return Load[Progress](ctx, t, progressKind, rule)
 }
@@ -264,7 +267,7 @@ func (t *Tx) Progress(ctx context.Context, rule string) (Progress, bool, error) 
 // SaveProgress records how much of the log the named rule has read. It fails with [ErrInvalid] if
 // p.Cursor is negative.
 //
-// Deprecated: Use [Save]; see [Progress].
+// Deprecated: Use [Save]. The comment on the type [Progress] says which documents hold this data.
 func (t *Tx) SaveProgress(ctx context.Context, rule string, p Progress) error {
 	if p.Cursor < 0 {
 		return invalid("Progress.Cursor", "is negative")
@@ -276,9 +279,11 @@ func (t *Tx) SaveProgress(ctx context.Context, rule string, p Progress) error {
 	return Save(t, progressKind, rule, progressBody{c, p})
 }
 
-// Progress returns the progress of all rules, in the order in which they were first saved.
+// Progress returns how far each of the application's rules (named consumers) has read a workspace's
+// log, as saved by [Tx.SaveProgress]. The rules are in the order in which they were first saved.
 //
-// Deprecated: Use [Store.Documents]; see [Progress].
+// Deprecated: Use [Store.Documents]. The comment on the type [Progress] says which documents hold
+// this data.
 func (s *Store) Progress(ctx context.Context, ref Ref) ([]RuleProgress, error) {
 	docs, err := decodeAll[progressBody](s.Documents(ctx, ref, progressKind))
 	slices.SortStableFunc(docs, func(a, b decoded[progressBody]) int { return cmp.Compare(a.value.Position, b.value.Position) })
@@ -308,7 +313,7 @@ type tickBody struct {
 // Schedule returns when the named schedule last fired, as saved by [Tx.SaveSchedule]. It returns
 // false if no time has been saved.
 //
-// Deprecated: Use [Load]; see [Tick].
+// Deprecated: Use [Load]. The comment on the type [Tick] says which documents hold this data.
 func (t *Tx) Schedule(ctx context.Context, name string) (time.Time, bool, error) {
 	tick, found, err := Load[tickBody](ctx, t, scheduleKind, name)
 	if !found {
@@ -320,7 +325,7 @@ func (t *Tx) Schedule(ctx context.Context, name string) (time.Time, bool, error)
 // SaveSchedule records when the named schedule last fired. It fails with [ErrInvalid] if at is the
 // zero time.
 //
-// Deprecated: Use [Save]; see [Tick].
+// Deprecated: Use [Save]. The comment on the type [Tick] says which documents hold this data.
 func (t *Tx) SaveSchedule(ctx context.Context, name string, at time.Time) error {
 	if at.IsZero() {
 		return invalid("time", "is zero")
@@ -335,7 +340,8 @@ func (t *Tx) SaveSchedule(ctx context.Context, name string, at time.Time) error 
 // Schedules returns when each of a workspace's schedules last fired. The schedules are in the order
 // in which they were first saved.
 //
-// Deprecated: Use [Store.Documents]; see [Tick].
+// Deprecated: Use [Store.Documents]. The comment on the type [Tick] says which documents hold this
+// data.
 func (s *Store) Schedules(ctx context.Context, ref Ref) ([]Tick, error) {
 	docs, err := decodeAll[tickBody](s.Documents(ctx, ref, scheduleKind))
 	slices.SortStableFunc(docs, func(a, b decoded[tickBody]) int { return cmp.Compare(a.value.Position, b.value.Position) })
@@ -359,7 +365,7 @@ type DeadLetter struct {
 // DeadLetter records events that a rule failed to process. Invalid UTF-8 in an error message is
 // replaced with U+FFFD.
 //
-// Deprecated: Use [Save]; see [DeadLetter].
+// Deprecated: Use [Save]. The comment on the type [DeadLetter] says which documents hold this data.
 func (t *Tx) DeadLetter(letters ...DeadLetter) error {
 	written := 0
 	if docs := t.docs[deadLetterKind]; docs != nil {
@@ -380,7 +386,8 @@ func (t *Tx) DeadLetter(letters ...DeadLetter) error {
 // DeadLetters returns the failures that [Tx.DeadLetter] recorded for the named rule, oldest first.
 // If rule is empty, it returns the failures of all rules.
 //
-// Deprecated: Use [Store.Documents]; see [DeadLetter].
+// Deprecated: Use [Store.Documents]. The comment on the type [DeadLetter] says which documents hold
+// this data.
 func (s *Store) DeadLetters(ctx context.Context, ref Ref, rule string) ([]DeadLetter, error) {
 	docs, err := decodeAll[DeadLetter](s.Documents(ctx, ref, deadLetterKind))
 	var out []DeadLetter
@@ -409,7 +416,8 @@ type StoredRule struct {
 
 // These are the possible values of [StoredRule.Status].
 //
-// Deprecated: Keep the status in a [Document]; see [StoredRule].
+// Deprecated: Keep the status in a [Document]. The comment on the type [StoredRule] says which
+// documents hold this data.
 const (
 	RuleActive   = "active"
 	RuleArchived = "archived"
@@ -441,7 +449,7 @@ func (e *VersionError) Is(target error) bool { return target == ErrVersion }
 // StoredRule returns the named rule's definition, even if it is archived. It returns false if there
 // is no such rule.
 //
-// Deprecated: Use [Load]; see [StoredRule].
+// Deprecated: Use [Load]. The comment on the type [StoredRule] says which documents hold this data.
 func (t *Tx) StoredRule(ctx context.Context, name string) (StoredRule, bool, error) {
 	rule, found, err := Load[StoredRule](ctx, t, storedRuleKind, name)
 	if found {
@@ -453,7 +461,7 @@ func (t *Tx) StoredRule(ctx context.Context, name string) (StoredRule, bool, err
 // SaveStoredRule creates or replaces a rule's definition. rule.Version must be the stored version
 // plus one, or 1 for a new rule. Otherwise it returns a [*VersionError].
 //
-// Deprecated: Use [Save]; see [StoredRule].
+// Deprecated: Use [Save]. The comment on the type [StoredRule] says which documents hold this data.
 func (t *Tx) SaveStoredRule(ctx context.Context, rule StoredRule) error {
 	if rule.Status != RuleActive && rule.Status != RuleArchived {
 		return invalid("StoredRule.Status", "is neither active nor archived")
@@ -478,14 +486,16 @@ func (t *Tx) SaveStoredRule(ctx context.Context, rule StoredRule) error {
 
 // StoredRules returns the rule definitions with the status [RuleActive], sorted by name.
 //
-// Deprecated: Use [Tx.List]; see [StoredRule].
+// Deprecated: Use [Tx.List]. The comment on the type [StoredRule] says which documents hold this
+// data.
 func (t *Tx) StoredRules(ctx context.Context) ([]StoredRule, error) {
 	return activeRules(t.List(ctx, storedRuleKind))
 }
 
 // StoredRules returns a workspace's rule definitions with the status [RuleActive], sorted by name.
 //
-// Deprecated: Use [Store.Documents]; see [StoredRule].
+// Deprecated: Use [Store.Documents]. The comment on the type [StoredRule] says which documents hold
+// this data.
 func (s *Store) StoredRules(ctx context.Context, ref Ref) ([]StoredRule, error) {
 	return activeRules(s.Documents(ctx, ref, storedRuleKind))
 }

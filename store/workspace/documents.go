@@ -178,7 +178,7 @@ func (t *Tx) Put(kind string, docs ...Document) error {
 }
 
 // Delete removes the named documents in the category kind (see [Document]), and ignores missing
-// ones. It does not block.
+// ones. The deletion is sent when the transaction commits.
 func (t *Tx) Delete(kind string, names ...string) error {
 	if err := checkNames("name of a document", names); err != nil {
 		return err
@@ -190,8 +190,8 @@ func (t *Tx) Delete(kind string, names ...string) error {
 	})
 }
 
-// Clear deletes all of the workspace's documents in the category kind (see [Document]). It does not
-// block.
+// Clear deletes all of the workspace's documents in the category kind (see [Document]). The
+// deletion is sent when the transaction commits.
 func (t *Tx) Clear(kind string) error {
 	return t.change(kind, func(own *documents) {
 		own.cleared = true

@@ -21,8 +21,9 @@ type options struct {
 	log      *slog.Logger
 }
 
-// WithClock replaces the engine's clock for event timestamps and leases. Timestamps keep the time
-// zone that now returns. The function must be safe for concurrent use.
+// WithClock sets the function that supplies the current time for event timestamps and leases,
+// instead of the engine's clock. Timestamps keep the time zone of the function's result. The
+// function must be safe for concurrent use.
 func WithClock(now func() time.Time) Option { return func(o *options) { o.clock = now } }
 
 // WithPollInterval sets how often subscriptions poll for events from other processes. The default

@@ -14,8 +14,7 @@ import (
 	"github.com/quorate/quorate/store/workspace"
 )
 
-// Tx extends [workspace.Tx] with access to runs, and follows the same rules. [Store.Transact]
-// creates it.
+// Tx is a [workspace.Tx] that can also read and save [Run] records. [Store.Transact] creates it.
 type Tx struct {
 	*workspace.Tx
 	dialect engine.Dialect
@@ -31,8 +30,8 @@ type savedRun struct {
 	body           string
 }
 
-// SaveRuns stores runs, replacing any with the same ids. It does not block. It can fail with
-// [workspace.ErrInvalid] or [workspace.ErrTxDone].
+// SaveRuns stores runs, replacing any with the same ids. The write is sent when the transaction
+// commits. SaveRuns can fail with [workspace.ErrInvalid] or [workspace.ErrTxDone].
 func (t *Tx) SaveRuns(runs ...Run) error {
 	stmts := make([]engine.Statement, len(runs))
 	bodies := make([]string, len(runs))

@@ -43,7 +43,8 @@ type FailedQuery struct {
 	Limit int
 }
 
-// FailedGroup is a group of one definition's events that failed with the same error.
+// FailedGroup is one result of [Store.FailedEvents]. It lists the inbox events that failed with the
+// same error, and whose executions have the same [Execution.DefinitionID].
 type FailedGroup struct {
 	DefinitionID string
 	// Error is the first line of the latest error.

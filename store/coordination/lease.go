@@ -38,9 +38,9 @@ const maxHolder = 1024
 // The lease and a [Lock] with the same name exclude each other. Unlike a Lock, the lease has no
 // handle or fencing token, so any process that knows holder can renew or release it.
 //
-// A clock that is ahead can store an expiry time far in the future. Unless such a lease is renewed,
-// another holder can still take it within twice its ttl, by calling AcquireLease repeatedly on the
-// same Provider.
+// A process whose clock is ahead can store an expiry time far in the future. If it then stops
+// renewing the lease, others need not wait until that time. A contender that keeps calling
+// AcquireLease, always through one Provider, gets the lease after trying for at most twice its ttl.
 //
 // AcquireLease takes one read and, if the lock is available, one write. It can fail with
 // [ErrInvalid], or with an [*Error] that wraps the engine's error. It is safe to retry after

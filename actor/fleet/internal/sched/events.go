@@ -59,11 +59,19 @@ func (c sink) Reset(why string) {
 	for _, s := range c.slots {
 		c.vacate(s)
 	}
+	for _, d := range c.ordered {
+		if d.guests != nil {
+			c.vacate(d.guests)
+		}
+	}
 	c.emit(Effect{Action: Rollback, Text: why})
 }
 
 // put adds an event to its execution's mailbox, unless it is there.
 func (c *Core) put(s *Slot, e *store.InboxEntry, stale bool) {
+	if e.Passed && !s.guest {
+		c.dropGuest(s.def, e.ExecutionID)
+	}
 	m := s.mailboxes[e.ExecutionID]
 	switch {
 	case m == nil:
@@ -101,6 +109,18 @@ func (c *Core) put(s *Slot, e *store.InboxEntry, stale bool) {
 	}
 	if d := s.def; !d.full && c.room(d) == feed.Full {
 		d.full, c.full = true, append(c.full, d)
+	}
+}
+
+// dropGuest forgets the guest mailbox of an execution that this process now owns. The feed no longer updates that
+// mailbox, so it would keep its place in the line even after another process has tried the event.
+func (c *Core) dropGuest(d *definition, id string) {
+	if d.guests == nil {
+		return
+	}
+	if m := d.guests.mailboxes[id]; m != nil && m.task == nil {
+		c.giveWay(m)
+		c.drop(m)
 	}
 }
 

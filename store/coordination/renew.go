@@ -79,7 +79,9 @@ func (p *Provider) renewals(ctx context.Context) {
 		case wake == nil:
 			return
 		case len(due) > 0:
-			stage := heldup.Stage{Batch: true, Divisible: len(due) > 1}
+			// An application may have configured a long wait for the rows of its own locks, so only slots shorten it.
+			hasSlots := slices.ContainsFunc(due, func(h *hold) bool { return h.tie.Load() != nil })
+			stage := heldup.Stage{Batch: true, Divisible: hasSlots && len(due) > 1}
 			p.tasks.Go(func() { p.renewAll(heldup.With(ctx, stage, nil), due, true) })
 			continue
 		}

@@ -26,9 +26,7 @@ import (
 //
 // A Limit's Rate is an average, which can be exceeded over a short period. Each handler reserves a start time, but
 // may start late by 0.5 s plus a few database requests, so starts can bunch up. On rqlite, clock skew adds to that
-// delay. Each process may also start one extra handler with a reservation that an earlier event did not use, or
-// that had to wait for another limit. If several processes reach two rate limits at once, some reservations expire
-// unused, so the rate can stay below both limits.
+// delay. Each process may also start one extra handler with a reservation that an earlier event did not use.
 //
 // The groups of [Limit.By] are served round-robin, but a process considers only the executions that it has loaded
 // into memory. A newly started process may therefore favour some groups until it has read the backlog. When a limit

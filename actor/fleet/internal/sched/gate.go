@@ -121,7 +121,6 @@ func (c *Core) leaveGate(m *mailbox) {
 	m.gate = nil
 	if g.head == m {
 		g.head, g.passed = nil, 0
-		g.dropKeptStarts()
 	}
 	switch {
 	case g.head != nil:
@@ -147,16 +146,11 @@ func (c *Core) admit(m *mailbox, limit int) int {
 		c.clearWoken(g)
 	}
 	for i, p := range g.pools {
-		if p.keptFor == g {
-			limit = 1
-			continue
-		}
 		free := p.free(c.now)
 		// The heads that already wait for the pool go first. Otherwise a group whose own permit comes back together
 		// with a shared permit would always take both.
 		if free == 0 || i >= g.passed && free <= len(p.woken)+p.waiters.len() {
 			g.lacks = i
-			g.keepStarts(c.now)
 			// Only an asking head reserves permits, and two heads must not each reserve what the other waits for.
 			othersGoFirst := p.reserved > 0 || len(p.woken) > 0 || free > 0
 			if p.short || othersGoFirst {
@@ -178,31 +172,6 @@ func (c *Core) admit(m *mailbox, limit int) int {
 	return limit
 }
 
-// keepStarts sets the head's starts of earlier rates aside, if it waits for a pool at which it has already lost a turn.
-// With two rates and several processes, each start could otherwise expire during the wait for the other, forever.
-//
-// Kept starts are late, and can bunch up. So a head that waits for the first time keeps none, and a pool keeps only one.
-func (g *gate) keepStarts(now time.Time) {
-	if hasLostTurn := g.passed > g.lacks; !hasLostTurn {
-		return
-	}
-	for _, p := range g.pools[:g.lacks] {
-		if p.IsRate() && p.keptFor == nil && p.free(now) > 0 {
-			p.lend(now, g, 1)
-			p.keptFor = g
-		}
-	}
-}
-
-// dropKeptStarts gives up the starts that the head has not used.
-func (g *gate) dropKeptStarts() {
-	for _, p := range g.pools {
-		if p.keptFor == g {
-			p.keptFor = nil
-		}
-	}
-}
-
 // passLacked notes that the head has had its turn at the pool that it lacked.
 func (g *gate) passLacked() { g.passed = max(g.passed, g.lacks+1) }
 
@@ -220,7 +189,7 @@ func (c *Core) clearWoken(g *gate) {
 
 func (g *gate) reserve(now time.Time) {
 	for _, p := range g.pools {
-		if p.keptFor != g && p.free(now) > 0 {
+		if p.free(now) > 0 {
 			p.reserved, g.reserved = p.reserved+1, append(g.reserved, p)
 		}
 	}

@@ -43,9 +43,7 @@ type pool struct {
 	receipt       int64
 	// spareUntil is how long one start more is left, which came back when the next block was asked for.
 	spareUntil time.Time
-	// keptFor is the gate for whose head a start is set aside, or nil. That start takes the place of a spare one.
-	keptFor  *gate
-	refusals int // in a row
+	refusals   int // in a row
 }
 
 // limits is the Core's state for limits over all processes.
@@ -107,15 +105,13 @@ type loan struct {
 	spare bool
 }
 
-// lend takes the permits for a task of n events, which starts from the gate g.
-func (p *pool) lend(now time.Time, g *gate, n int) loan {
+// lend takes the permits for a task of n events.
+func (p *pool) lend(now time.Time, n int) loan {
 	l := loan{p, p.receipt, now.Before(p.spareUntil)}
 	switch {
 	case p.Running > 0:
 		p.used++
 		p.peak = max(p.peak, p.used)
-	case p.keptFor == g:
-		p.keptFor, l.spare = nil, true
 	case l.spare:
 		p.spareUntil = time.Time{}
 	default:
@@ -139,9 +135,7 @@ func (c *Core) giveBack(t *Task, calls int) {
 		case unused <= 0 || c.pools[p.Key] != p:
 			continue
 		case l.spare || blockIsOver:
-			if p.keptFor == nil {
-				p.spareUntil = c.now.Add(blockLife)
-			}
+			p.spareUntil = c.now.Add(blockLife)
 		default:
 			p.take(-unused)
 		}

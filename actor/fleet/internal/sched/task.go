@@ -131,7 +131,7 @@ func (c *Core) start(m *mailbox) {
 	if m.gate != nil {
 		m.gate.startedAt = c.now.UnixMicro()
 		for _, p := range m.gate.pools {
-			t.loans = append(t.loans, p.lend(c.now, m.gate, len(t.Events)))
+			t.loans = append(t.loans, p.lend(c.now, len(t.Events)))
 			if p.IsRate() && p.flowing() && p.used-len(t.Events) < flowingStarts {
 				c.touch(p)
 			}

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"net"
 	"os"
 	"strings"
 	"syscall"
@@ -180,6 +181,12 @@ const (
 
 // broke reports whether the other side went away or fell silent, and so refused nothing.
 func broke(err error) bool {
+	// A TLS alert is a net.OpError too, but of another operation.
+	var op *net.OpError
+	socketFailed := errors.As(err, &op) && (op.Op == "read" || op.Op == "write")
+	if socketFailed || isDead(err) {
+		return true
+	}
 	return errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, syscall.ECONNRESET) || errors.Is(err, syscall.EPIPE) ||
 		errors.Is(err, windowsConnReset) || errors.Is(err, windowsConnAborted) ||
 		errors.Is(err, context.DeadlineExceeded) || errors.Is(err, os.ErrDeadlineExceeded)

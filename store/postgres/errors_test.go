@@ -256,12 +256,19 @@ func TestWhatTheServerSaysToANewSessionIsClassified(t *testing.T) {
 
 // A server that stops while we prove who we are has not refused us.
 func TestASessionThatIsCutShortIsTriedAgain(t *testing.T) {
+	aborted := &net.OpError{Op: "read", Err: syscall.ECONNABORTED}
+	networkDown := &net.OpError{Op: "write", Err: syscall.ENETDOWN}
 	for cause, want := range map[error]error{
 		io.ErrUnexpectedEOF:             engine.ErrUnavailable,
 		io.EOF:                          engine.ErrUnavailable,
 		windowsConnReset:                engine.ErrUnavailable,
 		windowsConnAborted:              engine.ErrUnavailable,
 		syscall.ECONNRESET:              engine.ErrUnavailable,
+		syscall.ETIMEDOUT:               engine.ErrUnavailable,
+		syscall.EHOSTUNREACH:            engine.ErrUnavailable,
+		windowsTimedOut:                 engine.ErrUnavailable,
+		aborted:                         engine.ErrUnavailable,
+		networkDown:                     engine.ErrUnavailable,
 		os.ErrDeadlineExceeded:          engine.ErrUnavailable,
 		context.DeadlineExceeded:        engine.ErrUnavailable,
 		errors.New("nonce is not ours"): engine.ErrUnauthorized,

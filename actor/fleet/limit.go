@@ -33,6 +33,10 @@ import (
 // is reached, processes share its permits evenly. If the permits do not divide evenly, as with one permit for three
 // processes, the leftover permits move to the next process every 2 s as handlers return.
 //
+// Work with several limits normally holds no permit while it waits. If other jobs keep each of those limits busy, it
+// therefore gets less than its share. So that it does not starve, it occasionally keeps a Running permit idle for up
+// to 3 s while it waits for its other limits.
+//
 // Each process reserves several of a limit's permits at a time, so most handlers start without a database request.
 // After a group has been idle, its first event waits for one database read and one write.
 type Limit struct {

@@ -143,6 +143,8 @@ type definition struct {
 	permits int // of the limit on all of its running handlers that its last task was under, or 0
 	// commonGates are all of its gates, the most urgent first, unless it is Grouped.
 	commonGates []*gate
+	// unusedStarts counts its gates with hasStart.
+	unusedStarts int
 
 	turnover     turnover
 	yieldAgainAt time.Time // see yieldPause
@@ -220,7 +222,8 @@ type Core struct {
 // New returns a Core that owns no slots.
 func New(cfg Config, definitions []Definition) *Core {
 	c := &Core{cfg: cfg, definitions: make(map[string]*definition), slots: make(map[int64]*Slot)}
-	c.gates, c.pools = make(map[gateKey]*gate), make(map[permit.Key]*pool)
+	c.gates, c.pools = make(map[gateKey]*gate), make(map[poolKey]*pool)
+	c.timetables = make(map[permit.Key]*timetable)
 	cfg.Feed.Priorities = make(map[string]int)
 	cfg.Feed.Jobs, cfg.Feed.Workflows = make(map[string]bool), make(map[string]bool)
 	cfg.Feed.Reused = make(map[string]bool)
@@ -275,7 +278,7 @@ func (c *Core) ReadDone(res *feed.Result) { c.feed.Done(c.now, res) }
 func (c *Core) Flush() (effects []Effect, wake time.Time) {
 	c.reviewPolling()
 	c.reviewListing()
-	for c.step() {
+	for c.step() || c.dealStarts() {
 	}
 	c.prefetchReady()
 	c.sendAsks()
@@ -294,6 +297,9 @@ func (c *Core) Flush() (effects []Effect, wake time.Time) {
 	}
 	if c.isLooking() && c.line.lookUntil.Before(wake) {
 		wake = c.line.lookUntil
+	}
+	if c.inFlight == nil {
+		wake = c.openings.before(wake)
 	}
 	effects, c.effects = c.effects, c.effects[:0]
 	return effects, c.alarms.before(c.deadlines.before(wake))

@@ -102,7 +102,10 @@ func (r *rig) work(t *testing.T, inbox feed.Source, started func(*Task) (stop bo
 				stop = started(e.Task) || stop
 				seq := e.Task.Events[0].Seq
 				end = max(end+2, ms+10)
-				agenda[end] = append(agenda[end], func() { r.Finish(e.Task, &Result{Gone: []int64{seq}}) })
+				agenda[end] = append(agenda[end], func() {
+					r.Returned(e.Task, 1)
+					r.Finish(e.Task, &Result{Gone: []int64{seq}})
+				})
 			}
 		}
 	}
@@ -138,7 +141,11 @@ func TestGroupsTakeTurnsAtALimitThatEqualsTheirs(t *testing.T) {
 				}
 				return left == 0
 			})
-			if others := starts - before - late; others > late+5 {
+			ahead := 5
+			if l.IsRate() { // the block that is already reserved is valid only for the first group
+				ahead += l.BlockSize(0)
+			}
+			if others := starts - before - late; others > late+ahead {
 				t.Errorf("%s: %d events of one group waited for %d of the other", name, late, others)
 			}
 		}

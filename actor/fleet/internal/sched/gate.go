@@ -14,7 +14,7 @@ import (
 const MaxLimits = 8
 
 // Needs are the limits that apply to an event. Any two limits are always in the same order,
-// so that processes do not wait for each other in a circle.
+// so that processes do not wait for each other in a circle. Rates come last.
 //
 // Events that are cancelled with a job or another reusable execution need no permit, unless their slot moves to
 // another process at that moment.
@@ -49,17 +49,23 @@ type gate struct {
 	pools []*pool
 	head  *mailbox
 	queue list
+	// ticket orders the heads of all gates by age.
+	ticket uint64
 	// startedAt is the time of its last start, in microseconds since 1970.
 	startedAt int64
 	// lacks is the index of the pool that the head waits for, while the head's state is asking or throttled.
 	lacks int
-	// reserved are the pools that keep a permit for the head while it is asking.
+	// reserved are the pools that keep a permit for the head while it is asking or insists.
 	reserved []*pool
 	// woken tells that the pool at index lacks has woken the head, and the head has not tried again yet.
 	woken bool
+	// hasStart tells that the head was woken for a start of a shared rate, and waits for a worker.
+	hasStart bool
 	// passed is the number of leading pools at which the head has already waited for its turn. The head does not yield
 	// to other waiters there again, even if it has to go back for an earlier permit that has expired.
 	passed int
+	// setbacks counts how often the head had to go back for an earlier permit.
+	setbacks int
 }
 
 // leads puts a mailbox at the gate of its needs, and reports whether the mailbox is the head there. A mailbox without
@@ -80,7 +86,8 @@ func (c *Core) leads(m *mailbox, needs *Needs) bool {
 	}
 	g := m.gate
 	if g.head == nil && (g.queue.len == 0 || g.queue.first == m) {
-		g.head = m
+		c.tickets++
+		g.head, g.ticket = m, c.tickets
 	}
 	return g.head == m
 }
@@ -92,11 +99,8 @@ func (c *Core) gateOf(d *definition, raise int8, needs *Needs) *gate {
 	g := c.gates[needs.key(d, raise)]
 	if g == nil {
 		g = &gate{def: d, raise: raise, needs: needs}
-		for _, key := range needs.Keys {
-			p := c.poolOf(key)
-			p.gates++
-			g.pools = append(g.pools, p)
-		}
+		g.pools = c.poolsOf(needs)
+		g.register(1)
 		c.gates[needs.key(d, raise)] = g
 		if !d.Grouped {
 			d.commonGates = append(d.commonGates, g)
@@ -107,10 +111,38 @@ func (c *Core) gateOf(d *definition, raise int8, needs *Needs) *gate {
 	return g
 }
 
+func (g *gate) level() int { return g.def.Priority + int(g.raise) }
+
+// register notes at its limits that the gate was made, or with -1 that it is gone.
+func (g *gate) register(n int) {
+	for _, p := range g.pools {
+		p.gates += n
+		p.waiters.gates[g.level()] += n
+		for _, t := range p.rates {
+			t.gates[g.level()] += n
+		}
+	}
+}
+
+// charge counts a start against the share of the gate's priority at all of its limits.
+func (g *gate) charge() {
+	level := g.level()
+	for _, p := range g.pools {
+		p.waiters.charge(level)
+		p.waiters.dealt[level] = max(0, p.waiters.dealt[level]-1)
+		for _, t := range p.rates {
+			t.charge(level)
+		}
+	}
+}
+
 // count notes mailboxes that come to the gate, or leave it.
 func (g *gate) count(n int) {
 	for _, p := range g.pools {
 		p.waiting += n
+		for _, t := range p.rates {
+			t.waiting += n
+		}
 	}
 }
 
@@ -120,7 +152,8 @@ func (c *Core) leaveGate(m *mailbox) {
 	g.count(-1)
 	m.gate = nil
 	if g.head == m {
-		g.head, g.passed = nil, 0
+		c.stopInsisting(g)
+		g.head, g.passed, g.lacks, g.setbacks = nil, 0, 0, 0
 	}
 	switch {
 	case g.head != nil:
@@ -130,8 +163,8 @@ func (c *Core) leaveGate(m *mailbox) {
 		delete(c.gates, g.needs.key(g.def, g.raise))
 		g.def.commonGates = slices.DeleteFunc(g.def.commonGates, func(other *gate) bool { return other == g })
 		c.lastGate = nil
+		g.register(-1)
 		for _, p := range g.pools {
-			p.gates--
 			c.touch(p)
 		}
 	}
@@ -141,6 +174,7 @@ func (c *Core) leaveGate(m *mailbox) {
 // waits for the first pool that has no permit for it.
 func (c *Core) admit(m *mailbox, limit int) int {
 	g := m.gate
+	c.stopInsisting(g)
 	if g.woken {
 		g.passLacked()
 		c.clearWoken(g)
@@ -150,14 +184,16 @@ func (c *Core) admit(m *mailbox, limit int) int {
 		// The heads that already wait for the pool go first. Otherwise a group whose own permit comes back together
 		// with a shared permit would always take both.
 		if free == 0 || i >= g.passed && free <= len(p.woken)+p.waiters.len() {
-			g.lacks = i
+			g.lack(i)
 			// Only an asking head reserves permits, and two heads must not each reserve what the other waits for.
 			othersGoFirst := p.reserved > 0 || len(p.woken) > 0 || free > 0
-			if p.short || othersGoFirst {
-				c.enter(m, throttled)
+			// A head whose start has expired must be able to ask for another, or it would lose its worker again and again.
+			missedStart := p.IsRate() && i < g.passed && !p.expires.After(c.now) && !p.askAt.After(c.now)
+			if p.short && !missedStart || othersGoFirst {
+				c.throttleHead(m)
 			} else {
 				c.enter(m, asking)
-				g.reserve(c.now)
+				g.reserve(g.pools, c.now)
 			}
 			for _, p := range g.pools { // what it has not taken is for others
 				c.touch(p)
@@ -187,8 +223,8 @@ func (c *Core) clearWoken(g *gate) {
 	}
 }
 
-func (g *gate) reserve(now time.Time) {
-	for _, p := range g.pools {
+func (g *gate) reserve(pools []*pool, now time.Time) {
+	for _, p := range pools {
 		if p.free(now) > 0 {
 			p.reserved, g.reserved = p.reserved+1, append(g.reserved, p)
 		}
@@ -207,6 +243,9 @@ func (c *Core) unreserve(g *gate) {
 func (c *Core) demand(g *gate) int {
 	n := 1 + g.queue.len
 	for _, p := range g.pools[:g.lacks] {
+		if p.share == 0 && g.pools[g.lacks].IsRate() { // the permit is about to move to another process
+			return 0
+		}
 		n = min(n, max(1, p.free(c.now)))
 	}
 	return n

@@ -186,6 +186,10 @@ func (c *Core) enter(m *mailbox, s state) {
 	if m.state == ready && m.gate != nil && m.gate.woken {
 		c.clearWoken(m.gate)
 	}
+	if m.state == ready && m.gate != nil && m.gate.hasStart {
+		m.gate.hasStart = false
+		m.slot.def.unusedStarts--
+	}
 	if m.state == resuming {
 		c.dequeueResuming(m)
 	}
@@ -240,6 +244,9 @@ func (c *Core) count(m *mailbox, n int) {
 		c.errands.underWay += n
 	case committing:
 		c.commits += n
+	}
+	if m.state == asking {
+		m.gate.pools[m.gate.lacks].asking += n
 	}
 	if m.state == asking || m.state == throttled {
 		for _, p := range m.gate.pools[:m.gate.lacks] {

@@ -32,7 +32,7 @@ func (c *Core) Verify() error {
 			case (m.state == blocked || m.state == polling || m.state == resuming) && m.heapAt == 0, m.state == quarantined && c.defendant == nil,
 				m.state == aside && c.mayStartErrand(),
 				m.state == queued && m.gate.head == nil && m.gate.queue.first.heapAt == 0,
-				lacksPermit && !m.gate.pools[m.gate.lacks].asked && m.gate.pools[m.gate.lacks].heapAt == 0,
+				lacksPermit && !c.willTend(m.gate.pools[m.gate.lacks]),
 				(m.state == ready || m.state == resuming) && c.mayStart(d) && c.commits < c.cfg.Commits:
 				err = fmt.Errorf("mailbox %s waits in state %d for nothing", m.id, m.state)
 			}
@@ -80,4 +80,12 @@ func (c *Core) Verify() error {
 		return fmt.Errorf("yields, their bytes and the prefetches at gates are %v, and counted as %v", is, counted)
 	}
 	return err
+}
+
+// willTend reports whether a pool waits for an answer or for a time.
+func (c *Core) willTend(p *pool) bool {
+	if t := p.queuedAt; t != nil {
+		return t.heapAt > 0 || c.inFlight != nil && t.isOpened
+	}
+	return p.asked || p.heapAt > 0
 }

@@ -72,7 +72,6 @@ func (w *worker) applyLimits(d *Definition, to *sched.Definition, known map[perm
 		}
 		slices.SortStableFunc(own, compareLimits)
 		byKind[kind] = own
-		w.warnOfSeveralRates(d.Name, own)
 	}
 	if !hasLimits {
 		return
@@ -93,21 +92,6 @@ func (w *worker) applyLimits(d *Definition, to *sched.Definition, known map[perm
 			last = &sched.Needs{Keys: append([]permit.Key(nil), keys...)}
 		}
 		return last
-	}
-}
-
-// warnOfSeveralRates reports limits under which several processes can stall: the start that each has reserved at one
-// rate expires while it waits for the other rate.
-func (w *worker) warnOfSeveralRates(definition string, limits []applied) {
-	rates := 0
-	for _, l := range limits {
-		if l.IsRate() {
-			rates++
-		}
-	}
-	if rates > 1 && w.env.News.IsNews("several rates/"+definition) {
-		w.process.Log.Warn("fleet: work with two rate limits can slow down or stop if several worker processes reach both; "+
-			"use one rate limit, or one worker process", "definition", definition)
 	}
 }
 

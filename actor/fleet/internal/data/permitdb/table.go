@@ -116,6 +116,9 @@ func (t *table) Swap(rows []permit.Row) ([]bool, error) {
 			until = t.now.Add(accountLife).UnixMicro()
 		}
 		swaps[at] = tables.PermitRow{PermitKey: keyOf(row.Key), Version: row.Version, Ledger: string(text), Until: time.UnixMicro(until)}
+		if row.Lead != nil {
+			swaps[at].Lead = &tables.PermitRow{PermitKey: keyOf(row.Lead.Key), Version: row.Lead.Version}
+		}
 	}
 	swapped, err := t.permits().Swap(heldup.With(t.ctx, heldup.Stage{Batch: true}, nil), swaps)
 	if err != nil {
@@ -173,7 +176,7 @@ func reachedIn(ledgers tables.LedgersInUse, prefix string) (reached []Use, err e
 		for _, a := range l.Accounts {
 			needed += a.Need
 		}
-		if l.Next > ledgers.Now.UnixNano() || l.Limit > 0 && needed >= l.Limit {
+		if !l.HasStart(ledgers.Now) || l.Limit > 0 && needed >= l.Limit {
 			use := Use{Name: prefix + row.Name, Group: row.Group, IsRate: l.Limit == 0}
 			for _, q := range l.Queues {
 				use.Waiting += q.Waiting

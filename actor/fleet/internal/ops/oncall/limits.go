@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
 )
@@ -55,21 +56,6 @@ func (l Limit) Cells() []string {
 	return []string{cmp.Or(l.DefinitionID, "(named)"), l.Name, l.Group, allows, state}
 }
 
-// ledger is the part of the stored format of the fleet's permit.Ledger that is shown.
-type ledger struct {
-	Accounts []struct {
-		Lock, Fence int64
-		Held, Need  int
-	}
-	Queues []struct {
-		Lock, Fence int64
-		Waiting     int
-	}
-	Next     int64
-	Limit    int
-	Interval time.Duration
-}
-
 func limits(ctx context.Context, s *store.Store, q Query) ([]Limit, error) {
 	rows, now, err := tables.Permits{Store: s}.List(ctx, q.Definition, q.Limit)
 	if len(rows) == 0 {
@@ -86,7 +72,7 @@ func limits(ctx context.Context, s *store.Store, q Query) ([]Limit, error) {
 		if name, isNamed := strings.CutPrefix(l.DefinitionID, record.NamedLimitPrefix); isNamed {
 			l.DefinitionID, l.Name = "", name+" "+l.Name
 		}
-		var stored ledger
+		var stored permit.Ledger
 		if err := json.Unmarshal([]byte(row.Ledger), &stored); err != nil {
 			l.Err = err.Error()
 			continue
@@ -98,7 +84,7 @@ func limits(ctx context.Context, s *store.Store, q Query) ([]Limit, error) {
 			}
 		}
 		l.Running, l.Interval = stored.Limit, stored.Interval
-		l.Reached = stored.Next/1000 > now.UnixMicro() || l.Running > 0 && needed >= l.Running
+		l.Reached = !stored.HasStart(now) || l.Running > 0 && needed >= l.Running
 		for _, q := range stored.Queues {
 			if l.Reached && fences[fmt.Sprint(record.PermitsPrefix, q.Lock)] == q.Fence {
 				l.Waiting += q.Waiting

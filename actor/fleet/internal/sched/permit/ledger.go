@@ -10,8 +10,11 @@ import (
 type Ledger struct {
 	// Accounts are those of the processes that hold or need permits, in the order of their turns.
 	Accounts []Account `json:"accounts,omitempty"`
-	// Next is the time of the first start that nobody has reserved.
+	// Next is the time from which nobody has reserved a start.
 	Next int64 `json:"next,omitempty"`
+	// Gaps are the free parts of the time before Next, in order. Release 0.8 drops them when it writes, which only loses
+	// their starts.
+	Gaps []Gap `json:"gaps,omitempty"`
 	// Limit is how many handlers may run, as the last writer had it. It is for operators.
 	Limit int `json:"limit,omitempty"`
 	// Interval is the time between two starts, as the last writer had it.
@@ -33,20 +36,20 @@ type Queue struct {
 const queueInterval = 2 * time.Second
 
 // noteQueue updates the queue of a process if the ledger is written anyway, or seldom. It reports whether it is written.
-func (l *Ledger) noteQueue(ask Ask, me Holder, now time.Time, alive func(Holder) bool, written bool) bool {
+func (l *Ledger) noteQueue(waiting int, me Holder, now time.Time, alive func(Holder) bool, written bool) bool {
 	var mine Queue
 	if at := slices.IndexFunc(l.Queues, func(q Queue) bool { return q.Holder == me }); at >= 0 {
 		mine = l.Queues[at]
 	}
 	notedLately := now.Sub(time.Unix(0, mine.At)).Abs() < queueInterval
-	tooShort := mine.At == 0 && ask.Waiting < 2
-	worthWriting := mine.Waiting != ask.Waiting && !notedLately && !tooShort
+	tooShort := mine.At == 0 && waiting < 2
+	worthWriting := mine.Waiting != waiting && !notedLately && !tooShort
 	if !written && !worthWriting {
 		return false
 	}
 	l.Queues = slices.DeleteFunc(slices.Clone(l.Queues), func(q Queue) bool { return q.Holder == me || !alive(q.Holder) })
-	if ask.Waiting > 0 {
-		l.Queues = append(l.Queues, Queue{me, ask.Waiting, now.UnixNano()})
+	if waiting > 0 {
+		l.Queues = append(l.Queues, Queue{me, waiting, now.UnixNano()})
 	}
 	return true
 }
@@ -123,46 +126,4 @@ func shareOf(all []Account, at, limit int) int {
 		}
 	}
 	return shares[at]
-}
-
-const (
-	// block is for how long a process reserves starts at a time, and horizon how far ahead it may.
-	block   = 100 * time.Millisecond
-	horizon = 2 * time.Second
-	// tolerance is how much of the past can still be used, so that the time of a request is not lost.
-	tolerance = 50 * time.Millisecond
-	// maxSkew is how far ahead another clock may be before what it wrote counts as wrong.
-	maxSkew = time.Minute
-)
-
-// reserve takes the next starts of a timetable that all processes share.
-func (l *Ledger) reserve(ask Ask, at time.Time) (g Grant, changed bool) {
-	before, now, interval := l.Next, at.UnixNano(), int64(ask.Interval)
-	reservedAt := interval // the interval under which the last starts were reserved
-	if ask.Named && l.Interval > 0 {
-		reservedAt = int64(l.Interval)
-		l.Interval = ask.Interval
-	}
-	if l.Next == ask.Receipt { // otherwise later starts are reserved, and these are lost
-		l.Next -= int64(ask.Unused) * reservedAt
-	}
-	// After a new setting, the next start follows the last one at the new interval.
-	l.Next += interval - reservedAt
-	if l.Next > now+interval+int64(maxSkew) { // or the limit was raised
-		l.Next = now + interval
-	}
-	first := max(l.Next, now-max(int64(ask.Burst-1)*interval, int64(tolerance)))
-	g.Status, g.Wait = Granted, time.Duration(first-now)
-	// Whoever was refused more often may reserve earlier, or the nearest process would always win.
-	if ahead := min(horizon+time.Duration(ask.Refusals)*block, maxSkew/2); g.Wait > ahead {
-		g.Wait = max(g.Wait-ahead-block, time.Millisecond)
-		return g, l.Next != before
-	}
-	saved := max(0, now-first) / interval
-	g.Permits = int(max(min(int64(ask.Need), saved+1+int64(block)/interval), min(int64(ask.Wish), saved/2)))
-	if g.Permits > 0 {
-		l.Next = first + int64(g.Permits)*interval
-	}
-	g.Receipt, l.Interval = l.Next, ask.Interval
-	return g, g.Permits > 0 || l.Next != before
 }

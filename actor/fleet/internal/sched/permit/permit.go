@@ -7,10 +7,7 @@
 // next starts.
 package permit
 
-import (
-	"errors"
-	"time"
-)
+import "time"
 
 // Limit bounds either the handlers that run or those that start.
 type Limit struct {
@@ -56,7 +53,7 @@ type Key struct {
 	Group string
 }
 
-// Ask is what a process wants of a ledger.
+// Ask is what a process wants of a limit on running handlers, or of one or more rates.
 type Ask struct {
 	Key
 	// Need is how many permits it can use now, with those in use, and Wish how many it takes if nobody
@@ -66,13 +63,13 @@ type Ask struct {
 	Keep int
 	// Unsure tells that an earlier write may still land, which this one has to prevent.
 	Unsure bool
-	// Refusals counts its asks for starts since the last that got any.
-	Refusals int
-	// Unused is how many starts of its last block it gives back, and Receipt that block's.
-	Unused  int
-	Receipt int64
-	// Waiting is how many executions wait for the limit in the process.
+	// Waiting is how many executions wait for a limit on running handlers in the process.
 	Waiting int
+
+	// Rates are all the rates for which the starts have to be valid. Key is one of them, and the last is shared most widely.
+	Rates []RateAsk
+	// Unused is how many starts of its last block it gives back.
+	Unused int
 }
 
 // Grant is the answer to an Ask.
@@ -83,18 +80,21 @@ type Grant struct {
 	// Share is how many of them it may go on using. Contended tells that another process lacks some.
 	Share     int
 	Contended bool
-	// Wait is the time until the first start of the block, which may have passed. Without a block it is
-	// the time until one can be had.
-	Wait    time.Duration
-	Receipt int64
-	// Setting has the numbers that a named limit has gone by.
-	Setting Setting
+	// Running is the limit on running handlers, as a setting may have changed it.
+	Running int
+
+	// Wait is the time until the first start of the block, which may have passed, and Interval the time between its starts.
+	// Without a block, Wait is the time until the first free start.
+	Wait, Interval time.Duration
+	// Pause is the time for which another ask is useless, although no rate has refused.
+	Pause time.Duration
+	Rates []RateGrant
 }
 
 // Status is what became of an Ask.
 type Status uint8
 
-// The statuses.
+// The statuses, from the worst to the best.
 const (
 	Failed Status = iota // its write may have been applied, or be later
 	Raced                // another write came first
@@ -116,6 +116,9 @@ type Row struct {
 	Setting Setting
 	// Aging tells that the row is removed soon unless it is written.
 	Aging bool
+	// Lead is another row of the same write, or nil. This row should be left alone if somebody else has changed that one.
+	// Otherwise two processes could each keep winning one of the rows. No limit depends on the check being exact.
+	Lead *Row
 	// Err is why the row cannot be read.
 	Err error
 }
@@ -128,54 +131,4 @@ type Table interface {
 	Swap([]Row) ([]bool, error)
 	// Alive reports false only for a holder whose lease has ended.
 	Alive(Holder) bool
-}
-
-// Exchange answers asks with one read and at most one write. It returns a grant for each, also with an
-// error.
-func Exchange(t Table, me Holder, asks []Ask) ([]Grant, error) {
-	keys, grants := make([]Key, len(asks)), make([]Grant, len(asks))
-	for i := range asks {
-		keys[i] = asks[i].Key
-	}
-	rows, now, err := t.Read(keys)
-	if err != nil {
-		return grants, err
-	}
-	var damaged error
-	var writes []Row
-	var written []*Grant
-	for i, ask := range asks {
-		if rows[i].Err != nil {
-			damaged = rows[i].Err
-			continue
-		}
-		var changed bool
-		ask.Limit = ask.with(rows[i].Setting)
-		if ask.IsRate() {
-			grants[i], changed = rows[i].reserve(ask, now)
-		} else {
-			grants[i], changed = rows[i].lease(ask, me, now, t.Alive)
-		}
-		if ask.Named {
-			grants[i].Setting = Setting{Running: ask.Running, Interval: ask.Interval, Burst: ask.Burst}
-		}
-		if g := grants[i]; g.Wait <= 0 { // these start now
-			ask.Waiting = max(0, ask.Waiting-(g.Permits-ask.Keep))
-		}
-		if rows[i].noteQueue(ask, me, now, t.Alive, changed) || rows[i].Aging && len(rows[i].Accounts) > 0 {
-			writes, written = append(writes, rows[i]), append(written, &grants[i])
-		}
-	}
-	if len(writes) == 0 {
-		return grants, damaged
-	}
-	won, err := t.Swap(writes)
-	for i, g := range written {
-		if err != nil {
-			*g = Grant{Status: Failed}
-		} else if !won[i] {
-			*g = Grant{Status: Raced}
-		}
-	}
-	return grants, errors.Join(err, damaged)
 }

@@ -70,27 +70,6 @@ func TestARateWithoutItsUnitIsReported(t *testing.T) {
 	}
 }
 
-func TestSeveralRatesAreReported(t *testing.T) {
-	for _, c := range []struct {
-		second   fleet.Limit
-		warnings int
-	}{
-		{fleet.Limit{Name: "all", Rate: 5}, 1},
-		{fleet.Limit{Name: "all", Running: 5}, 0},
-	} {
-		inMemory(t, func(t *testing.T, eng engine.Engine) {
-			f, log := openWithLog(t, eng)
-			mail := func(context.Context, int) (int, error) { return 0, nil }
-			fleet.Job(f, "mail", mail, fleet.WithLimit(fleet.Limit{Rate: 1}), fleet.WithLimit(c.second))
-			run(t, f)
-			time.Sleep(time.Second)
-			if n := strings.Count(log.String(), "two rate limits"); n != c.warnings {
-				t.Errorf("%d warnings with %+v, want %d: %s", n, c.second, c.warnings, log)
-			}
-		})
-	}
-}
-
 func TestInspectSaysThatItListsOnlySomeEvents(t *testing.T) {
 	for _, c := range []struct {
 		due, delayed int

@@ -1,0 +1,154 @@
+package sched
+
+import (
+	"fmt"
+	"math"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
+	"github.com/quorate/quorate/internal/testing/testkit"
+)
+
+func every(name string, interval time.Duration) *permit.Limit {
+	return &permit.Limit{Name: name, Named: true, Interval: interval, Burst: 1}
+}
+
+func atATime(name string, running int) *permit.Limit {
+	return &permit.Limit{Name: name, Named: true, Running: running}
+}
+
+func jobUnder(priority int, limits ...*permit.Limit) limitedJob { return limitedJob{priority, limits} }
+
+func threePriorities(limits ...*permit.Limit) []limitedJob {
+	return []limitedJob{{0, limits}, {1, limits}, {2, limits}}
+}
+
+// sum counts the starts of the backlogs that are selected.
+func (c *cluster) sum(selects func(backlog) bool) (n float64) {
+	for b, starts := range c.starts {
+		if selects(b) {
+			n += float64(starts)
+		}
+	}
+	return n
+}
+
+// checkSpacing fails if the starts at any rate bunch up by more than the documented half second.
+func (c *cluster) checkSpacing() {
+	for key, times := range c.times {
+		var due time.Time
+		for _, at := range times {
+			if early := due.Sub(at); early > 500*time.Millisecond {
+				c.t.Fatalf("a start at the rate %s %s is %v early", key.Name, key.Group, early)
+			}
+			due = at.Add(max(0, due.Sub(at)) + key.Interval)
+		}
+	}
+}
+
+// checkNoneStarves fails if a backlog has had no start.
+func (c *cluster) checkNoneStarves() {
+	if backlogs := c.processes * c.tenants * len(c.jobs); len(c.starts) < backlogs {
+		c.t.Errorf("only %d of %d backlogs have had a start: %v", len(c.starts), backlogs, c.starts)
+	}
+}
+
+func TestSharesAtNestedLimits(t *testing.T) {
+	const second, starts = time.Second, 420
+	tenantRate, totalRate := every("tenant", second), every("all", second)
+	oneEach := atATime("tenant permits", 1)
+	for _, test := range []struct {
+		name string
+		// interval is the time between two starts if the limits are fully used.
+		interval time.Duration
+		load
+	}{
+		{"two rates", second, load{tenants: 2, jobs: threePriorities(tenantRate, totalRate)}},
+		{"two distant rates", second, load{tenants: 2, roundTrip: second / 6, jobs: threePriorities(tenantRate, totalRate)}},
+		{"two slow rates", 3 * second, load{tenants: 4, jobs: threePriorities(every("tenant", 10*second), every("all", 3*second))}},
+		{"two fast rates", second / 10, load{tenants: 3, jobs: threePriorities(every("tenant", second/5), every("all", second/10))}},
+		{"a total that is not reached", second / 3, load{tenants: 3, jobs: threePriorities(tenantRate, every("all", second/10))}},
+		{"three rates", 2 * second, load{tenants: 2, jobs: threePriorities(tenantRate, every("slow", 2*second), totalRate)}},
+		{"own rates in a total", second, load{tenants: 1, jobs: []limitedJob{
+			jobUnder(0, every("a", second/10), totalRate),
+			jobUnder(1, every("b", second/10), totalRate),
+			jobUnder(2, totalRate),
+		}}},
+		{"tenants' permits in a rate", second, load{tenants: 2, jobs: threePriorities(oneEach, totalRate)}},
+		{"tenants' permits in a fast rate", second / 6, load{tenants: 3, work: second / 2, jobs: threePriorities(oneEach, every("all", second/10))}},
+		{"tenants' permits in a total", second / 2, load{tenants: 2, work: second / 2, jobs: threePriorities(oneEach, atATime("all", 1))}},
+		{"tenants' rates and one permit", second / 2, load{tenants: 2, jobs: threePriorities(atATime("all", 1), tenantRate)}},
+		{"permits and two rates", second, load{tenants: 3, work: second / 2, jobs: threePriorities(oneEach, every("tenant", 2*second), totalRate)}},
+	} {
+		for _, test.processes = range []int{1, 3, 8} {
+			t.Run(fmt.Sprint(test.name, "/", test.processes), func(t *testing.T) {
+				if test.processes > 3 {
+					testkit.Slow(t)
+				}
+				c := test.runFor(t, starts*test.interval, 1)
+				c.checkSpacing()
+				c.checkNoneStarves()
+				total := c.sum(func(backlog) bool { return true })
+				if total < 0.85*starts {
+					t.Fatalf("%v starts, where the limits allow %d", total, starts)
+				}
+				for job, want := range []float64{1.0 / 7, 2.0 / 7, 4.0 / 7} {
+					if share := c.sum(func(b backlog) bool { return b.job == job }) / total; math.Abs(share-want) > 0.03 {
+						t.Errorf("priority %d has a share of %.2f, want %.2f", job, share, want)
+					}
+				}
+				for tenant := range test.tenants {
+					if n := c.sum(func(b backlog) bool { return b.tenant == tenant }); n < 0.85*total/float64(test.tenants) {
+						t.Errorf("tenant %d has only %v of %v starts", tenant, n, total)
+					}
+				}
+			})
+		}
+	}
+}
+
+// One job needs two limits, each of which another job keeps busy.
+func TestAJobBetweenTwoBusyLimitsDoesNotStarve(t *testing.T) {
+	for name, pair := range map[string][2]*permit.Limit{
+		"rates":              {every("tenant", time.Second), every("all", 100*time.Millisecond)},
+		"slow rates":         {every("tenant", 10*time.Second), every("all", 3*time.Second)},
+		"permits and a rate": {atATime("tenant", 1), every("all", 500*time.Millisecond)},
+		"permits":            {atATime("tenant", 1), atATime("all", 2)},
+	} {
+		for _, processes := range []int{1, 3} {
+			t.Run(fmt.Sprint(name, "/", processes), func(t *testing.T) {
+				jobs := []limitedJob{jobUnder(0, pair[:]...), jobUnder(0, pair[0]), jobUnder(0, pair[1])}
+				c := load{processes: processes, tenants: 3, work: 700 * time.Millisecond, jobs: jobs}.runFor(t, 5*time.Minute, 1)
+				c.checkSpacing()
+				c.checkNoneStarves()
+			})
+		}
+	}
+}
+
+func TestASlowRateDoesNotHoldUpTheTenantsOtherJobs(t *testing.T) {
+	tenant := every("tenant", time.Second)
+	jobs := []limitedJob{jobUnder(0, tenant, every("slow", time.Minute)), jobUnder(0, tenant, every("all", time.Second))}
+	c := load{processes: 3, tenants: 2, jobs: jobs}.runFor(t, 10*time.Minute, 1)
+	c.checkSpacing()
+	for job, least := range []float64{9, 570} {
+		if n := c.sum(func(b backlog) bool { return b.job == job }); n < least {
+			t.Errorf("job %d has %v starts, want at least %v", job, n, least)
+		}
+	}
+}
+
+func TestNoTenantStarvesWhileStartsExpireForLackOfWorkers(t *testing.T) {
+	jobs := threePriorities(every("tenant", time.Second), every("all", 500*time.Millisecond))
+	load{processes: 1, tenants: 10, workers: 2, work: 3 * time.Second, jobs: jobs}.runFor(t, 10*time.Minute, 1).checkNoneStarves()
+}
+
+func TestTenantsThatWaitForATotalRateDoNotAsk(t *testing.T) {
+	jobs := []limitedJob{jobUnder(0, every("tenant", time.Second), every("all", time.Second))}
+	c := load{processes: 1, tenants: 300, jobs: jobs}.runFor(t, 5*time.Minute, 1)
+	c.checkNoneStarves()
+	if c.asks > 330 {
+		t.Errorf("%d asks for 300 starts", c.asks)
+	}
+}

@@ -98,7 +98,7 @@ func (c *Core) askForStarts(p *pool, demand int) permit.Ask {
 	for i, t := range p.rates {
 		ask.Rates = append(ask.Rates, permit.RateAsk{
 			Key:       t.Key,
-			Refusals:  t.refusals,
+			Refusals:  max(t.refusals, p.tries),
 			Overtaken: i < p.turns-1 && t.isShared() && t.opensAt.After(c.now),
 			Receipt:   p.receipts[i],
 			Waiting:   t.waiting,
@@ -140,6 +140,9 @@ func (c *Core) Exchanged(grants []permit.Grant) {
 	if !c.pollAt.After(c.now) {
 		c.pollAt = c.now.Add(max(permitPoll, time.Duration(len(c.pools))*pollPerPool))
 	}
+	for i, p := range c.inFlight {
+		p.countTry(grants[i])
+	}
 	c.updateTimetables(grants)
 	for i, p := range c.inFlight {
 		g := grants[i]
@@ -170,6 +173,17 @@ func (c *Core) Exchanged(grants []permit.Grant) {
 	c.reopenTimetables()
 }
 
+// countTry has to be called before the timetables take the same grant.
+func (p *pool) countTry(g permit.Grant) {
+	onlyLooked := slices.ContainsFunc(p.rates, func(t *timetable) bool { return t.looks })
+	switch {
+	case g.Permits > 0:
+		p.tries = 0
+	case len(g.Rates) > 1 && p.need > 0 && !onlyLooked:
+		p.tries++
+	}
+}
+
 func (c *Core) takeBlock(p *pool, g permit.Grant) {
 	p.starts, p.used, p.next, p.interval = g.Permits, 0, c.now.Add(g.Wait), g.Interval
 	for i, r := range g.Rates {
@@ -179,8 +193,8 @@ func (c *Core) takeBlock(p *pool, g permit.Grant) {
 	p.expires, p.short = c.now.Add(max(last, 0)+blockLife), last > 0 || g.Permits < p.need
 	for m := range p.waiters.all {
 		for _, earlier := range m.gate.pools[:m.gate.lacks] {
-			if earlier.share > 0 && earlier.keepUntil.Before(p.expires) {
-				earlier.keepUntil = p.expires
+			if earlier.share > 0 || c.insisting.gate == m.gate {
+				earlier.keep(p.expires)
 			}
 		}
 	}

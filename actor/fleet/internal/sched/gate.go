@@ -174,7 +174,7 @@ func (c *Core) leaveGate(m *mailbox) {
 // waits for the first pool that has no permit for it.
 func (c *Core) admit(m *mailbox, limit int) int {
 	g := m.gate
-	c.stopInsisting(g)
+	c.unreserve(g)
 	if g.woken {
 		g.passLacked()
 		c.clearWoken(g)
@@ -243,7 +243,8 @@ func (c *Core) unreserve(g *gate) {
 func (c *Core) demand(g *gate) int {
 	n := 1 + g.queue.len
 	for _, p := range g.pools[:g.lacks] {
-		if p.share == 0 && g.pools[g.lacks].IsRate() { // the permit is about to move to another process
+		permitMovesOn := p.share == 0 && c.insisting.gate != g
+		if permitMovesOn && g.pools[g.lacks].IsRate() {
 			return 0
 		}
 		n = min(n, max(1, p.free(c.now)))

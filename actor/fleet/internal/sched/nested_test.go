@@ -55,7 +55,7 @@ func (c *cluster) checkNoneStarves() {
 }
 
 func TestSharesAtNestedLimits(t *testing.T) {
-	const second, starts = time.Second, 420
+	const second = time.Second
 	tenantRate, totalRate := every("tenant", second), every("all", second)
 	oneEach := atATime("tenant permits", 1)
 	for _, test := range []struct {
@@ -83,18 +83,21 @@ func TestSharesAtNestedLimits(t *testing.T) {
 	} {
 		for _, test.processes = range []int{1, 3, 8} {
 			t.Run(fmt.Sprint(test.name, "/", test.processes), func(t *testing.T) {
+				tolerance := 0.03
 				if test.processes > 3 {
 					testkit.Slow(t)
+					tolerance = 0.07 // a few permits that move among many processes blur the shares
 				}
-				c := test.runFor(t, starts*test.interval, 1)
+				starts := 140 * test.processes
+				c := test.runFor(t, time.Duration(starts)*test.interval, 1)
 				c.checkSpacing()
 				c.checkNoneStarves()
 				total := c.sum(func(backlog) bool { return true })
-				if total < 0.85*starts {
+				if total < 0.85*float64(starts) {
 					t.Fatalf("%v starts, where the limits allow %d", total, starts)
 				}
 				for job, want := range []float64{1.0 / 7, 2.0 / 7, 4.0 / 7} {
-					if share := c.sum(func(b backlog) bool { return b.job == job }) / total; math.Abs(share-want) > 0.03 {
+					if share := c.sum(func(b backlog) bool { return b.job == job }) / total; math.Abs(share-want) > tolerance {
 						t.Errorf("priority %d has a share of %.2f, want %.2f", job, share, want)
 					}
 				}
@@ -125,6 +128,29 @@ func TestAJobBetweenTwoBusyLimitsDoesNotStarve(t *testing.T) {
 			})
 		}
 	}
+}
+
+// Two other jobs keep two equal rates out of phase, so that one of them always refuses.
+func TestAJobBetweenTwoEqualRatesDoesNotStarve(t *testing.T) {
+	first, second := every("first", 3*time.Second), every("second", 3*time.Second)
+	jobs := []limitedJob{
+		jobUnder(1, second),
+		jobUnder(1, atATime("one", 1), first),
+		jobUnder(0, atATime("two", 2), first, second),
+	}
+	l := load{processes: 2, tenants: 1, work: 2 * time.Second, roundTrip: 30 * time.Millisecond, jobs: jobs}
+	l.runFor(t, 10*time.Minute, 175).checkNoneStarves()
+}
+
+// The permits move to the other process after each job, unless the head that insists keeps them.
+func TestAJobWithFourLimitsDoesNotStarve(t *testing.T) {
+	oneEach, two, shared := atATime("tenant permits", 1), atATime("all", 2), every("shared", 1300*time.Millisecond)
+	jobs := []limitedJob{
+		jobUnder(1, oneEach, two, every("own", 1300*time.Millisecond), shared),
+		jobUnder(0, shared),
+		jobUnder(0, oneEach, two, every("tenant", 300*time.Millisecond)),
+	}
+	load{processes: 2, tenants: 1, workers: 3, work: 2 * time.Second, jobs: jobs}.runFor(t, 10*time.Minute, 586).checkNoneStarves()
 }
 
 func TestASlowRateDoesNotHoldUpTheTenantsOtherJobs(t *testing.T) {

@@ -51,6 +51,9 @@ type pool struct {
 	receipts      []permit.Receipt // for each rate
 	// spareUntil is how long one start more is left, which came back when the next block was asked for.
 	spareUntil time.Time
+	// tries counts its asks since its last block. Other pools reset the refusals of a shared rate, so without this count a
+	// pool might never reach far enough ahead to find a time that suits all of its rates.
+	tries int
 	// turns is the number of leading rates at which it has had its turn, and queuedAt the rate where it waits, if any.
 	turns      int
 	queuedAt   *timetable
@@ -166,6 +169,13 @@ func (p *pool) shareAt(now time.Time) int {
 		return 1
 	}
 	return p.share
+}
+
+// keep has the process keep a permit until a time or later.
+func (p *pool) keep(until time.Time) {
+	if p.keepUntil.Before(until) {
+		p.keepUntil = until
+	}
 }
 
 // loan is what a task has of a pool.

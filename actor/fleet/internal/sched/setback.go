@@ -59,6 +59,17 @@ func (c *Core) sendBack(p *pool) {
 func (c *Core) throttleHead(m *mailbox) {
 	c.enter(m, throttled)
 	g := m.gate
+	c.considerInsisting(g)
+	if c.insisting.gate != g {
+		return
+	}
+	g.reserve(g.pools[:g.lacks], c.now)
+	for _, p := range g.reserved {
+		p.keep(c.insisting.until)
+	}
+}
+
+func (c *Core) considerInsisting(g *gate) {
 	until := c.now.Add(insistTime)
 	isFarOff := func(t *timetable) bool { return t.looks || t.opensAt.After(until) }
 	if g.lacks == 0 || slices.ContainsFunc(g.pools[g.lacks].rates, isFarOff) {
@@ -66,12 +77,11 @@ func (c *Core) throttleHead(m *mailbox) {
 	}
 	grievance := g.setbacks / g.patience()
 	c.insisting.worst = max(c.insisting.worst, grievance, 1)
-	if grievance < c.insisting.worst || c.insisting.gate != nil || c.insisting.restUntil.After(c.now) {
-		return
+	isTaken := c.insisting.gate != nil || c.insisting.restUntil.After(c.now)
+	if grievance == c.insisting.worst && !isTaken {
+		g.setbacks = 0
+		c.insisting = insistence{gate: g, since: c.now, until: until}
 	}
-	g.setbacks = 0
-	g.reserve(g.pools[:g.lacks], c.now)
-	c.insisting = insistence{gate: g, since: c.now, until: until}
 }
 
 // patience returns after how many setbacks the head insists. Higher priorities are meant to overtake it more often.

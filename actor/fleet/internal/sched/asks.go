@@ -65,6 +65,7 @@ func (c *Core) sendAsks() {
 	}
 	n := min(len(c.asks), maxAsks)
 	c.inFlight = slices.Clone(c.asks[:n])
+	c.askedAt = c.now
 	c.asks = slices.Delete(c.asks, 0, n)
 	asks := make([]permit.Ask, n)
 	for i, p := range c.inFlight {
@@ -93,12 +94,32 @@ func (c *Core) workersFor(p *pool) int {
 // mostStarts bounds the starts that a pool asks for.
 func (c *Core) mostStarts(p *pool) int { return max(c.workersFor(p), 2*p.used) }
 
+// isPunctualAt reports whether the pool should not reserve far ahead at one of its rates, because it also needs a limit
+// that other pools share. At a total rate it would go before all who come meanwhile, and at a total of running handlers
+// it might have no permit when the start is due.
+func (p *pool) isPunctualAt(rate int) bool {
+	if p.rates[rate].isShared() { // its rivals there do reserve ahead
+		return false
+	}
+	if rate < len(p.rates)-1 {
+		return true
+	}
+	isScarce := func(earlier *pool) bool { return earlier.short && earlier.gates > p.gates }
+	for m := range p.waiters.all {
+		if !slices.ContainsFunc(m.gate.pools[:m.gate.lacks], isScarce) {
+			return false
+		}
+	}
+	return p.waiters.len() > 0
+}
+
 func (c *Core) askForStarts(p *pool, demand int) permit.Ask {
-	ask := permit.Ask{Key: p.Key}
+	ask := permit.Ask{Key: p.Key, Latency: c.latency}
 	for i, t := range p.rates {
 		ask.Rates = append(ask.Rates, permit.RateAsk{
 			Key:       t.Key,
 			Refusals:  max(t.refusals, p.tries),
+			Punctual:  p.isPunctualAt(i),
 			Overtaken: i < p.turns-1 && t.isShared() && t.opensAt.After(c.now),
 			Receipt:   p.receipts[i],
 			Waiting:   t.waiting,
@@ -137,6 +158,7 @@ func (c *Core) askOf(p *pool) permit.Ask {
 
 // Exchanged takes the grants of an Exchange.
 func (c *Core) Exchanged(grants []permit.Grant) {
+	c.latency = c.now.Sub(c.askedAt)
 	if !c.pollAt.After(c.now) {
 		c.pollAt = c.now.Add(max(permitPoll, time.Duration(len(c.pools))*pollPerPool))
 	}
@@ -152,6 +174,10 @@ func (c *Core) Exchanged(grants []permit.Grant) {
 			p.askAt, p.listed, p.short = c.now.Add(choreRetry), true, true
 		case g.Status == permit.Raced:
 			p.listed = true // the write that came first may be a copy of its own
+			if len(p.rates) > 1 {
+				// All tenants of all processes write the ledger of a total. With these workers more tenants can join the next try.
+				c.freeWorkers(p)
+			}
 		case p.Running > 0:
 			p.running = cmp.Or(g.Running, p.running)
 			p.held, p.share, p.contended, p.askAt = g.Permits, g.Share, g.Contended, c.pollAt

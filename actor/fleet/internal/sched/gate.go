@@ -51,6 +51,8 @@ type gate struct {
 	queue list
 	// ticket orders the heads of all gates by age.
 	ticket uint64
+	// rank orders the gates at a timetable. A start that is dealt puts the gate last, at dealtRank, once it is used.
+	rank, dealtRank uint64
 	// startedAt is the time of its last start, in microseconds since 1970.
 	startedAt int64
 	// lacks is the index of the pool that the head waits for, while the head's state is asking or throttled.
@@ -86,10 +88,14 @@ func (c *Core) leads(m *mailbox, needs *Needs) bool {
 	}
 	g := m.gate
 	if g.head == nil && (g.queue.len == 0 || g.queue.first == m) {
-		c.tickets++
-		g.head, g.ticket = m, c.tickets
+		g.head, g.ticket = m, c.nextTicket()
 	}
 	return g.head == m
+}
+
+func (c *Core) nextTicket() uint64 {
+	c.tickets++
+	return c.tickets
 }
 
 func (c *Core) gateOf(d *definition, raise int8, needs *Needs) *gate {
@@ -98,7 +104,7 @@ func (c *Core) gateOf(d *definition, raise int8, needs *Needs) *gate {
 	}
 	g := c.gates[needs.key(d, raise)]
 	if g == nil {
-		g = &gate{def: d, raise: raise, needs: needs}
+		g = &gate{def: d, raise: raise, needs: needs, rank: c.nextTicket()}
 		g.pools = c.poolsOf(needs)
 		g.register(1)
 		c.gates[needs.key(d, raise)] = g
@@ -127,6 +133,7 @@ func (g *gate) register(n int) {
 // charge counts a start against the share of the gate's priority at all of its limits.
 func (g *gate) charge() {
 	level := g.level()
+	g.rank = max(g.rank, g.dealtRank)
 	for _, p := range g.pools {
 		p.waiters.charge(level)
 		p.waiters.dealt[level] = max(0, p.waiters.dealt[level]-1)

@@ -153,6 +153,33 @@ func TestAJobWithFourLimitsDoesNotStarve(t *testing.T) {
 	load{processes: 2, tenants: 1, workers: 3, work: 2 * time.Second, jobs: jobs}.runFor(t, 10*time.Minute, 586).checkNoneStarves()
 }
 
+func TestHeadsThatInsistDoNotKeepAPermitFromOtherProcesses(t *testing.T) {
+	one := atATime("one", 1)
+	jobs := []limitedJob{
+		jobUnder(1, atATime("tenant permits", 2), one, every("tenant", time.Second), every("all", time.Second/2)),
+		jobUnder(1, one),
+	}
+	load{processes: 2, tenants: 3, workers: 3, work: time.Second / 10, jobs: jobs}.runFor(t, 2*time.Minute, 6).checkNoneStarves()
+}
+
+func TestTenantsShareBlocksThatDoNotDivideEvenly(t *testing.T) {
+	jobs := []limitedJob{jobUnder(0, every("tenant", time.Second/30), every("all", time.Second/50))}
+	c := load{processes: 1, tenants: 5, jobs: jobs}.runFor(t, 20*time.Second, 1)
+	for tenant := range c.tenants {
+		if n := c.starts[backlog{tenant: tenant}]; n < 195 {
+			t.Errorf("tenant %d has %d of 1000 starts", tenant, n)
+		}
+	}
+}
+
+func TestTenantsReachTheirRatesWithScarcePermits(t *testing.T) {
+	jobs := []limitedJob{jobUnder(0, atATime("all", 5), every("tenant", time.Second))}
+	c := load{processes: 3, tenants: 20, work: 200 * time.Millisecond, jobs: jobs}.runFor(t, time.Minute, 1)
+	if n := c.sum(func(backlog) bool { return true }); n < 1100 {
+		t.Errorf("%v starts, where the limits allow 1200", n)
+	}
+}
+
 func TestASlowRateDoesNotHoldUpTheTenantsOtherJobs(t *testing.T) {
 	tenant := every("tenant", time.Second)
 	jobs := []limitedJob{jobUnder(0, tenant, every("slow", time.Minute)), jobUnder(0, tenant, every("all", time.Second))}

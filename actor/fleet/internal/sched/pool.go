@@ -71,7 +71,9 @@ type limits struct {
 	alarms    deadlines[*pool]
 	asks      []*pool // not sent yet
 	inFlight  []*pool
-	pollAt    time.Time // pools poll together
+	pollAt    time.Time     // pools poll together
+	askedAt   time.Time     // of the exchange in flight
+	latency   time.Duration // of the last exchange
 	tickets   uint64
 	insisting insistence
 

@@ -75,6 +75,10 @@ func (c *Core) considerInsisting(g *gate) {
 	if g.lacks == 0 || slices.ContainsFunc(g.pools[g.lacks].rates, isFarOff) {
 		return
 	}
+	// Otherwise one head after another could keep a permit that is due to the next process.
+	if slices.ContainsFunc(g.pools[:g.lacks], func(p *pool) bool { return p.share == 0 }) {
+		return
+	}
 	grievance := g.setbacks / g.patience()
 	c.insisting.worst = max(c.insisting.worst, grievance, 1)
 	isTaken := c.insisting.gate != nil || c.insisting.restUntil.After(c.now)

@@ -133,7 +133,7 @@ type claim struct {
 	starts int
 }
 
-// claims returns those of the gates in the queue, by priority and age.
+// claims returns those of the gates in the queue, by priority and rank.
 func (c *Core) claims(t *timetable) (lanes [closingLevel + 1][]claim) {
 	for _, p := range t.queue {
 		c.sendBack(p)
@@ -148,7 +148,7 @@ func (c *Core) claims(t *timetable) (lanes [closingLevel + 1][]claim) {
 		}
 	}
 	for _, lane := range lanes {
-		slices.SortFunc(lane, func(a, b claim) int { return cmp.Compare(a.ticket, b.ticket) })
+		slices.SortFunc(lane, func(a, b claim) int { return cmp.Compare(a.rank, b.rank) })
 	}
 	return lanes
 }
@@ -178,6 +178,7 @@ func (c *Core) deal(t *timetable) {
 			lanes[level] = append(lanes[level], claim{first.gate, first.starts - 1})
 		}
 		p := first.pools[first.lacks]
+		c.rank(first.gate, t)
 		if p.queuedAt != nil {
 			p.leaveQueue()
 			clear(p.waiters.dealt[:])
@@ -201,6 +202,18 @@ func (c *Core) deal(t *timetable) {
 		c.throttle(p)
 	}
 	t.dealt = len(chosen) > 0
+}
+
+// rank notes that a timetable has dealt a start to a gate.
+func (c *Core) rank(g *gate, t *timetable) {
+	hasHadSharedTurn := g.dealtRank >= g.rank
+	switch {
+	case t.isShared():
+		g.dealtRank = c.nextTicket()
+	case hasHadSharedTurn && !t.looks:
+		// The wait for a rate of its own gives the gate no claim to go first at a shared one.
+		g.rank = c.nextTicket()
+	}
 }
 
 // reopenTimetables lets the timetables that have dealt a block deal the next.

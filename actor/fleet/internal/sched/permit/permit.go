@@ -70,6 +70,8 @@ type Ask struct {
 	Rates []RateAsk
 	// Unused is how many starts of its last block it gives back.
 	Unused int
+	// Latency is how long the last exchange of the process took.
+	Latency time.Duration
 }
 
 // Grant is the answer to an Ask.

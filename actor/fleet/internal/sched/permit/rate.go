@@ -36,6 +36,8 @@ type RateAsk struct {
 	Key
 	// Refusals counts the asks that the rate has refused since the last that got any starts.
 	Refusals int
+	// Punctual asks for a start only if it is due soon, or by the time that the last rate has one.
+	Punctual bool
 	// Overtaken tells that the work has had its turn at this rate, and left it to others while it waited for another rate.
 	Overtaken bool
 	// Receipt is that of the last block.
@@ -111,16 +113,6 @@ func (r rate) wait() time.Duration {
 	return time.Duration(first - r.now)
 }
 
-// reach returns how far ahead an ask may reserve.
-func (r rate) reach(ask RateAsk) time.Duration {
-	// Whoever was refused more often may reserve earlier, or the nearest process would always win.
-	ahead := horizon + time.Duration(ask.Refusals)*block
-	if ask.Overtaken {
-		ahead += r.limit.Interval + block
-	}
-	return min(ahead, maxSkew/2)
-}
-
 // take reserves a part of the timetable that is free.
 func (r rate) take(from, to int64) {
 	var gaps []Gap
@@ -151,8 +143,8 @@ func (r rate) setGaps(gaps []Gap) {
 	}
 }
 
-// giveBack frees the last starts of a block. If later starts are reserved, they become a gap or are lost.
-func (r rate) giveBack(starts int, receipt Receipt, asGap bool) {
+// giveBack frees the last starts of a block.
+func (r rate) giveBack(starts int, receipt Receipt) {
 	from := receipt.End - int64(starts)*int64(receipt.Interval)
 	switch {
 	case starts == 0:
@@ -161,7 +153,7 @@ func (r rate) giveBack(starts int, receipt Receipt, asGap bool) {
 		if last := len(r.Gaps) - 1; last >= 0 && r.Gaps[last].To >= from {
 			r.Next, r.Gaps = r.Gaps[last].From, r.Gaps[:last]
 		}
-	case asGap && r.Next > receipt.End && r.Interval == receipt.Interval:
+	case r.Next > receipt.End && r.Interval == receipt.Interval:
 		r.setGaps(append(slices.Clone(r.Gaps), Gap{from, receipt.End}))
 	}
 }
@@ -184,19 +176,41 @@ func (r rate) adjust() {
 	}
 }
 
+// reach returns how far ahead an ask may reserve the rate with an index. Whoever was refused more often may reserve
+// earlier, or the nearest process would always win.
+func (a *Ask) reach(rates []rate, i, refusals int) time.Duration {
+	n := time.Duration(min(refusals, int(maxSkew/block)))
+	ahead := horizon + n*block
+	switch {
+	case a.Rates[i].Overtaken:
+		ahead += rates[i].limit.Interval + block
+	case a.Rates[i].Punctual && rates[i].limit.Interval > block: // the blocks of a fast rate are never far ahead
+		// The first refusals earn little, and 15 earn enough to compete with asks that are not punctual.
+		soon := a.Latency + tolerance + n*n*block/10
+		if last := len(rates) - 1; i < last {
+			soon += max(0, rates[last].wait())
+		}
+		ahead = min(ahead, soon)
+	}
+	return min(ahead, maxSkew/2)
+}
+
 // reserve takes the next block of starts that all rates of an ask allow.
 func reserve(ask Ask, rates []rate) Grant {
 	g := Grant{Status: Granted, Rates: make([]RateGrant, len(rates))}
+	for i, r := range rates {
+		r.giveBack(ask.Unused, ask.Rates[i].Receipt)
+		r.adjust()
+		g.Rates[i].Limit = *r.limit
+	}
 	var furthest time.Duration
 	refused := false
 	for i, r := range rates {
-		r.giveBack(ask.Unused, ask.Rates[i].Receipt, len(rates) > 1)
-		r.adjust()
-		g.Rates[i].Limit = *r.limit
-		ahead := r.reach(ask.Rates[i])
+		refusals := ask.Rates[i].Refusals
+		ahead := ask.reach(rates, i, refusals)
 		if wait := r.wait(); wait > ahead {
-			g.Rates[i].Refused, g.Rates[i].Wait = true, max(wait-ahead-block, time.Millisecond)
-			refused = true
+			g.Rates[i].Refused, refused = true, true
+			g.Rates[i].Wait = max(wait-ask.reach(rates, i, refusals+1), time.Millisecond)
 		}
 		furthest = max(furthest, ahead+horizon)
 	}

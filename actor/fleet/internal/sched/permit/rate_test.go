@@ -69,6 +69,34 @@ func TestAStartThatWaitsForItsTenantLeavesTheTotalToOthers(t *testing.T) {
 	}
 }
 
+func TestAPunctualAskComesBackShortlyBeforeItsStart(t *testing.T) {
+	m, ask := newMemory(), askFor(1, every(2*time.Second), every(block))
+	ask.Rates[0].Punctual = true
+	m.exchange(t, ask)
+	g := m.exchange(t, ask)
+	if g.Permits > 0 {
+		t.Fatalf("it has reserved %v ahead", g.Wait)
+	}
+	m.now = m.now.Add(g.Rates[0].Wait + block)
+	if g := m.exchange(t, ask); g.Permits != 1 || g.Wait.Abs() > block {
+		t.Errorf("after the wait: %+v", g)
+	}
+}
+
+func TestUnusedStartsOfABurstAreNotLost(t *testing.T) {
+	m, quota := newMemory(), every(time.Hour)
+	quota.Burst = 10
+	m.exchange(t, askFor(1, quota))
+	first := m.exchange(t, askFor(4, quota))
+	m.exchange(t, askFor(5, quota))
+	m.now = m.now.Add(time.Second)
+	again := askFor(10, quota)
+	again.Unused, again.Rates[0].Receipt = 3, first.Rates[0].Receipt
+	if g := m.exchange(t, again); g.Permits != 3 {
+		t.Errorf("%d starts are left, want 3", g.Permits)
+	}
+}
+
 func TestAStartThatOnlyOneRateHasStoredIsGivenBack(t *testing.T) {
 	rates := []Key{every(time.Hour), every(time.Minute)}
 	for _, lost := range rates {

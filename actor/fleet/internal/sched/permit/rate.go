@@ -224,9 +224,14 @@ func reserve(ask Ask, rates []rate) Grant {
 		g.takeBlock(ask, rates, begin)
 	}
 	for i, r := range rates {
-		if !g.Rates[i].Refused {
-			g.Rates[i].Wait = r.wait() - r.limit.Interval
+		if g.Rates[i].Refused {
+			continue
 		}
+		early := r.limit.Interval
+		if ask.Rates[i].Punctual { // an earlier ask would only be refused
+			early = min(early, ask.reach(rates, i, 0))
+		}
+		g.Rates[i].Wait = r.wait() - early
 	}
 	return g
 }

@@ -234,11 +234,13 @@ func TestLeaderThatRefusesIsNotHammered(t *testing.T) {
 		if d := time.Since(began); d > 4400*time.Millisecond {
 			t.Errorf("recovered after %v, want at most 400 ms after the refusals ended", d)
 		}
-		// The first go out together; from then on one at a time is tried.
-		if n := refuse.Hits(); n > maxConns+15*4 {
+		// The first go out together. The first search has no pause, so it can name the node again before the calls that
+		// wait for a connection have seen the refusal, and those then go out too. From then on one at a time is tried.
+		const together = 2 * maxConns
+		if n := refuse.Hits(); n > together+15*4 {
 			t.Errorf("%d writes were refused in 4 s", n)
 		}
-		if n := requests(c, rqlitetest.KindAny); n > 256+maxConns+2*15*4 {
+		if n := requests(c, rqlitetest.KindAny); n > 256+together+2*15*4 {
 			t.Errorf("%d requests for 256 calls", n)
 		}
 	})

@@ -175,7 +175,7 @@ func (c *Core) Exchanged(grants []permit.Grant) {
 		case g.Status == permit.Raced:
 			p.listed = true // the write that came first may be a copy of its own
 			if len(p.rates) > 1 {
-				// All tenants of all processes write the ledger of a total. With these workers more tenants can join the next try.
+				// All processes race for the ledger of a total rate. The freed workers let more tenants join the next exchange.
 				c.freeWorkers(p)
 			}
 		case p.Running > 0:
@@ -199,7 +199,7 @@ func (c *Core) Exchanged(grants []permit.Grant) {
 	c.reopenTimetables()
 }
 
-// countTry has to be called before the timetables take the same grant.
+// countTry updates the pool's tries. It has to be called before the timetables take the same grant.
 func (p *pool) countTry(g permit.Grant) {
 	onlyLooked := slices.ContainsFunc(p.rates, func(t *timetable) bool { return t.looks })
 	switch {

@@ -64,7 +64,7 @@ type gate struct {
 	// hasStart tells that the head was woken for a start of a shared rate, and waits for a worker.
 	hasStart bool
 	// passed is the number of leading pools at which the head has already waited for its turn. The head does not yield
-	// to other waiters there again, even if it has to go back for an earlier permit that has expired.
+	// to other waiters there again, even if it has to go back for an earlier permit that is gone.
 	passed int
 	// setbacks counts how often the head had to go back for an earlier permit.
 	setbacks int
@@ -192,7 +192,7 @@ func (c *Core) admit(m *mailbox, limit int) int {
 		// with a shared permit would always take both.
 		if free == 0 || i >= g.passed && free <= len(p.woken)+p.waiters.len() {
 			g.lack(i)
-			// Only an asking head reserves permits, and two heads must not each reserve what the other waits for.
+			// An asking head reserves permits, and two heads must not each reserve what the other waits for.
 			othersGoFirst := p.reserved > 0 || len(p.woken) > 0 || free > 0
 			// A head whose start has expired must be able to ask for another, or it would lose its worker again and again.
 			missedStart := p.IsRate() && i < g.passed && !p.expires.After(c.now) && !p.askAt.After(c.now)

@@ -14,7 +14,7 @@ const (
 	maxSetbacks = 8
 	// insistTime is how long a head may insist. It covers the time for which a rate is usually reserved ahead.
 	insistTime = 3 * time.Second
-	// insistRest is how many times as long as a head has insisted no other head may. Its permits were idle meanwhile.
+	// insistRest bounds the time that permits stay idle. After a head has insisted, the next waits this many times as long.
 	insistRest = 7
 )
 

@@ -97,7 +97,8 @@ func (f *Fleet) Replay(ctx context.Context, seqs ...int64) error {
 // transaction. It returns the same errors as [actor.Store.Drop].
 //
 // If a discarded event was waiting for a retry, the events behind it are handled immediately. A suspended
-// execution stays suspended until [Fleet.Resume]. A repeating timer continues with its next tick.
+// execution stays suspended until [Fleet.Resume]. If the event was a job that had halted its id (see [WithHalt]), and
+// no other job waits there, the job then ends as cancelled. A repeating timer continues with its next tick.
 //
 // Discarding a child's [Start] event ends the child as cancelled, with the outcome "discarded". If you discard the
 // event that notifies a parent that its child has ended, the child is marked as finished without a result, and the

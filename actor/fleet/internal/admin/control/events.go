@@ -204,7 +204,8 @@ func alwaysNeeded(context.Context, string, string) (bool, error) { return true, 
 // their owners may have to remove them.
 func (o Operator) ofPlaceholders(ctx context.Context, events []store.InboxEntry) (some []store.InboxEntry) {
 	for i, load := range o.loadAll(ctx, events) {
-		if x, err := load.Await(ctx); err == nil && record.PhaseOf(x) == record.Queued {
+		x, err := load.Await(ctx)
+		if err == nil && (record.PhaseOf(x) == record.Queued || record.IsResumedEmpty(x)) {
 			some = append(some, events[i])
 		}
 	}

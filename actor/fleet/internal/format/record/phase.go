@@ -99,6 +99,9 @@ func MarkNoState(x *store.Execution) { _ = x.History.Set(noState, true) }
 // HasNoState also looks at the state, since a release that does not know the mark leaves it.
 func HasNoState(x *store.Execution) bool { return x.Context.Raw() == "{}" && x.History.Has(noState) }
 
+// IsResumedEmpty reports whether an execution was halted by its first event, was resumed, and has no state yet.
+func IsResumedEmpty(x *store.Execution) bool { return x.Status == store.StatusRunning && HasNoState(x) }
+
 // TakeNoState is HasNoState for a handler, which gives the execution a state.
 func TakeNoState(x *store.Execution) bool { return HasNoState(x) && x.History.Delete(noState) }
 

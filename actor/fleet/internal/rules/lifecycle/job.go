@@ -33,7 +33,7 @@ func stateOfStored(x *store.Execution) jobrows.State {
 		return jobrows.Cancelled
 	case record.PhaseOf(x) == record.Halted:
 		return jobrows.Parked
-	case record.HasStarted(x):
+	case record.HasStarted(x) && !record.HasNoState(x):
 		return jobrows.Running
 	}
 	return jobrows.Queued

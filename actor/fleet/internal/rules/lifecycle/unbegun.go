@@ -94,7 +94,7 @@ func (r *Rules) DecideParking(stored *store.Execution, e *store.InboxEntry, isUn
 	return JustPark
 }
 
-// Placeholder is what is known about an execution that may have been stored only to be suspended.
+// Placeholder is what is known about an execution that may have been stored only to be suspended or halted.
 type Placeholder struct {
 	// Stored is the execution as it is stored, and Execution is what the events of a commit have made of it.
 	Stored, Execution *store.Execution
@@ -118,10 +118,12 @@ func (r *Rules) DecidePlaceholder(p *Placeholder) (PlaceholderDecision, Lack) {
 	x := p.Execution
 	// An event that does not start a placeholder changes nothing but its status, so its note is still there.
 	isPlaceholder := p.Stored.Version > 0 && !record.HasStarted(p.Stored) && record.IsPlaceholder(x)
+	// Handlers go on after their first event has halted them, but a job has nothing to do without its start.
+	isEmptyJob := r.Job && record.IsResumedEmpty(p.Stored)
 	isResumed := x.Status == store.StatusRunning
 	isOursAlone := x.DefinitionID == r.Name && x.ParentID == ""
 	switch {
-	case !isPlaceholder || !isResumed || !isOursAlone:
+	case !isPlaceholder && !isEmptyJob, !isResumed, !isOursAlone:
 		return KeepExecution, Decided
 	case !p.Creator.IsKnown:
 		return "", LacksCreator

@@ -19,6 +19,13 @@ var cases = map[string]script{
 		{verb: resume, id: "a"},
 		{verb: send, id: "a", n: 2},
 	}},
+	"a job that has halted its id is not running after it was discarded": {rules{shape: job, halt: true}, []step{
+		{verb: send, id: "a", n: 1, do: fatal},
+		{verb: resume, id: "a"},
+		{verb: down},
+		{verb: discard, id: "a"},
+		{verb: up},
+	}},
 	"a parent hears nothing of a child that runs again": {rules{shape: handlers, child: job, childTakes: true}, []step{
 		{verb: send, id: "a", n: 1, do: spawn, then: fatal},
 		{verb: suspend, id: "a"}, // a second end would stay in its mailbox

@@ -139,7 +139,7 @@ func (w *world) moves(x *execution) (moves []move) {
 		}
 	case r.shape == periodic && x.id == "a" && (x.status == "" || x.finished()):
 		must((*world).schedule)
-	case x.status == running && !x.begun && x.parent == "" && !slices.ContainsFunc(x.events, func(e event) bool { return e.creates() }):
+	case x.status == running && (!x.begun || r.shape == job) && x.parent == "" && !slices.ContainsFunc(x.events, func(e event) bool { return e.creates() }):
 		must(func(w *world, x *execution) { x.unstore() })
 		if r.reuse {
 			must(func(w *world, x *execution) { w.end(x, cancelled, "discarded") })

@@ -1,0 +1,48 @@
+package control_test
+
+import (
+	"context"
+	"errors"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+func TestAHaltedJobThatIsDiscardedAndResumedEndsAsCancelled(t *testing.T) {
+	for name, resumesFirst := range map[string]bool{"resumed first": true, "discarded first": false} {
+		t.Run(name, func(t *testing.T) {
+			harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
+				f := harness.Open(t, eng)
+				job := fleet.Job(f, "job", func(context.Context, none) (none, error) {
+					return none{}, fleet.Permanent(errors.New("broken"))
+				}, fleet.WithHalt())
+				harness.Run(t, f)
+				harness.SendJob(t, job, "a", none{})
+				time.Sleep(5 * time.Second)
+
+				operator := harness.Open(t, eng)
+				if resumesFirst {
+					must(t, operator.Resume(t.Context(), "a"))
+					time.Sleep(5 * time.Second)
+				}
+				parked, err := operator.Store().Sync().Inbox(t.Context(), store.InboxQuery{Parked: true, Limit: 2})
+				if err != nil || len(parked) != 1 {
+					t.Fatalf("%d events are parked, want 1: %v", len(parked), err)
+				}
+				must(t, operator.Discard(t.Context(), parked[0].Seq))
+				if !resumesFirst {
+					must(t, operator.Resume(t.Context(), "a"))
+				}
+				time.Sleep(5 * time.Second)
+
+				if info, err := job.Info(t.Context(), "a"); err != nil || info.State != fleet.JobCancelled {
+					t.Errorf("Info returns the state %q and the error %v, want cancelled", info.State, err)
+				}
+			})
+		})
+	}
+}

@@ -60,8 +60,8 @@ func (r *Run) endCancelled() {
 }
 
 // stopIfDoomed keeps a deferred call from adding a step while a panic or runtime.Goexit is about to park the run.
-func (r *Run) stopIfDoomed() {
-	switch cause, site := unwoundBy(); cause {
+func (r *Run) stopIfDoomed(stack *callStack) {
+	switch cause, site := unwoundBy(stack.callers()); cause {
 	case "runtime.Goexit":
 		r.abort(fleet.Permanent(errors.New("the workflow has ended its goroutine")))
 	case panicFunction:
@@ -73,11 +73,10 @@ func (r *Run) stopIfDoomed() {
 	}
 }
 
-// unwoundBy returns the function of the runtime that runs the caller as a deferred call, if any, and the
+// unwoundBy returns the function of the runtime that runs one of callers as a deferred call, if any, and the
 // application's line that led to it, as a stack trace has it.
-func unwoundBy() (cause, site string) {
-	var stack [64]uintptr
-	for _, pc := range stack[:runtime.Callers(3, stack[:])] {
+func unwoundBy(callers []uintptr) (cause, site string) {
+	for _, pc := range callers {
 		switch name := functionAt(pc - 1); {
 		case name == "":
 		case name == "runtime.Goexit", name == panicFunction:

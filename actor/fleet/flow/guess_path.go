@@ -2,7 +2,6 @@ package flow
 
 import (
 	"fmt"
-	"runtime"
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
@@ -20,9 +19,8 @@ type site uint64
 // keyed is the name of a site that has used several. Its names come from data, and so tell the steps apart.
 const keyed = "\x00"
 
-func callSite() (s site) {
-	var stack [64]uintptr
-	for _, pc := range stack[:runtime.Callers(4, stack[:])] {
+func callSite(callers []uintptr) (s site) {
+	for _, pc := range callers {
 		s = (s ^ site(pc)) * 0x100000001b3
 	}
 	return s
@@ -49,7 +47,7 @@ func isLandmark(o *operation) bool { return isStep(o.Entry) && o.Kind != runlog.
 
 // place returns the position of the next operation, or parks the run if its name has changed its place
 // among the others. e is nil if the operation is new.
-func (r *Run) place(u use, e *runlog.Entry) position {
+func (r *Run) place(u use, e *runlog.Entry, stack *callStack) position {
 	p := position{index: len(r.trail)}
 	if r.dry && !r.scout.foresees() || u.kind == runlog.Change {
 		return p
@@ -60,7 +58,7 @@ func (r *Run) place(u use, e *runlog.Entry) position {
 	if u.kind == runlog.Sleep || u.kind == runlog.First || u.kind == runlog.Undo { // they can stand in for each other
 		return p
 	}
-	p.site = callSite()
+	p.site = callSite(stack.callers())
 	if name, found := r.sites[p.site]; !found {
 		r.sites[p.site] = u.name
 	} else if name != u.name {

@@ -249,15 +249,16 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 	if found && e.Kind != kind {
 		r.requireFit(kind, name, fmt.Errorf("the journal has a %s of that name", e.Kind))
 	}
+	var stack callStack
 	if !found && !r.dry {
-		r.stopIfDoomed()
+		r.stopIfDoomed(&stack)
 		if r.refuses(kind, name) {
 			return r.detached(kind, name), false
 		}
 	}
 	if !found && r.dry {
 		if r.scout.foresees() {
-			r.place(u, nil)
+			r.place(u, nil, &stack)
 		}
 		r.scout.pass(kind, name)
 		r.unknown++
@@ -273,7 +274,7 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 	o = &operation{Entry: e, run: r}
 	switch {
 	case !r.isStrict():
-		o.position = r.place(u, e)
+		o.position = r.place(u, e, &stack)
 	case found:
 		r.requirePlace(u, e)
 	}

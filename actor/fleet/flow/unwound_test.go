@@ -15,7 +15,7 @@ func below[T any](do func(), depth int) {
 
 // Each new step looks at its stack.
 func TestLookForUnwindingAllocatesNothing(t *testing.T) {
-	if n := testing.AllocsPerRun(20, func() { below[int](func() { unwoundBy() }, 2) }); n != 0 {
+	if n := testing.AllocsPerRun(20, func() { below[int](func() { unwoundBy(new(callStack).callers()) }, 2) }); n != 0 {
 		t.Errorf("%v allocations", n)
 	}
 }

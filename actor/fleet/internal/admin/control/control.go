@@ -247,7 +247,7 @@ func untilKnown(ctx context.Context, do func() error) error {
 func (o Operator) addWake(ctx context.Context, s *effects.Step) error {
 	definition := s.Commit.Execution.DefinitionID
 	rule := o.needsWake
-	if isLiveRun(s.Commit.Execution) {
+	if x := s.Commit.Execution; isLiveRun(x) || mayBeLeftEmpty(x) {
 		rule = alwaysNeeded
 	}
 	needed, err := rule(ctx, definition, s.ID)

@@ -204,12 +204,16 @@ func alwaysNeeded(context.Context, string, string) (bool, error) { return true, 
 // their owners may have to remove them.
 func (o Operator) ofPlaceholders(ctx context.Context, events []store.InboxEntry) (some []store.InboxEntry) {
 	for i, load := range o.loadAll(ctx, events) {
-		x, err := load.Await(ctx)
-		if err == nil && (record.PhaseOf(x) == record.Queued || record.IsResumedEmpty(x)) {
+		if x, err := load.Await(ctx); err == nil && mayBeLeftEmpty(x) {
 			some = append(some, events[i])
 		}
 	}
 	return some
+}
+
+// mayBeLeftEmpty reports whether the owner of an execution may have to remove or end it if no event waits for it.
+func mayBeLeftEmpty(x *store.Execution) bool {
+	return record.PhaseOf(x) == record.Queued || record.IsResumedEmpty(x)
 }
 
 // loadAll loads the execution of each event.

@@ -9,7 +9,7 @@ type callStack struct {
 	depth  int
 }
 
-// callers returns the program counters, innermost first. Only functions that declare calls directly may use it.
+// callers returns the program counters, innermost first. Its caller must be exactly one frame below [Run.declare].
 func (s *callStack) callers() []uintptr {
 	const ownFrames = 4 // These are runtime.Callers, this method, its caller and declare.
 	if s.depth == 0 {

@@ -211,7 +211,7 @@ func (o Operator) ofPlaceholders(ctx context.Context, events []store.InboxEntry)
 	return some
 }
 
-// mayBeLeftEmpty reports whether the owner of an execution may have to remove or end it if no event waits for it.
+// mayBeLeftEmpty reports whether an execution may have nothing to do once its waiting events are gone.
 func mayBeLeftEmpty(x *store.Execution) bool {
 	return record.PhaseOf(x) == record.Queued || record.IsResumedEmpty(x)
 }

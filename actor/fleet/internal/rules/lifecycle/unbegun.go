@@ -120,10 +120,11 @@ func (r *Rules) DecidePlaceholder(p *Placeholder) (PlaceholderDecision, Lack) {
 	isPlaceholder := p.Stored.Version > 0 && !record.HasStarted(p.Stored) && record.IsPlaceholder(x)
 	// Handlers go on after their first event has halted them, but a job has nothing to do without its start.
 	isEmptyJob := r.Job && record.IsResumedEmpty(p.Stored)
+	needsFirstEvent := isPlaceholder || isEmptyJob
 	isResumed := x.Status == store.StatusRunning
 	isOursAlone := x.DefinitionID == r.Name && x.ParentID == ""
 	switch {
-	case !isPlaceholder && !isEmptyJob, !isResumed, !isOursAlone:
+	case !needsFirstEvent || !isResumed || !isOursAlone:
 		return KeepExecution, Decided
 	case !p.Creator.IsKnown:
 		return "", LacksCreator

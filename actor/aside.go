@@ -74,6 +74,9 @@ func (f *flight[W]) take(at []int, next heldup.Stage) bool {
 		asides[t] = a
 		delete(f.asides, t)
 	}
+	// A part that is not itself held up only waits for its turn. Sends keep their deadline anyway, because the token
+	// that makes it safe to repeat them does not last.
+	l.inside.SetQueuedAside(part, !next.Waits() && !next.Patient)
 	go (&flight[W]{lane: l, batch: part, ctx: f.ctx, left: part, stage: next, asides: asides}).flyAside()
 	return true
 }
@@ -97,7 +100,8 @@ func (f *flight[W]) flyAside() {
 			a.done()
 		}
 	}()
-	retry.Sleep(f.ctx, min(f.stage.Pause(), time.Until(f.batch[0].Deadline())))
+	deadline, _ := f.lane.inside.Deadlines(f.batch)
+	retry.Sleep(f.ctx, min(f.stage.Pause(), time.Until(deadline)))
 	f.fly()
 	returned = true
 }

@@ -57,7 +57,7 @@ func notApplied(op string, err error) error {
 	return &engine.Error{Op: op, Outcome: engine.NotApplied, Err: err}
 }
 
-// trouble says why the database does not answer, if the engine knows.
+// trouble returns the reason why operations are delayed, or nil if none is known.
 type trouble func() error
 
 func troubleOf(eng engine.Engine) trouble {

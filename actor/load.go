@@ -12,7 +12,7 @@ import (
 func newLoads(st *store.Store, o *options) (*reads[*store.Read], error) {
 	inFlight := cmp.Or(o.readInFlight, st.Traits().Readers)
 	embedded := nature.IsEmbedded(st.Traits())
-	return newReads(o, o.maxBatch, inFlight, st.TimeLimit(), troubleOf(st.Engine()), func(ctx context.Context, ops []*readOp[*store.Read], report func(int, error)) {
+	return newReads(o, databaseOf(st), o.maxBatch, inFlight, func(ctx context.Context, ops []*readOp[*store.Read], report func(int, error)) {
 		if embedded && len(ops) == 1 {
 			// This goroutine runs ahead of other callers that are ready, and the read never blocks. So
 			// on busy processors each of them would find the lane idle, and get a request of its own.
@@ -53,19 +53,19 @@ func takeProcessed(r *store.Read) bool             { return r.Loaded().Processed
 // The future fails with the same errors as [store.Store.Load], or with [store.ErrOverloaded].
 func (s *Store) Load(ctx context.Context, id string) *Future[*store.Execution] {
 	value, err := s.st.PrepareLoad(id)
-	return submitLoad(ctx, s, readKey{load, id, ""}, newRead(ctx, s.trouble, takeExecution), value, err)
+	return submitLoad(ctx, s, readKey{load, id, ""}, newRead(ctx, s.loads.delays(), takeExecution), value, err)
 }
 
 // LoadForEvent is like [Store.Load], but also reports whether the execution has processed the given event.
 // Both results come from the same snapshot. See [store.Store.LoadForEvent].
 func (s *Store) LoadForEvent(ctx context.Context, id, event string) *Future[store.Loaded] {
 	value, err := s.st.PrepareLoadForEvent(id, event)
-	return submitLoad(ctx, s, readKey{loadForEvent, id, event}, newRead(ctx, s.trouble, takeLoaded), value, err)
+	return submitLoad(ctx, s, readKey{loadForEvent, id, event}, newRead(ctx, s.loads.delays(), takeLoaded), value, err)
 }
 
 // IsProcessed returns a future that reports whether an execution has processed the given event (see
 // [store.Store.IsProcessed]). It is batched in the same way as [Store.Load].
 func (s *Store) IsProcessed(ctx context.Context, id, event string) *Future[bool] {
 	value, err := s.st.PrepareIsProcessed(id, event)
-	return submitLoad(ctx, s, readKey{isProcessed, id, event}, newRead(ctx, s.trouble, takeProcessed), value, err)
+	return submitLoad(ctx, s, readKey{isProcessed, id, event}, newRead(ctx, s.loads.delays(), takeProcessed), value, err)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/workspace"
 )
@@ -30,7 +31,8 @@ func NewLog(ws *workspace.Store, opts ...Option) (*Log, error) {
 	if err != nil {
 		return nil, err
 	}
-	appends, err := newWrites(o, ws.Traits(), ws.TimeLimit(), cmp.Or(o.writeInFlight, 1), noTrouble, writer[*workspace.Append]{
+	db := database{traits: ws.Traits(), limit: ws.TimeLimit(), isStrict: *hidden.Of(ws), trouble: troubleOf(ws.Engine())}
+	appends, err := newWrites(o, db, cmp.Or(o.writeInFlight, 1), writer[*workspace.Append]{
 		apply: ws.Apply,
 		id: func(a *workspace.Append) string {
 			if a == nil {
@@ -72,7 +74,7 @@ func (l *Log) Sync() *workspace.Store { return l.ws }
 // with [store.ErrOverloaded] or [ErrCancelled].
 //
 // Append blocks only while the queue is full, until there is room or ctx ends. Once the append is accepted,
-// ctx no longer affects it.
+// ctx cannot cancel it.
 func (l *Log) Append(ctx context.Context, ref workspace.Ref, entries ...workspace.Entry) *AppendFuture {
 	a, err := l.ws.PrepareAppend(ref, entries...)
 	if err == nil {

@@ -74,6 +74,6 @@ func prepareRead[T any](ctx context.Context, s *Store, key readKey, take func(*s
 	if err != nil {
 		return nil, nil, err
 	}
-	r := newRead(ctx, s.trouble, take)
+	r := newRead(ctx, s.loads.delays(), take)
 	return &Request{submit: func(s *Store) { submitLoad(ctx, s, key, r, value, nil) }}, &r.Future, nil
 }

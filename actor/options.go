@@ -20,10 +20,13 @@ type options struct {
 	onFailure                   func(context.Context, Failure)
 	log                         *slog.Logger
 	store                       []store.Option
+
+	warning backlogWarning // shared by the lanes
 }
 
 // WithMaxBatch sets the maximum number of operations in one database request. Zero means the default of
-// 1,024. A batch of writes also has a maximum size in bytes, which depends on the engine.
+// 1,024. A batch of writes also has a maximum size in bytes, which depends on the engine. The store sends
+// smaller batches while the database needs seconds for full ones.
 func WithMaxBatch(operations int) Option {
 	return func(o *options) { o.maxBatch = operations }
 }
@@ -33,7 +36,8 @@ func WithMaxBatch(operations int) Option {
 // 256 MiB.
 //
 // When a queue reaches either limit, calls block. On a store returned by [Store.Try], they fail with
-// [store.ErrOverloaded] instead.
+// [store.ErrOverloaded] instead. To shed load in a service, use Try, and allow about as many operations as
+// the database completes in half of a request's deadline.
 func WithMaxPending(operations, bytes int) Option {
 	return func(o *options) { o.maxPending, o.maxPendingBytes = operations, bytes }
 }
@@ -73,6 +77,7 @@ func newOptions(opts []Option) (*options, error) {
 	o := &options{}
 	option.Apply(o, opts)
 	o.log = cmp.Or(o.log, slog.Default())
+	o.warning.log = o.log
 	return o, cmp.Or(
 		option.Default("WithMaxBatch", &o.maxBatch, 1024),
 		option.Default("WithMaxPending", &o.maxPending, 65536),

@@ -18,7 +18,7 @@ type scan struct {
 // newScans returns the lane of scans. Each is a request of its own, and none holds up the loads.
 func newScans(st *store.Store, o *options) (*reads[*scan], error) {
 	inFlight := cmp.Or(o.readInFlight, st.Traits().Readers)
-	return newReads(o, 1, inFlight, st.TimeLimit(), troubleOf(st.Engine()), func(ctx context.Context, ops []*readOp[*scan], report func(int, error)) {
+	return newReads(o, databaseOf(st), 1, inFlight, func(ctx context.Context, ops []*readOp[*scan], report func(int, error)) {
 		s := ops[0].value
 		var err error
 		s.result, err = s.run(ctx)
@@ -27,7 +27,7 @@ func newScans(st *store.Store, o *options) (*reads[*scan], error) {
 }
 
 func submitScan[T any](ctx context.Context, s *Store, query string, clone func(T) T, run func(context.Context) (T, error)) *Future[T] {
-	r := newRead(ctx, s.trouble, func(done *scan) T { return clone(done.result.(T)) })
+	r := newRead(ctx, s.scans.delays(), func(done *scan) T { return clone(done.result.(T)) })
 	if err := s.refusal("scan"); err != nil {
 		r.resolve(*new(T), err, nil)
 		return &r.Future

@@ -23,7 +23,6 @@ type core struct {
 	inside
 	st       *store.Store
 	owned    bool // Open opened st
-	trouble  trouble
 	commits  *writes[*store.Write]
 	loads    readLane[*store.Read]
 	scans    readLane[*scan]
@@ -83,7 +82,6 @@ func New(st *store.Store, opts ...Option) (*Store, error) {
 
 func start(st *store.Store, o *options) (*Store, error) {
 	c := &core{st: st, mailbox: make(chan *Request), mailboxDone: make(chan struct{}), closing: make(chan struct{})}
-	c.trouble = troubleOf(st.Engine())
 	var err error
 	if c.commits, err = newCommits(st, o, &c.watchers); err != nil {
 		return nil, err

@@ -15,7 +15,7 @@ type UpdateFuture = Future[store.Committed]
 // Update loads an execution, lets fn modify it, and commits the result. fn receives a commit that holds the
 // loaded execution, and may also add timers, outbox entries and other effects. If another writer changes the
 // execution first, Update calls fn again with the new state, until the store's time limit passes. Like
-// [Store.Commit], Update blocks only while the queue is full, and ctx limits only that wait.
+// [Store.Commit], Update blocks only while the queue is full, and ctx cannot cancel an accepted update.
 //
 // Updates of one execution run one at a time, and each sees the changes of the previous ones. Updates that
 // are queued together are stored as one commit, with one new version. If an update marks an event as processed or
@@ -44,18 +44,17 @@ type update struct {
 	all      *updates
 	id       string
 	fn       func(*store.Commit) error
-	ctx      context.Context // for its values
-	deadline time.Time
-	timer    *time.Timer
-	conflict error // the last one it met; written while it is not queued
+	ctx      context.Context // the caller's
+	admitted time.Time
+	timer    *time.Timer // for the time limit: see update_limit.go
+	conflict error       // the latest; written only while the update is not queued
 
 	// guarded by the lock of updates
-	number int  // of the execution's updates
-	queued bool // it waits for its turn, and may leave
+	number int  // its position among the execution's updates
+	queued bool // it waits for its turn, and can still be cancelled
 }
 
-// leave takes u off the queue, and reports whether it was there. Who did so
-// settles it.
+// leave takes u off the queue, and reports whether it was queued. If so, the caller must settle it.
 func (u *update) leave() bool {
 	u.all.mu.Lock()
 	defer u.all.mu.Unlock()
@@ -77,7 +76,7 @@ func (u *update) overdue() error {
 	if u.conflict != nil {
 		return notApplied("update", fmt.Errorf("%w: %w", errUpdateOverdue, u.conflict))
 	}
-	return notApplied("update", u.all.c.commits.trouble.explain(errQueuedTooLong))
+	return notApplied("update", u.all.c.commits.trouble.expired())
 }
 
 func (u *update) pending(why error) error {

@@ -25,6 +25,7 @@ type owner struct {
 	pause *backoff.ExponentialBackOff // after conflicts
 
 	// guarded by the lock of updates
+	clock    updateClock
 	queue    []*update
 	admitted int
 

@@ -13,7 +13,7 @@ import (
 // updates holds the owner of each execution that is being updated.
 type updates struct {
 	c        *core
-	limit    time.Duration
+	db       database
 	room     chan struct{}  // holds one for each update that is not settled
 	owners   sync.WaitGroup // their goroutines
 	ctx      context.Context
@@ -26,7 +26,7 @@ type updates struct {
 }
 
 func newUpdates(c *core, o *options) *updates {
-	all := &updates{c: c, limit: c.st.TimeLimit(), room: make(chan struct{}, o.maxPending), failures: c.commits.failures, byID: make(map[string]*owner)}
+	all := &updates{c: c, db: c.commits.db, room: make(chan struct{}, o.maxPending), failures: c.commits.failures, byID: make(map[string]*owner)}
 	all.ctx, all.giveUp = context.WithCancelCause(context.Background())
 	return all
 }
@@ -69,20 +69,16 @@ func (all *updates) admit(u *update, try bool) error {
 		all.owners.Go(o.run)
 	}
 	o.admitted++
-	u.number, u.queued, u.deadline = o.admitted, true, time.Now().Add(all.limit)
-	// A moment later than the limit, so that a load that ends then can say why.
-	u.timer = time.AfterFunc(all.limit+min(all.limit/10, 250*time.Millisecond), func() {
-		if u.leave() {
-			u.settle(store.Committed{}, u.overdue())
-		}
-	})
+	u.number = o.admitted
+	u.queued = true
+	u.admitted = time.Now()
+	u.timer = time.AfterFunc(all.db.limit+all.grace(), func() { o.expire(u) })
 	o.queue = append(o.queue, u)
 	return nil
 }
 
-// drain takes no more updates and waits until all are settled. If ctx ends first it
-// fails those that wait for their turn, and returns their number. The others then
-// end as soon as the lanes are closed.
+// drain stops accepting updates, and waits until all are settled. If ctx ends first, it fails the
+// queued updates and returns their number. The others end as soon as the lanes are closed.
 func (all *updates) drain(ctx context.Context) (unsent int) {
 	all.mu.Lock()
 	all.closed = true
@@ -106,7 +102,7 @@ func (all *updates) drain(ctx context.Context) (unsent int) {
 		}
 	}
 	all.mu.Unlock()
-	all.giveUp(batcher.ErrClosed) // not before they are counted: their owners would settle them
+	all.giveUp(batcher.ErrClosed) // Any earlier, the owners would settle updates before they are counted.
 	for _, u := range left {
 		u.settle(store.Committed{}, notApplied("update", batcher.ErrClosed))
 	}
@@ -119,6 +115,7 @@ func (o *owner) hasWork() bool {
 	defer o.all.mu.Unlock()
 	for len(o.queue) > 0 {
 		if o.queue[0].queued {
+			o.clock.advanceTo(o.queue[0].admitted)
 			return true
 		}
 		o.queue = o.queue[1:]
@@ -127,8 +124,7 @@ func (o *owner) hasWork() bool {
 	return false
 }
 
-// next gives the next update its turn, if one waits that was admitted up to the
-// given number.
+// next takes the oldest queued update whose number is at most upTo. It returns nil if there is none.
 func (o *owner) next(upTo int) *update {
 	o.all.mu.Lock()
 	defer o.all.mu.Unlock()
@@ -153,16 +149,18 @@ func (o *owner) latest() int {
 // new state. Those whose time has passed fail.
 func (o *owner) again(conflict error) {
 	o.state = nil
-	closed, now := o.all.ctx.Err() != nil, time.Now()
+	closed := o.all.ctx.Err() != nil
 	var back, late []*update
+	o.all.mu.Lock()
 	for _, t := range o.group.turns {
 		t.u.conflict = conflict
-		if closed || !now.Before(t.u.deadline) {
+		if closed || !o.keepIfInTime(t.u) {
 			late = append(late, t.u)
 		} else {
 			back = append(back, t.u)
 		}
 	}
+	o.all.mu.Unlock()
 	o.wait(back)
 	for _, u := range late {
 		if closed {

@@ -2,7 +2,9 @@ package actor
 
 import (
 	"context"
+	"time"
 
+	"github.com/quorate/quorate/internal/base/overload"
 	"github.com/quorate/quorate/store"
 )
 
@@ -11,9 +13,11 @@ func (o *owner) load() bool {
 	asOf, c := o.latest(), o.all.c
 	value, err := c.st.PrepareLoad(o.id)
 	if err == nil {
-		r := newRead(o.all.ctx, c.trouble, takeExecution)
+		r := newRead(o.all.ctx, c.loads.delays(), takeExecution)
+		o.beginRequest(c.loads.movedAt)
 		c.loads.submit(o.all.ctx, readKey{load, o.id, ""}, false, r, value)
 		o.state, err = r.Await(context.Background())
+		o.endRequest(false)
 	}
 	if err != nil {
 		for u := o.next(asOf); u != nil; u = o.next(asOf) {
@@ -25,6 +29,7 @@ func (o *owner) load() bool {
 	return true
 }
 
+// send commits a group's changes, and waits for the verdict.
 func (o *owner) send(g *group) (store.Committed, error) {
 	c, w := o.all.c, g.write
 	if g.changes > 1 {
@@ -33,8 +38,28 @@ func (o *owner) send(g *group) (store.Committed, error) {
 			return store.Committed{}, err
 		}
 	}
-	f := c.newCommit(o.all.ctx, w)
-	f.sent.ctx = nil // each update reports its own failure
+	f := &groupCommit{CommitFuture: c.newCommit(o.all.ctx, w)}
+	for _, t := range g.turns {
+		f.callers = append(f.callers, t.u.ctx)
+	}
+	f.sent.ctx, f.sent.future = nil, f
+	o.beginRequest(func() time.Time { return c.commits.inside.MovedAt(&f.sent.ticket) })
 	f.sent.submit(o.all.ctx, false)
-	return f.Await(context.Background())
+	done, err := f.Await(context.Background())
+	o.endRequest(err == nil)
+	return done, err
+}
+
+// groupCommit is the [proxy] for the updates that share a commit. Each of them reports its own failure.
+type groupCommit struct {
+	*CommitFuture
+	callers []context.Context
+}
+
+func (f *groupCommit) caller() overload.Caller {
+	var last overload.Caller
+	for _, ctx := range f.callers {
+		last = last.Or(overload.CallerOf(ctx))
+	}
+	return last
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/option"
+	"github.com/quorate/quorate/internal/base/overload"
 	"github.com/quorate/quorate/internal/base/retry"
 )
 
@@ -97,17 +98,20 @@ type Ticket[T any] struct {
 	// keep their order within the batch.
 	Joins bool
 
-	state      state
-	isFollower bool // in flight with the item before it: see chain.go
-	overdue    bool
-	detached   bool
-	deadline   time.Time
-	links      [chains]links[T]
+	state         state
+	isFollower    bool // in flight with the item before it: see chain.go
+	overdue       bool
+	detached      bool
+	isHeldUp      bool          // an earlier item of its key did not get through: see holdUpSuccessors
+	isQueuedAside bool          // detached, but only waiting for its turn
+	deadline      time.Time     // one limit after its acceptance
+	extension     time.Duration // of the deadline: see extend
+	links         [chains]links[T]
 }
 
 // Deadline returns the time at which the item exceeds [Config.Limit]. It returns the zero time if
 // there is no limit, or if the item has not been accepted yet.
-func (t *Ticket[T]) Deadline() time.Time { return t.deadline }
+func (t *Ticket[T]) Deadline() time.Time { return t.deadline.Add(t.extension) }
 
 type state uint8
 
@@ -131,6 +135,7 @@ type Batcher[T any] struct {
 
 	follows func(next, earlier T) bool // may be nil: see chain.go
 	thrifty bool                       // see thrift.go
+	policy  *overload.Policy[T]        // may be nil: see overload.go
 
 	mu      sync.Mutex
 	classes [classes]class[T]     // by size
@@ -141,6 +146,7 @@ type Batcher[T any] struct {
 	idle    chan struct{} // closed when nothing is pending; made by Close
 	telling int           // calls of Drop or Overdue under way
 	stats   Stats
+	progress
 
 	flights []*flight[T]
 	flying  int           // items in flight
@@ -363,7 +369,7 @@ func (b *Batcher[T]) withdraw(t *Ticket[T], err error) bool {
 	return true
 }
 
-// drop takes an item off the books that leaves unsent. The caller calls Drop.
+// drop removes an item that will never be flushed. The caller calls Drop.
 func (b *Batcher[T]) drop(t *Ticket[T]) {
 	b.remove(t)
 	t.state = dropped

@@ -11,24 +11,24 @@ const maxChain = 64
 // Chain sets what tells whether an item follows another. That runs under the batcher's lock. Call Chain before the first item.
 func (h holder[T]) Chain(follows func(next, earlier T) bool) { h.b.follows = follows }
 
-// addFollowers appends the items that follow those of a batch, which has so many bytes. They are younger, so none has expired.
-func (b *Batcher[T]) addFollowers(batch []*Ticket[T], bytes, class int) ([]*Ticket[T], int) {
-	for from, length := 0, 1; from < len(batch) && length < maxChain; length++ {
-		round := batch[from:]
-		from = len(batch)
+// addFollowers adds the items that follow those of a batch.
+func (b *Batcher[T]) addFollowers(d *draft[T], class int) {
+	for from, length := 0, 1; from < len(d.items) && length < maxChain; length++ {
+		round := d.items[from:]
+		from = len(d.items)
 		for _, t := range round {
 			next := t.links[byKey].next
-			if next == nil || next.state != blocked || b.classOf(next) != class || !b.follows(next.Item, t.Item) {
+			follows := next != nil && next.state == blocked && b.classOf(next) == class && b.follows(next.Item, t.Item)
+			if !follows || b.isFutile(next, d.now) {
 				continue
 			}
-			if len(batch) == b.cfg.MaxItems || next.Size > b.cfg.MaxBytes-bytes {
-				return batch, bytes
+			if !d.fits(next) {
+				return
 			}
-			next.state, next.isFollower = inFlight, true
-			batch, bytes = append(batch, next), bytes+next.Size
+			next.isFollower = true
+			d.add(next)
 		}
 	}
-	return batch, bytes
 }
 
 // HasChains reports whether a batch has an item that follows another.
@@ -40,7 +40,7 @@ func (h holder[T]) Unchain(batch []*Ticket[T], isDone func(T) bool) []*Ticket[T]
 	b := h.b
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	f := b.flights[slices.IndexFunc(b.flights, func(f *flight[T]) bool { return &f.batch[0] == &batch[0] })]
+	f := b.flightOf(batch)
 	f.batch = slices.DeleteFunc(f.batch, func(t *Ticket[T]) bool {
 		goesBack := t.isFollower && !isDone(t.Item) && !isDone(t.links[byKey].prev.Item)
 		t.isFollower = false
@@ -53,7 +53,7 @@ func (h holder[T]) Unchain(batch []*Ticket[T], isDone func(T) bool) []*Ticket[T]
 		return goesBack
 	})
 	if b.cfg.Limit > 0 && len(f.batch) < len(batch) {
-		b.armed = false // the timer may have passed over them while they were in flight
+		b.armed = false // The timer may have passed over these items while they were in flight.
 		b.arm(b.age.head.deadline)
 	}
 	return f.batch

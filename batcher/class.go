@@ -1,6 +1,10 @@
 package batcher
 
-import "time"
+import (
+	"time"
+
+	"github.com/quorate/quorate/internal/base/overload"
+)
 
 // Small and large items travel in batches of their own, so that small ones do not wait
 // behind megabytes of others. An item is large if fewer than 64 of its size fill a batch.
@@ -20,6 +24,7 @@ type class[T any] struct {
 	usual     time.Duration // how long flights take, smoothed
 	quickest  time.Duration // of the recent flights: see thrift.go
 	gathering gathering
+	pace      overload.Pace // used only with a policy
 }
 
 // maxReserved bounds the time that small items have the slot to themselves.

@@ -1,16 +1,23 @@
 package batcher
 
-import "time"
+import (
+	"time"
+
+	"github.com/quorate/quorate/internal/base/overload"
+)
 
 // flight is one batch on its way. It belongs to one worker, which uses it again for
 // the next batch.
 type flight[T any] struct {
 	resume chan struct{} // wakes the worker, which rests
 	batch  []*Ticket[T]
+	bytes  int
 	start  time.Time
 	class  int
 	late   bool // takes much longer than usual: see gate.go
 	took   time.Duration
+
+	request overload.Request // for the pace, if the batcher has a policy
 
 	coming bool // queued is set
 	queued int  // queue length when the results began to come
@@ -19,56 +26,14 @@ type flight[T any] struct {
 	timer  *time.Timer
 }
 
-// take forms the next batch in f, if one should be sent now. Items whose time
-// limit has passed stay behind for the timer, which is about to fire.
-func (b *Batcher[T]) take(f *flight[T]) bool {
-	kind, ok := b.next()
-	if !ok {
-		return false
-	}
-	queue := &b.classes[kind].queue
-	now := time.Now()
-	batch := f.batch[:0]
-	bytes := 0
-	for t := queue.head; t != nil && len(batch) < b.cfg.MaxItems; {
-		next := t.links[byReadiness].next
-		if b.cfg.Limit == 0 || t.deadline.After(now) {
-			if len(batch) > 0 && t.Size > b.cfg.MaxBytes-bytes {
-				break
-			}
-			queue.remove(t)
-			t.state = inFlight
-			batch = append(batch, t)
-			bytes += t.Size
-			for j := t.links[byKey].next; j != nil && t.Joins && j.Joins; j = j.links[byKey].next {
-				fits := len(batch) < b.cfg.MaxItems && j.Size <= b.cfg.MaxBytes-bytes
-				expired := b.cfg.Limit > 0 && !j.deadline.After(now)
-				if !fits || expired {
-					break
-				}
-				j.state = inFlight
-				batch = append(batch, j)
-				bytes += j.Size
-			}
+// flightOf returns the flight that carries batch, or nil if the items were detached.
+func (b *Batcher[T]) flightOf(batch []*Ticket[T]) *flight[T] {
+	for _, f := range b.flights {
+		if &f.batch[0] == &batch[0] {
+			return f
 		}
-		t = next
 	}
-	if b.follows != nil {
-		batch, bytes = b.addFollowers(batch, bytes, kind)
-	}
-	clear(batch[len(batch):cap(batch)])
-	f.batch = batch
-	if len(batch) == 0 {
-		return false
-	}
-	f.start, f.class, f.late, f.coming = now, kind, false, false
-	b.flights = append(b.flights, f)
-	b.flying += len(batch)
-	b.stats.Batches++
-	b.stats.Items += uint64(len(batch))
-	b.stats.Bytes += uint64(bytes)
-	b.stats.Largest = max(b.stats.Largest, len(batch))
-	return true
+	return nil
 }
 
 // startWorkers wakes or starts as many workers as there are batches to send now.
@@ -140,7 +105,7 @@ func (b *Batcher[T]) flush(f *flight[T]) {
 	alive = true
 }
 
-// settle takes the items of a flushed batch off the books. If the worker's
+// settle removes the items of a flushed batch from the pending items. If the worker's
 // goroutine is ending, others take over its slot.
 func (b *Batcher[T]) settle(f *flight[T], alive bool) {
 	took := time.Since(f.start)
@@ -168,6 +133,9 @@ func (b *Batcher[T]) settle(f *flight[T], alive bool) {
 	}
 	f.took = took
 	b.classes[f.class].measure(len(f.batch), f.took)
+	if b.policy != nil {
+		b.adjustPace(f)
+	}
 	for _, t := range f.batch {
 		if !t.detached {
 			b.remove(t)
@@ -205,9 +173,9 @@ func (b *Batcher[T]) Detach(t *Ticket[T]) (done func()) {
 	}
 }
 
-// skip drops those behind t that are not worth sending any more. While t is on the
-// books they are blocked, so none of them is sent meanwhile. It is called with the
-// lock held, and releases it while the owner's code runs.
+// skip drops the items behind t that Config.Skip finds obsolete. They are blocked while t is
+// pending, so none of them is sent meanwhile. skip is called with the lock held, and releases it
+// while Config.Skip runs.
 func (b *Batcher[T]) skip(t *Ticket[T]) {
 	for earlier := t; ; {
 		next := t.links[byKey].next

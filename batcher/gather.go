@@ -102,10 +102,8 @@ func (b *Batcher[T]) expect(f *flight[T]) (from, target int, d time.Duration) {
 func (b *Batcher[T]) ResultsComing(batch []*Ticket[T]) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for _, f := range b.flights {
-		if &f.batch[0] == &batch[0] {
-			f.coming, f.queued = true, b.classes[f.class].queue.len
-		}
+	if f := b.flightOf(batch); f != nil {
+		f.coming, f.queued = true, b.classes[f.class].queue.len
 	}
 }
 

@@ -2,8 +2,15 @@ package batcher
 
 import "time"
 
-// arm makes sure that the timer fires by the deadline. Deadlines only grow, so a
-// timer that is armed already fires early enough.
+// One timer enforces Config.Limit. Pending items are listed in the order of their acceptance, so
+// only those at the front of that list can have run out of time.
+
+// recheckInterval is the timer's period while items are pending beyond their original deadline.
+// Each run has to visit all such items, so the timer cannot fire for every single deadline.
+const recheckInterval = time.Second
+
+// arm makes sure that the timer fires by the deadline. No item's deadline is later than that of a
+// new item, so a timer that is armed already fires early enough.
 func (b *Batcher[T]) arm(deadline time.Time) {
 	if b.armed {
 		return
@@ -17,45 +24,75 @@ func (b *Batcher[T]) arm(deadline time.Time) {
 	}
 }
 
-// grace is how much longer than their limit items in flight may take, so that a
-// flight that has the same limit, and perhaps a definite outcome, can tell it
-// first.
+// grace is how long an item in flight may exceed its limit. A request that ends at the same limit
+// may have a definite outcome, and gets the chance to report it first.
 func (b *Batcher[T]) grace() time.Duration { return min(b.cfg.Limit/10, 250*time.Millisecond) }
 
-// expire handles the items whose time limit has passed: those still queued are
-// dropped, those in flight are reported once.
+// hasExpired reports whether t's time limit has passed, after any extension that t is due.
+func (b *Batcher[T]) hasExpired(t *Ticket[T], now time.Time) bool {
+	if b.cfg.Limit == 0 {
+		return false
+	}
+	b.extend(t)
+	return !t.Deadline().After(now)
+}
+
+// expire drops the queued items whose time limit has passed, and reports those in flight once.
 func (b *Batcher[T]) expire() {
 	var dropped, overdue []*Ticket[T]
+	var next time.Time // when the timer has to fire again
+	hasExtended := false
+
 	b.mu.Lock()
 	b.armed = false
 	b.telling++
-	now, grace := time.Now(), b.grace()
-	var waiting *Ticket[T] // the oldest in flight that still has its grace
+	now := time.Now()
 	t := b.age.head
 	for t != nil && !t.deadline.After(now) {
-		next := t.links[byAge].next
+		younger := t.links[byAge].next
 		switch {
+		case !b.hasExpired(t, now):
+			hasExtended = true
 		case t.state != inFlight:
+			b.noteMiss(now)
 			b.drop(t)
 			dropped = append(dropped, t)
-		case t.overdue:
-		case !t.deadline.Add(grace).After(now):
-			t.overdue = true
-			overdue = append(overdue, t)
-		case waiting == nil:
-			waiting = t
+		default:
+			b.noteMiss(now)
+			b.holdUpSuccessors(t)
+			if end := t.Deadline().Add(b.grace()); end.After(now) {
+				next = earlier(next, end)
+			} else if !t.overdue {
+				t.overdue = true
+				overdue = append(overdue, t)
+			}
 		}
-		t = next
+		t = younger
 	}
 	switch {
-	case waiting != nil && (t == nil || waiting.deadline.Add(grace).Before(t.deadline)):
-		b.arm(waiting.deadline.Add(grace))
+	case hasExtended:
+		next = earlier(now.Add(recheckInterval), b.answered.Add(b.cfg.Limit))
 	case t != nil:
-		b.arm(t.deadline)
+		next = earlier(next, t.deadline)
+	}
+	if !next.IsZero() {
+		b.arm(next)
 	}
 	b.startWorkers()
 	b.mu.Unlock()
+	b.tellExpired(dropped, overdue)
+}
 
+// earlier returns the earlier of two times. The first may be zero, which stands for never.
+func earlier(a, b time.Time) time.Time {
+	if a.IsZero() || b.Before(a) {
+		return b
+	}
+	return a
+}
+
+// tellExpired calls Drop and Overdue. The caller has incremented telling, and holds no lock.
+func (b *Batcher[T]) tellExpired(dropped, overdue []*Ticket[T]) {
 	if b.cfg.Drop != nil {
 		for _, t := range dropped {
 			b.cfg.Drop(t, ErrExpired)
@@ -69,8 +106,8 @@ func (b *Batcher[T]) expire() {
 	b.told()
 }
 
-// told ends a round of calls to Drop or Overdue, which Close waits for. The round
-// begins, by counting it in telling, before the items leave the books.
+// told ends a round of calls to Drop or Overdue. So that Close waits for those calls, the round is
+// counted in telling before its items stop being pending.
 func (b *Batcher[T]) told() {
 	b.mu.Lock()
 	b.telling--

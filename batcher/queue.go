@@ -3,7 +3,7 @@ package batcher
 // A ticket is in up to three chains at once, each from the oldest to the youngest.
 const (
 	byReadiness = iota // the items that may be sent
-	byAge              // all pending items, which is also the order of their deadlines
+	byAge              // all pending items, which is also the order of their original deadlines
 	byKey              // those of one key
 	chains
 )

@@ -247,10 +247,7 @@ func (s *Store) PrepareSend(sends ...Send) (*Write, error) {
 	if err != nil {
 		return nil, err
 	}
-	token, chore := s.sender.Token(clock.Now(s.eng), 2*s.timeLimit) // it may wait as long as it is under way
-	if chore.Sends > 0 {
-		s.chores.Add(s.tables(), chore, s.choreFailed)
-	}
+	token := s.newSendToken()
 	all.plain.Sends = rows
 	all.entries = appendEntries(all.entry[:0], sends, rows)
 	all.w = Write{rows: plan.Write{Kind: plan.KindSend, Token: token, Plain: &all.plain}, size: int32(size), sends: &all.entries}

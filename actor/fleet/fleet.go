@@ -109,6 +109,9 @@ func newFleet(s *actor.Store, o options, owned bool) *Fleet {
 	f.process = process.Process{Store: s, Log: o.log, Observer: o.guarded, Observed: o.isObserved(), Rules: f.rulesOf, Reject: Reject, Rejected: rejection}
 	f.process.Successes = cleanup.NewSuccesses()
 	f.control.Process, f.queued.Process, hidden.Of(&f.inside).f = &f.process, &f.process, f
+	if telemetry, ok := o.observer.(interface{ ObserveQueues(*actor.Store) }); ok {
+		telemetry.ObserveQueues(s)
+	}
 	return f
 }
 

@@ -55,6 +55,12 @@
 // semantic conventions: db.client.operation.duration in seconds, with db.system.name, error.type,
 // and db.operation.name, which is BATCH for a transaction that commits and SELECT for a read.
 //
+// These show whether the database keeps up with this process. They have the attribute quorate.queue, which is writes
+// or reads. For a store without a fleet, call [Observer.ObserveQueues].
+//
+//	quorate.store.queue.length {operation} operations that are queued or in flight
+//	quorate.store.queue.age    s           time since the oldest of them was accepted
+//
 // # Traces
 //
 // Each run of a handler is the root span of a trace, named by definition and handler. It has an error if the

@@ -25,6 +25,7 @@ type Observer struct {
 	aroundSteps
 	tracer trace.Tracer
 	status status
+	queues queues
 	sets   sync.Map // of attributes, by definition and handler, since making one for each event takes time
 }
 
@@ -60,7 +61,7 @@ func New(opts ...Option) *Observer {
 	t := &Observer{tracer: o.tracers.Tracer(scope)}
 	*hidden.Of(&t.aroundSteps) = t.traceStep
 	m := o.meters.Meter(scope)
-	if err := errors.Join(t.metrics.create(m), t.status.create(m)); err != nil {
+	if err := errors.Join(t.metrics.create(m), t.status.create(m), t.queues.create(m)); err != nil {
 		otel.Handle(err)
 	}
 	return t

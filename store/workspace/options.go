@@ -38,6 +38,7 @@ func WithNotifications() Option { return func(o *options) { o.notify = true } }
 
 // WithTimeLimit sets how long the store waits for the outcome of a write that it has sent, even if
 // the context allows more. The write then fails with [ErrOutcomeUnknown]. The default is 30 s.
+// In an actor.Log, a limit that you set also includes all the time that an append is queued.
 func WithTimeLimit(d time.Duration) Option { return func(o *options) { o.timeout = d } }
 
 // WithAttempts sets how many times [Store.Transact] tries a transaction that conflicts with other

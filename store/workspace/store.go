@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/option"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/base/turns"
@@ -27,6 +28,7 @@ type Store struct {
 	tr     engine.Transactor // nil if the engine has no interactive transactions
 	notify engine.Notifier   // nil unless asked for
 	options
+	strictLimit
 
 	warned     atomic.Int64 // when checkTime logged last, by the process's clock
 	queues     turns.Queues[Ref]
@@ -39,6 +41,9 @@ type Store struct {
 	stop      context.CancelFunc
 	closeOnce sync.Once
 }
+
+// strictLimit tells package actor, through [hidden.Of], whether the user has chosen the time limit.
+type strictLimit = hidden.Field[bool]
 
 // Stats is a snapshot of a store's counters.
 type Stats struct {
@@ -66,6 +71,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 	}
 	s := &Store{eng: eng}
 	option.Apply(&s.options, opts)
+	*hidden.Of(&s.strictLimit) = s.timeout != 0
 	if err := s.options.complete(); err != nil {
 		return nil, err
 	}

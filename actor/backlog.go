@@ -1,0 +1,101 @@
+package actor
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/overload"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// database is what a lane knows about the synchronous store that carries its requests.
+type database struct {
+	traits   engine.Traits
+	limit    time.Duration
+	isStrict bool // the user has chosen the limit
+	trouble  trouble
+}
+
+func databaseOf(st *store.Store) database {
+	return database{
+		traits:   st.Traits(),
+		limit:    st.TimeLimit(),
+		isStrict: hidden.Of(st).HasStrictLimit(),
+		trouble:  troubleOf(st.Engine()),
+	}
+}
+
+// orBacklog returns a trouble that names a long queue while the engine knows of no other cause.
+func (t trouble) orBacklog(backlog func() *overload.Backlog) trouble {
+	return func() error {
+		if why := t(); why != nil {
+			return why
+		}
+		if b := backlog(); b != nil {
+			return b
+		}
+		return nil
+	}
+}
+
+// expired returns the error of an operation that has run out of time in its queue.
+func (t trouble) expired() error {
+	err := t.explain(errQueuedTooLong)
+	if backlog, ok := errors.AsType[*overload.Backlog](err); ok {
+		return backlogError{backlog}
+	}
+	return err
+}
+
+// backlogError matches the same errors as errQueuedTooLong, so that callers handle both alike. Its
+// text does not claim that the database is unavailable.
+type backlogError struct{ backlog *overload.Backlog }
+
+func (e backlogError) Error() string {
+	return fmt.Sprintf("it could not be sent within the store's time limit; %v", e.backlog)
+}
+
+func (backlogError) Unwrap() error { return errQueuedTooLong }
+
+// isAnswer reports whether an operation that has ended with err got through to the database. A
+// conflict or a refusal is as much an answer as a success.
+func isAnswer(err error) bool {
+	if err == nil {
+		return true
+	}
+	wasInterrupted := errors.Is(err, context.DeadlineExceeded) || errors.Is(err, context.Canceled)
+	return !wasInterrupted && !isOpen(err) && !engine.HeldUp(err)
+}
+
+// backlogWarning logs that a queue is long, at most once a minute for all queues of a store.
+type backlogWarning struct {
+	log *slog.Logger
+
+	mu   sync.Mutex
+	next time.Time
+}
+
+func (w *backlogWarning) warn(queue string, b *overload.Backlog) {
+	if b == nil || !w.isDue() {
+		return
+	}
+	w.log.Warn("operations arrive faster than the database completes them; "+overload.Advice,
+		"queue", queue, "length", b.Length, "delay", b.Delay.Round(time.Millisecond))
+}
+
+func (w *backlogWarning) isDue() bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	now := time.Now()
+	if now.Before(w.next) {
+		return false
+	}
+	w.next = now.Add(time.Minute)
+	return true
+}

@@ -1,0 +1,73 @@
+package telemetry
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+
+	"go.opentelemetry.io/otel/attribute"
+	"go.opentelemetry.io/otel/metric"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/overload"
+)
+
+// ObserveQueues reports the length and age of a store's queues until the store is closed. Call it
+// for a store without a fleet. A fleet calls it for its own store.
+func (t *Observer) ObserveQueues(s *actor.Store) {
+	q := &t.queues
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	q.stores = slices.DeleteFunc(q.stores, func(other *actor.Store) bool {
+		isSame := hidden.Of(other) == hidden.Of(s) // This also holds for the result of Try.
+		return isSame || isClosed(other)
+	})
+	q.stores = append(q.stores, s)
+}
+
+// queues reads the queues of stores when metrics are collected, so the gauges stay current in an outage.
+type queues struct {
+	mu     sync.Mutex
+	stores []*actor.Store
+}
+
+func (q *queues) create(m metric.Meter) error {
+	length, lengthErr := m.Int64ObservableGauge("quorate.store.queue.length",
+		metric.WithUnit("{operation}"), metric.WithDescription("Operations of the store that are queued or in flight."))
+	age, ageErr := m.Float64ObservableGauge("quorate.store.queue.age",
+		metric.WithUnit("s"), metric.WithDescription("Time since the oldest of these operations was accepted."))
+	_, err := m.RegisterCallback(func(_ context.Context, o metric.Observer) error {
+		for name, depth := range q.depths() {
+			queue := metric.WithAttributes(attribute.String("quorate.queue", name))
+			o.ObserveInt64(length, int64(depth.Length), queue)
+			o.ObserveFloat64(age, depth.Age.Seconds(), queue)
+		}
+		return nil
+	}, length, age)
+	return errors.Join(lengthErr, ageErr, err)
+}
+
+// depths adds up the queues of all open stores, by name.
+func (q *queues) depths() map[string]overload.Depth {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	q.stores = slices.DeleteFunc(q.stores, isClosed)
+	sums := make(map[string]overload.Depth)
+	for _, s := range q.stores {
+		writes, reads := hidden.Of(s).Depths()
+		sums["writes"] = sums["writes"].Plus(writes)
+		sums["reads"] = sums["reads"].Plus(reads)
+	}
+	return sums
+}
+
+func isClosed(s *actor.Store) bool {
+	select {
+	case <-s.Done():
+		return true
+	default:
+		return false
+	}
+}

@@ -1,0 +1,91 @@
+package actor
+
+import (
+	"time"
+
+	"github.com/quorate/quorate/internal/base/overload"
+	"github.com/quorate/quorate/store"
+)
+
+// An update follows the same rule as other operations (see package overload), but it waits in three
+// queues: behind earlier updates of its execution, for its load, and for its commit. Waiting in any
+// of them does not use up the default time limit while that queue moves. Conflicts do use it up.
+
+// updateClock tells when the time limit of an execution's updates last began. It is guarded by the
+// lock of updates.
+type updateClock struct {
+	began time.Time // apart from the current request
+
+	submitted time.Time        // the current load or commit
+	movedAt   func() time.Time // when that request's queue last moved; nil between requests
+}
+
+// read returns when the limit last began, including the wait of the current request.
+func (c *updateClock) read() time.Time {
+	if c.movedAt == nil {
+		return c.began
+	}
+	// A short wait is part of every request, and must not prolong a series of conflicts.
+	if waited := c.movedAt().Sub(c.submitted); waited > overload.LongWait {
+		return c.began.Add(waited)
+	}
+	return c.began
+}
+
+func (c *updateClock) advanceTo(at time.Time) {
+	if at.After(c.began) {
+		c.began = at
+	}
+}
+
+// beginRequest is called before the owner submits a load or a commit. endRequest must follow.
+func (o *owner) beginRequest(movedAt func() time.Time) {
+	o.all.mu.Lock()
+	defer o.all.mu.Unlock()
+	o.clock.submitted = time.Now()
+	o.clock.movedAt = movedAt
+}
+
+func (o *owner) endRequest(hasCommitted bool) {
+	o.all.mu.Lock()
+	defer o.all.mu.Unlock()
+	if hasCommitted {
+		o.clock.advanceTo(time.Now())
+	} else {
+		o.clock.advanceTo(o.clock.read())
+	}
+	o.clock.movedAt = nil
+}
+
+// keepIfInTime reports whether u has time left, and if so sets its timer. It is called with the lock
+// of updates held.
+func (o *owner) keepIfInTime(u *update) bool {
+	began := u.admitted
+	if !o.all.db.isStrict && u.ctx.Err() == nil {
+		if later := o.clock.read(); later.After(began) {
+			began = later
+		}
+	}
+	left := o.all.db.limit - time.Since(began)
+	if left <= 0 {
+		return false
+	}
+	u.timer.Reset(left + o.all.grace())
+	return true
+}
+
+// grace delays an update's timer, so that a load which fails at the same limit can report the cause first.
+func (all *updates) grace() time.Duration { return min(all.db.limit/10, 250*time.Millisecond) }
+
+// expire is called by u's timer. It fails u if u is queued and has no time left.
+func (o *owner) expire(u *update) {
+	o.all.mu.Lock()
+	hasExpired := u.queued && !o.keepIfInTime(u)
+	if hasExpired {
+		u.queued = false
+	}
+	o.all.mu.Unlock()
+	if hasExpired {
+		u.settle(store.Committed{}, u.overdue())
+	}
+}

@@ -1,0 +1,148 @@
+package batcher
+
+import (
+	"time"
+
+	"github.com/quorate/quorate/internal/base/overload"
+)
+
+// This file applies the rule of package overload to the store's queues. A batcher without a
+// policy, as users create it, keeps a strict limit and always sends the oldest items. All functions
+// here run under the batcher's lock.
+
+// minExtension saves the work of extending the limit of items that have hardly waited.
+const minExtension = 100 * time.Millisecond
+
+func (b *Batcher[T]) acceptedAt(t *Ticket[T]) time.Time { return t.deadline.Add(-b.cfg.Limit) }
+
+// limitBegan returns when t's time limit last began.
+func (b *Batcher[T]) limitBegan(t *Ticket[T]) time.Time { return t.Deadline().Add(-b.cfg.Limit) }
+
+// waitsForTurn reports whether t is delayed by nothing but the items ahead of it.
+func (t *Ticket[T]) waitsForTurn() bool {
+	isHeld := t.state == blocked && t.links[byKey].prev == nil // see holder.Hold
+	isQueued := t.state == ready || t.state == blocked || t.state == inFlight && t.isQueuedAside
+	return isQueued && !isHeld && !t.isHeldUp && !t.overdue
+}
+
+// extend lets t's time limit begin at the database's last answer, if t is entitled to that.
+func (b *Batcher[T]) extend(t *Ticket[T]) {
+	if b.policy == nil || b.policy.IsStrict || !t.waitsForTurn() {
+		return
+	}
+	t.extension = 0
+	waited := b.answered.Sub(b.acceptedAt(t))
+	if waited < minExtension || !b.policy.Caller(t.Item).Waits {
+		return
+	}
+	if b.policy.MaxWait == nil || waited <= b.policy.MaxWait(t.Item) {
+		t.extension = waited
+	}
+}
+
+// holdUpSuccessors is called for an item in flight that has not got through. If others have, the
+// cause lies with its key, such as a locked row. The items behind it then keep their original
+// limit. Otherwise each of them would wait for a whole limit in turn.
+func (b *Batcher[T]) holdUpSuccessors(t *Ticket[T]) {
+	if !b.answered.After(b.limitBegan(t)) {
+		return
+	}
+	for s := b.keys[t.Key]; s != nil && s.state == blocked && !s.isHeldUp; s = s.links[byKey].prev {
+		s.isHeldUp = true
+		s.extension = 0
+	}
+}
+
+// noteMiss records that an item has run out of time.
+func (b *Batcher[T]) noteMiss(now time.Time) {
+	if b.policy != nil {
+		b.overloadedUntil = now.Add(b.cfg.Limit)
+	}
+}
+
+func (b *Batcher[T]) isOverloaded(now time.Time) bool { return now.Before(b.overloadedUntil) }
+
+// wantedUntil returns the time after which t's result is of no use.
+func (b *Batcher[T]) wantedUntil(t *Ticket[T]) time.Time {
+	if b.policy.ForReads {
+		return earlier(b.policy.Caller(t.Item).Deadline, t.Deadline())
+	}
+	return t.Deadline()
+}
+
+// isLate reports whether t would probably run out of time in flight.
+func (b *Batcher[T]) isLate(t *Ticket[T], now time.Time) bool {
+	b.extend(t)
+	end := b.wantedUntil(t)
+	budget := end.Sub(b.acceptedAt(t))
+	return end.Sub(now) < b.classes[b.classOf(t)].pace.Needs(budget)
+}
+
+// isFutile reports whether a queued item should be dropped instead of sent.
+func (b *Batcher[T]) isFutile(t *Ticket[T], now time.Time) bool {
+	switch {
+	case b.hasExpired(t, now):
+		return true
+	case !b.isOverloaded(now):
+		return false
+	case b.policy.ForReads:
+		return !b.policy.Caller(t.Item).Waits
+	}
+	return b.isLate(t, now) && !b.isLate(b.age.tail, now)
+}
+
+// choose returns the item of a queue to consider next. That is the oldest, unless it is a read
+// that would be answered too late. Such a read stays queued, and is still sent if room is left.
+func (b *Batcher[T]) choose(queue *fifo[T], now time.Time) *Ticket[T] {
+	mayPassOver := b.isOverloaded(now) && b.policy.ForReads && !b.isFutile(queue.head, now)
+	if mayPassOver && b.isLate(queue.head, now) {
+		return queue.tail
+	}
+	return queue.head
+}
+
+// shouldPace reports whether the batch that begins with head may be smaller than configured. Small
+// batches can cost throughput, so they must not be the reason for a first item to run out of time.
+func (b *Batcher[T]) shouldPace(head *Ticket[T], now time.Time) bool {
+	if b.policy == nil {
+		return false
+	}
+	canWait := !b.policy.IsStrict && b.policy.Caller(head.Item).WaitsUntil(head.deadline)
+	return canWait || b.isOverloaded(now)
+}
+
+// describe records what the pace needs to know about a flight that has just begun.
+func (b *Batcher[T]) describe(f *flight[T], allowedShare float64) {
+	sum, count := 0.0, 0.0
+	for _, other := range b.flights {
+		if other.class == f.class {
+			sum += max(float64(len(other.batch))/float64(b.cfg.MaxItems), float64(other.bytes)/float64(b.cfg.MaxBytes))
+			count++
+		}
+	}
+	f.request.Start = f.start
+	f.request.Share = min(sum/count, allowedShare)
+	f.request.Budget = b.budgetOf(f)
+}
+
+// budgetOf returns the time that the items of a flight have. Under overload it is their mean, so
+// that a single caller with a very short or very long deadline does not decide for all.
+func (b *Batcher[T]) budgetOf(f *flight[T]) time.Duration {
+	if !b.isOverloaded(f.start) {
+		return min(b.cfg.Limit, overload.MaxBudget)
+	}
+	var sum time.Duration
+	for _, t := range f.batch {
+		sum += min(b.wantedUntil(t).Sub(b.acceptedAt(t)), overload.MaxBudget)
+	}
+	return sum / time.Duration(len(f.batch))
+}
+
+// adjustPace is called when a flight has ended.
+func (b *Batcher[T]) adjustPace(f *flight[T]) {
+	// An outage says nothing about the speed of the database.
+	if f.request.WasAnswered || b.policy.Trouble() == nil {
+		f.request.Took = f.took
+		b.classes[f.class].pace.Observe(f.request)
+	}
+}

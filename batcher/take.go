@@ -1,0 +1,124 @@
+package batcher
+
+import (
+	"time"
+
+	"github.com/quorate/quorate/internal/base/overload"
+)
+
+// draft is a batch that is being formed.
+type draft[T any] struct {
+	now                time.Time
+	maxItems, maxBytes int
+
+	items   []*Ticket[T]
+	bytes   int
+	dropped []*Ticket[T] // found to be out of time
+}
+
+// fits reports whether there is room for t. There always is for the first item.
+func (d *draft[T]) fits(t *Ticket[T]) bool {
+	return len(d.items) == 0 || len(d.items) < d.maxItems && t.Size <= d.maxBytes-d.bytes
+}
+
+func (d *draft[T]) add(t *Ticket[T]) {
+	t.state = inFlight
+	d.items = append(d.items, t)
+	d.bytes += t.Size
+}
+
+// take forms the next batch in f, and reports whether one should be sent now.
+func (b *Batcher[T]) take(f *flight[T]) bool {
+	for {
+		kind, ok := b.next()
+		if !ok {
+			return false
+		}
+		if b.takeFrom(f, kind) {
+			return true
+		}
+	}
+}
+
+// takeFrom forms a batch of one class in f. It returns false if all queued items had to be dropped.
+func (b *Batcher[T]) takeFrom(f *flight[T], kind int) bool {
+	c := &b.classes[kind]
+	oldest, pending := c.queue.head, b.age.len
+	d := draft[T]{now: time.Now(), maxItems: b.cfg.MaxItems, maxBytes: b.cfg.MaxBytes, items: f.batch[:0]}
+	f.request = overload.Request{WasPaced: b.shouldPace(oldest, d.now)}
+	share := 1.0
+	if f.request.WasPaced && c.pace.Share() < 1 {
+		share = c.pace.Share()
+		d.maxItems = int(share * float64(d.maxItems))
+		d.maxBytes = int(share * float64(d.maxBytes))
+	}
+
+	b.addReady(&d, &c.queue)
+	if b.follows != nil {
+		b.addFollowers(&d, kind)
+	}
+	if len(d.dropped) > 0 {
+		go b.tellExpired(d.dropped, nil) // Drop must not run under the lock.
+	}
+	clear(d.items[len(d.items):cap(d.items)])
+	f.batch, f.bytes = d.items, d.bytes
+	if len(f.batch) == 0 {
+		return false
+	}
+
+	f.start, f.class, f.late, f.coming = d.now, kind, false, false
+	b.flights = append(b.flights, f)
+	b.flying += len(f.batch)
+	b.stats.Batches++
+	b.stats.Items += uint64(len(f.batch))
+	b.stats.Bytes += uint64(f.bytes)
+	b.stats.Largest = max(b.stats.Largest, len(f.batch))
+	if b.policy != nil {
+		b.describe(f, share)
+		b.backlog = overload.Backlog{Length: pending, Delay: d.now.Sub(b.acceptedAt(oldest))}
+	}
+	return true
+}
+
+// addReady moves items from a queue into the batch until one does not fit.
+func (b *Batcher[T]) addReady(d *draft[T], queue *fifo[T]) {
+	for queue.len > 0 {
+		t := b.choose(queue, d.now)
+		switch {
+		case !d.fits(t):
+			return
+		case b.isFutile(t, d.now):
+			b.discard(d, t)
+		default:
+			queue.remove(t)
+			d.add(t)
+			b.addJoining(d, t)
+		}
+	}
+}
+
+// addJoining adds the items behind last that may share its batch: see [Ticket.Joins].
+func (b *Batcher[T]) addJoining(d *draft[T], last *Ticket[T]) {
+	for last.Joins {
+		next := last.links[byKey].next
+		switch {
+		case next == nil || !next.Joins || !d.fits(next):
+			return
+		case b.isFutile(next, d.now):
+			b.discard(d, next)
+		default:
+			d.add(next)
+			last = next
+		}
+	}
+}
+
+// discard drops an item that is out of time. The first such item begins a round of calls to Drop.
+func (b *Batcher[T]) discard(d *draft[T], t *Ticket[T]) {
+	if len(d.dropped) == 0 {
+		b.telling++
+		b.noteMiss(d.now)
+	}
+	b.drop(t)
+	d.dropped = append(d.dropped, t)
+}

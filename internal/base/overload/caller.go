@@ -1,0 +1,37 @@
+package overload
+
+import (
+	"context"
+	"time"
+)
+
+// Caller describes who waits for an operation. The zero value means that nobody does.
+type Caller struct {
+	// Waits is set until the caller's context ends.
+	Waits bool
+	// Deadline is that of the context, or zero if it has none.
+	Deadline time.Time
+}
+
+// CallerOf describes the caller that has the given context.
+func CallerOf(ctx context.Context) Caller {
+	if ctx.Err() != nil {
+		return Caller{}
+	}
+	deadline, _ := ctx.Deadline()
+	return Caller{Waits: true, Deadline: deadline}
+}
+
+// WaitsUntil reports whether the caller is prepared to wait until the given time.
+func (c Caller) WaitsUntil(at time.Time) bool {
+	return c.Waits && (c.Deadline.IsZero() || !c.Deadline.Before(at))
+}
+
+// Or returns whichever of two callers of a shared operation waits longer.
+func (c Caller) Or(other Caller) Caller {
+	hasNoDeadline := c.Waits && c.Deadline.IsZero()
+	if hasNoDeadline || !other.WaitsUntil(c.Deadline) {
+		return c
+	}
+	return other
+}

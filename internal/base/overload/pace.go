@@ -1,0 +1,82 @@
+package overload
+
+import "time"
+
+// Pace sizes batches so that a request takes only a part of the time that its operations have.
+//
+// A slow database needs many seconds for a few full batches. Their operations would expire in
+// flight with unknown outcomes, and lease renewals would wait behind them. Pace prevents that much
+// as TCP's slow start does. After a request that was far too slow, it returns to the smallest
+// batches. Their duration shows the fixed cost of a request, which no smaller batch can avoid.
+// Batches then grow until they add a quarter of the operations' time to that cost, or double it.
+type Pace struct {
+	share     float64       // of a full batch that the next one may have
+	restarted time.Time     // when share was last set to smallestShare
+	quickest  time.Duration // of the answered requests since then; zero if there was none
+	slowest   time.Duration // of the recent requests
+}
+
+const (
+	// MaxBudget is the most time that Pace assumes an operation to have. Requests then take about a
+	// second, which is well below the timeouts of a lease renewal and of an attempt on rqlite.
+	MaxBudget = 5 * time.Second
+	// minBudget keeps the ordinary jitter of a busy machine from shrinking the batches.
+	minBudget = 200 * time.Millisecond
+	// smallestShare is four operations of a default batch.
+	smallestShare = 1.0 / 256
+	// firstLoad is how many operations may be in flight before anything is known of the database.
+	firstLoad = 1024
+)
+
+// NewPace returns the pace of a queue that can have the given number of operations in flight.
+func NewPace(maxInFlight float64) Pace { return Pace{share: min(1, firstLoad/maxInFlight)} }
+
+// Share returns the fraction of a full batch that the next batch may have.
+func (p *Pace) Share() float64 { return p.share }
+
+// Request describes a request that has ended.
+type Request struct {
+	Start time.Time
+	Took  time.Duration
+	// Budget is the time that its operations had in all, up to MaxBudget.
+	Budget time.Duration
+	// Share is the fraction of a full batch that it and the requests beside it carried on average.
+	Share float64
+	// WasPaced is set if [Pace.Share] limited its size.
+	WasPaced bool
+	// WasAnswered is set if the database answered it.
+	WasAnswered bool
+}
+
+// Observe adjusts the pace after a request.
+func (p *Pace) Observe(r Request) {
+	if r.Took < MaxBudget { // A longer request has met a stall, which says nothing about the next one.
+		p.slowest = max(r.Took, p.slowest-p.slowest/8)
+	}
+	if r.Start.Before(p.restarted) {
+		return
+	}
+	took := max(r.Took, time.Nanosecond)
+	if r.WasAnswered && (p.quickest == 0 || took < p.quickest) {
+		p.quickest = took
+	}
+	allowance := max(r.Budget, minBudget) / 4
+	target := p.quickest + max(p.quickest, allowance)
+	wasGivenUp := !r.WasAnswered && took > 2*allowance
+	isTooSlow := took > 2*target || wasGivenUp
+	switch {
+	case isTooSlow && r.WasPaced:
+		p.share = smallestShare
+		p.restarted = r.Start.Add(r.Took)
+		p.quickest = 0
+	case r.WasAnswered:
+		affordable := r.Share * float64(target) / float64(took)
+		p.share = min(1, max(p.share, affordable))
+	}
+}
+
+// Needs returns how much time an operation should have left when it is sent, if it had budget in
+// all. That is never the whole budget, so that some operations are sent however slow requests are.
+func (p *Pace) Needs(budget time.Duration) time.Duration {
+	return min(2*p.slowest, min(budget, MaxBudget)/4*3)
+}

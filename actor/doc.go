@@ -44,13 +44,31 @@
 // [store.ErrOverloaded] instead, use [Store.Try]. To wait for room in a select statement, use [Store.Mailbox].
 // [Store.Close] waits for all accepted operations to finish.
 //
+// # Overload
+//
+// Above its capacity, the store slows down. Every operation has a time limit, which is 30 s by default. The default
+// limit begins again whenever the database answers a request while the operation waits for its turn, so a long queue
+// alone fails nothing. The limit counts from the operation's acceptance in these cases:
+//
+//   - You have set it with [store.WithTimeLimit].
+//   - The caller's context has ended.
+//   - The write is queued behind a write to the same execution that did not get through, for example because of a lock.
+//   - The write has been queued for an hour, or for five minutes if it carries the reply to a call.
+//
+// Once an operation has run out of time, the store prefers those that can still be answered in time. A write that would
+// probably expire in flight fails early as not applied, and a read close to its deadline is passed over for a newer one.
+//
+// When operations wait for over 5 s in a queue that moves, the store logs a warning, at most once a minute. To keep the
+// queue short, combine [WithMaxPending] with [Store.Try], as examples/http does.
+//
 // # Guarantees
 //
 //   - An accepted write is retried until its outcome is known, the store's time limit passes (30 s by
 //     default), or Close gives up. Cancelling the caller's context does not stop it. [Future.Cancel]
 //     withdraws a write that has not been sent yet.
-//   - Every future resolves, at the latest shortly after the time limit. An update can take twice as long,
-//     because its commit has a separate time limit.
+//   - Every future resolves, at the latest shortly after the time limit. In an outage, that is at most one limit
+//     after the database's last answer or the operation's acceptance, whichever is later. An update can take twice as
+//     long, because its commit has a separate time limit.
 //   - A commit that resolves without an error is durable, and was applied completely and exactly once.
 //   - If the error of a write matches [store.ErrOutcomeUnknown], the write may have been applied or may still
 //     be. [Store.Settle] determines the outcome of such a commit. After any other error, the write was not

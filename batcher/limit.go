@@ -55,6 +55,7 @@ func (b *Batcher[T]) expire() {
 			hasExtended = true
 		case t.state != inFlight:
 			b.noteMiss(now)
+			b.noteWait(t, now)
 			b.drop(t)
 			dropped = append(dropped, t)
 		default:

@@ -14,7 +14,20 @@ type progress struct {
 	answered        time.Time        // when the database last answered a request
 	movingSince     time.Time        // the first answer after the last long silence
 	overloadedUntil time.Time        // one limit after an item last ran out of time
-	backlog         overload.Backlog // as of the latest batch
+	backlog         overload.Backlog // the longest of about the last second
+	backlogAt       time.Time
+}
+
+// noteWait records how long an item that leaves the queue has waited.
+func (b *Batcher[T]) noteWait(t *Ticket[T], now time.Time) {
+	if t.isHeldUp {
+		return
+	}
+	delay := now.Sub(b.acceptedAt(t))
+	if delay > b.backlog.Delay || now.After(b.backlogAt.Add(time.Second)) {
+		b.backlog = overload.Backlog{Length: b.age.len, Delay: delay}
+		b.backlogAt = now
+	}
 }
 
 // SetPolicy turns on the rule of package overload. Call it before the first item. Config.Limit must be set.

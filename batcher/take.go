@@ -43,7 +43,7 @@ func (b *Batcher[T]) take(f *flight[T]) bool {
 // takeFrom forms a batch of one class in f. It returns false if all queued items had to be dropped.
 func (b *Batcher[T]) takeFrom(f *flight[T], kind int) bool {
 	c := &b.classes[kind]
-	oldest, pending := c.queue.head, b.age.len
+	oldest := c.queue.head
 	d := draft[T]{now: time.Now(), maxItems: b.cfg.MaxItems, maxBytes: b.cfg.MaxBytes, items: f.batch[:0]}
 	f.request = overload.Request{WasPaced: b.shouldPace(oldest, d.now)}
 	share := 1.0
@@ -75,7 +75,7 @@ func (b *Batcher[T]) takeFrom(f *flight[T], kind int) bool {
 	b.stats.Largest = max(b.stats.Largest, len(f.batch))
 	if b.policy != nil {
 		b.describe(f, share)
-		b.backlog = overload.Backlog{Length: pending, Delay: d.now.Sub(b.acceptedAt(oldest))}
+		b.noteWait(oldest, d.now)
 	}
 	return true
 }
@@ -119,6 +119,7 @@ func (b *Batcher[T]) discard(d *draft[T], t *Ticket[T]) {
 		b.telling++
 		b.noteMiss(d.now)
 	}
+	b.noteWait(t, d.now)
 	b.drop(t)
 	d.dropped = append(d.dropped, t)
 }

@@ -35,8 +35,8 @@ func (bridge) MaxWait(w *Write) time.Duration {
 // new token. The old one might be cleaned up while the request is still being repeated, and the
 // events would then be stored twice.
 func (b bridge) Refresh(w *Write) {
-	hasKey := w.rows.Other != ""
-	if w.rows.Kind == plan.KindSend && !hasKey {
+	isSendWithoutKey := w.rows.Kind == plan.KindSend && w.rows.Other == ""
+	if isSendWithoutKey {
 		w.rows.Token = b.s.newSendToken()
 	}
 }

@@ -1,0 +1,32 @@
+package overload
+
+import (
+	"testing"
+	"time"
+)
+
+// The cost of a request changes suddenly, and the pace has twenty requests to follow.
+func TestPaceFollowsTheDatabase(t *testing.T) {
+	p := NewPace(4096)
+	now := time.Now()
+	for _, database := range []struct {
+		name             string
+		fixed, fullBatch time.Duration
+		least, most      float64
+	}{
+		{"fast", time.Millisecond, 100 * time.Millisecond, 1, 1},
+		{"slow", time.Millisecond, 10 * time.Second, 0.1, 0.2},
+		{"distant", 4 * time.Second, 100 * time.Millisecond, 1, 1},
+		{"slow again", time.Millisecond, 40 * time.Second, 0.025, 0.05},
+		{"fast again", time.Millisecond, 100 * time.Millisecond, 1, 1},
+	} {
+		for range 20 {
+			took := database.fixed + time.Duration(p.Share()*float64(database.fullBatch))
+			p.Observe(Request{Start: now, Took: took, Budget: MaxBudget, Share: p.Share(), WasPaced: true, WasAnswered: true})
+			now = now.Add(took)
+		}
+		if p.Share() < database.least || p.Share() > database.most {
+			t.Errorf("%s: share %.3f, want %v to %v", database.name, p.Share(), database.least, database.most)
+		}
+	}
+}

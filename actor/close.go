@@ -52,6 +52,7 @@ func (s *Store) Close(ctx context.Context) error {
 	wg.Wait()
 	s.updates.owners.Wait()
 	<-s.mailboxDone
+	s.isClosed.Store(true)
 	s.commits.failures.flush()
 	err := closeError(ctx, unsent, errs...)
 	if s.owned {

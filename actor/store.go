@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"sync/atomic"
 
 	"github.com/quorate/quorate/batcher"
 	"github.com/quorate/quorate/internal/base/hidden"
@@ -33,6 +34,7 @@ type core struct {
 	mailboxDone chan struct{}
 	closing     chan struct{}
 	closeOnce   sync.Once
+	isClosed    atomic.Bool
 }
 
 // Open connects to a database, creates any missing parts of the schema, and returns an asynchronous store.

@@ -63,11 +63,4 @@ func (q *queues) depths() map[string]overload.Depth {
 	return sums
 }
 
-func isClosed(s *actor.Store) bool {
-	select {
-	case <-s.Done():
-		return true
-	default:
-		return false
-	}
-}
+func isClosed(s *actor.Store) bool { return hidden.Of(s).IsClosed() }

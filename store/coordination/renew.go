@@ -3,12 +3,15 @@ package coordination
 import (
 	"cmp"
 	"context"
+	"runtime"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/bell"
 	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/base/runqueue"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -135,7 +138,7 @@ func (p *Provider) dueRenewals() (due []*hold, wait time.Duration, wake chan str
 		return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.name, b.name), cmp.Compare(a.token, b.token))
 	})
 	for _, h := range due {
-		h.due = now.Add(h.lease) // not before this attempt has ended
+		h.due = now.Add(h.lease/renewShare + h.lease/renewWindow) // unless this attempt ends before that
 	}
 	return due, 0, p.renew.wake
 }
@@ -143,29 +146,21 @@ func (p *Provider) dueRenewals() (due []*hold, wait time.Duration, wake chan str
 // renewAll renews leases in one request and hands out the verdicts. With count, the renewals of
 // slots are only counted at first.
 func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
-	limit := p.limit
-	for _, h := range due {
-		limit = min(limit, h.lease/renewShare)
-	}
 	sent := time.Now() // before an anchor chooses what it lists
 	stmts, parts := p.renewalList(due, count)
-	ctx, cancel := context.WithTimeout(parent, limit)
+	ctx, cancel := context.WithTimeout(parent, p.renewalTimeout(due))
 	defer cancel()
-	// An engine may take a while to give up on a connection that has fallen silent, and
-	// the next attempt must not wait for that.
-	answers := make(chan answer, 1)
+	// An engine may take a while to give up on a connection that has fallen silent, and the next attempt must not wait
+	// for that. If the request succeeds after all, it still counts.
+	timedOut := sync.OnceFunc(func() { p.renewalFailed(due, context.Cause(ctx)) })
+	stopWatching := context.AfterFunc(ctx, timedOut)
 	p.statistics.Wrote(len(stmts))
-	p.tasks.Go(func() {
-		results, err := p.eng.Exec(enginectx.ByIndex.Mark(ctx), stmts)
-		answers <- answer{results, err}
-	})
-	var results []engine.Result
-	var err error
-	select {
-	case a := <-answers:
-		results, err = a.results, a.err
-	case <-ctx.Done():
-		err = context.Cause(ctx)
+	results, err := p.eng.Exec(enginectx.ByIndex.Mark(ctx), stmts)
+	if !stopWatching() {
+		timedOut() // This waits for the other call, which must not overwrite a success.
+		if err != nil {
+			return
+		}
 	}
 	if len(due) > 1 && engine.HeldUp(err) {
 		// A transaction holds the row of one; the others are not to be lost for it.
@@ -177,14 +172,7 @@ func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 		return
 	}
 	if err != nil {
-		if !due[0].failing.Load() {
-			p.log.Warn("coordination: renewing leases failed; trying again until they end", "leases", len(due), "error", err)
-		}
-		now := time.Now()
-		for _, h := range due {
-			h.failing.Store(true)
-			p.nextRenewal(h, now.Add(h.lease/renewWindow))
-		}
+		p.renewalFailed(due, err)
 		return
 	}
 	answered := time.Now()
@@ -218,6 +206,31 @@ func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 	}
 	if len(unclear) > 0 {
 		p.renewAll(parent, unclear, false)
+	}
+}
+
+// crowdedCore is how many busy goroutines for each core delay a response by about half a second.
+const crowdedCore = 25
+
+// renewalTimeout returns how long a renewal may take. Normally that leaves time for an attempt on another connection.
+// But a process that is short of CPU is slow to notice a response, and would be slower still to open a connection.
+func (p *Provider) renewalTimeout(due []*hold) time.Duration {
+	shortest := slices.MinFunc(due, func(a, b *hold) int { return cmp.Compare(a.lease, b.lease) }).lease
+	if runqueue.Length() > crowdedCore*runtime.GOMAXPROCS(0) {
+		return min(p.limit, shortest)
+	}
+	return min(p.limit, shortest/renewShare)
+}
+
+// renewalFailed plans the next attempt.
+func (p *Provider) renewalFailed(due []*hold, err error) {
+	if !due[0].failing.Load() {
+		p.log.Warn("coordination: renewing leases failed; trying again until they end", "leases", len(due), "error", err)
+	}
+	now := time.Now()
+	for _, h := range due {
+		h.failing.Store(true)
+		p.nextRenewal(h, now.Add(h.lease/renewWindow))
 	}
 }
 

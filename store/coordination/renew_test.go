@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/client/rqlitetest"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/store/engine"
 )
 
 func TestKeptAliveUntilReleased(t *testing.T) {
@@ -63,6 +64,28 @@ func TestRenewalsSurviveErrorsUntilTheLeaseEnds(t *testing.T) {
 		synctest.Wait()
 		if h.Valid() || context.Cause(h.Context()) != ErrLost {
 			t.Errorf("valid %v, cause %v after an outage of a lease", h.Valid(), context.Cause(h.Context()))
+		}
+	})
+}
+
+// lateEngine returns each response after a delay, whatever its context says.
+type lateEngine struct {
+	engine.Engine
+	delay time.Duration
+}
+
+func (e lateEngine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	defer time.Sleep(e.delay)
+	return e.Engine.Exec(ctx, stmts)
+}
+
+func TestLateRenewalCountsWhileTheLeaseLasts(t *testing.T) {
+	bubble(t, func(f *fixture) {
+		p := f.providerOn(lateEngine{f.tap, 1200 * time.Millisecond})
+		h := f.acquire(f.lockOf(p, "job", LockOptions{Lease: 3 * time.Second, KeepAlive: true}))
+		after(time.Minute)
+		if !h.Valid() {
+			t.Error("lost although each renewal succeeded in time")
 		}
 	})
 }

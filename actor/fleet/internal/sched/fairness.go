@@ -168,7 +168,8 @@ func (f *fairness) returnTurn(d *definition, level int) {
 
 func (c *Core) hasWorker(d *definition) bool {
 	inFleet := d.OwnWorkers || c.workers < c.cfg.Workers
-	return inFleet && !d.isFull()
+	hasCPU := !c.cpu.isFull() || d.spare == nil
+	return inFleet && hasCPU && !d.isFull()
 }
 
 // isFull reports whether the definition uses all the workers that it may have.

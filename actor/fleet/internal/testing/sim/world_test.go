@@ -104,6 +104,9 @@ func simulate(seed uint64, seen map[string]int, trace *strings.Builder) string {
 		Workers: pick(l, 1, 2, 8), Commits: pick(l, 1, 8), Batch: pick(l, 1, 3), Bytes: pick(l, 2500, 1<<20, 1<<20), Ahead: 2, Active: pick(l, 3, 100),
 		Mailboxes: 100, Cached: 2, CachedBytes: 1 << 20, Suspects: 4, Grace: 4 * time.Second,
 	}
+	if seed%11 == 0 || seed%11 == 4 {
+		w.config.MinHandlers = 1
+	}
 	w.notifies, w.lossy, w.skew = !w.oneIn(3), w.oneIn(2), pick(l, 0, 0, 300*time.Millisecond)
 	w.delay, w.targets = pick(l, 2*time.Millisecond, 20*time.Millisecond), pick(l, orders[:2], slices.Concat(orders, children))
 	w.log("%+v, notifies %t, lossy %t, skew %s", w.config, w.notifies, w.lossy, w.skew)

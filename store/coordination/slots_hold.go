@@ -37,7 +37,7 @@ func (s *Slots) adopt(ctx context.Context, slot *Slot) tenure {
 		unwatchAnchor()
 		unwatchLease()
 		end(nil)
-		s.release(ctx, slot)
+		s.release(slot)
 	}
 	if !slot.anchor.Valid() {
 		end(ErrLost)

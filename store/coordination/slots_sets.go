@@ -113,11 +113,11 @@ func (s *Slots) beginGranted(ctx context.Context, slots []*Slot, rows map[part]l
 	}
 }
 
-// A release waits up to releaseWait for the other slots that are being given back, and looks for them at each releasePoll.
-const releaseWait, releasePoll = 100 * time.Millisecond, 5 * time.Millisecond
+// releaseWait is how long a release waits for other slots that are being given back, so that one statement frees them all.
+const releaseWait = 10 * time.Millisecond
 
-// release ends a slot's lease for its holder, and frees its row in the background. ctx is that of Run.
-func (s *Slots) release(ctx context.Context, slot *Slot) {
+// release ends a slot's lease for its holder, and frees its row in the background.
+func (s *Slots) release(slot *Slot) {
 	if isOver := slot.held.beginLeaving() != nil; isOver {
 		s.forget(slot)
 		return
@@ -132,37 +132,24 @@ func (s *Slots) release(ctx context.Context, slot *Slot) {
 	s.tasks.Add(1)
 	isOpen := s.p.spawn(func(sending context.Context) {
 		defer s.tasks.Done()
-		s.releaseSet(sending, s.gatherLeaving(ctx, slot.anchor))
+		s.releaseSet(sending, s.gatherLeaving(slot.anchor))
 	})
 	if !isOpen {
 		go func() {
 			defer s.tasks.Done()
-			s.finishRelease(unsent(ErrClosed), s.gatherLeaving(ctx, slot.anchor)...)
+			s.finishRelease(unsent(ErrClosed), s.gatherLeaving(slot.anchor)...)
 		}()
 	}
 }
 
 // gatherLeaving returns the next set of an anchor's slots to release.
-func (s *Slots) gatherLeaving(ctx context.Context, a *anchor) []*Slot {
-	for began := time.Now(); s.areMoreLeaving(ctx, a) && time.Since(began) < releaseWait; {
-		time.Sleep(releasePoll)
-	}
+func (s *Slots) gatherLeaving(a *anchor) []*Slot {
+	time.Sleep(releaseWait)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	slots := s.leaving[a]
 	delete(s.leaving, a)
 	return slots
-}
-
-// areMoreLeaving reports whether slots outside the anchor's next set are being given back. All are once ctx has ended.
-func (s *Slots) areMoreLeaving(ctx context.Context, a *anchor) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	staying := 0
-	if ctx.Err() == nil {
-		staying = s.kept()
-	}
-	return len(s.mine) > staying+len(s.leaving[a])
 }
 
 // releaseSet frees the rows of slots of one anchor.

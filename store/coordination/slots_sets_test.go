@@ -113,7 +113,7 @@ func TestSetThatCannotBeConfirmedIsReleased(t *testing.T) {
 
 func TestReleaseWaitsOnlyBrieflyForBusySlots(t *testing.T) {
 	bubble(t, func(f *fixture) {
-		finishing := []time.Duration{0, 20 * time.Millisecond, 40 * time.Millisecond, time.Second}
+		finishing := []time.Duration{0, releaseWait / 4, releaseWait / 2, time.Second}
 		s, err := f.p.Slots("orders", len(finishing), SlotsOptions{})
 		f.ok(err)
 		ctx, cancel := context.WithCancel(f.ctx)

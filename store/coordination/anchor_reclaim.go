@@ -47,7 +47,7 @@ func (as *anchors) reclaim(ctx context.Context, first, last string, tokens []str
 	as.mu.Lock()
 	as.seen.update("", 0, rows, processes)
 	for _, token := range slices.Compact(tokens) {
-		version := int64(never)
+		version := never.version
 		if m := as.seen.others[token]; m.state == memberDead {
 			version = m.seen.version
 		} else if m.state != memberGone {

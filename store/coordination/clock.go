@@ -66,17 +66,27 @@ func jittered(d time.Duration, j float64) time.Duration {
 	return d + time.Duration((rand.Float64()*2-1)*j*float64(d))
 }
 
-// watched is a version of a row, and since when it was seen on the monotonic clock.
-type watched struct {
+// revision identifies one state of a lease's row. The version alone would not: after the database has been restored
+// from a backup, another holder can reach a version that a contender remembers.
+type revision struct {
+	holder  string
 	version int64
-	since   time.Time
 }
 
-// idle notes the version that a read has shown, and returns how long the row has been
+// never is a revision that no row has.
+var never = revision{version: -1}
+
+// watched is a revision of a row, and since when it was seen on the monotonic clock.
+type watched struct {
+	revision
+	since time.Time
+}
+
+// idle notes the revision that a read has shown, and returns how long the row has been
 // seen without a change. That is less than the time since it was written.
-func (w *watched) idle(version int64) time.Duration {
-	if w.since.IsZero() || w.version != version {
-		w.version, w.since = version, time.Now()
+func (w *watched) idle(holder string, version int64) time.Duration {
+	if read := (revision{holder, version}); w.since.IsZero() || w.revision != read {
+		*w = watched{read, time.Now()}
 	}
 	return time.Since(w.since)
 }

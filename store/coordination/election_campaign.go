@@ -252,7 +252,7 @@ func (p *Provider) nextTick(d time.Duration) time.Duration {
 
 // stand sends a candidacy, or the renewal of t, and enters or prolongs the term
 // that was won.
-func (c *candidate) stand(ctx context.Context, holder string, t *term, seen, unchanged int64) error {
+func (c *candidate) stand(ctx context.Context, holder string, t *term, seen int64, unchanged revision) error {
 	held := int64(0)
 	if t != nil {
 		held = t.Number
@@ -343,18 +343,18 @@ func (e *Election) leads() bool {
 }
 
 // judge says whether a row, just read, is worth standing for: nobody's lease lives. If
-// the leader is dead although its lease has not ended, unchanged is the version at which it
+// the leader is dead although its lease has not ended, unchanged is the revision at which it
 // was seen, else never. Otherwise wait is how long the row is surely not worth it.
-func (c *candidate) judge(r *electionRow, holder string) (unchanged int64, wait time.Duration, worth bool) {
+func (c *candidate) judge(r *electionRow, holder string) (unchanged revision, wait time.Duration, worth bool) {
 	if r.Holder == "" || r.expires == 0 || r.Holder == holder {
 		return never, 0, true
 	}
-	wait = r.Lease - c.seenRow.idle(r.version)
+	wait = r.Lease - c.seenRow.idle(r.Holder, r.version)
 	if !c.p.noSharedClock && r.remaining <= 0 {
 		return never, 0, true
 	}
 	if wait <= 0 || dead(r.Holder) {
-		return r.version, 0, true
+		return c.seenRow.revision, 0, true
 	}
 	if !c.p.noSharedClock {
 		wait = min(wait, r.remaining)

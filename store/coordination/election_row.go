@@ -23,7 +23,7 @@ import (
 // late does not shorten a lease.
 //
 // A lease lives if expires is beyond ?8: now, or 0 where no clock is shared. ?10 is the
-// version at which the leader was seen to be dead, or -1. ?6 is the greatest term that
+// version at which the leader ?11 was seen to be dead, or -1. ?6 is the greatest term that
 // the caller has seen, in case the row was deleted.
 const standSQL = `INSERT INTO quorate_elections (name,holder,lease,acquired,renewed,expires,transitions,term,version,metadata)
 VALUES (?1,?2,?3,?4,?4,?5,0,?6+1,1,?7)
@@ -36,7 +36,7 @@ ON CONFLICT(name) DO UPDATE SET
  holder=excluded.holder, lease=excluded.lease,
  version=quorate_elections.version+1, metadata=excluded.metadata
 WHERE (quorate_elections.holder=?2 AND quorate_elections.expires>?8)
- OR (?9=0 AND (quorate_elections.holder<>?2 OR quorate_elections.expires>0) AND (quorate_elections.expires<=?8 OR quorate_elections.version=?10))
+ OR (?9=0 AND (quorate_elections.holder<>?2 OR quorate_elections.expires>0) AND (quorate_elections.expires<=?8 OR (quorate_elections.version=?10 AND quorate_elections.holder=?11)))
 RETURNING holder,lease,acquired,renewed,expires,transitions,term,version,metadata,expires-?4 AS remaining`
 
 // vacateSQL releases: the lease of the holder (?2) in its term (?3; 0 is any).
@@ -82,11 +82,11 @@ func (e *Election) live(r *electionRow) bool {
 
 // stand sends the one statement. The row is nil if another leads, or if held has
 // ended.
-func (e *Election) stand(ctx context.Context, holder string, held, seen, unchanged int64) (*electionRow, error) {
+func (e *Election) stand(ctx context.Context, holder string, held, seen int64, unchanged revision) (*electionRow, error) {
 	o := &e.opts
 	res, err := e.p.do(ctx, "campaign in election", e.name, engine.Statement{SQL: standSQL, Returning: true, Args: []engine.Value{
 		engine.Text(e.name), engine.Text(holder), engine.Int(micros(o.Lease)), e.p.now(0), e.p.now(o.Lease), engine.Int(seen),
-		engine.Text(e.metadata), e.p.judge(), engine.Int(held), engine.Int(unchanged),
+		engine.Text(e.metadata), e.p.judge(), engine.Int(held), engine.Int(unchanged.version), engine.Text(unchanged.holder),
 	}})
 	if err != nil || res[0].Len() == 0 {
 		return nil, err

@@ -168,7 +168,7 @@ func TestLateRequestsOfALeaderDoNoHarm(t *testing.T) {
 		r := f.stands(a, 1)
 		// A renewal from before, sent through the network for half a second.
 		late := statement(standSQL, engine.Text(a.name), engine.Text(a.Holder()), engine.Int(1_000_000), engine.Int(sent), engine.Int(sent+1_000_000),
-			engine.Int(0), engine.Text("{}"), f.p.judge(), engine.Int(1), engine.Int(never))
+			engine.Int(0), engine.Text("{}"), f.p.judge(), engine.Int(1), engine.Int(never.version), engine.Text(never.holder))
 		late.Returning = true
 		if _, err := f.tap.Exec(f.ctx, []engine.Statement{late}); err != nil {
 			f.Fatal(err)

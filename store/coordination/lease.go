@@ -14,16 +14,16 @@ import (
 )
 
 // A named holder uses the same token again and again, so the token cannot tell a delayed
-// request from a current one. Each write therefore names the version that was read.
+// request from a current one. Each write therefore names the revision that was read.
 //
 // A row that never gave out a fencing token is deleted on release. A new row starts at a
 // random version, so that a version read before the deletion does not match it.
 const (
 	leaseReadSQL    = `SELECT token,version,lease_us,deadline_us-?2 AS remaining FROM quorate_locks WHERE name=?1`
 	leaseAcquireSQL = `INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us) VALUES(?1,?3,'',0,?4,?5,?6)
-ON CONFLICT(name) DO UPDATE SET token=?3,version=quorate_locks.version+1,lease_us=?5,deadline_us=?6 WHERE quorate_locks.version=?2`
-	leaseDeleteSQL = `DELETE FROM quorate_locks WHERE name=?1 AND version=?2 AND fence=0`
-	leaseVacateSQL = `UPDATE quorate_locks SET token='',version=version+1,deadline_us=0 WHERE name=?1 AND version=?2`
+ON CONFLICT(name) DO UPDATE SET token=?3,version=quorate_locks.version+1,lease_us=?5,deadline_us=?6 WHERE quorate_locks.version=?2 AND quorate_locks.token=?7`
+	leaseDeleteSQL = `DELETE FROM quorate_locks WHERE name=?1 AND version=?2 AND token=?3 AND fence=0`
+	leaseVacateSQL = `UPDATE quorate_locks SET token='',version=version+1,deadline_us=0 WHERE name=?1 AND version=?2 AND token=?3`
 )
 
 // maxHolder is the longest name of a holder, in bytes.
@@ -59,7 +59,7 @@ func (p *Provider) AcquireLease(ctx context.Context, name, holder string, ttl ti
 			return nil
 		}
 		return []engine.Statement{statement(leaseAcquireSQL, engine.Text(name), engine.Int(row.version),
-			engine.Text(token), engine.Int(1+rand.Int64N(1<<52)), engine.Int(ttl.Microseconds()), p.now(ttl))}
+			engine.Text(token), engine.Int(1+rand.Int64N(1<<52)), engine.Int(ttl.Microseconds()), p.now(ttl), engine.Text(row.token))}
 	})
 }
 
@@ -74,7 +74,7 @@ func (p *Provider) ReleaseLease(ctx context.Context, name, holder string) error 
 		if row.token != lease.Token(holder) {
 			return nil
 		}
-		args := []engine.Value{engine.Text(name), engine.Int(row.version)}
+		args := []engine.Value{engine.Text(name), engine.Int(row.version), engine.Text(row.token)}
 		return []engine.Statement{statement(leaseDeleteSQL, args...), statement(leaseVacateSQL, args...)}
 	})
 	return err
@@ -124,7 +124,7 @@ type leaseRow struct {
 }
 
 func (p *Provider) readLease(ctx context.Context, op, name string) (leaseRow, error) {
-	row := leaseRow{version: never}
+	row := leaseRow{version: never.version}
 	res, err := p.read(ctx, op, name, statement(leaseReadSQL, engine.Text(name), p.judge()))
 	if err != nil || res[0].Len() == 0 {
 		return row, err
@@ -159,15 +159,15 @@ type leaseWatch struct {
 }
 
 type leaseVersion struct {
-	name    string
-	version int64
+	name string
+	revision
 }
 
 // expired reports whether the row has been seen unchanged for its whole ttl.
 func (w *leaseWatch) expired(name string, row leaseRow) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	now, key := time.Now(), leaseVersion{name, row.version}
+	now, key := time.Now(), leaseVersion{name, revision{row.token, row.version}}
 	if end, seen := w.ends[key]; seen {
 		return !now.Before(end)
 	}

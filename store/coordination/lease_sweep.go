@@ -14,7 +14,7 @@ const abandonedAfter = time.Hour
 
 // An index by deadline would cost each renewal, so a sweep goes through all locks, page by page. The
 // epoch of slots has no fence either, but no token.
-const abandonedSQL = `SELECT name,CASE WHEN fence=0 AND token<>'' AND deadline_us<?2 THEN version END AS abandoned FROM quorate_locks WHERE name>?1 ORDER BY name LIMIT ?3`
+const abandonedSQL = `SELECT name,CASE WHEN fence=0 AND token<>'' AND deadline_us<?2 THEN version END AS abandoned,token FROM quorate_locks WHERE name>?1 ORDER BY name LIMIT ?3`
 
 // sweepLeases begins to remove the rows of leases that nobody has released. That needs a clock by which
 // all processes judge: with its own, one that is ahead would end the leases of all others.
@@ -33,7 +33,7 @@ func (p *Provider) removeAbandoned(ctx context.Context) error {
 		}
 		var removals []engine.Statement
 		for i := range page[0].Len() {
-			row := page[0].Fields(i, 2)
+			row := page[0].Fields(i, 3)
 			after = row[0]
 			if !row[1].IsNull() {
 				removals = append(removals, sweeping(leaseDeleteSQL, row...))

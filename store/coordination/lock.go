@@ -175,7 +175,7 @@ func (l *Lock) newHeld() *Held {
 
 func (l *Lock) contend(ctx context.Context, wait bool) (*Held, error) {
 	h := l.newHeld()
-	seen := int64(never) // the version at which it may be taken from a dead holder
+	seen := never // the revision at which it may be taken from a dead holder
 	c := contender{
 		p: l.p, queue: h.order(), pause: l.opts.RetryInterval,
 		try: func(ctx context.Context) (bool, error) {
@@ -196,8 +196,8 @@ func (l *Lock) contend(ctx context.Context, wait bool) (*Held, error) {
 			if anchor, tied := row.anchor(); tied && isSlot(l.name) {
 				return l.p.anchors.reclaimOne(ctx, l.name, anchor)
 			}
-			if row.live && (l.seen.idle(row.version) >= row.lease || dead(row.token)) {
-				seen = row.version
+			if row.live && (l.seen.idle(row.token, row.version) >= row.lease || dead(row.token)) {
+				seen = l.seen.revision
 			}
 			return !row.live || seen != never, nil
 		},

@@ -16,10 +16,7 @@ import (
 // whose answer was lost from a lease that was lost, and keeps an acquire that arrives
 // after the release of its own token from taking the lock.
 
-// never is a version that no row has.
-const never = -1
-
-// lockAcquireSQL takes a lock that is vacant or expired, or whose holder was seen to be
+// lockAcquireSQL takes a lock that is vacant or expired, or whose holder ?7 was seen to be
 // dead at version ?6. For its live holder, whose answer was lost, it renews. ?4 is the
 // instant, ?5 the new deadline; a request that arrives late must not shorten a lease,
 // nor that of a slot which was tied meanwhile.
@@ -31,12 +28,13 @@ fence=quorate_locks.fence+CASE WHEN quorate_locks.token=?2 AND quorate_locks.dea
 const lockTakeOver = `deadline_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?5 THEN quorate_locks.deadline_us ELSE ?5 END,
 lease_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?4 THEN quorate_locks.lease_us ELSE ?3 END,
 token=?2,version=quorate_locks.version+1
-WHERE quorate_locks.released<>?2 AND (quorate_locks.deadline_us<=?4 OR quorate_locks.token=?2 OR quorate_locks.version=?6)
+WHERE quorate_locks.released<>?2 AND (quorate_locks.deadline_us<=?4 OR quorate_locks.token=?2 OR (quorate_locks.version=?6 AND quorate_locks.token=?7))
 RETURNING fence`
 
-func (p *Provider) lockAcquire(name, token string, lease time.Duration, seen int64) engine.Statement {
+func (p *Provider) lockAcquire(name, token string, lease time.Duration, seen revision) engine.Statement {
 	return engine.Statement{SQL: lockAcquireSQL, Returning: true, Args: []engine.Value{
-		engine.Text(name), engine.Text(token), engine.Int(micros(lease)), p.judge(), p.now(lease), engine.Int(seen),
+		engine.Text(name), engine.Text(token), engine.Int(micros(lease)), p.judge(), p.now(lease),
+		engine.Int(seen.version), engine.Text(seen.holder),
 	}}
 }
 

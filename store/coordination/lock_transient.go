@@ -12,19 +12,19 @@ import (
 // released. The fleet takes one for each event that runs outside its owner. It excludes an ordinary lock of the same name,
 // whose row stays.
 //
-// A new row starts at a random version, as that of a lease does. Otherwise a contender that has watched an earlier row
-// would take the new holder for dead.
+// A new row starts at a random version, as that of a lease does. Otherwise a contender of release 0.9 or earlier, which compares only
+// versions, could take the new holder for dead.
 type transient = hidden.Field[bool]
 
-// transientAcquireSQL is lockAcquireSQL without a fence. ?7 is the version of a new row.
-const transientAcquireSQL = `INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us) VALUES(?1,?2,'',0,?7,?3,?5)
+// transientAcquireSQL is lockAcquireSQL without a fence. ?8 is the version of a new row.
+const transientAcquireSQL = `INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us) VALUES(?1,?2,'',0,?8,?3,?5)
 ON CONFLICT(name) DO UPDATE SET
 ` + lockTakeOver
 
 const transientDeleteSQL = `DELETE FROM quorate_locks WHERE name=?1 AND released=?2 AND deadline_us=0 AND fence=0`
 
 // acquiring returns the statement that takes the lock.
-func (l *Lock) acquiring(token string, seen int64) engine.Statement {
+func (l *Lock) acquiring(token string, seen revision) engine.Statement {
 	stmt := l.p.lockAcquire(l.name, token, l.opts.Lease, seen)
 	if *hidden.Of(&l.transient) {
 		stmt.SQL, stmt.Args = transientAcquireSQL, append(stmt.Args, engine.Int(1+rand.Int64N(1<<52)))

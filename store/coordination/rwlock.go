@@ -263,15 +263,15 @@ func (l *RWLock) acquire(ctx context.Context, mode rwMode, h *hold, wait bool, a
 type rwWatch struct {
 	writer  watched
 	holders map[[2]string]*watched
-	stale   int64 // the version of a dead writer, or never
+	stale   revision // that of a dead writer, or never
 	dead    []rwHolder
 }
 
 // ready reports whether it makes sense to try now.
 func (w *rwWatch) ready(rows *rwRows, mode rwMode) bool {
 	w.stale, w.dead = never, nil
-	if rows.writing && (w.writer.idle(rows.version) >= rows.lease || dead(rows.writer)) {
-		w.stale = rows.version
+	if rows.writing && (w.writer.idle(rows.writer, rows.version) >= rows.lease || dead(rows.writer)) {
+		w.stale = w.writer.revision
 	}
 	free := !rows.writing || w.stale != never
 	seen := w.holders
@@ -285,7 +285,7 @@ func (w *rwWatch) ready(rows *rwRows, mode rwMode) bool {
 		w.holders[key] = s
 		blocksWriter := h.kind == kindReader && mode == rwWriting
 		blocksReader := h.kind == kindIntent && mode == rwReading
-		if s.idle(h.version) >= h.lease || h.kind != kindGone && dead(h.token) {
+		if s.idle(h.token, h.version) >= h.lease || h.kind != kindGone && dead(h.token) {
 			w.dead = append(w.dead, h)
 		} else if h.live && (blocksWriter || blocksReader) {
 			free = false
@@ -298,7 +298,7 @@ func (w *rwWatch) ready(rows *rwRows, mode rwMode) bool {
 func (w *rwWatch) expire(l *RWLock) []engine.Statement {
 	p, name := l.p, engine.Text(l.name)
 	list := []engine.Statement{
-		{SQL: rwExpireSQL, Args: []engine.Value{name, p.judge(), engine.Int(w.stale)}},
+		p.rwExpire(l.name, w.stale),
 		{SQL: rwReapSQL, Args: []engine.Value{name, p.judge(), p.now(0)}},
 	}
 	for _, h := range w.dead {

@@ -28,8 +28,8 @@ const (
 const (
 	rwExpireSQL = `INSERT INTO quorate_rwlocks(name,writer,released,version,lease_us,deadline_us,generation,poisoned) VALUES(?1,'','',1,0,0,0,0)
 ON CONFLICT(name) DO UPDATE SET
-version=quorate_rwlocks.version+CASE WHEN quorate_rwlocks.deadline_us>0 AND (quorate_rwlocks.deadline_us<=?2 OR quorate_rwlocks.version=?3) THEN 1 ELSE 0 END,
-deadline_us=CASE WHEN quorate_rwlocks.deadline_us<=?2 OR quorate_rwlocks.version=?3 THEN 0 ELSE quorate_rwlocks.deadline_us END`
+version=quorate_rwlocks.version+CASE WHEN quorate_rwlocks.deadline_us>0 AND (quorate_rwlocks.deadline_us<=?2 OR (quorate_rwlocks.version=?3 AND quorate_rwlocks.writer=?4)) THEN 1 ELSE 0 END,
+deadline_us=CASE WHEN quorate_rwlocks.deadline_us<=?2 OR (quorate_rwlocks.version=?3 AND quorate_rwlocks.writer=?4) THEN 0 ELSE quorate_rwlocks.deadline_us END`
 
 	rwReapSQL    = `DELETE FROM quorate_rwlock_holders WHERE name=?1 AND (deadline_us<=?2 OR (kind='x' AND deadline_us<=?3))`
 	rwReapOneSQL = `DELETE FROM quorate_rwlock_holders WHERE name=?1 AND kind=?2 AND token=?3 AND version=?4`
@@ -123,8 +123,11 @@ func (p *Provider) rwTaking(sql, name, token string, lease time.Duration) engine
 
 // rwLock locks the row on which everything else depends, and ends a writer that has
 // expired.
-func (p *Provider) rwLock(name string) engine.Statement {
-	return engine.Statement{SQL: rwExpireSQL, Args: []engine.Value{engine.Text(name), p.judge(), engine.Int(never)}}
+func (p *Provider) rwLock(name string) engine.Statement { return p.rwExpire(name, never) }
+
+// rwExpire is like rwLock, but also ends a writer that was seen to be dead at the given revision.
+func (p *Provider) rwExpire(name string, seen revision) engine.Statement {
+	return statement(rwExpireSQL, engine.Text(name), p.judge(), engine.Int(seen.version), engine.Text(seen.holder))
 }
 
 // rwAbandon gives back whatever a token has got, and whatever it may yet get by a

@@ -315,7 +315,7 @@ func (s *Slots) balance(ctx context.Context) error {
 			s.locks[p] = &Lock{p: s.p, name: s.lockName(p), opts: s.lock}
 		}
 		row := rows[p]
-		expired := s.locks[p].seen.idle(row.version) >= row.lease || !row.live
+		expired := s.locks[p].seen.idle(row.token, row.version) >= row.lease || !row.live
 		if expired || missing > 0 && processes.dead(row.token) {
 			free = append(free, p)
 		}

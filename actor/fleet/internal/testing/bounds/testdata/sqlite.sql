@@ -932,7 +932,7 @@ DELETE FROM quorate_limits WHERE name=?1 AND key=?2;
 DELETE FROM quorate_locks WHERE name=?1 AND released=?2 AND deadline_us=0 AND fence=0;
 
 -- DELETE quorate_locks
-DELETE FROM quorate_locks WHERE name=?1 AND version=?2 AND fence=0;
+DELETE FROM quorate_locks WHERE name=?1 AND version=?2 AND token=?3 AND fence=0;
 
 -- DELETE quorate_rwlock_holders
 DELETE
@@ -1029,7 +1029,7 @@ WHERE (quorate_elections.holder=?2 AND quorate_elections.expires>?8)
   OR (
     ?9=0
       AND (quorate_elections.holder<>?2 OR quorate_elections.expires>0)
-      AND (quorate_elections.expires<=?8 OR quorate_elections.version=?10)
+      AND (quorate_elections.expires<=?8 OR (quorate_elections.version=?10 AND quorate_elections.holder=?11))
   )
 RETURNING holder,lease,acquired,renewed,expires,transitions,term,version,metadata,expires-?4 AS remaining;
 
@@ -1062,14 +1062,15 @@ SET version=quorate_locks.version+1;
 
 -- INSERT quorate_locks
 INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us)
-VALUES(?1,?2,'',0,?7,?3,?5)
+VALUES(?1,?2,'',0,?8,?3,?5)
 ON CONFLICT(name) DO UPDATE
 SET
 deadline_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?5 THEN quorate_locks.deadline_us ELSE ?5 END,
   lease_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?4 THEN quorate_locks.lease_us ELSE ?3 END,
 token=?2,
   version=quorate_locks.version+1
-WHERE quorate_locks.released<>?2 AND (quorate_locks.deadline_us<=?4 OR quorate_locks.token=?2 OR quorate_locks.version=?6)
+WHERE quorate_locks.released<>?2
+  AND (quorate_locks.deadline_us<=?4 OR quorate_locks.token=?2 OR (quorate_locks.version=?6 AND quorate_locks.token=?7))
 RETURNING fence;
 
 -- INSERT quorate_locks
@@ -1082,7 +1083,8 @@ fence=quorate_locks.fence+CASE WHEN quorate_locks.token=?2 AND quorate_locks.dea
   lease_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?4 THEN quorate_locks.lease_us ELSE ?3 END,
 token=?2,
   version=quorate_locks.version+1
-WHERE quorate_locks.released<>?2 AND (quorate_locks.deadline_us<=?4 OR quorate_locks.token=?2 OR quorate_locks.version=?6)
+WHERE quorate_locks.released<>?2
+  AND (quorate_locks.deadline_us<=?4 OR quorate_locks.token=?2 OR (quorate_locks.version=?6 AND quorate_locks.token=?7))
 RETURNING fence;
 
 -- INSERT quorate_locks
@@ -1090,7 +1092,7 @@ INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us
 VALUES(?1,?3,'',0,?4,?5,?6)
 ON CONFLICT(name) DO UPDATE
 SET token=?3,version=quorate_locks.version+1,lease_us=?5,deadline_us=?6
-WHERE quorate_locks.version=?2;
+WHERE quorate_locks.version=?2 AND quorate_locks.token=?7;
 
 -- INSERT quorate_migrations
 INSERT INTO quorate_migrations(component,version) VALUES(?,?) ON CONFLICT(component,version) DO NOTHING;
@@ -1144,9 +1146,15 @@ VALUES(?1,'','',1,0,0,0,0)
 ON CONFLICT(name) DO UPDATE
 SET
 version=quorate_rwlocks.version+CASE
-  WHEN quorate_rwlocks.deadline_us>0 AND (quorate_rwlocks.deadline_us<=?2 OR quorate_rwlocks.version=?3) THEN 1 ELSE 0
+  WHEN quorate_rwlocks.deadline_us>0
+    AND (quorate_rwlocks.deadline_us<=?2 OR (quorate_rwlocks.version=?3 AND quorate_rwlocks.writer=?4))
+    THEN 1
+  ELSE 0
 END,
-  deadline_us=CASE WHEN quorate_rwlocks.deadline_us<=?2 OR quorate_rwlocks.version=?3 THEN 0 ELSE quorate_rwlocks.deadline_us END;
+  deadline_us=CASE
+    WHEN quorate_rwlocks.deadline_us<=?2 OR (quorate_rwlocks.version=?3 AND quorate_rwlocks.writer=?4) THEN 0
+    ELSE quorate_rwlocks.deadline_us
+  END;
 
 -- INSERT quorate_schedules
 INSERT INTO quorate_schedules (name,fired,claimed_by)
@@ -1268,7 +1276,7 @@ WHERE name>=?
   END>?;
 
 -- SELECT quorate_locks
-SELECT name,CASE WHEN fence=0 AND token<>'' AND deadline_us<?2 THEN version END AS abandoned
+SELECT name,CASE WHEN fence=0 AND token<>'' AND deadline_us<?2 THEN version END AS abandoned,token
 FROM quorate_locks
 WHERE name>?1
 ORDER BY name
@@ -1953,7 +1961,7 @@ UPDATE quorate_locks SET token='',released=?2,version=version+1,deadline_us=0
 WHERE name=?1 AND token=?2 AND deadline_us>?3;
 
 -- UPDATE quorate_locks
-UPDATE quorate_locks SET token='',version=version+1,deadline_us=0 WHERE name=?1 AND version=?2;
+UPDATE quorate_locks SET token='',version=version+1,deadline_us=0 WHERE name=?1 AND version=?2 AND token=?3;
 
 -- UPDATE quorate_locks (rqlite)
 UPDATE quorate_locks
@@ -11589,10 +11597,10 @@ SELECT space,key,tag FROM quorate_cache_tags WHERE until<=?1 ORDER BY until LIMI
 UPDATE quorate_cache SET value='', expires=0, until=?4, took=0 WHERE until+0<=?1 AND space=?2 AND key=?3 AND expires>0;
 
 -- sweep (sqlite)
-DELETE FROM quorate_locks WHERE name=?1 AND version=?2 AND fence=0;
+DELETE FROM quorate_locks WHERE name=?1 AND version=?2 AND token=?3 AND fence=0;
 
 -- sweep (sqlite)
-SELECT name,CASE WHEN fence=0 AND token<>'' AND deadline_us<?2 THEN version END AS abandoned
+SELECT name,CASE WHEN fence=0 AND token<>'' AND deadline_us<?2 THEN version END AS abandoned,token
 FROM quorate_locks
 WHERE name>?1
 ORDER BY name

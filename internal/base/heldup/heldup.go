@@ -52,6 +52,9 @@ type Stage struct {
 	// Patient tells that the writes wait however many others do. Their caller would have to send them
 	// again, and could not keep their order.
 	Patient bool
+	// Serial tells that the user has asked for one request at a time. If the database refuses the request, its parts stay
+	// in their flight.
+	Serial bool
 	// Group is the same for [Refused] requests whose writes are alike, and therefore likely to fail alike.
 	Group string
 }

@@ -12,7 +12,7 @@ import (
 // removeParkedStarts follows a commit by which an operator has ended the jobs or the run of an id. A worker would remove
 // their parked starts too, but the definition may be paused or have no worker. The end is stored, so an error is only logged.
 func (o Operator) removeParkedStarts(ctx context.Context, id string) {
-	if err := o.discardParkedStarts(context.WithoutCancel(ctx), id); err != nil {
+	if err := o.discardParkedStarts(ctx, id); err != nil {
 		o.Log.Warn("fleet: the start of a cancelled job may still be parked; discard it", "execution", id, "error", err)
 	}
 }

@@ -27,15 +27,16 @@ type failures struct {
 	log  *slog.Logger
 
 	mu      sync.Mutex
-	current *round
+	current *round      // It takes new failures.
+	earlier *round      // It takes no more failures, but its callers still have time to look.
+	timer   *time.Timer // It runs while there is a round.
 }
 
-// round is the time that callers have to look at their futures before a line is
-// logged about those they did not look at.
+// round collects the failures of one roundTime. Those that no caller has looked at are logged after another
+// roundTime, so that the caller of the last one has time to look too.
 type round struct {
 	count atomic.Int64 // failures that no caller has seen
 	last  Failure      // guarded by the lock of failures
-	timer *time.Timer
 }
 
 const roundTime = 10 * time.Second
@@ -48,11 +49,13 @@ func (f *failures) report(ctx context.Context, failure Failure, resolve func(err
 		return
 	}
 	f.mu.Lock()
-	r := f.current
-	if r == nil {
-		r = &round{timer: time.AfterFunc(roundTime, f.flush)}
-		f.current = r
+	if f.current == nil {
+		f.current = new(round)
+		if f.earlier == nil {
+			f.timer = time.AfterFunc(roundTime, f.advance)
+		}
 	}
+	r := f.current
 	r.count.Add(1)
 	if r.last.Err == nil || r.count.Load() == 1 {
 		r.last = failure
@@ -73,16 +76,36 @@ func (f *failures) report(ctx context.Context, failure Failure, resolve func(err
 	f.hook(context.WithoutCancel(ctx), failure)
 }
 
-// flush ends the round.
+// advance ends the earlier round, and puts the current one in its place.
+func (f *failures) advance() {
+	f.mu.Lock()
+	ended := f.earlier
+	f.earlier, f.current = f.current, nil
+	if f.earlier != nil {
+		f.timer.Reset(roundTime)
+	}
+	f.mu.Unlock()
+	f.logUnseen(ended)
+}
+
+// flush ends both rounds.
 func (f *failures) flush() {
 	f.mu.Lock()
-	r := f.current
-	f.current = nil
+	earlier, current := f.earlier, f.current
+	f.earlier, f.current = nil, nil
+	if f.timer != nil {
+		f.timer.Stop()
+	}
 	f.mu.Unlock()
+	f.logUnseen(earlier)
+	f.logUnseen(current)
+}
+
+// logUnseen logs the failures of an ended round that no caller has seen. The round may be nil.
+func (f *failures) logUnseen(r *round) {
 	if r == nil {
 		return
 	}
-	r.timer.Stop()
 	if n := r.count.Load(); n > 0 {
 		f.log.Error("writes failed, and no caller looked at their futures", "count", n,
 			"operation", r.last.Op, "id", r.last.ID, "error", r.last.Err)

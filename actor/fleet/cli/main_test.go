@@ -285,9 +285,9 @@ func TestSuggestions(t *testing.T) {
 	db := aFleet(t)
 	do(t, "", "", 0, "-db", db, "terminate", "o-2")
 	for _, c := range []struct{ args, want string }{
-		{"status", "quorate -db " + db + " parked -by error -definition order\n"},
-		{"show o-2", "quorate -db " + db + " discard 3 "}, // it has finished
-		{"show o-3", "quorate -db " + db + " mend o-3\n"},
+		{"status", "quorate -db " + quote(db) + " parked -by error -definition order\n"},
+		{"show o-2", "quorate -db " + quote(db) + " discard 3 "}, // it has finished
+		{"show o-3", "quorate -db " + quote(db) + " mend o-3\n"},
 	} {
 		if got := do(t, "", "", 0, append([]string{"-db", db}, strings.Fields(c.args)...)...); !strings.Contains(got, c.want) {
 			t.Errorf("quorate %s\n%s\nlacks %s", c.args, got, c.want)

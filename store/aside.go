@@ -159,28 +159,14 @@ func (a *applying) parts() []part {
 // scarce. The best size is about the distance between two refused writes, and the number of writes that passed before
 // the culprit is an estimate of that.
 func (a *applying) cut(writes []*Write) [][]*Write {
-	if engine.HeldUp(a.cause) {
-		return heldup.Parts(writes)
-	}
 	at := slices.IndexFunc(writes, func(w *Write) bool { return &w.rows == a.culprit.Write })
-	if at < 0 {
-		return cutBlindly(writes)
+	if at < 0 || engine.HeldUp(a.cause) {
+		return heldup.Parts(writes)
 	}
 	others := slices.Concat(writes[:at], writes[at+1:])
 	smallest, largest := heldup.PartSize(len(others)), (len(others)+1)/2
 	size := max(smallest, min(a.culprit.Passed, largest))
 	return append(slices.Collect(slices.Chunk(others, size)), []*Write{writes[at]})
-}
-
-// cutBlindly divides refused writes if the database has not named a culprit. Quarters find one refused write with as few
-// requests as halves would, in half the round trips. The application's SQL often fails in many writes at once, so a
-// few writes with SQL are sent one by one.
-func cutBlindly(writes []*Write) [][]*Write {
-	areFew := heldup.PartSize(len(writes)) == 1
-	if areFew && slices.ContainsFunc(writes, hasStatements) {
-		return heldup.Parts(writes)
-	}
-	return slices.Collect(slices.Chunk(writes, (len(writes)+3)/4))
 }
 
 // giveUp reports writes that are held up. An earlier send of them may have been applied.

@@ -18,7 +18,7 @@ import (
 // CacheOptions configures a [Cache]. A zero field selects its default.
 type CacheOptions struct {
 	// StaleFor is how long after its expiry [Cache.GetOrSet] may return a value if computing a new
-	// one fails. By default, expired values are never returned.
+	// one fails or outlasts the caller's deadline. By default, expired values are never returned.
 	StaleFor time.Duration
 
 	// EarlyRefresh, if positive, lets GetOrSet recompute a value at a random time before it
@@ -60,7 +60,8 @@ type Cache struct {
 	name string
 	opts CacheOptions
 
-	warned atomic.Int64 // when something was logged last
+	warned atomic.Int64  // when something was logged last
+	loads  atomic.Uint64 // how many computations have begun
 
 	mu      sync.Mutex
 	flights map[flightKey]*loading

@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"math"
 	"math/rand/v2"
@@ -17,16 +18,28 @@ import (
 type flightKey struct {
 	key           string
 	version, mark int64
+	isUnread      bool // The database could not be read: see loadUnread.
 }
 
 // loading is a computation that others wait for. It runs on the goroutine of the caller
 // that began it, so its panics end there. If that caller leaves, another takes over.
 // (With singleflight, all would fail with the first.)
 type loading struct {
-	done  chan struct{}
-	left  bool // its caller left before there was a result
-	value []byte
-	err   error
+	number uint64 // It counts the computations of the cache, in the order in which they began.
+	done   chan struct{}
+	left   bool // its caller left before there was a result
+	value  []byte
+	err    error
+}
+
+// wait blocks until the computation has ended, or ctx has.
+func (l *loading) wait(ctx context.Context) error {
+	select {
+	case <-l.done:
+		return nil
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
 }
 
 // GetOrSet returns a key's value. If the value is missing, it calls load, and stores the result
@@ -39,8 +52,15 @@ type loading struct {
 // hour, the result is too large, or the database is unavailable.
 //
 // If load fails, all waiting callers get its error. They get the previous value instead if that
-// expired less than [CacheOptions.StaleFor] ago. The only other errors are [ErrInvalid] and the
-// context's error.
+// expired less than [CacheOptions.StaleFor] ago, and the database confirms that it has not been
+// invalidated. The same applies to a caller whose deadline passes: it gets the previous value at
+// most 500 ms after the deadline, provided that load returns when its context ends. The only other
+// errors are [ErrInvalid] and the context's error.
+//
+// While the database cannot be read, each process runs one load at a time for a key. Invalidations
+// cannot be seen then, so a caller shares only a load that began after its own call. Once the
+// database has not responded for a second, GetOrSet waits for it only half of the time until ctx's
+// deadline, and leaves the rest to load. Without a deadline, it waits up to the provider's time limit.
 func (c *Cache) GetOrSet(ctx context.Context, key string, ttl time.Duration, load func(ctx context.Context) ([]byte, error), tags ...string) ([]byte, error) {
 	if err := cmp.Or(c.checkSet(ttl, tags), checkText("key", key)); err != nil {
 		return nil, err
@@ -48,31 +68,49 @@ func (c *Cache) GetOrSet(ctx context.Context, key string, ttl time.Duration, loa
 	if load == nil {
 		return nil, invalid("load", "is nil")
 	}
+	var seen entry
+	value, err := c.getOrLoad(ctx, key, &seen, ttl, load, tags)
+	ranOutOfTime := err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded)
+	if !ranOutOfTime {
+		return value, err
+	}
+	overtime, cancel := context.WithTimeout(context.WithoutCancel(ctx), staleGrace)
+	defer cancel()
+	return c.staleOr(overtime, key, &seen, tags, err)
+}
+
+// staleGrace is how long after a caller's deadline the database may take to confirm a stale value.
+const staleGrace = 500 * time.Millisecond
+
+// getOrLoad is the part of GetOrSet that ends with ctx. It leaves the last entry that it has read in seen.
+func (c *Cache) getOrLoad(ctx context.Context, key string, seen *entry, ttl time.Duration, load func(context.Context) ([]byte, error), tags []string) ([]byte, error) {
+	earlierLoads := c.loads.Load()
 	for {
-		e, err := c.peek(ctx, key, tags)
+		e, err := c.peekBeforeLoad(ctx, key, tags)
 		if err != nil {
 			if ctx.Err() != nil {
 				return nil, err
 			}
 			c.warn("coordination: a value was computed without the cache", err)
-			return load(ctx)
+			return c.loadUnread(ctx, key, earlierLoads, load)
 		}
+		*seen = e
 		early := e.live()
 		if early && !c.early(&e) {
 			return e.value, nil
 		}
-		id := flightKey{key, e.version, e.mark}
+		id := flightKey{key: key, version: e.version, mark: e.mark}
 		l, mine := c.join(id)
 		switch {
 		case mine:
-			return c.run(ctx, id, l, &e, ttl, load, tags)
+			return c.run(ctx, id, l, func(ctx context.Context) ([]byte, error) {
+				return c.compute(ctx, key, &e, ttl, load, tags)
+			})
 		case early:
 			return e.value, nil // another refreshes it
 		}
-		select {
-		case <-l.done:
-		case <-ctx.Done():
-			return nil, context.Cause(ctx)
+		if err := l.wait(ctx); err != nil {
+			return nil, err
 		}
 		if !l.left {
 			return slices.Clone(l.value), l.err
@@ -110,20 +148,20 @@ func (c *Cache) join(id flightKey) (l *loading, mine bool) {
 	if l = c.flights[id]; l != nil {
 		return l, false
 	}
-	l = &loading{done: make(chan struct{}), left: true}
+	l = &loading{number: c.loads.Add(1), done: make(chan struct{}), left: true}
 	c.flights[id] = l
 	return l, true
 }
 
 // run computes for all who wait, and tells them.
-func (c *Cache) run(ctx context.Context, id flightKey, l *loading, seen *entry, ttl time.Duration, load func(context.Context) ([]byte, error), tags []string) ([]byte, error) {
+func (c *Cache) run(ctx context.Context, id flightKey, l *loading, compute func(context.Context) ([]byte, error)) ([]byte, error) {
 	defer func() {
 		c.mu.Lock()
 		delete(c.flights, id)
 		c.mu.Unlock()
 		close(l.done)
 	}()
-	value, err := c.compute(ctx, id.key, seen, ttl, load, tags)
+	value, err := compute(ctx)
 	if err == nil || ctx.Err() == nil {
 		l.value, l.err, l.left = value, err, false
 		value = slices.Clone(value)
@@ -138,7 +176,10 @@ func (c *Cache) compute(ctx context.Context, key string, seen *entry, ttl time.D
 		switch {
 		case err == nil:
 			defer func() {
-				if err := held.Release(context.WithoutCancel(ctx)); err != nil {
+				// The release continues in the background, so the callers need not wait for a silent database.
+				releasing, cancel := c.patience(ctx)
+				defer cancel()
+				if err := held.Release(releasing); err != nil && releasing.Err() == nil {
 					c.warn("coordination: the lock of a cached key was not released", err)
 				}
 			}()
@@ -149,7 +190,7 @@ func (c *Cache) compute(ctx context.Context, key string, seen *entry, ttl time.D
 		}
 	}
 	// Others may have computed it since it was read.
-	e, err := c.peek(ctx, key, tags)
+	e, err := c.peekBeforeLoad(ctx, key, tags)
 	switch {
 	case err != nil && ctx.Err() != nil:
 		return nil, err
@@ -161,18 +202,16 @@ func (c *Cache) compute(ctx context.Context, key string, seen *entry, ttl time.D
 	began := time.Now()
 	value, err := load(ctx)
 	if err != nil {
-		if e.spare() && c.still(ctx, key, &e, tags) {
-			c.warn("coordination: an ended value was returned, since a new one could not be computed", err)
-			return e.value, nil
-		}
-		return nil, err
+		return c.staleOr(ctx, key, &e, tags, err)
 	}
 	took := time.Since(began)
 	if took > tombstone/2 || len(value) > c.opts.MaxValue {
 		c.warn("coordination: a value was not stored", fmt.Errorf("it has %d bytes and took %v", len(value), took))
 		return value, nil
 	}
-	if _, err := c.p.do(ctx, "keep in cache", c.name, c.keepStatements(key, value, &e, took, ttl, tags)...); err != nil && ctx.Err() == nil {
+	storing, cancel := c.patience(ctx)
+	defer cancel()
+	if _, err := c.p.do(storing, "keep in cache", c.name, c.keepStatements(key, value, &e, took, ttl, tags)...); err != nil && ctx.Err() == nil {
 		c.warn("coordination: a value was not stored", err)
 	}
 	return value, nil
@@ -184,6 +223,15 @@ func (c *Cache) warn(what string, err error) {
 	if last := c.warned.Load(); now-last >= int64(logEvery) && c.warned.CompareAndSwap(last, now) {
 		c.p.log.Warn(what, "cache", c.name, "error", err)
 	}
+}
+
+// staleOr returns the value of e if it may be served in place of a failure, and otherwise the failure.
+func (c *Cache) staleOr(ctx context.Context, key string, e *entry, tags []string, failure error) ([]byte, error) {
+	if !e.spare() || ctx.Err() != nil || !c.still(ctx, key, e, tags) {
+		return nil, failure
+	}
+	c.warn("coordination: an ended value was returned, since a new one could not be computed", failure)
+	return e.value, nil
 }
 
 // still reports whether e is still the newest that is known of the key.

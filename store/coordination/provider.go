@@ -31,6 +31,7 @@ type Provider struct {
 	id     string // random; in the tokens of slots
 	phase  int64  // of the times at which elections and slots wake, in nanoseconds
 
+	silence      silence
 	skewedLeases leaseWatch
 	anchors      anchors
 	statistics   *statistics.Guard
@@ -73,7 +74,12 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Provider, err
 		return p.eng.Exec(enginectx.ByIndex.Mark(ctx), stmts)
 	})
 	p.reads = newLane(eng, "query", o.limit, p.traits.Readers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-		return p.eng.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, stmts)
+		p.silence.begin()
+		results, err := p.eng.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, stmts)
+		if err == nil {
+			p.silence.end()
+		}
+		return results, err
 	})
 	p.ctx, p.abort = context.WithCancelCause(context.Background())
 	p.statistics = statistics.NewGuard(eng, o.log)

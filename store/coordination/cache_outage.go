@@ -1,0 +1,67 @@
+package coordination
+
+import (
+	"context"
+	"slices"
+	"sync/atomic"
+	"time"
+)
+
+// When the database fails, every read of a cache is a miss. This file keeps those callers from overrunning the origin,
+// and from spending all their time on the database.
+
+// outageAfter is how long the database must have been silent before a cache stops waiting for it. Without this bound, a
+// short deadline would turn a hit on a healthy but distant database into a load.
+const outageAfter = time.Second
+
+// silence measures the time since the first read that was sent after the database's last successful response.
+type silence struct{ since atomic.Pointer[time.Time] }
+
+func (s *silence) begin() { s.since.CompareAndSwap(nil, new(time.Now())) }
+
+func (s *silence) end() { s.since.Store(nil) }
+
+func (s *silence) length() time.Duration {
+	if since := s.since.Load(); since != nil {
+		return time.Since(*since)
+	}
+	return 0
+}
+
+// patience returns the context for a request that GetOrSet can do without. An engine may wait out an outage until the
+// context ends, so the request gets only half of the caller's time.
+func (c *Cache) patience(ctx context.Context) (context.Context, context.CancelFunc) {
+	deadline, hasDeadline := ctx.Deadline()
+	if !hasDeadline {
+		return ctx, func() {}
+	}
+	untilOutage := outageAfter - c.p.silence.length()
+	return context.WithTimeout(ctx, max(time.Until(deadline)/2, untilOutage))
+}
+
+// peekBeforeLoad is like peek, but leaves time for a load.
+func (c *Cache) peekBeforeLoad(ctx context.Context, key string, tags []string) (entry, error) {
+	ctx, cancel := c.patience(ctx)
+	defer cancel()
+	return c.peek(ctx, key, tags)
+}
+
+// loadUnread computes a key that could not be read, and does not store the result. earlierLoads is the number of
+// computations that began before the call. The origin may have changed since then, so the caller waits for such a
+// computation to end, but does not use its result.
+func (c *Cache) loadUnread(ctx context.Context, key string, earlierLoads uint64, load func(context.Context) ([]byte, error)) ([]byte, error) {
+	id := flightKey{key: key, isUnread: true}
+	for ctx.Err() == nil {
+		l, mine := c.join(id)
+		if mine {
+			return c.run(ctx, id, l, load)
+		}
+		if err := l.wait(ctx); err != nil {
+			return nil, err
+		}
+		if !l.left && l.number > earlierLoads {
+			return slices.Clone(l.value), l.err
+		}
+	}
+	return nil, context.Cause(ctx)
+}

@@ -9,17 +9,14 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// pageSize is how many events a subscription reads at once.
-const pageSize = 500
-
 // Subscribe returns an iterator over a log's existing and future events with positions greater than
 // after. It yields them in order, without gaps or duplicates. To resume, pass the position of the
 // last event that you handled. after may be beyond the end of the log. Each use of the iterator
 // starts again from after.
 //
 // Events appended through this Store arrive immediately, and others within [WithPollInterval]. The
-// iterator reads 500 events at a time, and holds no connection in between, so a slow consumer does
-// not delay others.
+// iterator reads up to 500 events at a time, and fewer if they are large or the link is slow. It holds no
+// connection in between, so a slow consumer does not delay others.
 //
 // The iterator waits while the database is unavailable. It yields an error and stops when ctx ends,
 // or after a permanent failure such as [ErrClosed].
@@ -42,12 +39,12 @@ func (s *Store) Subscribe(ctx context.Context, ref Ref, after int64) iter.Seq2[E
 func (s *Store) follow(ctx context.Context, ref Ref, cursor int64, yield func(Envelope, error) bool) error {
 	l := s.watch.join(ref)
 	defer s.watch.leave(ref, l)
+	pages := pager{s: s, ref: ref, size: maxPageSize}
 	for {
 		if err := s.ended(ctx); err != nil {
 			return err
 		}
-		q := Query{After: cursor, Limit: pageSize}
-		page, err := s.events(ctx, engine.Weak, ref, q.statement(s.dialect(), ref))
+		page, err := pages.read(ctx, cursor)
 		if err != nil && !mayPass(err) {
 			return err
 		}

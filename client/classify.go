@@ -145,6 +145,9 @@ var topRules = []rule{
 	{begins, "read tcp ", engine.Unknown, engine.ErrUnavailable, true},
 	{begins, "write tcp ", engine.Unknown, engine.ErrUnavailable, true},
 	{begins, "dial tcp ", engine.Unknown, engine.ErrUnavailable, true},
+	// A read of several statements has run out of time. The failure of its commit hides the statement's "query timeout".
+	{is, "sql: transaction has already been committed or rolled back", engine.Unknown, engine.ErrUnavailable, false},
+	{is, "context deadline exceeded", engine.Unknown, engine.ErrUnavailable, false},
 	// A statement of the list ended the transaction; what came after was applied.
 	{is, "cannot commit - no transaction is active", engine.Unknown, engine.ErrProtocol, false},
 }

@@ -53,6 +53,8 @@ func TestTopLevelErrorsAreClassified(t *testing.T) {
 		"read protobuf length: read tcp 10.0.0.1:1->10.0.0.2:4002: i/o timeout": {unknown, engine.ErrUnavailable, false, true},
 		"write tcp 10.0.0.1:1->10.0.0.2:4002: write: broken pipe":               {unknown, engine.ErrUnavailable, false, true},
 		"dial tcp 127.0.0.1:4002: connect: connection refused":                  {unknown, engine.ErrUnavailable, false, true},
+		"sql: transaction has already been committed or rolled back":            {unknown, engine.ErrUnavailable, false, false},
+		"context deadline exceeded":                                             {unknown, engine.ErrUnavailable, false, false},
 		"cannot commit - no transaction is active":                              {unknown, engine.ErrProtocol, false, false},
 		"":                                     {unknown, nil, false, false},
 		"a text that nobody has seen":          {unknown, nil, false, false},

@@ -117,6 +117,8 @@ func TestRealClusterCancelsAnEndlessStrongRead(t *testing.T) {
 	if _, err := e.Query(ctx, engine.Linearizable, endless); err == nil || !strings.Contains(err.Error(), "query timeout") {
 		t.Errorf("got %v, want the node to cancel the query", err)
 	}
+	_, err := e.Query(ctx, engine.Linearizable, append(endless, selectOne...))
+	wantKinds(t, err, engine.ErrUnavailable, engine.ErrNotApplied)
 	if err := e.Define(ctx, []string{schema}); err != nil {
 		t.Errorf("a write after the query: %v", err)
 	}

@@ -1,9 +1,22 @@
-// Package quorate is the overview of Quorate, a library for work that must outlive its process: background
-// jobs, workflows, and long-lived records such as orders. Quorate stores this work in SQLite, PostgreSQL or
-// rqlite and retries it when it fails. When a process dies, the remaining processes take over its work.
+// Package quorate is the overview of Quorate, an asynchronous store that keeps versioned records in rqlite, SQLite
+// or PostgreSQL. Background jobs and durable workflows are built on the store. They are retried when they fail, and
+// when a process dies, the remaining processes take over its work.
 //
-// This package has no code. Most programs import package fleet and one engine, which is the adapter for their
-// database.
+// This package has no code. Programs import package actor for the store, or package fleet for jobs, and one engine,
+// which is the adapter for their database.
+//
+// # The asynchronous store
+//
+// The store batches commits and returns a future for each. Many commits share one request to the database, but each
+// succeeds or fails on its own.
+//
+//	s, err := actor.Open(ctx, sqlite.File("store.db"))
+//	if err != nil {
+//		return err
+//	}
+//	defer s.Close(context.Background())
+//	future := s.Save(ctx, store.NewExecution("order")) // returns at once
+//	_, err = future.Await(ctx)
 //
 // # A job
 //
@@ -40,14 +53,19 @@
 //
 // # Packages
 //
-// To define the work:
+// To keep records:
+//
+//   - [github.com/quorate/quorate/actor] is an asynchronous store of versioned records.
+//   - [github.com/quorate/quorate/store] is the same store, with calls that block.
+//
+// To define work:
 //
 //   - [github.com/quorate/quorate/actor/fleet] has jobs, handlers, calls, timers, schedules and limits.
 //   - [github.com/quorate/quorate/actor/fleet/flow] has workflows.
 //   - [github.com/quorate/quorate/actor/fleet/fleettest] tests jobs and workflows in fake time.
 //   - [github.com/quorate/quorate/actor/fleet/fleethttp] serves them over HTTP.
 //
-// To store the work, choose an engine:
+// To reach your database, choose an engine:
 //
 //   - [github.com/quorate/quorate/store/sqlite] needs neither a server nor cgo.
 //   - [github.com/quorate/quorate/store/postgres] is for PostgreSQL 14 or later.
@@ -61,10 +79,8 @@
 //   - [github.com/quorate/quorate/actor/telemetry] reports metrics and traces to OpenTelemetry.
 //   - [github.com/quorate/quorate/client/quoratevet] is a vet check for workflow code.
 //
-// The layers below the fleet also work on their own:
+// These packages use the same engines, with or without a fleet:
 //
-//   - [github.com/quorate/quorate/actor] is an asynchronous store of versioned records.
-//   - [github.com/quorate/quorate/store] is the same store, with calls that block.
 //   - [github.com/quorate/quorate/store/coordination] has locks and leader election.
 //   - [github.com/quorate/quorate/store/workspace] has event logs.
 //

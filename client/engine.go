@@ -140,7 +140,8 @@ func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen 
 //
 // The values are those that embedded SQLite returns, except where rqlite converts them:
 //   - A blob from an expression, an untyped column or a text column is returned as text. If it is not valid UTF-8, rqlite
-//     corrupts it, and Query fails with a [*DecodeError]. Select hex(x) instead.
+//     corrupts it, so select hex(x) instead. Query fails with a [*DecodeError] only if rqlite was built with Go 1.26 or
+//     earlier. Later builds replace such bytes with U+FFFD in a way that cannot be told from valid text.
 //   - A DATE, DATETIME or TIMESTAMP column is returned in RFC 3339 format. An integer is taken for Unix time, and a text
 //     that is not a time becomes the year 1. A BOOLEAN column is returned as 0 or 1. Select +x to get the stored value.
 //   - A whole number can change between integer and real if its column mixes the two, or if it is a real above 2^53.

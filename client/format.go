@@ -12,7 +12,8 @@ import (
 
 // rqlite's JSON loses information about bytes in two ways. A blob is sent in base64 by default, which cannot be told from a
 // text. And a blob from an expression, an untyped column or a text column is sent as a text, in which every byte that is
-// not UTF-8 is replaced. For the application's statements, the client avoids the first loss and reports the second.
+// not UTF-8 is replaced. For the application's statements, the client avoids the first loss and reports the second
+// where it can.
 //
 // Quorate's own statements need neither. They read no blobs, and one row that another program has damaged must not fail
 // a whole batch of loads.
@@ -40,7 +41,8 @@ func (cl *call) format(v version) format {
 }
 
 // hasReplacedBytes reports whether the server has replaced bytes in a valid JSON string. Its encoder writes the escape
-// \ufffd for such a byte, but does not escape a U+FFFD that is really in the text.
+// \ufffd for such a byte, but does not escape a U+FFFD that is really in the text. The encoder of Go 1.27
+// escapes neither, so its replacements cannot be detected.
 func hasReplacedBytes(quoted string) bool {
 	for {
 		_, escape, found := strings.Cut(quoted, `\`)

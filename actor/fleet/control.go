@@ -86,6 +86,9 @@ func (f *Fleet) Parked(ctx context.Context, after int64, limit int) ([]store.Inb
 // replayed together keep their order, and follow any that were replayed earlier. An event that is waiting for its
 // next attempt is tried immediately.
 //
+// An execution that [WithHalt] has suspended continues by itself once the event succeeds, so you need not call
+// [Fleet.Resume].
+//
 // Replay drops some events with a warning instead of retrying them: cancelled events, and the timers and
 // cancellation requests of a run that has ended. It works in batches of 500, and returns the same errors as
 // [store.Store.Replay].

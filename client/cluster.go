@@ -41,9 +41,10 @@ type cluster struct {
 	fullness failures.Fullness
 	identity atomic.Pointer[identity] // nil while the store has shown none
 
-	attemptTimeout time.Duration
-	maxResponse    int64
-	strongReads    bool
+	attemptTimeout  time.Duration
+	isTimeoutStrict bool
+	maxResponse     int64
+	strongReads     bool
 
 	search  singleflight.Group
 	vetting slots           // one listed node at a time: see member.go
@@ -61,15 +62,16 @@ type cluster struct {
 
 func newCluster(nodes *endpoints, o *options) *cluster {
 	c := &cluster{
-		nodes:          nodes,
-		lead:           newLeadership(),
-		stats:          new(counters),
-		refused:        heldup.NewRefusalLimit(o.maxConns),
-		vetting:        make(slots, 1),
-		log:            o.logger,
-		attemptTimeout: o.attemptTimeout,
-		maxResponse:    o.maxResponse,
-		strongReads:    o.strongReads,
+		nodes:           nodes,
+		lead:            newLeadership(),
+		stats:           new(counters),
+		refused:         heldup.NewRefusalLimit(o.maxConns),
+		vetting:         make(slots, 1),
+		log:             o.logger,
+		attemptTimeout:  o.attemptTimeout,
+		isTimeoutStrict: o.isTimeoutStrict,
+		maxResponse:     o.maxResponse,
+		strongReads:     o.strongReads,
 	}
 	c.base, c.cancel = context.WithCancel(context.Background())
 	c.pool = newPool(c.base, o, c.stats)
@@ -469,7 +471,8 @@ func (c *cluster) attempt(ctx context.Context, n *node, cl *call) (reply, *failu
 	defer cancel(nil)
 	defer context.AfterFunc(c.base, func() { cancel(engine.ErrClosed) })()
 	fl := &flight{since: time.Now(), cancel: cancel}
-	timeout := time.AfterFunc(limit, func() { cancel(errAttemptTimeout) })
+	timeout := attemptTimer{limit: limit, isStrict: c.isTimeoutStrict || cl.probe}
+	timeout.Timer = time.AfterFunc(limit, func() { cancel(errAttemptTimeout) })
 	defer timeout.Stop()
 	if !cl.probe {
 		c.stats.requests.Add(1)
@@ -514,7 +517,7 @@ func (c *cluster) attempt(ctx context.Context, n *node, cl *call) (reply, *failu
 		// Without GetBody, and POST being no method to repeat, net/http never
 		// sends the request again by itself.
 		body = newRequestBody(cl.body)
-		req.Body, req.ContentLength = body, int64(len(cl.body.b))
+		req.Body, req.ContentLength = timeout.extendedBy(body), int64(len(cl.body.b))
 		req.Header = n.post
 	}
 	resp, err := c.pool.http.RoundTrip(req.WithContext(httptrace.WithClientTrace(c.withGreeting(actx, n), trace)))
@@ -531,7 +534,7 @@ func (c *cluster) attempt(ctx context.Context, n *node, cl *call) (reply, *failu
 	defer resp.Body.Close()
 	n.noteVersion(resp.Header.Get("X-Rqlite-Version"))
 	buf := newBuffer()
-	if err := buf.readFrom(resp.Body, resp.ContentLength, cmp.Or(cl.maxAnswer, c.maxResponse)); err != nil {
+	if err := buf.readFrom(timeout.extendedBy(resp.Body), resp.ContentLength, cmp.Or(cl.maxAnswer, c.maxResponse)); err != nil {
 		if own != nil {
 			own.Close()
 		}

@@ -30,6 +30,7 @@ type options struct {
 
 	maxConns        int
 	attemptTimeout  time.Duration
+	isTimeoutStrict bool // The user has chosen attemptTimeout.
 	maxResponse     int64
 	connectAttempts int
 	connectInterval time.Duration
@@ -49,6 +50,7 @@ func newOptions(opts []Option) (*options, error) {
 		return nil, &engine.InvalidError{Field: "WithRateLimit", Reason: "is out of range"}
 	}
 	o.burst = cmp.Or(o.burst, 1)
+	o.isTimeoutStrict = o.attemptTimeout != 0
 	return o, cmp.Or(
 		option.Default("WithMaxConns", &o.maxConns, 32),
 		option.Default("WithAttemptTimeout", &o.attemptTimeout, 10*time.Second),
@@ -129,8 +131,11 @@ func WithMaxConns(n int) Option {
 	return func(o *options) { o.maxConns = n }
 }
 
-// WithAttemptTimeout limits the duration of each attempt at a request. The default is 10 s. The caller's context limits the
-// whole call, including retries.
+// WithAttemptTimeout limits the duration of each attempt at a request. The caller's context limits the whole call,
+// including retries.
+//
+// The default is 10 s, which start again whenever another 32 KiB of the request or the response have been transferred.
+// Large transfers therefore succeed on slow links. A timeout that you set is never extended.
 //
 // A write that times out has an unknown outcome, and the server may still be working on it, so a short timeout adds load to a
 // slow cluster. Failover does not wait for this timeout, except behind a load balancer.

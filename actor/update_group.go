@@ -8,29 +8,29 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A group ends when it holds as many updates, or as many bytes beside the state.
+// A group is full at maxGroup updates, or when its updates with effects, such as events and timers, reach maxGroupBytes.
 const (
 	maxGroup      = 1000
 	maxGroupBytes = 1 << 20
 )
 
-// group is the updates that land together.
+// group is a series of updates that are stored as one commit.
 type group struct {
 	turns   []turn
-	changes int // how many of them change something
+	changes int // how many of the updates neither skipped nor failed
 	commit  store.Commit
-	write   *store.Write // of the last of these by itself
+	write   *store.Write // the last change alone, which is sent as it is if there is no other
 }
 
-// turn is an update that has run.
+// turn is the result of calling one update's function.
 type turn struct {
 	u             *update
-	err           error // it changes nothing: it was skipped, or it failed
+	err           error // set if the update skipped or failed, and so changes nothing
 	emits, spawns int
 }
 
-// gather lets updates run one after the other, each on what the one before it made
-// of the state, and merges what they want to happen.
+// gather forms the next group. It calls the queued functions in order, each on the state that the previous one left,
+// and merges their commits.
 func (o *owner) gather() {
 	g := &group{}
 	o.group = g
@@ -56,7 +56,8 @@ func (o *owner) gather() {
 			continue
 		}
 		if len(c.Fires) > 0 && len(g.commit.Fires)+len(g.commit.Timers) > 0 {
-			o.wait([]*update{u}) // for the next commit, which reports whether the timer is still there
+			// The group may have changed this timer. Only a separate commit can tell whether it still exists.
+			o.wait([]*update{u})
 			return
 		}
 		g.turns = append(g.turns, turn{u: u, emits: len(c.Emits), spawns: len(c.Spawns)})
@@ -64,7 +65,7 @@ func (o *owner) gather() {
 		g.write, state = w, c.Execution
 		g.commit.Join(c)
 		if c.ProcessedEvent != "" || c.Trace != nil || hidden.Of(o.all.c.st).HasEarlierJob(c) {
-			return
+			return // A commit has room for only one of each.
 		}
 		if len(c.Emits)+len(c.Timers)+len(c.Spawns)+len(c.Sends)+len(c.Children)+len(c.Replies) > 0 {
 			bytes += w.Size()
@@ -72,7 +73,7 @@ func (o *owner) gather() {
 	}
 }
 
-// call runs the function of u.
+// call runs the function of u, and converts a panic into an error.
 func (o *owner) call(u *update, c *store.Commit) (err error) {
 	o.calling = u
 	defer func() {
@@ -86,7 +87,7 @@ func (o *owner) call(u *update, c *store.Commit) (err error) {
 	return err
 }
 
-// revive goes on after a function has ended the goroutine.
+// revive restarts the owner if a function has ended its goroutine with runtime.Goexit. Only that update fails.
 func (o *owner) revive() {
 	u := o.calling
 	if u == nil {
@@ -98,7 +99,7 @@ func (o *owner) revive() {
 	o.all.owners.Go(o.run)
 }
 
-// prepare checks the commit of one update by itself, so that it fails alone.
+// prepare validates one update's commit before it is merged, so that an invalid update does not fail its group.
 func (o *owner) prepare(c *store.Commit) (*store.Write, error) {
 	w, err := o.all.c.st.PrepareCommit(c)
 	if err != nil {
@@ -121,7 +122,7 @@ func (t turn) settle(done store.Committed) {
 	}
 }
 
-// cut takes the first n numbers of r.
+// cut removes the first n sequence numbers from r and returns them.
 func cut(r *store.SeqRange, n int) store.SeqRange {
 	if n == 0 || r.Len < n {
 		return store.SeqRange{}

@@ -10,58 +10,60 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// One goroutine owns the updates of an execution. It loads once, and runs each waiting function on a copy of what the
-// one before has made, so one that fails leaves no trace. The changes of such a group travel as one commit, and the
-// next group builds on that without loading.
+// Concurrent updates of one execution would conflict with each other, so one goroutine, the owner, runs them all. It
+// loads the execution once, and calls each queued function on a copy of the previous function's result. A function
+// that fails therefore changes nothing. The changes of such a group are sent as one commit, and the next group builds
+// on that commit without another load. update_turns.go explains how other processes get their turn.
 //
-// A function that skips or fails may have seen a state that is older than its call. So its result counts only if the
-// group's commit wins, which proves that the state was current, or if the state was read after the call began.
+// A function that skips or fails may have seen a state that is older than its call of Update. Its result counts only
+// if the state was read after that call, or if the group's commit succeeds, which proves that the state was current.
 
-// owner runs the updates of one execution, on a goroutine that ends when none is
-// left.
+// owner runs the updates of one execution. Its goroutine ends when the queue is empty.
 type owner struct {
 	all   *updates
 	id    string
-	pause *backoff.ExponentialBackOff // after conflicts
+	pause *backoff.ExponentialBackOff // the delay after a conflict
 
 	// guarded by the lock of updates
 	clock    updateClock
 	queue    []*update
 	admitted int
 
-	state *store.Execution // what the next updates build on; nil before it is loaded
-	// asOf is the last update that began before state was read or committed. Later
-	// ones may build on it, because their commit tests it, but a decision to change
-	// nothing would be blind to what others committed meanwhile.
-	asOf    int
+	state   *store.Execution // what the next group builds on, or nil if it must be loaded
+	asOf    int              // the number of the last update admitted before state was read or committed
 	group   *group
-	calling *update // whose function runs
-	alone   int     // how many of the next updates go one by one
+	calling *update // the update whose function is running
+	alone   int     // how many of the next updates get a commit of their own
+
+	streak  streak
+	backlog int // the number of the last update admitted before the latest conflict
 }
 
 func newOwner(all *updates, id string) *owner {
 	o := &owner{all: all, id: id, pause: retry.Pauses()}
-	o.pause.MaxInterval = 100 * time.Millisecond // rivals do not get fewer with time
+	o.pause.MaxInterval = 50 * time.Millisecond // A longer delay would waste much of a rival's pause.
 	return o
 }
 
 func (o *owner) run() {
 	defer o.revive()
 	for o.hasWork() {
+		o.streak = o.all.streaks.resume(o.id, time.Now())
 		if o.state == nil && !o.load() {
 			continue
 		}
 		o.gather()
 		if o.group.changes > 0 {
 			o.commit()
+			o.all.streaks.suspend(o.id, o.streak, time.Now())
 		} else {
 			o.decide()
 		}
 	}
 }
 
-// decide settles updates that change nothing. Those that may have missed a commit
-// run again.
+// decide settles a group in which every function skipped or failed. Updates that were admitted after the state was
+// read may have missed another writer's commit, so they run again.
 func (o *owner) decide() {
 	late := o.group.turns[:0]
 	for _, t := range o.group.turns {
@@ -77,7 +79,7 @@ func (o *owner) decide() {
 	}
 }
 
-// commit sends what was gathered and settles the updates in it.
+// commit sends the group's commit, and then settles each of its updates or queues it again.
 func (o *owner) commit() {
 	g, asOf := o.group, o.latest()
 	done, err := o.send(g)
@@ -86,17 +88,21 @@ func (o *owner) commit() {
 		o.state, o.asOf = done.Execution(), asOf
 		o.pause.Reset()
 		outbox, spawns := done.Outbox, done.Spawns
-		for _, t := range g.turns { // also those that change nothing: the state they saw was the latest
+		for _, t := range g.turns { // Skipped and failed updates count too, because they saw the current state.
 			done.Outbox, done.Spawns = cut(&outbox, t.emits), cut(&spawns, t.spawns)
 			t.settle(done)
 		}
+		o.giveWay()
 	case errors.Is(err, store.ErrConflict) && !errors.Is(err, store.ErrGone):
+		o.streak.lost(time.Now())
+		o.backlog = o.latest()
 		o.again(err)
 		retry.Sleep(o.all.ctx, o.pause.NextBackOff())
 	case g.changes > 1 && mayBeCausedByChange(err):
-		o.alone = len(g.turns) // one of them is to blame, or they are too much together
+		o.alone = len(g.turns) // Either one update is at fault, or the group is too large.
 		o.again(nil)
 	default:
+		// Skipped and failed updates run again, because they may have seen changes that were not stored.
 		unchanged := g.turns[:0]
 		for _, t := range g.turns {
 			if t.err != nil {
@@ -110,7 +116,7 @@ func (o *owner) commit() {
 	}
 }
 
-// mayBeCausedByChange reports whether a commit has surely failed, and its content may be the reason.
+// mayBeCausedByChange reports whether a commit was certainly not applied, and its content may be the reason.
 func mayBeCausedByChange(err error) bool {
 	return !isOpen(err) && !errors.Is(err, store.ErrClosed) && !errors.Is(err, store.ErrRolledBack)
 }

@@ -19,6 +19,7 @@ type updates struct {
 	ctx      context.Context
 	giveUp   context.CancelCauseFunc
 	failures *failures
+	streaks  streaks
 
 	mu     sync.Mutex
 	byID   map[string]*owner

@@ -39,7 +39,7 @@ func (b *backend) open(ctx context.Context, pool int) (engine.Engine, error) {
 // connection is a store of a mode's own, whose requests are counted.
 type connection struct {
 	eng    engine.Engine
-	store  *actor.Store
+	store  *actor.Store // nil in the mode bare
 	counts meter.Counts
 }
 
@@ -52,7 +52,7 @@ func (env *environment) connect(ctx context.Context, pool int) (*connection, err
 	c.eng = c.counts.Wrap(eng)
 	st, err := store.New(ctx, c.eng, store.WithLogger(slog.New(slog.DiscardHandler)))
 	if err == nil {
-		c.store, err = actor.New(st, actor.WithInFlight(env.cfg.inFlight, env.cfg.inFlight), actor.WithMaxBatch(env.cfg.maxBatch))
+		c.store, err = env.newActor(st)
 	}
 	if err != nil {
 		return nil, errors.Join(err, eng.Close())
@@ -60,8 +60,24 @@ func (env *environment) connect(ctx context.Context, pool int) (*connection, err
 	return c, nil
 }
 
+func (env *environment) newActor(st *store.Store, opts ...actor.Option) (*actor.Store, error) {
+	opts = append(opts, actor.WithInFlight(env.cfg.inFlight, env.cfg.inFlight), actor.WithMaxBatch(env.cfg.maxBatch))
+	return actor.New(st, opts...)
+}
+
+func (c *connection) isWriting() bool {
+	if c.store == nil {
+		return false
+	}
+	writes := c.store.Stats().Writes
+	return writes.Queued+writes.InFlight > 0
+}
+
 func (c *connection) requests() uint64 { return c.counts.Requests.Load() }
 
 func (c *connection) close(ctx context.Context) error {
+	if c.store == nil {
+		return c.eng.Close()
+	}
 	return errors.Join(c.store.Close(ctx), c.eng.Close())
 }

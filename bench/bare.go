@@ -8,7 +8,6 @@ import (
 
 	"github.com/quorate/quorate/bench/internal/database"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // A store's views and triggers burden all clients of its cluster. So the fair baseline has nodes of its own.
@@ -56,31 +55,13 @@ func (t *bareTarget) populate(ctx context.Context) error {
 	if err := t.eng.Define(ctx, bareTables); err != nil {
 		return err
 	}
-	var inserts []engine.Statement
-	for range t.env.cfg.ids {
-		e := t.env.data.execution()
-		e.Version = 1
-		data, err := e.MarshalJSON()
-		if err != nil {
-			return err
-		}
-		t.execs = append(t.execs, e)
-		inserts = append(inserts, engine.Statement{
-			SQL:  `INSERT INTO executions(id,definition_id,data,version) VALUES(?,?,?,1)`,
-			Args: []engine.Value{engine.Text(e.ID), engine.Text(e.DefinitionID), engine.Text(string(data))},
-		})
-	}
-	for batch := range slices.Chunk(inserts, t.env.data.perRequest()) {
-		if _, err := t.eng.Exec(ctx, batch); err != nil {
-			return err
-		}
-	}
-	return nil
+	t.execs = t.env.data.executions(t.env.cfg.ids)
+	return bareService{t.eng}.createAll(ctx, t.execs, t.env.data.perRequest())
 }
 
 // loops lets each caller work on its own executions, one after the other.
 func (t *bareTarget) loops(o *op, callers int) []step {
-	do := t.commit
+	do := bareService{t.eng}.commit
 	if o == opLoad {
 		do = t.load
 	}
@@ -95,37 +76,12 @@ func (t *bareTarget) loops(o *op, callers int) []step {
 	return out
 }
 
-func (t *bareTarget) commit(ctx context.Context, e *store.Execution) error {
-	e.ProcessedEvents++
-	e.Version++
-	data, err := e.MarshalJSON()
-	if err != nil {
-		return err
-	}
-	results, err := t.eng.Exec(ctx, []engine.Statement{{
-		SQL:  `UPDATE executions SET data=?,version=version+1 WHERE id=? AND version=?`,
-		Args: []engine.Value{engine.Text(string(data)), engine.Text(e.ID), engine.Int(e.Version - 1)},
-	}})
-	if err == nil && results[0].RowsAffected != 1 {
-		return errors.New("a commit lost its compare-and-swap")
-	}
+func (t *bareTarget) load(ctx context.Context, e *store.Execution) error {
+	_, err := bareService{t.eng}.read(ctx, e.ID)
 	return err
 }
 
-func (t *bareTarget) load(ctx context.Context, e *store.Execution) error {
-	results, err := t.eng.Query(ctx, engine.Linearizable, []engine.Statement{{
-		SQL:  `SELECT data FROM executions WHERE id=?`,
-		Args: []engine.Value{engine.Text(e.ID)},
-	}})
-	if err != nil {
-		return err
-	}
-	if results[0].Len() != 1 {
-		return fmt.Errorf("execution %s is missing", e.ID)
-	}
-	data, _ := results[0].Row(0)[0].Text()
-	return new(store.Execution).UnmarshalJSON([]byte(data))
-}
+func (t *bareTarget) nodes() []string { return t.cluster.Where }
 
 func (t *bareTarget) close(context.Context) error {
 	return errors.Join(t.eng.Close(), t.cluster.Close())

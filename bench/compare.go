@@ -61,7 +61,7 @@ func (env *environment) runContests(ctx context.Context, rep *report, stderr io.
 		}
 		for _, callers := range each {
 			c := &contest{op: o, callers: callers, rtt: env.backend.RTT, nodeRTT: env.backend.NodeRTT}
-			for _, m := range modes {
+			for _, m := range modesFor(o) {
 				if !m.does(cfg, o) || !cfg.selects(m) {
 					continue
 				}

@@ -63,6 +63,14 @@ func (d *dataset) execution() *store.Execution {
 	return e
 }
 
+func (d *dataset) executions(n int) []*store.Execution {
+	execs := make([]*store.Execution, n)
+	for i := range execs {
+		execs[i] = d.execution()
+	}
+	return execs
+}
+
 // perRequest is how many executions are created with one request.
 func (d *dataset) perRequest() int { return max(1, min(512, 1<<20/d.state)) }
 

@@ -8,6 +8,8 @@
 //	go run ./bench -engine null -cpuprofile cpu.out -mode actor -op commit
 //	go run ./bench -engine postgres -op commit -rtt 0,2ms,20ms -svg chart.svg
 //	go run ./bench -engine rqlite -op commit -mode bare,actor -node-rtt 0,20ms,60ms
+//	go run ./bench -engine rqlite -op ycsb-a,ycsb-b,ycsb-f -callers 256
+//	go run ./bench -engine rqlite -op overload-commit,overload-load -svg goodput.svg
 //	go run ./bench -engine postgres -op procs,floor
 //
 // All modes do the same work on the same database in the same run, in rounds that
@@ -86,6 +88,17 @@ func (cfg *config) window() time.Duration { return cfg.duration / time.Duration(
 // distances is how many combinations of -rtt and -node-rtt are measured.
 func (cfg *config) distances() int { return len(cfg.rtts) * len(cfg.nodeRTTs) }
 
+// connections is how many connections a synchronous mode gets in total.
+func (cfg *config) connections() int {
+	if cfg.engine == "postgres" {
+		return min(slices.Max(cfg.callers), database.MaxPostgresConns)
+	}
+	return slices.Max(cfg.callers)
+}
+
+// hasSharedDatabase reports whether separate stores see each other's commits.
+func (cfg *config) hasSharedDatabase() bool { return cfg.engine != "null" && cfg.db != inMemory }
+
 func (cfg *config) database(nodeRTT time.Duration) database.Options {
 	return database.Options{
 		Engine:     cfg.engine,
@@ -101,7 +114,7 @@ func (cfg *config) database(nodeRTT time.Duration) database.Options {
 // selects reports whether -mode asks for m. By default sync is left out, so that the ratios
 // refer to sync-pool, the stronger baseline. So is channel, which is another way into actor.
 func (cfg *config) selects(m *mode) bool {
-	if m == bareMode { // it starts a second cluster
+	if m.Name == bareMode.Name { // it starts a second cluster
 		return slices.Contains(cfg.modes, m.Name)
 	}
 	if len(cfg.modes) == 0 {
@@ -151,7 +164,7 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 	rttList := fs.String("rtt", "0", "postgres, rqlite: comma-separated `times`, such as 0,2ms,20ms, to add to each round trip to the database")
 	nodeRTTList := fs.String("node-rtt", "0", "rqlite: comma-separated round-trip `times` between the nodes, such as 0,20ms,60ms; each gets a new cluster")
 	fs.DurationVar(&cfg.duration, "duration", 3*time.Second, "measured `time` of each mode, operation and number of callers, over all rounds")
-	fs.DurationVar(&cfg.warmup, "warmup", 0, "unmeasured `time` before each round; event-backlog and timers have none (default a quarter of a round)")
+	fs.DurationVar(&cfg.warmup, "warmup", 0, "unmeasured `time` before each round; event-backlog and timers have none (default a quarter of a round, or 2s for overload-…)")
 	fs.IntVar(&cfg.rounds, "rounds", 3, "`number` of rounds in which the modes take turns")
 	fs.IntVar(&cfg.state, "state", 512, "size of an execution's document in `bytes`")
 	fs.IntVar(&cfg.ids, "ids", 0, "`number` of executions of each mode (default the larger of 4096 and 4 for each caller)")
@@ -162,7 +175,7 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 	fs.BoolVar(&cfg.json, "json", false, "print one JSON object per line instead of a table")
 	fs.BoolVar(&cfg.best, "best", false, "end with a table of each mode at the number of callers that suits it best")
 	fs.StringVar(&cfg.html, "html", "", "also write a page with charts to this `file`")
-	fs.StringVar(&cfg.svg, "svg", "", "also write a bar chart of operations per second by -rtt or -node-rtt to this `file`")
+	fs.StringVar(&cfg.svg, "svg", "", "also write a bar chart of operations per second by -rtt or -node-rtt to this `file`; for overload-…, a chart of goodput")
 	fs.StringVar(&cfg.cpuprofile, "cpuprofile", "", "write a CPU profile to this `file`")
 	fs.StringVar(&cfg.memprofile, "memprofile", "", "write an allocation profile to this `file` at the end")
 	shapeFlags(fs, &cfg.shape)
@@ -257,8 +270,11 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 	}
 	if !given["warmup"] {
 		cfg.warmup = cfg.window() / 4
+		if cfg.measuresOverload() {
+			cfg.warmup = 2 * callerDeadline // At twice the capacity, the queue needs that long to make callers late.
+		}
 	}
-	return cfg, cfg.checkShapes(given)
+	return cfg, cmp.Or(cfg.checkShapes(given), cfg.checkOverload(given))
 }
 
 // parseTimes reads the comma-separated durations of a flag.
@@ -279,6 +295,8 @@ func measure(ctx context.Context, cfg *config, stdout, stderr io.Writer) error {
 	work := compareModes
 	if len(cfg.shapes) > 0 {
 		work = measureShapes
+	} else if cfg.measuresOverload() {
+		work = measureOverload
 	}
 	if err := meter.ProfileCPU(cfg.cpuprofile, func() error { return work(ctx, cfg, stdout, stderr) }); err != nil {
 		return err

@@ -33,14 +33,30 @@ type environment struct {
 	data    *dataset
 }
 
+var (
+	poolMode = &mode{"sync-pool", "the synchronous store with a connection for each caller",
+		func(_ *config, o *op) bool { return o.events == 0 }, openPool}
+	actorMode = &mode{"actor", "the asynchronous store, each caller awaits each future",
+		func(_ *config, o *op) bool { return o.events == 0 }, openActor}
+)
+
+func (m *mode) isAsynchronous() bool { return m == actorMode || m == tryMode }
+
+// modesFor returns the modes that may take part in a contest.
+func modesFor(o *op) []*mode {
+	if o.isYCSB() {
+		return ycsbModes
+	}
+	return modes
+}
+
 // modes lists all modes, in the order in which reports show them. The first one that takes
 // part is what the others are compared with.
 var modes = append([]*mode{
 	bareMode,
 	{"sync", "the synchronous store with the engine's default number of connections",
 		func(_ *config, o *op) bool { return o.events == 0 }, openSync},
-	{"sync-pool", "the synchronous store with a connection for each caller",
-		func(_ *config, o *op) bool { return o.events == 0 }, openPool},
+	poolMode,
 	{"queued", "rqlite's queued writes with wait; the server tells nobody whether a compare-and-swap was won",
 		func(cfg *config, o *op) bool {
 			return cfg.engine == "rqlite" && !cfg.contended && (o == opCommit || o == opCommitFull)
@@ -53,8 +69,8 @@ var modes = append([]*mode{
 		func(cfg *config, o *op) bool {
 			return (cfg.engine == "sqlite" || cfg.engine == "rqlite") && !cfg.contended && o.events == 0
 		}, openRaw},
-	{"actor", "the asynchronous store, each caller awaits each future",
-		func(_ *config, o *op) bool { return o.events == 0 }, openActor},
+	actorMode,
+	tryMode,
 	{"channel", "actor, with commits and loads sent through the store's Mailbox",
 		func(_ *config, o *op) bool { return o.events == 0 }, openChannel},
 	{"raw-batch", "for events: a loop by hand that reads the outbox, loads, handles, commits and acknowledges, all in batches; one process, no retries",

@@ -24,5 +24,6 @@ var (
 
 var ops = []*op{
 	opCommit, opCommitFull, opLoad,
+	opYCSBA, opYCSBB, opYCSBF, opOverloadCommit, opOverloadLoad,
 	opEvent, opEventBacklog, opEventHot, opEventPickup, opEventRemote, opTimers, opCall, opIdle,
 }

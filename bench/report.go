@@ -26,33 +26,42 @@ type report struct {
 }
 
 func newReport(cfg *config, b *backend, out io.Writer) *report {
-	disk := os.TempDir()
-	if cfg.db != "" && cfg.db != inMemory {
-		disk = filepath.Dir(cfg.db)
-	}
-	r := &report{cfg: cfg, out: out, settings: meter.Host(disk)}
-	r.settings["engine"] = b.About
-	r.settings["data"] = fmt.Sprintf("%d executions for each mode, state of %d bytes, seed %d; shared by all callers: %t", cfg.ids, cfg.state, cfg.seed, cfg.contended)
-	r.settings["time"] = fmt.Sprintf("%v for each line, in %d interleaved rounds, each after a warm-up of %v", cfg.duration, cfg.rounds, cfg.warmup)
-	if cfg.engine == "postgres" {
-		r.settings["pool"] = fmt.Sprintf("at most %d connections for each mode", database.MaxPostgresConns)
-	}
-	if slices.Max(cfg.rtts) > 0 {
-		r.settings["rtt"] = fmt.Sprintf("%v added between client and database", cfg.rtts)
-	}
-	if slices.Max(cfg.nodeRTTs) > 0 {
-		r.settings["node rtt"] = fmt.Sprintf("%v added between the nodes", cfg.nodeRTTs)
-	}
-	if cfg.inFlight > 0 {
-		r.settings["in flight"] = fmt.Sprint(cfg.inFlight)
-	}
-	if cfg.maxBatch > 0 {
-		r.settings["max batch"] = fmt.Sprint(cfg.maxBatch)
-	}
+	r := &report{cfg: cfg, out: out, settings: settingsOf(cfg, b)}
 	if !cfg.json {
 		list(r.out, r.settings)
 	}
 	return r
+}
+
+// settingsOf describes what the results depend on.
+func settingsOf(cfg *config, b *backend) map[string]string {
+	disk := os.TempDir()
+	if cfg.db != "" && cfg.db != inMemory {
+		disk = filepath.Dir(cfg.db)
+	}
+	settings := meter.Host(disk)
+	settings["engine"] = b.About
+	settings["data"] = fmt.Sprintf("%d executions for each mode, state of %d bytes, seed %d; shared by all callers: %t", cfg.ids, cfg.state, cfg.seed, cfg.contended)
+	settings["time"] = fmt.Sprintf("%v for each line, in %d interleaved rounds, each after a warm-up of %v", cfg.duration, cfg.rounds, cfg.warmup)
+	if cfg.engine == "postgres" {
+		settings["pool"] = fmt.Sprintf("at most %d connections for each mode", database.MaxPostgresConns)
+	}
+	if slices.Max(cfg.rtts) > 0 {
+		settings["rtt"] = fmt.Sprintf("%v added between client and database", cfg.rtts)
+	}
+	if slices.Max(cfg.nodeRTTs) > 0 {
+		settings["node rtt"] = fmt.Sprintf("%v added between the nodes", cfg.nodeRTTs)
+	}
+	if cfg.inFlight > 0 {
+		settings["in flight"] = fmt.Sprint(cfg.inFlight)
+	}
+	if cfg.maxBatch > 0 {
+		settings["max batch"] = fmt.Sprint(cfg.maxBatch)
+	}
+	if slices.ContainsFunc(cfg.ops, (*op).isYCSB) {
+		settings["ycsb"] = fmt.Sprintf("records always have %d fields of %d bytes, and are shared by all callers", ycsbFields, ycsbFieldBytes)
+	}
+	return settings
 }
 
 func list(w io.Writer, texts map[string]string) {

@@ -69,8 +69,8 @@ func (env *environment) logEntries(ctx context.Context, t target) (int64, error)
 		return 0, nil
 	}
 	nodes := env.backend.Where
-	if bare, ok := t.(*bareTarget); ok {
-		nodes = bare.cluster.Where
+	if own, ok := t.(interface{ nodes() []string }); ok {
+		nodes = own.nodes()
 	}
 	l, err := leader(ctx, nodes)
 	return l.logEntries, err

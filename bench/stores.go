@@ -91,20 +91,25 @@ func openStore(ctx context.Context, env *environment, pool int) (*storeTarget, e
 
 // populate creates n executions and returns them as they are stored.
 func populate(ctx context.Context, st *store.Store, data *dataset, n int) ([]*store.Execution, error) {
-	writes := make([]*store.Write, n)
-	execs := make([]*store.Execution, n)
+	execs := data.executions(n)
+	return execs, createAll(ctx, st, execs, data.perRequest())
+}
+
+// createAll stores new executions, and replaces each with its stored version.
+func createAll(ctx context.Context, st *store.Store, execs []*store.Execution, perRequest int) error {
+	writes := make([]*store.Write, len(execs))
 	for i := range writes {
 		var err error
-		if writes[i], err = st.PrepareCommit(&store.Commit{Execution: data.execution()}); err != nil {
-			return nil, err
+		if writes[i], err = st.PrepareCommit(&store.Commit{Execution: execs[i]}); err != nil {
+			return err
 		}
 		execs[i] = writes[i].Next()
 	}
 	var errs []error
-	for batch := range slices.Chunk(writes, data.perRequest()) {
+	for batch := range slices.Chunk(writes, perRequest) {
 		st.Apply(ctx, batch, func(_ int, err error) { errs = append(errs, err) })
 	}
-	return execs, errors.Join(errs...)
+	return errors.Join(errs...)
 }
 
 // callers returns steps in which each caller works on its own executions, one after the other;

@@ -17,15 +17,19 @@ func (e *Engine) runBlock(c *conn, setup, stmts []engine.Statement) ([]engine.Re
 	if len(setup)+len(stmts) == 1 {
 		return e.runAfter(c, setup, stmts, engine.Unknown)
 	}
-	return e.runBlockUpTo(c, setup, stmts, end)
+	split := splitWakeUps(stmts)
+	if len(split.rest) == 0 { // There is no write to protect, so the caller learns of a failure.
+		return e.runBlockUpTo(c, setup, stmts, end, nil)
+	}
+	return split.rejoin(e.runBlockUpTo(c, setup, split.rest, end, split.wakeUps))
 }
 
-// runBlockUpTo runs a block that ends with a form of COMMIT.
-func (e *Engine) runBlockUpTo(c *conn, setup, stmts []engine.Statement, commit engine.Statement) ([]engine.Result, *failure) {
+// runBlockUpTo runs a block that ends with a form of COMMIT, and then the wake-ups.
+func (e *Engine) runBlockUpTo(c *conn, setup, stmts []engine.Statement, commit engine.Statement, wakeUps []engine.Statement) ([]engine.Result, *failure) {
 	list := slices.Concat([]engine.Statement{beginBlock}, setup, stmts, []engine.Statement{commit})
-	results, f := e.runPiece(c, list, 0, len(list))
+	results, f := e.commitAndWake(c, list, wakeUps)
 	if f != nil && f.undescribed && c.isIdle() {
-		results, f = e.runInPieces(c, list)
+		results, f = e.runInPieces(c, list, wakeUps)
 	}
 	if f == nil {
 		return results[1 : len(list)-1], nil
@@ -38,14 +42,14 @@ func (e *Engine) runBlockUpTo(c *conn, setup, stmts []engine.Statement, commit e
 
 // runInPieces asks for the types of each statement's parameters only when those before it have run.
 // They may have made its table, or set the search path or role by which it is found.
-func (e *Engine) runInPieces(c *conn, list []engine.Statement) ([]engine.Result, *failure) {
+func (e *Engine) runInPieces(c *conn, list, wakeUps []engine.Statement) ([]engine.Result, *failure) {
 	var results []engine.Result
 	for from := 0; from < len(list); {
 		to := from + 1
 		for to < len(list) && !hasAdapting(&list[to]) {
 			to++
 		}
-		piece, f := e.runPiece(c, list, from, to)
+		piece, f := e.runPiece(c, list, wakeUps, from, to)
 		if f != nil {
 			return nil, f
 		}
@@ -54,16 +58,12 @@ func (e *Engine) runInPieces(c *conn, list []engine.Statement) ([]engine.Result,
 	return results, nil
 }
 
-// runPiece runs list[from:to], where list ends with COMMIT.
-func (e *Engine) runPiece(c *conn, list []engine.Statement, from, to int) (results []engine.Result, f *failure) {
-	commits, lost := to == len(list), engine.NotApplied
-	if commits {
-		lost = engine.Unknown
-	}
-	j, f := e.newJob(list[from:to], lost)
-	if f == nil {
-		j.commits = commits
-		results, f = c.run(j)
+// runPiece runs list[from:to], where list ends with COMMIT. The wake-ups follow the last piece.
+func (e *Engine) runPiece(c *conn, list, wakeUps []engine.Statement, from, to int) (results []engine.Result, f *failure) {
+	if to == len(list) {
+		results, f = e.commitAndWake(c, list[from:], wakeUps)
+	} else {
+		results, f = e.runAfter(c, nil, list[from:to], engine.NotApplied)
 	}
 	if f != nil {
 		if refused, ok := errors.AsType[*engine.StatementError](f.err); ok {

@@ -15,6 +15,10 @@ var _ engine.Notifier = (*Engine)(nil)
 // transaction commits. Run it with [Engine.Exec] to wake the callers of [Engine.Listen] that passed
 // the same channel name. PostgreSQL delivers notifications in commit order, so it serialises the
 // commits of all transactions that send one.
+//
+// Notifications on Quorate's own channels, such as store.InboxChannel, avoid that cost. The engine
+// sends them just after the commit, without a further round trip. If one fails, or waits for about
+// 200 ms behind other transactions that notify, it is dropped and the commit still succeeds.
 func (e *Engine) Notification(channel string) engine.Statement {
 	return engine.Statement{SQL: "SELECT pg_notify('" + strings.ReplaceAll(channel, "'", "''") + "','')"}
 }

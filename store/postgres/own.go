@@ -14,7 +14,7 @@ import (
 // waits. So its statements too count only if they were quicker than a limit, whose error a trigger may have caught.
 //
 // The session is reset afterwards as in realend.go, since the engine's own statements depend on it. That takes a second
-// round trip. Two transactions are never sent at once: PgBouncer may then give one client another's reply.
+// round trip. Two Sync messages are never sent at once: PgBouncer may then give one client another's reply.
 
 func beginsOwnTransaction(st engine.Statement) bool { return st.Name == appsql.OwnName }
 

@@ -47,13 +47,15 @@ func (e *Engine) commitAndReset(c *conn, list framed, iso *isolation) ([]engine.
 	kept, _ := iso.keptSettings()
 	readKept := boundary("SELECT " + kept + "::text")
 	runAndReset := func(c *conn, setup, stmts []engine.Statement) ([]engine.Result, *failure) {
-		results, f := e.runBlockUpTo(c, slices.Insert(setup, 0, readKept), stmts, commitAndChain)
+		// The wake-ups follow the reset. In the chained transaction, their failure would undo it.
+		split := splitWakeUps(stmts)
+		results, f := split.rejoin(e.runBlockUpTo(c, slices.Insert(setup, 0, readKept), split.rest, commitAndChain, nil))
 		if f != nil {
 			c.retired = c.retired || f.outcome != engine.NotApplied
 			return nil, f
 		}
 		// The commit stands in any case. PgBouncer ends a session whose client leaves within a transaction.
-		if _, f := e.runAfter(c, nil, iso.resetSession(results[0].Values), engine.Unknown); f != nil {
+		if _, f := e.commitAndWake(c, iso.resetSession(results[0].Values), split.wakeUps); f != nil {
 			c.retired = true
 		}
 		return results[1:], nil

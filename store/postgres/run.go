@@ -23,9 +23,10 @@ type job struct {
 	// lost is what became of the statements if the connection breaks after they
 	// were sent.
 	lost engine.Outcome
-	// commits says that the last statement ends the transaction, not the end of
-	// the message.
+	// commits says that a COMMIT ends the transaction, not the end of the message.
 	commits bool
+	// afterCommit is how many statements follow that COMMIT. Their results and errors are discarded: see wakeup.go.
+	afterCommit int
 	// unprepared sends texts instead of names.
 	unprepared bool
 }
@@ -63,7 +64,7 @@ func (e *Engine) newJob(stmts []engine.Statement, lost engine.Outcome) (*job, *f
 // last is how many answers there are before the transaction ends.
 func (j *job) last() int {
 	if j.commits {
-		return len(j.stmts) - 1
+		return len(j.stmts) - j.afterCommit - 1
 	}
 	return len(j.stmts)
 }
@@ -161,7 +162,8 @@ func (c *conn) run(j *job) (_ []engine.Result, f *failure) {
 		return nil, c.broken(engine.NotApplied, err)
 	}
 	results, f := c.receive(p, j, plans)
-	if err := p.Close(); err != nil && f == nil {
+	// Close reads the remaining replies. If the connection breaks meanwhile, the driver closes it, and the pool drops it.
+	if err := p.Close(); err != nil && f == nil && j.afterCommit == 0 {
 		f = c.broken(j.lost, err)
 	}
 	if f == nil && c.unconfirmed {
@@ -191,8 +193,8 @@ func (u *unnamed) serves(st *engine.Statement, types []uint32) bool {
 
 // receive reads the results, up to the word that the transaction has ended.
 func (c *conn) receive(p *pgconn.Pipeline, j *job, plans []*prepared) ([]engine.Result, *failure) {
-	results := make([]engine.Result, len(j.stmts))
-	for i := range j.stmts {
+	results := make([]engine.Result, len(j.stmts)-j.afterCommit)
+	for i := range results {
 		got, err := p.GetResults()
 		if err == nil {
 			rows, ok := got.(*pgconn.ResultReader)
@@ -227,6 +229,9 @@ func (c *conn) receive(p *pgconn.Pipeline, j *job, plans []*prepared) ([]engine.
 			}
 			return nil, f
 		}
+	}
+	if j.afterCommit > 0 {
+		return results, nil
 	}
 	got, err := p.GetResults()
 	if err != nil && j.commits { // the COMMIT has been answered, so this cannot say that it was undone

@@ -92,7 +92,7 @@ func frame(stmts []engine.Statement, a allowance, iso *isolation) framed {
 		}
 		f.stmts = append(f.stmts, st)
 	}
-	if iso == nil { // commits that notify take turns at a lock, each until it is on the disk
+	if iso == nil { // A trigger may have notified, and such commits take turns at a lock.
 		f.add(limitLocks("", lockTimeout()))
 		return f
 	}

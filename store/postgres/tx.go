@@ -20,7 +20,8 @@ type tx struct {
 	mu sync.Mutex // for the engine's Close, and for heartbeats
 	c  *conn      // nil when it is over
 
-	byIndex bool // see switchPlanner
+	byIndex bool               // see switchPlanner
+	wakeUps []engine.Statement // held back until Commit
 
 	// See pulse.go.
 	pulse   *time.Timer     // may be nil
@@ -128,7 +129,9 @@ func (t *tx) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Resul
 			list = t.e.frameOpening(stmts, *t.opening)
 		}
 		setup := t.switchPlanner(enginectx.ByIndex.In(ctx))
-		all, f := t.e.runAfter(c, setup, list.stmts, engine.NotApplied)
+		split := splitWakeUps(list.stmts)
+		t.wakeUps = append(t.wakeUps, split.wakeUps...)
+		all, f := split.rejoin(t.e.runAfter(c, setup, split.rest, engine.NotApplied))
 		if f == nil {
 			all = all[len(setup):]
 		}
@@ -218,11 +221,7 @@ func (t *tx) Commit(ctx context.Context) error {
 		return ended(ctx).toError("commit")
 	}
 	f := t.e.interruptibly(ctx, t.c, func(c *conn) *failure {
-		j, f := t.e.newJob([]engine.Statement{end}, engine.Unknown)
-		if f == nil {
-			j.commits = true
-			_, f = c.run(j)
-		}
+		_, f := t.e.commitAndWake(c, []engine.Statement{end}, t.wakeUps)
 		return f
 	})
 	t.release()

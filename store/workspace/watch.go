@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/bell"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/base/topic"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -134,7 +135,7 @@ func (s *Store) ended(ctx context.Context) error {
 
 // channel carries the notifications for all workspaces. They say only that it is worth
 // looking.
-const channel = "quorate_workspaces"
+const channel = topic.WorkspaceChannel
 
 // pollHeads looks for events of other processes, in intervals, until no subscription waits.
 func (s *Store) pollHeads() {

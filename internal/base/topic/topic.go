@@ -17,6 +17,9 @@ import "strconv"
 // Channel is the channel whose notifications have topics.
 const Channel = "quorate_inbox"
 
+// WorkspaceChannel wakes the subscriptions of workspaces. It has no topics.
+const WorkspaceChannel = "quorate_workspaces"
+
 // Max is the most topics that a notification names. With more, a broadcast is cheaper.
 const Max = 16
 

@@ -132,7 +132,7 @@ func sendEndsWithItsTransaction(t *testing.T, s *service) {
 	s.want("1 with 500", balances)
 }
 
-// creditBehindNotifiers starts a step that credits a wallet and sends an event, so its COMMIT has to notify. That queues
+// creditBehindNotifiers starts a step that credits a wallet, sends an event and calls pg_notify. Its COMMIT queues
 // behind the application's slow commits, which notify too, until stop is called. It returns the waiting server's process.
 func creditBehindNotifiers(t *testing.T, s *service) (process string, stop func()) {
 	const notifiers = 8
@@ -157,6 +157,7 @@ func creditBehindNotifiers(t *testing.T, s *service) (process string, stop func(
 		begin()
 		<-proceed
 		step.Exec("UPDATE wallets SET cents=cents+500 WHERE id='a1'")
+		step.Exec("SELECT pg_notify('changes','')")
 		step.Send("echo", "receipt", fleet.Start, none{})
 		return nil
 	})

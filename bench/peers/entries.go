@@ -49,7 +49,7 @@ type figures map[string]float64
 // loads are in the order of the report. The last two favour Quorate.
 var loads = []*load{
 	farJobLoad, coldLoad, farStepLoad, farCallLoad,
-	jobLoad, fourWorkersLoad, pickupLoad, stepLoad, callLoad, eventLoad, workflowLoad,
+	jobLoad, fourWorkersLoad, heavyLoad, sendersLoad, pickupLoad, stepLoad, callLoad, eventLoad, workflowLoad,
 }
 
 // entries lists the rows of each load in their order.
@@ -75,7 +75,7 @@ var entries = slices.Concat(
 	far(pickupLoad, "postgres", "river", peer, pickupsOf(riverSettings{workers: 2000, conns: 16, stateless: true})),
 )
 
-// nearEntries are the rows that are measured only beside the database. The amounts make a phase last a second or two.
+// nearEntries are the rows that are measured only beside the database. The amounts make most phases last a second or two.
 var nearEntries = []*entry{
 	{"sqlite", "quorate", ours, jobs{1, 24_000, 12_000, quorate{}}},
 	{"sqlite", "quorate-no-record", variant, jobs{1, 24_000, 12_000, quorate{option: noRecord}}},
@@ -103,6 +103,15 @@ var nearEntries = []*entry{
 	{"postgres", "quorate", ours, jobs{4, 20_000, 8000, quorate{}}},
 	{"postgres", "river", peer, jobs{4, 20_000, 2000, riverSettings{workers: 2000, conns: 12, stateless: true}}},
 	{"rqlite", "quorate", ours, jobs{4, 9000, 3000, quorate{}}},
+
+	{"sqlite", "quorate", ours, heavyJobsOf(quorate{})},
+	{"sqlite", "river", peer, heavyJobsOf(riverSettings{workers: 100, conns: 1, stateless: true})},
+	{"postgres", "quorate", ours, heavyJobsOf(quorate{})},
+	{"postgres", "river", peer, heavyJobsOf(riverSettings{workers: 100, conns: 16, stateless: true})},
+	{"rqlite", "quorate", ours, heavyJobsOf(quorate{})},
+
+	{"postgres", "quorate", ours, senders{quorate{enqueues: true}, "quorate_inbox"}},
+	{"postgres", "river", peer, senders{riverSettings{workers: 1, conns: senderCallers, stateless: true, defaultCooldown: true}, "river_job"}},
 
 	{"sqlite", "quorate", ours, pickupsOf(quorate{})},
 	{"sqlite", "river", peer, pickupsOf(riverSettings{workers: 2000, conns: 1, stateless: true})},

@@ -12,9 +12,14 @@ type event struct {
 	Entity string `json:"entity,omitempty"`
 	Seq    int    `json:"seq,omitempty"` // 1 or 2
 	N      int    `json:"n"`             // among all events
+
+	Payload string        `json:"payload,omitempty"`
+	Work    time.Duration `json:"work,omitempty"` // the CPU time that its handler uses
 }
 
-func newEvent(entity, seq int) event { return event{scatter(entity), seq, 2*entity + seq - 1} }
+func newEvent(entity, seq int) event {
+	return event{Entity: scatter(entity), Seq: seq, N: 2*entity + seq - 1}
+}
 
 // state is what an entity stores: 512 bytes as JSON.
 type state struct {
@@ -41,6 +46,9 @@ func newHandler(entities int) *handler {
 func (h *handler) handle(e event, s state) state {
 	if h.picked[e.N].CompareAndSwap(nil, new(time.Now())) {
 		h.count.Add(1)
+	}
+	if e.Work > 0 {
+		compute(e.Work)
 	}
 	return state{10*s.Seen + e.Seq, h.noise[e.N%128*padBytes:][:padBytes]}
 }

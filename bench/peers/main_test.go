@@ -30,7 +30,7 @@ func TestEverySystemDoesItsWork(t *testing.T) {
 		if isDistant {
 			repeats = e.engine != "postgres" || e.rtt() != 2*time.Millisecond || e.load() == pickupLoad
 		}
-		if repeats {
+		if repeats && e.load() != sendersLoad { // That load has no rows on SQLite.
 			continue // other rows run the same code
 		}
 		t.Run(e.String(), func(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 
 var commonCaveats = []string{
 	"This project chose the loads and tuned the peers. Their authors may know better settings.",
-	"Handlers and steps do no work, so only each system's overhead is compared.",
+	"Except in the load heavy, handlers and steps do no work, so only each system's overhead is compared.",
 	"Where client and database share a few cores, batching gains most. The peers' many connections gain more from a large server.",
 	"On SQLite all sync every commit, and the peers use another driver, modernc.org/sqlite.",
 	"Runs take seconds: vacuum, large tables and crashes play no part.",

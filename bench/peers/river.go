@@ -23,16 +23,26 @@ import (
 type riverSettings struct {
 	workers, conns int
 	stateless      bool // jobs store nothing: the speed of the queue alone
+	// defaultCooldown is for processes that only insert. River notifies once per cooldown, so a short one slows them down.
+	defaultCooldown bool
 }
 
 const riverCooldown, riverPoll = 2 * time.Millisecond, 20 * time.Millisecond
+
+func (s riverSettings) intervals() (cooldown, poll time.Duration) {
+	if s.defaultCooldown {
+		return river.FetchCooldownDefault, river.FetchPollIntervalDefault
+	}
+	return riverCooldown, riverPoll
+}
 
 func (s riverSettings) queueSettings() string {
 	work := "state and a deduplication row in one write, completions in River's batches, no order promised"
 	if s.stateless {
 		work = "jobs store no state"
 	}
-	return fmt.Sprintf("InsertManyFast, MaxWorkers %d, FetchCooldown %v, FetchPollInterval %v, pool of %d; %s", s.workers, riverCooldown, riverPoll, s.conns, work)
+	cooldown, poll := s.intervals()
+	return fmt.Sprintf("InsertManyFast, MaxWorkers %d, FetchCooldown %v, FetchPollInterval %v, pool of %d; %s", s.workers, cooldown, poll, s.conns, work)
 }
 
 func (s riverSettings) jobSettings() string { return s.queueSettings() }
@@ -96,8 +106,9 @@ func (q *riverQueue[Tx]) open(ctx context.Context, driver riverdriver.Driver[Tx]
 		}
 		return apply(ctx, j.Args)
 	}))
+	cooldown, poll := q.intervals()
 	q.client, err = river.NewClient(driver, &river.Config{
-		Workers: workers, Logger: peerLog, FetchCooldown: riverCooldown, FetchPollInterval: riverPoll,
+		Workers: workers, Logger: peerLog, FetchCooldown: cooldown, FetchPollInterval: poll,
 		Queues: map[string]river.QueueConfig{river.QueueDefault: {MaxWorkers: q.workers}},
 	})
 	return err

@@ -13,13 +13,19 @@ import (
 )
 
 // What a worker can be asked. It answers each request with an account.
-const askUsage, askPickups = "usage", "pickups"
+const (
+	askUsage   = "usage"
+	askPickups = "pickups"
+	askMemory  = "memory"
+	askSend    = "send" // see [senders.work]
+)
 
 // account is what a worker has done so far.
 type account struct {
-	Ran    int
-	CPU    time.Duration
-	Picked map[int]time.Time // by job; only for askPickups
+	Ran        int
+	CPU        time.Duration
+	Picked     map[int]time.Time // by job; only for askPickups
+	PeakMemory uint64            // in bytes; only for askMemory
 }
 
 // workplace is a contest that starts workers.
@@ -38,7 +44,10 @@ func (c jobs) work(ctx context.Context, j job, asked <-chan string) error {
 		select {
 		case <-ctx.Done():
 		case request := <-asked:
-			a := account{int(h.count.Load()), meter.Read().CPU, make(map[int]time.Time)}
+			a := account{Ran: int(h.count.Load()), CPU: meter.Read().CPU, Picked: make(map[int]time.Time)}
+			if request == askMemory {
+				a.PeakMemory = meter.PeakMemory()
+			}
 			for n := 0; request == askPickups && n < len(h.picked); n++ {
 				if t := h.picked[n].Load(); t != nil {
 					a.Picked[n] = *t
@@ -50,7 +59,7 @@ func (c jobs) work(ctx context.Context, j job, asked <-chan string) error {
 	return errors.Join(err, q.close(lasting))
 }
 
-// worker is a process that runs [jobs.work], with its last account.
+// worker is a process that works for a [workplace], with its last account.
 type worker struct {
 	process  *trouble.Process
 	accounts chan account

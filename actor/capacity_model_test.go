@@ -106,6 +106,9 @@ func spend(ctx context.Context, d time.Duration, outcome engine.Outcome) error {
 func (c *slowCluster) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	numbers := writeNumbers(stmts)
 	if len(numbers) == 0 {
+		if err := spend(ctx, c.occupy(0), engine.Unknown); err != nil {
+			return nil, err
+		}
 		return c.db.Exec(ctx, stmts)
 	}
 	if err := spend(ctx, c.downFor(), engine.NotApplied); err != nil {

@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/coordination"
 )
 
 const defaultLimit = 30 * time.Second
@@ -181,5 +182,31 @@ func TestCapacitySheddingRecipe(t *testing.T) {
 		tr.offer(3, 16*time.Second, time.Second, (*traffic).numberedWrite)
 		tr.wantGoodput(0.85, 0, 5*time.Second, time.Second)
 		tr.wantGoodput(0.85, 11*time.Second, 16*time.Second, time.Second)
+	})
+}
+
+// Lease renewals do not pass through the store's queue, but they wait behind its requests in the database.
+func TestCapacityLeaseSurvivesAnImport(t *testing.T) {
+	testkit.Slow(t)
+	faketime.Test(t, func(t *testing.T) {
+		c := newSlowCluster(t, 200)
+		s := openWithLimit(t, c, 0)
+		p, err := coordination.New(t.Context(), c)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer p.Close(t.Context())
+		lock, err := p.Lock("worker", coordination.LockOptions{KeepAlive: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		lease, err := lock.Acquire(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		newTraffic(t, c, s, 0).burst(t.Context(), c.workFor(time.Minute), (*traffic).numberedWrite)
+		if err := lease.Release(t.Context()); err != nil {
+			t.Error(err)
+		}
 	})
 }

@@ -276,6 +276,18 @@ var cases = map[string]script{
 		{verb: up},
 		{verb: release},
 	}},
+	"an interrupted child may find its id taken after a cancellation": {rules{shape: workflow, child: handlers, chosen: true, offers: true}, []step{
+		{verb: send, id: "b", n: 1, do: spawn, slow: true},
+		{verb: down},
+		{verb: send, id: "c1", n: 3},
+		{verb: cancel, id: "c1"},
+		{verb: up},
+	}},
+	"Info may tell of a cancelled child instead of an earlier parked job": {rules{shape: handlers, child: job, chosen: true}, []step{
+		{verb: send, id: "c0", n: 8, do: fatal},
+		{verb: send, id: "b", n: 10, do: spawn, slow: true, common: true},
+		{verb: terminate, id: "b"},
+	}},
 	"a debounced payload does not wait for a failing one": {rules{shape: debounce}, []step{
 		{verb: send, id: "a", n: 1, do: broken},
 		{verb: wait},

@@ -97,6 +97,19 @@ func (w *world) claim(x *execution, e *event) {
 	}
 }
 
+// rivalOfChild returns another event that a request to cancel may take for the beginning of the run, or nil. A child
+// whose start was interrupted has stored nothing, so its parent may hear either that it was cancelled or that its id is taken.
+func (w *world) rivalOfChild(x *execution, request *event) *event {
+	cancelsUnstoredID := request.kind == cancelRequest && request.mark == 0 && x.status == ""
+	if !cancelsUnstoredID {
+		return nil
+	}
+	if start := w.creator(x, request); start == nil || !start.entered || !w.claims(x, *start) {
+		return nil
+	}
+	return w.first(x, func(e event) bool { return e.creates() && !x.startsChild(e) && e.accepted <= request.accepted })
+}
+
 // decline tells a parent that its child does not start.
 func (w *world) decline(x *execution, start event, status, outcome string) {
 	w.tell(start.end.id, x.id, start.n, status, outcome)

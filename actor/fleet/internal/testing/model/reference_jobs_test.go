@@ -57,6 +57,15 @@ func (x *execution) allowsJob(v jobView) bool {
 	if slices.ContainsFunc(x.events, func(e event) bool { return e.superseded && x.job.start.foundRun && v == e.jobView() }) {
 		return true
 	}
+	// A child that its parent has cancelled is a later job too, so the parked jobs before it may count as history.
+	isParkedBeforeChild := func(e event) bool { return e.place == parked && e.n < x.mark }
+	if x.status == cancelled && slices.ContainsFunc(x.events, isParkedBeforeChild) {
+		rest := *x
+		rest.events = slices.DeleteFunc(slices.Clone(x.events), isParkedBeforeChild)
+		if rest.allowsJob(v) {
+			return true
+		}
+	}
 	if e := x.nextJob(); e != nil {
 		return v == e.jobView()
 	}

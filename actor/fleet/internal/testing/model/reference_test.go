@@ -125,6 +125,9 @@ func (w *world) moves(x *execution) (moves []move) {
 		if i := slices.IndexFunc(x.events, func(o event) bool { return o.kind == retryStep && o.place == ready && o.turn > 0 }); i >= 0 && e.kind == sent {
 			must(func(_ *world, x *execution) { x.events[i].turn = 0 }) // any turn executes a step that is due
 		}
+		if rival := w.rivalOfChild(x, e); rival != nil {
+			must(func(w *world, x *execution) { w.queue(x, *rival); w.deliver(x) })
+		}
 		if e.unheard { // it may take its place only now
 			must(func(w *world, x *execution) { e := w.next(x); e.unheard = false; x.join(e) })
 		}

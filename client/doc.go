@@ -93,6 +93,16 @@
 //     understand names in square brackets. Such a write is applied, and its error matches [engine.ErrApplied].
 //   - A text argument of the form x'…' is refused, because rqlite would store a blob. Pass bytes, and cast them to text.
 //
+// # Concurrent reads
+//
+// An rqlite node keeps two idle read connections to its SQLite file, and parses the whole schema whenever it opens
+// another. Many concurrent reads are therefore expensive, so the asynchronous store limits how many it sends at once. If the
+// nodes are far apart, allow for more CPU on the leader: reads wait for the same heartbeat and then run together.
+//
+// rqlite's flag -db-max-ro-conns limits those connections. Slow queries can then block the client's checks of the leader,
+// so that sends fail, workers lose their leases, and a job can run twice. A node forgets the limit after /db/load, so
+// restart the nodes after a restore. Older versions lack the flag, and refuse to start if you pass it.
+//
 // # What an error means
 //
 // An invalid URL or option is reported as an [*engine.InvalidError]. Every other error is an [*engine.Error], and matches

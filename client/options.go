@@ -81,9 +81,12 @@ func WithConfiguredNodesOnly() Option {
 // this the consistency level "strong". Such a read is never stale, even if the leader was paused or is behind a load
 // balancer. Weak and stale reads are not affected. "What a read sees" in docs/rqlite.md compares this with the default.
 //
-// Each read then costs about as much as a write, and fails if the nodes' disks are full. Every node runs the query, and
-// applies no write until it has finished. The nodes therefore cancel a query after half of [WithAttemptTimeout], which
-// is 5 s by default. Run slow queries at the level [engine.Weak].
+// Without the option, a leader that resumes from a pause can take old responses from its followers as proof of leadership.
+// The client's check for that is unreliable if you lower rqlite's election timeouts to 500 ms or less.
+//
+// With the option, each read costs about as much as a write, and fails if the nodes' disks are full. Every node runs
+// the query, and applies no write until it has finished. The nodes therefore cancel a query after half of
+// [WithAttemptTimeout], which is 5 s by default. Run slow queries at the level [engine.Weak].
 func WithStrongReads() Option {
 	return func(o *options) { o.strongReads = true }
 }

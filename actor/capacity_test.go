@@ -18,7 +18,7 @@ const defaultLimit = 30 * time.Second
 // atCapacities runs a test in fake time on clusters of 100 to 10,000 operations per second. Those
 // above quickUpTo need much real time, and so they run only in long runs, which also have more seeds.
 func atCapacities(t *testing.T, quickUpTo int, test func(t *testing.T, c *slowCluster, seed int)) {
-	for _, capacity := range testkit.Size([]int{100, 1000, 10_000}, []int{100, 300, 1500, 5000, 10_000}) {
+	for _, capacity := range testkit.Size([]int{100, 300, 1000, 10_000}, []int{100, 300, 1500, 5000, 10_000}) {
 		if capacity > testkit.Size(quickUpTo, capacity) || raceEnabled && capacity > 100 {
 			continue
 		}
@@ -42,7 +42,7 @@ func TestCapacityBurstLongerThanTheLimit(t *testing.T) {
 	testkit.Slow(t)
 	for name, submit := range trafficKinds {
 		t.Run(name, func(t *testing.T) {
-			atCapacities(t, 1000, func(t *testing.T, c *slowCluster, seed int) {
+			atCapacities(t, 300, func(t *testing.T, c *slowCluster, seed int) {
 				tr := newTraffic(t, c, openWithLimit(t, c, 0), seed)
 				tr.burst(t.Context(), c.workFor(80*time.Second), submit)
 				tr.wantAllGood(0, 0)
@@ -121,7 +121,7 @@ func TestCapacityRecoveryWithAStrictLimit(t *testing.T) {
 	for name, interrupt := range interruptions {
 		for kind, submit := range trafficKinds {
 			t.Run(name+" of "+kind, func(t *testing.T) {
-				atCapacities(t, 1000, func(t *testing.T, c *slowCluster, seed int) {
+				atCapacities(t, 300, func(t *testing.T, c *slowCluster, seed int) {
 					tr := newTraffic(t, c, openWithLimit(t, c, limit), seed)
 					time.AfterFunc(begins, func() { interrupt(c, lasts) })
 					tr.offer(0.9, 16*time.Second, 0, submit)
@@ -138,7 +138,7 @@ func TestCapacityRecoveryWithTheDefaultLimit(t *testing.T) {
 	const begins, lasts = time.Second, 40 * time.Second
 	for name, interrupt := range interruptions {
 		t.Run(name, func(t *testing.T) {
-			atCapacities(t, 1000, func(t *testing.T, c *slowCluster, seed int) {
+			atCapacities(t, 300, func(t *testing.T, c *slowCluster, seed int) {
 				tr := newTraffic(t, c, openWithLimit(t, c, 0), seed)
 				time.AfterFunc(begins, func() { interrupt(c, lasts) })
 				tr.offer(0.9, 50*time.Second, 0, (*traffic).numberedWrite)
@@ -151,7 +151,7 @@ func TestCapacityRecoveryWithTheDefaultLimit(t *testing.T) {
 // An outage in the middle of a long burst ends every future one limit after the last answer.
 func TestCapacityOutageDuringABurst(t *testing.T) {
 	testkit.Slow(t)
-	atCapacities(t, 1000, func(t *testing.T, c *slowCluster, seed int) {
+	atCapacities(t, 300, func(t *testing.T, c *slowCluster, seed int) {
 		n := c.workFor(45 * time.Second)
 		tr := newTraffic(t, c, openWithLimit(t, c, 0, WithMaxPending(n, 0)), seed)
 		time.AfterFunc(35*time.Second, func() { c.loseLeader(time.Hour) })
@@ -175,7 +175,7 @@ func TestCapacityOutageDuringABurst(t *testing.T) {
 // This is the manual's recipe for shedding load: Try, and a queue of half a second's work.
 func TestCapacitySheddingRecipe(t *testing.T) {
 	testkit.Slow(t)
-	atCapacities(t, 1000, func(t *testing.T, c *slowCluster, seed int) {
+	atCapacities(t, 300, func(t *testing.T, c *slowCluster, seed int) {
 		s := openWithLimit(t, c, 0, WithMaxPending(c.workFor(time.Second/2), 0))
 		tr := newTraffic(t, c, s.Try(), seed)
 		time.AfterFunc(5*time.Second, func() { c.stall(5 * time.Second) })

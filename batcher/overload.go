@@ -111,17 +111,28 @@ func (b *Batcher[T]) shouldPace(head *Ticket[T], now time.Time) bool {
 	return canWait || b.isOverloaded(now)
 }
 
-// describe records what the pace needs to know about a flight that has just begun.
-func (b *Batcher[T]) describe(f *flight[T], allowedShare float64) {
-	sum, count := 0.0, 0.0
-	for _, other := range b.flights {
-		if other.class == f.class {
-			sum += max(float64(len(other.batch))/float64(b.cfg.MaxItems), float64(other.bytes)/float64(b.cfg.MaxBytes))
-			count++
+// loadOf returns the number of flights of a class, and how many full batches they amount to.
+func (b *Batcher[T]) loadOf(kind int) (flights int, load float64) {
+	for _, f := range b.flights {
+		if f.class == kind {
+			byItems := float64(len(f.batch)) / float64(b.cfg.MaxItems)
+			byBytes := float64(f.bytes) / float64(b.cfg.MaxBytes)
+			load += min(1, max(byItems, byBytes))
+			flights++
 		}
 	}
+	return flights, load
+}
+
+// describe records what the pace needs to know about a flight that has just begun.
+func (b *Batcher[T]) describe(f *flight[T]) {
+	_, load := b.loadOf(f.class)
+	if f.request.WasPaced {
+		// Large flights from before the window shrank must not make it grow again.
+		load = min(load, b.classes[f.class].pace.Window())
+	}
 	f.request.Start = f.start
-	f.request.Share = min(sum/count, allowedShare)
+	f.request.Load = load
 	f.request.Budget = b.budgetOf(f)
 }
 

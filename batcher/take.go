@@ -21,6 +21,14 @@ func (d *draft[T]) fits(t *Ticket[T]) bool {
 	return len(d.items) == 0 || len(d.items) < d.maxItems && t.Size <= d.maxBytes-d.bytes
 }
 
+// shrink limits the batch to a fraction of its configured size.
+func (d *draft[T]) shrink(share float64) {
+	if share < 1 {
+		d.maxItems = int(share * float64(d.maxItems))
+		d.maxBytes = int(share * float64(d.maxBytes))
+	}
+}
+
 func (d *draft[T]) add(t *Ticket[T]) {
 	t.state = inFlight
 	d.items = append(d.items, t)
@@ -46,11 +54,8 @@ func (b *Batcher[T]) takeFrom(f *flight[T], kind int) bool {
 	oldest := c.queue.head
 	d := draft[T]{now: time.Now(), maxItems: b.cfg.MaxItems, maxBytes: b.cfg.MaxBytes, items: f.batch[:0]}
 	f.request = overload.Request{WasPaced: b.shouldPace(oldest, d.now)}
-	share := 1.0
-	if f.request.WasPaced && c.pace.Share() < 1 {
-		share = c.pace.Share()
-		d.maxItems = int(share * float64(d.maxItems))
-		d.maxBytes = int(share * float64(d.maxBytes))
+	if f.request.WasPaced {
+		d.shrink(c.pace.Share(b.loadOf(kind)))
 	}
 
 	b.addReady(&d, &c.queue)
@@ -74,7 +79,7 @@ func (b *Batcher[T]) takeFrom(f *flight[T], kind int) bool {
 	b.stats.Bytes += uint64(f.bytes)
 	b.stats.Largest = max(b.stats.Largest, len(f.batch))
 	if b.policy != nil {
-		b.describe(f, share)
+		b.describe(f)
 		b.noteWait(oldest, d.now)
 	}
 	return true

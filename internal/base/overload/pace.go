@@ -9,9 +9,12 @@ import "time"
 // as TCP's slow start does. After a request that was far too slow, it returns to the smallest
 // batches. Their duration shows the fixed cost of a request, which no smaller batch can avoid.
 // Batches then grow until they add a quarter of the operations' time to that cost, or double it.
+//
+// A load is an amount of work in flight, measured in full batches.
 type Pace struct {
-	share     float64       // of a full batch that the next one may have
-	restarted time.Time     // when share was last set to smallestShare
+	window    float64 // the load that all requests together may have
+	maxWindow float64
+	restarted time.Time     // when window was last set to smallestWindow
 	quickest  time.Duration // of the answered requests since then; zero if there was none
 	slowest   time.Duration // of the recent requests
 }
@@ -22,17 +25,28 @@ const (
 	MaxBudget = 5 * time.Second
 	// minBudget keeps the ordinary jitter of a busy machine from shrinking the batches.
 	minBudget = 200 * time.Millisecond
-	// smallestShare is four operations of a default batch.
-	smallestShare = 1.0 / 256
-	// firstLoad is how many operations may be in flight before anything is known of the database.
-	firstLoad = 1024
+	// smallestWindow is 16 operations with the default batch size.
+	smallestWindow = 1.0 / 64
+	// firstWindow is how many operations may be in flight before anything is known of the database.
+	firstWindow = 1024
 )
 
-// NewPace returns the pace of a queue that can have the given number of operations in flight.
-func NewPace(maxInFlight float64) Pace { return Pace{share: min(1, firstLoad/maxInFlight)} }
+// NewPace returns the pace of a queue with the given batch size and number of concurrent requests.
+func NewPace(maxBatch, maxRequests int) Pace {
+	maxWindow := float64(maxRequests)
+	return Pace{window: min(maxWindow, firstWindow/float64(maxBatch)), maxWindow: maxWindow}
+}
 
-// Share returns the fraction of a full batch that the next batch may have.
-func (p *Pace) Share() float64 { return p.share }
+// Share returns the fraction of a full batch that may be sent beside other requests with the given
+// total load. It divides the window evenly, so that requests overlap.
+func (p *Pace) Share(others int, load float64) float64 {
+	even := p.window / float64(others+1)
+	free := max(p.window-load, smallestWindow/p.maxWindow)
+	return min(1, even, free)
+}
+
+// Window returns the load that all requests together may have.
+func (p *Pace) Window() float64 { return p.window }
 
 // Request describes a request that has ended.
 type Request struct {
@@ -40,8 +54,8 @@ type Request struct {
 	Took  time.Duration
 	// Budget is the time that its operations had in all, up to MaxBudget.
 	Budget time.Duration
-	// Share is the fraction of a full batch that it and the requests beside it carried on average.
-	Share float64
+	// Load is that of all requests in flight once it was sent.
+	Load float64
 	// WasPaced is set if [Pace.Share] limited its size.
 	WasPaced bool
 	// WasAnswered is set if the database answered it.
@@ -66,12 +80,12 @@ func (p *Pace) Observe(r Request) {
 	isTooSlow := took > 2*target || wasGivenUp
 	switch {
 	case isTooSlow && r.WasPaced:
-		p.share = smallestShare
+		p.window = smallestWindow
 		p.restarted = r.Start.Add(r.Took)
 		p.quickest = 0
 	case r.WasAnswered:
-		affordable := r.Share * float64(target) / float64(took)
-		p.share = min(1, max(p.share, affordable))
+		affordable := r.Load * float64(target) / float64(took)
+		p.window = min(p.maxWindow, max(p.window, affordable))
 	}
 }
 

@@ -7,7 +7,7 @@ import (
 
 // The cost of a request changes suddenly, and the pace has twenty requests to follow.
 func TestPaceFollowsTheDatabase(t *testing.T) {
-	p := NewPace(4096)
+	p := NewPace(1024, 1)
 	now := time.Now()
 	for _, database := range []struct {
 		name             string
@@ -21,12 +21,12 @@ func TestPaceFollowsTheDatabase(t *testing.T) {
 		{"fast again", time.Millisecond, 100 * time.Millisecond, 1, 1},
 	} {
 		for range 20 {
-			took := database.fixed + time.Duration(p.Share()*float64(database.fullBatch))
-			p.Observe(Request{Start: now, Took: took, Budget: MaxBudget, Share: p.Share(), WasPaced: true, WasAnswered: true})
+			took := database.fixed + time.Duration(p.Share(0, 0)*float64(database.fullBatch))
+			p.Observe(Request{Start: now, Took: took, Budget: MaxBudget, Load: p.Share(0, 0), WasPaced: true, WasAnswered: true})
 			now = now.Add(took)
 		}
-		if p.Share() < database.least || p.Share() > database.most {
-			t.Errorf("%s: share %.3f, want %v to %v", database.name, p.Share(), database.least, database.most)
+		if p.Share(0, 0) < database.least || p.Share(0, 0) > database.most {
+			t.Errorf("%s: share %.3f, want %v to %v", database.name, p.Share(0, 0), database.least, database.most)
 		}
 	}
 }

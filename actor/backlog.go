@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/base/overload"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -20,15 +21,19 @@ type database struct {
 	limit    time.Duration
 	isStrict bool // the user has chosen the limit
 	trouble  trouble
+	// isCluster is set if the database is replicated, and trouble tells when requests do not reach it.
+	isCluster bool
+}
+
+func newDatabase(eng engine.Engine, limit time.Duration, isStrict bool) database {
+	db := database{traits: eng.Traits(), limit: limit, isStrict: isStrict, trouble: troubleOf(eng)}
+	_, reportsTrouble := eng.(engine.Troubled)
+	db.isCluster = reportsTrouble && nature.IsReplicated(db.traits)
+	return db
 }
 
 func databaseOf(st *store.Store) database {
-	return database{
-		traits:   st.Traits(),
-		limit:    st.TimeLimit(),
-		isStrict: hidden.Of(st).HasStrictLimit(),
-		trouble:  troubleOf(st.Engine()),
-	}
+	return newDatabase(st.Engine(), st.TimeLimit(), hidden.Of(st).HasStrictLimit())
 }
 
 // orBacklog returns a trouble that names a long queue while the engine knows of no other cause.

@@ -52,7 +52,7 @@
 //
 //   - You have set it with [store.WithTimeLimit].
 //   - The caller's context has ended.
-//   - The write is queued behind a write to the same execution that did not get through, for example because of a lock.
+//   - The write is queued behind a write to the same execution that is stuck, for example at a locked row.
 //   - The write has been queued for an hour, or for five minutes if it carries the reply to a call.
 //
 // Once an operation has run out of time, the store prefers those that can still be answered in time. A write that would

@@ -48,13 +48,18 @@ var (
 
 // notApplied is the error of an operation that had no effect and never will.
 func notApplied(op string, err error) error {
+	return &engine.Error{Op: op, Outcome: engine.NotApplied, Err: inStoreTerms(err)}
+}
+
+// inStoreTerms replaces the batcher's errors with those that the store documents.
+func inStoreTerms(err error) error {
 	switch {
 	case errors.Is(err, batcher.ErrFull):
-		err = store.ErrOverloaded
+		return store.ErrOverloaded
 	case errors.Is(err, batcher.ErrClosed):
-		err = store.ErrClosed
+		return store.ErrClosed
 	}
-	return &engine.Error{Op: op, Outcome: engine.NotApplied, Err: err}
+	return err
 }
 
 // trouble returns the reason why operations are delayed, or nil if none is known.

@@ -7,7 +7,6 @@ import (
 
 	"github.com/quorate/quorate/batcher"
 	"github.com/quorate/quorate/internal/base/heldup"
-	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -30,9 +29,10 @@ type flight[W any] struct {
 	stage  heldup.Stage
 	asides map[*batcher.Ticket[*sending[W]]]aside // the writes that it has taken over from another flight
 
-	left  []*batcher.Ticket[*sending[W]] // the writes of the current request
-	again []*batcher.Ticket[*sending[W]] // the writes of the next request
-	end   time.Time                      // when the current request runs out of time
+	left    []*batcher.Ticket[*sending[W]] // the writes of the current request
+	again   []*batcher.Ticket[*sending[W]] // the writes of the next request
+	request context.Context                // of the current request
+	end     time.Time                      // when the current request runs out of time
 
 	told        uint64 // the value of lane.told after the first result, or 0 before
 	wasAnswered bool
@@ -55,8 +55,8 @@ func (l *writes[W]) flush(ctx context.Context, batch []*batcher.Ticket[*sending[
 // fly sends the batch until each write has a verdict, is taken aside, or runs out of time.
 func (f *flight[W]) fly() {
 	for len(f.left) > 0 {
-		request, cancel := f.beginRequest()
-		f.lane.apply(heldup.With(request, f.stage, f.take), f.unsettled(), f.report)
+		cancel := f.beginRequest()
+		f.lane.apply(heldup.With(f.request, f.stage, f.take), f.unsettled(), f.report)
 		cancel()
 		f.left, f.again = f.again, nil
 	}
@@ -71,33 +71,43 @@ func (f *flight[W]) unsettled() []W {
 	return ws
 }
 
-// beginRequest sets f.end, and returns the context of the next request.
-func (f *flight[W]) beginRequest() (context.Context, context.CancelFunc) {
-	l := f.lane
-	first, last := l.inside.Deadlines(f.left)
-	deadline := first
-	if f.isIrrevocable() {
-		deadline = last
-	}
+// beginRequest sets f.request and f.end. Call the result when the request is over.
+func (f *flight[W]) beginRequest() context.CancelFunc {
+	db := &f.lane.db
+	first, last := f.lane.inside.Deadlines(f.left)
 	// The grace is half of the batcher's, so the engine's verdict comes before the write is overdue.
-	deadline = deadline.Add(min(l.db.limit/20, 125*time.Millisecond))
+	grace := min(db.limit/20, 125*time.Millisecond)
+	first, last = first.Add(grace), last.Add(grace)
 
-	f.end = time.Now().Add(l.db.limit)
-	if !deadline.Before(f.end) {
-		return f.ctx, func() {} // The synchronous store enforces its limit itself.
+	f.request, f.end = f.ctx, time.Now().Add(db.limit)
+	goesStraightToCluster := db.isCluster && f.stage.State == heldup.First
+	switch {
+	case !first.Before(f.end):
+		return func() {} // The synchronous store enforces its limit itself.
+	case f.isUncertain:
+		return f.endBy(last)
+	case !goesStraightToCluster || db.trouble() != nil:
+		return f.endBy(first)
 	}
-	f.end = deadline
-	return context.WithDeadlineCause(f.ctx, deadline, errWriteOverdue)
+	cancel := f.endBy(last)
+	timer := time.AfterFunc(time.Until(first), func() {
+		if isOutage := db.trouble() != nil; isOutage {
+			cancel()
+		}
+	})
+	return func() {
+		timer.Stop()
+		cancel()
+	}
 }
 
-// isIrrevocable reports whether interrupting the next request would leave its outcome unknown.
-func (f *flight[W]) isIrrevocable() bool {
-	l := f.lane
-	if f.isUncertain {
-		return true
+// endBy gives the current request a deadline.
+func (f *flight[W]) endBy(deadline time.Time) (cancel context.CancelFunc) {
+	if deadline.Before(f.end) {
+		f.end = deadline
 	}
-	goesStraightToCluster := nature.IsReplicated(l.db.traits) && f.stage.State == heldup.First
-	return goesStraightToCluster && !l.isCutOff.Load() && l.db.trouble() == nil
+	f.request, cancel = context.WithDeadlineCause(f.ctx, f.end, errWriteOverdue)
+	return cancel
 }
 
 // report takes the verdict on a write of the current request.
@@ -110,18 +120,17 @@ func (f *flight[W]) report(i int, err error) {
 		if engine.OutcomeOf(err) == engine.NotApplied {
 			err = notApplied(t.Item.op, batcher.ErrClosed)
 		}
-	default:
-		isUnknown := errors.Is(err, engine.ErrOutcomeUnknown)
-		l.isCutOff.Store(!isUnknown)
-		if wasInterrupted := !time.Now().Before(f.end); wasInterrupted {
-			l.inside.Missed()
-			if l.inside.HasTime(t) {
-				f.again = append(f.again, t)
-				f.isUncertain = f.isUncertain || isUnknown
-				return
-			}
+	case f.request.Err() != nil || !time.Now().Before(f.end):
+		l.inside.Missed()
+		if l.inside.HasTime(t) {
+			f.again = append(f.again, t)
+			f.isUncertain = f.isUncertain || errors.Is(err, engine.ErrOutcomeUnknown)
+			return
 		}
-		l.inside.Unanswered(t)
+		err = t.Item.timedOut(err)
+	}
+	if err != nil && engine.HeldUp(err) {
+		l.inside.HeldUp(t)
 	}
 	if f.told == 0 {
 		f.told = l.told.Add(1)
@@ -131,6 +140,18 @@ func (f *flight[W]) report(i int, err error) {
 	t.Item.settle(err)
 }
 
+// timedOut returns the error of a write whose request was interrupted. If the flight has cancelled
+// the request, the engine's error does not say that the time limit was the reason.
+func (s *sending[W]) timedOut(err error) error {
+	switch {
+	case !errors.Is(err, context.Canceled):
+		return err
+	case errors.Is(err, engine.ErrNotApplied):
+		return notApplied(s.op, s.lane.trouble.expired())
+	}
+	return s.pending(errWriteOverdue)
+}
+
 // noteAnswer tells the lane that its queue moves.
 func (f *flight[W]) noteAnswer() {
 	if f.wasAnswered {
@@ -138,7 +159,6 @@ func (f *flight[W]) noteAnswer() {
 	}
 	f.wasAnswered = true
 	l := f.lane
-	l.isCutOff.Store(false)
 	if isBackedUp := l.inside.Answered(f.batch); isBackedUp {
 		l.warning.warn("writes", l.inside.Backlog())
 	}

@@ -31,7 +31,7 @@ func NewLog(ws *workspace.Store, opts ...Option) (*Log, error) {
 	if err != nil {
 		return nil, err
 	}
-	db := database{traits: ws.Traits(), limit: ws.TimeLimit(), isStrict: *hidden.Of(ws), trouble: troubleOf(ws.Engine())}
+	db := newDatabase(ws.Engine(), ws.TimeLimit(), *hidden.Of(ws))
 	appends, err := newWrites(o, db, cmp.Or(o.writeInFlight, 1), writer[*workspace.Append]{
 		apply: ws.Apply,
 		id: func(a *workspace.Append) string {

@@ -166,11 +166,16 @@ func TestPartsOfABatchOutlastTheLimit(t *testing.T) {
 	})
 }
 
+// reachableEngine reports that requests get through to the database.
+type reachableEngine struct{ *fakeEngine }
+
+func (reachableEngine) Trouble() error { return nil }
+
 func TestRequestToAClusterOutlastsItsOldestWrite(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
 		f := newFake(t)
 		f.traits.Replicated = true
-		s := openWithLimit(t, f, 10*time.Second)
+		s := openWithLimit(t, reachableEngine{f}, 10*time.Second)
 		f.setScript(func(ctx context.Context, _ *request) error { return spend(ctx, 6*time.Second, engine.Unknown) })
 		start := time.Now()
 		s.Save(t.Context(), execution("first"))

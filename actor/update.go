@@ -55,8 +55,9 @@ type update struct {
 	conflict error       // the latest; written only while the update is not queued
 
 	// guarded by the lock of updates
-	number int  // its position among the execution's updates
-	queued bool // it waits for its turn, and can still be cancelled
+	firstConflict time.Time // zero if there was none
+	number        int       // its position among the execution's updates
+	queued        bool      // it waits for its turn, and can still be cancelled
 }
 
 // leave takes u off the queue, and reports whether it was queued. If so, the caller must settle it.

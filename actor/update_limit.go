@@ -9,7 +9,8 @@ import (
 
 // An update follows the same rule as other operations (see package overload), but it waits in three
 // queues: behind earlier updates of its execution, for its load, and for its commit. Waiting in any
-// of them does not use up the default time limit while that queue moves. Conflicts do use it up.
+// of them does not use up the default time limit while that queue moves.
+// After a conflict the limit always runs, because a long queue makes further conflicts likely.
 
 // updateClock tells when the time limit of an execution's updates last began. It is guarded by the
 // lock of updates.
@@ -65,6 +66,9 @@ func (o *owner) keepIfInTime(u *update) bool {
 		if later := o.clock.read(); later.After(began) {
 			began = later
 		}
+	}
+	if u.conflict != nil && u.firstConflict.Before(began) {
+		began = u.firstConflict
 	}
 	left := o.all.db.limit - time.Since(began)
 	if left <= 0 {

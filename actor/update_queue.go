@@ -155,6 +155,9 @@ func (o *owner) again(conflict error) {
 	o.all.mu.Lock()
 	for _, t := range o.group.turns {
 		t.u.conflict = conflict
+		if conflict != nil && t.u.firstConflict.IsZero() {
+			t.u.firstConflict = time.Now()
+		}
 		if closed || !o.keepIfInTime(t.u) {
 			late = append(late, t.u)
 		} else {

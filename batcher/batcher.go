@@ -102,7 +102,7 @@ type Ticket[T any] struct {
 	isFollower    bool // in flight with the item before it: see chain.go
 	overdue       bool
 	detached      bool
-	isHeldUp      bool          // an earlier item of its key did not get through: see holdUpSuccessors
+	isHeldUp      bool          // an earlier item of its key is stuck: see holdUpSuccessors
 	isQueuedAside bool          // detached, but only waiting for its turn
 	deadline      time.Time     // one limit after its acceptance
 	extension     time.Duration // of the deadline: see extend

@@ -17,6 +17,7 @@ type flight[T any] struct {
 	late   bool // takes much longer than usual: see gate.go
 	took   time.Duration
 
+	isPaced bool             // the pace has limited its size
 	request overload.Request // for the pace, if the batcher has a policy
 
 	coming bool // queued is set
@@ -133,13 +134,13 @@ func (b *Batcher[T]) settle(f *flight[T], alive bool) {
 	}
 	f.took = took
 	b.classes[f.class].measure(len(f.batch), f.took)
-	if b.policy != nil {
-		b.adjustPace(f)
-	}
 	for _, t := range f.batch {
 		if !t.detached {
 			b.remove(t)
 		}
+	}
+	if b.policy != nil {
+		b.adjustPace(f)
 	}
 	b.gathered() // items whose key was in flight are ready now
 	b.reserve(f)

@@ -1,6 +1,10 @@
 package batcher
 
-import "time"
+import (
+	"time"
+
+	"github.com/quorate/quorate/internal/base/overload"
+)
 
 // One timer enforces Config.Limit. Pending items are listed in the order of their acceptance, so
 // only those at the front of that list can have run out of time.
@@ -60,7 +64,9 @@ func (b *Batcher[T]) expire() {
 			dropped = append(dropped, t)
 		default:
 			b.noteMiss(now)
-			b.holdUpSuccessors(t)
+			if isStuck := t.detached || b.answered.Sub(t.Deadline()) > overload.LongWait; isStuck {
+				b.holdUpSuccessors(t)
+			}
 			if end := t.Deadline().Add(b.grace()); end.After(now) {
 				next = earlier(next, end)
 			} else if !t.overdue {

@@ -40,11 +40,10 @@ func (b *Batcher[T]) extend(t *Ticket[T]) {
 	}
 }
 
-// holdUpSuccessors is called for an item in flight that has not got through. If others have, the
-// cause lies with its key, such as a locked row. The items behind it then keep their original
-// limit. Otherwise each of them would wait for a whole limit in turn.
+// holdUpSuccessors is called for an item in flight that is stuck, for example at a locked row. The
+// items behind it keep their original limit. Otherwise each of them would wait for a whole limit in turn.
 func (b *Batcher[T]) holdUpSuccessors(t *Ticket[T]) {
-	if !b.answered.After(b.limitBegan(t)) {
+	if b.policy == nil {
 		return
 	}
 	for s := b.keys[t.Key]; s != nil && s.state == blocked && !s.isHeldUp; s = s.links[byKey].prev {
@@ -127,13 +126,7 @@ func (b *Batcher[T]) loadOf(kind int) (flights int, load float64) {
 // describe records what the pace needs to know about a flight that has just begun.
 func (b *Batcher[T]) describe(f *flight[T]) {
 	_, load := b.loadOf(f.class)
-	if f.request.WasPaced {
-		// Large flights from before the window shrank must not make it grow again.
-		load = min(load, b.classes[f.class].pace.Window())
-	}
-	f.request.Start = f.start
-	f.request.Load = load
-	f.request.Budget = b.budgetOf(f)
+	f.request = overload.Request{Start: f.start, Load: load, Window: b.classes[f.class].pace.Window(), Budget: b.budgetOf(f)}
 }
 
 // budgetOf returns the time that the items of a flight have. Under overload it is their mean, so
@@ -149,11 +142,25 @@ func (b *Batcher[T]) budgetOf(f *flight[T]) time.Duration {
 	return sum / time.Duration(len(f.batch))
 }
 
-// adjustPace is called when a flight has ended.
+// adjustPace is called when a flight has ended, and its items are no longer pending.
 func (b *Batcher[T]) adjustPace(f *flight[T]) {
+	pace := &b.classes[f.class].pace
 	// An outage says nothing about the speed of the database.
 	if f.request.WasAnswered || b.policy.Trouble() == nil {
 		f.request.Took = f.took
-		b.classes[f.class].pace.Observe(f.request)
+		f.request.IsPressed = f.isPaced && (b.isOverloaded(f.start) || b.holdsBurst())
+		pace.Observe(f.request)
 	}
+	if b.age.len == 0 {
+		pace.Relax()
+	}
+}
+
+// holdsBurst reports whether more than a full batch is queued, including items that wait for their key.
+func (b *Batcher[T]) holdsBurst() bool {
+	bytes := b.age.bytes
+	for _, f := range b.flights {
+		bytes -= f.bytes
+	}
+	return b.age.len-b.flying-b.apart > b.cfg.MaxItems || bytes > b.cfg.MaxBytes
 }

@@ -56,8 +56,8 @@ func (h holder[T]) Answered(batch []*Ticket[T]) (isBackedUp bool) {
 	return b.backlog.Delay > overload.LongWait && now.Sub(b.movingSince) > overload.LongWait
 }
 
-// Unanswered records that an item in flight has failed without getting through.
-func (h holder[T]) Unanswered(t *Ticket[T]) {
+// HeldUp records that an item in flight has failed because of a lock or a slow statement.
+func (h holder[T]) HeldUp(t *Ticket[T]) {
 	h.b.mu.Lock()
 	defer h.b.mu.Unlock()
 	h.b.holdUpSuccessors(t)

@@ -1,10 +1,6 @@
 package batcher
 
-import (
-	"time"
-
-	"github.com/quorate/quorate/internal/base/overload"
-)
+import "time"
 
 // draft is a batch that is being formed.
 type draft[T any] struct {
@@ -53,8 +49,8 @@ func (b *Batcher[T]) takeFrom(f *flight[T], kind int) bool {
 	c := &b.classes[kind]
 	oldest := c.queue.head
 	d := draft[T]{now: time.Now(), maxItems: b.cfg.MaxItems, maxBytes: b.cfg.MaxBytes, items: f.batch[:0]}
-	f.request = overload.Request{WasPaced: b.shouldPace(oldest, d.now)}
-	if f.request.WasPaced {
+	f.isPaced = b.shouldPace(oldest, d.now)
+	if f.isPaced {
 		d.shrink(c.pace.Share(b.loadOf(kind)))
 	}
 

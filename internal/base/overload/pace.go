@@ -12,11 +12,12 @@ import "time"
 //
 // A load is an amount of work in flight, measured in full batches.
 type Pace struct {
-	window    float64 // the load that all requests together may have
-	maxWindow float64
-	restarted time.Time     // when window was last set to smallestWindow
-	quickest  time.Duration // of the answered requests since then; zero if there was none
-	slowest   time.Duration // of the recent requests
+	window      float64 // the load that all requests together may have
+	firstWindow float64 // while nothing is known of the database
+	maxWindow   float64
+	restarted   time.Time     // when window was last set to smallestWindow
+	quickest    time.Duration // of the answered requests since then; zero if there was none
+	slowest     time.Duration // of the recent requests
 }
 
 const (
@@ -27,15 +28,19 @@ const (
 	minBudget = 200 * time.Millisecond
 	// smallestWindow is 16 operations with the default batch size.
 	smallestWindow = 1.0 / 64
-	// firstWindow is how many operations may be in flight before anything is known of the database.
-	firstWindow = 1024
+	// firstOperations is the size of the first window.
+	firstOperations = 1024
 )
 
 // NewPace returns the pace of a queue with the given batch size and number of concurrent requests.
 func NewPace(maxBatch, maxRequests int) Pace {
 	maxWindow := float64(maxRequests)
-	return Pace{window: min(maxWindow, firstWindow/float64(maxBatch)), maxWindow: maxWindow}
+	first := min(maxWindow, firstOperations/float64(maxBatch))
+	return Pace{window: first, firstWindow: first, maxWindow: maxWindow}
 }
+
+// Relax ends the effect of past slow requests, so that they do not delay the next burst.
+func (p *Pace) Relax() { p.window = max(p.window, p.firstWindow) }
 
 // Share returns the fraction of a full batch that may be sent beside other requests with the given
 // total load. It divides the window evenly, so that requests overlap.
@@ -56,8 +61,11 @@ type Request struct {
 	Budget time.Duration
 	// Load is that of all requests in flight once it was sent.
 	Load float64
-	// WasPaced is set if [Pace.Share] limited its size.
-	WasPaced bool
+	// Window is what [Pace.Window] returned then.
+	Window float64
+	// IsPressed is set if the queue is overloaded, or holds a burst that can wait. Otherwise the
+	// database keeps up however slow its requests are, and smaller batches could only do harm.
+	IsPressed bool
 	// WasAnswered is set if the database answered it.
 	WasAnswered bool
 }
@@ -78,13 +86,18 @@ func (p *Pace) Observe(r Request) {
 	target := p.quickest + max(p.quickest, allowance)
 	wasGivenUp := !r.WasAnswered && took > 2*allowance
 	isTooSlow := took > 2*target || wasGivenUp
+	isSlowAtAnySize := r.WasAnswered && r.Load <= smallestWindow && took > MaxBudget/2
 	switch {
-	case isTooSlow && r.WasPaced:
+	case isSlowAtAnySize:
+		p.quickest = took
+		p.Relax()
+	case isTooSlow && r.IsPressed:
 		p.window = smallestWindow
 		p.restarted = r.Start.Add(r.Took)
 		p.quickest = 0
 	case r.WasAnswered:
-		affordable := r.Load * float64(target) / float64(took)
+		// The load can include large requests from before the restart, which must not undo it.
+		affordable := min(r.Load, r.Window) * float64(target) / float64(took)
 		p.window = min(p.maxWindow, max(p.window, affordable))
 	}
 }

@@ -22,7 +22,7 @@ func TestPaceFollowsTheDatabase(t *testing.T) {
 	} {
 		for range 20 {
 			took := database.fixed + time.Duration(p.Share(0, 0)*float64(database.fullBatch))
-			p.Observe(Request{Start: now, Took: took, Budget: MaxBudget, Load: p.Share(0, 0), WasPaced: true, WasAnswered: true})
+			p.Observe(Request{Start: now, Took: took, Budget: MaxBudget, Load: p.Share(0, 0), Window: p.Window(), IsPressed: true, WasAnswered: true})
 			now = now.Add(took)
 		}
 		if p.Share(0, 0) < database.least || p.Share(0, 0) > database.most {

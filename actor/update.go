@@ -23,9 +23,9 @@ type UpdateFuture = Future[store.Committed]
 // update fails with [store.ErrGone].
 //
 // Stores take turns on a busy execution. A store that has updated an execution for over a second, with no gap of
-// 80 ms, pauses those updates for 280 ms every two seconds so that other processes can commit. After a recent conflict
-// it pauses twice as long. The pause is at most half of the time limit, and half of the time until the latest
-// committed update's deadline.
+// 80 ms (5 ms on SQLite), pauses those updates for 280 ms every two seconds so that other processes can commit. After
+// a recent conflict it pauses twice as long. The pause is at most half of the time limit, and half of the time until a
+// waiting update's deadline.
 //
 // The function passed to Update runs on one of the store's goroutines. It may run several times, so it must not
 // keep state between calls. It must return quickly, and must not wait for another update of the same execution. If it

@@ -25,9 +25,11 @@ type owner struct {
 	pause *backoff.ExponentialBackOff // the delay after a conflict
 
 	// guarded by the lock of updates
-	clock    updateClock
-	queue    []*update
-	admitted int
+	clock      updateClock
+	queue      []*update
+	admitted   int
+	pauseEnds  time.Time // of the latest pause for rivals
+	pauseTimer *time.Timer
 
 	state   *store.Execution // what the next group builds on, or nil if it must be loaded
 	asOf    int              // the number of the last update admitted before state was read or committed

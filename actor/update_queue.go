@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/batcher"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store"
 )
@@ -29,6 +30,7 @@ type updates struct {
 func newUpdates(c *core, o *options) *updates {
 	all := &updates{c: c, db: c.commits.db, room: make(chan struct{}, o.maxPending), failures: c.commits.failures, byID: make(map[string]*owner)}
 	all.ctx, all.giveUp = context.WithCancelCause(context.Background())
+	all.streaks.isEmbedded = nature.IsEmbedded(all.db.traits)
 	return all
 }
 
@@ -75,6 +77,7 @@ func (all *updates) admit(u *update, try bool) error {
 	u.admitted = time.Now()
 	u.timer = time.AfterFunc(all.db.limit+all.grace(), func() { o.expire(u) })
 	o.queue = append(o.queue, u)
+	o.shortenPauseFor(u)
 	return nil
 }
 

@@ -29,7 +29,9 @@ const (
 	rivalMemory = 3 * turnPeriod
 
 	// A streak ends when the store leaves the execution alone for streakGap, since rivals can use such gaps.
-	streakGap = 80 * time.Millisecond
+	// No rival is far from an embedded database, so much shorter gaps suffice there.
+	streakGap         = 80 * time.Millisecond
+	embeddedStreakGap = 5 * time.Millisecond
 
 	// An execution is busy once a streak has reached both bounds, so neither a burst nor one slow commit causes a pause.
 	busyAfter   = 1250 * time.Millisecond
@@ -83,6 +85,8 @@ func inSamePeriod(a, b time.Time) bool {
 // streaks remembers each execution's streak between commits. An owner cannot do that, because it ends whenever its
 // queue is empty for a moment. The zero value is ready to use.
 type streaks struct {
+	isEmbedded bool
+
 	mu sync.Mutex
 	// Streaks that have ended are forgotten a whole map at a time.
 	newer, older map[string]streak
@@ -97,7 +101,11 @@ func (all *streaks) resume(id string, now time.Time) streak {
 	if !found {
 		s, found = all.older[id]
 	}
-	if !found || now.Sub(s.idleSince) >= streakGap {
+	gap := streakGap
+	if all.isEmbedded {
+		gap = embeddedStreakGap
+	}
+	if !found || now.Sub(s.idleSince) >= gap {
 		return streak{began: now}
 	}
 	return s
@@ -124,18 +132,31 @@ func (o *owner) giveWay() {
 	if pause == 0 {
 		return
 	}
+	pause = min(pause, o.all.db.limit/2)
+	o.all.mu.Lock()
+	o.pauseEnds = time.Now().Add(pause)
+	o.pauseTimer = time.NewTimer(pause)
+	for _, u := range o.queue {
+		o.shortenPauseFor(u)
+	}
+	o.all.mu.Unlock()
 	select {
-	case <-time.After(min(pause, o.longestPause(newest))):
+	case <-o.pauseTimer.C:
 	case <-o.all.c.closing:
 	}
 }
 
-// longestPause keeps a pause from making updates miss a short time limit or deadline. The updates that the pause will
-// delay may not have arrived yet, so the newest committed one stands in for them.
-func (o *owner) longestPause(newest *update) time.Duration {
-	allowed := o.all.c.st.TimeLimit()
-	if deadline, ok := newest.ctx.Deadline(); ok && time.Now().Before(deadline) {
-		allowed = min(allowed, time.Until(deadline))
+// shortenPauseFor keeps a pause from taking more than half of the time that u's caller has left. It is called with the
+// lock of updates held.
+func (o *owner) shortenPauseFor(u *update) {
+	deadline, hasDeadline := u.ctx.Deadline()
+	if !hasDeadline {
+		return
 	}
-	return allowed / 2
+	now := time.Now()
+	allowed := deadline.Sub(now) / 2
+	if end := now.Add(allowed); allowed > 0 && end.Before(o.pauseEnds) {
+		o.pauseEnds = end
+		o.pauseTimer.Reset(allowed)
+	}
 }

@@ -237,3 +237,37 @@ func TestEndedStreaksAreForgotten(t *testing.T) {
 		t.Errorf("%d streaks are kept", kept)
 	}
 }
+
+func TestMostlyIdleEmbeddedExecutionHasNoPause(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		f := newFake(t)
+		f.traits.Embedded = true
+		s := storeAt(t, f, time.Millisecond)
+		defer mustClose(t, s)
+		create(t, s, "a")
+		for range 100 {
+			start := time.Now()
+			await(t, s.Update(t.Context(), "a", countAlone))
+			if took := time.Since(start); took > 10*time.Millisecond {
+				t.Fatalf("an update took %v", took)
+			}
+			pass(50 * time.Millisecond)
+		}
+	})
+}
+
+func TestShortDeadlineShortensAPause(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		s := storeAt(t, newFake(t), 10*time.Millisecond)
+		defer mustClose(t, s)
+		create(t, s, "a")
+		for i := range 400 {
+			timeout := []time.Duration{time.Minute, time.Minute, 100 * time.Millisecond}[i%3]
+			ctx, cancel := context.WithTimeout(t.Context(), timeout)
+			if _, err := s.Update(ctx, "a", countAlone).Await(ctx); err != nil {
+				t.Error(err)
+			}
+			cancel()
+		}
+	})
+}

@@ -88,7 +88,10 @@ func (r *goodputReport) chart(w io.Writer) error {
 	chart := goodputChart{
 		Width:     20 + goodputPitch*max(2, len(r.curves)),
 		PlotWidth: goodputWidth,
-		Note:      fmt.Sprintf("%s. Deadline: %v. Dots are medians of %d rounds, and bars their range.", where, callerDeadline, r.cfg.rounds),
+		Note:      fmt.Sprintf("%s. Deadline: %v.", where, callerDeadline),
+	}
+	if r.cfg.rounds > 1 {
+		chart.Note += fmt.Sprintf(" Dots are medians of %d rounds, and bars show their range.", r.cfg.rounds)
 	}
 	scale := r.scale()
 	for _, offered := range offeredLoads {

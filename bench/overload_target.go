@@ -17,6 +17,9 @@ import (
 // asyncCallerFactor multiplies -callers for the asynchronous store, which reaches its capacity only with full batches.
 const asyncCallerFactor = 16
 
+// The capacity is the best of capacityRuns, because one stall of the nodes would otherwise lower every offered load.
+const capacityRuns = 3
+
 // overloadTarget is one mode at one of the overload workloads.
 type overloadTarget struct {
 	*deployment
@@ -93,10 +96,18 @@ func (t *overloadTarget) capacity(ctx context.Context) (float64, error) {
 		return 0, err
 	}
 	runtime.GC()
-	// Results arrive in large batches, which a short window would miscount. So the whole run counts, to its last result.
-	began := time.Now()
-	r, err := runFor(ctx, slices.Repeat([]step{{1, t.operate}}, callers), cfg.warmup/2, cfg.window())
-	return float64(r.allOps) / time.Since(began).Seconds(), err
+	steps := slices.Repeat([]step{{1, t.operate}}, callers)
+	best := 0.0
+	for range capacityRuns {
+		// Results arrive in large batches, which a short window would miscount. So a run counts up to its last result.
+		began := time.Now()
+		r, err := runFor(ctx, steps, 0, cfg.window()/2)
+		if err != nil {
+			return 0, err
+		}
+		best = max(best, float64(r.allOps)/time.Since(began).Seconds())
+	}
+	return best, nil
 }
 
 func (t *overloadTarget) offer(ctx context.Context, offered, capacity float64) (goodputPoint, error) {

@@ -16,13 +16,33 @@
 // take turns, so that background load affects them equally. Compare ratios within one
 // run, not numbers of different runs or machines.
 //
-// Some operations are shapes: they have no modes, and measure how the cost of a fleet
-// grows. See docs/benchmarks.md.
+// On PostgreSQL, do not measure the modes sync and sync-pool in one run. sync-pool opens so many
+// connections that the default pool, which sync uses, shrinks to leave room on the server.
 //
 // With -engine rqlite and no -url, a cluster of three real nodes is started if
 // there is an rqlited binary on PATH or in the environment variable RQLITED, and
 // one of simulated nodes otherwise. A database given by -db or -url is filled and
 // not cleaned up: use one that you can throw away.
+//
+// # Shapes
+//
+// Some operations are shapes: they have no modes, and measure how the cost of a fleet grows. They
+// cannot be combined with other operations, -engine null, -db, or the -url of an rqlite cluster.
+//
+//   - crowd needs a PostgreSQL server that allows 200 connections.
+//   - skew reports the mean of its rounds instead of the median.
+//   - steady includes the cost of deleting Once keys, which age by 30 hours in each twentieth of -duration.
+//
+// Shapes report costs per event, child, step or idle second, summed over all processes:
+//
+//   - cpu_us, server_cpu_us: total CPU time, and the database server's share. Server CPU can be measured
+//     only for a local server on Linux, and the report says whether it was. Windows reports no CPU time.
+//   - requests, writes, bytes_written: all requests, write requests, and the size of the writes' parameters.
+//   - rows_read, events_read: rows returned by queries, and how many of those rows were events.
+//   - rows_scanned, connections: inbox rows that PostgreSQL fetched, and its total client connections,
+//     including the benchmark's own.
+//   - pickup_p50_ms, pickup_p99_ms: the time from sending an event to the start of its handler.
+//   - peak_mb: a worker process's peak resident memory on Linux, and elsewhere the memory mapped by the Go runtime.
 //
 // # Scripts for release 0.1
 //

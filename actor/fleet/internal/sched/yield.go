@@ -50,7 +50,7 @@ func (c *Core) mayYield(t *Task, size int) bool {
 	// A definition's own bound and its limits count whole turns, and a trial watches one.
 	countsWholeTurn := d.Workers > 0 || len(t.loans) > 0 || t.OnTrial
 	workersAreScarce := 2*c.workers >= c.capacity()
-	hasRoom := c.yields < c.cfg.Commits && c.yieldedBytes+size <= c.cfg.Bytes
+	hasRoom := c.yields < c.cfg.Commits && c.yieldedBytes+size <= c.cfg.StageBytes
 	if countsWholeTurn || t.hasNews || !workersAreScarce || !hasRoom {
 		return false
 	}

@@ -300,7 +300,10 @@ func (c connection) logRows(q store.InboxQuery, rows []store.InboxEntry, err err
 
 // Poll is mostly one request, whose rows are read when the probe has ended.
 func (c connection) Poll(question *feed.Question, q store.InboxQuery) (page feed.Page, err error) {
-	if c.p.w.oneIn(4) {
+	if c.p.w.hasLargeEvents {
+		q.Limit = 1 + c.p.w.rand.IntN(2)
+	}
+	if q.Delayed || c.p.w.oneIn(4) {
 		return feed.PollApart(c, question, q)
 	}
 	err = c.request(nil, func(d *database) error {

@@ -184,6 +184,9 @@ func (t *task) Begin() (ok bool) {
 }
 
 func (t *task) Returned() {
+	if t.w.hasLargeEvents {
+		t.StateBytes, t.CommitBytes = t.w.rand.IntN(1500), t.w.rand.IntN(1500)
+	}
 	t.p.input(func() { t.p.core.Returned(t.Task, t.calls) })
 	for t.inChore {
 		t.worker.sleep(5 * time.Millisecond)

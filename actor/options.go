@@ -45,6 +45,10 @@ func WithMaxPending(operations, bytes int) Option {
 // WithInFlight limits the number of concurrent database requests for writes and for reads. A lower limit
 // leads to larger batches. Zero selects a default that suits the engine. With that default, small batches of
 // writes to a low-latency rqlite cluster are sent one at a time.
+//
+// If rqlite or PostgreSQL refuses a batch, its parts are resent concurrently, outside this limit, so commits
+// of different executions may be reordered. With a limit of 1 for writes, they are resent one at a time. On
+// PostgreSQL, writes that wait for a lock, are slow or have their own transaction never count against the limit.
 func WithInFlight(writes, reads int) Option {
 	return func(o *options) { o.writeInFlight, o.readInFlight = writes, reads }
 }
@@ -55,8 +59,8 @@ func WithInFlight(writes, reads int) Option {
 // The failure callback's context has the values of the write's context, and is never cancelled. The callback may be
 // called concurrently. It must return quickly, because it delays other writes, and it must not close the store.
 //
-// With or without WithOnFailure, a failed write is logged if no caller has read the error from its future. The store
-// logs one summary line per 10 seconds, and one when it closes.
+// With or without WithOnFailure, a failed write is logged if no caller has read the error from its future after 10
+// to 20 seconds. The store logs one summary line per 10 seconds, and one when it closes.
 func WithOnFailure(f func(ctx context.Context, failure Failure)) Option {
 	return func(o *options) { o.onFailure = f }
 }

@@ -107,10 +107,7 @@ func TestEventsBehindSuspendedExecutionsTakeLittleMemory(t *testing.T) {
 // passed are rows that polls have left behind, so that only sweeps find them.
 type passed struct{ rows }
 
-func (p passed) Poll(question *feed.Question, q store.InboxQuery) (feed.Page, error) {
-	if q.Delayed {
-		return p.rows.Poll(question, q)
-	}
+func (passed) Poll(question *feed.Question, q store.InboxQuery) (feed.Page, error) {
 	return feed.PollApart(rows(nil), question, q)
 }
 

@@ -31,7 +31,6 @@ func (c *Core) Yield(t *Task, size int) {
 	if t.right == revoked || t.mailbox.state != running {
 		return
 	}
-	c.cpu.leave(t.mailbox)
 	d := t.Slot.def
 	if !t.stepping.IsZero() {
 		d.turnover.add(c.now, t.stepping)
@@ -49,8 +48,8 @@ func (c *Core) mayYield(t *Task, size int) bool {
 	d := t.Slot.def
 	// A definition's own bound and its limits count whole turns, and a trial watches one.
 	countsWholeTurn := d.Workers > 0 || len(t.loans) > 0 || t.OnTrial
-	workersAreScarce := 2*c.workers >= c.capacity()
-	hasRoom := c.yields < c.cfg.Commits && c.yieldedBytes+size <= c.cfg.StageBytes
+	workersAreScarce := 2*c.workers >= c.cfg.Workers
+	hasRoom := c.yields < c.cfg.Commits && c.yieldedBytes+size <= c.cfg.Bytes
 	if countsWholeTurn || t.hasNews || !workersAreScarce || !hasRoom {
 		return false
 	}
@@ -61,7 +60,7 @@ func (c *Core) mayYield(t *Task, size int) bool {
 func (c *Core) Resume(t *Task) (waits bool) {
 	if t.right == revoked || t.mailbox.state != yielded {
 		t.stepping = c.now
-		return c.AwaitCPU(t)
+		return false
 	}
 	t.giveUpAt = c.now.Add(resumePatience)
 	c.enter(t.mailbox, resuming)
@@ -74,9 +73,7 @@ func (c *Core) proceed(t *Task) {
 	t.stepping = c.now
 	c.enter(t.mailbox, running)
 	c.supervise(t)
-	if !c.AwaitCPU(t) {
-		c.emit(Effect{Action: Proceed, Task: t})
-	}
+	c.emit(Effect{Action: Proceed, Task: t})
 }
 
 // mustStayIdle reports whether a resuming task is to start no step, whatever workers there are.

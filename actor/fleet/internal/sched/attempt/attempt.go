@@ -119,7 +119,7 @@ func (a *Attempt) Run() {
 		return
 	}
 	if !a.Host.Begin() {
-		a.result.Hold = sched.Locked // the slot is about to go, or the process is short of CPU
+		a.result.Hold = sched.Locked // the slot is about to go
 		return
 	}
 	a.ran = true

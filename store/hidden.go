@@ -129,35 +129,18 @@ func (j *journalWrite) Set(rows []plan.JournalRow, needs *InboxEntry) {
 	}
 }
 
-// polled is what Poll returns.
-type polled struct {
-	Before  []engine.Result
-	Entries []InboxEntry
-	// Unstored has the numbers of the entries whose executions are not stored.
-	Unstored []int64
-}
-
-// Poll is Inbox behind other statements, in one request. The query has slots and a limit.
+// Poll is Inbox behind other statements, for a page that is bounded in bytes: see inbox_page.go. The query has a limit,
+// and no empty list. If more rows may follow, there is at least one entry from which to continue.
 func (b bridge) Poll(ctx context.Context, before []engine.Statement, q InboxQuery) (polled, error) {
-	sql, args := b.s.inboxSQL(q, `,(SELECT 1 FROM executions x WHERE x.id={id} LIMIT 1) AS is_stored`)
-	read := engine.Statement{Name: "inbox", SQL: sql, Args: append(args, engine.Int(int64(q.Limit)))}
-	results, err := b.s.queryBehind(ctx, inboxEvents, q.Limit, before, []engine.Statement{read})
-	if err != nil {
-		return polled{}, fmt.Errorf("inbox: %w", err)
-	}
-	rows := &results[len(before)]
-	isStored, err := columns(rows, "is_stored")
-	if err != nil {
-		return polled{}, err
-	}
-	p := polled{Before: results[:len(before)]}
-	p.Entries, err = entriesIn(rows, false)
-	for i := range p.Entries {
-		if rows.Row(i)[isStored[0]].IsNull() {
-			p.Unstored = append(p.Unstored, p.Entries[i].Seq)
+	for {
+		p, err := b.s.readPage(ctx, before, q)
+		if err != nil {
+			return polled{}, fmt.Errorf("inbox: %w", err)
+		}
+		if len(p.Entries) > 0 || !p.More {
+			return p, nil
 		}
 	}
-	return p, err
 }
 
 // Counts is Count for several queries, in one request.

@@ -59,6 +59,17 @@ func traceEntries(id string) *largeColumn {
 	return &largeColumn{expr: "entry", name: "entry", from: "trace WHERE execution_id=? AND", key: "idx", args: []engine.Value{engine.Text(id)}}
 }
 
+// upTo returns SQL that selects the column's values up to a size, and the sizes of the others as "withheld".
+func (c *largeColumn) upTo(size int64) string {
+	return fmt.Sprintf("CASE WHEN octet_length(%[1]s)<=%[2]d THEN %[1]s END AS %[3]s,"+
+		"CASE WHEN octet_length(%[1]s)>%[2]d THEN octet_length(%[1]s) END AS withheld", c.expr, size, c.name)
+}
+
+// replaceIn returns a query that selects something else in place of the column.
+func (c *largeColumn) replaceIn(sql, selected string) string {
+	return strings.Replace(sql, c.expr+" AS "+c.name, selected, 1)
+}
+
 // querySmall is query for about so many rows. It withholds values of col that are larger than
 // their share of a request: see withheldSize.
 func (s *Store) querySmall(ctx context.Context, col *largeColumn, rows int, stmts []engine.Statement) ([]engine.Result, error) {
@@ -66,11 +77,10 @@ func (s *Store) querySmall(ctx context.Context, col *largeColumn, rows int, stmt
 		return s.query(ctx, Linearizable, stmts)
 	}
 	share := s.large.request / int64(min(max(rows, 16), 4096))
-	selected := fmt.Sprintf("CASE WHEN octet_length(%[1]s)<=%[2]d THEN %[1]s END AS %[3]s,"+
-		"CASE WHEN octet_length(%[1]s)>%[2]d THEN octet_length(%[1]s) END AS withheld", col.expr, share, col.name)
+	selected := col.upTo(share)
 	bounded := slices.Clone(stmts)
 	for i := range bounded {
-		bounded[i].SQL = strings.Replace(stmts[i].SQL, col.expr+" AS "+col.name, selected, 1)
+		bounded[i].SQL = col.replaceIn(stmts[i].SQL, selected)
 	}
 	results, err := s.query(ctx, Linearizable, bounded)
 	if refused, ok := errors.AsType[*engine.StatementError](err); ok && strings.Contains(refused.Message, "no such function: octet_length") {
@@ -123,13 +133,7 @@ func (l *largeReads) cut(values []largeValue) (part []largeValue, size int64, re
 // queryInParts is query for about so many rows, whose values of col never change. Col may be nil.
 // If a row is removed before its value is read, it begins again: callers take a short page for the
 // last one.
-func (s *Store) queryInParts(ctx context.Context, col *largeColumn, rows int, stmts []engine.Statement) ([]engine.Result, error) {
-	return s.queryBehind(ctx, col, rows, nil, stmts)
-}
-
-// queryBehind is queryInParts behind statements that do not select col. Their results come first.
-func (s *Store) queryBehind(ctx context.Context, col *largeColumn, rows int, before, stmts []engine.Statement) (results []engine.Result, err error) {
-	stmts = slices.Concat(before, stmts)
+func (s *Store) queryInParts(ctx context.Context, col *largeColumn, rows int, stmts []engine.Statement) (results []engine.Result, err error) {
 	if s.large == nil || col == nil {
 		return s.query(ctx, Linearizable, stmts)
 	}
@@ -137,7 +141,7 @@ func (s *Store) queryBehind(ctx context.Context, col *largeColumn, rows int, bef
 		values := make(map[largeValue]engine.Value)
 		for complete := false; !complete && err == nil; {
 			if results, err = s.querySmall(ctx, col, rows, stmts); err == nil {
-				complete, err = s.fillIn(ctx, col, results[len(before):], values)
+				complete, err = s.fillIn(ctx, col, results, values)
 			}
 		}
 		return err

@@ -196,3 +196,22 @@ func TestLargeRowsOnAServerThatCannotTellSizes(t *testing.T) {
 		wantBodies(t, []*Execution{e}, err, func(e *Execution) Object { return e.Context })
 	})
 }
+
+func TestPageLeavesOutLargeEventsThatAreRemovedMeanwhile(t *testing.T) {
+	withLargeRows(t, func(t *largeRowsTest) {
+		for _, c := range []struct {
+			after, removed, want int64
+			limit                int
+		}{{after: 1, removed: 2, want: 3, limit: 2}, {after: 3, removed: 4, want: 5, limit: 1}} {
+			t.meter.after = func() {
+				_, err := t.meter.Exec(t.Context(), []engine.Statement{{SQL: fmt.Sprint("DELETE FROM quorate_inbox WHERE seq=", c.removed)}})
+				t.must(err)
+			}
+			page, err := bridge{t.s}.Poll(t.Context(), nil, InboxQuery{After: c.after, Limit: c.limit})
+			t.must(err)
+			if len(page.Entries) != 1 || page.Entries[0].Event.Data != t.bodies[c.want-1] || !page.More {
+				t.Errorf("%+v: %d entries, more: %t", c, len(page.Entries), page.More)
+			}
+		}
+	})
+}

@@ -19,9 +19,6 @@ import (
 // AskForOwnTransaction gives a commit a real transaction, if it has statements.
 func (bridge) AskForOwnTransaction(c *Commit) { c.asksForOwn = true }
 
-// HasStatements reports whether [Commit.Exec] was called on a commit, or on one that has joined it.
-func (bridge) HasStatements(c *Commit) bool { return len(c.statements) > 0 }
-
 func isOwn(w *Write) bool { return w.isOwn }
 
 // takeOwnTurn waits until such a commit may be sent. Unless it fails, endOwnTurn has to follow.

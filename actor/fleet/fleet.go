@@ -308,15 +308,20 @@ func (f *Fleet) prepare(ctx context.Context, definition, id, kind string, data a
 //     Until then, each takes about 6 bytes of memory, or over 100 bytes if it has a due time.
 //   - A process prefetches the timers of the executions that it has in memory, and up to 50,000 other timers that
 //     are due within 10 s.
-//   - The states of up to 20,000 idle executions are cached, in up to 64 MiB.
-//   - For each definition, a process tracks up to 100,000 ready or running executions, or 5,000 while it
-//     reads a backlog. Including executions that are in backoff or suspended, it tracks up to 1,000,000, and
-//     logs when it reaches that number.
-//   - One commit covers up to 100 events of an execution, or as many as were handled in 100 ms.
-//   - Up to 2,048 commits are in flight, or the value of [WithConcurrency] if that is higher. The same number
-//     of workflow runs, with 64 MiB of journals in total, can wait for a commit without occupying a worker.
+//   - Cached states take up to 64 MiB. Up to 20,000 of them belong to executions that have no pending events.
+//   - For each definition, a process tracks up to 100,000 ready or running executions. It reads a backlog only
+//     5,000 executions ahead, or 16 MiB if that is enough for all workers. Including executions that are in backoff
+//     or suspended, it tracks up to 1,000,000, and logs when it reaches that number.
+//   - One read of the inbox returns up to 1,000 events. Those over 16 KiB take a second request, for 4 MiB at a time.
+//   - One commit covers up to 100 events or 2 MiB of an execution, or as many events as were handled in 100 ms.
+//   - Up to 2,048 commits are in flight, or the value of [WithConcurrency] if that is higher, with 16 MiB of events,
+//     states and results. A definition can always use an equal share of that, even if others have used it all.
+//     The same number of workflow runs, with 16 MiB of journals, can wait for a commit without occupying a worker.
 //   - Executions that are expected to run within half a second are prefetched. For each definition and priority,
-//     their number is limited to 2,048, or to [WithConcurrency] if that is higher.
+//     their number is limited to 2,048, or to [WithConcurrency] if that is higher. Together they take about 16 MiB,
+//     as estimated from the largest recent states of their definitions.
+//
+// A single event, state or commit may exceed these sizes. The memory of running handlers comes on top of them.
 //
 // While a process reads a definition's backlog, timers and delayed events can be late. Newer events of the
 // same execution do not overtake them, provided that the senders' clocks are correct. Cancellation requests

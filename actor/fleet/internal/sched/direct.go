@@ -46,7 +46,7 @@ func (c *Core) StartDirect(call *Direct) bool {
 	if !cached || !m.isQuiet(c.now) {
 		return false
 	}
-	hasRoom := c.hasWorker(d) && c.commits < c.cfg.Commits
+	hasRoom := c.hasWorker(d) && c.hasRoomToCommit(d)
 	if !hasRoom || d.Needs != nil && d.Needs(e) != nil {
 		return false
 	}
@@ -56,7 +56,6 @@ func (c *Core) StartDirect(call *Direct) bool {
 	t.giveWayAt = c.now.Add(directTime)
 	s.tasks++
 	d.started++
-	c.enter(m, preparing) // while the mailbox has the state that the cache has counted
 	c.launch(t, preparing)
 	return true
 }

@@ -138,7 +138,12 @@ func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
 	b.readAhead = e.At.After(c.now)
 	early := e.Name == "" && b.readAhead
 	tried := row.Class == inboxrow.Started || row.Class == inboxrow.Urgent
-	mustReadAgain := stale || early || tried
+	mustReadAgain := stale || early || tried || feed.IsOutline(e)
+	size := feed.SizeOf(e)
+	if m.events.Len() == 0 {
+		m.largestEvent = 0
+	}
+	m.largestEvent = max(m.largestEvent, int32(min(size, math.MaxInt32)))
 	if !mustReadAgain && c.bytes < c.cfg.Bytes {
 		b.entry = e
 	}
@@ -148,13 +153,13 @@ func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
 	}
 	it := item{Row: row, Value: b}
 	m.notePriority(it)
-	c.bytes += m.events.Add(it)
+	c.countEvents(m, m.events.Add(it))
 	return row.Class
 }
 
 func (c *Core) remove(m *mailbox, seq int64) bool {
 	it, found := m.events.Remove(seq)
-	c.bytes -= it.Value.size()
+	c.countEvents(m, -it.Value.size())
 	return found
 }
 
@@ -170,7 +175,7 @@ func (c *Core) forget(m *mailbox, seqs []int64) {
 
 func (c *Core) empty(m *mailbox) {
 	for it := range m.events.All {
-		c.bytes -= it.Value.size()
+		c.countEvents(m, -it.Value.size())
 	}
 	m.events, m.latest = queue{}, nil
 }

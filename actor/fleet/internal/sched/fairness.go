@@ -26,10 +26,13 @@ func (m *mailbox) level() int {
 		return closingLevel
 	}
 	level := m.slot.def.Priority + int(m.raise)
-	if x := m.cache.State; x != nil && m.raise == 0 {
-		level = min(max(level, x.Priority), Priorities-1)
+	if m.raise != 0 {
+		return level
 	}
-	return level
+	if x := m.cache.State; x != nil {
+		return min(max(level, x.Priority), Priorities-1)
+	}
+	return max(level, int(m.statePriority))
 }
 
 // lanesToJoin returns the lanes of a definition at a priority, and sees to it that they get turns.
@@ -90,9 +93,6 @@ func (l *lanes) next() *mailbox {
 // pick returns the next mailbox to get a worker, or nil. Of the priorities that have one, each gets twice as
 // many starts as the one below it.
 func (c *Core) pick() *mailbox {
-	if c.commits >= c.cfg.Commits {
-		return nil
-	}
 	best, bestAt, rivals := -1, 0, 0
 	for level := Priorities - 1; level >= 0; level-- {
 		at := c.nextAt(level)
@@ -168,7 +168,8 @@ func (f *fairness) returnTurn(d *definition, level int) {
 
 func (c *Core) hasWorker(d *definition) bool {
 	inFleet := d.OwnWorkers || c.workers < c.cfg.Workers
-	return inFleet && !d.isFull()
+	hasCPU := !c.cpu.isFull() || d.spare == nil
+	return inFleet && hasCPU && !d.isFull()
 }
 
 // isFull reports whether the definition uses all the workers that it may have.

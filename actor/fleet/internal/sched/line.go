@@ -152,7 +152,9 @@ func (c *Core) look() {
 func (c *Core) isLooking() bool { return c.now.Before(c.line.lookUntil) }
 
 // mayStart reports whether a definition can start a mailbox now.
-func (c *Core) mayStart(d *definition) bool { return c.hasWorker(d) && !(c.isLooking() && c.inLine(d)) }
+func (c *Core) mayStart(d *definition) bool {
+	return c.hasWorker(d) && c.hasRoomToCommit(d) && !(c.isLooking() && c.inLine(d))
+}
 
 func (c *Core) lookInterval(d *definition) time.Duration {
 	return min(max(c.typicalRun(d)/looksPerRun, minLookInterval), maxLookInterval)

@@ -5,29 +5,104 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
+// Whatever is limited by a count is also limited in bytes, because an event or a state may have megabytes. Events and
+// cached states are simply not kept beyond their limits, and are read again when their turn comes. Work in progress
+// cannot be dropped, so each of its stages takes no more once it holds Config.StageBytes. An item of any size passes,
+// since only what a stage already holds is compared with that limit.
+
 // Cache is what one task of an execution leaves to the next.
 type Cache struct {
 	// State is the execution as it was last stored, or nil.
 	State *store.Execution
 	// Memo is what the executor has found out about that state.
 	Memo string
+	// LoadedBytes is the size of the stored document that the state keeps besides its current texts.
+	LoadedBytes int
 }
 
 // overhead is about what an event or a state takes besides its text.
 const overhead = 1000
 
-func (c Cache) size() int {
-	if c.State == nil {
-		return overhead
+// StateSize returns the size of an execution's texts. x may be nil.
+func StateSize(x *store.Execution) int {
+	if x == nil {
+		return 0
 	}
-	return overhead + len(c.State.Context.Raw()) + len(c.State.Children.Raw()) + len(c.State.History.Raw())
+	return len(x.Context.Raw()) + len(x.Children.Raw()) + len(x.History.Raw())
 }
+
+func (c Cache) size() int { return overhead + StateSize(c.State) + c.LoadedBytes }
 
 func (b body) size() int {
 	if b.entry == nil {
 		return 0
 	}
-	return overhead + len(b.entry.Event.Data.Raw()) + len(b.entry.Error)
+	return overhead + feed.SizeOf(b.entry)
+}
+
+// usage is a definition's part of the memory.
+type usage struct {
+	eventBytes, commitBytes int
+	// stateSize is the size of its largest recent state. It stands for the states that are not loaded yet.
+	stateSize int
+}
+
+// stateMemory is for about how many tasks the size of a state counts.
+const stateMemory = 1024
+
+func (u *usage) noteState(size int) { u.stateSize = max(size, u.stateSize-u.stateSize/stateMemory) }
+
+func (c *Core) countEvents(m *mailbox, bytes int) {
+	c.bytes += bytes
+	m.slot.def.eventBytes += bytes
+}
+
+// batchesPerStage is how many of the largest batches of events make up Config.StageBytes.
+const batchesPerStage = 8
+
+// batchOf returns the most events that the next task of a mailbox may have.
+func (c *Core) batchOf(m *mailbox) int {
+	fitting := c.cfg.StageBytes / batchesPerStage / max(1, int(m.largestEvent))
+	return min(m.batch, max(1, fitting))
+}
+
+// weigh returns what a task counts for that keeps its events and so many other bytes. It takes several tasks to fill a
+// stage, so that a single commit which waits for a lock does not stop its definition.
+func (c *Core) weigh(t *Task, bytes int) int {
+	return min(bytes+len(t.Events)*int(t.mailbox.largestEvent), c.cfg.StageBytes/4)
+}
+
+// countCommit sets what a task counts for among the commits.
+func (c *Core) countCommit(t *Task, weight int) {
+	c.commitBytes += weight - t.commitWeight
+	t.Slot.def.commitBytes += weight - t.commitWeight
+	t.commitWeight = weight
+}
+
+// hasRoomToCommit reports whether a definition may start a task, which will end in a commit. It may always use an equal
+// share of the limits, so that the blocked commits of others do not stop it. That at most doubles the total.
+func (c *Core) hasRoomToCommit(d *definition) bool {
+	if c.commits < c.cfg.Commits && c.commitBytes < c.cfg.StageBytes {
+		return true
+	}
+	shares := len(c.ordered)
+	return d.count[committing] < c.cfg.Commits/shares && d.commitBytes < c.cfg.StageBytes/shares
+}
+
+// isWaiting reports whether a mailbox in this state has events, but no task.
+func (s state) isWaiting() bool { return s >= blocked && s <= ready }
+
+// trimState drops the cached state of a mailbox that begins to wait, if there is no room for it. Those that wait for a
+// time leave some room to the executions that are busy.
+func (c *Core) trimState(m *mailbox) {
+	limit := c.cfg.CachedBytes
+	if m.state == blocked {
+		limit -= limit / 4
+	}
+	if c.waitingBytes+m.cache.size() > limit {
+		m.statePriority = int8(min(max(m.cache.State.Priority, 0), Priorities-1))
+		m.cache = Cache{}
+	}
 }
 
 // runnable counts the mailboxes that only wait for a worker. Those at a gate do not count if events
@@ -54,7 +129,8 @@ func (d *definition) mailboxes() (n int) {
 }
 
 func (c *Core) room(d *definition) feed.Room {
-	busy := d.runnable() >= c.cfg.Ahead
+	hasReadEnough := d.eventBytes >= c.cfg.StageBytes && d.runnable() >= c.places(d)
+	busy := d.runnable() >= c.cfg.Ahead || hasReadEnough
 	switch {
 	case d.active() >= c.cfg.Active, d.mailboxes() >= c.cfg.Mailboxes, busy && c.bytes >= c.cfg.Bytes:
 		return feed.Full
@@ -66,7 +142,7 @@ func (c *Core) room(d *definition) feed.Room {
 
 // shed brings memory back within its limits.
 func (c *Core) shed() {
-	for c.cache.len > c.cfg.Cached || c.cachedBytes > c.cfg.CachedBytes {
+	for c.cache.len > c.cfg.Cached || c.cache.len > 0 && c.cachedBytes+c.waitingBytes > c.cfg.CachedBytes {
 		c.drop(c.cache.first)
 	}
 	for _, d := range c.full {

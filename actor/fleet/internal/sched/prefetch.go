@@ -23,6 +23,7 @@ type Prefetch struct {
 	Await func() (*store.Execution, error)
 
 	began  time.Time
+	size   int  // that its state is expected to have
 	atGate bool // it waits for a permit, however long that takes
 }
 
@@ -46,13 +47,25 @@ func (p *Prefetch) isUsable(now time.Time) bool {
 
 // setPrefetch replaces that of a mailbox. p may be nil.
 func (c *Core) setPrefetch(m *mailbox, p *Prefetch) {
-	if m.prefetch != nil && m.prefetch.atGate {
-		c.gatePrefetches--
-	}
-	if p != nil && p.atGate {
-		c.gatePrefetches++
-	}
+	c.countPrefetch(m.prefetch, -1)
+	c.countPrefetch(p, 1)
 	m.prefetch = p
+}
+
+func (c *Core) countPrefetch(p *Prefetch, n int) {
+	if p == nil {
+		return
+	}
+	c.prefetchBytes += n * p.size
+	if p.atGate {
+		c.gatePrefetches += n
+	}
+}
+
+// hasRoomToPrefetch reports whether another state of a definition may be loaded ahead. The limits on their number are
+// enough for small states.
+func (c *Core) hasRoomToPrefetch(d *definition) bool {
+	return d.stateSize <= overhead || c.prefetchBytes < c.cfg.StageBytes
 }
 
 // changedHere tells that this process has changed an execution. The feed may deliver the wake event much later, since
@@ -75,7 +88,7 @@ func (c *Core) changedHere(definition, id string) {
 func (c *Core) noteNotStored(m *mailbox) {
 	d := m.slot.def
 	isNext := m.state == ready && m.gate == nil
-	fleetHasRoom := c.workers+d.count[ready] <= c.cfg.Workers
+	fleetHasRoom := c.workers+d.count[ready] <= c.capacity()
 	definitionHasRoom := d.Workers == 0 || d.workers()+d.count[ready] <= d.Workers
 	// An operator may have stopped the execution during a stall, and the wake event would arrive after the start.
 	hasStalled := c.now.Sub(c.notStored.began) > 2*c.feed.RoundTrip()+stallTime
@@ -95,7 +108,7 @@ func (c *Core) needsPrefetch(m *mailbox, after time.Duration) bool {
 }
 
 func (c *Core) beginPrefetch(m *mailbox, atGate bool) {
-	c.setPrefetch(m, &Prefetch{Execution: m.id, began: c.now, atGate: atGate})
+	c.setPrefetch(m, &Prefetch{Execution: m.id, began: c.now, size: m.slot.def.stateSize, atGate: atGate})
 	c.emit(Effect{Action: Load, Prefetch: m.prefetch})
 }
 
@@ -109,7 +122,7 @@ func (c *Core) prefetchReady() {
 			}
 			l := &d.ready[level]
 			soon := min(d.turnover.recent(c.now), c.cfg.Commits)
-			for l.soon.len < soon && l.free.len > 0 {
+			for l.soon.len < soon && l.free.len > 0 && c.hasRoomToPrefetch(d) {
 				m := l.free.first
 				m.unlink()
 				l.soon.push(m)
@@ -135,7 +148,7 @@ func (c *Core) prefetchAtGate(g *gate) {
 		if !c.needsPrefetch(m, turnoverWindow) {
 			continue
 		}
-		if c.gatePrefetches >= maxGatePrefetches {
+		if c.gatePrefetches >= maxGatePrefetches || !c.hasRoomToPrefetch(g.def) {
 			return
 		}
 		loads--

@@ -107,7 +107,10 @@ func TestEventsBehindSuspendedExecutionsTakeLittleMemory(t *testing.T) {
 // passed are rows that polls have left behind, so that only sweeps find them.
 type passed struct{ rows }
 
-func (passed) Poll(question *feed.Question, q store.InboxQuery) (feed.Page, error) {
+func (p passed) Poll(question *feed.Question, q store.InboxQuery) (feed.Page, error) {
+	if q.Delayed {
+		return p.rows.Poll(question, q)
+	}
 	return feed.PollApart(rows(nil), question, q)
 }
 

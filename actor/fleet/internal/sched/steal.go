@@ -85,7 +85,7 @@ func (c *Core) isSlow(d *definition) bool {
 			slow += other.slowTasks(c.now)
 		}
 	}
-	return 2*slow >= c.cfg.Workers
+	return 2*slow >= c.capacity()
 }
 
 func (d *definition) slowTasks(now time.Time) (n int) {
@@ -181,7 +181,7 @@ func (d *definition) lastWaiting(n int) iter.Seq[*mailbox] {
 // isIdle reports whether a worker would be left for a definition if all of its mailboxes started.
 func (c *Core) isIdle(d *definition) bool {
 	waiting := d.count[ready] + d.count[queued]
-	inFleet := d.OwnWorkers || c.workers+waiting < c.cfg.Workers
+	inFleet := d.OwnWorkers || c.workers+waiting < c.capacity()
 	return inFleet && (d.Workers == 0 || d.workers()+waiting < d.Workers)
 }
 

@@ -62,6 +62,9 @@ func (c *Core) supervise(t *Task) {
 			c.emit(Effect{Action: Cancel, Task: t})
 		}
 	}
+	if t.awaitsCPU && t.mustStayIdle() {
+		c.endWait(t, Refuse)
+	}
 	m := t.mailbox
 	switch {
 	case m.state != resuming:

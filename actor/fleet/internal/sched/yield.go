@@ -31,6 +31,7 @@ func (c *Core) Yield(t *Task, size int) {
 	if t.right == revoked || t.mailbox.state != running {
 		return
 	}
+	c.cpu.leave(t.mailbox)
 	d := t.Slot.def
 	if !t.stepping.IsZero() {
 		d.turnover.add(c.now, t.stepping)
@@ -48,8 +49,8 @@ func (c *Core) mayYield(t *Task, size int) bool {
 	d := t.Slot.def
 	// A definition's own bound and its limits count whole turns, and a trial watches one.
 	countsWholeTurn := d.Workers > 0 || len(t.loans) > 0 || t.OnTrial
-	workersAreScarce := 2*c.workers >= c.cfg.Workers
-	hasRoom := c.yields < c.cfg.Commits && c.yieldedBytes+size <= c.cfg.Bytes
+	workersAreScarce := 2*c.workers >= c.capacity()
+	hasRoom := c.yields < c.cfg.Commits && c.yieldedBytes+size <= c.cfg.StageBytes
 	if countsWholeTurn || t.hasNews || !workersAreScarce || !hasRoom {
 		return false
 	}
@@ -60,7 +61,7 @@ func (c *Core) mayYield(t *Task, size int) bool {
 func (c *Core) Resume(t *Task) (waits bool) {
 	if t.right == revoked || t.mailbox.state != yielded {
 		t.stepping = c.now
-		return false
+		return c.AwaitCPU(t)
 	}
 	t.giveUpAt = c.now.Add(resumePatience)
 	c.enter(t.mailbox, resuming)
@@ -73,7 +74,9 @@ func (c *Core) proceed(t *Task) {
 	t.stepping = c.now
 	c.enter(t.mailbox, running)
 	c.supervise(t)
-	c.emit(Effect{Action: Proceed, Task: t})
+	if !c.AwaitCPU(t) {
+		c.emit(Effect{Action: Proceed, Task: t})
+	}
 }
 
 // mustStayIdle reports whether a resuming task is to start no step, whatever workers there are.

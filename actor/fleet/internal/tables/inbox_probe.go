@@ -129,9 +129,11 @@ type Polled struct {
 	Entries []store.InboxEntry
 	// Unstored has the numbers of the entries whose executions are not stored.
 	Unstored []int64
+	// More tells that further rows may follow, and Apart that large events came in a second request.
+	More, Apart bool
 }
 
-// Poll reads a page behind a probe, which may be nil, in one request. The query has slots and a limit.
+// Poll reads a page behind a probe, which may be nil. Small events take one request. The query has a limit.
 func (t Inbox) Poll(ctx context.Context, p *Probe, q store.InboxQuery) (Polled, error) {
 	var before []engine.Statement
 	if p != nil {
@@ -140,7 +142,7 @@ func (t Inbox) Poll(ctx context.Context, p *Probe, q store.InboxQuery) (Polled, 
 	ctx, cancel := context.WithTimeout(enginectx.SeparateSnapshots.Mark(ctx), t.Store.TimeLimit())
 	defer cancel()
 	read, err := hidden.Of(t.Store).Poll(ctx, before, q)
-	page := Polled{Entries: read.Entries, Unstored: read.Unstored}
+	page := Polled{Entries: read.Entries, Unstored: read.Unstored, More: read.More, Apart: read.Apart}
 	if err == nil && p != nil {
 		page.Probed, err = p.answerIn(read.Before)
 	}

@@ -3,6 +3,7 @@ package worker
 import (
 	"cmp"
 	"context"
+	"runtime"
 	"runtime/pprof"
 	"sync"
 	"time"
@@ -53,6 +54,7 @@ func (w *worker) startDriver(ctx context.Context) {
 	cfg := sched.Defaults()
 	cfg.Workers, cfg.Grace = cmp.Or(w.Concurrency, cfg.Workers), w.Grace
 	cfg.Active, cfg.Commits = max(cfg.Active, cfg.Workers), max(cfg.Commits, cfg.Workers)
+	cfg.MinHandlers = sched.HandlersPerCore * runtime.GOMAXPROCS(0)
 	cfg.Feed.Concurrent = nature.Interleaves(w.process.Store.Sync().Traits())
 	var definitions []sched.Definition
 	var limited []string
@@ -153,6 +155,9 @@ func (w *worker) perform(e sched.Effect) {
 	case sched.ReadPriorities:
 		ids := e.Executions
 		w.tasks.Go(func() { w.readPriorities(w.env.Stopping, ids) })
+	case sched.Measure:
+		tolerated := w.core.Tolerated()
+		w.tasks.Go(func() { w.measureCPU(tolerated) })
 	case sched.Start:
 		t := newTask(w, e.Task, w.tenures[e.Task.Slot].lease)
 		t.permits, w.active[e.Task] = w.permits, t

@@ -37,7 +37,7 @@ type task struct {
 	abandoned atomic.Bool
 	seen      sighting  // of a guest; used by its chores
 	ring      func()    // see Watch; under the core's lock
-	resumed   chan bool // answers Resume; made at its first call
+	resumed   chan bool // ends a wait in Begin or Resume; made when it is first needed
 }
 
 func newTask(w *worker, st *sched.Task, lease *coordination.Slot) *task {
@@ -147,7 +147,18 @@ func (*task) Now() time.Time  { return time.Now() }
 func (*task) Random() float64 { return rand.Float64() }
 
 func (t *task) Begin() (ok bool) {
-	if t.Owned() {
+	if !t.Owned() {
+		return false
+	}
+	var waits bool
+	t.w.input(func(c *sched.Core) {
+		if waits = c.AwaitCPU(t.invoker.Scheduled); waits {
+			t.resumed = make(chan bool, 1)
+		} else {
+			ok = c.Begin(t.invoker.Scheduled)
+		}
+	})
+	if waits && <-t.resumed && t.Owned() {
 		t.w.input(func(c *sched.Core) { ok = c.Begin(t.invoker.Scheduled) })
 	}
 	return ok

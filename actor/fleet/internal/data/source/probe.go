@@ -64,8 +64,9 @@ func (s *Prober) Poll(question *feed.Question, q store.InboxQuery) (page feed.Pa
 		}
 	}
 	polled, err := s.table().Poll(s.ctx, asked, q)
-	if errors.Is(err, store.ErrTooLarge) {
-		return feed.PollApart(s, question, q)
+	if errors.Is(err, store.ErrTooLarge) && q.Limit > 1 { // The engine's limit for a response is below that of a page.
+		q.Limit /= 2
+		return s.Poll(question, q)
 	}
 	if err != nil {
 		return feed.Page{}, s.failed(err)
@@ -75,11 +76,35 @@ func (s *Prober) Poll(question *feed.Question, q store.InboxQuery) (page feed.Pa
 	}
 	// If the rows are from the probe's snapshot, they lack those of a writer that ended before the look at the locks.
 	if question != nil && question.Writers && !polled.InTurn {
-		page.Rows, err = s.Inbox(q)
+		again, err := s.Poll(nil, q)
+		page.Rows, page.More = again.Rows, again.More
 		return page, err
 	}
-	page.Rows, page.Unstored, page.Together = polled.Entries, polled.Unstored, question != nil
+	page.Rows, page.Unstored, page.More = polled.Entries, polled.Unstored, polled.More
+	page.Together = question != nil && !polled.Apart
 	return page, nil
+}
+
+// Inbox reads all rows that a query selects, in as many pages as their size takes. It keeps the data of large events
+// only from the first page.
+func (s *Prober) Inbox(q store.InboxQuery) (rows []store.InboxEntry, _ error) {
+	for {
+		page, err := s.Poll(nil, q)
+		if err != nil {
+			return nil, err
+		}
+		if rows == nil {
+			rows = page.Rows
+		} else {
+			for i := range page.Rows {
+				rows = append(rows, *feed.Outline(&page.Rows[i]))
+			}
+		}
+		if !page.More || len(page.Rows) >= q.Limit {
+			return rows, nil
+		}
+		q = behind(q, page.Rows)
+	}
 }
 
 func (s *Prober) failed(err error) error {

@@ -32,33 +32,28 @@ func New(ctx context.Context, s *actor.Store) Store { return Store{ctx, s} }
 
 // Inbox reads events, in several requests if they are too large for one response.
 func (s Store) Inbox(q store.InboxQuery) ([]store.InboxEntry, error) {
-	entries, err := s.read(q)
+	entries, err := s.store.Inbox(s.ctx, q).Await(s.ctx)
 	if q.Limit <= 1 || !errors.Is(err, store.ErrTooLarge) {
 		return entries, err
 	}
-	rest := q
-	q.Limit /= 2
-	entries, err = s.Inbox(q)
-	if err != nil || len(entries) < q.Limit {
+	half := q
+	half.Limit /= 2
+	entries, err = s.Inbox(half)
+	if err != nil || len(entries) < half.Limit {
 		return entries, err
 	}
-	rest.Limit -= q.Limit
-	last := entries[q.Limit-1]
-	if q.Delayed {
-		rest.Behind = &last
-	} else {
-		rest.After = last.Seq
-	}
-	more, err := s.Inbox(rest)
+	more, err := s.Inbox(behind(q, entries))
 	return append(entries, more...), err
 }
 
-// read queues the reads of tasks, which may be many. Only the feed reads by slot, one page at a time.
-func (s Store) read(q store.InboxQuery) ([]store.InboxEntry, error) {
-	if q.Slots == nil {
-		return s.store.Inbox(s.ctx, q).Await(s.ctx)
+// behind returns the query for the rest of q's rows, given the first ones.
+func behind(q store.InboxQuery, first []store.InboxEntry) store.InboxQuery {
+	q.Limit -= len(first)
+	last := first[len(first)-1]
+	if q.Delayed {
+		q.Behind = &last
+	} else {
+		q.After = last.Seq
 	}
-	ctx, cancel := context.WithTimeout(s.ctx, s.store.Sync().TimeLimit())
-	defer cancel()
-	return s.store.Sync().Inbox(ctx, q)
+	return q
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/hidden"
@@ -104,7 +105,10 @@ func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 		}
 	}
 	t.SaveFamily(&t.batch.commit)
-	t.task.Scheduled.HasSQL = hidden.Of(t.store.Sync()).HasStatements(&t.batch.commit)
+	contents := hidden.Of(t.store.Sync()).Contents(&t.batch.commit)
+	t.task.Scheduled.HasSQL = contents.HasStatements
+	t.task.Scheduled.CommitBytes = contents.Bytes
+	t.task.Scheduled.StateBytes = max(sched.StateSize(t.State), contents.LoadedBytes)
 	out.Handled = len(t.batch.events)
 	out.Ending = t.ending(events[0], out)
 	return out

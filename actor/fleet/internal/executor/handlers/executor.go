@@ -18,6 +18,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
 
@@ -106,7 +107,19 @@ func (t *Executor) load() (*store.Execution, error) {
 	return t.loaded(t.store.Load(t.ctx, t.id).Await(t.ctx))
 }
 
+// detachNames replaces the names that are pieces of a loaded document with equal strings. They address the events that
+// the execution sends, so each pending timer would otherwise keep a whole state in memory.
+func (t *Executor) detachNames(x *store.Execution) {
+	x.ID, x.ParentID = t.id, strings.Clone(x.ParentID)
+	if x.DefinitionID == t.def.Name {
+		x.DefinitionID = t.def.Name
+	}
+}
+
 func (t *Executor) loaded(x *store.Execution, err error) (*store.Execution, error) {
+	if err == nil {
+		t.detachNames(x)
+	}
 	switch {
 	case errors.Is(err, store.ErrNotFound):
 		x = record.New(t.def.Name, t.id)
@@ -145,7 +158,8 @@ func (t *Executor) Cache() sched.Cache {
 	if !isRemembered(t.State) {
 		return sched.Cache{}
 	}
-	return sched.Cache{State: t.State, Memo: t.memo}
+	contents := hidden.Of(t.store.Sync()).Contents(&store.Commit{Execution: t.State})
+	return sched.Cache{State: t.State, Memo: t.memo, LoadedBytes: contents.LoadedBytes}
 }
 
 func (t *Executor) Declines(e *store.InboxEntry, before bool) bool {

@@ -45,7 +45,7 @@ func (t *runTurn) HasSQLOfStep() bool { return t.hasSQLOfStep }
 // hasSessionSQL reports whether a commit has statements that those of another step must not join.
 func (t *runTurn) hasSessionSQL(c *store.Commit) bool {
 	s := hidden.Of(t.executor.store.Sync())
-	return s.HasSessionSQL(c) || t.executor.def.OwnTransaction && s.HasStatements(c)
+	return s.HasSessionSQL(c) || t.executor.def.OwnTransaction && s.Contents(c).HasStatements
 }
 
 func (t *runTurn) Attach(step *runlog.Entry, asked turn.Effects) {

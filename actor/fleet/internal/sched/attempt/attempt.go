@@ -119,7 +119,7 @@ func (a *Attempt) Run() {
 		return
 	}
 	if !a.Host.Begin() {
-		a.result.Hold = sched.Locked // the slot is about to go
+		a.result.Hold = sched.Locked // the slot is about to go, or the process is short of CPU
 		return
 	}
 	a.ran = true

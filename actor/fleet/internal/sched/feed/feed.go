@@ -36,7 +36,7 @@ import (
 
 // Config sets up a Feed.
 type Config struct {
-	// Page is the number of rows in one read.
+	// Page is the most rows in one read.
 	Page int
 	// Horizon is how far ahead delayed events are read.
 	Horizon time.Duration

@@ -189,7 +189,7 @@ func (f *Feed) Next(now time.Time) (*Read, time.Time) {
 	for _, b := range f.backlogs {
 		// Live slots may keep a definition busy for ever, so its backlogs get up to half of its work.
 		room := f.sink.Room(b.definition)
-		hasTurn := b.eager || f.sink.Started(b.definition)-b.started >= int64(2*f.Page*len(f.backlogs))
+		hasTurn := b.eager || f.sink.Started(b.definition)-b.started >= int64(2*(f.Page-b.missing)*len(f.backlogs))
 		plenty := room == Plenty || room == Busy && hasTurn
 		if plenty {
 			consider(b.start, b.served, b, nil)

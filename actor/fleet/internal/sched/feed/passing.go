@@ -14,8 +14,8 @@ import (
 const floodPages = 2
 
 // passFlood takes a page of the live scan.
-func (f *Feed) passFlood(rows []store.InboxEntry) {
-	if len(rows) < f.Page {
+func (f *Feed) passFlood(rows []store.InboxEntry, isFull bool) {
+	if !isFull {
 		f.fullPages = 0
 		return
 	}

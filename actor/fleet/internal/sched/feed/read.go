@@ -10,11 +10,11 @@ import (
 // Source is the database, as reads need it. Its methods block.
 type Source interface {
 	Now() time.Time
-	// Inbox is [store.Store.Inbox].
+	// Inbox is [store.Store.Inbox], but may return an [Outline] in place of a large event.
 	Inbox(store.InboxQuery) ([]store.InboxEntry, error)
 	// Probe tells how the inbox stands.
 	Probe(Question) (*Probe, error)
-	// Poll reads rows in the order of their numbers. With a question it is a Probe and then a read, which sees all
+	// Poll reads a page, which large events cut short. With a question it is a Probe and then a read, which sees all
 	// that was committed before the probe ended.
 	Poll(*Question, store.InboxQuery) (Page, error)
 	// Prioritized lists the first due rows of each definition and priority above 0, the higher priorities first.
@@ -31,6 +31,8 @@ type Page struct {
 	Unstored []int64
 	// Together tells that the probe and the rows came in one request, and so from one server.
 	Together bool
+	// More tells that further rows may follow. Rows is not empty then.
+	More bool
 }
 
 // Question is what a probe has to find out.
@@ -104,6 +106,7 @@ type Result struct {
 	before, after  *Probe
 	rows, siblings []store.InboxEntry
 	unstored       []int64
+	more           bool // see Page.More
 	overdue        *overdue
 	// prioritized are the rows of a list, or those of a fetch whose executions it has read.
 	prioritized []Ref
@@ -136,16 +139,13 @@ func (r *Read) readRows(src Source, res *Result) (vouched bool) {
 	if r.probeBefore {
 		question = &Question{After: r.query.After, Writers: r.marks, Spans: r.audit}
 	}
-	switch {
-	case r.peek:
+	if r.peek {
 		res.before, res.Err = src.Probe(*question)
 		return true
-	case r.scan == nil:
-		res.rows, res.Err = src.Inbox(r.query)
-		return false
 	}
 	page, err := src.Poll(question, r.query)
 	res.before, res.rows, res.unstored, res.Err = page.Probe, page.Rows, page.Unstored, err
+	res.more = page.More
 	return page.Together
 }
 
@@ -156,6 +156,7 @@ func PollApart(src Source, question *Question, q store.InboxQuery) (page Page, e
 	}
 	if err == nil {
 		page.Rows, err = src.Inbox(q)
+		page.More = len(page.Rows) == q.Limit
 	}
 	return page, err
 }

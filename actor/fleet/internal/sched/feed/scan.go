@@ -16,6 +16,7 @@ type scan struct {
 	slots      []*slot
 	start      time.Time // of a backlog
 	started    int64     // of a backlog: the tasks of its definition at its last read
+	missing    int       // how many rows its last page lacked because its events were large
 	served     int64     // its last read
 	fallen     fallen    // of a backlog
 	// eager tells that a backlog is read as fast as the live scan would have, since its timers wait for that.
@@ -140,7 +141,11 @@ func (f *Feed) takePage(now time.Time, s *scan, r *Read, res *Result) {
 	if withheld {
 		rows = rows[:slices.IndexFunc(rows, func(e store.InboxEntry) bool { return e.Seq > s.top })]
 	}
-	complete := len(rows) < f.Page
+	complete := withheld || !res.more
+	s.missing = 0
+	if res.more {
+		s.missing = f.Page - len(res.rows)
+	}
 	reached := last
 	if complete {
 		reached = s.top
@@ -183,7 +188,7 @@ func (f *Feed) takePage(now time.Time, s *scan, r *Read, res *Result) {
 		f.noteLoneCall(rows, r.top)
 		f.prune()
 		f.advance(now)
-		f.passFlood(res.rows)
+		f.passFlood(res.rows, res.more)
 	case complete && len(s.slots) > 0:
 		f.goLive(now, s)
 	}

@@ -1,7 +1,6 @@
 package feed
 
 import (
-	"maps"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/hidden"
@@ -16,6 +15,23 @@ type shortcut struct {
 	known map[int64]*store.InboxEntry
 	held  []int64 // of those events, the ones that came since the last pass began
 	floor int64   // numbers up to this one are left to reads, which may have delivered them
+	// knownBytes is at least the size of the events in known.
+	knownBytes int
+}
+
+// maxKnownBytes is the size of known events beyond which only outlines are kept.
+const maxKnownBytes = 8 << 20
+
+// hold keeps an event until no number is missing before it.
+func (s *shortcut) hold(e *store.InboxEntry) {
+	if len(s.known) == 0 {
+		s.knownBytes = 0
+	}
+	s.knownBytes += SizeOf(e)
+	if s.knownBytes > maxKnownBytes {
+		e = Outline(e)
+	}
+	s.known[e.Seq], s.held = e, append(s.held, e.Seq)
 }
 
 // knownPages bounds the known numbers, in pages.
@@ -24,8 +40,15 @@ const knownPages = 20
 // Sent takes events that this process has stored. A number of 0 is not known.
 func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 	f.countSends(now, len(sent))
+	bytes := 0
+	for i := range sent {
+		bytes += SizeOf(&sent[i])
+	}
 	for i := range sent {
 		e := &sent[i]
+		if bytes > smallEvent {
+			e = new(*e) // An event that waits would otherwise keep its whole write in memory.
+		}
 		f.top = max(f.top, e.Seq)
 		_, seen := f.known[e.Seq]
 		passed := e.Seq > 0 && e.Seq <= f.live.done
@@ -49,7 +72,7 @@ func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 			if len(f.held) == 0 {
 				f.heldSince = now
 			}
-			f.known[e.Seq], f.held = e, append(f.held, e.Seq)
+			f.hold(e)
 		default:
 			f.known[e.Seq] = nil
 		}
@@ -109,7 +132,14 @@ func (f *Feed) advance(now time.Time) {
 
 // prune forgets the numbers that the live scan has passed.
 func (f *Feed) prune() {
-	maps.DeleteFunc(f.known, func(seq int64, _ *store.InboxEntry) bool { return seq <= f.live.done })
+	f.knownBytes = 0
+	for seq, e := range f.known {
+		if seq <= f.live.done {
+			delete(f.known, seq)
+		} else if e != nil {
+			f.knownBytes += SizeOf(e)
+		}
+	}
 }
 
 // dropKnown leaves all that was sent so far to the next poll.

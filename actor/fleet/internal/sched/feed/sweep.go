@@ -78,8 +78,8 @@ func (f *Feed) sweepRead(now time.Time, w *sweep) *Read {
 func (f *Feed) swept(now time.Time, r *Read, res *Result) {
 	w := r.sweep
 	switch {
-	case len(res.rows) == f.Page:
-		last := res.rows[f.Page-1]
+	case res.more:
+		last := res.rows[len(res.rows)-1]
 		w.after = &last
 	case w.leaps:
 		w.after, w.leaps = &store.InboxEntry{Send: store.Send{At: w.settled}}, false

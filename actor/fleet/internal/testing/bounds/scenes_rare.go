@@ -77,7 +77,6 @@ func (w *world) readInEachWay() {
 	for _, slots := range [][]int64{{1}, {1, 2, 3, 4, 5, 6, 7, 8, 9, 10}} {
 		for _, after := range []int64{0, 1} {
 			q := store.InboxQuery{Slots: slots, After: after, Until: now, Limit: 1}
-			must(hidden.Of(s).Poll(w.ctx, nil, q))
 			queries = append(queries, q)
 		}
 		queries = append(queries, store.InboxQuery{Delayed: true, Slots: slots, Until: now}, store.InboxQuery{Delayed: true, Slots: slots, Until: now, Behind: behind})
@@ -85,7 +84,12 @@ func (w *world) readInEachWay() {
 	for _, behind := range []*store.InboxEntry{nil, behind} {
 		queries = append(queries, store.InboxQuery{Delayed: true, Behind: behind}, store.InboxQuery{Delayed: true, Executions: []string{"x"}, Until: now, Behind: behind})
 	}
-	for _, q := range append(queries, store.InboxQuery{Seqs: []int64{1}}, store.InboxQuery{Seqs: []int64{1}, Parked: true}) {
+	queries = append(queries, store.InboxQuery{Seqs: []int64{1}}, store.InboxQuery{Seqs: []int64{1}, After: 1})
+	for _, q := range queries {
+		q.Limit = 1
+		must(hidden.Of(s).Poll(w.ctx, nil, q))
+	}
+	for _, q := range append(queries, store.InboxQuery{Seqs: []int64{1}, Parked: true}) {
 		must(s.Inbox(w.ctx, q))
 	}
 	for _, q := range []store.ChildQuery{{}, {Running: true}, {Running: true, IDs: []string{"x"}}} {

@@ -96,6 +96,7 @@ func (d *database) inbox(q store.InboxQuery) (found []store.InboxEntry) {
 
 func (d *database) poll(question *feed.Question, q store.InboxQuery) feed.Page {
 	page := feed.Page{Rows: d.inbox(q), Together: question != nil}
+	page.More = len(page.Rows) == q.Limit
 	if question != nil {
 		page.Probe = d.probe(*question)
 	}

@@ -108,6 +108,8 @@ func (p *process) perform(e sched.Effect) {
 		p.exchange(e.Asks)
 	case sched.Load:
 		p.prefetch(e.Prefetch)
+	case sched.Measure:
+		p.measureCPU()
 	case sched.Start:
 		p.startTask(e.Task)
 	case sched.Proceed, sched.Refuse:
@@ -132,6 +134,16 @@ func (p *process) perform(e sched.Effect) {
 			w.fail("%s reports a rollback that never was: %s", p.name, e.Text)
 		}
 	}
+}
+
+// measureCPU finds a run queue of any length during a storm, and an empty one after it.
+func (p *process) measureCPU() {
+	w, queued := p.w, 0
+	if w.stormy {
+		queued = w.rand.IntN(10)
+	}
+	lag := time.Duration(queued) * 20 * time.Millisecond
+	w.after(lag, p, func() { p.input(func() { p.core.Measured(queued, lag) }) })
 }
 
 // balance takes and drains slots, as package coordination has a process do.
@@ -288,7 +300,10 @@ func (c connection) logRows(q store.InboxQuery, rows []store.InboxEntry, err err
 
 // Poll is mostly one request, whose rows are read when the probe has ended.
 func (c connection) Poll(question *feed.Question, q store.InboxQuery) (page feed.Page, err error) {
-	if c.p.w.oneIn(4) {
+	if c.p.w.hasLargeEvents {
+		q.Limit = 1 + c.p.w.rand.IntN(2)
+	}
+	if q.Delayed || c.p.w.oneIn(4) {
 		return feed.PollApart(c, question, q)
 	}
 	err = c.request(nil, func(d *database) error {

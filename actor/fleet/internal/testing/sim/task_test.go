@@ -155,7 +155,28 @@ func (t *task) owned() bool {
 	return !t.cancelled && (t.Guest || t.tenure.valid()) && (t.lock == nil || t.lock.valid())
 }
 
+// awaitAnswer reports whether the answer to AwaitCPU or Resume is Proceed.
+func (t *task) awaitAnswer() bool {
+	for len(t.resumed) == 0 {
+		t.worker.sleep(5 * time.Millisecond)
+	}
+	if len(t.resumed) > 1 {
+		t.w.fail("%s answers a task of %s twice", t.p.name, t.Execution)
+	}
+	proceeds := t.resumed[0] == sched.Proceed
+	t.resumed = nil
+	return proceeds
+}
+
 func (t *task) Begin() (ok bool) {
+	var waits bool
+	if t.owned() && t.w.config.MinHandlers > 0 {
+		t.p.input(func() { waits = t.p.core.AwaitCPU(t.Task) })
+	}
+	if waits && !t.awaitAnswer() {
+		t.w.seen["turned back"]++
+		return false
+	}
 	if t.owned() {
 		t.p.input(func() { ok = t.p.core.Begin(t.Task) })
 	}
@@ -163,6 +184,9 @@ func (t *task) Begin() (ok bool) {
 }
 
 func (t *task) Returned() {
+	if t.w.hasLargeEvents {
+		t.StateBytes, t.CommitBytes = t.w.rand.IntN(1500), t.w.rand.IntN(1500)
+	}
 	t.p.input(func() { t.p.core.Returned(t.Task, t.calls) })
 	for t.inChore {
 		t.worker.sleep(5 * time.Millisecond)
@@ -222,14 +246,7 @@ func (t *task) yield() bool {
 	if !waits {
 		return true
 	}
-	for len(t.resumed) == 0 {
-		t.worker.sleep(5 * time.Millisecond)
-	}
-	if len(t.resumed) > 1 {
-		t.w.fail("%s answers a task of %s twice", t.p.name, t.Execution)
-	}
-	proceeds := t.resumed[0] == sched.Proceed
-	t.resumed = nil
+	proceeds := t.awaitAnswer()
 	if proceeds {
 		t.w.seen["resumed"]++
 	} else {

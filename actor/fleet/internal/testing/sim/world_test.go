@@ -17,6 +17,9 @@ import (
 
 // world is one run.
 type world struct {
+	// hasLargeEvents tells that pages are cut short, and that few tasks fill a stage.
+	hasLargeEvents bool
+
 	loop
 	config   sched.Config
 	notifies bool
@@ -102,7 +105,13 @@ func simulate(seed uint64, seen map[string]int, trace *strings.Builder) string {
 	w.config = sched.Config{
 		Feed:    feed.Config{Page: pick(l, 2, 3, 100), Horizon: 4 * time.Second, Early: int(seed%3) * 2, Concurrent: w.oneIn(2), Patience: time.Second},
 		Workers: pick(l, 1, 2, 8), Commits: pick(l, 1, 8), Batch: pick(l, 1, 3), Bytes: pick(l, 2500, 1<<20, 1<<20), Ahead: 2, Active: pick(l, 3, 100),
-		Mailboxes: 100, Cached: 2, CachedBytes: 1 << 20, Suspects: 4, Grace: 4 * time.Second,
+		Mailboxes: 100, Cached: 2, CachedBytes: 1 << 20, StageBytes: 1 << 20, Suspects: 4, Grace: 4 * time.Second,
+	}
+	if w.hasLargeEvents = seed%11 == 2 || seed%11 == 4; w.hasLargeEvents {
+		w.config.StageBytes, w.config.CachedBytes = 2000, 2500
+	}
+	if seed%11 == 0 || seed%11 == 4 {
+		w.config.MinHandlers = 1
 	}
 	w.notifies, w.lossy, w.skew = !w.oneIn(3), w.oneIn(2), pick(l, 0, 0, 300*time.Millisecond)
 	w.delay, w.targets = pick(l, 2*time.Millisecond, 20*time.Millisecond), pick(l, orders[:2], slices.Concat(orders, children))

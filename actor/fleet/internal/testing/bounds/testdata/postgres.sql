@@ -9121,15 +9121,133 @@ LIMIT ?;
 SELECT e.*,(SELECT 1 FROM executions x WHERE x.id=e.id LIMIT 1) AS is_stored
 FROM unnest(ARRAY[?]) s(n),
   LATERAL (
-    SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
-      CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
-      attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,
-      max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
+    SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
+      CASE WHEN octet_length(event)<=… THEN event END AS event,
+      CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
+      exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,
+      replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,
+      was_due AS was_due
     FROM quorate_inbox
     WHERE parked=0 AND due<=? AND slot=s.n AND seq+0>?
     ORDER BY seq+0
     LIMIT ?
   ) e
+ORDER BY seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
+  CASE WHEN octet_length(event)<=… THEN event END AS event,
+  CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
+  exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
+FROM quorate_inbox
+WHERE parked=0
+  AND due>0
+  AND (due,seq)>(?,?)
+  AND due<=?
+  AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
+ORDER BY due,seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
+  CASE WHEN octet_length(event)<=… THEN event END AS event,
+  CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
+  exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
+FROM quorate_inbox
+WHERE parked=0 AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN (?) AND due+0>0 AND (due,seq)>(?,?) AND due<=?
+ORDER BY due+0,seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
+  CASE WHEN octet_length(event)<=… THEN event END AS event,
+  CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
+  exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
+FROM quorate_inbox
+WHERE parked=0 AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN (?) AND due+0>0 AND due<=?
+ORDER BY due+0,seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
+  CASE WHEN octet_length(event)<=… THEN event END AS event,
+  CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
+  exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
+FROM quorate_inbox
+WHERE parked=0 AND due>0
+ORDER BY due,seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
+  CASE WHEN octet_length(event)<=… THEN event END AS event,
+  CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
+  exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
+FROM quorate_inbox
+WHERE parked=0 AND due>0 AND (due,seq)>(?,?)
+ORDER BY due,seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
+  CASE WHEN octet_length(event)<=… THEN event END AS event,
+  CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
+  exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
+FROM quorate_inbox
+WHERE parked=0 AND due>0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
+ORDER BY due,seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
+  CASE WHEN octet_length(event)<=… THEN event END AS event,
+  CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
+  exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
+FROM quorate_inbox
+WHERE parked=0 AND seq IN (?)
+ORDER BY seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
+  CASE WHEN octet_length(event)<=… THEN event END AS event,
+  CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
+  exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
+FROM quorate_inbox
+WHERE parked=0 AND seq>? AND seq IN (?)
+ORDER BY seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
+  CASE WHEN octet_length(event)<=… THEN event END AS event,
+  CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
+  exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due,
+  (SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
+FROM quorate_inbox
+WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
+ORDER BY seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
+  CASE WHEN octet_length(event)<=… THEN event END AS event,
+  CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
+  exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due,
+  (SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
+FROM quorate_inbox
+WHERE parked=0 AND seq>? AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
 LIMIT ?;
 
@@ -9232,30 +9350,18 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
+FROM quorate_inbox
+WHERE parked=0 AND seq>? AND seq IN (?)
+ORDER BY seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE parked=1 AND seq IN (?)
-ORDER BY seq
-LIMIT ?;
-
--- inbox
-SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
-  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
-  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors,was_due AS was_due,
-  (SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
-FROM quorate_inbox
-WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
-ORDER BY seq
-LIMIT ?;
-
--- inbox
-SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
-  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
-  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors,was_due AS was_due,
-  (SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
-FROM quorate_inbox
-WHERE parked=0 AND seq>? AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
 LIMIT ?;
 

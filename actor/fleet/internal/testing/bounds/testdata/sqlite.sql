@@ -7222,7 +7222,7 @@ WHERE name IS NULL AND instr(event,'"start"')>0 AND q.execution_id>=substr(?3,2)
 ORDER BY q.execution_id DESC
 LIMIT ?5;
 
--- inbox (rqlite)
+-- inbox
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
@@ -7237,7 +7237,7 @@ WHERE parked=0
 ORDER BY due,seq
 LIMIT ?+0;
 
--- inbox (rqlite)
+-- inbox
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
@@ -7248,7 +7248,7 @@ WHERE parked=0 AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN (
 ORDER BY due+0,seq
 LIMIT ?+0;
 
--- inbox (rqlite)
+-- inbox
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
@@ -7259,18 +7259,7 @@ WHERE parked=0 AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN (
 ORDER BY due+0,seq
 LIMIT ?+0;
 
--- inbox (rqlite)
-SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
-  CASE WHEN octet_length(event)<=… THEN event END AS event,
-  CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
-  exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
-  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
-FROM quorate_inbox
-WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
-ORDER BY seq
-LIMIT ?+0;
-
--- inbox (rqlite)
+-- inbox
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
@@ -7281,7 +7270,7 @@ WHERE parked=0 AND due>0
 ORDER BY due,seq
 LIMIT ?+0;
 
--- inbox (rqlite)
+-- inbox
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
@@ -7292,7 +7281,7 @@ WHERE parked=0 AND due>0 AND (due,seq)>(?,?)
 ORDER BY due,seq
 LIMIT ?+0;
 
--- inbox (rqlite)
+-- inbox
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
@@ -7303,7 +7292,7 @@ WHERE parked=0 AND due>0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>
 ORDER BY due,seq
 LIMIT ?+0;
 
--- inbox (rqlite)
+-- inbox
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
@@ -7311,6 +7300,52 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND seq IN (?)
+ORDER BY seq
+LIMIT ?+0;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
+  CASE WHEN octet_length(event)<=… THEN event END AS event,
+  CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
+  exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
+FROM quorate_inbox
+WHERE parked=0 AND seq>? AND seq IN (?)
+ORDER BY seq
+LIMIT ?+0;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
+  CASE WHEN octet_length(event)<=… THEN event END AS event,
+  CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
+  exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due,
+  (SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
+FROM quorate_inbox
+WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
+ORDER BY seq
+LIMIT ?+0;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
+  CASE WHEN octet_length(event)<=… THEN event END AS event,
+  CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
+  exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due,
+  (SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
+FROM quorate_inbox
+WHERE parked=0 AND seq>? AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
+ORDER BY seq
+LIMIT ?+0;
+
+-- inbox (rqlite)
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
+  CASE WHEN octet_length(event)<=… THEN event END AS event,
+  CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
+  exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
+FROM quorate_inbox
+WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
 LIMIT ?+0;
 
@@ -7336,30 +7371,6 @@ WHERE parked=1 AND seq IN (?)
 ORDER BY seq
 LIMIT ?+0;
 
--- inbox (rqlite)
-SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
-  CASE WHEN octet_length(event)<=… THEN event END AS event,
-  CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
-  exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
-  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due,
-  (SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
-FROM quorate_inbox
-WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
-ORDER BY seq
-LIMIT ?+0;
-
--- inbox (rqlite)
-SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,
-  CASE WHEN octet_length(event)<=… THEN event END AS event,
-  CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
-  exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
-  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due,
-  (SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
-FROM quorate_inbox
-WHERE parked=0 AND seq>? AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
-ORDER BY seq
-LIMIT ?+0;
-
 -- inbox (sqlite)
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
@@ -7460,29 +7471,17 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
+WHERE parked=0 AND seq>? AND seq IN (?)
+ORDER BY seq
+LIMIT ?+0;
+
+-- inbox (sqlite)
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors,was_due AS was_due
+FROM quorate_inbox
 WHERE parked=1 AND seq IN (?)
-ORDER BY seq
-LIMIT ?+0;
-
--- inbox (sqlite)
-SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
-  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
-  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors,was_due AS was_due,
-  (SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
-FROM quorate_inbox
-WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
-ORDER BY seq
-LIMIT ?+0;
-
--- inbox (sqlite)
-SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
-  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
-  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors,was_due AS was_due,
-  (SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
-FROM quorate_inbox
-WHERE parked=0 AND seq>? AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
 LIMIT ?+0;
 

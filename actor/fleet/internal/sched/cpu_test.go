@@ -1,0 +1,197 @@
+package sched
+
+import (
+	"slices"
+	"testing"
+	"time"
+)
+
+// machine runs the tasks of a rig on a model of one core, which all computing goroutines share equally.
+type machine struct {
+	*rig
+	t       *testing.T
+	work    map[string]work // by definition
+	foreign int             // goroutines of other code that compute
+	running []*handler
+
+	measuredAt   time.Time // of the measurement in progress, or zero
+	finished     map[string]int
+	order        []int64 // of the events whose handlers have begun
+	longestQueue int
+	warnings     int
+}
+
+// work is what a handler does, in this order.
+type work struct{ waits, computes time.Duration }
+
+type handler struct {
+	*Task
+	work
+}
+
+const timeSlice = 20 * time.Millisecond
+
+func newMachine(t *testing.T, definitions ...Definition) *machine {
+	m := &machine{rig: newRig(t, 256, definitions...), t: t, work: make(map[string]work), finished: make(map[string]int)}
+	m.cpu = cpu{floor: HandlersPerCore, window: HandlersPerCore}
+	return m
+}
+
+func (m *machine) enqueue(definition string, n int, w work) {
+	m.work[definition] = w
+	for range n {
+		m.seq++
+		e := event(m.seq, definition, "")
+		e.ExecutionID = e.Event.ID
+		sink{m.Core}.Put(&e, false)
+	}
+}
+
+func (m *machine) queue() (length int, lag time.Duration) {
+	length = m.foreign
+	for _, h := range m.running {
+		if h.waits <= 0 {
+			length++
+		}
+	}
+	return length, time.Duration(length) * timeSlice
+}
+
+// react carries out effects until there are no more at this time.
+func (m *machine) react() {
+	for {
+		if !m.measuredAt.IsZero() && !m.measuredAt.After(m.now) {
+			m.measuredAt = time.Time{}
+			if m.Measured(m.queue()) {
+				m.warnings++
+			}
+		}
+		effects, _ := m.Flush()
+		if len(effects) == 0 {
+			return
+		}
+		for _, e := range slices.Clone(effects) {
+			switch {
+			case e.Action == Proceed, e.Action == Start && !m.AwaitCPU(e.Task):
+				m.Begin(e.Task)
+				m.running = append(m.running, &handler{e.Task, m.work[e.Task.Definition]})
+				m.order = append(m.order, e.Task.Events[0].Seq)
+			case e.Action == Refuse:
+				m.Finish(e.Task, &Result{Hold: Locked})
+			case e.Action == Measure:
+				_, lag := m.queue()
+				m.measuredAt = m.now.Add(lag)
+			}
+		}
+	}
+}
+
+func (m *machine) run(d time.Duration) {
+	for m.react(); d > 0; d -= timeSlice {
+		length, _ := m.queue()
+		m.longestQueue = max(m.longestQueue, length)
+		m.Tick(m.now.Add(timeSlice))
+		m.running = slices.DeleteFunc(m.running, func(h *handler) bool {
+			if h.waits > 0 {
+				h.waits -= timeSlice
+			} else {
+				h.computes -= timeSlice / time.Duration(length)
+			}
+			if h.waits > 0 || h.computes > 0 {
+				return false
+			}
+			m.Returned(h.Task, 1)
+			m.Finish(h.Task, &Result{Gone: []int64{h.Events[0].Seq}})
+			m.finished[h.Definition]++
+			return true
+		})
+		m.react()
+	}
+	if err := m.Verify(); err != nil {
+		m.t.Fatal(err)
+	}
+}
+
+var (
+	computing = work{computes: 200 * time.Millisecond}
+	endless   = work{waits: 24 * time.Hour}
+)
+
+func TestFewHandlersComputeAtOnce(t *testing.T) {
+	for _, d := range []Definition{order, {Name: "publisher", OwnWorkers: true, Workers: 256}} {
+		m := newMachine(t, d)
+		m.enqueue(d.Name, 600, computing)
+		m.run(time.Minute)
+		if m.longestQueue > 16 || m.finished[d.Name] < 270 || m.warnings != 1 {
+			t.Errorf("%s: %d computed at once, %d of 300 finished, %d warnings", d.Name, m.longestQueue, m.finished[d.Name], m.warnings)
+		}
+		for i, seq := range m.order {
+			if seq > int64(i+16) {
+				t.Fatalf("%s: event %d was start number %d", d.Name, seq, i+1)
+			}
+		}
+	}
+}
+
+func TestHandlersThatWaitFirstCrowdTheCoreOnlyOnce(t *testing.T) {
+	m := newMachine(t, order)
+	m.enqueue("order", 4000, work{waits: time.Second, computes: computing.computes})
+	m.run(time.Minute)
+	m.longestQueue = 0
+	m.run(11 * time.Minute)
+	withEightWorkers := 8 * int(12*time.Minute/(time.Second+8*computing.computes))
+	if m.longestQueue > 24 || m.finished["order"] < withEightWorkers || m.warnings != 1 {
+		t.Errorf("%d computed at once, %d finished, %d warnings", m.longestQueue, m.finished["order"], m.warnings)
+	}
+}
+
+func TestWaitingHandlersGetAllWorkers(t *testing.T) {
+	for foreign, within := range map[int]time.Duration{0: 0, 50: 15 * time.Second} {
+		m := newMachine(t, order)
+		m.foreign = foreign
+		m.enqueue("order", 300, endless)
+		m.run(within)
+		if len(m.running) != 256 || m.warnings > 0 {
+			t.Errorf("with %d other goroutines, %d handlers run after %s; %d warnings", foreign, len(m.running), within, m.warnings)
+		}
+	}
+}
+
+func TestOtherCodeDoesNotStopStarts(t *testing.T) {
+	m := newMachine(t, order)
+	m.enqueue("order", 100, endless)
+	m.run(time.Second)
+	m.foreign = 20
+	m.run(5 * time.Second)
+	m.enqueue("order", 50, work{waits: timeSlice})
+	m.run(2 * time.Second)
+	m.enqueue("order", 3, endless)
+	m.run(time.Minute)
+	if m.finished["order"] != 50 || len(m.running) != 103 {
+		t.Errorf("%d of 50 quick handlers finished, and %d of 103 slow ones run", m.finished["order"], len(m.running))
+	}
+}
+
+func TestQuickHandlersPassThoseThatCompute(t *testing.T) {
+	m := newMachine(t, order, other)
+	m.enqueue("order", 600, work{computes: time.Minute})
+	m.run(5 * time.Second)
+	m.enqueue("other", 100, work{waits: timeSlice})
+	m.run(3 * time.Second)
+	if m.finished["other"] != 100 {
+		t.Errorf("%d of 100 finished", m.finished["other"])
+	}
+}
+
+func TestAllWorkersReturnAfterComputing(t *testing.T) {
+	for pause, within := range map[time.Duration]time.Duration{0: time.Minute, ceilingLife: 0} {
+		m := newMachine(t, order)
+		m.enqueue("order", 50, computing)
+		m.run(15*time.Second + pause)
+		m.enqueue("order", 300, endless)
+		m.run(within)
+		if len(m.running) != 256 || m.warnings != 1 {
+			t.Errorf("after a pause of %s, %d handlers run within %s; %d warnings", pause, len(m.running), within, m.warnings)
+		}
+	}
+}

@@ -1,0 +1,44 @@
+package feed
+
+import (
+	"strings"
+
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// smallEvent is the size up to which an event is not worth a second read to save memory.
+const smallEvent = 2 << 10
+
+// omitted is the Err of an outline.
+type omitted struct{ size int }
+
+func (*omitted) Error() string { return "the event's data was left in the database" }
+
+// Outline returns a copy of a large entry without its data. That is enough to schedule the event, and its task reads the
+// row again. A small entry is returned as it is, and so is a wake event, whose data is for the scheduler.
+func Outline(e *store.InboxEntry) *store.InboxEntry {
+	if len(e.Event.Data.Raw()) <= smallEvent || e.Event.Kind == inboxrow.WakeKind {
+		return e
+	}
+	// Any piece of the event's text would keep all of it in memory. The text of an Object is always valid.
+	meta, _ := store.ParseObject(strings.Clone(e.Event.Meta.Raw()))
+	outline := *e
+	outline.Event = store.Event{ID: strings.Clone(e.Event.ID), Kind: strings.Clone(e.Event.Kind), CreatedTime: e.Event.CreatedTime, Meta: meta}
+	outline.Err = &omitted{size: SizeOf(e)}
+	return &outline
+}
+
+// IsOutline reports whether an entry lacks its data.
+func IsOutline(e *store.InboxEntry) bool {
+	_, is := e.Err.(*omitted)
+	return is
+}
+
+// SizeOf returns the size of an entry's texts. For an outline, it is that of the whole entry.
+func SizeOf(e *store.InboxEntry) int {
+	if o, is := e.Err.(*omitted); is {
+		return o.size
+	}
+	return len(e.Event.Data.Raw()) + len(e.Event.Meta.Raw()) + len(e.Error) + len(e.EarlierErrors)
+}

@@ -1,0 +1,65 @@
+package workertest_test
+
+import (
+	"context"
+	"runtime"
+	"sync/atomic"
+	"testing"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/store/sqlite"
+)
+
+// This test runs in real time, because fake time stands still while goroutines compute. Each job has a single attempt.
+func TestWorkThatComputesIsHeldBack(t *testing.T) {
+	testkit.Slow(t)
+	const backlog = 200
+	for name, define := range map[string]func(f *fleet.Fleet, compute func()){
+		"job": func(f *fleet.Fleet, compute func()) {
+			fleet.Job(f, "heavy", func(context.Context, none) (none, error) { compute(); return none{}, nil }, fleet.WithMaxAttempts(1))
+		},
+		"step": func(f *fleet.Fleet, compute func()) {
+			flow.Define(f, "heavy", func(r *flow.Run, _ none) (none, error) {
+				return flow.Do(r, "step", func(context.Context, string) (none, error) { compute(); return none{}, nil })
+			}, flow.WithVersion(1))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
+			var log harness.Logbook
+			f := open(t, harness.OpenEngine(t, sqlite.File(":memory:")), log.Option())
+			computing, finish := context.WithCancel(t.Context())
+			defer finish()
+			var heavy, long, quick atomic.Int64
+			define(f, func() {
+				heavy.Add(1)
+				for computing.Err() == nil {
+				}
+			})
+			fleet.Job(f, "quick", func(context.Context, none) (none, error) { quick.Add(1); return none{}, nil })
+			fleet.Job(f, "long", func(ctx context.Context, _ none) (none, error) {
+				long.Add(1)
+				<-computing.Done()
+				return none{}, ctx.Err()
+			})
+			run(t, f)
+			harness.Flood(t, f, "long", "long/%d", fleet.Start, 1, nil)
+			until(t, "the long job waits", func() bool { return long.Load() == 1 })
+			harness.Flood(t, f, "heavy", "heavy/%d", fleet.Start, backlog, nil)
+			until(t, "the warning", func() bool { return len(log.Lines("WithConcurrency")) > 0 })
+			harness.Flood(t, f, "quick", "quick/%d", fleet.Start, 1, nil)
+			until(t, "the quick job runs", func() bool { return quick.Load() == 1 })
+			if n := heavy.Load(); n > backlog/2 {
+				t.Errorf("%d compute at once", n)
+			}
+			finish()
+			until(t, "all work finishes", func() bool { return count(t, f, "quorate_inbox") == 0 })
+			if heavy.Load() != backlog || long.Load() != 1 || len(log.Lines("short of CPU")) != 1 {
+				t.Errorf("%d heavy and %d long starts; the log has %q", heavy.Load(), long.Load(), log.Lines(""))
+			}
+		})
+	}
+}

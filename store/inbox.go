@@ -63,7 +63,7 @@ func Slot(definitionID, executionID string) int64 { return plan.Slot(definitionI
 // [InboxEntry.Err] set. Inbox can fail with [ErrInvalid], [ErrUnavailable], [ErrClosed] or the
 // context's error.
 func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
-	sql, args := s.inboxSQL(q, "")
+	sql, args := s.inboxSQL(q, entryColumns, "")
 	if sql == "" {
 		return nil, nil
 	}
@@ -76,7 +76,7 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 
 // inboxSQL returns the text of a query, or "" if it selects nothing. Its last parameter is the limit, which args lack.
 // more is a further column behind a comma, in which {id} stands for the id of the row's execution.
-func (s *Store) inboxSQL(q InboxQuery, more string) (string, []engine.Value) {
+func (s *Store) inboxSQL(q InboxQuery, selected, more string) (string, []engine.Value) {
 	sql := ` FROM quorate_inbox WHERE parked=0`
 	var args []engine.Value
 	order := "seq"
@@ -126,7 +126,7 @@ func (s *Store) inboxSQL(q InboxQuery, more string) (string, []engine.Value) {
 		orderAndLimit += "+0" // SQLite compiles a statement again each time that a plain LIMIT parameter is bound.
 	}
 	if bySlot {
-		sql, args = slotBySlot("SELECT "+entryColumns+sql, args, &q)
+		sql, args = slotBySlot("SELECT "+selected+sql, args, &q)
 		return "SELECT e.*" + strings.ReplaceAll(more, "{id}", "e.id") + sql + orderAndLimit, args
 	}
 	if q.Slots != nil {
@@ -137,7 +137,7 @@ func (s *Store) inboxSQL(q InboxQuery, more string) (string, []engine.Value) {
 		sql += " AND " + condition
 		args = append(args, masks...)
 	}
-	return "SELECT " + entryColumns + strings.ReplaceAll(more, "{id}", "quorate_inbox.execution_id") + sql + orderAndLimit, args
+	return "SELECT " + selected + strings.ReplaceAll(more, "{id}", "quorate_inbox.execution_id") + sql + orderAndLimit, args
 }
 
 const selectEntries = `SELECT ` + entryColumns + ` FROM quorate_inbox`

@@ -15,8 +15,8 @@ const (
 	maxPageBytes  = 4 << 20
 )
 
-// withheldEvents selects the events of a page on the engines that do not bound all reads.
-var withheldEvents = inboxEvents.upTo(maxSmallEvent)
+// pageColumns are the columns of a page on the engines that do not bound all reads.
+var pageColumns = inboxEvents.replaceIn(entryColumns, inboxEvents.upTo(maxSmallEvent))
 
 // polled is a page of the inbox.
 type polled struct {
@@ -62,10 +62,11 @@ func (s *Store) queryPage(ctx context.Context, before []engine.Statement, q Inbo
 	if q.Slots != nil && !q.Delayed {
 		isStored = `,(SELECT 1 FROM executions x WHERE x.id={id} LIMIT 1) AS is_stored`
 	}
-	sql, args := s.inboxSQL(q, isStored)
+	selected := entryColumns
 	if s.large == nil {
-		sql = inboxEvents.replaceIn(sql, withheldEvents)
+		selected = pageColumns
 	}
+	sql, args := s.inboxSQL(q, selected, isStored)
 	read := engine.Statement{Name: "inbox", SQL: sql, Args: append(args, engine.Int(int64(q.Limit)))}
 	return s.querySmall(ctx, inboxEvents, q.Limit, append(slices.Clip(before), read))
 }

@@ -21,8 +21,8 @@ func Length() int {
 type Sample struct {
 	// Length is the length of the queue at the end of the measurement.
 	Length int
-	// Lag is how long a goroutine waits for a core. It is zero unless the queue has stayed both long and slow, and so
-	// it is always zero in fake time.
+	// Lag is how long a goroutine waits for a core. It is zero unless the queue has stayed both long and slow, or was
+	// very slow. So it is always zero in fake time.
 	Lag time.Duration
 }
 
@@ -48,10 +48,13 @@ func Measure(tolerated int) Sample {
 		} else {
 			quick++
 		}
+		if lag >= certainLag {
+			return Sample{Length: length, Lag: lag}
+		}
 		if length <= tolerated || quick == quickPasses {
 			return Sample{Length: length}
 		}
-		if slow == slowPasses || lag >= certainLag {
+		if slow == slowPasses {
 			return Sample{Length: length, Lag: lag}
 		}
 	}

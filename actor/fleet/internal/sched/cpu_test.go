@@ -122,11 +122,11 @@ func TestFewHandlersComputeAtOnce(t *testing.T) {
 		m := newMachine(t, d)
 		m.enqueue(d.Name, 600, computing)
 		m.run(time.Minute)
-		if m.longestQueue > 16 || m.finished[d.Name] < 270 || m.warnings != 1 {
+		if m.longestQueue > 24 || m.finished[d.Name] < 270 || m.warnings != 1 {
 			t.Errorf("%s: %d computed at once, %d of 300 finished, %d warnings", d.Name, m.longestQueue, m.finished[d.Name], m.warnings)
 		}
 		for i, seq := range m.order {
-			if seq > int64(i+16) {
+			if seq > int64(i+24) {
 				t.Fatalf("%s: event %d was start number %d", d.Name, seq, i+1)
 			}
 		}
@@ -163,12 +163,54 @@ func TestOtherCodeDoesNotStopStarts(t *testing.T) {
 	m.run(time.Second)
 	m.foreign = 20
 	m.run(5 * time.Second)
-	m.enqueue("order", 50, work{waits: timeSlice})
-	m.run(2 * time.Second)
-	m.enqueue("order", 3, endless)
+	m.enqueue("order", 200, endless)
 	m.run(time.Minute)
-	if m.finished["order"] != 50 || len(m.running) != 103 {
-		t.Errorf("%d of 50 quick handlers finished, and %d of 103 slow ones run", m.finished["order"], len(m.running))
+	if len(m.running) != 256 {
+		t.Errorf("%d handlers run", len(m.running))
+	}
+}
+
+func TestDefinitionThatStartsLaterHasNoCeiling(t *testing.T) {
+	for name, keepCoreBusy := range map[string]func(*machine){
+		"other code": func(m *machine) {
+			m.enqueue("order", 10, endless)
+			m.run(time.Second)
+			m.foreign = 16
+		},
+		"another definition": func(m *machine) { m.enqueue("order", 600, computing) },
+	} {
+		m := newMachine(t, order, other)
+		keepCoreBusy(m)
+		m.run(5 * time.Second)
+		m.enqueue("other", 200, work{waits: time.Second})
+		m.run(5 * time.Second)
+		if m.finished["other"] != 200 {
+			t.Errorf("beside %s, %d of 200 finished", name, m.finished["other"])
+		}
+	}
+}
+
+func TestProbeFindsTheDefinitionThatWaits(t *testing.T) {
+	for _, names := range [][2]string{{"order", "other"}, {"other", "order"}} {
+		computes, waits := names[0], names[1]
+		m := newMachine(t, order, other)
+		m.enqueue(computes, 1000, computing)
+		m.enqueue(waits, 200, endless)
+		m.run(90 * time.Second)
+		if running := m.definitions[waits].handlers; running != 200 || m.longestQueue > 24 {
+			t.Errorf("%d of 200 handlers of %s wait, and %d computed at once", running, waits, m.longestQueue)
+		}
+	}
+}
+
+// Each failed probe leaves a few more of these handlers running.
+func TestLongComputationsDoNotPileUp(t *testing.T) {
+	m := newMachine(t, order, other)
+	m.enqueue("order", 200, work{computes: time.Hour})
+	m.enqueue("other", 200, work{computes: time.Hour})
+	m.run(30 * time.Minute)
+	if _, lag := m.queue(); lag < slowLag || lag > dangerousLag+slowLag {
+		t.Errorf("%d handlers compute, and the lag is %s", len(m.running), lag)
 	}
 }
 

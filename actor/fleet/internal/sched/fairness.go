@@ -2,6 +2,7 @@ package sched
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"github.com/quorate/quorate/internal/sql/inboxrow"
@@ -168,11 +169,22 @@ func (f *fairness) returnTurn(d *definition, level int) {
 
 func (c *Core) hasWorker(d *definition) bool {
 	inFleet := d.OwnWorkers || c.workers < c.cfg.Workers
-	hasCPU := !c.cpu.isFull() || d.spare == nil
-	return inFleet && hasCPU && !d.isFull()
+	return inFleet && !d.isFull()
+}
+
+// concurrency returns how many workers a definition may have at the moment, apart from the process's limit.
+func (d *definition) concurrency() int {
+	most := math.MaxInt
+	if d.Workers > 0 {
+		most = d.Workers
+	}
+	if d.ceiling.workers > 0 {
+		most = min(most, d.ceiling.workers)
+	}
+	return most
 }
 
 // isFull reports whether the definition uses all the workers that it may have.
-func (d *definition) isFull() bool { return d.Workers > 0 && d.workers() >= d.Workers }
+func (d *definition) isFull() bool { return d.workers() >= d.concurrency() }
 
 func (d *definition) workers() int { return d.count[asking] + d.count[preparing] + d.count[running] }

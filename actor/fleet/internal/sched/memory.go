@@ -129,7 +129,9 @@ func (d *definition) mailboxes() (n int) {
 }
 
 func (c *Core) room(d *definition) feed.Room {
-	hasReadEnough := d.eventBytes >= c.cfg.StageBytes && d.runnable() >= c.places(d)
+	// Other definitions take turns between ids or groups, so an event far behind may be the next to run.
+	startsInOrder := d.Job && !d.Grouped
+	hasReadEnough := startsInOrder && d.eventBytes >= c.cfg.StageBytes && d.runnable() >= c.places(d)
 	busy := d.runnable() >= c.cfg.Ahead || hasReadEnough
 	switch {
 	case d.active() >= c.cfg.Active, d.mailboxes() >= c.cfg.Mailboxes, busy && c.bytes >= c.cfg.Bytes:

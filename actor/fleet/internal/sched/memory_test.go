@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/store"
 )
 
@@ -152,6 +153,24 @@ func TestBlockedCommitsStopOnlyTheirDefinition(t *testing.T) {
 		}
 		if w.handled != 10 || blocked == 2100 || len(w.committing) != blocked {
 			t.Errorf("results of %d bytes: %d of 10 were handled; %d commits were blocked, and now %d", result, w.handled, blocked, len(w.committing))
+		}
+	}
+}
+
+func TestOnlyJobsInOrderAreReadLessFarAhead(t *testing.T) {
+	large := sized{input: objectOf(t, 1<<20)}
+	for want, definitions := range map[feed.Room][]Definition{
+		feed.Busy:   {{Name: "job", Job: true}},
+		feed.Plenty: {{Name: "handlers"}, {Name: "tenants", Job: true, Grouped: true}},
+	} {
+		for _, d := range definitions {
+			w := &warehouse{rig: newRig(t, 4, d), executions: make(map[string]sized)}
+			for range 20 {
+				w.add(d.Name, large, 1)
+			}
+			if got := w.room(w.definitions[d.Name]); got != want {
+				t.Errorf("%s: the room is %v, want %v", d.Name, got, want)
+			}
 		}
 	}
 }

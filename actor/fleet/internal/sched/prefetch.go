@@ -88,8 +88,8 @@ func (c *Core) changedHere(definition, id string) {
 func (c *Core) noteNotStored(m *mailbox) {
 	d := m.slot.def
 	isNext := m.state == ready && m.gate == nil
-	fleetHasRoom := c.workers+d.count[ready] <= c.capacity()
-	definitionHasRoom := d.Workers == 0 || d.workers()+d.count[ready] <= d.Workers
+	fleetHasRoom := c.workers+d.count[ready] <= c.cfg.Workers
+	definitionHasRoom := d.workers()+d.count[ready] <= d.concurrency()
 	// An operator may have stopped the execution during a stall, and the wake event would arrive after the start.
 	hasStalled := c.now.Sub(c.notStored.began) > 2*c.feed.RoundTrip()+stallTime
 	switch {

@@ -76,8 +76,8 @@ func (c *Core) makeOffers() {
 
 // isSlow reports whether slow handlers have at least half of the workers that a definition waits for.
 func (c *Core) isSlow(d *definition) bool {
-	if d.Workers > 0 && d.workers() >= d.Workers {
-		return 2*d.slowTasks(c.now) >= d.Workers
+	if d.isFull() {
+		return 2*d.slowTasks(c.now) >= d.concurrency()
 	}
 	slow := 0
 	for _, other := range c.definitions {
@@ -85,7 +85,7 @@ func (c *Core) isSlow(d *definition) bool {
 			slow += other.slowTasks(c.now)
 		}
 	}
-	return 2*slow >= c.capacity()
+	return 2*slow >= c.cfg.Workers
 }
 
 func (d *definition) slowTasks(now time.Time) (n int) {
@@ -181,8 +181,8 @@ func (d *definition) lastWaiting(n int) iter.Seq[*mailbox] {
 // isIdle reports whether a worker would be left for a definition if all of its mailboxes started.
 func (c *Core) isIdle(d *definition) bool {
 	waiting := d.count[ready] + d.count[queued]
-	inFleet := d.OwnWorkers || c.workers+waiting < c.capacity()
-	return inFleet && (d.Workers == 0 || d.workers()+waiting < d.Workers)
+	inFleet := d.OwnWorkers || c.workers+waiting < c.cfg.Workers
+	return inFleet && d.workers()+waiting < d.concurrency()
 }
 
 // takes reports whether this process competes for a delegated event of another one's slot. An offer

@@ -142,7 +142,7 @@ func (p *process) measureCPU() {
 	if w.stormy {
 		queued = w.rand.IntN(10)
 	}
-	lag := time.Duration(queued) * 20 * time.Millisecond
+	lag := time.Duration(queued) * 50 * time.Millisecond
 	w.after(lag, p, func() { p.input(func() { p.core.Measured(queued, lag) }) })
 }
 

@@ -51,7 +51,10 @@ func TestIdleFleetAsksLittle(t *testing.T) {
 			}
 		}, fleet.WithLease(0))()
 		time.Sleep(20 * time.Second)
-		most := int64(2*60 + 6 + 5) // two a second and a look for expired rows every ten, with some jitter
+		// It reads twice a second, and looks for expired rows every ten. One of the two reads has a random interval, which
+		// can be as short as 7/8 s.
+		const jitter = 60*8/7 - 60 + 2
+		most := int64(2*60 + 6 + jitter)
 		if _, ok := eng.(engine.Notifier); !ok {
 			most *= 2 // it looks for what others have sent
 		}

@@ -111,7 +111,12 @@ type Ticket[T any] struct {
 
 // Deadline returns the time at which the item exceeds [Config.Limit]. It returns the zero time if
 // there is no limit, or if the item has not been accepted yet.
-func (t *Ticket[T]) Deadline() time.Time { return t.deadline.Add(t.extension) }
+func (t *Ticket[T]) Deadline() time.Time {
+	if t.extension == 0 {
+		return t.deadline
+	}
+	return t.deadline.Add(t.extension)
+}
 
 type state uint8
 

@@ -31,7 +31,11 @@ func (b *Batcher[T]) extend(t *Ticket[T]) {
 		return
 	}
 	t.extension = 0
-	waited := b.answered.Sub(b.acceptedAt(t))
+	accepted := b.acceptedAt(t)
+	if !b.answered.After(accepted) {
+		return
+	}
+	waited := b.answered.Sub(accepted)
 	if waited < minExtension || !b.policy.Caller(t.Item).Waits {
 		return
 	}

@@ -273,6 +273,9 @@ func appendField(dst []byte, f field, from any) ([]byte, error) {
 		if *from == "" && f.is&nullable != 0 {
 			return append(dst, "null"...), nil
 		}
+		if *from == "" {
+			return append(dst, `""`...), nil
+		}
 		return jsontext.AppendQuoted(dst, *from), nil
 	case *Object:
 		return append(dst, from.Raw()...), nil

@@ -219,8 +219,13 @@ func slotBySlot(sql string, args []engine.Value, q *InboxQuery) (string, []engin
 // its prepared statement the same, whichever slots a process has.
 func inSlots(slots []int64) (condition string, args []engine.Value) {
 	masks := make(map[int64]int64)
-	for _, slot := range slots {
-		masks[slot>>6] |= 1 << (slot & 63)
+	// A definition's slots mostly follow each other, and then share one update of the map.
+	for len(slots) > 0 {
+		definition, mask := slots[0]>>6, int64(0)
+		for ; len(slots) > 0 && slots[0]>>6 == definition; slots = slots[1:] {
+			mask |= 1 << (slots[0] & 63)
+		}
+		masks[definition] |= mask
 	}
 	args = make([]engine.Value, 0, 2*len(masks))
 	for _, definition := range slices.Sorted(maps.Keys(masks)) {

@@ -146,7 +146,7 @@ func (l *Limits) checkExecution(e *Execution) error {
 		{"DefinitionFQN", e.DefinitionFQN}, {"RootPath", e.RootPath}, {"Outcome", e.Outcome}, {"Error", e.Error},
 		{"ActivePath", e.ActivePath}, {"ParentID", e.ParentID}, {"ChildID", e.ChildID},
 	} {
-		if !utf8.ValidString(f.text) {
+		if f.text != "" && !utf8.ValidString(f.text) {
 			return &InvalidError{Field: "Execution." + f.name, Reason: "is not valid UTF-8"}
 		}
 	}

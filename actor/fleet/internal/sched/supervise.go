@@ -46,10 +46,13 @@ const (
 func (c *Core) supervise(t *Task) {
 	var next time.Time
 	due := func(at time.Time) bool {
+		if at.IsZero() {
+			return false
+		}
 		if at.After(c.now) && (next.IsZero() || at.Before(next)) {
 			next = at
 		}
-		return !at.IsZero() && !at.After(c.now)
+		return !at.After(c.now)
 	}
 	if due(t.giveWayAt) {
 		t.giveWayAt = time.Time{}

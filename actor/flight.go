@@ -3,6 +3,7 @@ package actor
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/batcher"
@@ -36,6 +37,7 @@ type flight[W any] struct {
 
 	told        uint64 // the value of lane.told after the first result, or 0 before
 	wasAnswered bool
+	isInParts   bool // see noteRefusal
 	isUncertain bool // an interrupted request may have been applied
 }
 
@@ -116,6 +118,9 @@ func (f *flight[W]) report(i int, err error) {
 	switch {
 	case isAnswer(err):
 		f.noteAnswer()
+		if err != nil && l.isSerial {
+			f.noteRefusal()
+		}
 	case f.ctx.Err() != nil:
 		if engine.OutcomeOf(err) == engine.NotApplied {
 			err = notApplied(t.Item.op, batcher.ErrClosed)
@@ -162,6 +167,17 @@ func (f *flight[W]) noteAnswer() {
 	if isBackedUp := l.inside.Answered(f.batch); isBackedUp {
 		l.warning.warn("writes", l.inside.Backlog())
 	}
+}
+
+// noteRefusal is for a lane that sends the parts of a refused batch one after the other. With many refusals that takes
+// longer than the time limit, so the remaining commits count as queued, and each refusal as progress.
+func (f *flight[W]) noteRefusal() {
+	if !f.isInParts {
+		f.isInParts = true
+		isNoCommit := func(t *batcher.Ticket[*sending[W]]) bool { return f.lane.id(t.Item.w) == "" }
+		f.lane.inside.SetQueuedAside(slices.DeleteFunc(slices.Clone(f.left), isNoCommit), true)
+	}
+	f.lane.inside.Answered(f.batch)
 }
 
 // isOpen reports whether sending a write again may give it a verdict.

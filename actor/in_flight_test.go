@@ -5,8 +5,10 @@ import (
 	"slices"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -53,6 +55,33 @@ func TestOneRequestInFlightDespiteARefusedCommit(t *testing.T) {
 		}
 		if !slices.Equal(applied, submitted) {
 			t.Errorf("the commits were applied in the order %v", applied)
+		}
+	})
+}
+
+// slowWrites delays each write by a second.
+type slowWrites struct{ engine.Engine }
+
+func (e slowWrites) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	retry.Sleep(ctx, time.Second)
+	return e.Engine.Exec(ctx, stmts)
+}
+
+func TestRefusalsInSeriesDoNotTimeOutValidCommits(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		ctx, s := t.Context(), newStore(t, slowWrites{openFar(t).Sync().Engine()}, WithInFlight(1, 1))
+		defer mustClose(t, s)
+		began := time.Now()
+		var valid []*CommitFuture
+		for _, id := range ids("e", 40) {
+			defer wantErr(t, s.Commit(ctx, refusals["unique key"].commit("refused/"+id)), engine.ErrNotApplied)
+			valid = append(valid, s.Commit(ctx, validCommit(id)))
+		}
+		for _, future := range valid {
+			await(t, future)
+		}
+		if took := time.Since(began); took < 2*s.Sync().TimeLimit() {
+			t.Errorf("the commits took only %v", took)
 		}
 	})
 }

@@ -70,7 +70,7 @@ func (h holder[T]) Missed() {
 	h.b.noteMiss(time.Now())
 }
 
-// SetQueuedAside records whether detached items only wait for their turn, as if they were still queued.
+// SetQueuedAside records whether items that have left the queue only wait for their turn, as if they were still queued.
 func (h holder[T]) SetQueuedAside(items []*Ticket[T], isQueued bool) {
 	h.b.mu.Lock()
 	defer h.b.mu.Unlock()

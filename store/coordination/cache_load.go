@@ -58,9 +58,10 @@ func (l *loading) wait(ctx context.Context) error {
 // errors are [ErrInvalid] and the context's error.
 //
 // While the database cannot be read, each process runs one load at a time for a key. Invalidations
-// cannot be seen then, so a caller shares only a load that began after its own call. Once the
-// database has not responded for a second, GetOrSet waits for it only half of the time until ctx's
-// deadline, and leaves the rest to load. Without a deadline, it waits up to the provider's time limit.
+// cannot be seen then, so a caller shares only a load that began after its own call, and may have
+// to wait for an earlier load too. Once the database has not responded for a second, GetOrSet begins
+// to load after half of the time until ctx's deadline. If the cached value still arrives, the load is
+// cancelled. Without a deadline, GetOrSet waits for the database up to the provider's time limit.
 func (c *Cache) GetOrSet(ctx context.Context, key string, ttl time.Duration, load func(ctx context.Context) ([]byte, error), tags ...string) ([]byte, error) {
 	if err := cmp.Or(c.checkSet(ttl, tags), checkText("key", key)); err != nil {
 		return nil, err
@@ -85,14 +86,18 @@ const staleGrace = 500 * time.Millisecond
 // getOrLoad is the part of GetOrSet that ends with ctx. It leaves the last entry that it has read in seen.
 func (c *Cache) getOrLoad(ctx context.Context, key string, seen *entry, ttl time.Duration, load func(context.Context) ([]byte, error), tags []string) ([]byte, error) {
 	earlierLoads := c.loads.Load()
+	reading, stopReading := context.WithCancel(ctx)
+	defer stopReading()
 	for {
-		e, err := c.peekBeforeLoad(ctx, key, tags)
+		e, late, err := c.peekOrLeave(reading, key, tags)
 		if err != nil {
 			if ctx.Err() != nil {
 				return nil, err
 			}
 			c.warn("coordination: a value was computed without the cache", err)
-			return c.loadUnread(ctx, key, earlierLoads, load)
+			return late.race(ctx, func(ctx context.Context) ([]byte, error) {
+				return c.loadUnread(ctx, key, earlierLoads, load)
+			})
 		}
 		*seen = e
 		early := e.live()

@@ -46,6 +46,64 @@ func (c *Cache) peekBeforeLoad(ctx context.Context, key string, tags []string) (
 	return c.peek(ctx, key, tags)
 }
 
+// lateRead is a read that continues after its caller has stopped waiting for it.
+type lateRead struct {
+	done  chan struct{}
+	entry entry
+	err   error
+}
+
+// peekOrLeave is like peekBeforeLoad, but does not cancel a read that takes too long, because the database may only be
+// slow. It returns such a read with the error. The read ends with ctx.
+func (c *Cache) peekOrLeave(ctx context.Context, key string, tags []string) (entry, *lateRead, error) {
+	if _, hasDeadline := ctx.Deadline(); !hasDeadline {
+		e, err := c.peek(ctx, key, tags)
+		return e, nil, err
+	}
+	waiting, cancel := c.patience(ctx)
+	defer cancel()
+	read := &lateRead{done: make(chan struct{})}
+	tags = slices.Clone(tags) // The read may outlive the call.
+	go func() {
+		defer close(read.done)
+		read.entry, read.err = c.peek(ctx, key, tags)
+	}()
+	select {
+	case <-read.done:
+	case <-waiting.Done():
+		if ctx.Err() == nil {
+			return entry{}, read, &Error{"read cache", c.name, waiting.Err()}
+		}
+		<-read.done
+	}
+	return read.entry, nil, read.err
+}
+
+// race calls load, but cancels it and returns the cached value if the read finds one first. r may be nil.
+func (r *lateRead) race(ctx context.Context, load func(context.Context) ([]byte, error)) ([]byte, error) {
+	if r == nil {
+		return load(ctx)
+	}
+	loading, cancel := context.WithCancel(ctx)
+	defer cancel()
+	go func() {
+		if r.awaitHit() {
+			cancel()
+		}
+	}()
+	value, err := load(loading)
+	if err != nil && r.awaitHit() {
+		return r.entry.value, nil
+	}
+	return value, err
+}
+
+// awaitHit waits for the read, and reports whether it has found a value that has not expired.
+func (r *lateRead) awaitHit() bool {
+	<-r.done
+	return r.err == nil && r.entry.live()
+}
+
 // loadUnread computes a key that could not be read, and does not store the result. earlierLoads is the number of
 // computations that began before the call. The origin may have changed since then, so the caller waits for such a
 // computation to end, but does not use its result.

@@ -158,3 +158,19 @@ func TestStaleValueWhenTheOriginHangsUntilTheDeadline(t *testing.T) {
 		}
 	}
 }
+
+func TestSlowDatabaseStillServesHits(t *testing.T) {
+	bubble(t, func(f *fixture) {
+		c, eng := f.delayedCache(CacheOptions{})
+		f.set(c, "k", "cached", time.Hour)
+		eng.set(2 * time.Second)
+		failing := func(context.Context) ([]byte, error) { return nil, errDown }
+		for _, origin := range []func(context.Context) ([]byte, error){hanging, failing} {
+			began := time.Now()
+			f.getsWithin(3*time.Second, c, "cached", origin)
+			if took := time.Since(began); took >= 3*time.Second {
+				f.Errorf("the hit took %v", took)
+			}
+		}
+	})
+}

@@ -20,6 +20,8 @@ type Prober struct {
 
 	survey     tables.Survey
 	nextSurvey time.Time
+	// pageRows bounds a page after one has timed out, or is 0.
+	pageRows int
 }
 
 // NewProber returns a source that logs what endangers the order of events.
@@ -63,7 +65,7 @@ func (s *Prober) Poll(question *feed.Question, q store.InboxQuery) (page feed.Pa
 			return feed.Page{}, s.failed(err)
 		}
 	}
-	polled, err := s.table().Poll(s.ctx, asked, q)
+	polled, err := s.readPage(asked, q)
 	if errors.Is(err, store.ErrTooLarge) && q.Limit > 1 { // The engine's limit for a response is below that of a page.
 		q.Limit /= 2
 		return s.Poll(question, q)
@@ -83,6 +85,26 @@ func (s *Prober) Poll(question *feed.Question, q store.InboxQuery) (page feed.Pa
 	page.Rows, page.Unstored, page.More = polled.Entries, polled.Unstored, polled.More
 	page.Together = question != nil && !polled.Apart
 	return page, nil
+}
+
+// readPage adapts the size of pages to the link. A page that is too large for a slow one would time out for ever, so
+// pages then begin again with one row, and double while they are quick.
+func (s *Prober) readPage(asked *tables.Probe, q store.InboxQuery) (tables.Polled, error) {
+	wanted := q.Limit
+	if s.pageRows > 0 {
+		q.Limit = min(wanted, s.pageRows)
+	}
+	began := time.Now()
+	polled, err := s.table().Poll(s.ctx, asked, q)
+	took, limit := time.Since(began), s.store.Sync().TimeLimit()
+	wasCutShort := q.Limit < wanted && len(polled.Entries) == q.Limit
+	switch {
+	case err != nil && took >= limit:
+		s.pageRows = 1
+	case wasCutShort && took < limit/3:
+		s.pageRows *= 2
+	}
+	return polled, err
 }
 
 // Inbox reads all rows that a query selects, in as many pages as their size takes. It keeps the data of large events

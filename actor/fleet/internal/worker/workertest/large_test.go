@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -25,16 +26,20 @@ type responseLimit struct {
 
 func (l responseLimit) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
 	results, err := l.Engine.Query(ctx, level, stmts)
+	if size := sizeOf(results); size > 5<<20 {
+		l.t.Errorf("the response to %q has %d bytes", stmts[0].Name, size)
+	}
+	return results, err
+}
+
+func sizeOf(results []engine.Result) int {
 	size := 0
 	for _, res := range results {
 		for _, v := range res.Values {
 			size += v.Size()
 		}
 	}
-	if size > 5<<20 {
-		l.t.Errorf("the response to %q has %d bytes", stmts[0].Name, size)
-	}
-	return results, err
+	return size
 }
 
 // The scheduled events are read as siblings of the plain ones, so some of them reach the scheduler as outlines.
@@ -122,4 +127,35 @@ func TestTimerDoesNotKeepItsStateInMemory(t *testing.T) {
 		})
 		runtime.KeepAlive(timer.Load())
 	})
+}
+
+// slowLink is an engine whose responses arrive at 10 kB per second.
+type slowLink struct{ engine.Engine }
+
+func (l slowLink) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
+	results, err := l.Engine.Query(ctx, level, stmts)
+	if !retry.Sleep(ctx, time.Duration(sizeOf(results))*100*time.Microsecond) {
+		return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrUnavailable, Err: ctx.Err()}
+	}
+	return results, err
+}
+
+func TestPagesShrinkOnASlowLink(t *testing.T) {
+	for _, size := range []int{10_000, 20_000} { // Only the larger events take a second request.
+		inMemory(t, func(t *testing.T, eng engine.Engine) {
+			const jobs = 50
+			f := open(t, slowLink{eng}, new(harness.Logbook).Option())
+			var done atomic.Int64
+			job := fleet.Job(f, "job", func(context.Context, string) (none, error) { done.Add(1); return none{}, nil })
+			for range jobs {
+				_, err := job.Enqueue(t.Context(), strings.Repeat("x", size)).Await(t.Context())
+				must(t, err)
+			}
+			run(t, f)
+			time.Sleep(4 * time.Minute)
+			if n := done.Load(); n != jobs {
+				t.Errorf("%d of %d jobs of %d bytes ran", n, jobs, size)
+			}
+		})
+	}
 }

@@ -29,16 +29,19 @@ import (
 // delay. Each process may also start one extra handler with a reservation that an earlier event did not use.
 //
 // The groups of [Limit.By] are served round-robin, but a process considers only the executions that it has loaded
-// into memory. A newly started process may therefore favour some groups until it has read the backlog. When a limit
-// is reached, processes share its permits evenly. If the permits do not divide evenly, as with one permit for three
-// processes, the leftover permits move to the next process every 2 s as handlers return.
+// into memory. A newly started process may therefore favour some groups until it has read the backlog. A group that
+// has been idle for a whole round goes first once, behind other groups that are still waiting for their first turn.
 //
-// Work with several limits normally holds no permit while it waits. If other jobs keep each of those limits busy, it
-// therefore gets less than its share. So that it does not starve, it occasionally keeps a Running permit idle for up
-// to 3 s while it waits for its other limits.
+// When a limit is reached, processes share its permits evenly. If the permits do not divide evenly, as with one permit
+// for three processes, the leftover permits move to the next process every 2 s as handlers return.
+//
+// Work with several limits normally holds no permit while it waits. If other jobs keep one of those limits busy, it
+// can therefore get less than its share. So that it does not starve, it occasionally keeps a Running permit idle for up
+// to 3 s, or a rate for a few of its intervals, while it waits for its other limits. If several kinds of jobs reach
+// different combinations of slow rates, their throughput can fall to about half of what the limits allow.
 //
 // Each process reserves several of a limit's permits at a time, so most handlers start without a database request.
-// After a group has been idle, its first event waits for one database read and one write.
+// After a group has been idle, its first event waits for one database read and one write for each limit.
 type Limit struct {
 	// Running is the maximum number of jobs or handlers that run at the same time.
 	Running int

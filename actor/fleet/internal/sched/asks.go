@@ -1,62 +1,107 @@
 package sched
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 )
 
+const (
+	// permitPoll is how often a process reads the ledgers of permits that it holds or waits for; less
+	// often if they are many.
+	permitPoll  = 100 * time.Millisecond
+	pollPerPool = 500 * time.Microsecond
+	// ratePoll is how often a process that waits for a rate looks whether a start has become free early; less often if
+	// there are many pools.
+	ratePoll        = 3 * time.Second
+	ratePollPerPool = 2 * time.Millisecond
+	maxAsks         = 500
+	flowingStarts   = 64
+	// horizon is how far ahead a process may reserve starts before it has been refused.
+	horizon = 2*time.Second + permit.Block
+	// maxLate is how long other limits may delay a start of a fast rate that is reached: see dropLate.
+	maxLate = 130 * time.Millisecond
+	// blockLife is how long after its last start was due a block can be used.
+	blockLife = 300 * time.Millisecond
+)
+
 // nextAsk returns when a pool has to be tended again, and whether it asks then.
 func (c *Core) nextAsk(p *pool) (at time.Time, ask bool) {
-	waits := p.waiters.len() > 0
-	if p.Running > 0 {
-		idleWhileWanted := p.contended && p.gates == 0 && p.held > p.used
-		surplus := p.held > max(p.shareAt(c.now), p.used) || idleWhileWanted
-		mayGetMore := waits && !p.short && len(p.woken) == 0 // more are of no use until those heads have a worker
+	wants := p.waiters.len() > 0 || min(len(p.coming), c.workersFor(p)) > p.free(c.now)
+	if !p.IsRate() {
+		isClaimed := p.waiters.len()+len(p.coming)+len(p.woken)+len(p.reserved) > 0 || c.now.Before(p.lingerUntil)
+		isDone := p.keepsNoStock() && !isClaimed
+		surplus := p.held > max(p.usable(), p.used) || isDone && p.held > p.used
+		mayGetMore := wants && !p.short && len(p.woken) == 0 // more are of no use until those heads have a worker
 		if !p.unsure && (surplus || mayGetMore) {
 			return c.now, true
 		}
-		return p.askAt, p.listed || waits || p.used > 0
+		return p.askAt, p.listed || wants || p.used > 0
 	}
+	due := p.dueInBlock(c.now)
 	switch {
-	case waits && p.short && len(p.woken) > 0: // more starts are of no use until those heads have a worker
-		return c.now.Add(permitPoll), false
-	case waits && p.starts > 0 && c.now.Before(p.expires):
-		return c.now.Add(max(p.next.Sub(c.now), time.Millisecond)), false
-	case waits:
+	case p.starts > 0 && !p.hasBlock(c.now): // Others may be waiting for the expired starts.
 		return p.askAt, true
+	case wants && len(p.woken) > 0: // more starts are of no use until those heads have a worker
+		return c.now.Add(permitPoll), false
+	case wants && p.hasBlock(c.now) && due < p.starts:
+		at = p.next.Add(time.Duration(due) * p.interval)
+		if callAt := at.Add(-c.lead()); callAt.After(c.now) {
+			return callAt, false
+		}
+		return later(at, c.now.Add(time.Millisecond)), false
+	case wants:
+		return later(p.askAt, c.nextChance(p)), true
 	case p.flowing():
 		return p.expires.Add(-blockLife / 2), true
 	}
 	return p.expires, p.starts > 0
 }
 
-// flowing reports whether a rate is in heavy use and not reached. Its next block is then fetched early.
-func (p *pool) flowing() bool { return !p.short && p.used >= flowingStarts }
+// keepsNoStock reports whether the pool returns a permit for running handlers as soon as no head claims it.
+func (p *pool) keepsNoStock() bool { return p.secondary || p.contended && p.gates == 0 }
 
-func (c *Core) planAsk(p *pool) { p.asked, c.asks = true, append(c.asks, p) }
-
-// seekStarts lets a pool ask for its waiters when it has had its turn at all of its rates.
-func (c *Core) seekStarts(p *pool) {
-	if c.queueForStarts(p) {
-		if p.starts > 0 { // they have expired, and others may be waiting for them
-			p.leaveQueue()
-			p.onlyReturns = true
-			c.planAsk(p)
-		}
-		return
+func later(a, b time.Time) time.Time {
+	if a.After(b) {
+		return a
 	}
-	c.sendBack(p)
-	if p.starts == 0 && c.demandAt(p) == 0 {
-		c.freeWorkers(p)
-		p.turns, p.allowance = 0, 0
-		c.alarms.set(p, c.now.Add(permitPoll))
-		return
-	}
-	c.planAsk(p)
+	return b
 }
+
+// nextChance returns when a rate may give a block. That can be earlier than it last said: an operator may raise a named
+// rate, and a process returns the start of a total that none of its groups can use.
+func (c *Core) nextChance(p *pool) time.Time {
+	at := p.freeAt.Add(-c.reach(p))
+	pollAt := p.askAt.Add(max(ratePoll, time.Duration(len(c.pools))*ratePollPerPool))
+	mayComeEarly := p.Named || p.combined && p.Group == ""
+	if mayComeEarly && pollAt.Before(at) {
+		at = pollAt
+	}
+	if p.starts > 0 && p.expires.Before(at) {
+		at = p.expires
+	}
+	return at
+}
+
+// reach returns how far ahead a pool may reserve starts. A process that was refused more often may reserve earlier, or
+// the one nearest to the database would always win.
+func (c *Core) reach(p *pool) time.Duration {
+	for g := range p.inTurn {
+		if !g.reservesAhead(p) {
+			continue
+		}
+		ahead := horizon + time.Duration(p.refusals)*permit.Block
+		if g.isKeeping() { // It goes before the other processes, since its kept permit is idle meanwhile.
+			ahead += p.interval
+		}
+		return min(ahead, permit.MaxAhead)
+	}
+	return c.moment()
+}
+
+// flowing reports whether a rate is in heavy use and not reached. Its next block is then fetched early.
+func (p *pool) flowing() bool { return !p.short && p.taken >= flowingStarts }
 
 // sendAsks begins an exchange with the ledgers, unless one is in flight.
 func (c *Core) sendAsks() {
@@ -69,18 +114,15 @@ func (c *Core) sendAsks() {
 	c.asks = slices.Delete(c.asks, 0, n)
 	asks := make([]permit.Ask, n)
 	for i, p := range c.inFlight {
-		asks[i] = c.askOf(p)
-		p.need = asks[i].Need
+		p.ask = permit.Ask{Key: p.Key, Unsure: p.unsure, Waiting: p.waiting}
+		if p.IsRate() {
+			c.askForStarts(p, &p.ask)
+		} else {
+			c.askForPermits(p, &p.ask)
+		}
+		asks[i] = p.ask
 	}
 	c.emit(Effect{Action: Exchange, Asks: asks})
-}
-
-// demandAt returns how many permits of a pool its waiters could use.
-func (c *Core) demandAt(p *pool) (n int) {
-	for m := range p.waiters.all {
-		n += c.demand(m.gate)
-	}
-	return n
 }
 
 // workersFor returns how many handlers under a pool can run in this process.
@@ -91,149 +133,136 @@ func (c *Core) workersFor(p *pool) int {
 	return c.cfg.Workers
 }
 
-// mostStarts bounds the starts that a pool asks for.
-func (c *Core) mostStarts(p *pool) int { return max(c.workersFor(p), 2*p.used) }
-
-// isPunctualAt reports whether the pool should not reserve far ahead at one of its rates, because it also needs a limit
-// that other pools share. At a total rate it would go before all who come meanwhile, and at a total of running handlers
-// it might have no permit when the start is due.
-func (p *pool) isPunctualAt(rate int) bool {
-	if p.rates[rate].isShared() { // its rivals there do reserve ahead
-		return false
-	}
-	if rate < len(p.rates)-1 {
-		return true
-	}
-	isScarce := func(earlier *pool) bool { return earlier.short && earlier.gates > p.gates }
-	for m := range p.waiters.all {
-		if !slices.ContainsFunc(m.gate.pools[:m.gate.lacks], isScarce) {
-			return false
+// demandAt returns how many more permits of a pool the process could use.
+func (c *Core) demandAt(p *pool) (n int) {
+	most := max(c.workersFor(p), 2*p.taken)
+	for g := range p.claimants {
+		n += c.demand(g, p)
+		if n >= most {
+			return most
 		}
 	}
-	return p.waiters.len() > 0
+	return n
 }
 
-func (c *Core) askForStarts(p *pool, demand int) permit.Ask {
-	ask := permit.Ask{Key: p.Key, Latency: c.latency}
-	for i, t := range p.rates {
-		ask.Rates = append(ask.Rates, permit.RateAsk{
-			Key:       t.Key,
-			Refusals:  max(t.refusals, p.tries),
-			Punctual:  p.isPunctualAt(i),
-			Overtaken: i < p.turns-1 && t.isShared() && t.opensAt.After(c.now),
-			Receipt:   p.receipts[i],
-			Waiting:   t.waiting,
-		})
+func (c *Core) askForStarts(p *pool, ask *permit.Ask) {
+	ask.Ahead = c.reach(p)
+	if len(p.woken) == 0 {
+		ask.Need = c.demandAt(p)
+	}
+	// Other limits may prevent the use of starts in stock, which only a fast rate can afford.
+	mayStock := !p.combined || p.interval < permit.Block && !p.secondary
+	if ask.Need > 0 && mayStock || p.flowing() {
+		ask.Wish = 4 * p.taken
+	}
+	if g := p.first(); g != nil && p.mayKeep(g, c.now) && !g.lacksOnlyOne() {
+		ask.Hold = max(p.hold, g.hold(p))
 	}
 	keep := 0 // for the time of the request
+	if p.hasBlock(c.now) {
+		keep = len(p.reserved) + len(p.coming)
+	}
 	if p.flowing() {
-		keep = min(p.starts, p.used/2)
+		keep = max(keep, p.taken/2)
 	}
-	if !p.onlyReturns && (demand > 0 || p.flowing()) {
-		ask.Need, ask.Wish = min(demand, c.mostStarts(p), cmp.Or(p.allowance, demand)), 4*p.used
-	}
-	ask.Unused, p.starts = p.starts-keep, keep
-	p.turns, p.allowance = 0, 0
-	return ask
+	keep = min(keep, p.starts)
+	ask.Unused, ask.UnusedInterval, ask.End = time.Duration(p.starts-keep)*p.interval, p.interval, p.end
+	p.starts, p.end = keep, p.end-int64(ask.Unused)
 }
 
-func (c *Core) askOf(p *pool) permit.Ask {
-	ask := permit.Ask{Key: p.Key, Unsure: p.unsure, Waiting: p.waiting, Need: c.demandAt(p)}
-	if p.IsRate() {
-		return c.askForStarts(p, ask.Need)
-	}
-	workers := c.workersFor(p)
-	if p.contended && p.gates == 0 {
+func (c *Core) askForPermits(p *pool, ask *permit.Ask) {
+	if p.keepsNoStock() {
 		p.peak = 0
 	}
-	ask.Need = min(p.running, max(p.peak, p.used+min(ask.Need+max(p.pins, p.reserved), workers)))
-	ask.Wish = 2 * ask.Need
-	if p.contended || ask.Need == 0 {
+	if c.now.Before(p.lingerUntil) {
+		p.peak = max(p.peak, min(p.held, p.used+1))
+	}
+	ask.Need = min(p.running, max(p.peak, p.used+len(p.reserved)+c.demandAt(p)))
+	if !p.secondary {
+		ask.Wish = 2 * ask.Need
+	}
+	if p.secondary || p.contended || ask.Need == 0 {
 		p.held = min(p.held, ask.Need)
 	}
-	p.held = min(p.held, max(p.shareAt(c.now), p.used))
+	p.held = min(p.held, max(p.usable(), p.used))
 	ask.Keep, p.peak = p.held, p.used
-	return ask
 }
 
 // Exchanged takes the grants of an Exchange.
 func (c *Core) Exchanged(grants []permit.Grant) {
-	c.latency = c.now.Sub(c.askedAt)
+	took := c.now.Sub(c.askedAt)
+	c.latency = max(took, c.latency-c.latency/4)
 	if !c.pollAt.After(c.now) {
 		c.pollAt = c.now.Add(max(permitPoll, time.Duration(len(c.pools))*pollPerPool))
 	}
-	for i, p := range c.inFlight {
-		p.countTry(grants[i])
-	}
-	c.updateTimetables(grants)
 	for i, p := range c.inFlight {
 		g := grants[i]
 		p.asked, p.askAt, p.unsure = false, c.now, g.Status != permit.Granted
 		switch {
 		case g.Status == permit.Failed:
 			p.askAt, p.listed, p.short = c.now.Add(choreRetry), true, true
+			p.freeAt = p.askAt
 		case g.Status == permit.Raced:
 			p.listed = true // the write that came first may be a copy of its own
-			if len(p.rates) > 1 {
-				// All processes race for the ledger of a total rate. The freed workers let more tenants join the next exchange.
-				c.freeWorkers(p)
-			}
-		case p.Running > 0:
-			p.running = cmp.Or(g.Running, p.running)
-			p.held, p.share, p.contended, p.askAt = g.Permits, g.Share, g.Contended, c.pollAt
-			usable := min(p.held, p.share)
-			p.listed, p.short = p.held+p.need > 0, usable < p.need || usable >= p.running
-		case g.Permits > 0:
-			c.takeBlock(p, g)
+		case p.IsRate():
+			c.takeStarts(p, g)
 		default:
-			p.short, p.used, p.askAt = g.Wait > 0 && !p.onlyReturns, 0, c.now.Add(g.Pause)
+			c.takePermits(p, g)
 		}
 		p.block++
-		p.onlyReturns = false
+	}
+	for _, p := range c.inFlight {
 		c.tend(p)
-		if p.short || len(p.woken) > 0 { // a woken head may need its worker
-			c.freeWorkers(p)
+		for _, g := range p.coming { // If the head was refused, the next one is called.
+			c.touch(g.lacks)
 		}
 	}
 	c.inFlight = nil
-	c.reopenTimetables()
 }
 
-// countTry updates the pool's tries. It has to be called before the timetables take the same grant.
-func (p *pool) countTry(g permit.Grant) {
-	onlyLooked := slices.ContainsFunc(p.rates, func(t *timetable) bool { return t.looks })
+func (c *Core) takePermits(p *pool, g permit.Grant) {
+	p.running, p.askAt = g.Running, c.pollAt
+	p.held, p.share, p.contended = g.Permits, g.Share, g.Contended
+	usable := min(p.held, p.share)
+	p.listed = p.held+p.ask.Need > 0
+	p.short = usable < p.ask.Need || usable >= p.running
+	p.crowded = p.short
+}
+
+func (c *Core) takeStarts(p *pool, g permit.Grant) {
+	hadChance := p.freeAt.Sub(c.askedAt) <= p.ask.Ahead
+	wasOvertaken := c.now.Add(g.Wait).Sub(p.freeAt) > p.interval/2
+	if g.Interval != p.interval {
+		p.interval, p.starts = g.Interval, 0
+	}
+	p.taken, p.freeAt = 0, c.now.Add(g.Wait)
+	last := g.Wait + time.Duration(max(0, g.Permits-1))*p.interval
+	p.short = last > 0 || g.Permits < p.ask.Need
+	p.crowded = last > permit.Block || g.Permits < p.ask.Need
 	switch {
 	case g.Permits > 0:
-		p.tries = 0
-	case len(g.Rates) > 1 && p.need > 0 && !onlyLooked:
-		p.tries++
-	}
-}
-
-func (c *Core) takeBlock(p *pool, g permit.Grant) {
-	p.starts, p.used, p.next, p.interval = g.Permits, 0, c.now.Add(g.Wait), g.Interval
-	for i, r := range g.Rates {
-		p.receipts[i] = r.Receipt
-	}
-	last := g.Wait + time.Duration(g.Permits-1)*p.interval
-	p.expires, p.short = c.now.Add(max(last, 0)+blockLife), last > 0 || g.Permits < p.need
-	for m := range p.waiters.all {
-		for _, earlier := range m.gate.pools[:m.gate.lacks] {
-			if earlier.share > 0 || c.insisting.gate == m.gate {
-				earlier.keep(p.expires)
-			}
+		c.takeBlock(p, g, last)
+	case hadChance && p.ask.Ahead >= horizon:
+		p.refusals++
+	case !hadChance && p.ask.Ahead < horizon && wasOvertaken: // Other processes reserve ahead, so a head that waits for a free start never sees one.
+		for waiter := range p.front {
+			waiter.setbacks++
 		}
 	}
 }
 
-// freeWorkers lets the heads that lack a pool wait without a worker.
-func (c *Core) freeWorkers(p *pool) {
-	if p.asking == 0 {
-		return
+// takeBlock stores a new block of starts, of which the last is due after the given time.
+func (c *Core) takeBlock(p *pool, g permit.Grant, last time.Duration) {
+	if p.hasBlock(c.now) {
+		p.spares, p.spareUntil = p.starts, p.expires
 	}
-	for _, m := range slices.Collect(p.waiters.all) {
-		if m.state == asking {
-			c.throttleHead(m)
-		}
+	life := blockLife
+	if p.combined { // However slow the database is, a head must have the time to ask its other pools.
+		life = max(life, 3*c.latency)
 	}
+	p.starts, p.next, p.end = g.Permits, c.now.Add(g.Wait), g.End
+	p.expires = c.now.Add(max(last, 0) + life + p.ask.Hold)
+	p.freeAt = c.now.Add(last + p.interval + p.ask.Hold)
+	p.isTimed = p.combined && g.Wait > c.latency
+	p.refusals, p.hold = 0, 0
 }

@@ -23,6 +23,10 @@ type load struct {
 	work, roundTrip time.Duration
 	// workers is the concurrency of each process, or 0 for the default.
 	workers int
+	// queued is the length of each backlog, or 0 for 20.
+	queued int
+	// pause, if it is set, adds a tenant that has one job at a time, and enqueues the next this long after the last has ended.
+	pause time.Duration
 }
 
 // limitedJob has its limits in the order in which a worker would put them. A limit whose name begins with "tenant"
@@ -61,7 +65,8 @@ type cluster struct {
 
 	starts map[backlog]int
 	times  map[permit.Key][]time.Time
-	asks   int
+	asks   int // each reads one row
+	writes int
 }
 
 type appointment struct {
@@ -113,14 +118,22 @@ func (c *cluster) join() {
 	c.members = append(c.members, m)
 	c.now = m.now
 	m.wake = c.after(c.latency(m), func() { c.input(m, func() {}) })
-	const queued = 20
+	if c.pause > 0 {
+		c.enqueueAfterPause(m)
+	}
 	for job := range c.jobs {
-		for range queued {
+		for range cmp.Or(c.queued, 20) {
 			for tenant := range c.tenants {
 				m.enqueue(backlog{m.number, job, tenant})
 			}
 		}
 	}
+}
+
+func (c *cluster) enqueueAfterPause(m *member) {
+	c.after(c.pause, func() {
+		c.input(m, func() { m.enqueue(backlog{m.number, 0, c.tenants}) })
+	})
 }
 
 func (m *member) enqueue(b backlog) {
@@ -170,6 +183,7 @@ func (c *cluster) handle(m *member, task *Task) {
 			c.t.Errorf("%d handlers run under the limit %s", c.running[key], key.Name)
 		}
 	}
+	c.after(0, func() { c.input(m, func() { m.Begin(task) }) })
 	c.after(c.work+c.latency(m), func() {
 		for _, key := range keys {
 			c.running[key]--
@@ -177,7 +191,11 @@ func (c *cluster) handle(m *member, task *Task) {
 		c.input(m, func() {
 			m.Returned(task, 1)
 			m.Finish(task, &Result{Gone: []int64{task.Events[0].Seq}})
-			m.enqueue(b)
+			if b.tenant == c.tenants {
+				c.enqueueAfterPause(m)
+			} else {
+				m.enqueue(b)
+			}
 		})
 	})
 }
@@ -228,11 +246,9 @@ func (l remoteLedgers) Read(keys []permit.Key) (rows []permit.Row, now time.Time
 func (l remoteLedgers) Swap(rows []permit.Row) (won []bool, err error) {
 	l.travel()
 	defer l.travel()
-	isCurrent := func(row *permit.Row) bool { return row == nil || row.Version == l.rows[row.Key].Version }
-	for _, row := range rows {
-		won = append(won, isCurrent(&row) && isCurrent(row.Lead))
-	}
+	l.writes += len(rows)
 	for i, row := range rows {
+		won = append(won, row.Version == l.rows[row.Key].Version)
 		if won[i] {
 			l.rows[row.Key] = permit.Row{Version: fmt.Sprint(l.made), Ledger: row.Ledger}
 		}

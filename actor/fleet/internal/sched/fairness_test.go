@@ -142,9 +142,6 @@ func TestGroupsTakeTurnsAtALimitThatEqualsTheirs(t *testing.T) {
 				return left == 0
 			})
 			ahead := 5
-			if l.IsRate() { // the reserved block is valid only for the first group, which also goes first in the next one
-				ahead += 2 * l.BlockSize(0)
-			}
 			if others := starts - before - late; others > late+ahead {
 				t.Errorf("%s: %d events of one group waited for %d of the other", name, late, others)
 			}

@@ -1,8 +1,8 @@
 package sched
 
 import (
+	"hash/crc32"
 	"slices"
-	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 )
@@ -51,22 +51,24 @@ type gate struct {
 	queue list
 	// ticket orders the heads of all gates by age.
 	ticket uint64
-	// rank orders the gates at a timetable. A start that is dealt puts the gate last, at dealtRank, once it is used.
-	rank, dealtRank uint64
+	// served is the ticket of the last start of its groups. isNew tells that the head waits as a newcomer: see waitlist.
+	served uint64
+	isNew  bool
 	// startedAt is the time of its last start, in microseconds since 1970.
 	startedAt int64
-	// lacks is the index of the pool that the head waits for, while the head's state is asking or throttled.
-	lacks int
+	// lacks is the pool that the head waits for, while the head's state is asking or throttled.
+	lacks *pool
+	// isCalled tells that the head's turn at that pool is near.
+	isCalled bool
+	// woken tells that the pool has woken the head, and the head has not tried again yet.
+	woken bool
 	// reserved are the pools that keep a permit for the head while it is asking or insists.
 	reserved []*pool
-	// woken tells that the pool at index lacks has woken the head, and the head has not tried again yet.
-	woken bool
-	// hasStart tells that the head was woken for a start of a shared rate, and waits for a worker.
-	hasStart bool
-	// passed is the number of leading pools at which the head has already waited for its turn. The head does not yield
-	// to other waiters there again, even if it has to go back for an earlier permit that is gone.
-	passed int
-	// setbacks counts how often the head had to go back for an earlier permit.
+	// passed are the pools at which the head has had its turn. It does not yield to other waiters there again.
+	passed []*pool
+	// hadTurnAt is the pool that has woken the head since it was last throttled, or nil.
+	hadTurnAt *pool
+	// setbacks counts the turns that the head could not use.
 	setbacks int
 }
 
@@ -104,8 +106,10 @@ func (c *Core) gateOf(d *definition, raise int8, needs *Needs) *gate {
 	}
 	g := c.gates[needs.key(d, raise)]
 	if g == nil {
-		g = &gate{def: d, raise: raise, needs: needs, rank: c.nextTicket()}
-		g.pools = c.poolsOf(needs)
+		g = &gate{def: d, raise: raise, needs: needs, served: *c.lastServed(needs)}
+		for _, key := range needs.Keys {
+			g.pools = append(g.pools, c.poolOf(key))
+		}
 		g.register(1)
 		c.gates[needs.key(d, raise)] = g
 		if !d.Grouped {
@@ -117,6 +121,16 @@ func (c *Core) gateOf(d *definition, raise int8, needs *Needs) *gate {
 	return g
 }
 
+// lastServed returns where the ticket of a group's last start is kept while the group has no gate. If two groups share
+// that place, one of them may wait for a regular turn although it has been idle.
+func (c *Core) lastServed(needs *Needs) *uint64 {
+	var hash uint32
+	for _, key := range needs.Keys {
+		hash = crc32.Update(hash, crc32.IEEETable, []byte(key.Group))
+	}
+	return &c.served[hash%uint32(len(c.served))]
+}
+
 func (g *gate) level() int { return g.def.Priority + int(g.raise) }
 
 // register notes at its limits that the gate was made, or with -1 that it is gone.
@@ -124,22 +138,14 @@ func (g *gate) register(n int) {
 	for _, p := range g.pools {
 		p.gates += n
 		p.waiters.gates[g.level()] += n
-		for _, t := range p.rates {
-			t.gates[g.level()] += n
-		}
 	}
 }
 
 // charge counts a start against the share of the gate's priority at all of its limits.
-func (g *gate) charge() {
-	level := g.level()
-	g.rank = max(g.rank, g.dealtRank)
+func (c *Core) charge(g *gate) {
+	g.served = c.nextTicket()
 	for _, p := range g.pools {
-		p.waiters.charge(level)
-		p.waiters.dealt[level] = max(0, p.waiters.dealt[level]-1)
-		for _, t := range p.rates {
-			t.charge(level)
-		}
+		p.waiters.charge(g)
 	}
 }
 
@@ -147,9 +153,6 @@ func (g *gate) charge() {
 func (g *gate) count(n int) {
 	for _, p := range g.pools {
 		p.waiting += n
-		for _, t := range p.rates {
-			t.waiting += n
-		}
 	}
 }
 
@@ -159,8 +162,9 @@ func (c *Core) leaveGate(m *mailbox) {
 	g.count(-1)
 	m.gate = nil
 	if g.head == m {
-		c.stopInsisting(g)
-		g.head, g.passed, g.lacks, g.setbacks = nil, 0, 0, 0
+		g.head, g.hadTurnAt = nil, nil
+		c.unreserve(g)
+		g.passed, g.setbacks, g.isNew = g.passed[:0], 0, false
 	}
 	switch {
 	case g.head != nil:
@@ -168,8 +172,10 @@ func (c *Core) leaveGate(m *mailbox) {
 		c.deadlines.set(g.queue.first, c.now)
 	default:
 		delete(c.gates, g.needs.key(g.def, g.raise))
-		g.def.commonGates = slices.DeleteFunc(g.def.commonGates, func(other *gate) bool { return other == g })
+		g.def.commonGates = without(g.def.commonGates, g)
 		c.lastGate = nil
+		served := c.lastServed(g.needs)
+		*served = max(*served, g.served)
 		g.register(-1)
 		for _, p := range g.pools {
 			c.touch(p)
@@ -177,84 +183,106 @@ func (c *Core) leaveGate(m *mailbox) {
 	}
 }
 
-// admit returns how many events of a gate's head may start now, up to limit. If none may, the mailbox
-// waits for the first pool that has no permit for it.
+// admit returns how many events of a gate's head may start now, up to limit. If none may, the mailbox waits for one of
+// the pools that have no permit for it.
 func (c *Core) admit(m *mailbox, limit int) int {
 	g := m.gate
-	c.unreserve(g)
 	if g.woken {
-		g.passLacked()
 		c.clearWoken(g)
 	}
-	for i, p := range g.pools {
+	lacked := make([]*pool, 0, MaxLimits)
+	for _, p := range g.pools {
+		p.combined, p.secondary = len(g.pools) > 1, g.isSecondary(p)
+		c.dropLate(p)
 		free := p.free(c.now)
+		if p.keeper == g {
+			free = min(free+1, p.unused(c.now))
+		}
 		// The heads that already wait for the pool go first. Otherwise a group whose own permit comes back together
 		// with a shared permit would always take both.
-		if free == 0 || i >= g.passed && free <= len(p.woken)+p.waiters.len() {
-			g.lack(i)
-			// An asking head reserves permits, and two heads must not each reserve what the other waits for.
-			othersGoFirst := p.reserved > 0 || len(p.woken) > 0 || free > 0
-			// A head whose start has expired must be able to ask for another, or it would lose its worker again and again.
-			missedStart := p.IsRate() && i < g.passed && !p.expires.After(c.now) && !p.askAt.After(c.now)
-			if p.short && !missedStart || othersGoFirst {
-				c.throttleHead(m)
-			} else {
-				c.enter(m, asking)
-				g.reserve(g.pools, c.now)
-			}
-			for _, p := range g.pools { // what it has not taken is for others
-				c.touch(p)
-			}
-			return 0
-		}
-		// Later events of a batch may never run, so they take only the starts that nobody waits for.
-		if p.IsRate() {
+		mustYield := free <= len(p.woken)+p.waiters.len() && !slices.Contains(g.passed, p)
+		if free <= 0 || mustYield {
+			lacked = append(lacked, p)
+		} else if p.IsRate() { // Later events of a batch may never run, so they take only the starts that nobody waits for.
 			limit = min(limit, max(1, free-g.queue.len-p.waiters.len()))
 		}
 	}
-	return limit
+	if len(lacked) == 0 {
+		return limit
+	}
+	p := c.waitingPlace(g, lacked)
+	// An asking head reserves permits, and two heads must not each reserve what the other waits for.
+	othersGoFirst := len(p.reserved) > 0 && p.short || len(p.woken) > 0 || p.free(c.now) > 0
+	// A head whose start has expired must be able to ask for another, or it would lose its worker again and again.
+	hasQueue := p.crowded && p.waiters.len() > 0 && !slices.Contains(g.passed, p)
+	if othersGoFirst || hasQueue || c.isExhausted(p) {
+		c.throttle(g, p)
+		return 0
+	}
+	c.waitAt(g, p, asking)
+	for _, other := range g.pools {
+		if other.keeper != g && !slices.Contains(lacked, other) {
+			g.reserve(other)
+		}
+	}
+	return 0
 }
 
-// passLacked notes that the head has had its turn at the pool that it lacked.
-func (g *gate) passLacked() { g.passed = max(g.passed, g.lacks+1) }
+// waitAt makes the head wait for a pool, as asking or throttled.
+func (c *Core) waitAt(g *gate, p *pool, s state) {
+	c.enter(g.head, queued)
+	if p.keeper == g { // The permit that it kept is gone.
+		c.unreserveAt(g, p)
+	}
+	g.lacks = p
+	c.enter(g.head, s)
+	for _, p := range g.pools { // What it has not taken is for others.
+		c.touch(p)
+	}
+}
+
+// pass notes that the head has had its turn at a pool.
+func (g *gate) pass(p *pool) {
+	if !slices.Contains(g.passed, p) {
+		g.passed = append(g.passed, p)
+	}
+}
 
 // clearWoken notes that a woken head no longer claims a permit of the pool that woke it, so the pool can wake the next
 // waiter.
 func (c *Core) clearWoken(g *gate) {
-	p := g.pools[g.lacks]
-	g.woken = false
-	at := slices.Index(p.woken, g)
-	p.woken = slices.Delete(p.woken, at, at+1)
-	if p.waiters.len() > 0 {
+	p := g.lacks
+	g.woken, p.woken = false, without(p.woken, g)
+	if p.waiters.len()+len(p.coming) > 0 {
 		c.touch(p)
 	}
 }
 
-func (g *gate) reserve(pools []*pool, now time.Time) {
-	for _, p := range pools {
-		if p.free(now) > 0 {
-			p.reserved, g.reserved = p.reserved+1, append(g.reserved, p)
-		}
-	}
+func (g *gate) reserve(p *pool) {
+	g.pass(p)
+	p.reserved, g.reserved = append(p.reserved, g), append(g.reserved, p)
 }
 
+// lacksOnlyOne reports whether a waiting head has reserved all of its other permits.
+func (g *gate) lacksOnlyOne() bool { return len(g.reserved) == len(g.pools)-1 }
+
+// unreserve frees the permits that a head has reserved. Those that it insists on stay until it leaves the gate.
 func (c *Core) unreserve(g *gate) {
-	for _, p := range g.reserved {
-		p.reserved--
-		c.touch(p)
+	for _, p := range slices.Backward(g.reserved) {
+		if p.keeper != g || g.head == nil {
+			c.unreserveAt(g, p)
+		}
 	}
-	g.reserved = g.reserved[:0]
 }
 
-// demand is how many permits the gate could use of the pool that it lacks.
-func (c *Core) demand(g *gate) int {
-	n := 1 + g.queue.len
-	for _, p := range g.pools[:g.lacks] {
-		permitMovesOn := p.share == 0 && c.insisting.gate != g
-		if permitMovesOn && g.pools[g.lacks].IsRate() {
-			return 0
-		}
-		n = min(n, max(1, p.free(c.now)))
+func (c *Core) unreserveAt(g *gate, p *pool) {
+	p.reserved, g.reserved = without(p.reserved, g), without(g.reserved, p)
+	if p.keeper == g {
+		p.stopKeeping(c.now)
 	}
-	return n
+	c.touch(p)
+}
+
+func without[T comparable](all []T, one T) []T {
+	return slices.DeleteFunc(all, func(other T) bool { return other == one })
 }

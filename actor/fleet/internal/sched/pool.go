@@ -7,177 +7,135 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 )
 
-// pool holds this process's permits of one limit on running handlers and group, or its starts under a set of rates.
+// pool holds this process's permits of one limit and group. The permits of a rate are called starts.
 type pool struct {
-	// Key is one of its limits. It is a named one only if all are, since only then can several definitions use the pool.
 	permit.Key
-	name poolKey
 	alarm
-	// running is the limit on running handlers, as a setting may have changed it, and interval the time between the starts
-	// of a block.
+	keeping
+	// running and interval are the numbers of the limit, as a setting may have changed them.
 	running  int
 	interval time.Duration
 
 	gates    int      // that need it
 	waiting  int      // mailboxes at these, for operators
-	pins     int      // heads that wait for a later pool, and keep a permit of this one meanwhile
-	reserved int      // by heads that are asking another pool, or insist
 	waiters  waitlist // heads that lack it
-	asking   int      // of these, which keep their workers
+	asking   int      // waiters that keep their workers
+	called   []*gate  // waiters whose turn is near
+	coming   []*gate  // whose turn is near at another pool
+	reserved []*gate  // whose heads are asking another pool, or insist
 	woken    []*gate  // whose heads lacked it, and are ready since it has permits for them
-	short    bool     // the last grant was less than it needed, so waiting may take long
 
-	asked  bool // it is in Core.asks, or its ask is in flight
+	short     bool // the last grant did not cover its need at once
+	crowded   bool // the wait may be so long that a start of another rate would expire
+	combined  bool // the last head that needed it had other limits too
+	secondary bool // the last head that needed it had another bottleneck, so it holds no permit in stock
+
+	asked  bool       // it is in Core.asks, or its ask is in flight
+	ask    permit.Ask // the last one
 	askAt  time.Time
-	need   int  // of its last ask
 	listed bool // the ledger may have an account of it
 	unsure bool
 
-	// used is the permits in use, of a limit on running handlers, or the starts taken from the last block.
-	used int
-
 	// Of a limit on running handlers.
-	held, share, peak int
-	contended         bool
-	// keepUntil is when the last start expires that was reserved for a head which also needs this pool. The process keeps
-	// one permit until then. Otherwise the permit could always move to the next process before the start is due.
-	keepUntil time.Time
+	held, share, used, peak int
+	contended               bool
+	lentAt                  time.Time
+	lingerUntil             time.Time // see linger
 
-	// Of rates: starts are left of a block, of which the first is due at next.
-	starts        int
+	// Of a rate: starts are left of a block, of which the first is due at next.
+	starts, taken int
 	next, expires time.Time
-	block         int // counts the exchanges, each of which ends a block
-	rates         []*timetable
-	receipts      []permit.Receipt // for each rate
-	// spareUntil is how long one start more is left, which came back when the next block was asked for.
+	end           int64 // of the block in the ledger
+	block         int   // counts the exchanges, each of which ends a block
+	isTimed       bool  // the block was reserved early enough to fetch the other permits of its heads
+	// spares are starts that have outlived their block.
+	spares     int
 	spareUntil time.Time
-	// tries counts its asks since its last block. Other pools reset the refusals of a shared rate, so without this count a
-	// pool might never reach far enough ahead to find a time that suits all of its rates.
-	tries int
-	// turns is the number of leading rates at which it has had its turn, and queuedAt the rate where it waits, if any.
-	turns      int
-	queuedAt   *timetable
-	queueIndex int
-	// allowance bounds the starts of its next ask, unless it is 0. onlyReturns tells that the ask is out of turn.
-	allowance   int
-	onlyReturns bool
+	// freeAt is the time of the first start that nobody had reserved when the ledger was last read.
+	freeAt time.Time
+	// hold is for a head that insists, and will be back for the next block: see gate.hold.
+	hold time.Duration
+	// refusals counts how often other processes have come first since the last block.
+	refusals int
 }
 
 // limits is the Core's state for limits over all processes.
 type limits struct {
-	gates     map[gateKey]*gate
-	lastGate  *gate
-	pools     map[poolKey]*pool
-	alarms    deadlines[*pool]
-	asks      []*pool // not sent yet
-	inFlight  []*pool
-	pollAt    time.Time     // pools poll together
-	askedAt   time.Time     // of the exchange in flight
-	latency   time.Duration // of the last exchange
-	tickets   uint64
-	insisting insistence
-
-	timetables map[permit.Key]*timetable
-	openings   deadlines[*timetable] // of those with a queue
-	opened     []*timetable          // that have dealt a block for the next exchange, or for the one in flight
+	gates    map[gateKey]*gate
+	lastGate *gate
+	pools    map[permit.Key]*pool
+	alarms   deadlines[*pool]
+	asks     []*pool // not sent yet
+	inFlight []*pool
+	pollAt   time.Time     // pools poll together
+	askedAt  time.Time     // of the exchange in flight
+	latency  time.Duration // of the slowest recent exchange
+	tickets  uint64
+	served   [4096]uint64 // see lastServed
 }
 
-const (
-	// permitPoll is how often a process reads the ledgers of permits that it holds or waits for; less
-	// often if they are many.
-	permitPoll    = 100 * time.Millisecond
-	pollPerPool   = 500 * time.Microsecond
-	maxAsks       = 500
-	flowingStarts = 64
-	// blockLife is how long after its last start was due a block can be used.
-	blockLife = 300 * time.Millisecond
-)
-
-// poolKey names a pool by its limits.
-type poolKey [MaxLimits]permit.Key
-
-// poolKey returns the name of the pool for one of the limits. All rates have the same pool.
-func (n *Needs) poolKey(limit permit.Key) (key poolKey) {
-	if !limit.IsRate() {
-		return poolKey{limit}
+func (c *Core) poolOf(key permit.Key) *pool {
+	p := c.pools[key]
+	if p == nil {
+		c.made++
+		p = &pool{Key: key, running: key.Running, interval: key.Interval, alarm: alarm{number: c.made}}
+		c.pools[key] = p
 	}
-	copy(key[:], n.Keys[slices.IndexFunc(n.Keys, permit.Key.IsRate):])
-	return key
-}
-
-// poolsOf returns a pool for each limit on running handlers, and then one for all rates.
-func (c *Core) poolsOf(needs *Needs) (pools []*pool) {
-	for _, limit := range needs.Keys {
-		pools = append(pools, c.poolOf(needs.poolKey(limit)))
-	}
-	return slices.Compact(pools)
-}
-
-func (c *Core) poolOf(key poolKey) *pool {
-	if p := c.pools[key]; p != nil {
-		return p
-	}
-	c.made++
-	p := &pool{Key: key[0], name: key, running: key[0].Running, alarm: alarm{number: c.made}}
-	for _, limit := range key {
-		if limit.Limit == nil || !limit.IsRate() {
-			break
-		}
-		if !limit.Named {
-			p.Key = limit
-		}
-		t := c.timetableOf(limit)
-		t.pools++
-		p.rates = append(p.rates, t)
-	}
-	p.receipts = make([]permit.Receipt, len(p.rates))
-	c.pools[key] = p
 	return p
-}
-
-func (c *Core) dropPool(p *pool) {
-	c.alarms.remove(p)
-	delete(c.pools, p.name)
-	for _, t := range p.rates {
-		t.pools--
-		if t.pools == 0 {
-			c.openings.remove(t)
-			delete(c.timetables, t.Key)
-		}
-	}
 }
 
 // touch has Flush tend a pool.
 func (c *Core) touch(p *pool) { c.alarms.set(p, c.now) }
 
-func (p *pool) free(now time.Time) int { return max(0, p.unused(now)-p.reserved) }
+func (p *pool) free(now time.Time) int { return max(0, p.unused(now)-len(p.reserved)) }
 
 // unused returns the permits that are free or reserved.
-func (p *pool) unused(now time.Time) (n int) {
-	switch {
-	case p.Running > 0:
-		n = min(p.held, p.shareAt(now)) - p.used
-	case now.Before(p.spareUntil):
-		n = 1
-	case !now.Before(p.next) && now.Before(p.expires):
-		n = int(min(int64(p.starts), int64(now.Sub(p.next)/p.interval)+1))
+func (p *pool) unused(now time.Time) int {
+	if p.IsRate() {
+		return p.dueBy(now, now)
 	}
-	return max(0, n)
+	return p.usable() - p.used
 }
 
-// shareAt returns how many permits for running handlers the process may use.
-func (p *pool) shareAt(now time.Time) int {
-	if p.share == 0 && now.Before(p.keepUntil) {
-		return 1
+// usable returns how many permits for running handlers the process may use. A kept permit stays even if it is another
+// process's turn, or it could always move on before the head has its other permits.
+func (p *pool) usable() int {
+	if p.keeper != nil {
+		return min(p.held, max(p.share, 1))
 	}
-	return p.share
+	return min(p.held, p.share)
 }
 
-// keep has the process keep a permit until a time or later.
-func (p *pool) keep(until time.Time) {
-	if p.keepUntil.Before(until) {
-		p.keepUntil = until
+func (p *pool) hasBlock(now time.Time) bool { return p.starts > 0 && now.Before(p.expires) }
+
+// nextStart returns the earliest time at which a rate can have a start for this process.
+func (p *pool) nextStart(now time.Time) time.Time {
+	if p.hasBlock(now) && p.starts > len(p.reserved) {
+		return p.next
 	}
+	return p.freeAt
+}
+
+// dueBy returns how many of the starts that the pool has now are due by a time.
+func (p *pool) dueBy(now, by time.Time) int {
+	if !p.hasBlock(now) {
+		return p.sparesAt(now)
+	}
+	return p.sparesAt(now) + p.dueInBlock(by)
+}
+
+func (p *pool) dueInBlock(by time.Time) int {
+	if by.Before(p.next) {
+		return 0
+	}
+	return int(min(int64(p.starts), int64(by.Sub(p.next)/p.interval)+1))
+}
+
+func (p *pool) sparesAt(now time.Time) int {
+	if now.Before(p.spareUntil) {
+		return p.spares
+	}
+	return 0
 }
 
 // loan is what a task has of a pool.
@@ -189,21 +147,19 @@ type loan struct {
 
 // lend takes the permits for a task of n events.
 func (p *pool) lend(now time.Time, n int) loan {
-	l := loan{p, p.block, now.Before(p.spareUntil)}
-	switch {
-	case p.Running > 0:
+	spares := min(n, p.sparesAt(now))
+	if p.IsRate() {
+		p.spares -= spares
+		p.take(n - spares)
+	} else {
 		p.used++
-		p.peak = max(p.peak, p.used)
-	case l.spare:
-		p.spareUntil = time.Time{}
-	default:
-		p.take(n)
+		p.peak, p.lentAt = max(p.peak, p.used), now
 	}
-	return l
+	return loan{p, p.block, spares > 0}
 }
 
 func (p *pool) take(starts int) {
-	p.used, p.starts, p.next = p.used+starts, p.starts-starts, p.next.Add(time.Duration(starts)*p.interval)
+	p.taken, p.starts, p.next = p.taken+starts, p.starts-starts, p.next.Add(time.Duration(starts)*p.interval)
 }
 
 // giveBack returns a task's permits, and the starts of the handlers that it has not called.
@@ -214,29 +170,18 @@ func (c *Core) giveBack(t *Task, calls int) {
 		switch {
 		case p.Running > 0:
 			p.used--
-		case unused <= 0 || c.pools[p.name] != p:
+		case unused <= 0 || c.pools[p.Key] != p:
 			continue
 		case l.spare || blockIsOver:
-			p.keepSpare(c.now)
+			p.spares, p.spareUntil = max(1, p.sparesAt(c.now)), c.now.Add(blockLife)
 		default:
 			p.take(-unused)
 		}
-		if p.waiters.len() > 0 || p.contended || p.heapAt == 0 {
+		if p.waiters.len() > 0 || p.contended || p.secondary || p.heapAt == 0 {
 			c.touch(p)
 		}
 	}
 	t.loans = nil
-}
-
-// keepSpare keeps a start that came back after its block. A process has at most one such start of each rate.
-func (p *pool) keepSpare(now time.Time) {
-	for _, t := range p.rates {
-		if t.spareAt != nil {
-			t.spareAt.spareUntil = time.Time{}
-		}
-		t.spareAt = p
-	}
-	p.spareUntil = now.Add(blockLife)
 }
 
 // giveBackStarts is giveBack for the loans of rates alone.
@@ -250,24 +195,52 @@ func (c *Core) giveBackStarts(t *Task, calls int) {
 // tend wakes waiters of a pool, and decides when it asks its ledger.
 func (c *Core) tend(p *pool) {
 	c.alarms.remove(p)
-	// The pools whose permits an insisting head keeps are polled, so it needs no alarm of its own.
-	if g := c.insisting.gate; g != nil && !c.insisting.until.After(c.now) {
-		c.stopInsisting(g)
+	if p.keeper != nil && !c.now.Before(p.keptUntil) {
+		c.unreserveAt(p.keeper, p)
 	}
+	c.dropLate(p)
 	c.wakeWaiters(p)
-	if p.asked {
+	c.freeWorkers(p)
+	if !p.asked {
+		c.sendToBottlenecks(p)
+	}
+	c.callNext(p)
+	isTouchedAgain := p.heapAt > 0
+	if p.asked || isTouchedAgain {
 		return
 	}
-	p.leaveQueue()
 	switch at, ask := c.nextAsk(p); {
 	case at.After(c.now):
 		c.alarms.set(p, at)
-	case ask && p.IsRate() && p.waiters.len() > 0:
-		c.seekStarts(p)
 	case ask:
-		c.planAsk(p)
+		p.asked, c.asks = true, append(c.asks, p)
 	case p.gates == 0:
-		c.dropPool(p)
+		delete(c.pools, p.Key)
+	}
+}
+
+// dropLate gives up the starts of a timed block that other limits have delayed for too long. Used later, they would bunch
+// up with those of the next processes.
+func (c *Core) dropLate(p *pool) {
+	if p.isTimed && p.hasBlock(c.now) {
+		slack := max(maxLate, p.interval, 2*c.latency) + p.ask.Hold
+		late := p.dueInBlock(c.now.Add(-slack))
+		unclaimed := max(0, p.starts-len(p.reserved))
+		p.take(min(late, unclaimed))
+	}
+}
+
+// freeWorkers lets the heads that ask a pool wait without a worker, unless the answer is near.
+func (c *Core) freeWorkers(p *pool) {
+	if p.asking == 0 || p.asked {
+		return
+	}
+	mustWait := c.isExhausted(p) || len(p.woken) > 0 // a woken head may need the worker
+	for _, g := range slices.Collect(p.inTurn) {
+		hasOnlyWorker := len(g.reserved) == 0 && p.short && p.hasBlock(c.now)
+		if g.head.state == asking && (mustWait || hasOnlyWorker) {
+			c.throttle(g, p)
+		}
 	}
 }
 
@@ -279,24 +252,23 @@ func (c *Core) wakeWaiters(p *pool) {
 	if p.Named && p.waiters.len() > 0 {
 		for _, g := range slices.Clone(p.woken) {
 			if g.def.isFull() {
-				g.passLacked()
 				c.clearWoken(g)
 			}
 		}
 	}
 	for p.free(c.now) > len(p.woken) && p.waiters.len() > 0 {
-		m := p.waiters.first(p.woken)
-		g, hasWorker := m.gate, m.state == asking
+		g := p.first()
+		m := g.head
+		hasWorker := m.state == asking
 		c.enter(m, ready)
-		if slices.ContainsFunc(p.rates, (*timetable).isShared) {
-			g.hasStart = true
-			g.def.unusedStarts++
+		g.pass(p)
+		if !hasWorker {
+			g.hadTurnAt = p
 		}
 		if !hasWorker && p.isCommonBound() && c.inLine(g.def) {
 			c.look()
 		}
 		if p.Named && g.def.isFull() {
-			g.passLacked()
 			continue
 		}
 		g.woken = true

@@ -1,109 +1,116 @@
 package sched
 
 import (
-	"slices"
 	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 )
 
-// A throttled head holds no permit, so that other work can use it. When the head's turn comes at a later pool, an
-// earlier permit may therefore be gone, and the head has to go back for it. If other work keeps both pools busy, that
-// could repeat forever. After a few such setbacks the head insists: it keeps its earlier permits while it waits.
+// A head that has its turn at one pool may have to wait at another, and loses the first permit. If other work keeps both
+// pools busy, that could repeat forever. After a few such setbacks the head insists: it reserves starts ahead at all of
+// its rates, and keeps the permits that it gets for a limited time while it waits for the others.
 
 const (
-	// maxSetbacks is how often a head of the highest priority at a pool goes back before it insists.
+	// maxSetbacks is after how many setbacks a head of the highest priority at its pools insists.
 	maxSetbacks = 8
-	// insistTime is how long a head may insist. It covers the time for which a rate is usually reserved ahead.
-	insistTime = 3 * time.Second
-	// insistRest bounds the time that permits stay idle. After a head has insisted, the next waits this many times as long.
-	insistRest = 7
+	// keepTime is how long a head may keep a permit for running handlers. It covers the usual wait for a reserved start.
+	keepTime = 3 * time.Second
+	// keepRest bounds the time that permits stay idle. After a pool has kept one, it keeps none for this many times as long.
+	keepRest = 7
 )
 
-// insistence lets one head of a process insist at a time.
-type insistence struct {
-	gate         *gate
-	since, until time.Time
-	restUntil    time.Time
-	// worst is the highest grievance since a head last insisted. The next to insist must have as high a one.
-	worst int
+// keeping is the permit that a pool keeps for a head that insists.
+type keeping struct {
+	keeper               *gate
+	insistence           int // of the last keeper
+	keptSince, keptUntil time.Time
+	restUntil            time.Time
 }
 
-// lack notes which pool the head has to wait for.
-func (g *gate) lack(pool int) {
-	if pool < g.lacks {
-		g.setbacks++
-	}
-	g.lacks = pool
+// mayKeep reports whether a permit can be kept for a head. A head that insists more than the last keeper need not wait
+// for the rest to end, or others could always come before it.
+func (k *keeping) mayKeep(g *gate, now time.Time) bool {
+	return k.keeper == nil && (!now.Before(k.restUntil) || g.insistence() > k.insistence)
 }
 
-// sendBack lets the heads that wait for a pool of rates wait for an earlier pool instead, if they lack that one again.
-// Otherwise the process would reserve starts that it cannot use.
-//
-// A permit that another head has reserved does not count as lacking, or two heads could send each other back forever.
-func (c *Core) sendBack(p *pool) {
-	for _, m := range slices.Collect(p.waiters.all) {
-		g := m.gate
-		lacked := slices.IndexFunc(g.pools[:g.lacks], func(earlier *pool) bool { return earlier.unused(c.now) == 0 })
-		if lacked < 0 || len(g.reserved) > 0 {
-			continue
-		}
-		c.enter(m, queued)
-		g.lack(lacked)
-		c.enter(m, throttled)
-		for _, p := range g.pools {
-			c.touch(p)
-		}
-	}
-}
-
-// throttleHead lets a head wait for the pool that it lacks, without a worker.
-func (c *Core) throttleHead(m *mailbox) {
-	c.enter(m, throttled)
-	g := m.gate
-	c.considerInsisting(g)
-	if c.insisting.gate != g {
-		return
-	}
-	g.reserve(g.pools[:g.lacks], c.now)
-	for _, p := range g.reserved {
-		p.keep(c.insisting.until)
-	}
-}
-
-func (c *Core) considerInsisting(g *gate) {
-	until := c.now.Add(insistTime)
-	isFarOff := func(t *timetable) bool { return t.looks || t.opensAt.After(until) }
-	if g.lacks == 0 || slices.ContainsFunc(g.pools[g.lacks].rates, isFarOff) {
-		return
-	}
-	// Otherwise one head after another could keep a permit that is due to the next process.
-	if slices.ContainsFunc(g.pools[:g.lacks], func(p *pool) bool { return p.share == 0 }) {
-		return
-	}
-	grievance := g.setbacks / g.patience()
-	c.insisting.worst = max(c.insisting.worst, grievance, 1)
-	isTaken := c.insisting.gate != nil || c.insisting.restUntil.After(c.now)
-	if grievance == c.insisting.worst && !isTaken {
-		g.setbacks = 0
-		c.insisting = insistence{gate: g, since: c.now, until: until}
-	}
-}
-
-// patience returns after how many setbacks the head insists. Higher priorities are meant to overtake it more often.
-func (g *gate) patience() int {
+// insistence returns how many times the head has run out of patience. Higher priorities are meant to overtake it, so
+// it is more patient beside them.
+func (g *gate) insistence() int {
 	for level := Priorities - 1; level > g.level(); level-- {
 		if g.pools[0].waiters.gates[level] > 0 {
-			return maxSetbacks << (level - g.level())
+			return g.setbacks / (maxSetbacks << (level - g.level()))
 		}
 	}
-	return maxSetbacks
+	return g.setbacks / maxSetbacks
 }
 
-// stopInsisting frees the permits of a gate's head, if that insists.
-func (c *Core) stopInsisting(g *gate) {
-	if c.insisting.gate != g {
+// reservesAhead reports whether the head queues with other processes for future starts of a rate.
+func (g *gate) reservesAhead(p *pool) bool { return !g.isSecondary(p) || g.insistence() > 0 }
+
+// hold returns how much longer than usual the head's next start of a rate should stay valid. The rate gives out no other
+// start for that time, so the limit is kept even if the head starts late. The time grows until the head succeeds. It
+// grows first at the slowest rate, where it costs the fewest starts.
+func (g *gate) hold(p *pool) time.Duration {
+	slowest, steps := permit.Block, g.insistence()
+	for _, other := range g.pools {
+		if other != p {
+			slowest = max(slowest, other.interval)
+		}
+	}
+	if slowest > p.interval {
+		steps = max(0, steps-1)
+	}
+	step := 2 * min(slowest, p.interval, permit.MaxAhead)
+	return min(time.Duration(steps)*step, permit.MaxAhead)
+}
+
+// setBack notes that a head has had its turn at one pool, and has to wait at another.
+func (c *Core) setBack(g *gate, from, to *pool) {
+	g.setbacks++
+	isBackInTime := to.IsRate() && to.nextStart(c.now).Before(from.freeAt)
+	if isBackInTime {
+		from.hold = max(from.hold, g.hold(from))
+	}
+	c.linger(from, to)
+}
+
+// throttle lets a head wait for a pool without a worker.
+func (c *Core) throttle(g *gate, at *pool) {
+	c.waitAt(g, at, throttled)
+	if g.hadTurnAt != nil && g.hadTurnAt != at {
+		c.setBack(g, g.hadTurnAt, at)
+	}
+	g.hadTurnAt = nil
+	if g.insistence() == 0 {
 		return
 	}
-	c.unreserve(g)
-	lasted := min(c.now.Sub(c.insisting.since), insistTime)
-	c.insisting = insistence{restUntil: c.now.Add(insistRest * lasted)}
+	for _, p := range g.pools {
+		until := c.now.Add(keepTime)
+		if p.IsRate() {
+			until = p.expires
+		}
+		if p != at && p.mayKeep(g, c.now) && p.free(c.now) > 0 && at.nextStart(c.now).Before(until) {
+			p.keeping = keeping{keeper: g, insistence: g.insistence(), keptSince: c.now, keptUntil: until}
+			g.reserve(p)
+		}
+	}
+}
+
+// stopKeeping ends the keeping of a permit.
+func (k *keeping) stopKeeping(now time.Time) {
+	k.keeper, k.restUntil = nil, now.Add(keepRest*now.Sub(k.keptSince))
+}
+
+// isKeeping reports whether the head keeps a permit while it waits.
+func (g *gate) isKeeping() bool { return g.head.state == throttled && len(g.reserved) > 0 }
+
+// linger lets the process retain a permit for which it has queued with other processes, if the head will soon have its
+// turn at the next pool. With few groups, their permits would otherwise spend most of the time moving between processes.
+func (c *Core) linger(p, next *pool) {
+	const fewGroups = 3
+	until := c.now.Add(time.Second)
+	isNear := next.waiters.len() <= fewGroups*p.gates && next.freeAt.Before(until)
+	if p.contended && next.outranks(p) && isNear {
+		p.lingerUntil = until
+	}
 }

@@ -1,18 +1,29 @@
 package sched
 
+import "slices"
+
 // waitlist has the heads of gates that lack a pool. It has a lane for each priority, and one for cleanups.
 //
 // A head that is woken may find that it lacks another pool. That must not cost it its turn, so each lane is ordered by
 // age, and a priority is charged only when one of its heads starts.
+//
+// A newcomer is a head whose group has had no start since the oldest head of its lane came. Newcomers get every other
+// start ahead of their turn. A group that pauses for less than a round is no newcomer, so pausing gains it nothing.
 type waitlist struct {
-	lanes [closingLevel + 1]list
+	lanes [closingLevel + 1]struct{ regulars, newcomers list }
 	shares
-	// dealt counts the starts of the pool's block that a timetable has meant for each priority.
-	dealt [closingLevel + 1]int
 }
 
 func (w *waitlist) push(m *mailbox) {
-	lane := &w.lanes[m.gate.level()]
+	g := m.gate
+	lists := &w.lanes[g.level()]
+	oldest := older(lists.regulars.first, lists.newcomers.first)
+	hasHadTurn := g.startedAt != 0 || slices.Contains(g.passed, g.lacks)
+	g.isNew = !hasHadTurn && (oldest == nil || g.served < oldest.gate.ticket)
+	lane := &lists.regulars
+	if g.isNew {
+		lane = &lists.newcomers
+	}
 	// New heads belong near the back and others near the front, so the search begins at both ends.
 	for front, back := lane.first, lane.last; front != nil; front, back = front.next, back.prev {
 		if back.gate.ticket < m.gate.ticket {
@@ -27,43 +38,80 @@ func (w *waitlist) push(m *mailbox) {
 	lane.push(m)
 }
 
+// older returns the head that came first. Either may be nil.
+func older(a, b *mailbox) *mailbox {
+	if a == nil || b != nil && b.gate.ticket < a.gate.ticket {
+		return b
+	}
+	return a
+}
+
 func (w *waitlist) len() (n int) {
 	for i := range w.lanes {
-		n += w.lanes[i].len
+		n += w.lanes[i].regulars.len + w.lanes[i].newcomers.len
 	}
 	return n
 }
 
-func (w *waitlist) all(yield func(*mailbox) bool) {
-	for i := range w.lanes {
-		for m := range w.lanes[i].all {
-			if !yield(m) {
-				return
-			}
+// inTurn yields the gates of a pool's waiters in the order in which they get permits. The heads that already have a
+// permit count as if they had started.
+func (p *pool) inTurn(yield func(*gate) bool) {
+	turns := p.waiters.shares
+	for _, g := range p.reserved {
+		turns.promise(g)
+	}
+	for _, g := range p.woken {
+		turns.promise(g)
+	}
+	var regular, newcomer [closingLevel + 1]*mailbox
+	for level := range p.waiters.lanes {
+		lane := &p.waiters.lanes[level]
+		regular[level], newcomer[level] = lane.regulars.first, lane.newcomers.first
+	}
+	for range p.waiters.len() {
+		level := turns.next(func(level int) bool { return regular[level] != nil || newcomer[level] != nil })
+		m := newcomer[level]
+		if m == nil || turns.newLast[level] {
+			m = older(m, regular[level])
+		}
+		if m.gate.isNew {
+			newcomer[level] = m.next
+		} else {
+			regular[level] = m.next
+		}
+		turns.promise(m.gate)
+		if !yield(m.gate) {
+			return
 		}
 	}
 }
 
-func (w *waitlist) dealtStarts() (n int) {
-	for _, starts := range w.dealt {
-		n += starts
+// first returns the gate that gets the next permit, or nil.
+func (p *pool) first() *gate {
+	for g := range p.inTurn {
+		return g
 	}
-	return n
+	return nil
 }
 
-// first returns the head that gets the next permit. There has to be one. The heads that are already woken count as if
-// they had started.
-func (w *waitlist) first(woken []*gate) *mailbox {
-	turns, dealt := w.shares, w.dealt
-	for _, g := range woken {
-		turns.promise(g.level())
-		dealt[g.level()]--
+// front yields the first gates of inTurn, so that tending a pool takes a bounded time.
+func (p *pool) front(yield func(*gate) bool) {
+	const maxFront = 128
+	n := 0
+	p.inTurn(func(g *gate) bool {
+		n++
+		return yield(g) && n < maxFront
+	})
+}
+
+// claimants yields the gates for which the pool fetches permits.
+func (p *pool) claimants(yield func(*gate) bool) {
+	for _, g := range p.coming {
+		if !yield(g) {
+			return
+		}
 	}
-	level := turns.next(func(level int) bool { return w.lanes[level].len > 0 && dealt[level] > 0 })
-	if level < 0 {
-		level = turns.next(func(level int) bool { return w.lanes[level].len > 0 })
-	}
-	return w.lanes[level].first
+	p.inTurn(yield)
 }
 
 // shares divides the permits of a limit among the priorities and cleanups, as fairness divides workers.
@@ -73,6 +121,8 @@ type shares struct {
 	// wait and closedLast are as in fairness.
 	wait       [Priorities]int
 	closedLast bool
+	// newLast tells for each level that a newcomer has had its last start.
+	newLast [closingLevel + 1]bool
 }
 
 // maxCredit bounds what a priority saves up while other limits hold it back. It is four starts at the lowest priority.
@@ -93,7 +143,9 @@ func (s *shares) next(competes func(level int) bool) int {
 }
 
 // promise counts a start that is only planned. It is for a copy of the shares.
-func (s *shares) promise(level int) {
+func (s *shares) promise(g *gate) {
+	level := g.level()
+	s.newLast[level] = g.isNew
 	s.closedLast = level == closingLevel
 	if !s.closedLast {
 		s.wait[level] += stride(level)
@@ -101,7 +153,9 @@ func (s *shares) promise(level int) {
 }
 
 // charge puts off the next turn of a priority that has had a start.
-func (s *shares) charge(started int) {
+func (s *shares) charge(g *gate) {
+	started := g.level()
+	s.newLast[started] = g.isNew
 	s.closedLast = started == closingLevel
 	if s.closedLast {
 		return

@@ -29,9 +29,6 @@ type PermitRow struct {
 	Version, Ledger string
 	// Until is when it says no more than its absence.
 	Until time.Time
-	// Lead is for a swap, which leaves the row alone if its lead no longer has its Version. It may be nil. On PostgreSQL
-	// the check misses a change that is not committed yet.
-	Lead *PermitRow
 }
 
 const (
@@ -39,11 +36,6 @@ const (
 	readSQL   = `SELECT version AS version,ledger AS ledger,until AS until FROM quorate_permits` + isRow
 	insertSQL = `INSERT INTO quorate_permits(definition_id,name,group_id,version,ledger,until) VALUES(?1,?2,?3,?4,?5,?6) ON CONFLICT(definition_id,name,group_id) DO NOTHING`
 	updateSQL = `UPDATE quorate_permits SET version=?4,ledger=?5,until=?6` + isRow + ` AND version=?7`
-	// leadHolds is false if another transaction has changed the lead. The same one may have given it the version ?4.
-	leadHolds    = `COALESCE((SELECT l.version FROM quorate_permits l WHERE l.definition_id=?7 AND l.name=?8 AND l.group_id=?9),'') IN (?4,?10)`
-	insertLedSQL = `INSERT INTO quorate_permits(definition_id,name,group_id,version,ledger,until) SELECT ?1,?2,?3,?4,?5,?6 WHERE ` + leadHolds +
-		` ON CONFLICT(definition_id,name,group_id) DO NOTHING`
-	updateLedSQL = `UPDATE quorate_permits SET version=?4,ledger=?5,until=?6` + isRow + ` AND version=?11 AND ` + leadHolds
 	// inUseSQL leaves out the ledgers whose last accounts were closed, and those of rates at rest.
 	inUseSQL = `SELECT name AS name,group_id AS group_id,ledger AS ledger FROM quorate_permits WHERE definition_id=?1 AND until>?2 ORDER BY name,group_id LIMIT 1000`
 )
@@ -94,14 +86,9 @@ func (t Permits) Swap(ctx context.Context, rows []PermitRow) ([]bool, error) {
 	version := engine.Text(store.NewID())
 	for i, row := range rows {
 		args := row.args(version, engine.Text(row.Ledger), engine.Int(row.Until.UnixMicro()))
-		insert, update := insertSQL, updateSQL
-		if row.Lead != nil {
-			insert, update = insertLedSQL, updateLedSQL
-			args = append(args, row.Lead.args(engine.Text(row.Lead.Version))...)
-		}
-		stmts[i] = engine.Statement{Name: "permits", SQL: insert, Args: args}
+		stmts[i] = engine.Statement{Name: "permits", SQL: insertSQL, Args: args}
 		if row.Version != "" {
-			stmts[i].SQL, stmts[i].Args = update, append(args, engine.Text(row.Version))
+			stmts[i].SQL, stmts[i].Args = updateSQL, append(args, engine.Text(row.Version))
 		}
 	}
 	results, err := t.Store.Engine().Exec(enginectx.ByIndex.Mark(ctx), stmts)

@@ -3,13 +3,11 @@ package permitdb_test
 import (
 	"fmt"
 	"path"
-	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
@@ -52,40 +50,4 @@ func TestProcessesReachARateWithLimitsForTenants(t *testing.T) {
 			})
 		})
 	}
-}
-
-func TestALedgerIsLeftAloneIfItsLeadHasChanged(t *testing.T) {
-	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
-		var calls atomic.Int64
-		f := open(t, eng)
-		fleet.On(fleet.Define[none](f, "sms"), "go", harness.Taking(0, &calls))
-		run(t, f)
-		harness.Flood(t, f, "sms", "sms%d", "go", 1, nil)
-		until(t, "the worker has made its tables", func() bool { return calls.Load() > 0 })
-
-		permits := tables.Permits{Store: f.Store().Sync()}
-		read := func(name string, lead *tables.PermitRow) tables.PermitRow {
-			row := tables.PermitRow{PermitKey: tables.PermitKey{Definition: "sms", Name: name}, Ledger: "{}", Until: time.Now(), Lead: lead}
-			found, err := permits.Read(t.Context(), []tables.PermitKey{row.PermitKey}, nil)
-			must(t, err)
-			if stored := found.Rows[0]; stored != nil {
-				row.Version = stored.Version
-			}
-			return row
-		}
-		swap := func(want bool, rows ...tables.PermitRow) {
-			t.Helper()
-			won, err := permits.Swap(t.Context(), rows)
-			if err != nil || slices.Contains(won, !want) {
-				t.Fatalf("the swap has won %v, %v; want all %v", won, err, want)
-			}
-		}
-		for range 2 { // The first round inserts the rows, and the second updates them.
-			total := read("total", nil)
-			swap(true, total)
-			swap(false, read("before", &total), total, read("after", &total))
-			total = read("total", nil)
-			swap(true, read("before", &total), total, read("after", &total))
-		}
-	})
 }

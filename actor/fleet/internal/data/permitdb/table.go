@@ -116,9 +116,6 @@ func (t *table) Swap(rows []permit.Row) ([]bool, error) {
 			until = t.now.Add(accountLife).UnixMicro()
 		}
 		swaps[at] = tables.PermitRow{PermitKey: keyOf(row.Key), Version: row.Version, Ledger: string(text), Until: time.UnixMicro(until)}
-		if row.Lead != nil {
-			swaps[at].Lead = &tables.PermitRow{PermitKey: keyOf(row.Lead.Key), Version: row.Lead.Version}
-		}
 	}
 	swapped, err := t.permits().Swap(heldup.With(t.ctx, heldup.Stage{Batch: true}, nil), swaps)
 	if err != nil {

@@ -53,7 +53,7 @@ type Key struct {
 	Group string
 }
 
-// Ask is what a process wants of a limit on running handlers, or of one or more rates.
+// Ask is what a process wants of a ledger.
 type Ask struct {
 	Key
 	// Need is how many permits it can use now, with those in use, and Wish how many it takes if nobody
@@ -63,15 +63,15 @@ type Ask struct {
 	Keep int
 	// Unsure tells that an earlier write may still land, which this one has to prevent.
 	Unsure bool
-	// Waiting is how many executions wait for a limit on running handlers in the process.
+	// Waiting is how many executions wait for the limit in the process.
 	Waiting int
 
-	// Rates are all the rates for which the starts have to be valid. Key is one of them, and the last is shared most widely.
-	Rates []RateAsk
-	// Unused is how many starts of its last block it gives back.
-	Unused int
-	// Latency is how long the last exchange of the process took.
-	Latency time.Duration
+	// Ahead is how far in the future a block of starts may begin. Hold is how long the rate stays unused after the block,
+	// so that its starts can be used that much later.
+	Ahead, Hold time.Duration
+	// Unused is how much of its last block it gives back. That block had UnusedInterval between its starts, and the given End.
+	Unused, UnusedInterval time.Duration
+	End                    int64
 }
 
 // Grant is the answer to an Ask.
@@ -82,21 +82,20 @@ type Grant struct {
 	// Share is how many of them it may go on using. Contended tells that another process lacks some.
 	Share     int
 	Contended bool
-	// Running is the limit on running handlers, as a setting may have changed it.
-	Running int
+	// Running and Interval are those of the limit, as a setting may have changed them.
+	Running  int
+	Interval time.Duration
 
-	// Wait is the time until the first start of the block, which may have passed, and Interval the time between its starts.
-	// Without a block, Wait is the time until the first free start.
-	Wait, Interval time.Duration
-	// Pause is the time for which another ask is useless, although no rate has refused.
-	Pause time.Duration
-	Rates []RateGrant
+	// Wait is the time until the first start of the block, or without a block until the first free start. It may have passed.
+	Wait time.Duration
+	// End is [Ledger.Next] after the block.
+	End int64
 }
 
 // Status is what became of an Ask.
 type Status uint8
 
-// The statuses, from the worst to the best.
+// The statuses.
 const (
 	Failed Status = iota // its write may have been applied, or be later
 	Raced                // another write came first
@@ -118,9 +117,6 @@ type Row struct {
 	Setting Setting
 	// Aging tells that the row is removed soon unless it is written.
 	Aging bool
-	// Lead is another row of the same write, or nil. This row should be left alone if somebody else has changed that one.
-	// Otherwise two processes could each keep winning one of the rows. No limit depends on the check being exact.
-	Lead *Row
 	// Err is why the row cannot be read.
 	Err error
 }

@@ -47,38 +47,23 @@ func (m *memory) exchange(t *testing.T, ask Ask) Grant {
 
 func every(interval time.Duration) Key { return Key{Limit: &Limit{Interval: interval, Burst: 1}} }
 
-func askFor(starts int, rates ...Key) Ask {
-	ask := Ask{Key: rates[0], Need: starts}
-	for _, key := range rates {
-		ask.Rates = append(ask.Rates, RateAsk{Key: key})
-	}
-	return ask
+func askFor(starts int, key Key) Ask { return Ask{Key: key, Need: starts, Ahead: 2 * time.Second} }
+
+// returning asks for nothing, and gives back the last starts of a block.
+func returning(starts int, key Key, g Grant) Ask {
+	return Ask{Key: key, Unused: time.Duration(starts) * g.Interval, UnusedInterval: g.Interval, End: g.End}
 }
 
-func TestAStartThatWaitsForItsTenantLeavesTheTotalToOthers(t *testing.T) {
-	m, tenant, total := newMemory(), every(2*time.Second), every(10*time.Millisecond)
-	m.exchange(t, askFor(1, tenant, total))
-	if g := m.exchange(t, askFor(1, tenant, total)); g.Permits != 1 || g.Wait != 2*time.Second-tolerance {
-		t.Fatalf("the tenant's second start: %+v", g)
-	}
-	if l := m.ledgers[total]; !l.HasStart(m.now) {
-		t.Errorf("the total counts as reached: %+v", l)
-	}
-	if g := m.exchange(t, askFor(1, total)); g.Permits != 1 || g.Wait > 0 {
-		t.Errorf("a start of other work: %+v", g)
-	}
-}
-
-func TestAPunctualAskComesBackShortlyBeforeItsStart(t *testing.T) {
-	m, ask := newMemory(), askFor(1, every(2*time.Second), every(block))
-	ask.Rates[0].Punctual = true
+func TestAStartIsReservedOnlyAsFarAheadAsAsked(t *testing.T) {
+	m, ask := newMemory(), askFor(1, every(time.Second))
 	m.exchange(t, ask)
+	ask.Ahead = Block
 	g := m.exchange(t, ask)
-	if g.Permits > 0 {
-		t.Fatalf("it has reserved %v ahead", g.Wait)
+	if g.Permits > 0 || g.Wait != time.Second-tolerance {
+		t.Fatalf("the early ask: %+v", g)
 	}
-	m.now = m.now.Add(g.Rates[0].Wait + block)
-	if g := m.exchange(t, ask); g.Permits != 1 || g.Wait.Abs() > block {
+	m.now = m.now.Add(g.Wait - Block)
+	if g := m.exchange(t, ask); g.Permits != 1 || g.Wait != Block {
 		t.Errorf("after the wait: %+v", g)
 	}
 }
@@ -90,29 +75,22 @@ func TestUnusedStartsOfABurstAreNotLost(t *testing.T) {
 	first := m.exchange(t, askFor(4, quota))
 	m.exchange(t, askFor(5, quota))
 	m.now = m.now.Add(time.Second)
-	again := askFor(10, quota)
-	again.Unused, again.Rates[0].Receipt = 3, first.Rates[0].Receipt
-	if g := m.exchange(t, again); g.Permits != 3 {
+	m.exchange(t, returning(3, quota, first))
+	if g := m.exchange(t, askFor(10, quota)); g.Permits != 3 {
 		t.Errorf("%d starts are left, want 3", g.Permits)
 	}
 }
 
-func TestAStartThatOnlyOneRateHasStoredIsGivenBack(t *testing.T) {
-	rates := []Key{every(time.Hour), every(time.Minute)}
-	for _, lost := range rates {
-		m := newMemory()
-		m.lost = lost
-		if g := m.exchange(t, askFor(1, rates...)); g.Status != Raced || g.Permits != 0 {
-			t.Fatalf("the ask that lost a row: %+v", g)
-		}
-		m.lost = Key{}
-		if g := m.exchange(t, askFor(1, rates...)); g.Permits != 1 || g.Wait > 0 {
-			t.Errorf("the next ask: %+v", g)
-		}
+func TestALostRaceLeavesTheOtherGrantsValid(t *testing.T) {
+	m := newMemory()
+	m.lost = every(time.Minute)
+	grants, err := Exchange(m, Holder{}, []Ask{askFor(1, every(time.Hour)), askFor(1, m.lost)})
+	if err != nil || grants[0].Permits != 1 || grants[1] != (Grant{Status: Raced}) {
+		t.Errorf("the grants are %+v, %v", grants, err)
 	}
 }
 
-// Work under random sets of rates takes blocks and gives parts of them back, beside a release that drops gaps.
+// Processes take blocks of random rates, hold some of them, and give parts of them back.
 func TestNoRateIsExceeded(t *testing.T) {
 	for seed := range uint64(100) {
 		random, m := rand.New(rand.NewPCG(seed, 0)), newMemory()
@@ -125,36 +103,33 @@ func TestNoRateIsExceeded(t *testing.T) {
 		starts := make(map[Key][]time.Time)
 		var returns []Ask
 		for range 300 {
-			m.now = m.now.Add(time.Duration(random.Int64N(int64(block))))
-			from := random.IntN(len(rates))
-			needed := rates[from:][:1+random.IntN(len(rates)-from)]
-			g := m.exchange(t, askFor(1+random.IntN(30), needed...))
-			back := askFor(0, needed...)
-			back.Unused = random.IntN(2) * random.IntN(g.Permits+1)
-			for i, key := range needed {
-				back.Rates[i].Receipt = g.Rates[i].Receipt
-				for n := range g.Permits - back.Unused {
-					starts[key] = append(starts[key], m.now.Add(max(0, g.Wait+time.Duration(n)*g.Interval)))
-				}
+			m.now = m.now.Add(time.Duration(random.Int64N(int64(Block))))
+			key := rates[random.IntN(len(rates))]
+			ask := askFor(1+random.IntN(30), key)
+			if key.Burst == 1 && random.IntN(10) == 0 {
+				ask.Hold = time.Second
 			}
-			returns = append(returns, back)
+			g := m.exchange(t, ask)
+			unused := random.IntN(2) * random.IntN(g.Permits+1)
+			for n := range g.Permits - unused {
+				starts[key] = append(starts[key], m.now.Add(ask.Hold+max(0, g.Wait+time.Duration(n)*g.Interval)))
+			}
+			returns = append(returns, returning(unused, key, g))
 			if len(returns) > random.IntN(5) {
 				m.exchange(t, returns[0])
 				returns = returns[1:]
-			}
-			if l := m.ledgers[needed[0]]; random.IntN(50) == 0 {
-				m.ledgers[needed[0]] = Ledger{Next: l.Next, Interval: l.Interval}
 			}
 		}
 		for _, key := range rates {
 			if len(starts[key]) < 3 {
 				t.Fatalf("seed %d: only %d starts at %+v", seed, len(starts[key]), key.Limit)
 			}
+			savable := max(time.Duration(key.Burst-1)*key.Interval, tolerance)
 			slices.SortFunc(starts[key], time.Time.Compare)
 			var due time.Time
 			for _, at := range starts[key] {
 				early := max(0, due.Sub(at))
-				if early > key.savable()+tolerance+block {
+				if early > savable+tolerance+Block {
 					t.Fatalf("seed %d: a start at %+v is %v early", seed, key.Limit, early)
 				}
 				due = at.Add(early + key.Interval)
@@ -172,9 +147,9 @@ func FuzzLedger(f *testing.F) {
 		if json.Unmarshal([]byte(text), &l) != nil {
 			return
 		}
-		m, total := newMemory(), every(block)
+		m, total := newMemory(), every(time.Second)
 		m.ledgers[total] = l
-		g := m.exchange(t, askFor(2, every(time.Second), total))
+		g := m.exchange(t, askFor(2, total))
 		if g.Permits < 0 || g.Permits > 1 || g.Wait > 2*maxSkew {
 			t.Errorf("the grant is %+v", g)
 		}

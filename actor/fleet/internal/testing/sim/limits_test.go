@@ -152,10 +152,6 @@ func (c connection) Swap(rows []permit.Row) (won []bool, err error) {
 		twice := w.stormy && w.lossy && w.oneIn(20) // the copy that answers has lost
 		for _, row := range rows {
 			same := w.ledgers[row.Key].Version == row.Version
-			if row.Lead != nil && !w.oneIn(4) { // the check of a lead need not be exact
-				same = same && slices.Contains([]string{row.Lead.Version, strconv.Itoa(w.step)}, w.ledgers[row.Lead.Key].Version)
-			}
-			row.Lead = nil
 			if won = append(won, same && !twice); same {
 				row.Version = strconv.Itoa(w.step)
 				w.ledgers[row.Key] = row

@@ -1,0 +1,175 @@
+package sched
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
+)
+
+// This file decides at which of its limits a head waits, and when it fetches its other permits. The package comment has
+// the rules.
+
+// lead returns how long before a head's turn its other permits are fetched. That leaves time for a few exchanges, so that
+// another head can step in if the first is refused. The fetched starts must not expire meanwhile.
+func (c *Core) lead() time.Duration {
+	const least, exchanges = 30 * time.Millisecond, 5
+	return min(max(exchanges*c.latency, least), c.latency+blockLife/2, time.Second)
+}
+
+// moment returns how long a head that has its turn at one pool waits for a start of another.
+func (c *Core) moment() time.Duration { return c.lead() / 3 }
+
+// outranks reports whether a pool is a better place to queue than another. Any group can use a permit of a total, and a
+// start of a slower rate is harder to replace.
+func (p *pool) outranks(other *pool) bool {
+	if isTotal := p.Group == ""; isTotal != (other.Group == "") {
+		return isTotal
+	}
+	return p.interval > other.interval
+}
+
+// bottleneck returns the highest-ranking of the gate's pools that are crowded, or nil.
+func (g *gate) bottleneck() (found *pool) {
+	for _, p := range g.pools {
+		if p.crowded && (found == nil || p.outranks(found)) {
+			found = p
+		}
+	}
+	return found
+}
+
+// isSecondary reports whether the gate takes permits of a pool only when it has its turn at a bottleneck.
+func (g *gate) isSecondary(p *pool) bool {
+	b := g.bottleneck()
+	return b != nil && b.outranks(p)
+}
+
+// isExhausted reports whether a pool is known to have no permit now or in a moment.
+func (c *Core) isExhausted(p *pool) bool {
+	switch {
+	case p.free(c.now) > 0:
+		return false
+	case !p.IsRate():
+		return p.short || p.contended && p.held > 0
+	}
+	return p.nextStart(c.now).Sub(c.now) > c.moment()
+}
+
+// waitingPlace chooses among the pools that a head lacks. A head does not queue at its bottleneck while another limit
+// would stop it anyway. If no limit is reached, it asks first for the permit that is cheapest to waste.
+func (c *Core) waitingPlace(g *gate, lacked []*pool) *pool {
+	b := g.bottleneck()
+	if i := slices.IndexFunc(lacked, func(p *pool) bool { return p != b && c.isExhausted(p) }); i >= 0 {
+		return lacked[i]
+	}
+	if slices.Contains(lacked, b) {
+		return b
+	}
+	slices.Reverse(lacked) // Of equal limits, the last is shared most widely.
+	return slices.MinFunc(lacked, func(a, b *pool) int { return cmp.Compare(a.interval, b.interval) })
+}
+
+// sendToBottlenecks moves on the heads that have waited for a secondary rate, once that has a start again. If they took
+// the start first, it would expire while they queue.
+func (c *Core) sendToBottlenecks(p *pool) {
+	if !p.IsRate() || p.hasBlock(c.now) || len(p.woken) > 0 || c.isExhausted(p) {
+		return
+	}
+	for _, g := range slices.Collect(p.front) {
+		if g.head.state == throttled && !g.reservesAhead(p) {
+			c.waitAt(g, g.bottleneck(), throttled)
+		}
+	}
+}
+
+// expected returns how many permits a pool will probably have for its waiters within the lead. d is the definition of
+// the first waiter.
+func (c *Core) expected(p *pool, d *definition) int {
+	if p.IsRate() {
+		return p.dueBy(c.now, c.now.Add(c.lead())) - len(p.woken) - len(p.reserved)
+	}
+	isOverdue := c.now.Sub(p.lentAt) > time.Duration(d.tempo)+c.lead() // The present handlers are slower than usual.
+	if d.tempo == 0 || isOverdue {
+		return 0
+	}
+	runsPerLead := float64(c.lead()) / float64(max(time.Duration(d.tempo), time.Millisecond))
+	return int(math.Round(float64(p.usable()) * runsPerLead))
+}
+
+// callNext lets the heads whose turn at a pool is near fetch their other permits, so that they can start on time.
+func (c *Core) callNext(p *pool) {
+	var called []*gate
+	likely := 0 // to start
+	for g := range p.front {
+		if likely >= c.expected(p, g.def) {
+			break
+		}
+		isStopped := slices.ContainsFunc(g.pools, func(other *pool) bool { return other != p && c.isExhausted(other) })
+		if !isStopped {
+			likely++
+		}
+		if len(g.pools) > 1 && c.mayStart(g.def) && (g.isCalled || !isStopped) {
+			called = append(called, g)
+		}
+	}
+	for _, g := range slices.Clone(p.called) {
+		c.setCalled(g, slices.Contains(called, g))
+	}
+	for _, g := range called {
+		c.setCalled(g, true)
+	}
+}
+
+// isPrecious reports whether a rate is so slow, like a daily quota, that its starts are fetched only for a head whose turn
+// has come. The return of an unused start can fail.
+func (p *pool) isPrecious() bool { return p.interval > time.Second }
+
+// setCalled notes whether the other pools of a waiting head have to fetch permits for it.
+func (c *Core) setCalled(g *gate, isCalled bool) {
+	if g.isCalled == isCalled {
+		return
+	}
+	g.isCalled = isCalled
+	for _, p := range g.pools {
+		gates := &p.called
+		if p != g.lacks {
+			if p.isPrecious() && isCalled {
+				continue
+			}
+			gates = &p.coming
+			c.touch(p)
+		}
+		if isCalled {
+			*gates = append(*gates, g)
+		} else {
+			*gates = without(*gates, g)
+		}
+	}
+}
+
+// demand returns how many permits of a pool the gate could use, given its other limits.
+func (c *Core) demand(g *gate, of *pool) int {
+	n := 1 + g.queue.len
+	for _, p := range g.pools {
+		switch {
+		case p == of:
+		case p.crowded && p.outranks(of): // The gate gets only its share of these permits.
+			rivals := max(1, p.waiters.len()+len(p.woken)+len(p.reserved))
+			supply := p.starts + p.held - p.used
+			if of.IsRate() && !p.IsRate() { // Short handlers use a permit several times, and need a start each time.
+				supply += c.expected(p, g.def)
+			}
+			n = min(n, (supply+rivals-1)/rivals)
+		case p.IsRate(): // On average, half of a block is left when the gate has its turn.
+			n = min(n, max(p.starts, 1+int(permit.Block/2/p.interval)))
+		case p.short:
+			n = min(n, p.free(c.now))
+		default:
+			n = min(n, p.running-p.used)
+		}
+	}
+	return max(1, n)
+}

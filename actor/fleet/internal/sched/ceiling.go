@@ -16,6 +16,8 @@ import (
 //     queue grows, that definition alone loses workers. So a definition whose handlers wait gets its concurrency back,
 //     whether other definitions or other code keep the cores busy.
 const (
+	// timeSlice is how long Go lets a goroutine compute before the next one gets the core.
+	timeSlice = 20 * time.Millisecond
 	// slowLag is the wait for a core from which the run queue counts as slow.
 	slowLag = 250 * time.Millisecond
 	// dangerousLag is the wait that handlers must not cause, even if the queue has grown in small steps.
@@ -56,7 +58,9 @@ func (c *Core) adjustCeilings(queued int, lag time.Duration) (began bool) {
 	c.expireCeilings()
 	wasShort := len(u.limited) > 0
 	u.baseline = min(u.baseline, queued)
-	hasGrown := lag >= slowLag && queued > c.Tolerated()
+	// The queue also holds goroutines that have just woken and will wait again at once. Those add nothing to the lag.
+	computing := min(queued, u.cores()*int(lag/timeSlice))
+	hasGrown := lag >= slowLag && computing > c.Tolerated()
 	u.foreign = max(min(u.foreign, queued), queued-u.handlers)
 	suspects := queued - u.foreign
 	isDangerous := suspects > 2*u.floor && lag*time.Duration(suspects) >= dangerousLag*time.Duration(queued)
@@ -102,8 +106,7 @@ func (c *Core) lowerCeiling(d *definition, queued int) {
 	if d.handlers == 0 {
 		return
 	}
-	cores := max(1, c.cpu.floor/HandlersPerCore)
-	workers := max(cores, d.handlers-queued)
+	workers := max(c.cpu.cores(), d.handlers-queued)
 	if d.ceiling.workers == 0 {
 		c.cpu.limited = append(c.cpu.limited, d)
 	} else {

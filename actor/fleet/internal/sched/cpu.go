@@ -31,6 +31,8 @@ type cpu struct {
 	shortage
 }
 
+func (u *cpu) cores() int { return max(1, u.floor/HandlersPerCore) }
+
 // isAboveCeiling reports whether its definition's ceiling has fallen too far since a task got its worker.
 func (t *Task) isAboveCeiling() bool {
 	d := t.Slot.def
@@ -59,7 +61,8 @@ func (u *cpu) leave(m *mailbox) {
 
 // AwaitCPU is called before [Core.Begin]. It reports whether the task has to wait. If so, Proceed or Refuse follows.
 func (c *Core) AwaitCPU(t *Task) (waits bool) {
-	isExempt := c.cpu.floor == 0 || t.Errand || t.right == revoked || t.mailbox.state == stuck
+	runsNoCode := t.mailbox.state == errand // That includes offers and recalls.
+	isExempt := c.cpu.floor == 0 || runsNoCode || t.right == revoked || t.mailbox.state == stuck
 	if isExempt || len(c.cpu.waiting) == 0 && c.cpu.admit(t) {
 		return false
 	}

@@ -13,6 +13,8 @@ type machine struct {
 	work    map[string]work // by definition
 	foreign int             // goroutines of other code that compute
 	running []*handler
+	// isRestless lets waiting handlers appear in the run queue, although they need no time there.
+	isRestless bool
 
 	measuredAt   time.Time // of the measurement in progress, or zero
 	finished     map[string]int
@@ -28,8 +30,6 @@ type handler struct {
 	*Task
 	work
 }
-
-const timeSlice = 20 * time.Millisecond
 
 func newMachine(t *testing.T, definitions ...Definition) *machine {
 	m := &machine{rig: newRig(t, 256, definitions...), t: t, work: make(map[string]work), finished: make(map[string]int)}
@@ -62,7 +62,11 @@ func (m *machine) react() {
 	for {
 		if !m.measuredAt.IsZero() && !m.measuredAt.After(m.now) {
 			m.measuredAt = time.Time{}
-			if m.Measured(m.queue()) {
+			length, lag := m.queue()
+			if m.isRestless {
+				length = m.foreign + len(m.running)
+			}
+			if m.Measured(length, lag) {
 				m.warnings++
 			}
 		}
@@ -167,6 +171,18 @@ func TestOtherCodeDoesNotStopStarts(t *testing.T) {
 	m.run(time.Minute)
 	if len(m.running) != 256 {
 		t.Errorf("%d handlers run", len(m.running))
+	}
+}
+
+func TestWokenHandlersAreNotBlamedForOtherCode(t *testing.T) {
+	m := newMachine(t, order)
+	m.enqueue("order", 10, endless)
+	m.run(time.Second)
+	m.foreign, m.isRestless = 16, true
+	m.enqueue("order", 200, work{waits: time.Second})
+	m.run(25 * time.Second)
+	if m.finished["order"] != 200 {
+		t.Errorf("%d of 200 finished", m.finished["order"])
 	}
 }
 

@@ -64,7 +64,7 @@ func TestSeeds(t *testing.T) {
 
 // These seeds have found rare faults. What a seed reaches changes with the scheduler.
 func TestRareCases(t *testing.T) {
-	for _, seed := range []uint64{383, 511, 634, 881, 944, 1160, 1490, 2489, 2641, 7072, 9080, 11999, 10050, 76871, 77472} {
+	for _, seed := range []uint64{383, 511, 634, 881, 944, 1160, 1490, 2489, 2629, 2641, 7072, 9080, 11999, 10050, 76871, 77472} {
 		if _, failure := traceOf(seed); failure != "" {
 			t.Errorf("seed %d: %s", seed, failure)
 		}

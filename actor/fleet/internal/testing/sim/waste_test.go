@@ -17,8 +17,8 @@ import (
 
 const (
 	// maxFruitless bounds the requests of a process in a second in which no event comes or goes, and no handler begins or returns.
-	// Polls at their quickest pace come near it, since a page may have only two rows here.
-	maxFruitless = 220
+	// Polls at their quickest pace come near it, since a page may have only one or two rows here.
+	maxFruitless = 260
 
 	unequalSeeds = 16 // one in so many
 	// maxIdleWait allows for two sweeps: one shows the owner that its offers are taken, and one brings the next to the idle.

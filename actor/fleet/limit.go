@@ -41,7 +41,9 @@ import (
 // different combinations of slow rates, their throughput can fall to about half of what the limits allow.
 //
 // Each process reserves several of a limit's permits at a time, so most handlers start without a database request.
-// After a group has been idle, its first event waits for one database read and one write for each limit.
+// After a group has been idle, its first event waits for one database read and one write for each limit. Beside
+// other limits, a rate of less than one start per second, such as a daily quota, is not reserved in stock. That avoids
+// wasting the quota, but each start waits for those requests.
 type Limit struct {
 	// Running is the maximum number of jobs or handlers that run at the same time.
 	Running int

@@ -1,6 +1,7 @@
 package sched
 
 import (
+	"math"
 	"slices"
 	"time"
 
@@ -20,7 +21,7 @@ const (
 	flowingStarts   = 64
 	// horizon is how far ahead a process may reserve starts before it has been refused.
 	horizon = 2*time.Second + permit.Block
-	// maxLate is how long other limits may delay a start of a fast rate that is reached: see dropLate.
+	// maxLate is how long other rates may delay a start of a fast rate that is reached: see dropLate.
 	maxLate = 130 * time.Millisecond
 	// blockLife is how long after its last start was due a block can be used.
 	blockLife = 300 * time.Millisecond
@@ -97,7 +98,7 @@ func (c *Core) reach(p *pool) time.Duration {
 		}
 		return min(ahead, permit.MaxAhead)
 	}
-	return c.moment()
+	return c.moment(p)
 }
 
 // flowing reports whether a rate is in heavy use and not reached. Its next block is then fetched early.
@@ -145,10 +146,25 @@ func (c *Core) demandAt(p *pool) (n int) {
 	return n
 }
 
+// mostStarts returns how many starts of a reached rate the process can use in a row with its permits of a total.
+func (c *Core) mostStarts(p *pool) int {
+	most := math.MaxInt
+	g := p.first()
+	if g == nil || !p.short {
+		return most
+	}
+	for _, other := range g.pools {
+		if other.isCommonBound() && other.contended {
+			most = min(most, max(1, other.unused(c.now)+c.expected(other, g.def)))
+		}
+	}
+	return most
+}
+
 func (c *Core) askForStarts(p *pool, ask *permit.Ask) {
 	ask.Ahead = c.reach(p)
 	if len(p.woken) == 0 {
-		ask.Need = c.demandAt(p)
+		ask.Need = min(c.demandAt(p), c.mostStarts(p))
 	}
 	// Other limits may prevent the use of starts in stock, which only a fast rate can afford.
 	mayStock := !p.combined || p.interval < permit.Block && !p.secondary
@@ -263,6 +279,6 @@ func (c *Core) takeBlock(p *pool, g permit.Grant, last time.Duration) {
 	p.starts, p.next, p.end = g.Permits, c.now.Add(g.Wait), g.End
 	p.expires = c.now.Add(max(last, 0) + life + p.ask.Hold)
 	p.freeAt = c.now.Add(last + p.interval + p.ask.Hold)
-	p.isTimed = p.combined && g.Wait > c.latency
+	p.isTimed = p.amongRates && g.Wait > c.latency
 	p.refusals, p.hold = 0, 0
 }

@@ -19,8 +19,14 @@ func (c *Core) lead() time.Duration {
 	return min(max(exchanges*c.latency, least), c.latency+blockLife/2, time.Second)
 }
 
-// moment returns how long a head that has its turn at one pool waits for a start of another.
-func (c *Core) moment() time.Duration { return c.lead() / 3 }
+// moment returns how long a head that has its turn elsewhere waits for a start of a pool. It waits longer for a total,
+// since its group's permit would otherwise go to less urgent work that does not need the total.
+func (c *Core) moment(p *pool) time.Duration {
+	if p.Group == "" {
+		return max(c.lead()/3, permit.Block)
+	}
+	return c.lead() / 3
+}
 
 // outranks reports whether a pool is a better place to queue than another. Any group can use a permit of a total, and a
 // start of a slower rate is harder to replace.
@@ -55,7 +61,7 @@ func (c *Core) isExhausted(p *pool) bool {
 	case !p.IsRate():
 		return p.short || p.contended && p.held > 0
 	}
-	return p.nextStart(c.now).Sub(c.now) > c.moment()
+	return p.nextStart(c.now).Sub(c.now) > c.moment(p)
 }
 
 // waitingPlace chooses among the pools that a head lacks. A head does not queue at its bottleneck while another limit

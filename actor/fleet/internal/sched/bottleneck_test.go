@@ -129,3 +129,33 @@ func TestJobsThatKeepLosingTurnsDoNotStarve(t *testing.T) {
 		})
 	}
 }
+
+func TestScarcePermitsWasteNoStarts(t *testing.T) {
+	total, rate := atATime("permits", 10), every("all", time.Second/40)
+	for _, job := range []limitedJob{jobUnder(0, total, rate), jobUnder(0, atATime("tenant", 2), total, rate)} {
+		l := load{processes: 8, tenants: 20, queued: 2, work: time.Second / 5, jobs: []limitedJob{job}}
+		n := l.runFor(t, 20*time.Second, 1).total()
+		if n < 720 {
+			t.Errorf("%v starts under %d limits that allow 800", n, len(job.limits))
+		}
+	}
+}
+
+func TestUrgentJobKeepsItsTenantsStartWhileTheTotalIsNear(t *testing.T) {
+	tenant := every("tenant", time.Second/2)
+	jobs := []limitedJob{jobUnder(0, tenant), jobUnder(3, tenant, every("all", time.Second/20))}
+	c := load{processes: 3, tenants: 5, jobs: jobs}.runFor(t, 40*time.Second, 1)
+	urgent := c.sum(func(b backlog) bool { return b.job == 1 })
+	if urgent < 270 {
+		t.Errorf("%v of %v starts were urgent", urgent, c.total())
+	}
+}
+
+func TestStartsThatWaitForAWorkerAreNotDropped(t *testing.T) {
+	jobs := []limitedJob{jobUnder(0, atATime("wide", 1000)), jobUnder(0, every("tenant", time.Second/2), every("all", time.Second/6))}
+	c := load{processes: 3, tenants: 10, workers: 4, work: 400 * time.Millisecond, jobs: jobs}.runFor(t, time.Minute, 1)
+	n := c.sum(func(b backlog) bool { return b.job == 1 })
+	if n < 230 {
+		t.Errorf("%v starts, where the rates allow 360", n)
+	}
+}

@@ -133,6 +133,10 @@ func (c *Core) lastServed(needs *Needs) *uint64 {
 
 func (g *gate) level() int { return g.def.Priority + int(g.raise) }
 
+func (g *gate) hasSeveralRates() bool {
+	return len(g.pools) > 1 && g.pools[len(g.pools)-2].IsRate() // Rates come last.
+}
+
 // register notes at its limits that the gate was made, or with -1 that it is gone.
 func (g *gate) register(n int) {
 	for _, p := range g.pools {
@@ -193,6 +197,7 @@ func (c *Core) admit(m *mailbox, limit int) int {
 	lacked := make([]*pool, 0, MaxLimits)
 	for _, p := range g.pools {
 		p.combined, p.secondary = len(g.pools) > 1, g.isSecondary(p)
+		p.amongRates = g.hasSeveralRates()
 		c.dropLate(p)
 		free := p.free(c.now)
 		if p.keeper == g {

@@ -25,10 +25,11 @@ type pool struct {
 	reserved []*gate  // whose heads are asking another pool, or insist
 	woken    []*gate  // whose heads lacked it, and are ready since it has permits for them
 
-	short     bool // the last grant did not cover its need at once
-	crowded   bool // the wait may be so long that a start of another rate would expire
-	combined  bool // the last head that needed it had other limits too
-	secondary bool // the last head that needed it had another bottleneck, so it holds no permit in stock
+	short      bool // the last grant did not cover its need at once
+	crowded    bool // the wait may be so long that a start of another rate would expire
+	combined   bool // the last head that needed it had other limits too
+	amongRates bool // the last head that needed it had several rates
+	secondary  bool // the last head that needed it had another bottleneck, so it holds no permit in stock
 
 	asked  bool       // it is in Core.asks, or its ask is in flight
 	ask    permit.Ask // the last one
@@ -47,7 +48,7 @@ type pool struct {
 	next, expires time.Time
 	end           int64 // of the block in the ledger
 	block         int   // counts the exchanges, each of which ends a block
-	isTimed       bool  // the block was reserved early enough to fetch the other permits of its heads
+	isTimed       bool  // the block was reserved early enough to fetch the starts of its heads' other rates
 	// spares are starts that have outlived their block.
 	spares     int
 	spareUntil time.Time
@@ -219,7 +220,7 @@ func (c *Core) tend(p *pool) {
 	}
 }
 
-// dropLate gives up the starts of a timed block that other limits have delayed for too long. Used later, they would bunch
+// dropLate gives up the starts of a timed block that other rates have delayed for too long. Used later, they would bunch
 // up with those of the next processes.
 func (c *Core) dropLate(p *pool) {
 	if p.isTimed && p.hasBlock(c.now) {
@@ -264,6 +265,7 @@ func (c *Core) wakeWaiters(p *pool) {
 		g.pass(p)
 		if !hasWorker {
 			g.hadTurnAt = p
+			p.isTimed = p.isTimed && c.hasWorker(g.def) // Starts that wait for a worker are not dropped.
 		}
 		if !hasWorker && p.isCommonBound() && c.inLine(g.def) {
 			c.look()

@@ -9,7 +9,8 @@ import (
 // whose goroutines it holds, so the scheduler finds that out by experiment:
 //
 //   - A shortage begins when the run queue has grown and is slow. Each running definition then keeps workers for those
-//     of its handlers that must be waiting, and at least one for each core.
+//     of its handlers that must be waiting, and at least one for each core. Unless the lag is dangerous, it also keeps
+//     as many as it had while the queue was short, or recurring bursts of other code would wear its ceiling down.
 //   - While the queue is short, the lowest ceiling rises. It must not jump, because handlers may wait first and then
 //     all compute together.
 //   - While the queue is long but does not grow, one definition at a time is probed: only its ceiling rises. If the
@@ -64,6 +65,13 @@ func (c *Core) adjustCeilings(queued int, lag time.Duration) (began bool) {
 	u.foreign = max(min(u.foreign, queued), queued-u.handlers)
 	suspects := queued - u.foreign
 	isDangerous := suspects > 2*u.floor && lag*time.Duration(suspects) >= dangerousLag*time.Duration(queued)
+	for _, d := range c.ordered {
+		if isDangerous {
+			d.harmless = 0
+		} else if queued <= u.floor {
+			d.harmless = d.handlers
+		}
+	}
 	if !hasGrown && !isDangerous {
 		c.raiseCeiling(queued)
 		return false
@@ -106,7 +114,7 @@ func (c *Core) lowerCeiling(d *definition, queued int) {
 	if d.handlers == 0 {
 		return
 	}
-	workers := max(c.cpu.cores(), d.handlers-queued)
+	workers := max(c.cpu.cores(), d.handlers-queued, d.harmless)
 	if d.ceiling.workers == 0 {
 		c.cpu.limited = append(c.cpu.limited, d)
 	} else {

@@ -12,7 +12,7 @@ import (
 // As in TCP's slow start, each measurement lets the number of running handlers grow by half, and further tasks wait for
 // the next one. While handlers only wait, a measurement takes microseconds. If the queue becomes slow, definitions get
 // ceilings: see ceiling.go. Tasks above a ceiling end before their handlers start, so they use up no attempt, timeout or
-// permit.
+// permit. A task that has taken a start of a quota waits instead, since that start cannot be returned.
 const (
 	// HandlersPerCore is a fleet's Config.MinHandlers for each core.
 	HandlersPerCore = 4
@@ -25,6 +25,7 @@ type cpu struct {
 	handlers int     // tasks that run the application's code
 	window   int     // the most handlers until the next measurement
 	waiting  []*Task // tasks that wait for room in the window
+	kept     []*Task // tasks that hold a start of a quota, and wait for room below a ceiling
 
 	measuring  bool
 	measuredAt time.Time
@@ -38,6 +39,9 @@ func (t *Task) isAboveCeiling() bool {
 	d := t.Slot.def
 	return d.ceiling.workers > 0 && d.handlers >= d.ceiling.workers
 }
+
+// isQuota reports whether a loan is of a rate that needs over a second to make up for lost starts.
+func (l loan) isQuota() bool { return l.interval > time.Second/time.Duration(max(1, l.Burst)) }
 
 // admit counts a task as a running handler if there is room for it, and reports whether there is.
 func (u *cpu) admit(t *Task) bool {
@@ -81,9 +85,14 @@ func (c *Core) endWait(t *Task, answer Action) {
 
 // admitWaiting answers the waiting tasks in order, until one has to wait for a measurement.
 func (c *Core) admitWaiting() {
+	if len(c.cpu.kept) > 0 {
+		c.admitKept()
+	}
 	for u := &c.cpu; len(u.waiting) > 0; {
 		switch t := u.waiting[0]; {
 		case !t.awaitsCPU: // It was refused because it has to stop.
+		case t.isAboveCeiling() && slices.ContainsFunc(t.loans, loan.isQuota):
+			u.kept = append(u.kept, t)
 		case t.isAboveCeiling():
 			c.endWait(t, Refuse)
 		case u.admit(t):
@@ -96,10 +105,21 @@ func (c *Core) admitWaiting() {
 	}
 }
 
+// admitKept lets the kept tasks proceed for which there is room.
+func (c *Core) admitKept() {
+	u := &c.cpu
+	for _, t := range u.kept {
+		if t.awaitsCPU && u.admit(t) {
+			c.endWait(t, Proceed)
+		}
+	}
+	u.kept = slices.DeleteFunc(u.kept, func(t *Task) bool { return !t.awaitsCPU })
+}
+
 // planMeasurement asks for a measurement if one is due. It returns the time of the next one, or wake if that is earlier.
 func (c *Core) planMeasurement(wake time.Time) time.Time {
 	u := &c.cpu
-	isNeeded := len(u.waiting) > 0 || u.window > u.floor || slices.ContainsFunc(u.limited, (*definition).isAtCeiling)
+	isNeeded := len(u.waiting)+len(u.kept) > 0 || u.window > u.floor || slices.ContainsFunc(u.limited, (*definition).isAtCeiling)
 	if !isNeeded || u.measuring {
 		return wake
 	}

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 )
 
 // machine runs the tasks of a rig on a model of one core, which all computing goroutines share equally.
@@ -16,6 +18,7 @@ type machine struct {
 	// isRestless lets waiting handlers appear in the run queue, although they need no time there.
 	isRestless bool
 
+	quota        int       // starts that the ledger still has
 	measuredAt   time.Time // of the measurement in progress, or zero
 	finished     map[string]int
 	order        []int64 // of the events whose handlers have begun
@@ -82,6 +85,14 @@ func (m *machine) react() {
 				m.order = append(m.order, e.Task.Events[0].Seq)
 			case e.Action == Refuse:
 				m.Finish(e.Task, &Result{Hold: Locked})
+			case e.Action == Exchange:
+				granted := min(m.quota, e.Asks[0].Need)
+				m.quota -= granted
+				g := permit.Grant{Status: permit.Granted, Permits: granted, Interval: time.Hour, Wait: time.Hour}
+				if granted > 0 {
+					g.Wait = -time.Duration(granted+m.quota) * time.Hour
+				}
+				m.Exchanged([]permit.Grant{g})
 			case e.Action == Measure:
 				_, lag := m.queue()
 				m.measuredAt = m.now.Add(lag)
@@ -144,7 +155,8 @@ func TestHandlersThatWaitFirstCrowdTheCoreOnlyOnce(t *testing.T) {
 	m.longestQueue = 0
 	m.run(11 * time.Minute)
 	withEightWorkers := 8 * int(12*time.Minute/(time.Second+8*computing.computes))
-	if m.longestQueue > 24 || m.finished["order"] < withEightWorkers || m.warnings != 1 {
+	longestLag := time.Duration(m.longestQueue) * timeSlice
+	if longestLag > dangerousLag+slowLag || m.finished["order"] < withEightWorkers || m.warnings != 1 {
 		t.Errorf("%d computed at once, %d finished, %d warnings", m.longestQueue, m.finished["order"], m.warnings)
 	}
 }
@@ -251,5 +263,35 @@ func TestAllWorkersReturnAfterComputing(t *testing.T) {
 		if len(m.running) != 256 || m.warnings != 1 {
 			t.Errorf("after a pause of %s, %d handlers run within %s; %d warnings", pause, len(m.running), within, m.warnings)
 		}
+	}
+}
+
+func TestHeldBackJobsLoseNoStartsOfAQuota(t *testing.T) {
+	quota := every("quota", time.Hour)
+	quota.Burst = 100
+	m := newMachine(t, Definition{Name: "order", Needs: jobUnder(0, quota).needs})
+	m.quota = quota.Burst
+	m.enqueue("order", 100, computing)
+	m.run(5 * time.Second) // This verifies the Core while tasks are kept.
+	m.run(25 * time.Second)
+	if m.finished["order"] != 100 || m.longestQueue > 24 {
+		t.Errorf("%d of 100 finished, and %d computed at once", m.finished["order"], m.longestQueue)
+	}
+}
+
+func TestBurstsOfOtherCodeDoNotWearACeilingDown(t *testing.T) {
+	m := newMachine(t, order)
+	for second := range 60 {
+		m.foreign = 0
+		if second%4 == 3 {
+			m.foreign = 20
+		}
+		for range 10 {
+			m.enqueue("order", 10, work{waits: time.Second})
+			m.run(time.Second / 10)
+		}
+	}
+	if m.finished["order"] < 5800 {
+		t.Errorf("%d of 6000 finished", m.finished["order"])
 	}
 }

@@ -58,3 +58,32 @@ func benchmarkSteps(b *testing.B, between string, steps int) {
 	}
 	b.ReportMetric(float64(b.Elapsed().Microseconds())/float64(b.N*steps), "µs/step")
 }
+
+// BenchmarkParallelSteps shows what a step costs among others of its run.
+func BenchmarkParallelSteps(b *testing.B) {
+	const steps = 100
+	ctx := b.Context()
+	f, err := fleet.Open(ctx, sqlite.File(filepath.Join(b.TempDir(), "flow.db")))
+	if err != nil {
+		b.Fatal(err)
+	}
+	defer f.Close(ctx)
+	w := flow.Define(f, "w", func(r *flow.Run, steps int) ([]int, error) {
+		var futures []*flow.Future[int]
+		for range steps {
+			futures = append(futures, flow.Go(r, "step", nothing))
+		}
+		return flow.All(futures...)
+	}, flow.WithVersion(1))
+	go func() { _ = f.Run(ctx) }() // until Close
+	run := func() {
+		if results, err := w.Call(ctx, fleet.NewID(), steps).Await(ctx); len(results) != steps {
+			b.Fatal(len(results), err)
+		}
+	}
+	run()
+	for b.Loop() {
+		run()
+	}
+	b.ReportMetric(float64(b.Elapsed().Microseconds())/float64(b.N*steps), "µs/step")
+}

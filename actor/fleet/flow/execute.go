@@ -21,11 +21,10 @@ import (
 
 // runningAttempt is an attempt of a step that is under way. It has nothing to do with a [store.Execution].
 type runningAttempt struct {
-	ctx      *stepContext
-	scope    scope
-	stop     context.CancelFunc
-	deadline time.Time
-	hung     bool // the step has ignored its deadline
+	ctx   *stepContext
+	scope scope
+	stop  context.CancelFunc
+	hung  bool // the step has ignored its deadline
 }
 
 // scope is the parent of an attempt's context. One with a deadline cannot be cancelled with a cause, but it inherits that.
@@ -104,16 +103,28 @@ func (m *machine) launch() error {
 		return nil
 	}
 	m.since = cmp.Or(m.since, time.Now())
+	isParallel := len(m.executing)+len(due) > 1
 	for _, o := range due {
-		scope, deadline := m.takeScope(), time.Now().Add(o.policy.Timeout)
-		ctx, stop := context.WithDeadlineCause(scope.ctx, deadline, fleet.ErrTimeout)
-		x := runningAttempt{scope: scope, stop: stop, deadline: deadline}
-		x.ctx = &stepContext{Context: ctx, step: o, outcomes: m.outcomes, over: make(chan struct{}), cursors: o.Cursors}
-		m.executing[o.Entry] = x
-		key, nth := m.keyPrefix+o.KeySuffix(), o.Attempts-o.Forgiven+1
-		go execute(x.ctx, m.turn.Steps.Attempt(runlog.BaseName(o.Name), key, nth))
+		m.startAttempt(o, isParallel)
 	}
 	return nil
+}
+
+// startAttempt begins an attempt of a step on a goroutine of its own.
+func (m *machine) startAttempt(o *operation, isParallel bool) {
+	x := runningAttempt{scope: m.takeScope()}
+	x.ctx = &stepContext{Context: x.scope.ctx, step: o, outcomes: m.outcomes, over: make(chan struct{}), cursors: o.Cursors}
+	key, nth := m.keyPrefix+o.KeySuffix(), o.Attempts-o.Forgiven+1
+	within := m.turn.Steps.Attempt(runlog.BaseName(o.Name), key, nth)
+	if isParallel {
+		cancel := x.scope.cancel
+		x.stop = func() { cancel(nil) }
+		go executeInParallel(x.ctx, m.turn.Worker, within)
+	} else {
+		x.stop = x.ctx.startTimeout()
+		go execute(x.ctx, within)
+	}
+	m.executing[o.Entry] = x
 }
 
 // errGivenUp is the cause with which a step's context ends if the run no longer wants the step.
@@ -174,13 +185,29 @@ func execute(ctx *stepContext, within turn.Attempt) {
 	}
 }
 
+// executeInParallel is execute for a step that runs beside others of its run. The run has only one worker for them all, so
+// each step first waits until the CPU has room for it. That wait uses neither an attempt nor the step's timeout.
+func executeInParallel(ctx *stepContext, worker turn.Worker, within turn.Attempt) {
+	join, ok := worker.Fork(ctx)
+	if !ok {
+		ctx.end(outcome{step: ctx.step, failure: attempt.Failure{Err: context.Canceled}, interrupted: true})
+		return
+	}
+	stop := ctx.startTimeout()
+	defer stop()
+	execute(ctx, func(ctx context.Context, do func(context.Context, string) (json.RawMessage, error)) (json.RawMessage, *store.Commit, error) {
+		defer join()
+		return within(ctx, do)
+	})
+}
+
 // extendTimeout makes the timeout of the whole turn count from the latest deadline of the executing steps. So the turn
 // times out only if a step ignores the end of its own context.
 func (m *machine) extendTimeout() {
 	last := time.Now()
 	for _, x := range m.executing {
-		if x.deadline.After(last) {
-			last = x.deadline
+		if deadline, _ := x.ctx.earliestDeadline(); deadline.After(last) {
+			last = deadline
 		}
 	}
 	m.turn.Steps.Extend(last)

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
@@ -22,8 +23,28 @@ type stepContext struct {
 	over     chan struct{} // closed when the machine takes no more of its reports
 	ended    atomic.Bool
 
-	mu      sync.Mutex
-	cursors map[string]json.RawMessage // as they are stored; the map is replaced, never changed
+	mu       sync.Mutex
+	cursors  map[string]json.RawMessage // as they are stored; the map is replaced, never changed
+	deadline time.Time                  // zero while the step waits for the CPU
+}
+
+// startTimeout gives the context its deadline. Call it before the step's code gets the context.
+func (c *stepContext) startTimeout() (stop context.CancelFunc) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.deadline = time.Now().Add(c.step.policy.Timeout)
+	c.Context, stop = context.WithDeadlineCause(c.Context, c.deadline, fleet.ErrTimeout)
+	return stop
+}
+
+// earliestDeadline returns the step's deadline, or the one that a step which still waits for the CPU would get now.
+func (c *stepContext) earliestDeadline() (deadline time.Time, hasStarted bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.deadline.IsZero() {
+		return time.Now().Add(c.step.policy.Timeout), false
+	}
+	return c.deadline, true
 }
 
 // report asks the machine to store a cursor.

@@ -68,11 +68,21 @@ func ignoresTimeout(o *operation) string {
 	return fmt.Sprintf("it goes on after its timeout of %s", o.policy.Timeout)
 }
 
-// nextHang returns when the next executing step counts as hung, or 0.
+// hangsAt returns when the attempt counts as hung. For one that still waits for the CPU, it returns a future time at which
+// the machine has to look again, which also keeps the turn from timing out.
+func (x runningAttempt) hangsAt() int64 {
+	deadline, hasStarted := x.ctx.earliestDeadline()
+	if !hasStarted {
+		return deadline.UnixMicro()
+	}
+	return deadline.Add(sched.Patience).UnixMicro()
+}
+
+// nextHang returns when the next executing step may count as hung, or 0.
 func (m *machine) nextHang() (at int64) {
 	for _, x := range m.executing {
 		if !x.hung {
-			at = earlier(at, x.deadline.Add(sched.Patience).UnixMicro())
+			at = earlier(at, x.hangsAt())
 		}
 	}
 	return at
@@ -80,8 +90,9 @@ func (m *machine) nextHang() (at int64) {
 
 // markHung reports the steps that ignore their timeout. The next commit shows them.
 func (m *machine) markHung() {
+	now := time.Now().UnixMicro()
 	for _, o := range m.run.queue {
-		if x, executes := m.executing[o.Entry]; executes && !x.hung && time.Now().UnixMicro() >= x.deadline.Add(sched.Patience).UnixMicro() {
+		if x, executes := m.executing[o.Entry]; executes && !x.hung && now >= x.hangsAt() {
 			x.hung = true
 			m.executing[o.Entry], m.unsaved = x, true
 			m.turn.Steps.Hangs(func() {

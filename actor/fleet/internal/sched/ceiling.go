@@ -31,7 +31,7 @@ const (
 	ceilingLife = 10 * time.Minute
 )
 
-// ceiling bounds the workers of a definition. The zero value bounds nothing.
+// ceiling bounds the workers and branches of a definition. The zero value bounds nothing.
 type ceiling struct {
 	workers            int
 	reachedAt, probeAt time.Time
@@ -47,7 +47,7 @@ type shortage struct {
 }
 
 func (d *definition) isAtCeiling() bool {
-	return d.ceiling.workers > 0 && d.workers() >= d.ceiling.workers
+	return d.ceiling.workers > 0 && d.workers()+d.branches >= d.ceiling.workers
 }
 
 // Tolerated returns the length up to which the run queue has not grown.
@@ -143,7 +143,8 @@ func (c *Core) raiseCeiling(queued int) {
 	if chosen == nil {
 		return
 	}
-	step := max(u.floor/2, c.cfg.Workers/recoverySteps+1)
+	fullConcurrency := max(c.cfg.Workers, chosen.ceiling.workers) // Branches can outnumber the workers.
+	step := max(u.floor/2, fullConcurrency/recoverySteps+1)
 	chosen.ceiling.workers += min(step, chosen.ceiling.workers)
 	u.raisedAt = c.now
 }

@@ -12,7 +12,8 @@ import (
 // As in TCP's slow start, each measurement lets the number of running handlers grow by half, and further tasks wait for
 // the next one. While handlers only wait, a measurement takes microseconds. If the queue becomes slow, definitions get
 // ceilings: see ceiling.go. Tasks above a ceiling end before their handlers start, so they use up no attempt, timeout or
-// permit. A task that has taken a start of a quota waits instead, since that start cannot be returned.
+// permit. A task that has taken a start of a quota waits instead, since that start cannot be returned. So does a
+// parallel step of a workflow: see branch.go.
 const (
 	// HandlersPerCore is a fleet's Config.MinHandlers for each core.
 	HandlersPerCore = 4
@@ -21,57 +22,90 @@ const (
 
 // cpu is the state of that congestion control. Its counts include publishers.
 type cpu struct {
-	floor    int     // the lowest window, or 0 if the control is off
-	handlers int     // tasks that run the application's code
-	window   int     // the most handlers until the next measurement
-	waiting  []*Task // tasks that wait for room in the window
-	kept     []*Task // tasks that hold a start of a quota, and wait for room below a ceiling
+	floor           int         // the lowest window, or 0 if the control is off
+	handlers        int         // tasks and branches that run the application's code
+	runningBranches int         // among the handlers
+	window          int         // the most handlers until the next measurement
+	waiting         []applicant // for room in the window
+	kept            int         // applicants that wait for room below the ceilings of their definitions
 
 	measuring  bool
 	measuredAt time.Time
 	shortage
 }
 
+// applicant is a task or a branch that has asked to run code.
+type applicant struct {
+	task   *Task
+	branch *Branch
+}
+
+func (a applicant) def() *definition {
+	if a.branch != nil {
+		return a.branch.def
+	}
+	return a.task.Slot.def
+}
+
+// hasLeft reports whether the applicant has stopped waiting, because it was cancelled.
+func (a applicant) hasLeft() bool {
+	if a.branch != nil {
+		return !a.branch.awaitsCPU
+	}
+	return !a.task.awaitsCPU
+}
+
+// mayTurnBack reports whether the applicant loses nothing if it returns to its definition's queue.
+func (a applicant) mayTurnBack() bool {
+	return a.branch == nil && !slices.ContainsFunc(a.task.loans, loan.isQuota)
+}
+
 func (u *cpu) cores() int { return max(1, u.floor/HandlersPerCore) }
 
-// isAboveCeiling reports whether its definition's ceiling has fallen too far since a task got its worker.
-func (t *Task) isAboveCeiling() bool {
-	d := t.Slot.def
+// handlersFillCeiling reports whether the definition's ceiling leaves no room for another handler.
+func (d *definition) handlersFillCeiling() bool {
 	return d.ceiling.workers > 0 && d.handlers >= d.ceiling.workers
 }
 
 // isQuota reports whether a loan is of a rate that needs over a second to make up for lost starts.
 func (l loan) isQuota() bool { return l.interval > time.Second/time.Duration(max(1, l.Burst)) }
 
-// admit counts a task as a running handler if there is room for it, and reports whether there is.
-func (u *cpu) admit(t *Task) bool {
-	if u.handlers >= u.window || t.isAboveCeiling() {
-		return false
-	}
-	t.mailbox.runsCode = true
-	t.Slot.def.handlers++
-	u.handlers++
-	return true
+// hasRoom reports whether another handler of a definition may start.
+func (u *cpu) hasRoom(d *definition) bool { return u.handlers < u.window && !d.handlersFillCeiling() }
+
+func (u *cpu) count(d *definition, handlers int) {
+	d.handlers += handlers
+	u.handlers += handlers
+}
+
+// enter notes that a mailbox's task runs the application's code.
+func (u *cpu) enter(m *mailbox) {
+	m.runsCode = true
+	u.count(m.slot.def, 1)
 }
 
 // leave notes that a mailbox's task runs none of the application's code.
 func (u *cpu) leave(m *mailbox) {
 	if m.runsCode {
 		m.runsCode = false
-		m.slot.def.handlers--
-		u.handlers--
+		u.count(m.slot.def, -1)
 	}
 }
 
 // AwaitCPU is called before [Core.Begin]. It reports whether the task has to wait. If so, Proceed or Refuse follows.
 func (c *Core) AwaitCPU(t *Task) (waits bool) {
+	u := &c.cpu
 	runsNoCode := t.mailbox.state == errand // That includes offers and recalls.
-	isExempt := c.cpu.floor == 0 || runsNoCode || t.right == revoked || t.mailbox.state == stuck
-	if isExempt || len(c.cpu.waiting) == 0 && c.cpu.admit(t) {
+	isExempt := u.floor == 0 || runsNoCode || t.right == revoked || t.mailbox.state == stuck
+	if isExempt {
+		return false
+	}
+	if len(u.waiting) == 0 && u.hasRoom(t.Slot.def) {
+		u.enter(t.mailbox)
 		return false
 	}
 	t.awaitsCPU = true
-	c.cpu.waiting = append(c.cpu.waiting, t)
+	u.waiting = append(u.waiting, applicant{task: t})
 	c.supervise(t)
 	return true
 }
@@ -83,43 +117,68 @@ func (c *Core) endWait(t *Task, answer Action) {
 	c.emit(Effect{Action: answer, Task: t})
 }
 
-// admitWaiting answers the waiting tasks in order, until one has to wait for a measurement.
-func (c *Core) admitWaiting() {
-	if len(c.cpu.kept) > 0 {
-		c.admitKept()
+// letRun ends an applicant's wait, and counts it as a handler.
+func (c *Core) letRun(a applicant) {
+	if b := a.branch; b != nil {
+		b.awaitsCPU = false
+		c.cpu.countBranch(b, 1)
+		c.emit(Effect{Action: Admit, Branch: b})
+		return
 	}
-	for u := &c.cpu; len(u.waiting) > 0; {
-		switch t := u.waiting[0]; {
-		case !t.awaitsCPU: // It was refused because it has to stop.
-		case t.isAboveCeiling() && slices.ContainsFunc(t.loans, loan.isQuota):
-			u.kept = append(u.kept, t)
-		case t.isAboveCeiling():
-			c.endWait(t, Refuse)
-		case u.admit(t):
-			c.endWait(t, Proceed)
-		default:
-			return
+	c.cpu.enter(a.task.mailbox)
+	c.endWait(a.task, Proceed)
+}
+
+// admitWaiting answers the applicants in order, until one has to wait for a measurement.
+func (c *Core) admitWaiting() {
+	u := &c.cpu
+	if u.kept > 0 {
+		for _, d := range c.ordered {
+			c.admitKept(d)
 		}
-		u.waiting[0] = nil
-		u.waiting = u.waiting[1:]
+	}
+	for len(u.waiting) > 0 {
+		a := u.waiting[0]
+		switch d := a.def(); {
+		case a.hasLeft():
+		case u.hasRoom(d):
+			c.letRun(a)
+		case !d.handlersFillCeiling():
+			return
+		case a.mayTurnBack():
+			c.endWait(a.task, Refuse)
+		default:
+			d.kept = append(d.kept, a)
+			u.kept++
+		}
+		u.waiting = withoutFirst(u.waiting)
 	}
 }
 
-// admitKept lets the kept tasks proceed for which there is room.
-func (c *Core) admitKept() {
-	u := &c.cpu
-	for _, t := range u.kept {
-		if t.awaitsCPU && u.admit(t) {
-			c.endWait(t, Proceed)
+// admitKept lets the kept applicants of a definition run while there is room.
+func (c *Core) admitKept(d *definition) {
+	for len(d.kept) > 0 {
+		switch a := d.kept[0]; {
+		case a.hasLeft():
+		case c.cpu.hasRoom(d):
+			c.letRun(a)
+		default:
+			return
 		}
+		d.kept = withoutFirst(d.kept)
+		c.cpu.kept--
 	}
-	u.kept = slices.DeleteFunc(u.kept, func(t *Task) bool { return !t.awaitsCPU })
+}
+
+func withoutFirst(queue []applicant) []applicant {
+	queue[0] = applicant{}
+	return queue[1:]
 }
 
 // planMeasurement asks for a measurement if one is due. It returns the time of the next one, or wake if that is earlier.
 func (c *Core) planMeasurement(wake time.Time) time.Time {
 	u := &c.cpu
-	isNeeded := len(u.waiting)+len(u.kept) > 0 || u.window > u.floor || slices.ContainsFunc(u.limited, (*definition).isAtCeiling)
+	isNeeded := len(u.waiting)+u.kept > 0 || u.window > u.floor || slices.ContainsFunc(u.limited, (*definition).isAtCeiling)
 	if !isNeeded || u.measuring {
 		return wake
 	}

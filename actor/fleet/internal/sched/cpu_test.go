@@ -14,7 +14,10 @@ type machine struct {
 	t       *testing.T
 	work    map[string]work // by definition
 	foreign int             // goroutines of other code that compute
+	steps   int             // that each task executes in parallel, or 0 if it does the work itself
 	running []*handler
+	forked  map[*Branch]*Task
+	open    map[*Task]int // steps that have not ended
 	// isRestless lets waiting handlers appear in the run queue, although they need no time there.
 	isRestless bool
 
@@ -32,11 +35,13 @@ type work struct{ waits, computes time.Duration }
 type handler struct {
 	*Task
 	work
+	branch *Branch // or nil
 }
 
 func newMachine(t *testing.T, definitions ...Definition) *machine {
 	m := &machine{rig: newRig(t, 256, definitions...), t: t, work: make(map[string]work), finished: make(map[string]int)}
 	m.cpu = cpu{floor: HandlersPerCore, window: HandlersPerCore}
+	m.forked, m.open = make(map[*Branch]*Task), make(map[*Task]int)
 	return m
 }
 
@@ -80,9 +85,9 @@ func (m *machine) react() {
 		for _, e := range slices.Clone(effects) {
 			switch {
 			case e.Action == Proceed, e.Action == Start && !m.AwaitCPU(e.Task):
-				m.Begin(e.Task)
-				m.running = append(m.running, &handler{e.Task, m.work[e.Task.Definition]})
-				m.order = append(m.order, e.Task.Events[0].Seq)
+				m.begin(e.Task)
+			case e.Action == Admit:
+				m.execute(m.forked[e.Branch], e.Branch)
 			case e.Action == Refuse:
 				m.Finish(e.Task, &Result{Hold: Locked})
 			case e.Action == Exchange:
@@ -101,6 +106,38 @@ func (m *machine) react() {
 	}
 }
 
+func (m *machine) begin(t *Task) {
+	m.Begin(t)
+	m.order = append(m.order, t.Events[0].Seq)
+	if m.steps == 0 {
+		m.execute(t, nil)
+	}
+	m.open[t] = m.steps
+	for range m.steps {
+		b := new(Branch)
+		m.forked[b] = t
+		if !m.Fork(t, b) {
+			m.execute(t, b)
+		}
+	}
+}
+
+func (m *machine) execute(t *Task, b *Branch) {
+	m.running = append(m.running, &handler{t, m.work[t.Definition], b})
+}
+
+func (m *machine) end(h *handler) {
+	m.finished[h.Definition]++
+	if h.branch != nil {
+		m.Join(h.branch)
+		m.open[h.Task]--
+	}
+	if m.open[h.Task] == 0 {
+		m.Returned(h.Task, 1)
+		m.Finish(h.Task, &Result{Gone: []int64{h.Events[0].Seq}})
+	}
+}
+
 func (m *machine) run(d time.Duration) {
 	for m.react(); d > 0; d -= timeSlice {
 		length, _ := m.queue()
@@ -115,9 +152,7 @@ func (m *machine) run(d time.Duration) {
 			if h.waits > 0 || h.computes > 0 {
 				return false
 			}
-			m.Returned(h.Task, 1)
-			m.Finish(h.Task, &Result{Gone: []int64{h.Events[0].Seq}})
-			m.finished[h.Definition]++
+			m.end(h)
 			return true
 		})
 		m.react()

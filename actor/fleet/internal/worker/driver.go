@@ -165,6 +165,8 @@ func (w *worker) perform(e sched.Effect) {
 		w.crew.run(t.run)
 	case sched.Proceed, sched.Refuse:
 		t.resumed <- e.Action == sched.Proceed
+	case sched.Admit:
+		close(e.Branch.Admitted)
 	case sched.Note, sched.HandOver, sched.Acquit, sched.Check:
 		if e.Action == sched.Check && e.Task.Guest {
 			t.chores.Add(1)

@@ -38,6 +38,9 @@ type Host interface {
 	// Yield is [sched.Core.Yield]. Resume waits for a worker, and reports whether code may run again.
 	Yield(size int)
 	Resume() bool
+	// Fork waits until the CPU has room for code that runs in parallel with other code of the task. Call join when that code
+	// has returned. Fork fails if ctx ends meanwhile, or if the process may start no more code.
+	Fork(ctx context.Context) (join func(), ok bool)
 	// Unreachable tells operators that the database does not answer.
 	Unreachable(error)
 	// Watch is [sched.Core.Watch], whose Ring calls a function that must not block. Taken is [sched.Core.Taken].

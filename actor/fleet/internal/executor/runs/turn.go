@@ -223,6 +223,8 @@ func (t *runTurn) Extend(from time.Time)      { t.call.ExpireAfter(time.Until(fr
 
 func (t *runTurn) Yield(size int) { t.executor.host.Yield(size) }
 
+func (t *runTurn) Fork(ctx context.Context) (join func(), ok bool) { return t.executor.host.Fork(ctx) }
+
 func (t *runTurn) Resume() bool {
 	t.call.ExpireAfter(time.Until(record.LastDue)) // the wait is not the turn's fault
 	defer func() { t.Extend(time.Now()) }()

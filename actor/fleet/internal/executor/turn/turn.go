@@ -178,6 +178,9 @@ type Worker interface {
 	// run keeps in memory. If Resume returns false, the turn has no worker, and must end without running more code.
 	Yield(size int)
 	Resume() bool
+	// Fork waits, on any goroutine, until the CPU has room for a parallel step. Call join when the step has returned. Fork
+	// fails only if ctx has ended or the worker is leaving.
+	Fork(ctx context.Context) (join func(), ok bool)
 	// Life ends when the fleet begins to stop.
 	Life() context.Context
 	Warn(text string, err error)

@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
@@ -61,5 +62,74 @@ func TestWorkThatComputesIsHeldBack(t *testing.T) {
 				t.Errorf("%d heavy and %d long starts; the log has %q", heavy.Load(), long.Load(), log.Lines(""))
 			}
 		})
+	}
+}
+
+// album is a run whose parallel steps compute until finish is called. Some of them are being held back.
+type album struct {
+	fleet    *fleet.Fleet
+	finish   context.CancelFunc
+	started  atomic.Int64
+	deadline atomic.Pointer[time.Time] // of the last step that has started
+}
+
+const (
+	photos       = 100
+	photoTimeout = time.Hour
+)
+
+func startAlbum(t *testing.T) *album {
+	cores := runtime.GOMAXPROCS(1)
+	t.Cleanup(func() { runtime.GOMAXPROCS(cores) })
+	var log harness.Logbook
+	computing, finish := context.WithCancel(t.Context())
+	a := &album{fleet: open(t, harness.OpenEngine(t, sqlite.File(":memory:")), log.Option()), finish: finish}
+	resize := func(ctx context.Context, _ string) (none, error) {
+		if a.started.Add(1) == photos {
+			deadline, _ := ctx.Deadline()
+			a.deadline.Store(&deadline)
+		}
+		for computing.Err() == nil && ctx.Err() == nil {
+		}
+		return none{}, ctx.Err()
+	}
+	flow.Define(a.fleet, "album", func(r *flow.Run, _ none) ([]none, error) {
+		var steps []*flow.Future[none]
+		for range photos {
+			steps = append(steps, flow.Go(r, "resize", resize, fleet.WithTimeout(photoTimeout), fleet.WithMaxAttempts(1)))
+		}
+		return flow.All(steps...)
+	}, flow.WithVersion(1))
+	run(t, a.fleet)
+	harness.Flood(t, a.fleet, "album", "album/%d", fleet.Start, 1, nil)
+	until(t, "the warning", func() bool { return len(log.Lines("WithConcurrency")) > 0 })
+	if n := a.started.Load(); n == photos {
+		t.Fatal("all steps compute at once")
+	}
+	return a
+}
+
+func TestHeldBackParallelStepsKeepTheirTimeouts(t *testing.T) {
+	testkit.Slow(t)
+	a := startAlbum(t)
+	finishedAt := time.Now()
+	a.finish()
+	until(t, "the run ends", func() bool { return count(t, a.fleet, "quorate_inbox") == 0 })
+	if n := a.started.Load(); n != photos {
+		t.Fatalf("%d starts of %d steps", n, photos)
+	}
+	if left := a.deadline.Load().Sub(finishedAt); left < photoTimeout {
+		t.Errorf("the last step has only %v of its timeout", left)
+	}
+}
+
+func TestCancelledRunStartsNoHeldBackStep(t *testing.T) {
+	testkit.Slow(t)
+	a := startAlbum(t)
+	_, err := a.fleet.Cancel(t.Context(), "album", "album/0").Await(t.Context())
+	must(t, err)
+	until(t, "the run ends", func() bool { return count(t, a.fleet, "quorate_inbox") == 0 })
+	if n := a.started.Load(); n == photos {
+		t.Error("all steps have started")
 	}
 }

@@ -1,0 +1,47 @@
+package sched
+
+// One run of a workflow can execute a hundred steps in parallel, so counting tasks would not protect the cores. Each such
+// step therefore counts as a handler in the rules of cpu.go, in place of its task.
+
+// Branch is a goroutine that runs the application's code beside others of the same task.
+type Branch struct {
+	// Admitted is closed by the driver when a branch that has waited may run.
+	Admitted chan struct{}
+
+	def       *definition
+	awaitsCPU bool
+}
+
+// Fork adds a branch to a task. It reports whether the branch has to wait. If so, Admit follows, unless [Core.Join] comes
+// first.
+func (c *Core) Fork(t *Task, b *Branch) (waits bool) {
+	u := &c.cpu
+	if t.right != revoked {
+		u.leave(t.mailbox)
+	}
+	b.def = t.Slot.def
+	b.def.branches++
+	if u.floor == 0 || len(u.waiting) == 0 && u.hasRoom(b.def) {
+		u.countBranch(b, 1)
+		return false
+	}
+	b.awaitsCPU = true
+	u.waiting = append(u.waiting, applicant{branch: b})
+	return true
+}
+
+// Join removes a branch that has ended, or no longer wants to run.
+func (c *Core) Join(b *Branch) {
+	b.def.branches--
+	if b.awaitsCPU {
+		b.awaitsCPU = false
+	} else {
+		c.cpu.countBranch(b, -1)
+	}
+}
+
+// countBranch notes that a branch begins to run, or with -1 that it has ended.
+func (u *cpu) countBranch(b *Branch, n int) {
+	u.runningBranches += n
+	u.count(b.def, n)
+}

@@ -87,6 +87,8 @@ func (p *Pace) Observe(r Request) {
 	wasGivenUp := !r.WasAnswered && took > 2*allowance
 	isTooSlow := took > 2*target || wasGivenUp
 	isSlowAtAnySize := r.WasAnswered && r.Load <= smallestWindow && took > MaxBudget/2
+	// A small request that has passed large ones from before the restart does not show what the database can take.
+	hasOvertaken := r.Load > 2*r.Window
 	switch {
 	case isSlowAtAnySize:
 		p.quickest = took
@@ -95,10 +97,10 @@ func (p *Pace) Observe(r Request) {
 		p.window = smallestWindow
 		p.restarted = r.Start.Add(r.Took)
 		p.quickest = 0
-	case r.WasAnswered:
-		// The load can include large requests from before the restart, which must not undo it.
+	case r.WasAnswered && !hasOvertaken:
+		// A small request can pass in a link's buffers much faster than a large one, so the window at most doubles.
 		affordable := min(r.Load, r.Window) * float64(target) / float64(took)
-		p.window = min(p.maxWindow, max(p.window, affordable))
+		p.window = min(p.maxWindow, max(p.window, min(affordable, 2*r.Window)))
 	}
 }
 

@@ -11,6 +11,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"time"
+
+	"github.com/quorate/quorate/store/engine"
 )
 
 // flightKey names what a computation begins from. Callers share one only if they saw the
@@ -131,7 +133,12 @@ func (c *Cache) early(e *entry) bool {
 
 // peek reads the key and the marks of the tags.
 func (c *Cache) peek(ctx context.Context, key string, tags []string) (entry, error) {
-	res, err := c.p.read(ctx, "read cache", c.name, c.getStatement(key), c.marksStatement(tags))
+	return c.readEntry(ctx, c.getStatement(key), tags)
+}
+
+// readEntry runs a statement that selects an entry, and also reads the marks of the tags.
+func (c *Cache) readEntry(ctx context.Context, get engine.Statement, tags []string) (entry, error) {
+	res, err := c.p.read(ctx, "read cache", c.name, get, c.marksStatement(tags))
 	if err != nil {
 		return entry{}, err
 	}
@@ -239,9 +246,10 @@ func (c *Cache) staleOr(ctx context.Context, key string, e *entry, tags []string
 	return e.value, nil
 }
 
-// still reports whether e is still the newest that is known of the key.
+// still reports whether e is still the newest that is known of the key. It does not read the value again, because
+// many callers may have to ask within staleGrace.
 func (c *Cache) still(ctx context.Context, key string, e *entry, tags []string) bool {
-	now, err := c.peek(ctx, key, tags)
+	now, err := c.readEntry(ctx, c.confirmStatement(key), tags)
 	if err != nil {
 		return false
 	}

@@ -1,8 +1,10 @@
 package coordination
 
 import (
+	"cmp"
 	"context"
 	"strconv"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -172,5 +174,28 @@ func TestSlowDatabaseStillServesHits(t *testing.T) {
 				f.Errorf("the hit took %v", took)
 			}
 		}
+	})
+}
+
+// narrow is an engine whose responses take a microsecond for each byte.
+type narrow struct{ engine.Engine }
+
+func (e narrow) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
+	results, err := e.Engine.Query(ctx, level, stmts)
+	for _, res := range results {
+		for _, v := range res.Values {
+			retry.Sleep(ctx, time.Duration(v.Size())*time.Microsecond)
+		}
+	}
+	return results, cmp.Or(err, ctx.Err())
+}
+
+func TestLargeStaleValueIsConfirmedWithoutReadingItAgain(t *testing.T) {
+	bubble(t, func(f *fixture) {
+		c := f.cache(f.providerOn(narrow{f.tap}), "outage", CacheOptions{StaleFor: time.Hour})
+		page := strings.Repeat("x", 600_000)
+		f.set(c, "k", page, time.Second)
+		after(time.Second)
+		f.getsWithin(3*time.Second, c, page, hanging)
 	})
 }

@@ -33,7 +33,10 @@ const tombstone = time.Hour
 const clearedTag = "*"
 
 const (
-	cacheGetSQL = `SELECT value,expires,took,version,expires-?3 AS remaining,until-?3 AS reserve,written-?3 AS ahead
+	cacheGetSQL = `SELECT value,` + cacheFactsSQL
+	// cacheConfirmSQL is cacheGetSQL with an empty value, for callers that already have the value.
+	cacheConfirmSQL = `SELECT '` + string(plainValue) + `' AS value,` + cacheFactsSQL
+	cacheFactsSQL   = `expires,took,version,expires-?3 AS remaining,until-?3 AS reserve,written-?3 AS ahead
 FROM quorate_cache WHERE space=?1 AND key=?2`
 
 	cacheSetSQL = `INSERT INTO quorate_cache (space,key,value,expires,until,took,version,written) VALUES (?1,?2,?3,?4,?5,?6,?7,?8)
@@ -116,7 +119,11 @@ func (c *Cache) getStatement(key string) engine.Statement {
 	return statement(cacheGetSQL, c.space(), stored(key), c.p.now(0))
 }
 
-// entry decodes the result of getStatement. The indexes are those of the columns of cacheGetSQL.
+func (c *Cache) confirmStatement(key string) engine.Statement {
+	return statement(cacheConfirmSQL, c.space(), stored(key), c.p.now(0))
+}
+
+// entry decodes the result of getStatement or confirmStatement. The indexes are those of the columns of cacheGetSQL.
 func (c *Cache) entry(res *engine.Result) (entry, error) {
 	if res.Len() == 0 {
 		return entry{}, nil

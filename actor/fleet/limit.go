@@ -43,7 +43,7 @@ import (
 // Each process reserves several of a limit's permits at a time, so most handlers start without a database request.
 // After a group has been idle, its first event waits for one database read and one write for each limit. Beside
 // other limits, a rate of less than one start per second, such as a daily quota, is not reserved in stock. That avoids
-// wasting the quota, but each start waits for those requests.
+// wasting the quota, but jobs wait for those requests more often.
 type Limit struct {
 	// Running is the maximum number of jobs or handlers that run at the same time.
 	Running int

@@ -101,8 +101,9 @@ func (c *Core) reach(p *pool) time.Duration {
 	return c.moment(p)
 }
 
-// flowing reports whether a rate is in heavy use and not reached. Its next block is then fetched early.
-func (p *pool) flowing() bool { return !p.short && p.taken >= flowingStarts }
+// flowing reports whether a rate is in heavy use and not reached. Its next block is then fetched early, at the
+// risk that the rest of the present block expires.
+func (p *pool) flowing() bool { return !p.short && !p.isPrecious() && p.taken >= flowingStarts }
 
 // sendAsks begins an exchange with the ledgers, unless one is in flight.
 func (c *Core) sendAsks() {

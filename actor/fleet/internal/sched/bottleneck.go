@@ -133,6 +133,17 @@ func (c *Core) callNext(p *pool) {
 // has come. The return of an unused start can fail.
 func (p *pool) isPrecious() bool { return p.interval > time.Second }
 
+// plentiful returns how many starts of a rate the process can count on getting at once. That is a small part of the burst
+// that was left at the last exchange.
+func (p *pool) plentiful(now time.Time) int {
+	const parts = 16 // Other processes and groups fetch their parts at the same time.
+	if p.freeAt.IsZero() {
+		return 0
+	}
+	saved := int(now.Sub(p.freeAt) / p.interval)
+	return max(0, min(saved, p.Burst)) / parts
+}
+
 // setCalled notes whether the other pools of a waiting head have to fetch permits for it.
 func (c *Core) setCalled(g *gate, isCalled bool) {
 	if g.isCalled == isCalled {
@@ -159,6 +170,10 @@ func (c *Core) setCalled(g *gate, isCalled bool) {
 // demand returns how many permits of a pool the gate could use, given its other limits.
 func (c *Core) demand(g *gate, of *pool) int {
 	n := 1 + g.queue.len
+	if of.isPrecious() && g.hasSeveralRates() {
+		freeWorkers := min(c.cfg.Workers-c.workers, g.def.concurrency()-g.def.workers())
+		n = min(n, of.plentiful(c.now), 1+freeWorkers)
+	}
 	for _, p := range g.pools {
 		switch {
 		case p == of:
@@ -170,7 +185,7 @@ func (c *Core) demand(g *gate, of *pool) int {
 			}
 			n = min(n, (supply+rivals-1)/rivals)
 		case p.IsRate(): // On average, half of a block is left when the gate has its turn.
-			n = min(n, max(p.starts, 1+int(permit.Block/2/p.interval)))
+			n = min(n, max(p.starts, 1+int(permit.Block/2/p.interval), p.plentiful(c.now)))
 		case p.short:
 			n = min(n, p.free(c.now))
 		default:

@@ -159,3 +159,35 @@ func TestStartsThatWaitForAWorkerAreNotDropped(t *testing.T) {
 		t.Errorf("%v starts, where the rates allow 360", n)
 	}
 }
+
+func TestAQuotaWithManyStartsLeftDoesNotSlowJobs(t *testing.T) {
+	quota, tenantQuota := every("quota", 2*time.Second), every("tenant", 20*time.Second)
+	quota.Burst, tenantQuota.Burst = 50_000, 5000
+	for name, job := range map[string]limitedJob{
+		"two quotas":            jobUnder(0, tenantQuota, quota),
+		"a quota in a rate":     jobUnder(0, tenantQuota, every("all", time.Second/100)),
+		"a rate in a quota":     jobUnder(0, every("tenant", time.Second/100), quota),
+		"a quota among permits": jobUnder(0, atATime("all", 100), tenantQuota),
+	} {
+		l := load{processes: 1, tenants: 1, queued: 200, work: time.Second, roundTrip: 20 * time.Millisecond, jobs: []limitedJob{job}}
+		n := l.runFor(t, 5*time.Second, 1).total()
+		if n < 400 {
+			t.Errorf("%s: %v starts, where the limits allow at least 500", name, n)
+		}
+	}
+}
+
+func TestLargeQuotasAreUsedUpWithoutWaste(t *testing.T) {
+	quota, tenantQuota := every("quota", time.Hour), every("tenant", time.Hour)
+	quota.Burst, tenantQuota.Burst = 1000, 300
+	for _, workers := range []int{2, 256} {
+		for _, processes := range []int{1, 3, 8} {
+			jobs := []limitedJob{jobUnder(0, tenantQuota, quota)}
+			l := load{processes: processes, tenants: 4, queued: 100, workers: workers, work: time.Second / 2, roundTrip: 10 * time.Millisecond, jobs: jobs}
+			n := l.runFor(t, 5*time.Minute, 1).total()
+			if n < 995 || n > 1000 {
+				t.Errorf("%d processes with %d workers: %v starts of a quota of 1000", processes, workers, n)
+			}
+		}
+	}
+}

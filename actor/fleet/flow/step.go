@@ -35,7 +35,7 @@ func Do[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 }
 
 // Go is like [Do], but returns a future instead of waiting. The step starts when the workflow function next waits. Up
-// to 100 steps of a run execute at once.
+// to 100 steps of a run execute at once, or fewer while the process is short of CPU: see [fleet.WithConcurrency].
 //
 // If the workflow function returns successfully, the run finishes its remaining steps before it ends, except for
 // those that lost in [First]. The failure of a step that is never awaited is only logged.

@@ -30,7 +30,7 @@ var faults = []fault{
 	{"a read brings back a stopped timer", "sched/feed/feed.go", "f.sink.Put(new(*e), stale)", "f.sink.Put(new(*e), stale && false)"},
 	{"a read takes an execution for new that a task has stored meanwhile", "sched/feed/feed.go", "wasUnstored && !worked && !stale", "wasUnstored && (worked || !stale)"},
 	{"a turn goes on without a worker", "sched/yield.go", "c.enter(t.mailbox, resuming)", "c.proceed(t)"},
-	{"a definition never counts a handler as ended", "sched/cpu.go", "m.slot.def.handlers--", ""},
+	{"a definition never counts a handler as ended", "sched/cpu.go", "u.count(m.slot.def, -1)", "u.handlers--"},
 	{"the end of a long transaction goes unnoticed", "sched/feed/watermark.go", "f.live.rewind(s.after)", ""},
 	{"the watermark waits for no writer", "sched/feed/watermark.go", "mark{top, p.Writers, now}", "mark{top, nil, now}"},
 	{"a probe that lists no writers moves the watermark", "sched/feed/read.go", "Writers: r.marks, ", ""},

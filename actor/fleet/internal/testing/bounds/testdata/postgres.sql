@@ -2211,6 +2211,11 @@ FROM pg_class i,pg_class s
 WHERE i.oid='quorate_inbox'::regclass AND s.oid='quorate_sent'::regclass;
 
 -- SELECT quorate_cache
+SELECT 't' AS value,expires,took,version,expires-?3 AS remaining,until-?3 AS reserve,written-?3 AS ahead
+FROM quorate_cache
+WHERE space=?1 AND key=?2;
+
+-- SELECT quorate_cache
 SELECT 1 AS one FROM quorate_cache WHERE 1=0;
 
 -- SELECT quorate_cache

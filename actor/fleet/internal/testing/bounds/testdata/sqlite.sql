@@ -1221,6 +1221,11 @@ FROM (
 ) AS b;
 
 -- SELECT quorate_cache
+SELECT 't' AS value,expires,took,version,expires-?3 AS remaining,until-?3 AS reserve,written-?3 AS ahead
+FROM quorate_cache
+WHERE space=?1 AND key=?2;
+
+-- SELECT quorate_cache
 SELECT 1 AS one FROM quorate_cache WHERE 1=0;
 
 -- SELECT quorate_cache

@@ -520,25 +520,35 @@ func Is(literal, s string) bool {
 // AppendQuoted appends s as a JSON string. It escapes only what JSON demands;
 // bytes that are not UTF-8 become U+FFFD.
 func AppendQuoted(dst []byte, s string) []byte {
-	if !utf8.ValidString(s) {
-		s = string([]rune(s))
+	quoted, isASCII := appendEscaped(dst, s)
+	if isASCII || utf8.ValidString(s) {
+		return quoted
 	}
-	return AppendValid(dst, s)
+	return AppendValid(dst, string([]rune(s)))
 }
 
 // AppendValid is [AppendQuoted] for a string that is known to be UTF-8.
 func AppendValid(dst []byte, s string) []byte {
+	quoted, _ := appendEscaped(dst, s)
+	return quoted
+}
+
+// appendEscaped appends the bytes of s as a JSON string. It also reports whether all of them are ASCII, which spares
+// most texts a second pass that checks their encoding.
+func appendEscaped(dst []byte, s string) (quoted []byte, isASCII bool) {
 	const digits = "0123456789abcdef"
 	dst = append(dst, '"')
-	from := 0
+	from, seen := 0, uint64(0)
 	for i := 0; i < len(s); i++ {
 		for ; i+8 < len(s); i += 8 {
 			word := load64(s[i : i+8])
+			seen |= word
 			if special := quotes(word) | controls(word); special != 0 {
 				i += bits.TrailingZeros64(special) / 8
 				break
 			}
 		}
+		seen |= uint64(s[i])
 		letter := escaped[s[i]]
 		if letter == 0 {
 			continue
@@ -549,7 +559,7 @@ func AppendValid(dst []byte, s string) []byte {
 		}
 		from = i + 1
 	}
-	return append(append(dst, s[from:]...), '"')
+	return append(append(dst, s[from:]...), '"'), seen&highBits == 0
 }
 
 // isNumber reports whether a valid JSON value is a number.

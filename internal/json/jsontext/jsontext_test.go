@@ -131,6 +131,10 @@ func FuzzScan(f *testing.F) {
 func FuzzQuote(f *testing.F) {
 	for _, seed := range []string{"", "a", "\x00\x1f\x7f\"\\/", "é😀\u2028", "\xff", "a\xc3", "\xed\xa0\x80", "<&>", "\uFFFD"} {
 		f.Add(seed)
+		// Longer texts are read eight bytes at a time.
+		for before := range 9 {
+			f.Add(strings.Repeat("a", before) + seed + strings.Repeat("z", 16))
+		}
 	}
 	f.Fuzz(func(t *testing.T, s string) {
 		literal := string(AppendQuoted(nil, s))

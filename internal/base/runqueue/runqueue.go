@@ -21,8 +21,8 @@ func Length() int {
 type Sample struct {
 	// Length is the length of the queue at the end of the measurement.
 	Length int
-	// Lag is how long a goroutine waits for a core. It is zero unless the queue has stayed both long and slow, or was
-	// very slow. So it is always zero in fake time.
+	// Lag is how long a goroutine waits for a core. It is zero unless the queue has stayed both long and slow, or a
+	// pass was very slow. So it is always zero in fake time.
 	Lag time.Duration
 }
 
@@ -37,8 +37,12 @@ const (
 )
 
 // Measure passes through the run queue until it knows whether more than the tolerated number of goroutines keep the
-// cores busy. In an idle process, that takes microseconds.
-func Measure(tolerated int) Sample {
+// cores busy. In an idle process, that takes microseconds. It makes no pass if the queue's length is negligible, because
+// the runtime may run dozens of new goroutines before one that has yielded.
+func Measure(negligible, tolerated int) Sample {
+	if length := Length(); length <= negligible {
+		return Sample{Length: length}
+	}
 	for slow, quick := 0, 0; ; {
 		began := time.Now()
 		runtime.Gosched()

@@ -50,8 +50,11 @@ func (d *definition) isAtCeiling() bool {
 	return d.ceiling.workers > 0 && d.workers()+d.branches >= d.ceiling.workers
 }
 
+// Negligible returns the length up to which the run queue lowers no ceiling, whatever its lag.
+func (c *Core) Negligible() int { return 2 * c.cpu.floor }
+
 // Tolerated returns the length up to which the run queue has not grown.
-func (c *Core) Tolerated() int { return c.cpu.baseline + 2*c.cpu.floor }
+func (c *Core) Tolerated() int { return c.cpu.baseline + c.Negligible() }
 
 // adjustCeilings reacts to a measurement, and reports whether a shortage has begun.
 func (c *Core) adjustCeilings(queued int, lag time.Duration) (began bool) {
@@ -64,7 +67,7 @@ func (c *Core) adjustCeilings(queued int, lag time.Duration) (began bool) {
 	hasGrown := lag >= slowLag && computing > c.Tolerated()
 	u.foreign = max(min(u.foreign, queued), queued-u.handlers)
 	suspects := queued - u.foreign
-	isDangerous := suspects > 2*u.floor && lag*time.Duration(suspects) >= dangerousLag*time.Duration(queued)
+	isDangerous := suspects > c.Negligible() && lag*time.Duration(suspects) >= dangerousLag*time.Duration(queued)
 	for _, d := range c.ordered {
 		if isDangerous {
 			d.harmless = 0

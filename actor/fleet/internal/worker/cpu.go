@@ -9,8 +9,8 @@ import (
 )
 
 // measureCPU tells the scheduler how long goroutines wait for a core.
-func (w *worker) measureCPU(tolerated int) {
-	sample := runqueue.Measure(tolerated)
+func (w *worker) measureCPU(negligible, tolerated int) {
+	sample := runqueue.Measure(negligible, tolerated)
 	var becameShort bool
 	w.input(func(c *sched.Core) { becameShort = c.Measured(sample.Length, sample.Lag) })
 	if becameShort {

@@ -131,12 +131,12 @@ func (w *worker) inputLocked(tell func(*sched.Core)) {
 }
 
 // sent takes events that this process has stored. The store's next batch waits for it, so it leaves the
-// work to another goroutine.
+// work to the crew. A new goroutine would first have to grow its stack.
 func (w *worker) sent(events []store.InboxEntry) {
 	w.sentMu.Lock()
 	defer w.sentMu.Unlock()
 	if w.unheard = append(w.unheard, events); len(w.unheard) == 1 {
-		go w.input(func(*sched.Core) {})
+		w.crew.run(func() { w.input(func(*sched.Core) {}) })
 	}
 }
 
@@ -156,8 +156,8 @@ func (w *worker) perform(e sched.Effect) {
 		ids := e.Executions
 		w.tasks.Go(func() { w.readPriorities(w.env.Stopping, ids) })
 	case sched.Measure:
-		tolerated := w.core.Tolerated()
-		w.tasks.Go(func() { w.measureCPU(tolerated) })
+		negligible, tolerated := w.core.Negligible(), w.core.Tolerated()
+		w.tasks.Go(func() { w.measureCPU(negligible, tolerated) })
 	case sched.Start:
 		t := newTask(w, e.Task, w.tenures[e.Task.Slot].lease)
 		t.permits, w.active[e.Task] = w.permits, t

@@ -273,6 +273,9 @@
 // default_toast_compression for the server, for the role or in the connection string.
 //
 // The table executions is created with fillfactor=60, so that updates are faster and do not touch
-// the indexes. If disk space is scarce, raise it with ALTER TABLE. If another program created the
-// table, it has the server's default of 100.
+// the indexes. If another program created the table, it has the server's default of 100.
+//
+// A job's row is usually written only once. So if you run mostly jobs, save space with
+// ALTER TABLE executions SET (fillfactor=90). The statement does not block workers, and new rows take
+// about a third less space. But more commits from workflows and handlers then update the indexes.
 package postgres

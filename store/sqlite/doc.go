@@ -47,7 +47,7 @@
 //
 // On Linux, a fleet's workers keep empty files in the directory .NAME-topics next to the database.
 // These let a sender wake only the process that will handle its event, instead of all processes.
-// The last worker to stop removes the directory.
+// The last worker to stop removes the directory, and a backup does not need it.
 //
 // # Another driver in the same process
 //

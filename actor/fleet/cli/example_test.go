@@ -1,4 +1,4 @@
-package examples
+package cli_test
 
 import (
 	"crypto/tls"
@@ -11,7 +11,7 @@ import (
 )
 
 // This is the main function of a CLI for nodes that require a client certificate.
-func Example_clientCertificate() {
+func ExampleMain_clientCertificate() {
 	cert, err := tls.LoadX509KeyPair("client.crt", "client.key")
 	if err != nil {
 		log.Fatal(err)

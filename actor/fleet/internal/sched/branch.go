@@ -21,12 +21,13 @@ func (c *Core) Fork(t *Task, b *Branch) (waits bool) {
 	}
 	b.def = t.Slot.def
 	b.def.branches++
-	if u.floor == 0 || len(u.waiting) == 0 && u.hasRoom(b.def) {
+	a := applicant{branch: b}
+	if u.floor == 0 || len(u.waiting) == 0 && u.hasRoom(a) {
 		u.countBranch(b, 1)
 		return false
 	}
 	b.awaitsCPU = true
-	u.waiting = append(u.waiting, applicant{branch: b})
+	u.waiting = append(u.waiting, a)
 	return true
 }
 
@@ -42,6 +43,6 @@ func (c *Core) Join(b *Branch) {
 
 // countBranch notes that a branch begins to run, or with -1 that it has ended.
 func (u *cpu) countBranch(b *Branch, n int) {
-	u.runningBranches += n
+	b.def.runningBranches += n
 	u.count(b.def, n)
 }

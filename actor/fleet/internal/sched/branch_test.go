@@ -19,6 +19,19 @@ func TestFewParallelStepsComputeAtOnce(t *testing.T) {
 	}
 }
 
+func TestRunsPassTheHeldBackStepsOfAnother(t *testing.T) {
+	m := newMachine(t, order)
+	m.steps = 300
+	m.enqueue("order", 1, computing)
+	m.run(5 * time.Second)
+	m.steps = 0
+	m.enqueue("order", 3, computing)
+	m.run(5 * time.Second)
+	if len(m.order) != 4 || m.cpu.kept == 0 || m.longestQueue > 24 {
+		t.Errorf("%d of 4 runs have begun, %d steps are held back, and %d computed at once", len(m.order), m.cpu.kept, m.longestQueue)
+	}
+}
+
 func TestParallelStepsThatWaitAllStartAtOnce(t *testing.T) {
 	m := newMachine(t, order)
 	m.steps = 100

@@ -22,12 +22,11 @@ const (
 
 // cpu is the state of that congestion control. Its counts include publishers.
 type cpu struct {
-	floor           int         // the lowest window, or 0 if the control is off
-	handlers        int         // tasks and branches that run the application's code
-	runningBranches int         // among the handlers
-	window          int         // the most handlers until the next measurement
-	waiting         []applicant // for room in the window
-	kept            int         // applicants that wait for room below the ceilings of their definitions
+	floor    int         // the lowest window, or 0 if the control is off
+	handlers int         // tasks and branches that run the application's code
+	window   int         // the most handlers until the next measurement
+	waiting  []applicant // for room in the window
+	kept     int         // applicants that wait for room below the ceilings of their definitions
 
 	measuring  bool
 	measuredAt time.Time
@@ -62,16 +61,22 @@ func (a applicant) mayTurnBack() bool {
 
 func (u *cpu) cores() int { return max(1, u.floor/HandlersPerCore) }
 
-// handlersFillCeiling reports whether the definition's ceiling leaves no room for another handler.
-func (d *definition) handlersFillCeiling() bool {
-	return d.ceiling.workers > 0 && d.handlers >= d.ceiling.workers
+// meetsCeiling reports whether the ceiling of the applicant's definition leaves no room for it. Branches do not count
+// against a task, or one run with hundreds of steps would keep all other runs of its workflow from their turns.
+func (a applicant) meetsCeiling() bool {
+	d := a.def()
+	rivals := d.handlers
+	if a.branch == nil {
+		rivals -= d.runningBranches
+	}
+	return d.ceiling.workers > 0 && rivals >= d.ceiling.workers
 }
 
 // isQuota reports whether a loan is of a rate that needs over a second to make up for lost starts.
 func (l loan) isQuota() bool { return l.interval > time.Second/time.Duration(max(1, l.Burst)) }
 
-// hasRoom reports whether another handler of a definition may start.
-func (u *cpu) hasRoom(d *definition) bool { return u.handlers < u.window && !d.handlersFillCeiling() }
+// hasRoom reports whether an applicant may start.
+func (u *cpu) hasRoom(a applicant) bool { return u.handlers < u.window && !a.meetsCeiling() }
 
 func (u *cpu) count(d *definition, handlers int) {
 	d.handlers += handlers
@@ -100,12 +105,13 @@ func (c *Core) AwaitCPU(t *Task) (waits bool) {
 	if isExempt {
 		return false
 	}
-	if len(u.waiting) == 0 && u.hasRoom(t.Slot.def) {
+	a := applicant{task: t}
+	if len(u.waiting) == 0 && u.hasRoom(a) {
 		u.enter(t.mailbox)
 		return false
 	}
 	t.awaitsCPU = true
-	u.waiting = append(u.waiting, applicant{task: t})
+	u.waiting = append(u.waiting, a)
 	c.supervise(t)
 	return true
 }
@@ -141,9 +147,9 @@ func (c *Core) admitWaiting() {
 		a := u.waiting[0]
 		switch d := a.def(); {
 		case a.hasLeft():
-		case u.hasRoom(d):
+		case u.hasRoom(a):
 			c.letRun(a)
-		case !d.handlersFillCeiling():
+		case !a.meetsCeiling():
 			return
 		case a.mayTurnBack():
 			c.endWait(a.task, Refuse)
@@ -160,7 +166,7 @@ func (c *Core) admitKept(d *definition) {
 	for len(d.kept) > 0 {
 		switch a := d.kept[0]; {
 		case a.hasLeft():
-		case c.cpu.hasRoom(d):
+		case c.cpu.hasRoom(a):
 			c.letRun(a)
 		default:
 			return

@@ -185,6 +185,6 @@ func (d *definition) concurrency() int {
 }
 
 // isFull reports whether the definition uses all the workers that it may have.
-func (d *definition) isFull() bool { return d.workers() >= d.concurrency() || d.isAtCeiling() }
+func (d *definition) isFull() bool { return d.workers() >= d.concurrency() }
 
 func (d *definition) workers() int { return d.count[asking] + d.count[preparing] + d.count[running] }

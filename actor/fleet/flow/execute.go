@@ -41,6 +41,15 @@ func (x runningAttempt) cancel(cause error) {
 	x.stop()
 }
 
+// cancelUnlessStarted ends an attempt that still waits for the CPU. The lock keeps it from starting meanwhile.
+func (x runningAttempt) cancelUnlessStarted() {
+	x.ctx.mu.Lock()
+	defer x.ctx.mu.Unlock()
+	if x.ctx.deadline.IsZero() {
+		x.cancel(nil)
+	}
+}
+
 // outcome is how an attempt has ended.
 type outcome struct {
 	step        *operation
@@ -188,13 +197,19 @@ func execute(ctx *stepContext, within turn.Attempt) {
 // executeInParallel is execute for a step that runs beside others of its run. The run has only one worker for them all, so
 // each step first waits until the CPU has room for it. That wait uses neither an attempt nor the step's timeout.
 func executeInParallel(ctx *stepContext, worker turn.Worker, within turn.Attempt) {
+	notStarted := outcome{step: ctx.step, failure: attempt.Failure{Err: context.Canceled}, interrupted: true}
 	join, ok := worker.Fork(ctx)
 	if !ok {
-		ctx.end(outcome{step: ctx.step, failure: attempt.Failure{Err: context.Canceled}, interrupted: true})
+		ctx.end(notStarted)
 		return
 	}
 	stop := ctx.startTimeout()
 	defer stop()
+	if errors.Is(ctx.Err(), context.Canceled) { // It was cancelled just after it was admitted.
+		join()
+		ctx.end(notStarted)
+		return
+	}
 	execute(ctx, func(ctx context.Context, do func(context.Context, string) (json.RawMessage, error)) (json.RawMessage, *store.Commit, error) {
 		defer join()
 		return within(ctx, do)
@@ -371,8 +386,12 @@ func (m *machine) stopSteps(cause error) error {
 
 // windDown stores the outcomes of steps after a commit has met a conflict or was refused, so that those steps do not
 // run again. The executing steps may finish after a refusal, or while the run is suspended. Otherwise they are
-// cancelled, since another turn may already go on with the run, or the run has ended.
+// cancelled, since another turn may already go on with the run, or the run has ended. Steps that still wait for the CPU
+// are left to the next turn in any case.
 func (m *machine) windDown(why error) {
+	for _, x := range m.executing {
+		x.cancelUnlessStarted()
+	}
 	mayFinish, cancelled := m.turn.Journal.Rescue(why, m.takeChanged()), m.turn.Inbox.Cancelled()
 	for len(m.executing) > 0 {
 		if !mayFinish {

@@ -67,11 +67,16 @@ func TestWorkThatComputesIsHeldBack(t *testing.T) {
 
 // album is a run whose parallel steps compute until finish is called. Some of them are being held back.
 type album struct {
-	fleet    *fleet.Fleet
-	finish   context.CancelFunc
-	started  atomic.Int64
-	deadline atomic.Pointer[time.Time] // of the last step that has started
+	fleet.NoObserver
+	fleet     *fleet.Fleet
+	finish    context.CancelFunc
+	finishOne atomic.Bool // lets a single step end earlier
+	started   atomic.Int64
+	turns     atomic.Int64              // that have ended
+	deadline  atomic.Pointer[time.Time] // of the last step that has started
 }
+
+func (a *album) End(context.Context, fleet.Handling) { a.turns.Add(1) }
 
 const (
 	photos       = 100
@@ -83,13 +88,14 @@ func startAlbum(t *testing.T) *album {
 	t.Cleanup(func() { runtime.GOMAXPROCS(cores) })
 	var log harness.Logbook
 	computing, finish := context.WithCancel(t.Context())
-	a := &album{fleet: open(t, harness.OpenEngine(t, sqlite.File(":memory:")), log.Option()), finish: finish}
+	a := &album{finish: finish}
+	a.fleet = open(t, harness.OpenEngine(t, sqlite.File(":memory:")), log.Option(), fleet.WithObserver(a))
 	resize := func(ctx context.Context, _ string) (none, error) {
 		if a.started.Add(1) == photos {
 			deadline, _ := ctx.Deadline()
 			a.deadline.Store(&deadline)
 		}
-		for computing.Err() == nil && ctx.Err() == nil {
+		for computing.Err() == nil && ctx.Err() == nil && !a.finishOne.CompareAndSwap(true, false) {
 		}
 		return none{}, ctx.Err()
 	}
@@ -131,5 +137,29 @@ func TestCancelledRunStartsNoHeldBackStep(t *testing.T) {
 	until(t, "the run ends", func() bool { return count(t, a.fleet, "quorate_inbox") == 0 })
 	if n := a.started.Load(); n == photos {
 		t.Error("all steps have started")
+	}
+}
+
+func TestSuspendedRunStartsNoHeldBackStep(t *testing.T) {
+	testkit.Slow(t)
+	a := startAlbum(t)
+	version := func() int64 {
+		x, err := a.fleet.Store().Load(t.Context(), "album/0").Await(t.Context())
+		must(t, err)
+		return x.Version
+	}
+	must(t, a.fleet.Suspend(t.Context(), "album/0"))
+	suspended := version()
+	a.finishOne.Store(true) // The run learns of its suspension when it stores a result.
+	until(t, "the result is stored", func() bool { return version() > suspended })
+	a.finish()
+	until(t, "the turn ends", func() bool { return a.turns.Load() > 0 })
+	if a.started.Load() == photos {
+		t.Error("all steps have started")
+	}
+	must(t, a.fleet.Resume(t.Context(), "album/0"))
+	until(t, "the run ends", func() bool { return a.started.Load() >= photos && count(t, a.fleet, "quorate_inbox") == 0 })
+	if n := a.started.Load(); n != photos {
+		t.Errorf("%d starts of %d steps", n, photos)
 	}
 }

@@ -145,7 +145,7 @@ func (c *Core) admitWaiting() {
 	}
 	for len(u.waiting) > 0 {
 		a := u.waiting[0]
-		switch d := a.def(); {
+		switch {
 		case a.hasLeft():
 		case u.hasRoom(a):
 			c.letRun(a)
@@ -154,6 +154,7 @@ func (c *Core) admitWaiting() {
 		case a.mayTurnBack():
 			c.endWait(a.task, Refuse)
 		default:
+			d := a.def()
 			d.kept = append(d.kept, a)
 			u.kept++
 		}

@@ -386,11 +386,13 @@ func (m *machine) stopSteps(cause error) error {
 
 // windDown stores the outcomes of steps after a commit has met a conflict or was refused, so that those steps do not
 // run again. The executing steps may finish after a refusal, or while the run is suspended. Otherwise they are
-// cancelled, since another turn may already go on with the run, or the run has ended. Steps that still wait for the CPU
-// are left to the next turn in any case.
+// cancelled, since another turn may already go on with the run, or the run has ended.
 func (m *machine) windDown(why error) {
-	for _, x := range m.executing {
-		x.cancelUnlessStarted()
+	if errors.Is(why, store.ErrConflict) {
+		// The run may be suspended, so steps that still wait for the CPU are left to the next turn.
+		for _, x := range m.executing {
+			x.cancelUnlessStarted()
+		}
 	}
 	mayFinish, cancelled := m.turn.Journal.Rescue(why, m.takeChanged()), m.turn.Inbox.Cancelled()
 	for len(m.executing) > 0 {

@@ -122,7 +122,7 @@ compat: ## Compare the API, commands and schema with those of all releases, upgr
 .PHONY: baseline
 baseline: ## Record this tree as the release RELEASE, for make compat (needs RQLITED, QUORATE_POSTGRES_URL and pg_dump)
 	@test -n "$(RELEASE)" && test -n "$$QUORATE_POSTGRES_URL" || { echo "set RELEASE and QUORATE_POSTGRES_URL"; exit 2; }
-	mkdir internal/testing/compat/testdata/$(RELEASE)
+	test ! -e internal/testing/compat/testdata/$(RELEASE)
 	GO=$(GO) .ci/api record $(RELEASE)
 	QUORATE_RECORD=$(RELEASE) $(GO) test -count 1 -run '^Test(Compat|Record(Library|Fleet|Runs|Shop|Jobs|Receipts|Tenants|Reruns|Orders)$$)' ./internal/testing/compat ./examples/order ./internal/sql/schemafiles ./actor/fleet/cli ./bench/...
 

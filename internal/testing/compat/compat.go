@@ -1,8 +1,8 @@
 // Package compat lets tests compare this tree with earlier releases.
 //
-// testdata has a directory for each release, with what "make baseline" recorded on it: its
-// API, the behavior of its commands, its DDL, and databases that it wrote. Those files never
-// change. See CONTRIBUTING.md.
+// testdata has a directory for each release, with what "make baseline" recorded on it: the
+// behavior of its commands, its DDL, and databases that it wrote. Those files never change.
+// The newest release also has its API. See CONTRIBUTING.md.
 package compat
 
 import (
@@ -27,23 +27,21 @@ func Record(t testing.TB, name, text string) {
 	t.Helper()
 	dir := filepath.Join(testdata(t), os.Getenv(recordVariable))
 	check(t, os.MkdirAll(dir, 0o755))
-	check(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644))
+	writeFile(t, filepath.Join(dir, storedName(name)), text)
 }
 
 // Recorded returns the file with this name of each release that has it, by release. It fails
 // the test if none has.
 func Recorded(t testing.TB, name string) map[string]string {
 	t.Helper()
-	paths, err := filepath.Glob(filepath.Join(testdata(t), "*", name))
+	paths, err := filepath.Glob(filepath.Join(testdata(t), "*", storedName(name)))
 	check(t, err)
 	if len(paths) == 0 {
 		t.Fatalf("no release has recorded %s", name)
 	}
 	files := make(map[string]string)
 	for _, path := range paths {
-		text, err := os.ReadFile(path)
-		check(t, err)
-		files[filepath.Base(filepath.Dir(path))] = string(text)
+		files[filepath.Base(filepath.Dir(path))] = readFile(t, path)
 	}
 	return files
 }

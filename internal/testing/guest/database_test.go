@@ -1,8 +1,10 @@
 package guest
 
 import (
+	"compress/gzip"
 	"context"
 	"database/sql"
+	"io"
 	"net/url"
 	"os"
 	"slices"
@@ -66,7 +68,12 @@ const firstRelease = "1d8a329"
 
 func databaseOf(t *testing.T, release string) database {
 	db := emptyDatabase(t)
-	dump, err := os.ReadFile("../compat/testdata/" + release + "/library.postgres.sql")
+	file, err := os.Open("../compat/testdata/" + release + "/library.postgres.sql.gz")
+	must(t, err)
+	defer file.Close()
+	reader, err := gzip.NewReader(file)
+	must(t, err)
+	dump, err := io.ReadAll(reader)
 	must(t, err)
 	db.exec(t, strings.ReplaceAll(string(dump), "fixture_schema", db.schema))
 	return db

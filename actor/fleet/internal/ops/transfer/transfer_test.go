@@ -131,7 +131,10 @@ func TestDatabasesOfReleases(t *testing.T) {
 	compat.EachFixture(t, "library", func(t *testing.T, f compat.Fixture) {
 		testkit.LongOnly(t)
 		source, target := f.Restore(t).Open(t), newEngine(t, compat.SQLite)
-		hasTodaysSchema := slices.Contains([]string{"a37b3fa", "85986fb", "75aead7", compat.Newest}, f.Release) // Releases 0.6 to 0.9.
+		const schemaVersion = `SELECT CAST(version AS TEXT) AS n FROM quorate_schema`
+		current := newEngine(t, compat.SQLite)
+		must(t, store.Migrate(t.Context(), current))
+		hasTodaysSchema := slices.Equal(compat.Texts(t, source, schemaVersion), compat.Texts(t, current, schemaVersion))
 		if !hasTodaysSchema {
 			_, err := run(t, source, target)
 			testkit.WantErr(t, err, store.ErrSchema)

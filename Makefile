@@ -184,10 +184,11 @@ chaos-fleet: ## Kill, stop and cut off processes that run a fleet, and check tha
 	$(GO) run ./bench/chaosfleet -duration 1m $(ARGS)
 
 .PHONY: simulate
-simulate: ## Simulate the scheduler with SEEDS (default 10000) seeds from FROM on, or FOR a time such as 10m; then run the whole fleet through STORMS (100) seeds, compare it with its model in SCRIPTS (2000), deploy EDITS (500) changed workflows, and disturb PROGRAMS (500) generated programs
+simulate: ## Simulate the scheduler with SEEDS (default 10000) seeds from FROM on, or FOR a time such as 10m; then run the whole fleet through STORMS (100) seeds, compare it with its model in SCRIPTS (2000), deploy EDITS (500) changed workflows, and disturb PROGRAMS (500) generated programs and LOADS (1000) loads on the store
 	$(GO) test ./actor/fleet/internal/testing/sim -count 1 -timeout 0 -v -run Seeds -from $${FROM:-1} -seeds $${SEEDS:-10000} -for $${FOR:-0}
 	QUORATE_LONG=1 $(GO) test ./actor/fleet/internal/testing/jobstest -count 1 -timeout 0 -run JobsInAStorm -from $${FROM:-1} -seeds $${STORMS:-100}
 	QUORATE_LONG=1 $(GO) test ./actor/fleet/flow -count 1 -timeout 0 -run 'MarkerInAnyPosition|EditedCodeSideBySide' -flow.seeds $${EDITS:-500}
+	$(GO) test ./actor -count 1 -timeout 0 -run NoDisturbance -from $${FROM:-1} -seeds $${LOADS:-1000}
 	$(GO) test ./actor/fleet/internal/testing/model -count 1 -timeout 0 -run Seeds -from $${FROM:-1} -seeds $${SCRIPTS:-2000}
 	$(GO) test ./actor/fleet/internal/testing/metamorphic -count 1 -timeout 0 -run 'Seeds|TestVersion|TestEdit' -from $${FROM:-1} -seeds $${PROGRAMS:-500}
 

@@ -26,19 +26,19 @@ type slowCluster struct {
 	reader chan struct{} // full while a read is served
 
 	mu        sync.Mutex
+	roundTrip time.Duration
 	busyUntil time.Time
 	downUntil time.Time
 	applied   map[int]int // the position of each write in the cluster's log
 	repeated  int         // writes that arrived again
 }
 
-const clusterRoundTrip = 20 * time.Millisecond
-
 func newSlowCluster(t *testing.T, perSecond int) *slowCluster {
 	c := &slowCluster{
 		fakeEngine: newFake(t),
 		cost:       time.Second / time.Duration(perSecond),
 		reader:     make(chan struct{}, 1),
+		roundTrip:  20 * time.Millisecond,
 		applied:    make(map[int]int),
 	}
 	c.traits.Replicated = true
@@ -78,6 +78,19 @@ func (c *slowCluster) loseLeader(d time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.downUntil = time.Now().Add(d)
+}
+
+// setRoundTrip changes the time that each later request spends in the network.
+func (c *slowCluster) setRoundTrip(d time.Duration) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.roundTrip = d
+}
+
+func (c *slowCluster) travelTime() time.Duration {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.roundTrip
 }
 
 func (c *slowCluster) downFor() time.Duration {
@@ -123,7 +136,7 @@ func (c *slowCluster) Exec(ctx context.Context, stmts []engine.Statement) ([]eng
 		}
 	}
 	c.mu.Unlock()
-	if err := spend(ctx, clusterRoundTrip+c.occupy(time.Duration(len(numbers))*c.cost), engine.Unknown); err != nil {
+	if err := spend(ctx, c.travelTime()+c.occupy(time.Duration(len(numbers))*c.cost), engine.Unknown); err != nil {
 		return nil, err
 	}
 	results := make([]engine.Result, len(stmts))
@@ -161,7 +174,7 @@ func (c *slowCluster) Query(ctx context.Context, level engine.Consistency, stmts
 	if name := stmts[0].Name; name != "load" && name != "list" {
 		return c.db.Query(ctx, level, stmts)
 	}
-	if err := spend(ctx, max(0, c.downFor())+clusterRoundTrip, engine.NotApplied); err != nil {
+	if err := spend(ctx, max(0, c.downFor())+c.travelTime(), engine.NotApplied); err != nil {
 		return nil, err
 	}
 	select {
@@ -171,9 +184,9 @@ func (c *slowCluster) Query(ctx context.Context, level engine.Consistency, stmts
 	}
 	rows := 0
 	for _, s := range stmts {
-		rows += s.Rows
+		rows += max(1, s.Rows)
 	}
-	if err := spend(ctx, time.Duration(max(1, rows))*c.cost, engine.NotApplied); err != nil {
+	if err := spend(ctx, time.Duration(rows)*c.cost, engine.NotApplied); err != nil {
 		return nil, err
 	}
 	none := engine.Result{Columns: []string{"id", "definition_id", "version", "list", "summary", "created", "moved", "token", "data", "definition"}}

@@ -1,6 +1,7 @@
 package batcher
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/overload"
@@ -73,12 +74,17 @@ func (b *Batcher[T]) wantedUntil(t *Ticket[T]) time.Time {
 	return t.Deadline()
 }
 
+// budget returns the total time that t has, from its acceptance on.
+func (b *Batcher[T]) budget(t *Ticket[T]) time.Duration {
+	return b.wantedUntil(t).Sub(b.acceptedAt(t))
+}
+
 // isLate reports whether t would probably run out of time in flight.
 func (b *Batcher[T]) isLate(t *Ticket[T], now time.Time) bool {
 	b.extend(t)
 	end := b.wantedUntil(t)
 	budget := end.Sub(b.acceptedAt(t))
-	return end.Sub(now) < b.classes[b.classOf(t)].pace.Needs(budget)
+	return end.Sub(now) < b.classes[b.classOf(t)].pace.Needs(b.age.len, budget)
 }
 
 // isFutile reports whether a queued item should be dropped instead of sent.
@@ -94,14 +100,28 @@ func (b *Batcher[T]) isFutile(t *Ticket[T], now time.Time) bool {
 	return b.isLate(t, now) && !b.isLate(b.age.tail, now)
 }
 
-// choose returns the item of a queue to consider next. That is the oldest, unless it is a read
+// choose returns the item of a class to consider next. That is the oldest, unless it is a read
 // that would be answered too late. Such a read stays queued, and is still sent if room is left.
-func (b *Batcher[T]) choose(queue *fifo[T], now time.Time) *Ticket[T] {
-	mayPassOver := b.isOverloaded(now) && b.policy.ForReads && !b.isFutile(queue.head, now)
-	if mayPassOver && b.isLate(queue.head, now) {
-		return queue.tail
+func (b *Batcher[T]) choose(d *draft[T], c *class[T]) *Ticket[T] {
+	oldest, newest := c.queue.head, c.queue.tail
+	mayPassOver := b.isOverloaded(d.now) && b.policy.ForReads && !b.isFutile(oldest, d.now)
+	if !mayPassOver || !b.isLate(oldest, d.now) {
+		return oldest
 	}
-	return queue.head
+	if !c.pace.CanFinish(b.age.len, b.budget(oldest)) {
+		return newest
+	}
+	// The database is fast enough for all pending reads. Serving the newest first would let older
+	// ones expire, and so prolong the overload. The oldest read that is not late goes next.
+	t := oldest
+	if d.passedOver != nil {
+		t = d.passedOver.links[byReadiness].next
+	}
+	for t != nil && b.isLate(t, d.now) {
+		d.passedOver = t
+		t = t.links[byReadiness].next
+	}
+	return cmp.Or(t, newest)
 }
 
 // shouldPace reports whether the batch that begins with head may be smaller than configured. Small
@@ -114,13 +134,18 @@ func (b *Batcher[T]) shouldPace(head *Ticket[T], now time.Time) bool {
 	return canWait || b.isOverloaded(now)
 }
 
+// fullness returns the fraction of a full batch that a flight carries.
+func (b *Batcher[T]) fullness(f *flight[T]) float64 {
+	byItems := float64(len(f.batch)) / float64(b.cfg.MaxItems)
+	byBytes := float64(f.bytes) / float64(b.cfg.MaxBytes)
+	return min(1, max(byItems, byBytes))
+}
+
 // loadOf returns the number of flights of a class, and how many full batches they amount to.
 func (b *Batcher[T]) loadOf(kind int) (flights int, load float64) {
 	for _, f := range b.flights {
 		if f.class == kind {
-			byItems := float64(len(f.batch)) / float64(b.cfg.MaxItems)
-			byBytes := float64(f.bytes) / float64(b.cfg.MaxBytes)
-			load += min(1, max(byItems, byBytes))
+			load += b.fullness(f)
 			flights++
 		}
 	}
@@ -129,8 +154,18 @@ func (b *Batcher[T]) loadOf(kind int) (flights int, load float64) {
 
 // describe records what the pace needs to know about a flight that has just begun.
 func (b *Batcher[T]) describe(f *flight[T]) {
-	_, load := b.loadOf(f.class)
-	f.request = overload.Request{Start: f.start, Load: load, Window: b.classes[f.class].pace.Window(), Budget: b.budgetOf(f)}
+	pace := &b.classes[f.class].pace
+	f.request = overload.Request{Start: f.start, Window: pace.Window(), Budget: b.budgetOf(f)}
+	for _, other := range b.flights {
+		if other.class != f.class {
+			continue
+		}
+		f.request.Items += len(other.batch)
+		f.request.Load += b.fullness(other)
+		if pace.IsStale(other.start) {
+			f.request.StaleLoad += b.fullness(other)
+		}
+	}
 }
 
 // budgetOf returns the time that the items of a flight have. Under overload it is their mean, so
@@ -141,7 +176,7 @@ func (b *Batcher[T]) budgetOf(f *flight[T]) time.Duration {
 	}
 	var sum time.Duration
 	for _, t := range f.batch {
-		sum += min(b.wantedUntil(t).Sub(b.acceptedAt(t)), overload.MaxBudget)
+		sum += min(b.budget(t), overload.MaxBudget)
 	}
 	return sum / time.Duration(len(f.batch))
 }

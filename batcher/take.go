@@ -7,9 +7,10 @@ type draft[T any] struct {
 	now                time.Time
 	maxItems, maxBytes int
 
-	items   []*Ticket[T]
-	bytes   int
-	dropped []*Ticket[T] // found to be out of time
+	items      []*Ticket[T]
+	bytes      int
+	dropped    []*Ticket[T] // found to be out of time
+	passedOver *Ticket[T]   // the last read that choose has skipped, so that it need not search from the start
 }
 
 // fits reports whether there is room for t. There always is for the first item.
@@ -54,7 +55,7 @@ func (b *Batcher[T]) takeFrom(f *flight[T], kind int) bool {
 		d.shrink(c.pace.Share(b.loadOf(kind)))
 	}
 
-	b.addReady(&d, &c.queue)
+	b.addReady(&d, c)
 	if b.follows != nil {
 		b.addFollowers(&d, kind)
 	}
@@ -82,16 +83,16 @@ func (b *Batcher[T]) takeFrom(f *flight[T], kind int) bool {
 }
 
 // addReady moves items from a queue into the batch until one does not fit.
-func (b *Batcher[T]) addReady(d *draft[T], queue *fifo[T]) {
-	for queue.len > 0 {
-		t := b.choose(queue, d.now)
+func (b *Batcher[T]) addReady(d *draft[T], c *class[T]) {
+	for c.queue.len > 0 {
+		t := b.choose(d, c)
 		switch {
 		case !d.fits(t):
 			return
 		case b.isFutile(t, d.now):
 			b.discard(d, t)
 		default:
-			queue.remove(t)
+			c.queue.remove(t)
 			d.add(t)
 			b.addJoining(d, t)
 		}

@@ -18,6 +18,10 @@ type Pace struct {
 	restarted   time.Time     // when window was last set to smallestWindow
 	quickest    time.Duration // of the answered requests since then; zero if there was none
 	slowest     time.Duration // of the recent requests
+
+	// The ratio of these moving averages is the database's recent throughput, by Little's law.
+	meanItems float64 // operations in flight
+	meanTook  float64 // nanoseconds per request
 }
 
 const (
@@ -53,6 +57,9 @@ func (p *Pace) Share(others int, load float64) float64 {
 // Window returns the load that all requests together may have.
 func (p *Pace) Window() float64 { return p.window }
 
+// IsStale reports whether a request with the given start was sized before the last restart.
+func (p *Pace) IsStale(start time.Time) bool { return start.Before(p.restarted) }
+
 // Request describes a request that has ended.
 type Request struct {
 	Start time.Time
@@ -61,6 +68,10 @@ type Request struct {
 	Budget time.Duration
 	// Load is that of all requests in flight once it was sent.
 	Load float64
+	// Items is the number of operations in those requests.
+	Items int
+	// StaleLoad is the part of Load that was sent before the last restart: see [Pace.IsStale].
+	StaleLoad float64
 	// Window is what [Pace.Window] returned then.
 	Window float64
 	// IsPressed is set if the queue is overloaded, or holds a burst that can wait. Otherwise the
@@ -72,10 +83,8 @@ type Request struct {
 
 // Observe adjusts the pace after a request.
 func (p *Pace) Observe(r Request) {
-	if r.Took < MaxBudget { // A longer request has met a stall, which says nothing about the next one.
-		p.slowest = max(r.Took, p.slowest-p.slowest/8)
-	}
-	if r.Start.Before(p.restarted) {
+	p.recordSpeed(r)
+	if p.IsStale(r.Start) {
 		return
 	}
 	took := max(r.Took, time.Nanosecond)
@@ -88,7 +97,8 @@ func (p *Pace) Observe(r Request) {
 	isTooSlow := took > 2*target || wasGivenUp
 	isSlowAtAnySize := r.WasAnswered && r.Load <= smallestWindow && took > MaxBudget/2
 	// A small request that has passed large ones from before the restart does not show what the database can take.
-	hasOvertaken := r.Load > 2*r.Window
+	// Only those old requests count, so the condition ends with them.
+	hasOvertaken := r.StaleLoad > 2*r.Window
 	switch {
 	case isSlowAtAnySize:
 		p.quickest = took
@@ -104,8 +114,33 @@ func (p *Pace) Observe(r Request) {
 	}
 }
 
-// Needs returns how much time an operation should have left when it is sent, if it had budget in
-// all. That is never the whole budget, so that some operations are sent however slow requests are.
-func (p *Pace) Needs(budget time.Duration) time.Duration {
-	return min(2*p.slowest, min(budget, MaxBudget)/4*3)
+// recordSpeed updates the estimates of a request's duration and of the throughput.
+func (p *Pace) recordSpeed(r Request) {
+	if r.Took >= MaxBudget {
+		return // The request has met a stall, which says nothing about the next one.
+	}
+	p.slowest = max(r.Took, p.slowest-p.slowest/8)
+	if r.WasAnswered {
+		p.meanTook += (float64(r.Took) - p.meanTook) / 4
+		p.meanItems += (float64(r.Items) - p.meanItems) / 4
+	}
+}
+
+// CanFinish reports whether the database completes so many operations in the given time, at its recent rate.
+func (p *Pace) CanFinish(operations int, within time.Duration) bool {
+	return float64(operations)*p.meanTook < p.meanItems*float64(within)
+}
+
+// Needs returns how much time one of so many pending operations should have left when it is sent,
+// if it had budget in all. That is never the whole budget, so that some operations are sent however
+// slow requests are.
+//
+// A safety margin costs nothing while some operations must fail anyway. But if the database can
+// finish all of them, the margin alone would cause failures, and the overload would never end.
+func (p *Pace) Needs(pending int, budget time.Duration) time.Duration {
+	needed := p.slowest
+	if !p.CanFinish(pending, budget) {
+		needed *= 2
+	}
+	return min(needed, min(budget, MaxBudget)/4*3)
 }

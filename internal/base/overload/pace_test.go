@@ -35,20 +35,20 @@ func TestPaceFollowsTheDatabase(t *testing.T) {
 func TestQuickSmallRequestsDoNotUndoARestart(t *testing.T) {
 	p := NewPace(1024, 4)
 	now := time.Now()
-	observe := func(load float64, took time.Duration) {
-		p.Observe(Request{Start: now, Took: took, Budget: MaxBudget, Load: load, Window: p.Window(), IsPressed: true, WasAnswered: true})
+	observe := func(load, staleLoad float64, took time.Duration) {
+		p.Observe(Request{Start: now, Took: took, Budget: MaxBudget, Load: load, StaleLoad: staleLoad, Window: p.Window(), IsPressed: true, WasAnswered: true})
 		now = now.Add(took)
 	}
 	const quick = 10 * time.Millisecond
-	observe(smallestWindow, quick)
-	observe(4, 20*time.Second)
+	observe(smallestWindow, 0, quick)
+	observe(4, 0, 20*time.Second)
 	for range 10 {
-		observe(3, quick)
+		observe(3, 3, quick)
 	}
 	if p.Window() != smallestWindow {
 		t.Errorf("alongside three full batches, the window has grown to %v", p.Window())
 	}
-	observe(smallestWindow, quick)
+	observe(smallestWindow, 0, quick)
 	if p.Window() != 2*smallestWindow {
 		t.Errorf("after one quick request, the window is %v, want %v", p.Window(), 2*smallestWindow)
 	}

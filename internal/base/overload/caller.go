@@ -22,6 +22,29 @@ func CallerOf(ctx context.Context) Caller {
 	return Caller{Waits: true, Deadline: deadline}
 }
 
+// Lifetime holds the Done channel and the deadline of a context. An operation that outlives its call
+// keeps these, because some web frameworks reuse the context's object for another request.
+type Lifetime struct {
+	done     <-chan struct{}
+	deadline time.Time
+}
+
+// LifetimeOf returns the lifetime of ctx. Call it before the call that has received ctx returns.
+func LifetimeOf(ctx context.Context) Lifetime {
+	deadline, _ := ctx.Deadline()
+	return Lifetime{done: ctx.Done(), deadline: deadline}
+}
+
+// Caller describes the context's caller at this moment.
+func (l Lifetime) Caller() Caller {
+	select {
+	case <-l.done:
+		return Caller{}
+	default:
+		return Caller{Waits: true, Deadline: l.deadline}
+	}
+}
+
 // WaitsUntil reports whether the caller is prepared to wait until the given time.
 func (c Caller) WaitsUntil(at time.Time) bool {
 	return c.Waits && (c.Deadline.IsZero() || !c.Deadline.Before(at))

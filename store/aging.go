@@ -23,7 +23,7 @@ func (b bridge) HasStrictLimit() bool { return b.s.hasStrictLimit }
 
 // MaxWait returns how long a prepared write stays valid.
 func (bridge) MaxWait(w *Write) time.Duration {
-	commitsReplies := w.IsCommit() && w.rows.Beside != nil && len(w.rows.Replies) > 0
+	commitsReplies := w.IsCommit() && w.rows.SideEffects != nil && len(w.rows.Replies) > 0
 	isReply := w.rows.Kind == plan.KindDrop && w.rows.Reply != nil
 	if commitsReplies || isReply {
 		return maxReplyWait
@@ -35,7 +35,7 @@ func (bridge) MaxWait(w *Write) time.Duration {
 // new token. The old one might be cleaned up while the request is still being repeated, and the
 // events would then be stored twice.
 func (b bridge) Refresh(w *Write) {
-	isSendWithoutKey := w.rows.Kind == plan.KindSend && w.rows.Other == ""
+	isSendWithoutKey := w.rows.Kind == plan.KindSend && w.rows.SecondToken == ""
 	if isSendWithoutKey {
 		w.rows.Token = b.s.newSendToken()
 	}

@@ -295,7 +295,7 @@ func TestApplyCallsOnlyThoseUnknownThatWereSentBefore(t *testing.T) {
 			eng := &fakeEngine{traits: fakeTraits}
 			s := calmStore(eng)
 			writes := fakeWrites(t, s, "a", "b")
-			writes[first] = writes[first].again()
+			writes[first] = writes[first].cloneForResend()
 			eng.exec = func(int, []engine.Statement) ([]engine.Result, error) { return nil, fakeRefusal(engine.ErrUnavailable) }
 			eng.query = func(int, []engine.Statement) ([]engine.Result, error) { return nil, fakeRefusal(engine.ErrUnavailable) }
 			errs := fakeApply(t, t.Context(), s, writes)

@@ -17,22 +17,22 @@ type part struct {
 	stage  heldup.Stage
 }
 
-// finish sends a batch, and then the parts of what was held up or refused, unless the taker sends those.
-func (a *applying) finish(batch []*Write) {
-	if batch = a.handOver(batch, isOwn); len(batch) == 0 {
+// applyAll sends a batch, and then the parts of what was held up or refused, unless the taker sends those.
+func (a *applier) applyAll(batch []*Write) {
+	if batch = a.handOffUnbatched(batch, needsOwnTransaction); len(batch) == 0 {
 		return
 	}
 	var later []part
 	for {
-		a.run(batch)
-		for _, p := range a.parts() {
-			if !engine.HeldUp(a.cause) {
-				p.stage = a.stage.AfterRefusal(groupOf(p.writes[0]))
+		a.applyBatch(batch)
+		for _, p := range a.splitDeferred() {
+			if !engine.HeldUp(a.deferReason) {
+				p.stage = a.stage.AfterRefusal(refusalGroup(p.writes[0]))
 			}
-			switch p.stage.Patient = p.writes[0].rows.Kind == plan.KindSend; {
-			case a.taker != nil && !a.s.givesWay(p) && a.taker(positions(p.writes), p.stage):
-			case a.taker != nil, a.several && a.stage.Waits() && !p.stage.Patient:
-				a.giveUp(p.writes, p.stage.Cause)
+			switch p.stage.MustWait = p.writes[0].rows.Kind == plan.KindSend; {
+			case a.handoff != nil && !a.s.isPreempted(p) && a.handoff(indexesOf(p.writes), p.stage):
+			case a.handoff != nil, a.hasSeveralWrites && a.stage.IsBlocked() && !p.stage.MustWait:
+				a.failDeferred(p.writes, p.stage.Cause)
 			default:
 				later = append(later, p)
 			}
@@ -40,31 +40,31 @@ func (a *applying) finish(batch []*Write) {
 		if len(later) == 0 {
 			return
 		}
-		batch, a.stage, a.held, later = later[0].writes, later[0].stage, nil, later[1:]
-		a.request = heldup.With(a.ctx, a.stage, nil)
+		batch, a.stage, a.deferred, later = later[0].writes, later[0].stage, nil, later[1:]
+		a.requestCtx = heldup.With(a.ctx, a.stage, nil)
 		retry.Sleep(a.ctx, a.stage.Pause())
 	}
 }
 
-// handOver gives each commit that needs a transaction of its own to the taker, so that the flight does not wait for
+// handOffUnbatched gives each commit that needs a transaction of its own to the taker, so that the flight does not wait for
 // it. It returns the other writes, and all of them if they are in no flight.
-func (a *applying) handOver(batch []*Write, needsOwn func(*Write) bool) []*Write {
-	isInFlight := a.taker != nil && a.stage.State == heldup.First
+func (a *applier) handOffUnbatched(batch []*Write, needsOwn func(*Write) bool) []*Write {
+	isInFlight := a.handoff != nil && a.stage.State == heldup.First
 	if !isInFlight || !slices.ContainsFunc(batch, needsOwn) {
 		return batch
 	}
-	alone := heldup.Stage{State: heldup.Alone, Batch: a.stage.Batch}
+	alone := heldup.Stage{State: heldup.Unbatched, Batch: a.stage.Batch}
 	var rest []*Write
 	for _, w := range batch {
-		if !needsOwn(w) || !a.taker([]int{int(w.at)}, alone) {
+		if !needsOwn(w) || !a.handoff([]int{int(w.index)}, alone) {
 			rest = append(rest, w)
 		}
 	}
 	return rest
 }
 
-// groupOf returns the [heldup.Stage.Group] of a part that begins with w.
-func groupOf(w *Write) string {
+// refusalGroup returns the [heldup.Stage.Group] of a part that begins with w.
+func refusalGroup(w *Write) string {
 	switch {
 	case hasStatements(w):
 		return w.rows.Statements[0].SQL
@@ -74,24 +74,24 @@ func groupOf(w *Write) string {
 	return ""
 }
 
-func positions(writes []*Write) []int {
+func indexesOf(writes []*Write) []int {
 	at := make([]int, len(writes))
 	for i, w := range writes {
-		at[i] = int(w.at)
+		at[i] = int(w.index)
 	}
 	return at
 }
 
-// parts divides what was held up, so that writes which are unlikely to be the cause get through with
+// splitDeferred divides what was held up, so that writes which are unlikely to be the cause get through with
 // the next request: events and writes without statements of the application first, and then the
 // others by their first statement.
-func (a *applying) parts() []part {
-	if len(a.held) == 0 {
+func (a *applier) splitDeferred() []part {
+	if len(a.deferred) == 0 {
 		return nil
 	}
-	slices.SortFunc(a.held, func(v, w *Write) int { return cmp.Compare(v.at, w.at) })
+	slices.SortFunc(a.deferred, func(v, w *Write) int { return cmp.Compare(v.index, w.index) })
 	events := make(map[string]int) // by execution
-	for _, w := range a.held {
+	for _, w := range a.deferred {
 		if w.rows.Kind == plan.KindSend {
 			for _, e := range w.rows.Plain.Sends {
 				events[e.ID]++
@@ -102,7 +102,7 @@ func (a *applying) parts() []part {
 	var sends, plain, once []*Write
 	var texts []string
 	byText := make(map[string][]*Write)
-	for _, w := range a.held {
+	for _, w := range a.deferred {
 		switch r := &w.rows; {
 		case r.Kind == plan.KindSend && r.HasOwnToken() && events[r.Plain.Sends[0].ID] == 1:
 			once = append(once, w)
@@ -118,21 +118,21 @@ func (a *applying) parts() []part {
 			plain = append(plain, w)
 		}
 	}
-	cannotBeParted := len(a.held) == 1 || len(sends) == len(a.held)
+	cannotBeParted := len(a.deferred) == 1 || len(sends) == len(a.deferred)
 	// Behind others, a statement waits twice: for its place at the row, and for the row. A first try has no time for both,
 	// unless it is an own transaction. If it passed for slow, it would keep its execution's row for as long as it waits.
-	isFirstTryOfSQL := a.stage.Tries == 0 && len(texts) > 0 && !a.held[0].isOwn
-	mayHaveQueued := isFirstTryOfSQL && !errors.Is(a.cause, engine.ErrLocked)
-	if cannotBeParted && !mayHaveQueued && engine.HeldUp(a.cause) {
-		return []part{{a.held, a.stage.Again(a.cause)}}
+	isFirstTryOfSQL := a.stage.Tries == 0 && len(texts) > 0 && !a.deferred[0].needsOwnTransaction
+	mayHaveQueued := isFirstTryOfSQL && !errors.Is(a.deferReason, engine.ErrLocked)
+	if cannotBeParted && !mayHaveQueued && engine.HeldUp(a.deferReason) {
+		return []part{{a.deferred, a.stage.AfterIsolation(a.deferReason)}}
 	}
 	// The more likely a part is the cause, the more parts of other batches go before it.
-	unlikely := a.stage.Part(a.cause)
-	possible := unlikely.Part(a.cause)
-	likely := possible.Part(a.cause)
+	unlikely := a.stage.AfterSplit(a.deferReason)
+	possible := unlikely.AfterSplit(a.deferReason)
+	likely := possible.AfterSplit(a.deferReason)
 	all := []part{{sends, unlikely}, {plain, unlikely}, {once, unlikely}}
-	blamed, _ := errors.AsType[*heldup.Statement](a.cause)
-	for _, texts := range heldup.Parts(texts) {
+	blamed, _ := errors.AsType[*heldup.StatementError](a.deferReason)
+	for _, texts := range heldup.Split(texts) {
 		p := part{stage: possible}
 		for _, text := range texts {
 			p.writes = append(p.writes, byText[text]...)
@@ -147,21 +147,21 @@ func (a *applying) parts() []part {
 		return all
 	}
 	all = nil
-	for _, writes := range a.cut(a.held) {
+	for _, writes := range a.splitSimilar(a.deferred) {
 		all = append(all, part{writes, likely})
 	}
 	return all
 }
 
-// cut divides writes that look alike.
+// splitSimilar divides writes that look alike.
 //
 // After a refusal, small parts save round trips and large parts save requests, which matters when connections are
 // scarce. The best size is about the distance between two refused writes, and the number of writes that passed before
 // the culprit is an estimate of that.
-func (a *applying) cut(writes []*Write) [][]*Write {
+func (a *applier) splitSimilar(writes []*Write) [][]*Write {
 	at := slices.IndexFunc(writes, func(w *Write) bool { return &w.rows == a.culprit.Write })
-	if at < 0 || engine.HeldUp(a.cause) {
-		return heldup.Parts(writes)
+	if at < 0 || engine.HeldUp(a.deferReason) {
+		return heldup.Split(writes)
 	}
 	others := slices.Concat(writes[:at], writes[at+1:])
 	smallest, largest := heldup.PartSize(len(others)), (len(others)+1)/2
@@ -169,14 +169,14 @@ func (a *applying) cut(writes []*Write) [][]*Write {
 	return append(slices.Collect(slices.Chunk(others, size)), []*Write{writes[at]})
 }
 
-// giveUp reports writes that are held up. An earlier send of them may have been applied.
-func (a *applying) giveUp(writes []*Write, held error) {
+// failDeferred reports writes that are held up. An earlier send of them may have been applied.
+func (a *applier) failDeferred(writes []*Write, held error) {
 	for _, w := range writes {
-		mustBeJudged := w.rows.Undone && (w.IsCommit() || w.rows.IsBound())
+		mustBeJudged := w.rows.Aborted && (w.IsCommit() || w.rows.IsRepeatedSend())
 		if w.rows.Uncertain || mustBeJudged {
-			a.judge([]*Write{w}, held)
+			a.resolve([]*Write{w}, held)
 		} else {
-			a.report(int(w.at), held)
+			a.report(int(w.index), held)
 		}
 	}
 }

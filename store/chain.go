@@ -21,7 +21,7 @@ import (
 
 // canChain reports whether a write may be in such a request. The application's statements need their own guard, and on PostgreSQL their own session.
 func (w *Write) canChain() bool {
-	return w.IsCommit() && !w.settles && !w.rows.HasStatements() && !w.rows.IsAhead()
+	return w.IsCommit() && !w.isSettleCopy && !w.rows.HasStatements() && !w.rows.IsAhead()
 }
 
 // Follows reports whether next may be sent with earlier, as the next link of a chain.
@@ -32,10 +32,10 @@ func (bridge) Follows(next, earlier *Write) bool {
 // MayBeApplied reports whether a request with the write has ended without a definite answer.
 func (bridge) MayBeApplied(w *Write) bool { return w.rows.Uncertain }
 
-// hasWonWithLater reports whether a row has the token of a commit that was sent behind this one in a chain.
-func (w *Write) hasWonWithLater(row seen) bool {
-	later := w.later.Load()
-	return later != nil && (slices.Contains(*later, row.token) || slices.Contains(*later, row.before))
+// hasAppliedSuccessor reports whether a row has the token of a commit that was sent behind this one in a chain.
+func (w *Write) hasAppliedSuccessor(row versionRow) bool {
+	later := w.successorTokens.Load()
+	return later != nil && (slices.Contains(*later, row.token) || slices.Contains(*later, row.previousToken))
 }
 
 // ApplyChains sends the commits among writes, of which those of one execution follow each other. It reports those that
@@ -50,9 +50,9 @@ func (b bridge) ApplyChains(ctx context.Context, writes []*Write, report func(i 
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, s.timeLimit, failure.ErrTimeout)
 	defer cancel()
-	a := &applying{s: s, ctx: ctx, report: report}
+	a := &applier{s: s, ctx: ctx, report: report}
 	for len(rounds) > 0 {
-		rounds = a.runRounds(rounds)
+		rounds = a.applyRounds(rounds)
 	}
 }
 
@@ -67,23 +67,23 @@ func roundsOf(writes []*Write) (rounds [][]*Write) {
 		if round == len(rounds) {
 			rounds = append(rounds, nil)
 		}
-		w.at = int32(i)
+		w.index = int32(i)
 		rounds[round], tokens[w.rows.ID] = append(rounds[round], w), append(tokens[w.rows.ID], w.rows.Token)
 	}
 	for i, round := range rounds {
 		for _, w := range round {
-			later, earlier := tokens[w.rows.ID][i+1:], w.later.Load()
+			later, earlier := tokens[w.rows.ID][i+1:], w.successorTokens.Load()
 			isLongerOneOpen := w.rows.Uncertain && earlier != nil && len(*earlier) > len(later)
 			if len(later) > 0 && !isLongerOneOpen {
-				w.later.Store(&later)
+				w.successorTokens.Store(&later)
 			}
 		}
 	}
 	return rounds
 }
 
-// runRounds sends rounds in one request. If a later one has undone it, runRounds returns those before, which are worth another.
-func (a *applying) runRounds(rounds [][]*Write) (again [][]*Write) {
+// applyRounds sends rounds in one request. If a later one has undone it, runRounds returns those before, which are worth another.
+func (a *applier) applyRounds(rounds [][]*Write) (again [][]*Write) {
 	s, all := a.s, slices.Concat(rounds...)
 	plans := make([]*plan.Plan, len(rounds))
 	for i, round := range rounds {
@@ -96,29 +96,29 @@ func (a *applying) runRounds(rounds [][]*Write) (again [][]*Write) {
 		var lost []*Write
 		for _, w := range all {
 			if w.rows.Won {
-				a.won(w)
+				a.reportApplied(w)
 			} else {
 				lost = append(lost, w)
 			}
 		}
-		a.lookForWinners(lost, nil)
+		a.recoverWinners(lost, nil)
 	case engine.OutcomeOf(err) != engine.NotApplied:
 		s.counters.unknown.Add(1)
 		markUncertain(all)
-		a.lookForWinners(all, err)
+		a.recoverWinners(all, err)
 	case isRefused:
 		// This may be the answer to a second copy of the request.
-		if noneHasWon := a.lookForWinners(all, err); noneHasWon {
+		if noneHasWon := a.recoverWinners(all, err); noneHasWon {
 			return rounds[:roundOf(plans, refused.Index)]
 		}
 	default:
-		a.reportIfOver(all, err)
+		a.failIfExpired(all, err)
 	}
 	return nil
 }
 
 // sendRounds sends plans in one transaction. Without an error, each of their commits knows whether it won.
-func (a *applying) sendRounds(plans []*plan.Plan) error {
+func (a *applier) sendRounds(plans []*plan.Plan) error {
 	var stmts []engine.Statement
 	for _, p := range plans {
 		stmts = append(stmts, p.Statements...)
@@ -154,8 +154,8 @@ func roundOf(plans []*plan.Plan, statement int) int {
 	return 0
 }
 
-// lookForWinners reports the commits that have won by an earlier request, or by one whose answer was lost. cause is the error of the last.
-func (a *applying) lookForWinners(batch []*Write, cause error) (noneHasWon bool) {
+// recoverWinners reports the commits that have won by an earlier request, or by one whose answer was lost. cause is the error of the last.
+func (a *applier) recoverWinners(batch []*Write, cause error) (noneHasWon bool) {
 	if len(batch) == 0 {
 		return true
 	}
@@ -168,25 +168,25 @@ func (a *applying) lookForWinners(batch []*Write, cause error) (noneHasWon bool)
 		ctx = enginectx.Replicated.Mark(ctx)
 	}
 	slices.Sort(ids)
-	rows, err := a.s.look(ctx, slices.Compact(ids))
+	rows, err := a.s.readBack(ctx, slices.Compact(ids))
 	if err != nil {
 		markUncertain(batch)
-		a.reportIfOver(batch, errors.Join(cause, err))
+		a.failIfExpired(batch, errors.Join(cause, err))
 		return false
 	}
 	noneHasWon = true
 	for _, w := range batch {
 		if row, there := rows[w.rows.ID]; there && w.verdict(row) == verdictWon {
 			a.s.counters.recovered.Add(1)
-			a.won(w)
+			a.reportApplied(w)
 			noneHasWon = false
 		}
 	}
 	return noneHasWon
 }
 
-// reportIfOver reports commits that have failed with err, if no time is left for another request.
-func (a *applying) reportIfOver(batch []*Write, err error) {
+// failIfExpired reports commits that have failed with err, if no time is left for another request.
+func (a *applier) failIfExpired(batch []*Write, err error) {
 	if a.ctx.Err() == nil {
 		return
 	}
@@ -194,7 +194,7 @@ func (a *applying) reportIfOver(batch []*Write, err error) {
 		if w.rows.Uncertain {
 			a.reportUnknown(w, UnknownError{}, err)
 		} else {
-			a.report(int(w.at), err)
+			a.report(int(w.index), err)
 		}
 	}
 }
@@ -206,14 +206,14 @@ func markUncertain(batch []*Write) {
 }
 
 // planOf returns the plan of a round, in the form that run would choose.
-func (a *applying) planOf(round []*Write) *plan.Plan {
+func (a *applier) planOf(round []*Write) *plan.Plan {
 	rows := make([]*plan.Write, len(round))
 	uncertain := false
 	for i, w := range round {
 		rows[i] = &w.rows
 		uncertain = uncertain || w.rows.Uncertain
 	}
-	apart := plan.Undoable(rows, &a.s.traits) && (a.s.contention.expected() || uncertain)
+	apart := plan.ConflictAbortsBatch(rows, &a.s.traits) && (a.s.contention.expected() || uncertain)
 	return plan.Build(rows, &a.s.traits, a.s.traceMax, apart)
 }
 

@@ -31,7 +31,7 @@ type Checkpoint struct {
 // The write succeeds but stores nothing if e is no longer in the inbox, or if [Checkpoint.Revision]
 // forbids replacing an existing checkpoint. Check the result with [Write.Checkpointed].
 func (s *Store) PrepareCheckpoint(e InboxEntry, c Checkpoint) (*Write, error) {
-	switch err := cmp.Or(s.limits.name("ExecutionID", e.ExecutionID), s.limits.name("Name", c.Name), document("Value", c.Value, s.limits.MaxState)); {
+	switch err := cmp.Or(s.limits.name("ExecutionID", e.ExecutionID), s.limits.name("Name", c.Name), checkDocument("Value", c.Value, s.limits.MaxState)); {
 	case err != nil:
 		return nil, err
 	case c.Revision < 0:

@@ -126,5 +126,5 @@ func (r ChildRow) encode(l *Limits) (plan.Child, error) {
 		return plan.Child{}, &InvalidError{Field: "Child", Reason: "cannot be encoded: " + err.Error()}
 	}
 	row := plan.Child{Position: r.Position, ID: r.ID, Finished: r.Child.Finished, Data: string(data)}
-	return row, document("Child", row.Data, l.MaxState)
+	return row, checkDocument("Child", row.Data, l.MaxState)
 }

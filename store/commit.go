@@ -76,10 +76,10 @@ type Commit struct {
 	// [Limits.MaxCommit], but not towards [Limits.MaxRows].
 	Children []ChildRow
 
-	statements []appsql.Statement // see Exec
-	taken      []plan.InboxRow    // what Take knows about Takes, at the same positions
-	earlier    *plan.EarlierJob   // see [bridge.KeepEarlierJob]
-	asksForOwn bool               // see own.go
+	statements          []appsql.Statement // see Exec
+	taken               []plan.InboxRow    // what Take knows about Takes, at the same positions
+	earlierJob          *plan.EarlierJob   // see [bridge.KeepEarlierJob]
+	wantsOwnTransaction bool               // see own.go
 	journal
 }
 
@@ -161,8 +161,8 @@ func (c *Commit) Join(next *Commit) {
 	c.Labels = append(c.Labels, next.Labels...)
 	c.Children = append(c.Children, next.Children...)
 	j, more := hidden.Of(&c.journal), hidden.Of(&next.journal)
-	j.rows, j.needs = append(j.rows, more.rows...), append(j.needs, more.needs...)
-	c.earlier = cmp.Or(next.earlier, c.earlier)
+	j.rows, j.requiredEvents = append(j.rows, more.rows...), append(j.requiredEvents, more.requiredEvents...)
+	c.earlierJob = cmp.Or(next.earlierJob, c.earlierJob)
 	c.statements = append(c.statements, next.statements...)
 }
 

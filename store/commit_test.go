@@ -44,7 +44,7 @@ func TestTimersFoldPerPath(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	b := w.rows.Beside
+	b := w.rows.SideEffects
 	if !slices.Equal(b.Cancels, []string{"a"}) || !slices.Equal(b.Schedules, []plan.Timer{{Path: "b"}, {Path: "c", At: 3}, {Path: "d", At: 4}}) {
 		t.Errorf("cancels %v, schedules %v", b.Cancels, b.Schedules)
 	}

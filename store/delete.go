@@ -47,7 +47,7 @@ func (s *Store) delete(ctx context.Context, e *Execution, sparesFailedJobs bool)
 	if gone, err := cleanup.Delete(ctx, s.tables(), victimOf(e, sparesFailedJobs)); gone || err != nil {
 		return err
 	}
-	rows, err := s.look(ctx, []string{e.ID})
+	rows, err := s.readBack(ctx, []string{e.ID})
 	if err != nil {
 		return fmt.Errorf("delete execution %q: %w", e.ID, err)
 	}
@@ -55,8 +55,8 @@ func (s *Store) delete(ctx context.Context, e *Execution, sparesFailedJobs bool)
 	switch {
 	case !there:
 		return nil
-	case row.back != nil:
-		return row.back
+	case row.rollback != nil:
+		return row.rollback
 	}
 	return &ConflictError{ID: e.ID, Expected: e.Version, Found: row.version, token: row.token}
 }

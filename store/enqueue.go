@@ -31,8 +31,8 @@ type Receipt struct {
 
 func receiptFor(own, holder string) Receipt { return Receipt{ID: holder, Duplicate: holder != own} }
 
-// giveKey makes w, which sends one event, one with a receipt.
-func (s *Store) giveKey(w *plan.Write, key string) {
+// setEnqueueKey makes w, which sends one event, one with a receipt.
+func (s *Store) setEnqueueKey(w *plan.Write, key string) {
 	e := &w.Plain.Sends[0]
 	scope := strconv.Quote(e.Definition)
 	if prefix, _ := ids.Cut(e.ID); prefix != "" {
@@ -40,7 +40,7 @@ func (s *Store) giveKey(w *plan.Write, key string) {
 	}
 	sum := sha256.Sum256([]byte(scope + "/" + key))
 	w.ID = plan.DefinitionKey(hex.EncodeToString(sum[:16]))
-	w.Token, w.Other = plan.OnceTokens(clock.Now(s.eng), w.ID)
+	w.Token, w.SecondToken = plan.OnceTokens(clock.Now(s.eng), w.ID)
 	w.ID = "~" + w.ID // two of them never share a transaction
 }
 
@@ -51,7 +51,7 @@ func (b bridge) PrepareEnqueue(key string, e Send) (*Write, error) {
 	}
 	w, err := b.s.PrepareSend(e)
 	if err == nil && key != "" {
-		b.s.giveKey(&w.rows, key)
+		b.s.setEnqueueKey(&w.rows, key)
 	}
 	return w, err
 }
@@ -72,7 +72,7 @@ func (s *Store) enqueueWithin(key string, e Send, mark string) ([]engine.Stateme
 		return nil, "", err
 	}
 	w := &plan.Write{Kind: plan.KindSend, Plain: &plan.Plain{Sends: rows}}
-	s.giveKey(w, key)
+	s.setEnqueueKey(w, key)
 	return plan.EnqueueWithin(w, s.traits.Dialect, s.sendTables, mark), w.OnceKey(), nil
 }
 

@@ -134,48 +134,48 @@ func (w *Write) addStatements(c *Commit, traits *engine.Traits) (size int, err e
 			return 0, err
 		}
 		w.rows.Statements = append(w.rows.Statements, st)
-		w.configures = w.configures || traits.Dialect == engine.PostgreSQL && appsql.Configures(st.SQL)
+		w.callsSetConfig = w.callsSetConfig || traits.Dialect == engine.PostgreSQL && appsql.Configures(st.SQL)
 		size += len(st.SQL)
 		for _, v := range st.Args {
 			size += v.Size()
 		}
 	}
-	w.isOwn = c.asksForOwn && len(c.statements) > 0
-	if w.isOwn {
+	w.needsOwnTransaction = c.wantsOwnTransaction && len(c.statements) > 0
+	if w.needsOwnTransaction {
 		w.rows.Statements[0].Name = appsql.OwnName
 	}
 	return size, nil
 }
 
-func configures(w *Write) bool { return w.configures }
+func callsSetConfig(w *Write) bool { return w.callsSetConfig }
 
-// runConfiguring runs a batch in which some commits call set_config.
-func (a *applying) runConfiguring(batch []*Write) {
-	a.s.saidConfigures.Do(func() {
+// applyWithSetConfig runs a batch in which some commits call set_config.
+func (a *applier) applyWithSetConfig(batch []*Write) {
+	a.s.setConfigWarning.Do(func() {
 		a.s.log.Warn("store: steps whose SQL calls set_config are committed one at a time, which is slow",
 			"cure", "fleet.WithOwnTransaction() runs them side by side; postgres.WithSessionSettings() does not help here")
 	})
-	a.runIsolated(batch, configures)
+	a.applyUnbatched(batch, callsSetConfig)
 }
 
-// runIsolated gives each commit that needs it a transaction of its own, for which the other writes do not wait.
-func (a *applying) runIsolated(batch []*Write, needsOwn func(*Write) bool) {
-	batch = a.handOver(batch, needsOwn)
+// applyUnbatched gives each commit that needs it a transaction of its own, for which the other writes do not wait.
+func (a *applier) applyUnbatched(batch []*Write, needsOwn func(*Write) bool) {
+	batch = a.handOffUnbatched(batch, needsOwn)
 	if rest := slices.DeleteFunc(slices.Clone(batch), needsOwn); len(rest) > 0 {
-		a.run(rest)
+		a.applyBatch(rest)
 	}
 	for _, w := range batch {
 		if needsOwn(w) {
-			a.run([]*Write{w})
+			a.applyBatch([]*Write{w})
 		}
 	}
 }
 
-// runWithoutLosers goes on after a commit with statements has lost, and undone its batch. One read finds the commits
+// applyWithoutLosers goes on after a commit with statements has lost, and undone its batch. One read finds the commits
 // whose executions have moved on. If there are none, as when an event is gone, the batch is divided like a refused one.
-func (a *applying) runWithoutLosers(batch []*Write, refusal error) {
+func (a *applier) applyWithoutLosers(batch []*Write, refusal error) {
 	suspects := slices.DeleteFunc(slices.Clone(batch), func(w *Write) bool { return !hasStatements(w) })
-	rows, _ := a.lookAt(suspects) // Dividing the batch needs no rows.
+	rows, _ := a.readBack(suspects) // Dividing the batch needs no rows.
 	var decided []*Write
 	rest := slices.DeleteFunc(slices.Clone(batch), func(w *Write) bool {
 		row, there := rows[w.rows.ID]
@@ -187,17 +187,17 @@ func (a *applying) runWithoutLosers(batch []*Write, refusal error) {
 	})
 	switch {
 	case len(decided) > 0:
-		a.judgeBy(rows, nil, decided, nil)
-	case a.sortsOut(batch):
-		a.sortOut(batch, refusal, plan.Culprit{})
+		a.resolveFromRows(rows, nil, decided, nil)
+	case a.canSplitConcurrently(batch):
+		a.deferRefused(batch, refusal, plan.Culprit{})
 		return
 	default:
 		var first []*Write
-		first, rest = a.halves(batch)
+		first, rest = a.bisect(batch)
 		a.s.counters.splits.Add(1)
-		a.run(first)
+		a.applyBatch(first)
 	}
 	if len(rest) > 0 {
-		a.run(rest)
+		a.applyBatch(rest)
 	}
 }

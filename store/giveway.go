@@ -9,13 +9,13 @@ import (
 // A commit that waits for a lock holds up the later writes of its execution in the same process. An operator who wants to
 // stop that execution would wait as long, and then come too late. So such a commit gives way between two of its tries.
 
-// rightsOfWay counts, by execution, the callers who have one.
-type rightsOfWay struct {
+// preemptions counts, by execution, the callers who have one.
+type preemptions struct {
 	mu   sync.Mutex
 	byID map[string]int
 }
 
-func (r *rightsOfWay) add(id string, n int) {
+func (r *preemptions) add(id string, n int) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.byID == nil {
@@ -27,21 +27,21 @@ func (r *rightsOfWay) add(id string, n int) {
 	}
 }
 
-func (r *rightsOfWay) has(id string) bool {
+func (r *preemptions) has(id string) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.byID[id] > 0
 }
 
-// TakeRightOfWay lets the commits of an execution fail with [engine.ErrLocked] if they have statements of the
+// PreemptLockWaits lets the commits of an execution fail with [engine.ErrLocked] if they have statements of the
 // application and wait for a lock. That lasts until release is called.
-func (b bridge) TakeRightOfWay(id string) (release func()) {
-	b.s.rightsOfWay.add(id, 1)
-	return func() { b.s.rightsOfWay.add(id, -1) }
+func (b bridge) PreemptLockWaits(id string) (release func()) {
+	b.s.preemptions.add(id, 1)
+	return func() { b.s.preemptions.add(id, -1) }
 }
 
-// givesWay reports whether a part is such a commit.
-func (s *Store) givesWay(p part) bool {
+// isPreempted reports whether a part is such a commit.
+func (s *Store) isPreempted(p part) bool {
 	w := p.writes[0]
-	return p.stage.State == heldup.Locked && hasStatements(w) && s.rightsOfWay.has(w.Key())
+	return p.stage.State == heldup.Locked && hasStatements(w) && s.preemptions.has(w.Key())
 }

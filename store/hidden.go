@@ -108,8 +108,8 @@ func (b bridge) WaitingInFront(ctx context.Context, executionID, definitionID st
 }
 
 type journalWrite struct {
-	rows  []plan.JournalRow
-	needs []plan.InboxRow
+	rows           []plan.JournalRow
+	requiredEvents []plan.InboxRow
 	// StreamEnd is [plan.SideRows.StreamEnd], for a commit that takes an event.
 	StreamEnd int64
 	ahead     *plan.Ahead
@@ -125,7 +125,7 @@ func (j *journalWrite) GoAhead(known int64, due time.Time) {
 func (j *journalWrite) Set(rows []plan.JournalRow, needs *InboxEntry) {
 	j.rows = rows
 	if needs != nil {
-		j.needs = []plan.InboxRow{needs.row()}
+		j.requiredEvents = []plan.InboxRow{needs.row()}
 	}
 }
 

@@ -268,7 +268,7 @@ func (s *Store) PrepareSendOnce(key string, e Send) (*Write, error) {
 		return nil, err
 	}
 	key = onceKey(&e, key)
-	w.rows.Token, w.rows.Other = plan.OnceTokens(clock.Now(s.eng), key)
+	w.rows.Token, w.rows.SecondToken = plan.OnceTokens(clock.Now(s.eng), key)
 	w.rows.ID = "~" + key // two of them never share a transaction
 	return w, nil
 }
@@ -288,7 +288,7 @@ func (w *Write) Sent() []InboxEntry {
 	sent := *w.sends
 	var seqs plan.SeqRange
 	if w.IsCommit() {
-		seqs = w.rows.Beside.SendSeqs
+		seqs = w.rows.SideEffects.SendSeqs
 	} else {
 		seqs = w.rows.Plain.SendSeqs
 	}

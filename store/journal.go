@@ -30,7 +30,7 @@ func journalSize(c *Commit) (size int) {
 	for _, row := range hidden.Of(c).rows {
 		size += 64 + len(c.Execution.ID) + len(row.Data)
 	}
-	for _, row := range hidden.Of(c).needs {
+	for _, row := range hidden.Of(c).requiredEvents {
 		size += 64 + len(c.Execution.ID) + len(row.Fingerprint)
 	}
 	return size

@@ -69,8 +69,8 @@ func (l *Limits) text(field, s string) error {
 	return l.name(field, s)
 }
 
-// document checks an encoded JSON document.
-func document(field, s string, limit int) error {
+// checkDocument checks an encoded JSON document.
+func checkDocument(field, s string, limit int) error {
 	if len(s) > limit {
 		return tooLarge(field, len(s), limit)
 	}

@@ -50,7 +50,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 	}
 	s := &Store{options: o, eng: eng, traits: eng.Traits()}
 	hidden.Of(&s.inside).s = s
-	s.ownTurns = make(chan struct{}, max(1, s.traits.Writers/2))
+	s.ownTransactions = make(chan struct{}, max(1, s.traits.Writers/2))
 	if nature.IsReplicated(s.traits) {
 		s.large = newLargeReads(maxReadBytes)
 		s.loads = congestion.NewWindow()

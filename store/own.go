@@ -17,16 +17,16 @@ import (
 // knows its pool. For the other engines the store lets only a few in at a time.
 
 // AskForOwnTransaction gives a commit a real transaction, if it has statements.
-func (bridge) AskForOwnTransaction(c *Commit) { c.asksForOwn = true }
+func (bridge) AskForOwnTransaction(c *Commit) { c.wantsOwnTransaction = true }
 
-func isOwn(w *Write) bool { return w.isOwn }
+func needsOwnTransaction(w *Write) bool { return w.needsOwnTransaction }
 
-// takeOwnTurn waits until such a commit may be sent. Unless it fails, endOwnTurn has to follow.
-func (s *Store) takeOwnTurn(ctx context.Context) error {
-	queueing, cancel := heldup.Queueing(ctx)
+// acquireOwnTransaction waits until such a commit may be sent. Unless it fails, endOwnTurn has to follow.
+func (s *Store) acquireOwnTransaction(ctx context.Context) error {
+	queueing, cancel := heldup.WithQueueTimeout(ctx)
 	defer cancel()
 	select {
-	case s.ownTurns <- struct{}{}:
+	case s.ownTransactions <- struct{}{}:
 		return nil
 	case <-queueing.Done():
 	}
@@ -37,4 +37,4 @@ func (s *Store) takeOwnTurn(ctx context.Context) error {
 	return failed
 }
 
-func (s *Store) endOwnTurn() { <-s.ownTurns }
+func (s *Store) releaseOwnTransaction() { <-s.ownTransactions }

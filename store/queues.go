@@ -167,7 +167,7 @@ func (s *Store) DueTimers(ctx context.Context, q TimerQuery) ([]Timer, error) {
 	if q.After != (Timer{}) {
 		after, err := s.limits.checkTimer(q.After.Path, q.After.at())
 		if err != nil {
-			return nil, within("After", err)
+			return nil, inField("After", err)
 		}
 		if err := s.limits.text("After.ExecutionID", q.After.ExecutionID); err != nil {
 			return nil, err

@@ -18,7 +18,7 @@ type Read struct {
 	kind      readKind
 	id, event string
 
-	before    known // of the execution, when the read was sent
+	before    knownVersion // of the execution, when the read was sent
 	exec      *Execution
 	processed bool
 	stamp     rowStamp
@@ -195,7 +195,7 @@ func (s *Store) fetchOnce(reads []*Read, q fetchQuery, report func(i int, err er
 	for i, r := range reads {
 		*r = Read{kind: r.kind, id: r.id, event: r.event}
 		if r.kind != readIsProcessed {
-			r.before = s.versions.of(r.id)
+			r.before = s.versions.lookup(r.id)
 		}
 		switch r.kind {
 		case readLoad:
@@ -240,7 +240,7 @@ func (s *Store) fetchOnce(reads []*Read, q fetchQuery, report func(i int, err er
 	for i, r := range reads {
 		if r.exec != nil && errs[i] == nil {
 			version, created := r.exec.Version, r.exec.base.created
-			if errs[i] = s.versions.back(s.log, r.id, r.before, version, created); errs[i] == nil {
+			if errs[i] = s.versions.detectRollback(s.log, r.id, r.before, version, created); errs[i] == nil {
 				s.versions.acknowledge(r.id, version, created)
 			}
 		}

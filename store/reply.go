@@ -39,7 +39,7 @@ func (s *Store) PrepareReply(e *InboxEntry, r Reply) (*Write, error) {
 func (l *Limits) encodeReplies(rows []plan.Reply, replies []Reply) ([]plan.Reply, int, error) {
 	rows, size := slices.Grow(rows, len(replies)), 0
 	for i, r := range replies {
-		if err := cmp.Or(l.name("CallID", r.CallID), document("Data", r.Data.Raw(), l.MaxState)); err != nil {
+		if err := cmp.Or(l.name("CallID", r.CallID), checkDocument("Data", r.Data.Raw(), l.MaxState)); err != nil {
 			return nil, 0, inList("Replies", i, err)
 		}
 		rows = append(rows, plan.Reply{Call: r.CallID, Expires: millis(r.Expires), Data: r.Data.Raw()})

@@ -67,7 +67,7 @@ func (s *Store) Settle(ctx context.Context, unknown *UnknownError) (Committed, e
 	if w == nil {
 		return Committed{}, &InvalidError{Field: "unknown", Reason: "does not hold the commit"}
 	}
-	if err := s.apply(ctx, w); err != nil {
+	if err := s.applyOne(ctx, w); err != nil {
 		return Committed{}, err
 	}
 	return w.Committed(), nil
@@ -117,7 +117,7 @@ func (s *Store) Resolve(ctx context.Context, ref CommitRef) (Resolution, error) 
 	if len(ref.Token) != 32 || ref.Base < 0 {
 		return ResolutionUnclear, &InvalidError{Field: "CommitRef", Reason: "is not one that a commit had"}
 	}
-	rows, err := s.look(enginectx.Replicated.Mark(ctx), []string{ref.ID})
+	rows, err := s.readBack(enginectx.Replicated.Mark(ctx), []string{ref.ID})
 	if err != nil {
 		return ResolutionUnclear, fmt.Errorf("resolve execution %q: %w", ref.ID, err)
 	}
@@ -125,8 +125,8 @@ func (s *Store) Resolve(ctx context.Context, ref CommitRef) (Resolution, error) 
 	switch {
 	case !there:
 		row.version = NoVersion
-	case row.back != nil:
-		return ResolutionUnclear, row.back
+	case row.rollback != nil:
+		return ResolutionUnclear, row.rollback
 	}
 	w := &Write{rows: plan.Write{ID: ref.ID, Token: ref.Token, Commit: &plan.Commit{Base: ref.Base, BaseToken: ref.BaseToken, BaseKnown: ref.BaseToken != ""}}}
 	switch w.verdict(row) {

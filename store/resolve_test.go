@@ -14,31 +14,31 @@ func TestVerdict(t *testing.T) {
 		name  string
 		base  int64
 		token string // "?" if not known
-		row   seen
+		row   versionRow
 		want  verdict
 	}{
-		{"created", 0, "?", seen{version: 1, token: mine}, verdictWon},
-		{"created and built upon by others who leave the token", 0, "?", seen{version: 5, token: mine}, verdictWon},
-		{"created by another", 0, "?", seen{version: 1, token: other}, verdictLost},
-		{"created by others", 0, "?", seen{version: 1}, verdictLost},
-		{"not created", 0, "?", seen{version: NoVersion}, verdictOpen},
-		{"created and built upon once", 0, "?", seen{version: 2, token: other, before: mine}, verdictWon},
-		{"created by another and built upon once", 0, "?", seen{version: 2, token: other, before: other}, verdictLost},
-		{"created long ago", 0, "?", seen{version: 3, token: other}, verdictUnclear},
-		{"replaced", 3, base, seen{version: 4, token: mine}, verdictWon},
-		{"replaced by another", 3, base, seen{version: 4, token: other}, verdictLost},
-		{"replaced by others, who leave the base's token", 3, base, seen{version: 4, token: base}, verdictLost},
-		{"as before", 3, base, seen{version: 3, token: base}, verdictOpen},
-		{"as before, the token not known", 3, "?", seen{version: 3, token: other}, verdictOpen},
-		{"the base is another's", 3, base, seen{version: 3, token: other}, verdictLost},
-		{"the base is of others", 3, base, seen{version: 3}, verdictLost},
-		{"the base had no token, and has one", 3, "", seen{version: 3, token: other}, verdictLost},
-		{"moved on", 3, base, seen{version: 6, token: other}, verdictUnclear},
-		{"gone", 3, base, seen{version: NoVersion}, verdictUnclear},
-		{"older than before", 3, base, seen{version: 2, token: other}, verdictUnclear},
-		{"no number", 3, base, seen{token: base, invalid: true}, verdictUnclear},
-		{"no number, but ours", 3, base, seen{token: mine, invalid: true}, verdictWon},
-		{"no number, from nothing", 0, base, seen{invalid: true}, verdictUnclear},
+		{"created", 0, "?", versionRow{version: 1, token: mine}, verdictWon},
+		{"created and built upon by others who leave the token", 0, "?", versionRow{version: 5, token: mine}, verdictWon},
+		{"created by another", 0, "?", versionRow{version: 1, token: other}, verdictLost},
+		{"created by others", 0, "?", versionRow{version: 1}, verdictLost},
+		{"not created", 0, "?", versionRow{version: NoVersion}, verdictOpen},
+		{"created and built upon once", 0, "?", versionRow{version: 2, token: other, previousToken: mine}, verdictWon},
+		{"created by another and built upon once", 0, "?", versionRow{version: 2, token: other, previousToken: other}, verdictLost},
+		{"created long ago", 0, "?", versionRow{version: 3, token: other}, verdictUnclear},
+		{"replaced", 3, base, versionRow{version: 4, token: mine}, verdictWon},
+		{"replaced by another", 3, base, versionRow{version: 4, token: other}, verdictLost},
+		{"replaced by others, who leave the base's token", 3, base, versionRow{version: 4, token: base}, verdictLost},
+		{"as before", 3, base, versionRow{version: 3, token: base}, verdictOpen},
+		{"as before, the token not known", 3, "?", versionRow{version: 3, token: other}, verdictOpen},
+		{"the base is another's", 3, base, versionRow{version: 3, token: other}, verdictLost},
+		{"the base is of others", 3, base, versionRow{version: 3}, verdictLost},
+		{"the base had no token, and has one", 3, "", versionRow{version: 3, token: other}, verdictLost},
+		{"moved on", 3, base, versionRow{version: 6, token: other}, verdictUnclear},
+		{"gone", 3, base, versionRow{version: NoVersion}, verdictUnclear},
+		{"older than before", 3, base, versionRow{version: 2, token: other}, verdictUnclear},
+		{"no number", 3, base, versionRow{token: base, hasInvalidVersion: true}, verdictUnclear},
+		{"no number, but ours", 3, base, versionRow{token: mine, hasInvalidVersion: true}, verdictWon},
+		{"no number, from nothing", 0, base, versionRow{hasInvalidVersion: true}, verdictUnclear},
 	} {
 		w := &Write{rows: plan.Write{Token: mine, Commit: &plan.Commit{Base: c.base, BaseToken: c.token, BaseKnown: c.token != "?"}}}
 		if got := w.verdict(c.row); got != c.want {

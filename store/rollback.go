@@ -54,70 +54,70 @@ func (e *RolledBackError) Error() string {
 // Is reports whether target is ErrRolledBack.
 func (e *RolledBackError) Is(target error) bool { return target == ErrRolledBack }
 
-// known is what the store remembers of an execution: the highest version that was
+// knownVersion is what the store remembers of an execution: the highest version that was
 // acknowledged. An id that is used again has another time of creation.
-type known struct {
+type knownVersion struct {
 	hash             uint64
 	version, created int64
 }
 
-// versions remembers executions by the hashes of their ids. Where two share a place, the
+// versionCache remembers executions by the hashes of their ids. Where two share a place, the
 // one used last has it.
-type versions struct {
+type versionCache struct {
 	rolledBack atomic.Uint64 // executions that went back
 
-	mu     sync.Mutex
-	rows   [1 << 13]known
-	warned time.Time
+	mu         sync.Mutex
+	entries    [1 << 13]knownVersion
+	lastLogged time.Time
 }
 
 var versionsSeed = maphash.MakeSeed()
 
-// place locks and returns the place for an id, and its hash.
-func (v *versions) place(id string) (*known, uint64) {
+// lockEntry locks and returns the place for an id, and its hash.
+func (v *versionCache) lockEntry(id string) (*knownVersion, uint64) {
 	hash := maphash.String(versionsSeed, id)
 	v.mu.Lock()
-	return &v.rows[hash%uint64(len(v.rows))], hash
+	return &v.entries[hash%uint64(len(v.entries))], hash
 }
 
 // acknowledge notes a version that a commit or load reports. Without a time of creation
 // there would be no telling whether an id was used again.
-func (v *versions) acknowledge(id string, version, created int64) {
+func (v *versionCache) acknowledge(id string, version, created int64) {
 	if created == 0 {
 		return
 	}
-	k, hash := v.place(id)
+	k, hash := v.lockEntry(id)
 	defer v.mu.Unlock()
 	if k.hash != hash || k.created != created || k.version < version {
-		*k = known{hash, version, created}
+		*k = knownVersion{hash, version, created}
 	}
 }
 
-// of returns what is known of an execution before a request is sent that reads it: what
+// lookup returns what is known of an execution before a request is sent that reads it: what
 // is acknowledged while that is under way need not be in its answer.
-func (v *versions) of(id string) known {
-	k, hash := v.place(id)
+func (v *versionCache) lookup(id string) knownVersion {
+	k, hash := v.lockEntry(id)
 	defer v.mu.Unlock()
 	if k.hash != hash {
-		return known{}
+		return knownVersion{}
 	}
 	return *k
 }
 
-// back reports whether a row that was read is older than what was known before, unless
+// detectRollback reports whether a row that was read is older than what was known before, unless
 // that was reported already.
-func (v *versions) back(log *slog.Logger, id string, before known, version, created int64) error {
+func (v *versionCache) detectRollback(log *slog.Logger, id string, before knownVersion, version, created int64) error {
 	if version >= before.version || created != before.created {
 		return nil
 	}
-	k, hash := v.place(id)
+	k, hash := v.lockEntry(id)
 	reported := k.hash == hash && k.version < before.version
 	if !reported {
-		*k = known{hash, version, created}
+		*k = knownVersion{hash, version, created}
 	}
-	warn := !reported && time.Since(v.warned) > time.Minute
+	warn := !reported && time.Since(v.lastLogged) > time.Minute
 	if warn {
-		v.warned = time.Now()
+		v.lastLogged = time.Now()
 	}
 	v.mu.Unlock()
 	if reported {

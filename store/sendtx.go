@@ -145,7 +145,7 @@ func (s *Store) sendWithin(key string, sends []Send, mark string) (stmts []engin
 	for i := range rows {
 		w := &plan.Write{Kind: plan.KindSend, Plain: &plan.Plain{Sends: rows[i : i+1]}}
 		if key != "" {
-			w.Token, w.Other = plan.OnceTokens(now, onceKey(&sends[i], key))
+			w.Token, w.SecondToken = plan.OnceTokens(now, onceKey(&sends[i], key))
 		}
 		writes[i] = w
 	}

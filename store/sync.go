@@ -14,7 +14,7 @@ func (s *Store) Commit(ctx context.Context, c *Commit) (Committed, error) {
 	if err != nil {
 		return Committed{}, err
 	}
-	if err := s.apply(ctx, w); err != nil {
+	if err := s.applyOne(ctx, w); err != nil {
 		return Committed{}, err
 	}
 	return w.Committed(), nil
@@ -25,8 +25,8 @@ func (s *Store) Save(ctx context.Context, e *Execution) (Committed, error) {
 	return s.Commit(ctx, &Commit{Execution: e})
 }
 
-// apply sends one write and waits for its verdict.
-func (s *Store) apply(ctx context.Context, w *Write) (err error) {
+// applyOne sends one write and waits for its verdict.
+func (s *Store) applyOne(ctx context.Context, w *Write) (err error) {
 	s.Apply(ctx, []*Write{w}, func(_ int, e error) { err = e })
 	return err
 }
@@ -39,7 +39,7 @@ func (s *Store) AckOutbox(ctx context.Context, seqs ...int64) error {
 	if err != nil || len(seqs) == 0 {
 		return err
 	}
-	return s.apply(ctx, w)
+	return s.applyOne(ctx, w)
 }
 
 // AckSpawn removes spawn requests whose children have been created. seqs are their [SpawnEntry.Seq]
@@ -49,7 +49,7 @@ func (s *Store) AckSpawn(ctx context.Context, seqs ...int64) error {
 	if err != nil || len(seqs) == 0 {
 		return err
 	}
-	return s.apply(ctx, w)
+	return s.applyOne(ctx, w)
 }
 
 // DeleteTimer removes t, a timer from [Store.DueTimers], without a commit. It does nothing if the
@@ -60,7 +60,7 @@ func (s *Store) DeleteTimer(ctx context.Context, t Timer) error {
 	if err != nil {
 		return err
 	}
-	return s.apply(ctx, w)
+	return s.applyOne(ctx, w)
 }
 
 // AppendTrace appends step, any JSON object, to the trace of the execution with the given id,
@@ -72,5 +72,5 @@ func (s *Store) AppendTrace(ctx context.Context, id string, step Object) error {
 	if err != nil {
 		return err
 	}
-	return s.apply(ctx, w)
+	return s.applyOne(ctx, w)
 }

@@ -42,7 +42,7 @@ func (c Committed) Execution() *Execution {
 // Committed returns the result of a commit that [Store.Apply] has reported as successful.
 func (w *Write) Committed() Committed {
 	c := Committed{ID: w.rows.ID, Version: w.rows.Base + 1, Token: w.rows.Token, write: w}
-	if b := w.rows.Beside; b != nil && !w.settles {
+	if b := w.rows.SideEffects; b != nil && !w.isSettleCopy {
 		c.Outbox, c.Spawns = SeqRange(b.OutboxSeqs), SeqRange(b.SpawnSeqs)
 	}
 	return c
@@ -72,7 +72,7 @@ func (e *UnknownError) Again() *Write {
 	if e.write == nil {
 		return nil
 	}
-	return e.write.again()
+	return e.write.cloneForResend()
 }
 
 // Error describes the commit, the last version seen and the cause.
@@ -105,28 +105,28 @@ func (w *Write) Unknown(err error) *UnknownError {
 	return &UnknownError{Ref: w.Ref(), Err: err, write: w}
 }
 
-// again returns a copy of a commit, to be sent again. The first request may still be
+// cloneForResend returns a copy of a commit, to be sent again. The first request may still be
 // under way, so what it notes in w is left alone.
-func (w *Write) again() *Write {
+func (w *Write) cloneForResend() *Write {
 	commit := *w.rows.Commit
-	if b := commit.Beside; b != nil {
-		commit.Beside = &plan.Beside{SideRows: b.SideRows}
+	if b := commit.SideEffects; b != nil {
+		commit.SideEffects = &plan.SideEffects{SideRows: b.SideRows}
 	}
 	second := &Write{
 		rows: plan.Write{Kind: w.rows.Kind, Uncertain: true, ID: w.rows.ID, Token: w.rows.Token, Commit: &commit},
-		size: w.size, state: w.state, settles: true,
+		size: w.size, state: w.state, isSettleCopy: true,
 	}
-	second.later.Store(w.later.Load())
+	second.successorTokens.Store(w.successorTokens.Load())
 	return second
 }
 
-// seen is what a row says about the commits made to it.
-type seen struct {
-	version int64  // NoVersion if there is no row
-	token   string // of the commit that made this version
-	before  string // of the one before
-	invalid bool   // the version is not a number, so that no commit can win
-	back    error  // the version is older than one that was acknowledged
+// versionRow is what a row says about the commits made to it.
+type versionRow struct {
+	version           int64  // NoVersion if there is no row
+	token             string // of the commit that made this version
+	previousToken     string // of the one before
+	hasInvalidVersion bool   // the version is not a number, so that no commit can win
+	rollback          error  // the version is older than one that was acknowledged
 }
 
 const invalidVersion = "version is not an integer"
@@ -141,13 +141,13 @@ const (
 )
 
 // verdict tells from the row what became of a commit whose answer was lost.
-func (w *Write) verdict(row seen) verdict {
+func (w *Write) verdict(row versionRow) verdict {
 	c := w.rows.Commit
 	atBase := row.version == c.Base && c.Base > 0
 	switch {
-	case row.version != NoVersion && (row.token == w.rows.Token || row.before == w.rows.Token || w.hasWonWithLater(row)):
+	case row.version != NoVersion && (row.token == w.rows.Token || row.previousToken == w.rows.Token || w.hasAppliedSuccessor(row)):
 		return verdictWon
-	case row.invalid:
+	case row.hasInvalidVersion:
 		return verdictUnclear
 	case row.version == c.Base+1, row.version == c.Base+2: // before would be ours
 		return verdictLost

@@ -22,23 +22,23 @@ import (
 // [Store.PrepareCommit], and pass it to [Store.Apply] once. It shares no mutable memory with the
 // caller.
 type Write struct {
-	rows plan.Write
-	size int32
-	at   int32 // its position in the call of Apply
-	// settles tells that the commit is sent again after an unknown outcome. Several updates
+	rows  plan.Write
+	size  int32
+	index int32 // its position in the call of Apply
+	// isSettleCopy tells that the commit is sent again after an unknown outcome. Several updates
 	// may share that, so the numbers of its rows are nobody's alone.
-	settles bool
-	// configures tells that a statement of the application changes a setting of its transaction.
-	configures bool
-	// isOwn tells that the commit has statements, and has asked for a real transaction: see own.go.
-	isOwn bool
+	isSettleCopy bool
+	// callsSetConfig tells that a statement of the application changes a setting of its transaction.
+	callsSetConfig bool
+	// needsOwnTransaction tells that the commit has statements, and has asked for a real transaction: see own.go.
+	needsOwnTransaction bool
 	// state is what a commit's row says. A copy costs less than decoding the row
 	// would: its texts and Objects are immutable, so it shares them with the
 	// caller's.
 	state *Execution
 	sends *[]InboxEntry // what goes into the inbox, or nil
-	// later has the tokens of the commits that were sent behind this one in a chain: see chain.go.
-	later atomic.Pointer[[]string]
+	// successorTokens has the tokens of the commits that were sent behind this one in a chain: see chain.go.
+	successorTokens atomic.Pointer[[]string]
 }
 
 // Key returns the write's ordering key, which is usually the execution's id. Writes with the same
@@ -110,7 +110,7 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	if r.Data, err = encodeExecution(e, e.Version+1, l.stateLimit(e, r.List)); err != nil {
 		return nil, err
 	}
-	size, err := w.addBeside(l, c, now)
+	size, err := w.addSideEffects(l, c, now)
 	if err != nil {
 		return nil, err
 	}
@@ -122,8 +122,8 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	if size > l.MaxCommit {
 		return nil, tooLarge("commit", size, l.MaxCommit)
 	}
-	if c.earlier != nil {
-		size += len(c.earlier.Data)
+	if c.earlierJob != nil {
+		size += len(c.earlierJob.Data)
 	}
 	w.size = int32(min(size, math.MaxInt32))
 	return w, nil
@@ -166,20 +166,20 @@ func encodeExecution(e *Execution, version int64, limit int) (string, error) {
 	}
 	*buf = b
 	data := string(b)
-	if err := document("Execution", data, limit); err != nil {
+	if err := checkDocument("Execution", data, limit); err != nil {
 		return "", err
 	}
 	return data, nil
 }
 
-// addBeside adds what the commit writes beside the state, and returns its size.
-func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err error) {
+// addSideEffects adds what the commit writes beside the state, and returns its size.
+func (w *Write) addSideEffects(l *Limits, c *Commit, now time.Time) (size int, err error) {
 	labels, err := l.labelsOf(c)
 	if err != nil {
 		return 0, err
 	}
 	n := len(c.Emits) + len(c.Fires) + len(c.Timers) + len(c.Spawns) + len(c.Takes) + len(c.Sends) + len(c.Stops) + len(c.Replies) + len(labels) + len(c.statements)
-	hasRows := n+len(c.Children)+len(hidden.Of(c).rows)+len(hidden.Of(c).needs) > 0 || c.earlier != nil
+	hasRows := n+len(c.Children)+len(hidden.Of(c).rows)+len(hidden.Of(c).requiredEvents) > 0 || c.earlierJob != nil
 	notesEvent := c.ProcessedEvent != "" || c.Trace != nil || hidden.Of(c).ahead != nil
 	switch {
 	case n > l.MaxRows:
@@ -189,19 +189,19 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 	}
 	// One allocation for all of it, since most often it takes one event, which may be a call.
 	all := new(struct {
-		plan.Beside
+		plan.SideEffects
 		take  [1]plan.InboxRow
 		reply [1]plan.Reply
 	})
-	b := &all.Beside
-	b.Labels, w.rows.Beside = labels, b
+	b := &all.SideEffects
+	b.Labels, w.rows.SideEffects = labels, b
 	if len(c.Children) > 0 {
 		if b.Children, size, err = l.encodeChildren(c); err != nil {
 			return 0, err
 		}
 	}
-	b.StreamEnd, b.Ahead, b.Earlier = hidden.Of(c).StreamEnd, hidden.Of(c).ahead, c.earlier
-	b.Journal, b.Needs, size = hidden.Of(c).rows, hidden.Of(c).needs, size+journalSize(c)
+	b.StreamEnd, b.Ahead, b.Earlier = hidden.Of(c).StreamEnd, hidden.Of(c).ahead, c.earlierJob
+	b.Journal, b.RequiredEvents, size = hidden.Of(c).rows, hidden.Of(c).requiredEvents, size+journalSize(c)
 	for _, label := range labels {
 		size += len(label.Name) + len(label.Value)
 	}
@@ -268,7 +268,7 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 	}
 	if c.Trace != nil {
 		b.Trace = c.Trace.Raw()
-		if err := document("Trace", b.Trace, l.MaxState); err != nil {
+		if err := checkDocument("Trace", b.Trace, l.MaxState); err != nil {
 			return 0, err
 		}
 		size += len(b.Trace)
@@ -337,14 +337,14 @@ func (em *Emit) encode(l *Limits, row *plan.Emit, buf *[]byte) error {
 		return &InvalidError{Field: "Event", Reason: "cannot be encoded: " + err.Error()}
 	}
 	*buf, row.Event = b, string(b)
-	return document("Event", row.Event, l.MaxState)
+	return checkDocument("Event", row.Event, l.MaxState)
 }
 
 // inList says that err is about an entry of a list. The name of the field is put
 // together only here, when something is wrong.
-func inList(list string, i int, err error) error { return within(fmt.Sprintf("%s[%d]", list, i), err) }
+func inList(list string, i int, err error) error { return inField(fmt.Sprintf("%s[%d]", list, i), err) }
 
-func within(field string, err error) error {
+func inField(field string, err error) error {
 	if invalid, ok := errors.AsType[*InvalidError](err); ok {
 		invalid.Field = field + "." + invalid.Field
 	}
@@ -354,7 +354,7 @@ func within(field string, err error) error {
 // addTimers adds the timers that fire, and folds the operations per path, the last
 // one winning.
 func (w *Write) addTimers(l *Limits, c *Commit) error {
-	b := w.rows.Beside
+	b := w.rows.SideEffects
 	for i, t := range c.Fires {
 		row, err := l.checkTimer(t.Path, t.at())
 		switch {
@@ -444,7 +444,7 @@ func (sp *Spawn) encode(l *Limits, row *plan.Spawn) error {
 		return err
 	}
 	*row = plan.Spawn{Child: sp.ChildID, RootPath: sp.RootPath, Context: sp.Context.Raw()}
-	return document("Context", row.Context, l.MaxState)
+	return checkDocument("Context", row.Context, l.MaxState)
 }
 
 // PrepareAckOutbox prepares a write for [Store.Apply] that removes the outbox entries with the
@@ -477,7 +477,7 @@ func (s *Store) PrepareDeleteTimer(t Timer) (*Write, error) {
 	}
 	row, err := s.limits.checkTimer(t.Path, t.at())
 	if err != nil {
-		return nil, within("Timer", err)
+		return nil, inField("Timer", err)
 	}
 	return &Write{
 		rows: plan.Write{Kind: plan.KindDeleteTimer, ID: t.ExecutionID, Plain: &plan.Plain{Timer: row}},
@@ -493,7 +493,7 @@ func (s *Store) PrepareAppendTrace(id string, step Object) (*Write, error) {
 		return nil, err
 	}
 	entry := step.Raw()
-	if err := document("step", entry, s.limits.MaxState); err != nil {
+	if err := checkDocument("step", entry, s.limits.MaxState); err != nil {
 		return nil, err
 	}
 	return &Write{

@@ -9,14 +9,14 @@ import (
 	"github.com/quorate/quorate/internal/base/heldup"
 )
 
-// setAside sends operations in a request that takes none of the lane's slots.
-func (l *lane) setAside(ctx context.Context, ops []*operation, stage heldup.Stage) {
+// sendDetached sends operations in a request that takes none of the lane's slots.
+func (q *requestQueue) sendDetached(ctx context.Context, ops []*operation, stage heldup.Stage) {
 	for _, o := range ops {
 		if o.done == nil {
-			o.done = l.Detach(&o.Ticket)
+			o.done = q.Detach(&o.Ticket)
 		}
 	}
-	go l.run(ctx, nil, ops, stage)
+	go q.run(ctx, nil, ops, stage)
 }
 
 // heldNames remembers whose operations were held up. Their callers send them again themselves, since a

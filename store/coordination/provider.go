@@ -24,8 +24,8 @@ type Provider struct {
 	options
 	eng    engine.Engine
 	traits engine.Traits
-	writes *lane
-	reads  *lane
+	writes *requestQueue
+	reads  *requestQueue
 	looks  looks
 	slots  slotWatch
 	id     string // random; in the tokens of slots
@@ -69,11 +69,11 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Provider, err
 	p.id = lease.KnowsStore8 + strconv.FormatUint(rand.Uint64(), 36)
 	p.anchors = anchors{p: p, taking: make(chan struct{}, 1), byLease: make(map[time.Duration]*anchor)}
 	p.slots = slotWatch{p: p, waiters: make(map[time.Duration][]*slotWaiter)}
-	p.writes = newLane(eng, "exec", o.limit, p.traits.Writers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	p.writes = newRequestQueue(eng, "exec", o.limit, p.traits.Writers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 		p.statistics.Wrote(len(stmts))
 		return p.eng.Exec(enginectx.ByIndex.Mark(ctx), stmts)
 	})
-	p.reads = newLane(eng, "query", o.limit, p.traits.Readers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	p.reads = newRequestQueue(eng, "query", o.limit, p.traits.Readers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 		p.silence.begin()
 		results, err := p.eng.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, stmts)
 		if err == nil {

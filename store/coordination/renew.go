@@ -166,8 +166,8 @@ func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 		// A transaction holds the row of one; the others are not to be lost for it.
 		cancel()
 		stage, _ := heldup.Of(parent)
-		for _, part := range heldup.Parts(due) {
-			p.tasks.Go(func() { p.renewAll(heldup.With(parent, stage.Part(err), nil), part, count) })
+		for _, part := range heldup.Split(due) {
+			p.tasks.Go(func() { p.renewAll(heldup.With(parent, stage.AfterSplit(err), nil), part, count) })
 		}
 		return
 	}

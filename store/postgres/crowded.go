@@ -26,7 +26,7 @@ func mayTakeAnyLock(st *engine.Statement) bool {
 
 // wasCrowded reports whether a request that would be parted has waited for a lock that no transaction keeps.
 func (e *Engine) wasCrowded(c *conn, stage heldup.Stage, f *failure) bool {
-	hasShortLimit := stage.State != heldup.Direct && !stage.Waits()
+	hasShortLimit := stage.State != heldup.Unmanaged && !stage.IsBlocked()
 	if !f.unknownLock || !hasShortLimit {
 		return false
 	}

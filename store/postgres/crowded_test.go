@@ -36,7 +36,7 @@ func TestABatchGoesAgainWholeUnlessATransactionIsInItsWay(t *testing.T) {
 		"batch":           {state: heldup.First, stmt: crowded(1), tries: 2, limit: 400, applied: true},
 		"part":            {state: heldup.Suspect, stmt: crowded(3), tries: 4, limit: 1600, applied: true},
 		"without an end":  {state: heldup.First, stmt: crowded(9), tries: 4, limit: 1600},
-		"no batch":        {state: heldup.Direct, stmt: crowded(9), tries: 1},
+		"no batch":        {state: heldup.Unmanaged, stmt: crowded(9), tries: 1},
 		"waits alone":     {state: heldup.Locked, stmt: crowded(9), tries: 1},
 		"the application": {state: heldup.Suspect, stmt: application, tries: 1},
 		"a row":           {state: heldup.Suspect, stmt: update, tries: 1},

@@ -26,7 +26,7 @@ import (
 type Engine struct {
 	opts       *options
 	pool       *pool
-	lanes      *lanes
+	quotas     *quotas
 	texts      texts
 	idleLimit  time.Duration // of an interactive transaction: see pulse.go
 	pacer      topic.Pacer
@@ -83,7 +83,7 @@ func Open(ctx context.Context, target string, opts ...Option) (*Engine, error) {
 
 // connectEngine returns an engine that has its first connection.
 func connectEngine(ctx context.Context, o *options, servers []*server) (*Engine, error) {
-	e := &Engine{opts: o, lanes: newLanes(o.maxConns), idleLimit: defaultIdleLimit}
+	e := &Engine{opts: o, quotas: newQuotas(o.maxConns), idleLimit: defaultIdleLimit}
 	e.unprepared.Store(o.unprepared)
 	e.pool = newPool(e, servers)
 	if o.unprepared {
@@ -187,8 +187,8 @@ const (
 	// keeping calls keep the connection if they succeed, and stay users of the
 	// pool.
 	keeping
-	// aside calls are bounded by a lane, and leave the share's turns to others.
-	aside
+	// hasQuota calls are bounded by a lane, and leave the share's turns to others.
+	hasQuota
 	// single calls pass the lane of that name. They do so for each attempt, so that they all wait at the
 	// same time for a server that is not there.
 	single
@@ -274,13 +274,13 @@ func (e *Engine) sleep(ctx context.Context, d time.Duration) bool {
 // attempt runs body on a connection, once.
 func (e *Engine) attempt(ctx context.Context, m mode, body func(*conn) *failure) *failure {
 	if m&single != 0 {
-		if f := e.enter(ctx, &e.lanes.singles, 0); f != nil {
+		if f := e.enter(ctx, &e.quotas.singles, 0); f != nil {
 			return f
 		}
-		defer e.lanes.singles.leave()
+		defer e.quotas.singles.leave()
 	}
 	sharing := e.sharing()
-	if sharing && m&aside == 0 {
+	if sharing && m&hasQuota == 0 {
 		defer e.pool.share.enter(ctx)() // so an interactive transaction holds a turn only to begin
 		if ctx.Err() != nil {
 			return ended(ctx)

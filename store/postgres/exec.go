@@ -50,14 +50,14 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	given := len(stmts)
 	stmts = e.narrow(ctx, stmts)
 	stage, _ := heldup.Of(ctx)
-	if !stage.Waits() && slices.ContainsFunc(stmts, beginsOwnTransaction) {
-		stage.State = heldup.Own
+	if !stage.IsBlocked() && slices.ContainsFunc(stmts, beginsOwnTransaction) {
+		stage.State = heldup.OwnTransaction
 	}
 	if stage.State == heldup.Refused {
-		if err := e.lanes.refused.Enter(ctx, stage.Group); err != nil {
+		if err := e.quotas.refused.Enter(ctx, stage.Group); err != nil {
 			return nil, err
 		}
-		defer e.lanes.refused.Leave()
+		defer e.quotas.refused.Leave()
 	}
 	in, allowed, f := e.admit(ctx, stage)
 	if f != nil {
@@ -77,7 +77,7 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 		if f := e.learnIdentity(ctx, c); f != nil {
 			return f
 		}
-		allowed = e.lanes.now(allowed)
+		allowed = e.quotas.currentAllowance(allowed)
 		limited := allowed
 		mustNotWait := allowed == firstTry || stage.Divisible
 		if mustNotWait && e.pool.servers[0].local["lock_timeout"] != "" {
@@ -98,7 +98,7 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 		tries++
 		isDeadlock := f.code == "40P01"
 		keepsLosing := f.again == contended && tries > 2
-		if stage.State != heldup.Direct && (isDeadlock || keepsLosing) {
+		if stage.State != heldup.Unmanaged && (isDeadlock || keepsLosing) {
 			f.reason = engine.ErrLocked
 		}
 		if errors.Is(f.reason, engine.ErrLocked) {
@@ -106,7 +106,7 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 		}
 		hasTimedOut := f.reason == engine.ErrInterrupted && ctx.Err() == nil
 		if allowed == firstTry && (f.reason == engine.ErrLocked || hasTimedOut) {
-			e.lanes.metAt.Store(new(time.Now())) // before the next call gets the connection
+			e.quotas.lastHeldUp.Store(new(time.Now())) // before the next call gets the connection
 		}
 		return f
 	})
@@ -128,14 +128,14 @@ func (e *Engine) runLimited(c *conn, stmts []engine.Statement, a allowance, stag
 	several := slices.ContainsFunc(stmts, beginsNextCommit)
 	run := func(l limits) ([]engine.Result, *failure) {
 		if isOwn {
-			return e.runOwn(c, stmts, a, l, mayReset)
+			return e.runOwnTransaction(c, stmts, a, l, mayReset)
 		}
 		iso, f := e.newIsolation(c, l, several, mayReset)
 		if f != nil {
 			return nil, f
 		}
 		if !iso.separatesCommits() {
-			e.lanes.saidAlone.Do(func() { e.warnOfUnsharedSteps(iso) })
+			e.quotas.unbatchedWarning.Do(func() { e.warnOfUnsharedSteps(iso) })
 			if several {
 				return nil, &failure{outcome: engine.NotApplied, err: appsql.ErrUnshared}
 			}

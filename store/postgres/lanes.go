@@ -30,37 +30,37 @@ import (
 // The server enforces the limits, by lock_timeout and statement_timeout. Cancelling from the client would cost a
 // connection each time, and could leave the outcome unknown.
 
-// lanes bound the connections of calls that may wait for long, so that any number of them leave
+// quotas bound the connections of calls that may wait for long, so that any number of them leave
 // the rest of the pool to the others.
-type lanes struct {
-	sorting lane // requests that find out which writes wait
-	polling lane // writes that look whether their lock is free
-	long    lane // writes that wait on the server, or take long
-	txs     lane // interactive transactions
-	alone   lane // commits that would share a batch if they could
-	own     lane // commits that have asked for a real transaction, until they are held up
+type quotas struct {
+	searching       quota // requests that find out which writes wait
+	polling         quota // writes that look whether their lock is free
+	long            quota // writes that wait on the server, or take long
+	txs             quota // interactive transactions
+	unbatched       quota // commits that would share a batch if they could
+	ownTransactions quota // commits that have asked for a real transaction, until they are held up
 	// singles are the writes of single callers. They may use the whole pool, but the rest of them
 	// queue here, so that batches and reads get the next connection that is free.
-	singles lane
+	singles quota
 
 	refused *heldup.RefusalLimit
 
-	metAt atomic.Pointer[time.Time] // when a first try last used up its whole allowance
+	lastHeldUp atomic.Pointer[time.Time] // when a first try last used up its whole allowance
 
-	saidAlone sync.Once // for the warning that commits share no batch
+	unbatchedWarning sync.Once // for the warning that commits share no batch
 }
 
-func newLanes(maxConns int) *lanes {
-	return &lanes{
-		sorting: lane{free: max(1, maxConns/8), mode: aside},
-		polling: lane{free: 1, mode: aside},
-		long:    lane{free: max(1, maxConns/4), mode: aside},
-		txs:     lane{free: maxConns - maxConns/4},
+func newQuotas(maxConns int) *quotas {
+	return &quotas{
+		searching: quota{free: max(1, maxConns/8), mode: hasQuota},
+		polling:   quota{free: 1, mode: hasQuota},
+		long:      quota{free: max(1, maxConns/4), mode: hasQuota},
+		txs:       quota{free: maxConns - maxConns/4},
 		// These two are in use all the time, so they take turns in the share, which follows the room on the server.
-		alone: lane{free: max(1, min(4, maxConns/4))},
-		own:   lane{free: max(1, maxConns/2)},
+		unbatched:       quota{free: max(1, min(4, maxConns/4))},
+		ownTransactions: quota{free: max(1, maxConns/2)},
 
-		singles: lane{free: maxConns},
+		singles: quota{free: maxConns},
 		refused: heldup.NewRefusalLimit(maxConns),
 	}
 }
@@ -74,41 +74,41 @@ type allowance struct {
 var (
 	firstTry = allowance{application: 300 * time.Millisecond}
 	// Writes that wait tend to come in numbers. So after one, first tries get less for waryTime.
-	wary    = allowance{lock: 10 * time.Millisecond, application: 100 * time.Millisecond}
-	sorting = allowance{lock: time.Millisecond, application: 100 * time.Millisecond}
-	polling = allowance{lock: 10 * time.Millisecond, application: 100 * time.Millisecond}
+	shortFirstTry = allowance{lock: 10 * time.Millisecond, application: 100 * time.Millisecond}
+	searching     = allowance{lock: time.Millisecond, application: 100 * time.Millisecond}
+	polling       = allowance{lock: 10 * time.Millisecond, application: 100 * time.Millisecond}
 )
 
-const waryTime = time.Second
+const shortFirstTryPeriod = time.Second
 
 func millis(d time.Duration) string { return strconv.FormatInt(d.Milliseconds(), 10) }
 
 // admit waits until a request may run. Unless it fails, it returns the lane that the caller has to leave, if any.
-func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*lane, allowance, *failure) {
-	l := e.lanes
-	var in *lane
+func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*quota, allowance, *failure) {
+	q := e.quotas
+	var in *quota
 	var a allowance
 	switch s.State {
-	case heldup.Direct:
+	case heldup.Unmanaged:
 		return nil, allowance{}, nil
 	case heldup.First, heldup.Refused:
 		return nil, firstTry, nil
-	case heldup.Alone:
-		return &l.alone, firstTry, e.awaitTurn(ctx, &l.alone)
-	case heldup.Own:
-		queueing, cancel := heldup.Queueing(ctx)
+	case heldup.Unbatched:
+		return &q.unbatched, firstTry, e.awaitTurn(ctx, &q.unbatched)
+	case heldup.OwnTransaction:
+		queueing, cancel := heldup.WithQueueTimeout(ctx)
 		defer cancel()
-		return &l.own, firstTry, e.awaitTurn(queueing, &l.own)
+		return &q.ownTransactions, firstTry, e.awaitTurn(queueing, &q.ownTransactions)
 	case heldup.Suspect:
-		in, a = &l.sorting, sorting
+		in, a = &q.searching, searching
 	case heldup.Slow:
-		in = &l.long
+		in = &q.long
 	case heldup.Locked:
 		// Only who waits on the server has a place in the queue of a row that is always in demand.
-		if l.long.tryEnter() {
-			return &l.long, allowance{}, nil
+		if q.long.tryEnter() {
+			return &q.long, allowance{}, nil
 		}
-		in, a = &l.polling, polling
+		in, a = &q.polling, polling
 	}
 	if f := e.enter(ctx, in, s.Tries); f != nil {
 		return nil, a, f
@@ -117,55 +117,55 @@ func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*lane, allowance, *
 }
 
 // awaitTurn enters a lane in order. If the time runs out, the failure tells that the same request may succeed later.
-func (e *Engine) awaitTurn(ctx context.Context, l *lane) *failure {
-	f := e.enter(ctx, l, 0)
+func (e *Engine) awaitTurn(ctx context.Context, q *quota) *failure {
+	f := e.enter(ctx, q, 0)
 	if f != nil && f.reason == nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		f.reason, f.err = engine.ErrUnavailable, fmt.Errorf("%w: %w", heldup.ErrNoTurn, f.err)
 	}
 	return f
 }
 
-// now returns the allowance of a request that has got its connection, which may have taken a while.
-func (l *lanes) now(a allowance) allowance {
-	if at := l.metAt.Load(); a == firstTry && at != nil && time.Since(*at) < waryTime {
-		return wary
+// currentAllowance returns the allowance of a request that has got its connection, which may have taken a while.
+func (q *quotas) currentAllowance(a allowance) allowance {
+	if at := q.lastHeldUp.Load(); a == firstTry && at != nil && time.Since(*at) < shortFirstTryPeriod {
+		return shortFirstTry
 	}
 	return a
 }
 
-// ranks is how many numbers of tries a lane tells apart.
-const ranks = 12
+// priorityLevels is how many numbers of tries a lane tells apart.
+const priorityLevels = 12
 
-// lane lets a number of calls in: those with the fewest tries first, and otherwise in order.
-type lane struct {
+// quota lets a number of calls in: those with the fewest tries first, and otherwise in order.
+type quota struct {
 	mode mode // what it adds to that of its calls
 
 	mu     sync.Mutex
 	free   int
-	queues [ranks]list.List // of chan struct{}, closed to let a call in
+	queues [priorityLevels]list.List // of chan struct{}, closed to let a call in
 }
 
-func (l *lane) tryEnter() bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.free == 0 {
+func (q *quota) tryEnter() bool {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if q.free == 0 {
 		return false
 	}
-	l.free--
+	q.free--
 	return true
 }
 
 // enter waits for a place in a lane, until ctx or the engine ends.
-func (e *Engine) enter(ctx context.Context, l *lane, tries int) (f *failure) {
-	l.mu.Lock()
-	if l.free > 0 {
-		l.free--
-		l.mu.Unlock()
+func (e *Engine) enter(ctx context.Context, q *quota, tries int) (f *failure) {
+	q.mu.Lock()
+	if q.free > 0 {
+		q.free--
+		q.mu.Unlock()
 		return nil
 	}
-	turn, queue := make(chan struct{}), &l.queues[min(tries, ranks-1)]
+	turn, queue := make(chan struct{}), &q.queues[min(tries, priorityLevels-1)]
 	place := queue.PushBack(turn)
-	l.mu.Unlock()
+	q.mu.Unlock()
 	select {
 	case <-turn:
 		return nil
@@ -174,8 +174,8 @@ func (e *Engine) enter(ctx context.Context, l *lane, tries int) (f *failure) {
 	case <-e.pool.ending.Done():
 		f = closedFailure()
 	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
+	q.mu.Lock()
+	defer q.mu.Unlock()
 	select {
 	case <-turn:
 		return nil // the call finds out by itself that it has ended
@@ -185,14 +185,14 @@ func (e *Engine) enter(ctx context.Context, l *lane, tries int) (f *failure) {
 	}
 }
 
-func (l *lane) leave() {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for i := range l.queues {
-		if q := &l.queues[i]; q.Len() > 0 {
-			close(q.Remove(q.Front()).(chan struct{}))
+func (q *quota) leave() {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	for i := range q.queues {
+		if queue := &q.queues[i]; queue.Len() > 0 {
+			close(queue.Remove(queue.Front()).(chan struct{}))
 			return
 		}
 	}
-	l.free++
+	q.free++
 }

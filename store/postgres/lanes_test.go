@@ -65,7 +65,7 @@ func TestAnOwnTransactionWithoutATurnMayBeRepeated(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer e.Close()
-		e.lanes.own.tryEnter()
+		e.quotas.ownTransactions.tryEnter()
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
 		_, err = e.Exec(ctx, []engine.Statement{{Name: appsql.OwnName, SQL: "DELETE FROM notes"}})

@@ -22,8 +22,8 @@ func beginsOwnTransaction(st engine.Statement) bool { return st.Name == appsql.O
 // undoes the transaction if it fails. The reset of the session closes the cursor.
 const sqlCheckClockAtCommit = "DECLARE quorate_clock NO SCROLL CURSOR WITH HOLD FOR " + sqlCheckClock
 
-// runOwn runs a request with one such commit. a is for the engine's statements, and l for the application's.
-func (e *Engine) runOwn(c *conn, stmts []engine.Statement, a allowance, l limits, mayReset bool) ([]engine.Result, *failure) {
+// runOwnTransaction runs a request with one such commit. a is for the engine's statements, and l for the application's.
+func (e *Engine) runOwnTransaction(c *conn, stmts []engine.Statement, a allowance, l limits, mayReset bool) ([]engine.Result, *failure) {
 	iso := &isolation{limits: l, session: e.sessionOf(c), mayReset: mayReset}
 	first := slices.IndexFunc(stmts, beginsOwnTransaction)
 	var list framed

@@ -222,7 +222,7 @@ func (c *conn) receive(p *pgconn.Pipeline, j *job, plans []*prepared) ([]engine.
 			f.ofApplication = runsApplication(&j.stmts[i])
 			f.unknownLock = f.unknownLock && !mayTakeAnyLock(&j.stmts[i])
 			if st := &j.stmts[i]; st.Name == appsql.Name && (f.reason == engine.ErrLocked || f.reason == engine.ErrInterrupted) {
-				f.err = &heldup.Statement{SQL: st.SQL, Err: f.err}
+				f.err = &heldup.StatementError{SQL: st.SQL, Err: f.err}
 			}
 			if refused, ok := errors.AsType[*engine.StatementError](f.err); ok {
 				refused.Miscounted = isMiscounted(&j.stmts[i], err)

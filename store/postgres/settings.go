@@ -87,7 +87,7 @@ func frame(stmts []engine.Statement, a allowance, iso *isolation) framed {
 		f.add(limitLocks(nameLimit, millis(a.lock)))
 	}
 	for _, st := range stmts[:first] {
-		if st.Name == plan.TurnName && a == wary { // it is not held up if it waits for other batches
+		if st.Name == plan.ApplicationLockName && a == shortFirstTry { // it is not held up if it waits for other batches
 			f.add(limitLocks("", lockTimeout()))
 		}
 		f.stmts = append(f.stmts, st)

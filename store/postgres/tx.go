@@ -31,7 +31,7 @@ type tx struct {
 
 	// Of a transaction that was begun at a stage of package heldup, until its first Exec has ended:
 	opening *allowance
-	in      *lane // may be nil
+	quota   *quota // may be nil
 }
 
 var beginTx = engine.Statement{SQL: "BEGIN ISOLATION LEVEL READ COMMITTED"}
@@ -49,20 +49,20 @@ var beginTx = engine.Statement{SQL: "BEGIN ISOLATION LEVEL READ COMMITTED"}
 func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 	t, m := &tx{e: e}, patient|keeping
 	stage, _ := heldup.Of(ctx)
-	if f := e.enter(ctx, &e.lanes.txs, stage.Tries); f != nil {
+	if f := e.enter(ctx, &e.quotas.txs, stage.Tries); f != nil {
 		return nil, f.toError("begin")
 	}
 	in, allowed, f := e.admit(ctx, stage)
-	t.in = in
+	t.quota = in
 	if f != nil {
-		e.lanes.txs.leave()
+		e.quotas.txs.leave()
 		return nil, f.toError("begin")
 	}
-	if stage.State != heldup.Direct {
+	if stage.State != heldup.Unmanaged {
 		t.opening = &allowed
 	}
 	if in != nil {
-		m |= aside
+		m |= hasQuota
 	}
 	needsPulse := false
 	err := e.do(ctx, "begin", m, func(c *conn) *failure {
@@ -79,7 +79,7 @@ func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 	})
 	if err != nil {
 		t.opened()
-		e.lanes.txs.leave()
+		e.quotas.txs.leave()
 		return nil, err
 	}
 	t.wanted, t.abandon = context.WithCancel(context.Background())
@@ -125,7 +125,7 @@ func (t *tx) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Resul
 		}
 		list := frameInteractive(stmts)
 		if t.opening != nil {
-			*t.opening = t.e.lanes.now(*t.opening)
+			*t.opening = t.e.quotas.currentAllowance(*t.opening)
 			list = t.e.frameOpening(stmts, *t.opening)
 		}
 		setup := t.switchPlanner(enginectx.ByIndex.In(ctx))
@@ -140,7 +140,7 @@ func (t *tx) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Resul
 	})
 	isFirstTry := t.opening != nil && *t.opening == firstTry
 	if f != nil && isFirstTry && errors.Is(f.reason, engine.ErrLocked) {
-		t.e.lanes.metAt.Store(new(time.Now()))
+		t.e.quotas.lastHeldUp.Store(new(time.Now()))
 	}
 	t.opened()
 	if f != nil {
@@ -164,10 +164,10 @@ func (e *Engine) frameOpening(stmts []engine.Statement, a allowance) (f framed) 
 
 // opened ends what only holds for the first statements.
 func (t *tx) opened() {
-	if t.in != nil {
-		t.in.leave()
+	if t.quota != nil {
+		t.quota.leave()
 	}
-	t.opening, t.in = nil, nil
+	t.opening, t.quota = nil, nil
 }
 
 var askNow = engine.Statement{SQL: "SELECT (extract(epoch from clock_timestamp())*1000000)::bigint AS now"}
@@ -259,7 +259,7 @@ func (t *tx) release() {
 	t.e.mu.Unlock()
 	t.e.pool.put(c)
 	t.opened()
-	t.e.lanes.txs.leave()
+	t.e.quotas.txs.leave()
 	t.e.pool.users.Done()
 }
 

@@ -451,7 +451,7 @@ func (c *conn) failed(op string, index int, err error) *engine.Error {
 		case c.call.closing.Load():
 			return closed(op)
 		case c.call.left != nil && c.call.left.Load():
-			return &engine.Error{Op: op, Outcome: engine.NotApplied, Err: errLeft}
+			return &engine.Error{Op: op, Outcome: engine.NotApplied, Err: errCallerLeft}
 		case isBusy(err):
 			return c.e.busy(op, c.waited())
 		}

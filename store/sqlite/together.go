@@ -21,8 +21,8 @@ import (
 
 // Bounds of what shares a transaction.
 const (
-	maxTogether      = 128
-	maxTogetherBytes = maxBatchBytes
+	maxGroupWrites = 128
+	maxGroupBytes  = maxBatchBytes
 )
 
 // write is a call of Exec that waits for the writer.
@@ -34,12 +34,12 @@ type write struct {
 	woken   chan struct{} // capacity 1: the state has changed
 
 	// Guarded by writer.mu.
-	state writeState
-	left  *atomic.Bool // tells the transaction that the caller has left
-	alone bool         // it has asked for a transaction of its own, or has made one fail
+	state               writeState
+	callerLeft          *atomic.Bool // tells the transaction that the caller has left
+	needsOwnTransaction bool         // it has asked for a transaction of its own, or has made one fail
 
-	begins bool // it is a call of Begin that waits, which no later call overtakes
-	fail   *engine.Error
+	isBegin bool // it is a call of Begin that waits, which no later call overtakes
+	fail    *engine.Error
 }
 
 type writeState uint8
@@ -50,14 +50,14 @@ const (
 	settled
 )
 
-// errLeft is why a transaction is undone when one of its callers leaves.
-var errLeft = errors.New("another caller has left")
+// errCallerLeft is why a transaction is undone when one of its callers leaves.
+var errCallerLeft = errors.New("another caller has left")
 
-// writeTogether is Exec for a caller that found the writer taken.
-func (e *Engine) writeTogether(ctx context.Context, stmts []engine.Statement, results []engine.Result) *engine.Error {
+// groupCommit is Exec for a caller that found the writer taken.
+func (e *Engine) groupCommit(ctx context.Context, stmts []engine.Statement, results []engine.Result) *engine.Error {
 	w := &write{ctx: ctx, stmts: stmts, results: results, woken: make(chan struct{}, 1)}
 	for i := range stmts {
-		w.alone = w.alone || stmts[i].Name == appsql.OwnName
+		w.needsOwnTransaction = w.needsOwnTransaction || stmts[i].Name == appsql.OwnName
 		for k := range stmts[i].Args {
 			w.size += stmts[i].Args[k].Size()
 		}
@@ -112,7 +112,7 @@ func (q *writer) withdraw(w *write) bool {
 		q.remove(w)
 		return true
 	}
-	w.left.Store(true)
+	w.callerLeft.Store(true)
 	return false
 }
 
@@ -129,7 +129,7 @@ func (e *Engine) lead(w *write) {
 	group := q.gather(w, left)
 	fail, common, culprit := e.writeGroup(group, left)
 	if !common && len(group) > 1 {
-		q.putBack(group[1:], culprit)
+		q.requeue(group[1:], culprit)
 		group = group[:1]
 		fail, _, _ = e.writeGroup(group, nil)
 	}
@@ -143,16 +143,16 @@ func (q *writer) gather(w *write, left *atomic.Bool) []*write {
 	defer q.mu.Unlock()
 	q.remove(w)
 	group, size := []*write{w}, w.size
-	if w.alone {
+	if w.needsOwnTransaction {
 		return group
 	}
 	rest := q.queue[:0]
 	for i, next := range q.queue {
-		if next.begins || len(group) > maxTogether || size+next.size > maxTogetherBytes {
+		if next.isBegin || len(group) > maxGroupWrites || size+next.size > maxGroupBytes {
 			rest = append(rest, q.queue[i:]...)
 			break
 		}
-		if next.alone { // it has a turn of its own, and holds up nobody until then
+		if next.needsOwnTransaction { // it has a turn of its own, and holds up nobody until then
 			rest = append(rest, next)
 			continue
 		}
@@ -160,7 +160,7 @@ func (q *writer) gather(w *write, left *atomic.Bool) []*write {
 		case <-next.woken: // of an earlier change
 		default:
 		}
-		next.state, next.left = running, left
+		next.state, next.callerLeft = running, left
 		size += next.size
 		group = append(group, next)
 	}
@@ -179,13 +179,13 @@ func (q *writer) settle(group []*write, fail *engine.Error) {
 	}
 }
 
-// putBack lets writes that were running wait again: the culprit for a transaction of its own,
+// requeue lets writes that were running wait again: the culprit for a transaction of its own,
 // and so all of them if it is not known.
-func (q *writer) putBack(group []*write, culprit *write) {
+func (q *writer) requeue(group []*write, culprit *write) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	for _, w := range group {
-		w.state, w.alone = queued, culprit == nil || culprit == w || w.ctx.Err() != nil
+		w.state, w.needsOwnTransaction = queued, culprit == nil || culprit == w || w.ctx.Err() != nil
 		w.woken <- struct{}{}
 	}
 	q.queue = slices.Insert(q.queue, 0, group...)

@@ -51,7 +51,7 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 		fail = e.write(ctx, "exec", func(c *conn) (int, error) { return c.runAll(stmts, results) })
 		<-e.writer.slot
 	default:
-		fail = e.writeTogether(ctx, stmts, results)
+		fail = e.groupCommit(ctx, stmts, results)
 	}
 	if fail != nil {
 		e.fullness.Note(fail)
@@ -97,7 +97,7 @@ func (e *Engine) acquireWriter(ctx context.Context, op string) error {
 	if e.opts.readOnly {
 		return readOnly(op)
 	}
-	turn := &write{begins: true}
+	turn := &write{isBegin: true}
 	e.writer.enqueue(turn)
 	defer e.writer.withdraw(turn)
 	return e.acquire(ctx, op, e.writer.slot)

@@ -107,8 +107,8 @@ func (s *Store) Append(ctx context.Context, ref Ref, entries ...Entry) ([]Envelo
 func (s *Store) Apply(ctx context.Context, appends []*Append, report func(i int, err error)) {
 	ctx, cancel := context.WithTimeoutCause(ctx, s.timeout, failure.ErrTimeout)
 	defer cancel()
-	a := applying{s: s, ctx: ctx, all: appends, report: report, holds: make(map[Ref]*holdWatch)}
-	a.stage, a.taker = heldup.Of(ctx)
+	a := applier{s: s, ctx: ctx, all: appends, report: report, holds: make(map[Ref]*holdWatch)}
+	a.stage, a.handoff = heldup.Of(ctx)
 	a.stage.State = max(a.stage.State, heldup.First)
 	index := make([]int, 0, len(appends))
 	for i, ap := range appends {
@@ -118,5 +118,5 @@ func (s *Store) Apply(ctx context.Context, appends []*Append, report func(i int,
 		}
 		index = append(index, i)
 	}
-	a.finish(index)
+	a.applyAll(index)
 }

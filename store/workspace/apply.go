@@ -87,18 +87,18 @@ func insertText(rows int) string {
 	return b.String()
 }
 
-// applying is one call of Apply.
-type applying struct {
+// applier is one call of Apply.
+type applier struct {
 	s      *Store
 	ctx    context.Context
 	all    []*Append
 	report func(i int, err error)
 	holds  map[Ref]*holdWatch
 
-	stage heldup.Stage
-	taker heldup.Taker // nil if this call sends all parts itself
-	held  []int        // held up, or behind those that are: see aside.go
-	cause error        // of that
+	stage       heldup.Stage
+	handoff     heldup.Handoff // nil if this call sends all parts itself
+	deferred    []int          // held up, or behind those that are: see aside.go
+	deferReason error          // of that
 }
 
 // group is appends to one workspace that move the end of its log together.
@@ -142,7 +142,7 @@ func (g *group) join(at int, ap *Append) bool {
 
 // groups puts appends together by workspace. Those that do not fit into the group of their
 // workspace are left for another request.
-func (a *applying) groups(index []int) (groups []*group, left []int) {
+func (a *applier) groups(index []int) (groups []*group, left []int) {
 	of := make(map[Ref]*group, 8)
 	for _, at := range index {
 		ref := a.all[at].ref
@@ -161,7 +161,7 @@ func (a *applying) groups(index []int) (groups []*group, left []int) {
 }
 
 // batch builds the transaction for groups.
-func (a *applying) batch(groups []*group) []engine.Statement {
+func (a *applier) batch(groups []*group) []engine.Statement {
 	// Rows are locked in one order, so that batches cannot deadlock.
 	slices.SortFunc(groups, func(g, h *group) int { return g.ref.compare(h.ref) })
 	stmts := make([]engine.Statement, 0, 4*len(groups))
@@ -193,10 +193,10 @@ func (a *applying) batch(groups []*group) []engine.Statement {
 }
 
 // run applies the appends at the given positions and reports those that are not held up.
-func (a *applying) run(index []int) {
+func (a *applier) run(index []int) {
 	for len(index) > 0 {
-		if len(a.held) > 0 { // they must not overtake those
-			a.held = append(a.held, index...)
+		if len(a.deferred) > 0 { // they must not overtake those
+			a.deferred = append(a.deferred, index...)
 			return
 		}
 		groups, left := a.groups(index)
@@ -206,7 +206,7 @@ func (a *applying) run(index []int) {
 }
 
 // send applies groups in one transaction. It returns the appends that must go again.
-func (a *applying) send(groups []*group) (again []int) {
+func (a *applier) send(groups []*group) (again []int) {
 	var index []int
 	uncertain := false
 	for _, g := range groups {
@@ -231,7 +231,7 @@ func (a *applying) send(groups []*group) (again []int) {
 		case err == nil:
 			return a.settle(groups, results)
 		case heldUp && (len(groups) > 1 || errors.Is(err, engine.ErrLocked)):
-			a.held, a.cause = index, err
+			a.deferred, a.deferReason = index, err
 			return nil
 		case definite && len(index) > 1 && failure.Splittable(err):
 			a.run(index[:len(index)/2])
@@ -262,7 +262,7 @@ func (a *applying) send(groups []*group) (again []int) {
 }
 
 // settle reports the groups that moved the end of their log, and looks into the others.
-func (a *applying) settle(groups []*group, results []engine.Result) (again []int) {
+func (a *applier) settle(groups []*group, results []engine.Result) (again []int) {
 	var open []*group
 	for _, g := range groups {
 		r := rows{res: &results[g.move]}
@@ -286,14 +286,14 @@ func (a *applying) settle(groups []*group, results []engine.Result) (again []int
 }
 
 // applied reports an append whose last event is at head.
-func (a *applying) applied(at int, head, ts int64) {
+func (a *applier) applied(at int, head, ts int64) {
 	a.all[at].head, a.all[at].ts = head, ts
 	a.report(at, nil)
 }
 
 // judge finds out why groups did not land: an earlier copy of the request did, an id is in
 // the log, or a transaction holds appends back. It returns the appends that must go again.
-func (a *applying) judge(groups []*group) (again []int) {
+func (a *applier) judge(groups []*group) (again []int) {
 	var stmts []engine.Statement
 	for _, g := range groups {
 		stmts = append(stmts, engine.Statement{SQL: sqlRow, Args: args(g.ref)})
@@ -342,7 +342,7 @@ func (a *applying) judge(groups []*group) (again []int) {
 
 // verdict reports an append by what the log holds of its ids. It returns false if the log
 // holds none of them.
-func (a *applying) verdict(at int, found []stored) bool {
+func (a *applier) verdict(at int, found []stored) bool {
 	ap := a.all[at]
 	last := ap.records[len(ap.records)-1].entry.ID
 	for _, e := range found {
@@ -361,7 +361,7 @@ func (a *applying) verdict(at int, found []stored) bool {
 	return false
 }
 
-func (a *applying) unknown(index []int, err error) {
+func (a *applier) unknown(index []int, err error) {
 	for _, at := range index {
 		a.report(at, &UnknownError{Ref: a.all[at].ref, Err: failure.WithEnd(a.ctx, err)})
 	}

@@ -13,34 +13,34 @@ type part struct {
 	stage heldup.Stage
 }
 
-// finish applies appends, and then the parts of what was held up, unless the taker sends those.
-func (a *applying) finish(index []int) {
+// applyAll applies appends, and then the parts of what was held up, unless the taker sends those.
+func (a *applier) applyAll(index []int) {
 	var later []part
 	for {
 		a.run(index)
-		for _, p := range a.parts() {
-			if a.taker == nil {
+		for _, p := range a.splitDeferred() {
+			if a.handoff == nil {
 				later = append(later, p)
-			} else if !a.taker(p.index, p.stage) {
-				a.giveUp(p.index)
+			} else if !a.handoff(p.index, p.stage) {
+				a.failDeferred(p.index)
 			}
 		}
 		if len(later) == 0 {
 			return
 		}
-		index, a.stage, a.held, later = later[0].index, later[0].stage, nil, later[1:]
+		index, a.stage, a.deferred, later = later[0].index, later[0].stage, nil, later[1:]
 	}
 }
 
-// parts divides what was held up. The appends to one workspace stay together, in order.
-func (a *applying) parts() (parts []part) {
-	if len(a.held) == 0 {
+// splitDeferred divides what was held up. The appends to one workspace stay together, in order.
+func (a *applier) splitDeferred() (parts []part) {
+	if len(a.deferred) == 0 {
 		return nil
 	}
-	slices.Sort(a.held)
+	slices.Sort(a.deferred)
 	var refs []Ref
 	of := make(map[Ref][]int)
-	for _, at := range a.held {
+	for _, at := range a.deferred {
 		ref := a.all[at].ref
 		if of[ref] == nil {
 			refs = append(refs, ref)
@@ -48,10 +48,10 @@ func (a *applying) parts() (parts []part) {
 		of[ref] = append(of[ref], at)
 	}
 	if len(refs) == 1 {
-		return []part{{a.held, a.stage.Again(a.cause)}}
+		return []part{{a.deferred, a.stage.AfterIsolation(a.deferReason)}}
 	}
-	for _, refs := range heldup.Parts(refs) {
-		p := part{stage: a.stage.Part(a.cause)}
+	for _, refs := range heldup.Split(refs) {
+		p := part{stage: a.stage.AfterSplit(a.deferReason)}
 		for _, ref := range refs {
 			p.index = append(p.index, of[ref]...)
 		}
@@ -60,13 +60,13 @@ func (a *applying) parts() (parts []part) {
 	return parts
 }
 
-// giveUp reports appends that are held up.
-func (a *applying) giveUp(index []int) {
+// failDeferred reports appends that are held up.
+func (a *applier) failDeferred(index []int) {
 	for _, at := range index {
 		if a.all[at].uncertain {
-			a.unknown([]int{at}, a.cause)
+			a.unknown([]int{at}, a.deferReason)
 		} else {
-			a.report(at, fmt.Errorf("append to workspace %v: %w", a.all[at].ref, a.cause))
+			a.report(at, fmt.Errorf("append to workspace %v: %w", a.all[at].ref, a.deferReason))
 		}
 	}
 }

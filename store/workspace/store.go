@@ -178,7 +178,7 @@ func (s *Store) write(ctx context.Context, what string, ref Ref, stmt engine.Sta
 		case engine.OutcomeOf(err) == engine.Applied:
 			return nil
 		case errors.Is(err, engine.ErrLocked) && ctx.Err() == nil:
-			stage = stage.Again(err)
+			stage = stage.AfterIsolation(err)
 			continue // a transaction holds the workspace; waiting for it was the pause
 		case definite && !uncertain:
 			return fmt.Errorf("%s of workspace %v: %w", what, ref, err)

@@ -140,7 +140,7 @@ func (s *Store) lock(ctx context.Context, ref Ref) (engine.Tx, []engine.Result, 
 		if !errors.Is(err, engine.ErrLocked) {
 			return nil, nil, err
 		}
-		stage = stage.Again(err)
+		stage = stage.AfterIsolation(err)
 	}
 }
 

@@ -18,15 +18,15 @@ type field struct {
 
 	// These are set once the function has to wait. A replay needs none of them.
 	isWatched bool
-	lanes     []*lane
+	groups    []*operationGroup
 	ended     []*operation // in the order of their ends
 	seen      int          // how many of the journal's ends it has looked at
 	offered   []*operation // what choices has returned, or nil if that is out of date
 }
 
-// lane is open operations that are alike to a wait. The first stands for all, since it is the next timer to be due or
+// operationGroup is open operations that are alike to a wait. The first stands for all, since it is the next timer to be due or
 // the next receive to get a message, and since the journal tells when a step, child or call ends.
-type lane struct{ open []*operation }
+type operationGroup struct{ open []*operation }
 
 func newField(r *Run, operations []*operation) *field {
 	f := &field{run: r, operations: operations, indexes: make(map[*runlog.Entry][]int, len(operations))}
@@ -56,7 +56,7 @@ func (f *field) watch() {
 		kind    runlog.Kind
 		message string
 	}
-	lanes := make(map[likeness]*lane)
+	groups := make(map[likeness]*operationGroup)
 	for i, o := range f.operations {
 		isFirstMention := f.has(o.Entry) && f.indexes[o.Entry][0] == i
 		if !isFirstMention || o.isDetached {
@@ -68,14 +68,14 @@ func (f *field) watch() {
 			continue
 		}
 		like := likeness{o.Kind, o.message}
-		if lanes[like] == nil {
-			lanes[like] = new(lane)
-			f.lanes = append(f.lanes, lanes[like])
+		if groups[like] == nil {
+			groups[like] = new(operationGroup)
+			f.groups = append(f.groups, groups[like])
 		}
-		lanes[like].open = append(lanes[like].open, o)
+		groups[like].open = append(groups[like].open, o)
 	}
 	slices.SortStableFunc(f.ended, f.compareEnds)
-	if timers := lanes[likeness{kind: runlog.Sleep}]; timers != nil {
+	if timers := groups[likeness{kind: runlog.Sleep}]; timers != nil {
 		slices.SortStableFunc(timers.open, func(a, b *operation) int { return cmp.Compare(a.Due, b.Due) })
 	}
 }
@@ -107,9 +107,9 @@ func (f *field) choices() []*operation {
 			f.offered = append(f.offered, last)
 		}
 	}
-	for _, l := range f.lanes {
+	for _, g := range f.groups {
 		// With one more than the header lists, awaitedChildren sees whether there are too many.
-		f.offered = append(f.offered, l.front(mostAwaited+1)...)
+		f.offered = append(f.offered, g.front(mostAwaited+1)...)
 	}
 	return f.offered
 }
@@ -131,15 +131,15 @@ func (f *field) noteEnds() {
 }
 
 // front returns the first n that are still open, and drops those between them that have ended.
-func (l *lane) front(n int) []*operation {
+func (g *operationGroup) front(n int) []*operation {
 	var front []*operation
 	passed := 0
-	for ; passed < len(l.open) && len(front) < n; passed++ {
-		if o := l.open[passed]; o.Open() {
+	for ; passed < len(g.open) && len(front) < n; passed++ {
+		if o := g.open[passed]; o.Open() {
 			front = append(front, o)
 		}
 	}
-	l.open = l.open[passed-len(front):]
-	copy(l.open, front)
+	g.open = g.open[passed-len(front):]
+	copy(g.open, front)
 	return front
 }

@@ -26,14 +26,14 @@ type State uint8
 
 // The states.
 const (
-	Direct  State = iota // the request is not sent by this package's rules
-	First                // nothing speaks against them
-	Suspect              // they were in a request that was held up
-	Locked               // they wait for another transaction
-	Slow                 // they take long
-	Alone                // it is one commit, whose statements can share a transaction with no others
-	Own                  // it is one commit that has asked for a real transaction
-	Refused              // they were in a request that the database has refused
+	Unmanaged      State = iota // the request is not sent by this package's rules
+	First                       // nothing speaks against them
+	Suspect                     // they were in a request that was held up
+	Locked                      // they wait for another transaction
+	Slow                        // they take long
+	Unbatched                   // it is one commit, whose statements can share a transaction with no others
+	OwnTransaction              // it is one commit that has asked for a real transaction
+	Refused                     // they were in a request that the database has refused
 )
 
 // Stage is the state of a request, and how it got there.
@@ -49,9 +49,9 @@ type Stage struct {
 	// Divisible marks a [Direct] request that its sender divides if it is held up. It waits only briefly for a lock,
 	// even if the user has configured a longer wait.
 	Divisible bool
-	// Patient tells that the writes wait however many others do. Their caller would have to send them
+	// MustWait tells that the writes wait however many others do. Their caller would have to send them
 	// again, and could not keep their order.
-	Patient bool
+	MustWait bool
 	// Serial tells that the user has asked for one request at a time. If the database refuses the request, its parts stay
 	// in their flight.
 	Serial bool
@@ -59,11 +59,11 @@ type Stage struct {
 	Group string
 }
 
-// Part returns the stage of a part of a request that has failed with err.
-func (s Stage) Part(err error) Stage { return s.next(Suspect, err) }
+// AfterSplit returns the stage of a part of a request that has failed with err.
+func (s Stage) AfterSplit(err error) Stage { return s.next(Suspect, err) }
 
-// Again returns the stage of a request that was held up by err and cannot be parted.
-func (s Stage) Again(err error) Stage {
+// AfterIsolation returns the stage of a request that was held up by err and cannot be parted.
+func (s Stage) AfterIsolation(err error) Stage {
 	if errors.Is(err, engine.ErrLocked) {
 		return s.next(Locked, err)
 	}
@@ -74,13 +74,13 @@ func (s Stage) next(state State, err error) Stage {
 	return Stage{State: state, Tries: s.Tries + 1, Cause: err, Batch: s.Batch}
 }
 
-// Waits reports whether the writes of the request are themselves what is held up.
-func (s Stage) Waits() bool { return s.State == Locked || s.State == Slow }
+// IsBlocked reports whether the writes of the request are themselves what is held up.
+func (s Stage) IsBlocked() bool { return s.State == Locked || s.State == Slow }
 
 // Pause returns how long to wait before the request is sent. It is short, since the engine limits
 // how many such requests run.
 func (s Stage) Pause() time.Duration {
-	if !s.Waits() {
+	if !s.IsBlocked() {
 		return 0
 	}
 	half := 2 * time.Millisecond << min(s.Tries, 5)
@@ -90,9 +90,9 @@ func (s Stage) Pause() time.Duration {
 // ErrNoTurn is the cause of a request that has waited in vain behind others that have a transaction each.
 var ErrNoTurn = errors.New("the transactions of other steps have taken all turns")
 
-// Queueing returns the context in which an [Own] request waits for its turn. That may take half of its time. In a
+// WithQueueTimeout returns the context in which an [Own] request waits for its turn. That may take half of its time. In a
 // queue that is too long, each would otherwise begin just before its deadline, and none would get to its end.
-func Queueing(ctx context.Context) (context.Context, context.CancelFunc) {
+func WithQueueTimeout(ctx context.Context) (context.Context, context.CancelFunc) {
 	deadline, isLimited := ctx.Deadline()
 	if !isLimited {
 		return ctx, func() {}
@@ -100,48 +100,48 @@ func Queueing(ctx context.Context) (context.Context, context.CancelFunc) {
 	return context.WithTimeout(ctx, time.Until(deadline)/2)
 }
 
-// ways is into how many parts a request falls. With halves, it would take two requests for each
+// maxParts is into how many parts a request falls. With halves, it would take two requests for each
 // write if all of them wait.
-const ways = 16
+const maxParts = 16
 
-// Parts cuts a list into parts, in order.
-func Parts[T any](list []T) [][]T {
+// Split cuts a list into parts, in order.
+func Split[T any](list []T) [][]T {
 	return slices.Collect(slices.Chunk(list, PartSize(len(list))))
 }
 
 // PartSize returns the length of the [Parts] of a list of n items.
-func PartSize(n int) int { return max(1, (n+ways-1)/ways) }
+func PartSize(n int) int { return max(1, (n+maxParts-1)/maxParts) }
 
-// Statement is the error of the application's statement at which a request was held up.
-type Statement struct {
+// StatementError is the error of the application's statement at which a request was held up.
+type StatementError struct {
 	SQL string
 	Err error
 }
 
-func (s *Statement) Error() string { return s.Err.Error() }
-func (s *Statement) Unwrap() error { return s.Err }
+func (s *StatementError) Error() string { return s.Err.Error() }
+func (s *StatementError) Unwrap() error { return s.Err }
 
-// Taker takes over writes of a call, named by their positions, and sends them again at a stage
+// Handoff takes over writes of a call, named by their positions, and sends them again at a stage
 // without holding the call up. It returns false if it has no room for them.
-type Taker func(at []int, next Stage) bool
+type Handoff func(at []int, next Stage) bool
 
 type (
 	key     struct{}
 	request struct {
-		stage Stage
-		taker Taker
+		stage   Stage
+		handoff Handoff
 	}
 )
 
 // With returns the context of a request at a stage. The taker may be nil.
-func With(ctx context.Context, s Stage, t Taker) context.Context {
+func With(ctx context.Context, s Stage, t Handoff) context.Context {
 	return context.WithValue(ctx, key{}, &request{s, t})
 }
 
 // Of returns what [With] was given, or zero values.
-func Of(ctx context.Context) (Stage, Taker) {
+func Of(ctx context.Context) (Stage, Handoff) {
 	if r, ok := ctx.Value(key{}).(*request); ok {
-		return r.stage, r.taker
+		return r.stage, r.handoff
 	}
 	return Stage{}, nil
 }

@@ -24,34 +24,34 @@ func (s Stage) AfterRefusal(group string) Stage {
 // Groups take turns, so a thousand failing writes of one kind hardly delay the writes of another kind. Within a group,
 // requests keep their order of arrival. A fixed priority would let some of them starve.
 type RefusalLimit struct {
-	groups turns.Queues[string] // lets only the first request of each group wait for a place
-	places chan struct{}
+	groups    turns.Queues[string] // lets only the first request of each group wait for a place
+	semaphore chan struct{}
 }
 
 // NewRefusalLimit returns the limit for a pool of the given size.
 func NewRefusalLimit(maxConns int) *RefusalLimit {
-	return &RefusalLimit{places: make(chan struct{}, max(1, maxConns-maxConns/8))}
+	return &RefusalLimit{semaphore: make(chan struct{}, max(1, maxConns-maxConns/8))}
 }
 
 // Enter waits until a request of the group may be sent, or until ctx ends. Unless it fails, Leave must follow.
 func (l *RefusalLimit) Enter(ctx context.Context, group string) error {
 	next, err := l.groups.Enter(ctx, group)
 	if err != nil {
-		return noPlace(ctx)
+		return queueError(ctx)
 	}
 	defer next()
 	select {
-	case l.places <- struct{}{}:
+	case l.semaphore <- struct{}{}:
 		return nil
 	case <-ctx.Done():
-		return noPlace(ctx)
+		return queueError(ctx)
 	}
 }
 
-func noPlace(ctx context.Context) error {
+func queueError(ctx context.Context) error {
 	cause := fmt.Errorf("waiting behind other writes of refused batches: %w", retry.Ended(ctx))
 	return &engine.Error{Op: "exec", Outcome: engine.NotApplied, Reason: engine.ErrUnavailable, Err: cause}
 }
 
 // Leave frees the place that Enter has taken.
-func (l *RefusalLimit) Leave() { <-l.places }
+func (l *RefusalLimit) Leave() { <-l.semaphore }

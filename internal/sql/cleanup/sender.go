@@ -61,7 +61,7 @@ func (c *Chores) next() (chore plan.Chore, ok bool) {
 }
 
 func (c *Chores) do(ctx context.Context, db DB, chore plan.Chore) error {
-	if traits := db.Engine.Traits(); plan.LeavesTokens(&traits) {
+	if traits := db.Engine.Traits(); plan.NeedsSendTokens(&traits) {
 		for _, own := range chore.Forget {
 			from, to := tokens(own)
 			if _, _, err := requests.sweep(ctx, db, from, to, math.MaxInt); err != nil {

@@ -26,20 +26,20 @@ const (
 
 // Both have one row, whatever the batch.
 var (
-	aheadTogether = NewText(aheadName, `{(?,?,?)}`).alone(`INSERT INTO quorate_lost(id) SELECT NULL` + waitingSQLite)
-	aheadApart    = NewText(aheadName, `{(?,?,?)}`).alone(`INSERT INTO quorate_lost(id) SELECT CAST(execution_id AS TEXT)` + waitingSQLite + ` ON CONFLICT(id) DO NOTHING RETURNING id`)
+	aheadOptimistic  = NewText(aheadName, `{(?,?,?)}`).withSingleRow(`INSERT INTO quorate_lost(id) SELECT NULL` + waitingSQLite)
+	aheadConditional = NewText(aheadName, `{(?,?,?)}`).withSingleRow(`INSERT INTO quorate_lost(id) SELECT CAST(execution_id AS TEXT)` + waitingSQLite + ` ON CONFLICT(id) DO NOTHING RETURNING id`)
 )
 
 // IsAhead reports whether the commit has that condition.
-func (c *Commit) IsAhead() bool { return c.Beside != nil && c.Ahead != nil }
+func (c *Commit) IsAhead() bool { return c.SideEffects != nil && c.Ahead != nil }
 
 // addAhead adds the condition of a batch for SQLite.
 func (p *Plan) addAhead() {
-	if len(p.ahead) == 0 {
+	if len(p.aheadCommits) == 0 {
 		return
 	}
-	widest, ids := *p.ahead[0].Ahead, make([]string, len(p.ahead))
-	for i, w := range p.ahead {
+	widest, ids := *p.aheadCommits[0].Ahead, make([]string, len(p.aheadCommits))
+	for i, w := range p.aheadCommits {
 		widest.Known, widest.Due, ids[i] = min(widest.Known, w.Ahead.Known), max(widest.Due, w.Ahead.Due), w.ID
 	}
 	p.add(ahead, nil, engine.Int(widest.Known), engine.Int(widest.Due), jsonOf(ids))

@@ -15,23 +15,23 @@ import (
 
 const isNotLost = `NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id)`
 
-// forgetLost empties the list of an earlier batch. Without the condition, SQLite
+// clearLost empties the list of an earlier batch. Without the condition, SQLite
 // would write the table's page even if there is nothing in it.
-const forgetLost = `DELETE FROM quorate_lost WHERE true`
+const clearLost = `DELETE FROM quorate_lost WHERE true`
 
-var apart = form{
+var sqliteConditional = form{
 	loseExecutions: NewText("lose", `WITH w(id,at) AS (VALUES {(?,?)}) INSERT INTO quorate_lost(id) SELECT w.id FROM w WHERE `+
 		`CASE WHEN w.at=0 THEN EXISTS(SELECT 1 FROM executions WHERE id=w.id) ELSE NOT EXISTS(SELECT 1 FROM executions WHERE `+isBase+`) END RETURNING id`).
-		alone(`INSERT INTO quorate_lost(id) SELECT ?1 WHERE ` +
+		withSingleRow(`INSERT INTO quorate_lost(id) SELECT ?1 WHERE ` +
 			`CASE WHEN ?2=0 THEN EXISTS(SELECT 1 FROM executions WHERE id=?1) ELSE NOT EXISTS(SELECT 1 FROM executions WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version)) END`),
 	loseTimers: NewText("lose", `WITH w(id,path,at) AS (VALUES {(?,?,?)}) INSERT INTO quorate_lost(id) SELECT w.id FROM w WHERE `+
-		`NOT EXISTS(SELECT 1 FROM timers t WHERE t.execution_id=w.id AND t.path=w.path AND t.fire_at=w.at) ON CONFLICT(id) DO NOTHING RETURNING id`).id().
-		alone(`INSERT INTO quorate_lost(id) SELECT ?1 WHERE ` +
+		`NOT EXISTS(SELECT 1 FROM timers t WHERE t.execution_id=w.id AND t.path=w.path AND t.fire_at=w.at) ON CONFLICT(id) DO NOTHING RETURNING id`).withID().
+		withSingleRow(`INSERT INTO quorate_lost(id) SELECT ?1 WHERE ` +
 			`NOT EXISTS(SELECT 1 FROM timers WHERE execution_id=?1 AND path=?2 AND fire_at=?3) ON CONFLICT(id) DO NOTHING`),
 
 	loseEvents: NewText("lose", `WITH w(id,seq,fingerprint) AS (VALUES {(?,?,?)}) INSERT INTO quorate_lost(id) SELECT w.id FROM w WHERE `+
-		`NOT EXISTS(SELECT 1 FROM quorate_inbox i WHERE i.seq=w.seq AND i.execution_id=w.id AND instr(i.event,w.fingerprint)>0) ON CONFLICT(id) DO NOTHING RETURNING id`).id().
-		alone(`INSERT INTO quorate_lost(id) SELECT ?1 WHERE NOT EXISTS(SELECT 1 FROM quorate_inbox WHERE seq=?2 AND execution_id=?1 AND instr(event,?3)>0) ON CONFLICT(id) DO NOTHING`),
+		`NOT EXISTS(SELECT 1 FROM quorate_inbox i WHERE i.seq=w.seq AND i.execution_id=w.id AND instr(i.event,w.fingerprint)>0) ON CONFLICT(id) DO NOTHING RETURNING id`).withID().
+		withSingleRow(`INSERT INTO quorate_lost(id) SELECT ?1 WHERE NOT EXISTS(SELECT 1 FROM quorate_inbox WHERE seq=?2 AND execution_id=?1 AND instr(event,?3)>0) ON CONFLICT(id) DO NOTHING`),
 
 	create: NewText("create",
 		`WITH w(id,definition,token,created,moved,list,summary,data) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
@@ -46,48 +46,48 @@ var apart = form{
 			` UPDATE executions SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,`+
 			`quorate_listed=executions.version+1,quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved FROM w WHERE `+isBase+` AND `+isNotLost),
 
-	take: NewText("take", `WITH w(id,seq) AS (VALUES {(?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT w.seq FROM w WHERE `+isNotLost+`)`).id(),
+	take: NewText("take", `WITH w(id,seq) AS (VALUES {(?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT w.seq FROM w WHERE `+isNotLost+`)`).withID(),
 	stop: NewText("stop", `WITH w(id,name) AS (VALUES {(?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT i.seq`+
-		` FROM w CROSS JOIN quorate_inbox i ON i.execution_id=w.id AND i.name=w.name WHERE `+isNotLost+`)`).id(),
+		` FROM w CROSS JOIN quorate_inbox i ON i.execution_id=w.id AND i.name=w.name WHERE `+isNotLost+`)`).withID(),
 	send: NewText("send", `WITH w(n,id,definition,target,slot,due,name,event) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
 		` INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)`+
-		` SELECT w.definition,w.target,w.slot,w.due,w.name,w.event FROM w WHERE `+isNotLost+` ORDER BY w.n`).number().id(),
+		` SELECT w.definition,w.target,w.slot,w.due,w.name,w.event FROM w WHERE `+isNotLost+` ORDER BY w.n`).withRowNumber().withID(),
 	fire: NewText("fire", `WITH w(id,path,at) AS (VALUES {(?,?,?)}) DELETE FROM timers WHERE (execution_id,path,fire_at) IN`+
-		` (SELECT w.id,w.path,w.at FROM w WHERE `+isNotLost+`)`).id(),
+		` (SELECT w.id,w.path,w.at FROM w WHERE `+isNotLost+`)`).withID(),
 	emit: NewText("emit", `WITH w(n,id,target,event) AS (VALUES {(?,?,?,?)}) INSERT INTO outbox(target_id,event)`+
-		` SELECT w.target,w.event FROM w WHERE `+isNotLost+` ORDER BY w.n`).number().id(),
+		` SELECT w.target,w.event FROM w WHERE `+isNotLost+` ORDER BY w.n`).withRowNumber().withID(),
 	processed: NewText("processed", `WITH w(id,event,at) AS (VALUES {(?,?,?)}) INSERT INTO processed_events(execution_id,event_id,quorate_at)`+
-		` SELECT w.id,w.event,w.at FROM w WHERE `+isNotLost+` ON CONFLICT(execution_id,event_id) DO NOTHING`).id(),
+		` SELECT w.id,w.event,w.at FROM w WHERE `+isNotLost+` ON CONFLICT(execution_id,event_id) DO NOTHING`).withID(),
 	cancel: NewText("cancel", `WITH w(id,path) AS (VALUES {(?,?)}) DELETE FROM timers WHERE (execution_id,path) IN`+
-		` (SELECT w.id,w.path FROM w WHERE `+isNotLost+`)`).id(),
+		` (SELECT w.id,w.path FROM w WHERE `+isNotLost+`)`).withID(),
 	schedule: NewText("schedule", `WITH w(id,path,at) AS (VALUES {(?,?,?)}) INSERT INTO timers(execution_id,path,fire_at)`+
-		` SELECT w.id,w.path,w.at FROM w WHERE `+isNotLost+` ON CONFLICT(execution_id,path) DO UPDATE SET fire_at=excluded.fire_at`).id(),
+		` SELECT w.id,w.path,w.at FROM w WHERE `+isNotLost+` ON CONFLICT(execution_id,path) DO UPDATE SET fire_at=excluded.fire_at`).withID(),
 	spawn: NewText("spawn", `WITH w(n,id,child,root_path,context) AS (VALUES {(?,?,?,?,?)}) INSERT INTO spawns(parent_id,child_id,root_path,context)`+
-		` SELECT w.id,w.child,w.root_path,w.context FROM w WHERE `+isNotLost+` ORDER BY w.n`).number().id(),
+		` SELECT w.id,w.child,w.root_path,w.context FROM w WHERE `+isNotLost+` ORDER BY w.n`).withRowNumber().withID(),
 	trace: NewText("trace", `WITH w(id,entry) AS (VALUES {(?,?)}) INSERT INTO trace(execution_id,idx,entry)`+
-		` SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry FROM w WHERE `+isNotLost).id(),
+		` SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry FROM w WHERE `+isNotLost).withID(),
 	trim: NewText("trim", `WITH w(id,keep) AS (VALUES {(?,?)}) DELETE FROM trace WHERE (execution_id,idx) IN (SELECT t.execution_id,t.idx`+
-		` FROM w CROSS JOIN trace t WHERE t.execution_id=w.id AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep AND `+isNotLost+`)`).id(),
+		` FROM w CROSS JOIN trace t WHERE t.execution_id=w.id AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep AND `+isNotLost+`)`).withID(),
 
 	child: NewText("child", `WITH w(id,place,child,finished,bytes,data) AS (VALUES {(?,?,?,?,?,?)}) `+insertChildren+
-		` SELECT w.id,w.place,w.child,w.finished,w.bytes,w.data FROM w WHERE `+isNotLost+replaceChildren).id(),
-	reply: replyApart, replyDropped: replyDroppedSQLite,
+		` SELECT w.id,w.place,w.child,w.finished,w.bytes,w.data FROM w WHERE `+isNotLost+replaceChildren).withID(),
+	reply: replyConditional, replyDropped: replyDroppedSQLite,
 	label: NewText("label", `WITH w(id,name,value) AS (VALUES {(?,?,?)}) INSERT INTO quorate_labels(execution_id,name,value)`+
-		` SELECT w.id,w.name,w.value FROM w WHERE `+isNotLost+` ON CONFLICT(execution_id,name) DO UPDATE SET value=excluded.value`).id(),
+		` SELECT w.id,w.name,w.value FROM w WHERE `+isNotLost+` ON CONFLICT(execution_id,name) DO UPDATE SET value=excluded.value`).withID(),
 
-	ackOutbox: together[ackOutbox], ackSpawns: together[ackSpawns], deleteTimer: together[deleteTimer],
-	appendTrace: together[appendTrace], trimAppended: together[trimAppended],
-	earlierJob: earlierApart, trimEarlier: trimEarlierApart,
-	appendStream: appendSQLite, trimStream: trimStreamSQLite, needEnd: needEndApart, ahead: aheadApart,
-	sendAlone: together[sendAlone], sendOnce: together[sendOnce], sent: together[sent],
-	deferEvent: together[deferEvent], dropEvents: together[dropEvents], markEvent: markEventSQLite, checkpoint: checkpointSQLite, journal: journalApart, need: needApart,
+	ackOutbox: sqliteOptimistic[ackOutbox], ackSpawns: sqliteOptimistic[ackSpawns], deleteTimer: sqliteOptimistic[deleteTimer],
+	appendTrace: sqliteOptimistic[appendTrace], trimAppended: sqliteOptimistic[trimAppended],
+	earlierJob: earlierConditional, trimEarlier: trimEarlierConditional,
+	appendStream: appendSQLite, trimStream: trimStreamSQLite, requireStreamEnd: requireEndConditional, ahead: aheadConditional,
+	sendUnchecked: sqliteOptimistic[sendUnchecked], sendOnce: sqliteOptimistic[sendOnce], sendToken: sqliteOptimistic[sendToken],
+	deferEvent: sqliteOptimistic[deferEvent], dropEvents: sqliteOptimistic[dropEvents], markEvent: markEventSQLite, checkpoint: checkpointSQLite, journal: journalConditional, requireEvent: requireEventConditional,
 }
 
-func (p *Plan) emitApart() {
+func (p *Plan) emitSQLiteConditional() {
 	var expected strings.Builder
 	for _, w := range p.commits {
-		p.add(loseExecutions, w, engine.Text(w.ID), w.expected(&expected, len(p.commits)))
-		if w.Beside != nil {
+		p.add(loseExecutions, w, engine.Text(w.ID), w.expectedVersion(&expected, len(p.commits)))
+		if w.SideEffects != nil {
 			for _, t := range w.Fires {
 				p.add(loseTimers, w, engine.Text(t.Path), engine.Float(t.At))
 			}
@@ -96,36 +96,36 @@ func (p *Plan) emitApart() {
 			}
 		}
 	}
-	p.Statements = append(p.Statements, engine.Statement{Name: "forget", SQL: forgetLost})
+	p.Statements = append(p.Statements, engine.Statement{Name: "forget", SQL: clearLost})
 	p.addAhead()
 	p.emit(loseExecutions, loseTimers, loseEvents, ahead)
-	for _, s := range deciding {
-		p.emitDecisions(s, nil)
+	for _, s := range casStatements {
+		p.emitSwaps(s, nil)
 	}
 	p.emit(take, fire)
-	p.emit(besides...)
+	p.emit(sideStatements...)
 }
 
-// readApart finds the verdicts: the losers are few, and named. That as many executions
+// readSQLiteConditional finds the verdicts: the losers are few, and named. That as many executions
 // were written as were not lost is checked, statement by statement.
-func (p *Plan) readApart(results []engine.Result) bool {
+func (p *Plan) readSQLiteConditional(results []engine.Result) bool {
 	for _, w := range p.commits {
 		w.Won = true
 	}
 	for _, s := range [...]statement{loseExecutions, loseTimers, loseEvents, ahead} {
-		if !p.readLost(p.of(s), results) {
+		if !p.readLost(p.rowsOf(s), results) {
 			return false
 		}
 	}
-	for i := range p.decisions {
-		d := &p.decisions[i]
+	for i := range p.swaps {
+		d := &p.swaps[i]
 		var won int64
-		for _, w := range d.writes {
+		for _, w := range d.commits {
 			if w.Won {
 				won++
 			}
 		}
-		if results[d.at].RowsAffected != won {
+		if results[d.index].RowsAffected != won {
 			return false
 		}
 	}
@@ -138,7 +138,7 @@ func (p *Plan) readLost(r *Rows, results []engine.Result) bool {
 	for at := r.First; at < r.First+r.Count; at++ {
 		st, res := &p.Statements[at], &results[at]
 		if !st.Returning {
-			if res.RowsAffected > 0 && !p.lose(st.Args[0]) {
+			if res.RowsAffected > 0 && !p.markLost(st.Args[0]) {
 				return false
 			}
 			continue
@@ -148,7 +148,7 @@ func (p *Plan) readLost(r *Rows, results []engine.Result) bool {
 			return false
 		}
 		for i := range res.Len() {
-			if !p.lose(res.Row(i)[col]) {
+			if !p.markLost(res.Row(i)[col]) {
 				return false
 			}
 		}
@@ -156,9 +156,9 @@ func (p *Plan) readLost(r *Rows, results []engine.Result) bool {
 	return true
 }
 
-// lose notes that the commit to an execution lost. It returns false if there is none
+// markLost notes that the commit to an execution lost. It returns false if there is none
 // that could.
-func (p *Plan) lose(id engine.Value) bool {
+func (p *Plan) markLost(id engine.Value) bool {
 	w := p.commitTo(id)
 	if w == nil || !w.Won {
 		return false

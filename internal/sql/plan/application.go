@@ -17,23 +17,23 @@ import (
 // When the guard has undone a batch, one read finds the losers, and the store sends the rest again. Package appsql
 // admits only statements that cannot commit the transaction, since rqlite would run those.
 var (
-	guardApart = NewText("check", `WITH w(id) AS (VALUES {(?)}) INSERT INTO quorate_lost(id) SELECT NULL FROM w WHERE NOT `+isNotLost)
+	guardSQLite = NewText("check", `WITH w(id) AS (VALUES {(?)}) INSERT INTO quorate_lost(id) SELECT NULL FROM w WHERE NOT `+isNotLost)
 	// The cast fails, with a text for whoever reads the server's log.
-	guardInterleaved = NewText("check", `WITH w(id,token) AS (VALUES {(?,?)}) SELECT ('quorate repeats this batch without the commits that lost: '||count(*))::int`+
+	guardPostgres = NewText("check", `WITH w(id,token) AS (VALUES {(?,?)}) SELECT ('quorate repeats this batch without the commits that lost: '||count(*))::int`+
 		` FROM w WHERE (`+isWinner+`) IS NOT TRUE HAVING count(*)>0`)
 )
 
-// takeTurn keeps batches from deadlocking on the application's rows, which they lock in no
+// applicationLock keeps batches from deadlocking on the application's rows, which they lock in no
 // particular order. A single commit does without, so that it holds up nobody while it waits for a
 // row. The first number is arbitrary, the second tells stores apart.
-var takeTurn = engine.Statement{Name: TurnName, SQL: `SELECT pg_advisory_xact_lock(1366650738,'executions'::regclass::oid::int)::text`}
+var applicationLock = engine.Statement{Name: ApplicationLockName, SQL: `SELECT pg_advisory_xact_lock(1366650738,'executions'::regclass::oid::int)::text`}
 
-// TurnName is the name of the statement by which batches take turns.
-const TurnName = "turn"
+// ApplicationLockName is the name of the statement by which batches take turns.
+const ApplicationLockName = "turn"
 
 // HasStatements reports whether the write is a commit with statements of the application.
 func (w *Write) HasStatements() bool {
-	return w.Kind == KindCommit && w.Beside != nil && len(w.Statements) > 0
+	return w.Kind == KindCommit && w.SideEffects != nil && len(w.Statements) > 0
 }
 
 func (p *Plan) emitApplication() {
@@ -50,35 +50,35 @@ func (p *Plan) emitApplication() {
 		}
 		commits++
 		switch p.form {
-		case &apart:
-			guard.Text, guard.Args = guardApart, append(guard.Args, engine.Text(w.ID))
-		case &interleaved:
-			guard.Text, guard.Args = guardInterleaved, append(guard.Args, engine.Text(w.ID), engine.Text(w.Token))
+		case &sqliteConditional:
+			guard.Text, guard.Args = guardSQLite, append(guard.Args, engine.Text(w.ID))
+		case &postgresConditional:
+			guard.Text, guard.Args = guardPostgres, append(guard.Args, engine.Text(w.ID), engine.Text(w.Token))
 		}
 	}
 	if guard.Text != nil {
 		p.Statements = guard.Emit(p.Statements, p.traits)
 	}
 	if p.traits.Dialect == engine.PostgreSQL && commits > 1 {
-		p.Statements = append(p.Statements, takeTurn)
+		p.Statements = append(p.Statements, applicationLock)
 	}
 	p.Statements = append(p.Statements, stmts...)
 }
 
-// SkipTurn is for a request that gives up too soon for a deadlock, and must not wait for batches that
+// SkipApplicationLock is for a request that gives up too soon for a deadlock, and must not wait for batches that
 // are held up.
-func (p *Plan) SkipTurn() {
-	p.Statements = slices.DeleteFunc(p.Statements, func(st engine.Statement) bool { return st.Name == TurnName })
+func (p *Plan) SkipApplicationLock() {
+	p.Statements = slices.DeleteFunc(p.Statements, func(st engine.Statement) bool { return st.Name == ApplicationLockName })
 }
 
-// Guarded reports whether only a commit with statements can undo the plan. No form helps then: the
+// IsConditional reports whether only a commit with statements can undo the plan. No form helps then: the
 // batch has to go without that commit.
-func (p *Plan) Guarded() bool { return p.form != &together && !p.Optimistic() }
+func (p *Plan) IsConditional() bool { return p.form != &sqliteOptimistic && !p.IsPostgresOptimistic() }
 
-// Blame restates the error of a plan that was not applied, if a statement of the application caused
+// AttributeError restates the error of a plan that was not applied, if a statement of the application caused
 // it. With one commit, the index becomes that among its statements. A deferred constraint counts
 // against the last one.
-func (p *Plan) Blame(err error) error {
+func (p *Plan) AttributeError(err error) error {
 	cause, ok := errors.AsType[*engine.Error](err)
 	if !ok || !slices.ContainsFunc(p.commits, (*Write).HasStatements) {
 		return err
@@ -94,7 +94,7 @@ func (p *Plan) Blame(err error) error {
 		refused = &engine.StatementError{Index: last, Message: deferred}
 	}
 	at := min(refused.Index, last) // a notification may follow
-	first := p.firstOfApplication()
+	first := p.firstApplicationIndex()
 	if at < first {
 		return err
 	}
@@ -102,8 +102,8 @@ func (p *Plan) Blame(err error) error {
 		Err: fmt.Errorf("%w, in %.60q", &engine.StatementError{Index: at - first, Message: refused.Message}, p.Statements[at].SQL)}
 }
 
-// firstOfApplication returns the index of the application's first statement.
-func (p *Plan) firstOfApplication() int {
+// firstApplicationIndex returns the index of the application's first statement.
+func (p *Plan) firstApplicationIndex() int {
 	first := len(p.Statements)
 	for _, w := range p.commits {
 		if w.HasStatements() {
@@ -123,7 +123,7 @@ type Culprit struct {
 // CulpritOf returns the commit that the engine's error points to.
 func (p *Plan) CulpritOf(err error) Culprit {
 	refused, ok := errors.AsType[*engine.StatementError](err)
-	end := p.firstOfApplication()
+	end := p.firstApplicationIndex()
 	if !ok || refused.Index < end {
 		return Culprit{}
 	}

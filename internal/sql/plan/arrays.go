@@ -31,8 +31,8 @@ func (f form) withArrays() form {
 	return f
 }
 
-// cutArrays returns the statement that begins with the row at from. A single row needs no arrays.
-func (r *Rows) cutArrays(from int) engine.Statement {
+// nextArrayStatement returns the statement that begins with the row at from. A single row needs no arrays.
+func (r *Rows) nextArrayStatement(from int) engine.Statement {
 	t := r.Text
 	args := r.Args[from*t.params:]
 	n := len(args) / t.params
@@ -45,7 +45,7 @@ func (r *Rows) cutArrays(from int) engine.Statement {
 		}
 	}
 	if n <= 1 {
-		return engine.Statement{Name: t.name, Rows: 1, SQL: t.one, Args: args[:t.params], Returning: t.oneReturning}
+		return engine.Statement{Name: t.name, Rows: 1, SQL: t.singleRow, Args: args[:t.params], Returning: t.singleRowReturning}
 	}
 	return engine.Statement{Name: t.name, Rows: n, SQL: t.arrays, Args: args[:n*t.params], Returning: t.returning, Arrays: true}
 }

@@ -10,16 +10,16 @@ import (
 // and for several. Which of them a program sends depends on how its calls happen to meet.
 func Catalog(traits *engine.Traits) []engine.Statement {
 	d := traits.Dialect
-	texts := []*Text{Load[d], LoadForEvent[d], Look[d], IsProcessed}
+	texts := []*Text{Load[d], LoadForEvent[d], ReadBack[d], IsProcessed}
 	var stmts []engine.Statement
 	if d == engine.PostgreSQL {
-		texts = slices.Concat(texts, interleaved[:], optimistic[:], []*Text{guardInterleaved, sendKeyedPostgres})
-		texts = slices.Concat(texts, claimTextsOf(&interleaved).all(), claimTextsOf(&optimistic).all())
-		stmts = append(stmts, takeTurn)
+		texts = slices.Concat(texts, postgresConditional[:], postgresOptimistic[:], []*Text{guardPostgres, sendKeyedPostgres})
+		texts = slices.Concat(texts, claimTextsOf(&postgresConditional).all(), claimTextsOf(&postgresOptimistic).all())
+		stmts = append(stmts, applicationLock)
 	} else {
-		texts = slices.Concat(texts, together[:], apart[:], []*Text{guardApart, sendKeyedSQLite, receiptSQLite})
-		texts = slices.Concat(texts, claimTextsOf(&together).all(), claimTextsOf(&apart).all())
-		stmts = append(stmts, engine.Statement{Name: "forget", SQL: forgetLost}, engine.Statement{Name: "check", SQL: rowCheck})
+		texts = slices.Concat(texts, sqliteOptimistic[:], sqliteConditional[:], []*Text{guardSQLite, sendKeyedSQLite, receiptSQLite})
+		texts = slices.Concat(texts, claimTextsOf(&sqliteOptimistic).all(), claimTextsOf(&sqliteConditional).all())
+		stmts = append(stmts, engine.Statement{Name: "forget", SQL: clearLost}, engine.Statement{Name: "check", SQL: rowCheck})
 	}
 	for _, t := range texts {
 		if t == nil {
@@ -29,7 +29,7 @@ func Catalog(traits *engine.Traits) []engine.Statement {
 		if traits.Arrays && t.arrays != "" {
 			several = t.arrays
 		}
-		stmts = append(stmts, engine.Statement{Name: t.name, SQL: t.one}, engine.Statement{Name: t.name, SQL: several})
+		stmts = append(stmts, engine.Statement{Name: t.name, SQL: t.singleRow}, engine.Statement{Name: t.name, SQL: several})
 	}
 	return stmts
 }

@@ -44,7 +44,7 @@ func (p *Plan) addCheckpoint(w *Write) {
 // readCheckpoints sets Won if all checkpoints of the batch were written. Otherwise the counts do not
 // tell which.
 func (p *Plan) readCheckpoints(results []engine.Result) {
-	r := p.of(checkpoint)
+	r := p.rowsOf(checkpoint)
 	if r.Count == 0 {
 		return
 	}

@@ -48,7 +48,7 @@ func (w *Write) IsClaim() bool {
 	return w.Kind == KindSend && len(w.Plain.Sends) == 1 && w.Plain.Sends[0].Claim != nil
 }
 
-func (b *Beside) hasClaims() bool {
+func (b *SideEffects) hasClaims() bool {
 	for i := range b.Sends {
 		if b.Sends[i].Claim != nil {
 			return true
@@ -87,8 +87,8 @@ type claims struct {
 	// following are the other sends of those commits. A message must not arrive before the start of its run.
 	following Rows
 
-	writes          []*Write // the claims without a commit
-	alone, verdicts Rows
+	writes               []*Write // the claims without a commit
+	standalone, verdicts Rows
 }
 
 // claimsWith returns the claims of the batch, after it has added the lock for another one.
@@ -99,11 +99,11 @@ func (p *Plan) claimsWith(e *Send) *claims {
 		p.claims.ofCommits.Text = texts.ofCommit
 		p.claims.following.Text = p.form[send]
 		p.claims.verdicts.Text = texts.verdict
-		p.claims.alone.Text = texts.repeatable
-		if !LeavesTokens(p.traits) {
-			p.claims.alone.Text = texts.single
+		p.claims.standalone.Text = texts.repeatable
+		if !NeedsSendTokens(p.traits) {
+			p.claims.standalone.Text = texts.single
 		}
-		p.sends = true
+		p.hasSends = true
 	}
 	if p.traits.Dialect == engine.PostgreSQL {
 		p.claims.tokens = append(p.claims.tokens, e.lockTokens()...)
@@ -116,20 +116,20 @@ func (p *Plan) addClaim(w *Write) {
 	e := &w.Plain.Sends[0]
 	c := p.claimsWith(e)
 	c.writes = append(c.writes, w)
-	c.alone.addRow(w, e.claimRow()...)
-	if LeavesTokens(p.traits) {
+	c.standalone.addRow(w, e.claimRow()...)
+	if NeedsSendTokens(p.traits) {
 		c.verdicts.Args = e.appendVerdict(c.verdicts.Args, w.Token)
 	}
 }
 
 // addSendsWithClaims adds the sends of a commit that has claims among them. Their sequence numbers stay unknown.
 func (p *Plan) addSendsWithClaims(w *Write) {
-	for _, e := range w.Beside.Sends {
+	for _, e := range w.SideEffects.Sends {
 		if e.Claim != nil {
 			p.claimsWith(&e).ofCommits.addRow(w, e.claimRow()...)
 		}
 	}
-	for _, e := range w.Beside.Sends {
+	for _, e := range w.SideEffects.Sends {
 		if e.Claim == nil {
 			row := e.row()
 			p.claims.following.addRow(w, row[:]...)
@@ -150,7 +150,7 @@ func (p *Plan) emitClaims() {
 	for _, token := range slices.Compact(c.tokens) {
 		locks.Args = append(locks.Args, engine.Text(token))
 	}
-	for _, r := range []*Rows{&locks, &c.ofCommits, &c.following, &c.alone, &c.verdicts} {
+	for _, r := range []*Rows{&locks, &c.ofCommits, &c.following, &c.standalone, &c.verdicts} {
 		if len(r.Args) > 0 {
 			p.Statements = r.Emit(p.Statements, p.traits)
 		}
@@ -184,8 +184,8 @@ func (p *Plan) readClaims(results []engine.Result) bool {
 	}
 	verdicts := Verdicts(results[c.verdicts.First:][:c.verdicts.Count])
 	for i, w := range c.writes {
-		if !LeavesTokens(p.traits) { // Each claim has a statement of its own there.
-			w.Won = results[c.alone.First+i].RowsAffected == 1
+		if !NeedsSendTokens(p.traits) { // Each claim has a statement of its own there.
+			w.Won = results[c.standalone.First+i].RowsAffected == 1
 			continue
 		}
 		isStored, found := verdicts[w.Token]
@@ -194,7 +194,7 @@ func (p *Plan) readClaims(results []engine.Result) bool {
 		}
 		w.Won = isStored
 	}
-	p.assignRows(results, &c.alone, func(w *Write) (int, *SeqRange) {
+	p.assignRows(results, &c.standalone, func(w *Write) (int, *SeqRange) {
 		if !w.IsClaim() || !w.Won {
 			return 0, nil
 		}

@@ -198,9 +198,9 @@ func newClaimTexts(d engine.Dialect, hasWon string) *claimTexts {
 	c := claimSQL{d, Unqualified}
 	text := func(name, sql string) *Text { return NewText(name, oneLine(sql)).withArrays() }
 	texts := &claimTexts{
-		repeatable: text("claim", c.repeatable(`w.event`)).number().token(),
+		repeatable: text("claim", c.repeatable(`w.event`)).withRowNumber().withToken(),
 		verdict:    text("verdict", c.verdict()),
-		ofCommit:   text("claim", c.ofCommit(hasWon)).number().id().token(),
+		ofCommit:   text("claim", c.ofCommit(hasWon)).withRowNumber().withID().withToken(),
 	}
 	if d == engine.PostgreSQL {
 		texts.lock = text("lock subject", c.lock())
@@ -213,10 +213,10 @@ func newClaimTexts(d engine.Dialect, hasWon string) *claimTexts {
 // allClaimTexts are built on first use, since most programs need none of them.
 var allClaimTexts = sync.OnceValue(func() map[*form]*claimTexts {
 	return map[*form]*claimTexts{
-		&together:    newClaimTexts(engine.SQLite, "true"),
-		&apart:       newClaimTexts(engine.SQLite, isNotLost),
-		&optimistic:  newClaimTexts(engine.PostgreSQL, "true"),
-		&interleaved: newClaimTexts(engine.PostgreSQL, isWinner),
+		&sqliteOptimistic:    newClaimTexts(engine.SQLite, "true"),
+		&sqliteConditional:   newClaimTexts(engine.SQLite, isNotLost),
+		&postgresOptimistic:  newClaimTexts(engine.PostgreSQL, "true"),
+		&postgresConditional: newClaimTexts(engine.PostgreSQL, isWinner),
 	}
 })
 

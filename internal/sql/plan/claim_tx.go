@@ -21,10 +21,10 @@ type Claimer struct {
 // Within returns the statements for the application's driver. The last one changes a row if the start is stored.
 func (c *Claimer) Within(e Send) []engine.Statement {
 	if c.Dialect == engine.SQLite {
-		return []engine.Statement{{Name: "claim", SQL: claimTextsOf(&together).single.one, Args: e.claimRow()}}
+		return []engine.Statement{{Name: "claim", SQL: claimTextsOf(&sqliteOptimistic).single.singleRow, Args: e.claimRow()}}
 	}
 	var event string
-	event, e.Event = stampedAlone(`w.event`, e.Event)
+	event, e.Event = stampOneEvent(`w.event`, e.Event)
 	return []engine.Statement{
 		c.lock(&e, "$"),
 		{Name: "claim", SQL: c.postgresText(event), Args: e.claimRow()},
@@ -63,16 +63,16 @@ func (c *Claimer) qualified(sql string) string {
 // Repeatable returns the statements for the store's engine, which may be run several times. [Verdicts] reads their results.
 func (c *Claimer) Repeatable(token string, e Send) []engine.Statement {
 	var stmts []engine.Statement
-	texts := *claimTextsOf(&together)
+	texts := *claimTextsOf(&sqliteOptimistic)
 	if c.Dialect == engine.PostgreSQL {
 		var event string
-		event, e.Event = stampedAlone(`w.event`, e.Event)
+		event, e.Event = stampOneEvent(`w.event`, e.Event)
 		texts.repeatable = NewText("claim", c.qualified(c.sql().repeatable(event)))
 		texts.verdict = NewText("verdict", c.qualified(c.sql().verdict()))
 		stmts = append(stmts, c.lock(&e, "?"))
 	}
 	one := func(t *Text, args []engine.Value) engine.Statement {
-		return engine.Statement{Name: t.name, SQL: t.one, Args: args, Returning: t.oneReturning}
+		return engine.Statement{Name: t.name, SQL: t.singleRow, Args: args, Returning: t.singleRowReturning}
 	}
 	return append(stmts,
 		one(texts.repeatable, append([]engine.Value{engine.Int(0), engine.Text(token)}, e.claimRow()...)),

@@ -29,12 +29,12 @@ const (
 	// A call goes if its reply was stored. On PostgreSQL a second look at the execution could find another version than the
 	// reply's statement did, and leave a call to be handled that has been turned away.
 	isAnswered = `(SELECT 1 FROM quorate_replies r WHERE r.execution_id=w.id AND r.call_id=w.call_id AND r.expires+0=w.expires) IS NOT NULL`
-	mayGo      = `CASE WHEN w.call_id='' THEN ` + isAsRead + ` ELSE ` + isAnswered + ` END`
+	mayDrop    = `CASE WHEN w.call_id='' THEN ` + isAsRead + ` ELSE ` + isAnswered + ` END`
 )
 
 var (
-	dropSQLite   = NewText("drop", dropFrom+`seq IN (SELECT i.seq FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND `+isSameEvent+` WHERE `+mayGo+`)`)
-	dropPostgres = NewText("drop", dropFrom+`seq=ANY(ARRAY(SELECT w.seq FROM w WHERE (SELECT `+isSameEventPostgres+` FROM quorate_inbox i WHERE i.seq=w.seq) AND `+mayGo+`))`)
+	dropSQLite   = NewText("drop", dropFrom+`seq IN (SELECT i.seq FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND `+isSameEvent+` WHERE `+mayDrop+`)`)
+	dropPostgres = NewText("drop", dropFrom+`seq=ANY(ARRAY(SELECT w.seq FROM w WHERE (SELECT `+isSameEventPostgres+` FROM quorate_inbox i WHERE i.seq=w.seq) AND `+mayDrop+`))`)
 )
 
 func (p *Plan) addDrops(w *Write) {
@@ -58,7 +58,7 @@ func (p *Plan) addDrops(w *Write) {
 
 // readDrops sets Won if this request has removed all events that the batch drops. Otherwise the counts do not tell which.
 func (p *Plan) readDrops(results []engine.Result) {
-	r := p.of(dropEvents)
+	r := p.rowsOf(dropEvents)
 	if r.Count == 0 {
 		return
 	}
@@ -73,7 +73,7 @@ func (p *Plan) readDrops(results []engine.Result) {
 	}
 }
 
-// MayHaveKept reports whether a write that was applied may have left an event alone because of its basis.
-func (w *Write) MayHaveKept() bool {
+// MayHaveSkippedDrop reports whether a write that was applied may have left an event alone because of its basis.
+func (w *Write) MayHaveSkippedDrop() bool {
 	return w.Kind == KindDrop && !w.Won && slices.ContainsFunc(w.Drops, func(d Drop) bool { return d.Basis != nil })
 }

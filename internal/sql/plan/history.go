@@ -40,15 +40,15 @@ func LastPlace(d engine.Dialect, id string) string {
 }
 
 var (
-	earlierTogether = earlierText(engine.SQLite, ``, ``, `true`).id().
-			alone(insertEarlier + ` VALUES(?1,?2,` + LastPlace(engine.SQLite, "?1") + `+1,?3,?4,nullif(?5,''),nullif(?6,''),nullif(?7,''),?8)`)
-	earlierApart       = earlierText(engine.SQLite, ``, ``, isNotLost).id()
-	earlierInterleaved = earlierText(engine.PostgreSQL, `token,`, `?,`, isWinner).id().token()
+	earlierOptimistic = earlierText(engine.SQLite, ``, ``, `true`).withID().
+				withSingleRow(insertEarlier + ` VALUES(?1,?2,` + LastPlace(engine.SQLite, "?1") + `+1,?3,?4,nullif(?5,''),nullif(?6,''),nullif(?7,''),?8)`)
+	earlierConditional = earlierText(engine.SQLite, ``, ``, isNotLost).withID()
+	earlierPostgres    = earlierText(engine.PostgreSQL, `token,`, `?,`, isWinner).withID().withToken()
 
-	trimEarlierTogether    = trimEarlierSQLite(`true`).alone(`DELETE FROM quorate_history AS o WHERE ` + isTooOld(engine.SQLite, "?1", "?2"))
-	trimEarlierApart       = trimEarlierSQLite(isNotLost)
-	trimEarlierInterleaved = NewText("trim history", `WITH w(id,token,places) AS (VALUES {(?,?,?)}) DELETE FROM quorate_history WHERE ctid=ANY(ARRAY(SELECT o.ctid FROM w`+
-		` CROSS JOIN LATERAL (SELECT o.ctid FROM quorate_history o WHERE `+isTooOld(engine.PostgreSQL, "w.id", "w.places")+` OFFSET 0) o WHERE `+isWinner+`))`).id().token()
+	trimEarlierOptimistic  = trimEarlierSQLite(`true`).withSingleRow(`DELETE FROM quorate_history AS o WHERE ` + isTooOld(engine.SQLite, "?1", "?2"))
+	trimEarlierConditional = trimEarlierSQLite(isNotLost)
+	trimEarlierPostgres    = NewText("trim history", `WITH w(id,token,places) AS (VALUES {(?,?,?)}) DELETE FROM quorate_history WHERE ctid=ANY(ARRAY(SELECT o.ctid FROM w`+
+		` CROSS JOIN LATERAL (SELECT o.ctid FROM quorate_history o WHERE `+isTooOld(engine.PostgreSQL, "w.id", "w.places")+` OFFSET 0) o WHERE `+isWinner+`))`).withID().withToken()
 )
 
 func earlierText(d engine.Dialect, column, parameter, won string) *Text {
@@ -58,7 +58,7 @@ func earlierText(d engine.Dialect, column, parameter, won string) *Text {
 
 func trimEarlierSQLite(won string) *Text {
 	return NewText("trim history", `WITH w(id,places) AS (VALUES {(?,?)}) DELETE FROM quorate_history WHERE rowid IN (SELECT o.rowid FROM w`+
-		` CROSS JOIN quorate_history o WHERE `+isTooOld(engine.SQLite, "w.id", "w.places")+` AND `+won+`)`).id()
+		` CROSS JOIN quorate_history o WHERE `+isTooOld(engine.SQLite, "w.id", "w.places")+` AND `+won+`)`).withID()
 }
 
 // isTooOld is about a row o. The key has the ending before the place, so the failed jobs that stay are not gone through.

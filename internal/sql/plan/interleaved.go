@@ -35,7 +35,7 @@ import (
 
 const (
 	// Most commits take one event, for which unnest would cost more than the lookup.
-	eventsAreThere = `CASE WHEN cardinality(w.takes::bigint[])=1 THEN (SELECT i.execution_id=w.id AND strpos(i.event,(w.fingerprints::text[])[1])>0` +
+	eventsExist = `CASE WHEN cardinality(w.takes::bigint[])=1 THEN (SELECT i.execution_id=w.id AND strpos(i.event,(w.fingerprints::text[])[1])>0` +
 		` FROM quorate_inbox i WHERE i.seq=(w.takes::bigint[])[1]) ELSE (SELECT count(*) FROM unnest(w.takes::bigint[],w.fingerprints::text[]) t(seq,fingerprint) WHERE` +
 		` (SELECT i.execution_id=w.id AND strpos(i.event,t.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=t.seq) IS NOT TRUE)=0 END`
 
@@ -48,11 +48,11 @@ const (
 	// Not =, for which the planner may go through the whole table in the order of its index, as it
 	// would for a merge. It does so where it takes the table for empty, since it was when it was last
 	// analysed. A LATERAL query with an OFFSET is no join, for the same reason.
-	isItsID = `=ANY(ARRAY[w.id])`
+	equalsRowID = `=ANY(ARRAY[w.id])`
 
-	trimSteps = `DELETE FROM trace t USING w WHERE t.execution_id` + isItsID + ` AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep`
+	trimSteps = `DELETE FROM trace t USING w WHERE t.execution_id` + equalsRowID + ` AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep`
 
-	isBaseOfText = `executions.id` + isItsID + ` AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text)`
+	isBaseOfText = `executions.id` + equalsRowID + ` AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text)`
 
 	relistColumns = `version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,` +
 		`quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,quorate_tx=pg_current_xact_id()`
@@ -64,118 +64,118 @@ const (
 		` UPDATE executions SET ` + relistColumns + ` FROM w WHERE ` + isBaseOfText
 )
 
-var interleaved = form{
+var postgresConditional = form{
 	create: NewText("create", createExecutions+` ON CONFLICT(id) DO NOTHING RETURNING id`).
-		alone(`INSERT INTO executions(id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx)` +
+		withSingleRow(`INSERT INTO executions(id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx)` +
 			` VALUES(?1,?2,1,?3,?4,?5,?6,1,?7,?8,pg_current_xact_id()) ON CONFLICT(id) DO NOTHING`),
 	relist: NewText("relist", relistExecutions+` RETURNING executions.id`).
-		alone(`UPDATE executions SET version=version+1,quorate_before=commit_token,commit_token=?3,quorate_listed=version+1,` +
+		withSingleRow(`UPDATE executions SET version=version+1,quorate_before=commit_token,commit_token=?3,quorate_listed=version+1,` +
 			`quorate_summary=?4,data=?5,definition_id=?6,quorate_list=?7,quorate_moved=?8,quorate_tx=pg_current_xact_id()` +
 			` WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version::text)`),
 	createTaking: NewText("create", `WITH w(id,definition,token,created,moved,list,summary,data,takes,fingerprints) AS (VALUES {(?,?,?,?,?,?,?,?,?,?)})`+
 		` INSERT INTO executions(id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx)`+
-		` SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data,pg_current_xact_id() FROM w WHERE `+eventsAreThere+` ON CONFLICT(id) DO NOTHING RETURNING id`),
+		` SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data,pg_current_xact_id() FROM w WHERE `+eventsExist+` ON CONFLICT(id) DO NOTHING RETURNING id`),
 	relistAhead: NewText(aheadName, relistAheadPostgres+` RETURNING executions.id`),
 	relistTaking: NewText("relist", `WITH w(id,at,token,summary,data,definition,list,moved,fires,takes,fingerprints) AS (VALUES {(?,?,?,?,?,?,?,?,?,?,?)})`+
-		` UPDATE executions SET `+relistColumns+` FROM w WHERE `+isBaseOfText+` AND `+eventsAreThere+
+		` UPDATE executions SET `+relistColumns+` FROM w WHERE `+isBaseOfText+` AND `+eventsExist+
 		` AND (w.fires='[]' OR NOT EXISTS(SELECT 1 FROM json_array_elements(w.fires::json) f(timer) WHERE NOT EXISTS(SELECT 1 FROM timers t`+
 		` WHERE t.execution_id=w.id AND t.path=f.timer->>0 AND t.fire_at=(f.timer->>1)::float8))) RETURNING executions.id`),
 
-	take: NewText("take", `WITH w(id,token,seq) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox WHERE seq=ANY(ARRAY(SELECT w.seq FROM w WHERE `+isWinner+`))`).id().token(),
+	take: NewText("take", `WITH w(id,token,seq) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox WHERE seq=ANY(ARRAY(SELECT w.seq FROM w WHERE `+isWinner+`))`).withID().withToken(),
 	stop: NewText("stop", `WITH w(id,token,name) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox WHERE seq=ANY(ARRAY(SELECT i.seq FROM w`+
-		` CROSS JOIN LATERAL (SELECT i.seq FROM quorate_inbox i WHERE i.execution_id=w.id AND i.name=w.name OFFSET 0) i WHERE `+isWinner+`))`).id().token(),
+		` CROSS JOIN LATERAL (SELECT i.seq FROM quorate_inbox i WHERE i.execution_id=w.id AND i.name=w.name OFFSET 0) i WHERE `+isWinner+`))`).withID().withToken(),
 	send: NewText("send", `WITH w(n,id,token,definition,target,slot,due,name,event) AS (VALUES {(?,?,?,?,?,?,?,?,?)})`+
 		` INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)`+
-		` SELECT w.definition,w.target,w.slot,w.due,w.name,w.event FROM w WHERE `+isWinner+` ORDER BY w.n RETURNING seq`).number().id().token(),
+		` SELECT w.definition,w.target,w.slot,w.due,w.name,w.event FROM w WHERE `+isWinner+` ORDER BY w.n RETURNING seq`).withRowNumber().withID().withToken(),
 	fire: NewText("fire", `WITH w(id,token,path,at) AS (VALUES {(?,?,?,?)}) DELETE FROM timers t USING w`+
-		` WHERE t.execution_id`+isItsID+` AND t.path=w.path AND t.fire_at=ANY(ARRAY[w.at]) AND `+isWinner).id().token(),
+		` WHERE t.execution_id`+equalsRowID+` AND t.path=w.path AND t.fire_at=ANY(ARRAY[w.at]) AND `+isWinner).withID().withToken(),
 	emit: NewText("emit", `WITH w(n,id,token,target,event) AS (VALUES {(?,?,?,?,?)}) INSERT INTO outbox(target_id,event)`+
-		` SELECT w.target,w.event FROM w WHERE `+isWinner+` ORDER BY w.n RETURNING seq`).number().id().token(),
+		` SELECT w.target,w.event FROM w WHERE `+isWinner+` ORDER BY w.n RETURNING seq`).withRowNumber().withID().withToken(),
 	processed: NewText("processed", `WITH w(id,token,event,at) AS (VALUES {(?,?,?,?)}) INSERT INTO processed_events(execution_id,event_id,quorate_at)`+
-		` SELECT w.id,w.event,w.at FROM w WHERE `+isWinner+` ON CONFLICT(execution_id,event_id) DO NOTHING`).id().token(),
+		` SELECT w.id,w.event,w.at FROM w WHERE `+isWinner+` ON CONFLICT(execution_id,event_id) DO NOTHING`).withID().withToken(),
 	cancel: NewText("cancel", `WITH w(id,token,path) AS (VALUES {(?,?,?)}) DELETE FROM timers t USING w`+
-		` WHERE t.execution_id`+isItsID+` AND t.path=w.path AND `+isWinner).id().token(),
+		` WHERE t.execution_id`+equalsRowID+` AND t.path=w.path AND `+isWinner).withID().withToken(),
 	schedule: NewText("schedule", `WITH w(id,token,path,at) AS (VALUES {(?,?,?,?)}) INSERT INTO timers(execution_id,path,fire_at)`+
-		` SELECT w.id,w.path,w.at FROM w WHERE `+isWinner+` ON CONFLICT(execution_id,path) DO UPDATE SET fire_at=excluded.fire_at`).id().token(),
+		` SELECT w.id,w.path,w.at FROM w WHERE `+isWinner+` ON CONFLICT(execution_id,path) DO UPDATE SET fire_at=excluded.fire_at`).withID().withToken(),
 	spawn: NewText("spawn", `WITH w(n,id,token,child,root_path,context) AS (VALUES {(?,?,?,?,?,?)}) INSERT INTO spawns(parent_id,child_id,root_path,context)`+
-		` SELECT w.id,w.child,w.root_path,w.context FROM w WHERE `+isWinner+` ORDER BY w.n RETURNING seq`).number().id().token(),
+		` SELECT w.id,w.child,w.root_path,w.context FROM w WHERE `+isWinner+` ORDER BY w.n RETURNING seq`).withRowNumber().withID().withToken(),
 	trace: NewText("trace", `WITH w(id,token,entry) AS (VALUES {(?,?,?)}) INSERT INTO trace(execution_id,idx,entry)`+
-		` SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry FROM w WHERE `+isWinner).id().token(),
-	trim: NewText("trim", `WITH w(id,token,keep) AS (VALUES {(?,?,?)}) `+trimSteps+` AND `+isWinner).id().token(),
+		` SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry FROM w WHERE `+isWinner).withID().withToken(),
+	trim: NewText("trim", `WITH w(id,token,keep) AS (VALUES {(?,?,?)}) `+trimSteps+` AND `+isWinner).withID().withToken(),
 
 	child: NewText("child", `WITH w(id,token,place,child,finished,bytes,data) AS (VALUES {(?,?,?,?,?,?,?)}) `+insertChildren+
-		` SELECT w.id,w.place,w.child,w.finished,w.bytes,w.data FROM w WHERE `+isWinner+replaceChildren).id().token(),
-	earlierJob: earlierInterleaved, trimEarlier: trimEarlierInterleaved,
-	appendStream: appendPostgres, trimStream: trimStreamPostgres, needEnd: needEndInterleaved,
-	reply: replyInterleaved, replyDropped: replyDroppedPostgres, lockCalls: lockCallsPostgres,
+		` SELECT w.id,w.place,w.child,w.finished,w.bytes,w.data FROM w WHERE `+isWinner+replaceChildren).withID().withToken(),
+	earlierJob: earlierPostgres, trimEarlier: trimEarlierPostgres,
+	appendStream: appendPostgres, trimStream: trimStreamPostgres, requireStreamEnd: requireEndPostgres,
+	reply: replyPostgres, replyDropped: replyDroppedPostgres, lockCalls: lockCallsPostgres,
 	label: NewText("label", `WITH w(id,token,name,value) AS (VALUES {(?,?,?,?)}) INSERT INTO quorate_labels(execution_id,name,value)`+
-		` SELECT w.id,w.name,w.value FROM w WHERE `+isWinner+` ON CONFLICT(execution_id,name) DO UPDATE SET value=excluded.value`).id().token(),
+		` SELECT w.id,w.name,w.value FROM w WHERE `+isWinner+` ON CONFLICT(execution_id,name) DO UPDATE SET value=excluded.value`).withID().withToken(),
 
 	ackOutbox: NewText("ack outbox", `DELETE FROM outbox WHERE seq IN ({?})`).
-		alone(`DELETE FROM outbox WHERE seq=?1`),
+		withSingleRow(`DELETE FROM outbox WHERE seq=?1`),
 	ackSpawns: NewText("ack spawns", `DELETE FROM spawns WHERE seq IN ({?})`).
-		alone(`DELETE FROM spawns WHERE seq=?1`),
+		withSingleRow(`DELETE FROM spawns WHERE seq=?1`),
 	deleteTimer: NewText("delete timer", `WITH w(id,path,at) AS (VALUES {(?,?,?)}) DELETE FROM timers t USING w`+
-		` WHERE t.execution_id`+isItsID+` AND t.path=w.path AND t.fire_at=ANY(ARRAY[w.at])`),
-	appendTrace:  together[appendTrace],
+		` WHERE t.execution_id`+equalsRowID+` AND t.path=w.path AND t.fire_at=ANY(ARRAY[w.at])`),
+	appendTrace:  sqliteOptimistic[appendTrace],
 	trimAppended: NewText("trim", `WITH w(id,keep) AS (VALUES {(?,?)}) `+trimSteps),
 	// Of two copies of a request the second waits at the token for the end of the first.
-	sent: NewText("sent", `INSERT INTO quorate_sent(token) VALUES {(?)} ON CONFLICT(token) DO NOTHING`).token(),
+	sendToken: NewText("sent", `INSERT INTO quorate_sent(token) VALUES {(?)} ON CONFLICT(token) DO NOTHING`).withToken(),
 	sendOnce: NewText("send", `WITH w(n,token,definition,target,slot,due,name,event) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
 		` INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT w.definition,w.target,w.slot,w.due,w.name,`+stampedEvent+` FROM w`+
 		// Most events share one token, which is looked up once.
 		` WHERE (w.token IN (SELECT t.token FROM (SELECT DISTINCT token FROM w OFFSET 0) t`+
-		` WHERE (SELECT 1 FROM quorate_sent s WHERE s.token=t.token AND s.tx=pg_current_xact_id() AND age(s.xmin)<=0 LIMIT 1)=1)) IS TRUE ORDER BY w.n RETURNING seq`).number().token(),
-	markEvent:  markEventPostgres,
-	checkpoint: checkpointPostgres,
-	journal:    journalInterleaved,
-	need:       needInterleaved,
-	deferEvent: deferWhere(`quorate_inbox.seq=ANY(ARRAY[w.seq]) AND ` + isSameEventPostgres),
-	dropEvents: dropPostgres,
+		` WHERE (SELECT 1 FROM quorate_sent s WHERE s.token=t.token AND s.tx=pg_current_xact_id() AND age(s.xmin)<=0 LIMIT 1)=1)) IS TRUE ORDER BY w.n RETURNING seq`).withRowNumber().withToken(),
+	markEvent:    markEventPostgres,
+	checkpoint:   checkpointPostgres,
+	journal:      journalPostgres,
+	requireEvent: requireEventPostgres,
+	deferEvent:   deferWhere(`quorate_inbox.seq=ANY(ARRAY[w.seq]) AND ` + isSameEventPostgres),
+	dropEvents:   dropPostgres,
 
-	lockExecutions: NewText("lock", `WITH w(id) AS (VALUES {(?)}) SELECT e.id AS id FROM w JOIN executions e ON e.id`+isItsID+
+	lockExecutions: NewText("lock", `WITH w(id) AS (VALUES {(?)}) SELECT e.id AS id FROM w JOIN executions e ON e.id`+equalsRowID+
 		` ORDER BY w.id COLLATE "C" FOR NO KEY UPDATE OF e`),
 	lockTraces: NewText("lock", `WITH w(bucket,alone) AS (VALUES {(?,?)}) SELECT count(CASE WHEN w.alone=1`+
 		` THEN pg_advisory_xact_lock(w.bucket)::text ELSE pg_advisory_xact_lock_shared(w.bucket)::text END) AS n FROM w`),
 }.withArrays()
 
-func (p *Plan) emitInterleaved() {
+func (p *Plan) emitPostgres() {
 	var expected strings.Builder
 	sorted := p.sortedCommits()
 	for _, w := range sorted {
 		id, token, summary, data := engine.Text(w.ID), engine.Text(w.Token), engine.Text(w.Summary), engine.Text(w.Data)
 		definition, list := engine.Text(w.Definition), engine.Text(w.List)
 		created, moved := engine.Int(w.Created), engine.Int(w.Moved)
-		at := w.expected(&expected, len(p.commits))
+		at := w.expectedVersion(&expected, len(p.commits))
 		if n, ok := at.Int(); ok {
 			at = engine.Text(strconv.FormatInt(n, 10)) // a column has one type
 		}
 		switch {
-		case w.Base == 0 && w.Consumes() && p.Optimistic():
-			p.decide(createTaking, w, id, definition, token, created, moved, list, summary, data)
+		case w.Base == 0 && w.Consumes() && p.IsPostgresOptimistic():
+			p.addSwap(createTaking, w, id, definition, token, created, moved, list, summary, data)
 		case w.Base == 0 && w.Consumes():
-			p.decide(createTaking, w, id, definition, token, created, moved, list, summary, data, seqArray(w.Takes), fingerprintArray(w.Takes))
+			p.addSwap(createTaking, w, id, definition, token, created, moved, list, summary, data, seqArray(w.Takes), fingerprintArray(w.Takes))
 		case w.Base == 0:
-			p.decide(create, w, id, definition, token, created, moved, list, summary, data)
+			p.addSwap(create, w, id, definition, token, created, moved, list, summary, data)
 		case w.IsAhead():
-			p.decide(relistAhead, w, id, at, token, summary, data, definition, list, moved, engine.Int(w.Ahead.Known), engine.Int(w.Ahead.Due))
-		case w.Consumes() && !p.Optimistic():
-			p.decide(relistTaking, w, id, at, token, summary, data, definition, list, moved, w.firesJSON(), seqArray(w.Takes), fingerprintArray(w.Takes))
+			p.addSwap(relistAhead, w, id, at, token, summary, data, definition, list, moved, engine.Int(w.Ahead.Known), engine.Int(w.Ahead.Due))
+		case w.Consumes() && !p.IsPostgresOptimistic():
+			p.addSwap(relistTaking, w, id, at, token, summary, data, definition, list, moved, w.firesJSON(), seqArray(w.Takes), fingerprintArray(w.Takes))
 		default:
-			p.decide(relist, w, id, at, token, summary, data, definition, list, moved)
+			p.addSwap(relist, w, id, at, token, summary, data, definition, list, moved)
 		}
 	}
 	p.addLocks()
 	p.addCallLocks(sorted)
 	p.emit(ackOutbox, ackSpawns, lockTraces, lockCalls)
-	p.emitDecisions(create, nil)
-	p.emitDecisions(createTaking, nil)
+	p.emitSwaps(create, nil)
+	p.emitSwaps(createTaking, nil)
 	p.emit(lockExecutions)
-	p.emitDecisions(relist, nil)
-	p.emitDecisions(relistAhead, nil)
-	p.emitDecisions(relistTaking, nil)
-	p.emit(deleteTimer, appendTrace, trimAppended, sent, sendAlone, sendOnce, unstored, sendKeyed, markEvent, checkpoint, appendStream, trimStream, deferEvent, take, replyDropped, dropEvents,
-		fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, need, needEnd, journal, earlierJob, trimEarlier)
+	p.emitSwaps(relist, nil)
+	p.emitSwaps(relistAhead, nil)
+	p.emitSwaps(relistTaking, nil)
+	p.emit(deleteTimer, appendTrace, trimAppended, sendToken, sendUnchecked, sendOnce, unstored, sendKeyed, markEvent, checkpoint, appendStream, trimStream, deferEvent, take, replyDropped, dropEvents,
+		fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, requireEvent, requireStreamEnd, journal, earlierJob, trimEarlier)
 }
 
 // firesJSON is the list of a commit's fired timers in one parameter.
@@ -233,7 +233,7 @@ func jsonOf(list any) engine.Value {
 // addLocks adds the locks that the rows written first do not bring by themselves.
 func (p *Plan) addLocks() {
 	for _, s := range [...]statement{ackOutbox, ackSpawns} {
-		r := p.of(s)
+		r := p.rowsOf(s)
 		if len(r.Args) == 0 {
 			continue
 		}
@@ -248,9 +248,9 @@ func (p *Plan) addLocks() {
 	// that fires is looked for under that lock too: a statement that only then waits for it
 	// goes by what it saw before. All others of the batch are locked with them, for the
 	// order's sake, as they are when two statements write them.
-	removesTimers := len(p.of(deleteTimer).Args) > 0
-	relistsAhead := len(p.ahead) > 0 && len(p.of(relist).Args) > 0
-	if removesTimers || len(p.of(relistTaking).Args) > 0 || relistsAhead {
+	removesTimers := len(p.rowsOf(deleteTimer).Args) > 0
+	relistsAhead := len(p.aheadCommits) > 0 && len(p.rowsOf(relist).Args) > 0
+	if removesTimers || len(p.rowsOf(relistTaking).Args) > 0 || relistsAhead {
 		var ids []string
 		for _, w := range p.writes {
 			if w.Kind == KindDeleteTimer || w.Kind == KindCommit && w.Base > 0 {
@@ -280,7 +280,7 @@ func (p *Plan) lockTraces() {
 	alone := make(map[int64]int64)
 	for _, w := range p.writes {
 		appends := w.Kind == KindAppendTrace
-		commitsTrace := w.Kind == KindCommit && w.Beside != nil && w.Trace != ""
+		commitsTrace := w.Kind == KindCommit && w.SideEffects != nil && w.Trace != ""
 		if !appends && !commitsTrace {
 			continue
 		}
@@ -303,20 +303,20 @@ func (p *Plan) lockTraces() {
 	}
 }
 
-// readReturned finds the verdicts where statements return the winners' ids, or have one
+// readPostgresConditional finds the verdicts where statements return the winners' ids, or have one
 // row and count it.
-func (p *Plan) readReturned(results []engine.Result) bool {
-	for i := range p.decisions {
-		d := &p.decisions[i]
-		res := &results[d.at]
-		if !p.Statements[d.at].Returning {
+func (p *Plan) readPostgresConditional(results []engine.Result) bool {
+	for i := range p.swaps {
+		d := &p.swaps[i]
+		res := &results[d.index]
+		if !p.Statements[d.index].Returning {
 			if res.RowsAffected != 0 && res.RowsAffected != 1 {
 				return false
 			}
-			d.writes[0].Won = res.RowsAffected == 1
+			d.commits[0].Won = res.RowsAffected == 1
 			continue
 		}
-		for _, w := range d.writes {
+		for _, w := range d.commits {
 			w.Won = false
 		}
 		col := res.Column("id")

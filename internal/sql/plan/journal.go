@@ -9,19 +9,19 @@ type JournalRow struct {
 }
 
 var (
-	journalTogether    = NewText("journal", insertJournal+` VALUES {(?,?,?)}`+replaceJournal).id()
-	journalApart       = journalText(``, ``, isNotLost).id()
-	journalInterleaved = journalText(`token,`, `?,`, isWinner).id().token()
+	journalOptimistic  = NewText("journal", insertJournal+` VALUES {(?,?,?)}`+replaceJournal).withID()
+	journalConditional = journalText(``, ``, isNotLost).withID()
+	journalPostgres    = journalText(`token,`, `?,`, isWinner).withID().withToken()
 
-	needTogether    = needText(``, ``, isSameEvent, `true`).id().alone(needOne)
-	needApart       = needText(``, ``, isSameEvent, isNotLost).id()
-	needInterleaved = needText(`token,`, `?,`, isSameEventPostgres, isWinner).id().token()
+	requireEventOptimistic  = requireEventText(``, ``, isSameEvent, `true`).withID().withSingleRow(requireOneEvent)
+	requireEventConditional = requireEventText(``, ``, isSameEvent, isNotLost).withID()
+	requireEventPostgres    = requireEventText(`token,`, `?,`, isSameEventPostgres, isWinner).withID().withToken()
 )
 
 const (
-	insertJournal  = `INSERT INTO quorate_journal(execution_id,place,data)`
-	replaceJournal = ` ON CONFLICT(execution_id,place) DO UPDATE SET data=excluded.data`
-	needOne        = insertJournal + ` SELECT ?1,0,NULL WHERE (SELECT CAST(execution_id AS TEXT)=?1 AND instr(event,?3)>0 FROM quorate_inbox WHERE seq=?2) IS NOT TRUE`
+	insertJournal   = `INSERT INTO quorate_journal(execution_id,place,data)`
+	replaceJournal  = ` ON CONFLICT(execution_id,place) DO UPDATE SET data=excluded.data`
+	requireOneEvent = insertJournal + ` SELECT ?1,0,NULL WHERE (SELECT CAST(execution_id AS TEXT)=?1 AND instr(event,?3)>0 FROM quorate_inbox WHERE seq=?2) IS NOT TRUE`
 )
 
 func journalText(column, parameter, won string) *Text {
@@ -29,15 +29,15 @@ func journalText(column, parameter, won string) *Text {
 		insertJournal+` SELECT w.id,w.place,w.data FROM w WHERE `+won+replaceJournal)
 }
 
-// needText writes nothing. Where a needed event is gone, it breaks a constraint.
-func needText(column, parameter, sameEvent, won string) *Text {
+// requireEventText writes nothing. Where a needed event is gone, it breaks a constraint.
+func requireEventText(column, parameter, sameEvent, won string) *Text {
 	return NewText("need", `WITH w(id,`+column+`seq,fingerprint) AS (VALUES {(?,`+parameter+`?,?)}) `+
 		insertJournal+` SELECT w.id,0,NULL FROM w WHERE (SELECT `+sameEvent+` FROM quorate_inbox i WHERE i.seq=w.seq) IS NOT TRUE AND `+won)
 }
 
 func (p *Plan) addJournal(w *Write) {
-	for _, row := range w.Needs {
-		p.add(need, w, engine.Int(row.Seq), engine.Text(row.Fingerprint))
+	for _, row := range w.RequiredEvents {
+		p.add(requireEvent, w, engine.Int(row.Seq), engine.Text(row.Fingerprint))
 	}
 	for _, row := range w.Journal {
 		p.add(journal, w, engine.Int(row.Place), engine.Text(row.Data))

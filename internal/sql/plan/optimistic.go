@@ -14,8 +14,8 @@ import (
 //
 // It never decides that a commit lost: an undone batch, such as the second copy of a request, is sent
 // again interleaved. Both forms take their locks in the same order.
-var optimistic = func() form {
-	f := interleaved
+var postgresOptimistic = func() form {
+	f := postgresConditional
 	for s, t := range f {
 		if t != nil && strings.Contains(t.after, isWinner) {
 			f[s] = t.replacing(isWinner, "true")
@@ -23,29 +23,29 @@ var optimistic = func() form {
 	}
 	f[create] = NewText("create", createExecutions)
 	f[createTaking] = f[create]
-	f[relist] = NewText("relist", relistExecutions).alone(interleaved[relist].one)
+	f[relist] = NewText("relist", relistExecutions).withSingleRow(postgresConditional[relist].singleRow)
 	f[relistAhead] = NewText(aheadName, relistAheadPostgres)
 	f[take] = NewText("take", `WITH w(seq,id,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox i USING w`+
 		` WHERE i.seq=ANY(ARRAY[w.seq]) AND i.execution_id=w.id AND strpos(i.event,w.fingerprint)>0`)
-	f[sendAlone] = NewText("send", `WITH w(definition,target,slot,due,name,event) AS (VALUES {(?,?,?,?,?,?)})`+
+	f[sendUnchecked] = NewText("send", `WITH w(definition,target,slot,due,name,event) AS (VALUES {(?,?,?,?,?,?)})`+
 		` INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT w.definition,w.target,w.slot,w.due,w.name,`+stampedEvent+` FROM w RETURNING seq`)
 	return f.withArrays()
 }()
 
-// suitsOptimistic reports whether a batch is for this form. The server logs each transaction that is
+// suitsPostgresOptimistic reports whether a batch is for this form. The server logs each transaction that is
 // undone, so it is only for events, whose executions have one owner and rarely a conflict.
-func suitsOptimistic(writes []*Write, traits *engine.Traits) bool {
+func suitsPostgresOptimistic(writes []*Write, traits *engine.Traits) bool {
 	commits, takes := false, false
 	for _, w := range writes {
 		if w.Kind != KindCommit {
 			continue
 		}
 		commits = true
-		if w.Beside != nil {
+		if w.SideEffects != nil {
 			if len(w.Fires) > 0 {
 				return false
 			}
-			takes = takes || len(w.Takes)+len(w.Journal)+len(w.Needs) > 0
+			takes = takes || len(w.Takes)+len(w.Journal)+len(w.RequiredEvents) > 0
 		}
 	}
 	if traits.Dialect != engine.PostgreSQL || !traits.Counts {
@@ -58,7 +58,7 @@ func suitsOptimistic(writes []*Write, traits *engine.Traits) bool {
 func sendsAreNew(writes []*Write) (found bool) {
 	for _, w := range writes {
 		if w.Kind == KindSend {
-			if w.HasOwnToken() || w.IsBound() {
+			if w.HasOwnToken() || w.IsRepeatedSend() {
 				return false
 			}
 			found = true
@@ -67,8 +67,8 @@ func sendsAreNew(writes []*Write) (found bool) {
 	return found
 }
 
-// Optimistic reports whether the plan has this form.
-func (p *Plan) Optimistic() bool { return p.form == &optimistic }
+// IsPostgresOptimistic reports whether the plan has this form.
+func (p *Plan) IsPostgresOptimistic() bool { return p.form == &postgresOptimistic }
 
 // addTakes adds the events of all commits in the order of their numbers, in which drops lock them too.
 func (p *Plan) addTakes() {
@@ -78,7 +78,7 @@ func (p *Plan) addTakes() {
 	}
 	rows := make([]taken, 0, len(p.commits))
 	for _, w := range p.commits {
-		if w.Beside != nil {
+		if w.SideEffects != nil {
 			for i := range w.Takes {
 				rows = append(rows, taken{&w.Takes[i], w})
 			}
@@ -97,12 +97,12 @@ func (p *Plan) expectAll() {
 			p.Statements[i].Expect = p.Statements[i].Rows
 		}
 	}
-	for i := range p.decisions {
-		p.decisions[i].checked = true
-		expect(p.decisions[i].at, 1)
+	for i := range p.swaps {
+		p.swaps[i].checked = true
+		expect(p.swaps[i].index, 1)
 	}
-	expect(p.of(take).First, p.of(take).Count)
-	if p.of(sendAlone).Count > 0 {
-		expect(p.of(sent).First, p.of(sent).Count)
+	expect(p.rowsOf(take).First, p.rowsOf(take).Count)
+	if p.rowsOf(sendUnchecked).Count > 0 {
+		expect(p.rowsOf(sendToken).First, p.rowsOf(sendToken).Count)
 	}
 }

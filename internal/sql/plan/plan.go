@@ -32,8 +32,8 @@ const (
 	reply
 	label
 	child
-	need
-	needEnd
+	requireEvent
+	requireStreamEnd
 	journal
 	earlierJob
 	trimEarlier
@@ -43,9 +43,9 @@ const (
 	deleteTimer
 	appendTrace
 	trimAppended
-	sendAlone
+	sendUnchecked
 	sendOnce // in place of it, where a request may arrive twice
-	sent
+	sendToken
 	unstored
 	sendKeyed // with a key that counts within the definition
 	receipt   // of such a key; not on PostgreSQL
@@ -67,17 +67,17 @@ const (
 	lockTraces
 	lockCalls
 
-	statements
+	numStatements
 )
 
 // form is the text of each statement in one form of a batch.
-type form [statements]*Text
+type form [numStatements]*Text
 
 var (
-	deciding = []statement{create, update, relist}
-	besides  = []statement{
-		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendAlone, sendOnce, sent, unstored, sendKeyed, receipt, markEvent, checkpoint, appendStream, trimStream, deferEvent, replyDropped, dropEvents,
-		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, need, needEnd, journal, earlierJob, trimEarlier,
+	casStatements  = []statement{create, update, relist}
+	sideStatements = []statement{
+		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendUnchecked, sendOnce, sendToken, unstored, sendKeyed, receipt, markEvent, checkpoint, appendStream, trimStream, deferEvent, replyDropped, dropEvents,
+		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, requireEvent, requireStreamEnd, journal, earlierJob, trimEarlier,
 	}
 )
 
@@ -85,29 +85,29 @@ var (
 type Plan struct {
 	Statements []engine.Statement
 
-	form    *form
-	traits  *engine.Traits
-	writes  []*Write
-	commits []*Write
-	ahead   []*Write                 // those with that condition
-	states  [take]Rows               // of the executions themselves
-	others  *[statements - take]Rows // all else; nil if there is nothing
-	claims  *claims                  // nil if there are none
+	form         *form
+	traits       *engine.Traits
+	writes       []*Write
+	commits      []*Write
+	aheadCommits []*Write                    // those with that condition
+	casRows      [take]Rows                  // of the executions themselves
+	otherRows    *[numStatements - take]Rows // all else; nil if there is nothing
+	claims       *claims                     // nil if there are none
 
-	kinds [kinds]int // how many writes there are of each
+	countByKind [numKinds]int // how many writes there are of each
 
-	sends         bool // a write is of KindSend
+	hasSends      bool // a write is of KindSend
 	foundUnstored bool
 
-	byID      map[string]*Write          // the commits, built when first needed
-	decided   [relistTaking + 1][]*Write // whose rows the deciding statements have
-	decisions []decision
+	byID       map[string]*Write          // the commits, built when first needed
+	casCommits [relistTaking + 1][]*Write // whose rows the deciding statements have
+	swaps      []swap
 }
 
-// decision is a statement that decides about commits.
-type decision struct {
-	at      int
-	writes  []*Write
+// swap is a statement that decides about commits.
+type swap struct {
+	index   int
+	commits []*Write
 	checked bool
 }
 
@@ -115,34 +115,34 @@ type decision struct {
 // keep is how many steps of a trace stay, 0 for all. undone is for a batch that was
 // undone, or is likely to be: it gets the form apart, or interleaved.
 func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan {
-	p := &Plan{traits: traits, writes: writes, form: &together}
+	p := &Plan{traits: traits, writes: writes, form: &sqliteOptimistic}
 	switch {
-	case !undone && suitsOptimistic(writes, traits):
-		p.form = &optimistic
+	case !undone && suitsPostgresOptimistic(writes, traits):
+		p.form = &postgresOptimistic
 	case traits.Dialect == engine.PostgreSQL:
-		p.form = &interleaved
+		p.form = &postgresConditional
 	case undone:
-		p.form = &apart
+		p.form = &sqliteConditional
 	}
 	for _, w := range writes {
-		p.kinds[w.Kind]++
+		p.countByKind[w.Kind]++
 	}
-	if n := p.kinds[KindCommit]; n < len(writes) {
+	if n := p.countByKind[KindCommit]; n < len(writes) {
 		p.commits = make([]*Write, 0, n)
 	} else {
 		p.commits = writes[:0] // the same ones again
 	}
 	sending := sendOnce
-	if p.Optimistic() && sendsAreNew(writes) {
-		sending = sendAlone
+	if p.IsPostgresOptimistic() && sendsAreNew(writes) {
+		sending = sendUnchecked
 	}
 	var request *Write // of the events that were added last
 	for _, w := range writes {
 		switch w.Kind {
 		case KindCommit:
 			p.commits = append(p.commits, w)
-			if w.Beside != nil {
-				p.addBeside(w, keep)
+			if w.SideEffects != nil {
+				p.addSideEffects(w, keep)
 			}
 		case KindAckOutbox:
 			p.addSeqs(ackOutbox, w.Seqs)
@@ -156,7 +156,7 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 				p.add(trimAppended, w, engine.Text(w.ID), engine.Int(int64(keep)))
 			}
 		case KindSend:
-			p.sends = true
+			p.hasSends = true
 			if w.IsClaim() {
 				p.addClaim(w)
 				continue
@@ -165,22 +165,22 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 				p.addKeyed(w)
 				continue
 			}
-			if w.Other == "" && !LeavesTokens(traits) {
-				p.addSends(sendAlone, w, w.Plain.Sends)
+			if w.SecondToken == "" && !NeedsSendTokens(traits) {
+				p.addSends(sendUnchecked, w, w.Plain.Sends)
 				continue
 			}
 			from := w
-			if w.Request != nil {
-				from = w.Request
+			if w.TokenOwner != nil {
+				from = w.TokenOwner
 			}
 			p.addSends(sending, from, w.Plain.Sends)
 			if from != request {
 				request = from
-				p.add(sent, from)
+				p.add(sendToken, from)
 			}
-			if w.Other != "" {
-				p.add(sent, &Write{Token: w.Other})
-				p.add(sent, &Write{Token: w.link()})
+			if w.SecondToken != "" {
+				p.add(sendToken, &Write{Token: w.SecondToken})
+				p.add(sendToken, &Write{Token: w.link()})
 			}
 		case KindDefer:
 			d := w.Defer
@@ -203,42 +203,42 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 	}
 	p.addUnstored()
 	switch p.form {
-	case &optimistic:
+	case &postgresOptimistic:
 		p.addTakes()
-		p.emitInterleaved()
+		p.emitPostgres()
 		p.expectAll()
-	case &interleaved:
-		p.emitInterleaved()
-	case &apart:
-		p.addDecisions(p.commits)
-		p.emitApart()
+	case &postgresConditional:
+		p.emitPostgres()
+	case &sqliteConditional:
+		p.addSwaps(p.commits)
+		p.emitSQLiteConditional()
 	default:
-		p.emitTogether()
+		p.emitSQLiteOptimistic()
 	}
 	p.emitClaims()
 	p.emitApplication()
 	return p
 }
 
-// of returns the rows of a statement, to be read.
-func (p *Plan) of(s statement) *Rows {
+// rowsOf returns the rows of a statement, to be read.
+func (p *Plan) rowsOf(s statement) *Rows {
 	switch {
 	case s < take:
-		return &p.states[s]
-	case p.others == nil:
+		return &p.casRows[s]
+	case p.otherRows == nil:
 		return &noRows
 	}
-	return &p.others[s-take]
+	return &p.otherRows[s-take]
 }
 
 var noRows Rows
 
-// size returns about how many statements there will be.
-func (p *Plan) size() int {
+// estimateStatements returns about how many statements there will be.
+func (p *Plan) estimateStatements() int {
 	n := 0
-	for s := range statements {
-		if r := p.of(s); len(r.Args) > 0 {
-			n += r.statements(p.traits)
+	for s := range numStatements {
+		if r := p.rowsOf(s); len(r.Args) > 0 {
+			n += r.estimateStatements(p.traits)
 		}
 	}
 	return n
@@ -251,13 +251,13 @@ func (p *Plan) add(s statement, w *Write, values ...engine.Value) {
 
 // addAs is add for a statement whose text is the same in each form.
 func (p *Plan) addAs(t *Text, s statement, w *Write, values ...engine.Value) {
-	if p.others == nil {
-		p.others = new([statements - take]Rows)
+	if p.otherRows == nil {
+		p.otherRows = new([numStatements - take]Rows)
 	}
-	r := p.of(s)
+	r := p.rowsOf(s)
 	r.Text = t
-	if r.Args == nil && w != nil && s != sent { // most writes of a kind have the same rows
-		r.Args = make([]engine.Value, 0, p.kinds[w.Kind]*t.params)
+	if r.Args == nil && w != nil && s != sendToken { // most writes of a kind have the same rows
+		r.Args = make([]engine.Value, 0, p.countByKind[w.Kind]*t.params)
 	}
 	r.addRow(w, values...)
 }
@@ -265,13 +265,13 @@ func (p *Plan) addAs(t *Text, s statement, w *Write, values ...engine.Value) {
 // addRow adds the values with which the rows of the text begin, followed by the given ones.
 func (r *Rows) addRow(w *Write, values ...engine.Value) {
 	t := r.Text
-	if t.numbered {
+	if t.hasRowNumber {
 		r.Args = append(r.Args, engine.Int(int64(r.Len())))
 	}
-	if t.named {
+	if t.hasID {
 		r.Args = append(r.Args, engine.Text(w.ID))
 	}
-	if t.signed {
+	if t.hasToken {
 		r.Args = append(r.Args, engine.Text(w.Token))
 	}
 	r.Args = append(r.Args, values...)
@@ -294,18 +294,18 @@ func (e *Send) row() [6]engine.Value {
 	return [...]engine.Value{engine.Text(e.Definition), engine.Text(e.ID), engine.Int(Slot(e.Definition, e.ID)), engine.Int(e.Due), e.Name, engine.Text(e.Event)}
 }
 
-// addBeside adds the rows of what a commit writes beside the state.
-func (p *Plan) addBeside(w *Write, keep int) {
+// addSideEffects adds the rows of what a commit writes beside the state.
+func (p *Plan) addSideEffects(w *Write, keep int) {
 	if w.Ahead != nil {
-		p.ahead = append(p.ahead, w)
+		p.aheadCommits = append(p.aheadCommits, w)
 	}
 	for i := range w.Emits {
 		p.add(emit, w, w.Emits[i].Target, engine.Text(w.Emits[i].Event))
 	}
 	for _, row := range w.Takes {
-		if p.form == &together {
+		if p.form == &sqliteOptimistic {
 			p.add(take, w, engine.Int(row.Seq), engine.Text(row.Fingerprint))
-		} else if !p.Optimistic() { // see addTakes
+		} else if !p.IsPostgresOptimistic() { // see addTakes
 			p.add(take, w, engine.Int(row.Seq)) // an earlier statement has checked the row
 		}
 	}
@@ -315,7 +315,7 @@ func (p *Plan) addBeside(w *Write, keep int) {
 	if w.hasClaims() {
 		p.addSendsWithClaims(w)
 	} else {
-		p.addSends(send, w, w.Beside.Sends)
+		p.addSends(send, w, w.SideEffects.Sends)
 	}
 	for _, t := range w.Fires {
 		p.add(fire, w, engine.Text(t.Path), engine.Float(t.At))
@@ -339,7 +339,7 @@ func (p *Plan) addBeside(w *Write, keep int) {
 	p.addJournal(w)
 	p.addEarlierJob(w)
 	if w.StreamEnd > 0 {
-		p.add(needEnd, w, engine.Int(w.StreamEnd))
+		p.add(requireStreamEnd, w, engine.Int(w.StreamEnd))
 	}
 	for _, path := range w.Cancels {
 		p.add(cancel, w, engine.Text(path))
@@ -366,49 +366,49 @@ func (p *Plan) sortedCommits() []*Write {
 	return sorted
 }
 
-// addDecisions adds the rows of the executions themselves.
-func (p *Plan) addDecisions(commits []*Write) {
+// addSwaps adds the rows of the executions themselves.
+func (p *Plan) addSwaps(commits []*Write) {
 	var expected strings.Builder
 	for _, w := range commits {
 		id, token, summary, data := engine.Text(w.ID), engine.Text(w.Token), engine.Text(w.Summary), engine.Text(w.Data)
 		switch {
 		case w.Base == 0:
-			p.decide(create, w, id, engine.Text(w.Definition), token, engine.Int(w.Created), engine.Int(w.Moved), engine.Text(w.List), summary, data)
+			p.addSwap(create, w, id, engine.Text(w.Definition), token, engine.Int(w.Created), engine.Int(w.Moved), engine.Text(w.List), summary, data)
 		case w.Relist:
-			p.decide(relist, w, id, w.expected(&expected, len(p.commits)), token, summary, data, engine.Text(w.Definition), engine.Text(w.List), engine.Int(w.Moved))
+			p.addSwap(relist, w, id, w.expectedVersion(&expected, len(p.commits)), token, summary, data, engine.Text(w.Definition), engine.Text(w.List), engine.Int(w.Moved))
 		default:
-			p.decide(update, w, id, w.expected(&expected, len(p.commits)), token, summary, data)
+			p.addSwap(update, w, id, w.expectedVersion(&expected, len(p.commits)), token, summary, data)
 		}
 	}
 }
 
-func (p *Plan) decide(s statement, w *Write, values ...engine.Value) {
-	r := &p.states[s]
+func (p *Plan) addSwap(s statement, w *Write, values ...engine.Value) {
+	r := &p.casRows[s]
 	if r.Args == nil {
 		r.Args = make([]engine.Value, 0, len(p.commits)*p.form[s].params)
-		p.decided[s] = make([]*Write, 0, len(p.commits))
+		p.casCommits[s] = make([]*Write, 0, len(p.commits))
 	}
 	r.Text = p.form[s]
 	r.Args = append(r.Args, values...)
-	p.decided[s] = append(p.decided[s], w)
+	p.casCommits[s] = append(p.casCommits[s], w)
 }
 
-// emitDecisions cuts one of the deciding statements and calls behind after each.
-func (p *Plan) emitDecisions(s statement, behind func(*decision)) {
-	r := &p.states[s]
+// emitSwaps cuts one of the deciding statements and calls behind after each.
+func (p *Plan) emitSwaps(s statement, behind func(*swap)) {
+	r := &p.casRows[s]
 	if len(r.Args) == 0 {
 		return
 	}
-	writes := p.decided[s]
-	p.decisions = slices.Grow(p.decisions, r.statements(p.traits))
+	writes := p.casCommits[s]
+	p.swaps = slices.Grow(p.swaps, r.estimateStatements(p.traits))
 	for from := 0; from < r.Len(); {
-		st := r.cut(from, p.traits)
+		st := r.nextStatement(from, p.traits)
 		from += st.Rows
-		p.decisions = append(p.decisions, decision{at: len(p.Statements), writes: writes[:st.Rows]})
+		p.swaps = append(p.swaps, swap{index: len(p.Statements), commits: writes[:st.Rows]})
 		writes = writes[st.Rows:]
 		p.Statements = append(p.Statements, st)
 		if behind != nil {
-			behind(&p.decisions[len(p.decisions)-1])
+			behind(&p.swaps[len(p.swaps)-1])
 		}
 	}
 }
@@ -416,7 +416,7 @@ func (p *Plan) emitDecisions(s statement, behind func(*decision)) {
 // emit cuts rows into statements, in this order.
 func (p *Plan) emit(order ...statement) {
 	for _, s := range order {
-		if r := p.of(s); len(r.Args) > 0 {
+		if r := p.rowsOf(s); len(r.Args) > 0 {
 			p.Statements = r.Emit(p.Statements, p.traits)
 		}
 	}
@@ -439,12 +439,12 @@ func (p *Plan) commitTo(id engine.Value) *Write {
 func (p *Plan) Read(results []engine.Result) bool {
 	var ok bool
 	switch p.form {
-	case &interleaved:
-		ok = p.readReturned(results)
-	case &apart:
-		ok = p.readApart(results)
+	case &postgresConditional:
+		ok = p.readPostgresConditional(results)
+	case &sqliteConditional:
+		ok = p.readSQLiteConditional(results)
 	default:
-		ok = p.readTogether(results)
+		ok = p.readOptimistic(results)
 	}
 	ok = ok && p.readReceipts(results) && p.readClaims(results)
 	if ok {
@@ -460,7 +460,7 @@ func (p *Plan) Read(results []engine.Result) bool {
 // Sends reports whether the plan puts events into the inbox. A send without events
 // counts, so that it wakes the readers.
 func (p *Plan) Sends() bool {
-	return p.sends || len(p.of(send).Args) > 0
+	return p.hasSends || len(p.rowsOf(send).Args) > 0
 }
 
 // MostRows returns the number of writes, or that of their most numerous side rows if those are more.
@@ -469,11 +469,11 @@ func (p *Plan) MostRows() int {
 	if c := p.claims; c != nil {
 		most = max(most, c.ofCommits.Len()+c.following.Len())
 	}
-	if p.others == nil {
+	if p.otherRows == nil {
 		return most
 	}
-	for i := range p.others {
-		if rows := &p.others[i]; len(rows.Args) > 0 {
+	for i := range p.otherRows {
+		if rows := &p.otherRows[i]; len(rows.Args) > 0 {
 			most = max(most, rows.Len())
 		}
 	}

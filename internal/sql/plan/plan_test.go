@@ -20,7 +20,7 @@ import (
 func full() []*plan.Write {
 	var writes []*plan.Write
 	for i, id := range []string{"f", "b", "d", "a", "e", "c"} {
-		c := &plan.Commit{Definition: "d", List: "DONE", Data: `{"id":"` + id + `"}`, Beside: &plan.Beside{SideRows: plan.SideRows{
+		c := &plan.Commit{Definition: "d", List: "DONE", Data: `{"id":"` + id + `"}`, SideEffects: &plan.SideEffects{SideRows: plan.SideRows{
 			Processed: plan.Processed{Event: "p", At: 1}, Labels: []plan.Label{{Name: "n", Value: "v"}}, Emits: []plan.Emit{{Event: "{}"}, {Target: engine.Text("t"), Event: "{}"}}, Cancels: []string{"/b"},
 			Schedules: []plan.Timer{{Path: "/a", At: 1.5}}, Spawns: []plan.Spawn{{Child: "c", Context: "{}"}}, Trace: "{}",
 		}}}
@@ -176,7 +176,7 @@ func TestALonelyRowIsNotChecked(t *testing.T) {
 	if !p.Read([]engine.Result{{RowsAffected: 1}, {}, {RowsAffected: 1}}) || !writes[0].Won || writes[1].Won || !writes[2].Won {
 		t.Errorf("verdicts %t %t %t", writes[0].Won, writes[1].Won, writes[2].Won)
 	}
-	if plan.Undoable(writes, &one) || !plan.Undoable(writes, &traits) || !plan.Undoable(append(writes, full()[0]), &one) || plan.Undoable(full()[:1], &one) {
+	if plan.ConflictAbortsBatch(writes, &one) || !plan.ConflictAbortsBatch(writes, &traits) || !plan.ConflictAbortsBatch(append(writes, full()[0]), &one) || plan.ConflictAbortsBatch(full()[:1], &one) {
 		t.Error("what can be undone is not what a loser could take with it")
 	}
 }
@@ -213,7 +213,7 @@ func TestRowsAreCutByTheEnginesLimits(t *testing.T) {
 		{"fewer parameters than a row has", 1, 5, 2, []int{1, 1}},
 	} {
 		traits := engine.Traits{MaxParams: c.params, RowsPerStatement: c.rows}
-		w := &plan.Write{ID: "a", Commit: &plan.Commit{Beside: &plan.Beside{SideRows: plan.SideRows{Emits: make([]plan.Emit, c.emitted)}}}}
+		w := &plan.Write{ID: "a", Commit: &plan.Commit{SideEffects: &plan.SideEffects{SideRows: plan.SideRows{Emits: make([]plan.Emit, c.emitted)}}}}
 		var got []int
 		for _, st := range plan.Build([]*plan.Write{w}, &traits, 0, false).Statements {
 			if st.Name == "emit" {
@@ -229,7 +229,7 @@ func TestRowsAreCutByTheEnginesLimits(t *testing.T) {
 // Commits get the numbers of their rows, also where others took some in between.
 func TestSequenceNumbers(t *testing.T) {
 	emits := func(id string, n int) *plan.Write {
-		return &plan.Write{ID: id, Token: id, Commit: &plan.Commit{Beside: &plan.Beside{SideRows: plan.SideRows{Emits: make([]plan.Emit, n)}}}}
+		return &plan.Write{ID: id, Token: id, Commit: &plan.Commit{SideEffects: &plan.SideEffects{SideRows: plan.SideRows{Emits: make([]plan.Emit, n)}}}}
 	}
 	interleaved := engine.Traits{Dialect: engine.PostgreSQL, MaxParams: 1000, RowsPerStatement: 64}
 	writes := []*plan.Write{emits("b", 2), emits("a", 2), emits("c", 1)}

@@ -7,33 +7,33 @@ var (
 	// Load says whose row it is by the id: a number for each would make a list of
 	// pairs of what is a list of ids, twice as long and slower to look up.
 	Load = [...]*Text{
-		engine.SQLite:     NewText("load", `SELECT e.id AS id,`+loaded+` FROM executions e WHERE e.id IN ({?})`),
-		engine.PostgreSQL: NewText("load", `WITH w(id) AS (VALUES {(?)}) SELECT e.id AS id,`+loaded+` FROM w JOIN executions e ON e.id`+isItsID).withArrays(),
+		engine.SQLite:     NewText("load", `SELECT e.id AS id,`+loadColumns+` FROM executions e WHERE e.id IN ({?})`),
+		engine.PostgreSQL: NewText("load", `WITH w(id) AS (VALUES {(?)}) SELECT e.id AS id,`+loadColumns+` FROM w JOIN executions e ON e.id`+equalsRowID).withArrays(),
 	}
 	LoadForEvent = [...]*Text{
 		engine.SQLite:     loadForEvent(`=w.id`),
-		engine.PostgreSQL: loadForEvent(isItsID).withArrays(),
+		engine.PostgreSQL: loadForEvent(equalsRowID).withArrays(),
 	}
 	IsProcessed = NewText("is processed",
 		`WITH w(n,id,event) AS (VALUES {(?,?,?)}) SELECT w.n AS n FROM w WHERE (SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.event LIMIT 1)=1`).
-		alone(`SELECT ?1 AS n FROM processed_events p WHERE p.execution_id=?2 AND p.event_id=?3`)
-	// Look reads what shows the fate of a commit.
-	Look = [...]*Text{
-		engine.SQLite:     NewText("look", `SELECT e.id AS id,`+traces+` FROM executions e WHERE e.id IN ({?})`),
-		engine.PostgreSQL: NewText("look", `WITH w(id) AS (VALUES {(?)}) SELECT e.id AS id,`+traces+` FROM w JOIN executions e ON e.id`+isItsID),
+		withSingleRow(`SELECT ?1 AS n FROM processed_events p WHERE p.execution_id=?2 AND p.event_id=?3`)
+	// ReadBack reads what shows the fate of a commit.
+	ReadBack = [...]*Text{
+		engine.SQLite:     NewText("look", `SELECT e.id AS id,`+readBackColumns+` FROM executions e WHERE e.id IN ({?})`),
+		engine.PostgreSQL: NewText("look", `WITH w(id) AS (VALUES {(?)}) SELECT e.id AS id,`+readBackColumns+` FROM w JOIN executions e ON e.id`+equalsRowID),
 	}
 )
 
 const (
-	loaded = `e.version AS version,e.commit_token AS token,e.definition_id AS definition,e.quorate_created AS created,e.quorate_moved AS moved,e.data AS data`
-	traces = `e.version AS version,e.commit_token AS token,e.quorate_before AS before,e.quorate_created AS created`
+	loadColumns     = `e.version AS version,e.commit_token AS token,e.definition_id AS definition,e.quorate_created AS created,e.quorate_moved AS moved,e.data AS data`
+	readBackColumns = `e.version AS version,e.commit_token AS token,e.quorate_before AS before,e.quorate_created AS created`
 )
 
 // loadForEvent returns the text that finds executions by the given condition on their id.
 func loadForEvent(isIts string) *Text {
-	return NewText("load for event", `WITH w(n,id,event) AS (VALUES {(?,?,?)}) SELECT w.n AS n,`+loaded+`,`+
+	return NewText("load for event", `WITH w(n,id,event) AS (VALUES {(?,?,?)}) SELECT w.n AS n,`+loadColumns+`,`+
 		`(SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.event LIMIT 1) IS NOT NULL AS processed FROM w JOIN executions e ON e.id`+isIts).
-		alone(`SELECT ?1 AS n,` + loaded + `,` +
+		withSingleRow(`SELECT ?1 AS n,` + loadColumns + `,` +
 			`EXISTS(SELECT 1 FROM processed_events p WHERE p.execution_id=?2 AND p.event_id=?3) AS processed FROM executions e WHERE e.id=?2`)
 }
 

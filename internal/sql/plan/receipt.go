@@ -34,7 +34,7 @@ func DefinitionKey(digest string) string { return definitionKeyMark + digest }
 func IsOfDefinition(token string) bool { return strings.Contains(token, definitionKeyMark) }
 
 // HasReceipt reports whether w sends one event whose key counts within its definition.
-func (w *Write) HasReceipt() bool { return w.Kind == KindSend && IsOfDefinition(w.Other) }
+func (w *Write) HasReceipt() bool { return w.Kind == KindSend && IsOfDefinition(w.SecondToken) }
 
 // The rows of the statements have the key's token in this period, the next one, and the later of those that it covers.
 const (
@@ -62,7 +62,7 @@ var (
 )
 
 var (
-	sendKeyedSQLite = NewText("send", keyedRows+` INSERT INTO quorate_inbox`+insertKeyed+`w.event FROM w WHERE `+storedHolder("quorate_sent")+` IS NULL ORDER BY w.n`).number()
+	sendKeyedSQLite = NewText("send", keyedRows+` INSERT INTO quorate_inbox`+insertKeyed+`w.event FROM w WHERE `+storedHolder("quorate_sent")+` IS NULL ORDER BY w.n`).withRowNumber()
 	// The update changes nothing. It makes the statement return a receipt that was there.
 	receiptSQLite = NewText("send", receiptRows+`,h AS MATERIALIZED (SELECT w.later,coalesce(`+storedHolder("quorate_sent")+`,w.own) AS holder FROM w)`+
 		` INSERT INTO quorate_sent(token) SELECT `+receiptOfRow+` FROM h UNION ALL SELECT `+receiptLinkOfRow+` FROM h WHERE true`+
@@ -71,7 +71,7 @@ var (
 	// It follows the statement that takes the tokens, and so sees the receipts of those for whom that has waited.
 	sendKeyedPostgres = NewText("send", keyedRows+decideKeys("quorate_sent", "true")+
 		`,e AS (`+insertFirst("quorate_inbox", "w.event")+` RETURNING seq)`+
-		` SELECT `+receiptOfRow+` AS `+receiptColumn+`,NULL::bigint AS seq FROM h UNION ALL SELECT NULL,e.seq FROM e`).number().withArrays()
+		` SELECT `+receiptOfRow+` AS `+receiptColumn+`,NULL::bigint AS seq FROM h UNION ALL SELECT NULL,e.seq FROM e`).withRowNumber().withArrays()
 )
 
 // decideKeys makes the rows h from the rows w on PostgreSQL, and writes their receipts. It leaves out a row whose key has
@@ -90,13 +90,13 @@ func insertFirst(inbox, event string) string {
 
 // keyedRow returns the values of keyedColumns, but for the first.
 func (w *Write) keyedRow() [9]engine.Value {
-	e, next := &w.Plain.Sends[0], w.Other
-	if w.Other < w.Token {
+	e, next := &w.Plain.Sends[0], w.SecondToken
+	if w.SecondToken < w.Token {
 		period, key := splitToken(w.Token)
 		next = onceToken(period+1, key)
 	}
 	return [...]engine.Value{
-		engine.Text(w.Token), engine.Text(next), engine.Text(max(w.Token, w.Other)), engine.Text(linkPrefix(e.ID) + e.ID),
+		engine.Text(w.Token), engine.Text(next), engine.Text(max(w.Token, w.SecondToken)), engine.Text(linkPrefix(e.ID) + e.ID),
 		engine.Text(e.Definition), engine.Text(e.ID), engine.Int(Slot(e.Definition, e.ID)), engine.Int(e.Due), engine.Text(e.Event),
 	}
 }
@@ -105,8 +105,8 @@ func (p *Plan) addKeyed(w *Write) {
 	row := w.keyedRow()
 	if p.traits.Dialect == engine.PostgreSQL {
 		p.addAs(sendKeyedPostgres, sendKeyed, w, row[:]...)
-		p.add(sent, w)
-		p.add(sent, &Write{Token: w.Other})
+		p.add(sendToken, w)
+		p.add(sendToken, &Write{Token: w.SecondToken})
 		return
 	}
 	p.addAs(sendKeyedSQLite, sendKeyed, w, row[:]...)
@@ -145,10 +145,10 @@ func VisitReceipts(results []engine.Result, visit func(key, id string)) {
 
 // readReceipts sets Holder, and the numbers of the events. It reports false unless each key has a holder.
 func (p *Plan) readReceipts(results []engine.Result) bool {
-	if p.of(sendKeyed).Count == 0 {
+	if p.rowsOf(sendKeyed).Count == 0 {
 		return true
 	}
-	holders := make(map[string]string, p.of(sendKeyed).Len())
+	holders := make(map[string]string, p.rowsOf(sendKeyed).Len())
 	VisitReceipts(results, func(key, id string) { holders[key] = id })
 	for _, w := range p.writes {
 		if !w.HasReceipt() {
@@ -179,17 +179,17 @@ func EnqueueWithin(w *Write, dialect engine.Dialect, tables SendTables, mark str
 	args := append([]engine.Value{engine.Int(0)}, row[:]...)
 	if dialect != engine.PostgreSQL {
 		return []engine.Statement{
-			{Name: "send", SQL: sendKeyedSQLite.one, Args: args},
-			{Name: "send", SQL: receiptSQLite.one, Args: row[:4], Returning: true},
+			{Name: "send", SQL: sendKeyedSQLite.singleRow, Args: args},
+			{Name: "send", SQL: receiptSQLite.singleRow, Args: row[:4], Returning: true},
 		}
 	}
 	// The tables' names are left out of this, since a schema's name may have a question mark.
 	marked := func(sql string) string { return strings.ReplaceAll(sql, "?", mark) }
-	event, argument := stampedAlone("w.event", w.Plain.Sends[0].Event)
+	event, argument := stampOneEvent("w.event", w.Plain.Sends[0].Event)
 	args[len(args)-1] = engine.Text(argument)
 	sql := keyedColumns + marked(` AS (VALUES (?1::bigint,?2::text,?3::text,?4::text,?5::text,?6::text,?7::text,?8::bigint,?9::bigint,?10::text))`) +
 		`,t AS (INSERT INTO ` + tables.Sent + marked(`(token) VALUES(?2::text),(?11::text) ON CONFLICT(token) DO NOTHING RETURNING token)`) +
 		decideKeys(tables.Sent, `w.token IN (SELECT t.token FROM t)`) +
 		`,e AS (` + insertFirst(tables.Inbox, event) + `) SELECT ` + receiptOfRow + ` AS ` + receiptColumn + ` FROM h`
-	return []engine.Statement{{Name: "send", SQL: sql, Args: append(args, engine.Text(w.Other)), Returning: true}}
+	return []engine.Statement{{Name: "send", SQL: sql, Args: append(args, engine.Text(w.SecondToken)), Returning: true}}
 }

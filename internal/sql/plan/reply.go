@@ -19,9 +19,9 @@ const (
 )
 
 var (
-	replyTogether    = NewText("reply", insertReplies+` VALUES {(?,?,?,?)}`+keepReplies).id()
-	replyApart       = NewText("reply", `WITH w(id,call_id,expires,data) AS (VALUES {(?,?,?,?)}) `+selectReplies+isNotLost+keepReplies).id()
-	replyInterleaved = NewText("reply", `WITH w(id,token,call_id,expires,data) AS (VALUES {(?,?,?,?,?)}) `+selectReplies+isWinner+keepReplies).id().token()
+	replyOptimistic  = NewText("reply", insertReplies+` VALUES {(?,?,?,?)}`+keepReplies).withID()
+	replyConditional = NewText("reply", `WITH w(id,call_id,expires,data) AS (VALUES {(?,?,?,?)}) `+selectReplies+isNotLost+keepReplies).withID()
+	replyPostgres    = NewText("reply", `WITH w(id,token,call_id,expires,data) AS (VALUES {(?,?,?,?,?)}) `+selectReplies+isWinner+keepReplies).withID().withToken()
 
 	// Only the transaction that removes an event answers it.
 	replyDroppedSQLite   = NewText("reply", dropReplies+`(SELECT `+isSameEvent+` FROM quorate_inbox i WHERE i.seq=w.seq)`+keepReplies)
@@ -34,7 +34,7 @@ var lockCallsPostgres = NewText("lock", `WITH w(seq) AS (VALUES {(?)}) SELECT co
 // the commit has found it.
 func (p *Plan) addCallLocks(commits []*Write) {
 	for _, w := range commits {
-		if w.Beside != nil && len(w.Replies) > 0 {
+		if w.SideEffects != nil && len(w.Replies) > 0 {
 			for _, row := range w.Takes {
 				p.add(lockCalls, nil, engine.Int(row.Seq))
 			}

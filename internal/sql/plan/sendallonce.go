@@ -48,7 +48,7 @@ func sortedTokens(byToken map[string]*Write) engine.Value {
 	for _, token := range slices.Sorted(maps.Keys(byToken)) {
 		w := byToken[token]
 		tokens.addText(w.Token)
-		tokens.addText(w.Other)
+		tokens.addText(w.SecondToken)
 		tokens.addText(w.link())
 	}
 	return tokens.value()

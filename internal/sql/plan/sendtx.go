@@ -30,14 +30,14 @@ func SendWithin(w *Write, dialect engine.Dialect, tables SendTables, mark string
 	e := &w.Plain.Sends[0]
 	event, argument := `?6`, e.Event
 	if dialect == engine.PostgreSQL {
-		event, argument = stampedAlone(`?6::text`, e.Event)
+		event, argument = stampOneEvent(`?6::text`, e.Event)
 	}
 	insert := `INSERT INTO ` + tables.Inbox + marked(`(definition_id,execution_id,slot,due,name,event) SELECT ?1,?2,?3,?4,?5,`+event)
 	row := []engine.Value{engine.Text(e.Definition), engine.Text(e.ID), engine.Int(Slot(e.Definition, e.ID)), engine.Int(e.Due), e.Name, engine.Text(argument)}
 	if w.Token == "" {
 		return []engine.Statement{statement(insert, row)}
 	}
-	tokens := []engine.Value{engine.Text(w.Token), engine.Text(w.Other), engine.Text(w.link())}
+	tokens := []engine.Value{engine.Text(w.Token), engine.Text(w.SecondToken), engine.Text(w.link())}
 	if dialect == engine.PostgreSQL {
 		take := `INSERT INTO ` + tables.Sent + marked(`(token) VALUES(?7),(?8),(?9) ON CONFLICT(token) DO NOTHING RETURNING token`)
 		return []engine.Statement{statement(`WITH t AS (`+take+`) `+insert+marked(` FROM t WHERE t.token=?7`), append(row, tokens...))}

@@ -24,51 +24,51 @@ import (
 const (
 	// sentLife is how long a token is kept beyond the time that its request may take.
 	sentLife = 10 * time.Minute
-	// nameLife is how long a name is given to new tokens.
-	nameLife = time.Minute
+	// prefixLife is how long a name is given to new tokens.
+	prefixLife = time.Minute
 	// abandonedLife is how long one is kept whose process is gone.
 	abandonedLife = 24 * time.Hour
 )
 
-// LeavesTokens reports whether requests that send events need tokens: in this process no answer
+// NeedsSendTokens reports whether requests that send events need tokens: in this process no answer
 // is lost.
-func LeavesTokens(traits *engine.Traits) bool {
+func NeedsSendTokens(traits *engine.Traits) bool {
 	return traits.Dialect != engine.SQLite || traits.RowsPerStatement > 1
 }
 
-// MayBeRepeated reports whether a request may arrive twice unknown to its sender, as one over HTTP may.
-func MayBeRepeated(traits *engine.Traits) bool {
-	return traits.Dialect == engine.SQLite && LeavesTokens(traits)
+// MayDuplicateRequests reports whether a request may arrive twice unknown to its sender, as one over HTTP may.
+func MayDuplicateRequests(traits *engine.Traits) bool {
+	return traits.Dialect == engine.SQLite && NeedsSendTokens(traits)
 }
 
-// Share lets the events of a batch share a token that were not sent before.
-func Share(batch []*Write) {
+// ShareToken lets the events of a batch share a token that were not sent before.
+func ShareToken(batch []*Write) {
 	var first *Write
 	for _, w := range batch {
-		if w.Kind == KindSend && !w.HasOwnToken() && !w.IsBound() {
+		if w.Kind == KindSend && !w.HasOwnToken() && !w.IsRepeatedSend() {
 			if first == nil {
 				first = w
 			}
-			w.Request = first
+			w.TokenOwner = first
 		}
 	}
 }
 
 // HasOwnToken reports whether a send shares no token with others, because it has a key or a claim.
-func (w *Write) HasOwnToken() bool { return w.Other != "" || w.IsClaim() }
+func (w *Write) HasOwnToken() bool { return w.SecondToken != "" || w.IsClaim() }
 
-// IsBound reports whether events may have arrived with an earlier request, so that they have to
+// IsRepeatedSend reports whether events may have arrived with an earlier request, so that they have to
 // stay with the others of that.
-func (w *Write) IsBound() bool { return w.Kind == KindSend && (w.Uncertain || w.Undone) }
+func (w *Write) IsRepeatedSend() bool { return w.Kind == KindSend && (w.Uncertain || w.Aborted) }
 
 // Sender makes the tokens of a process. The zero value is ready.
 type Sender struct {
-	mu    sync.Mutex
-	names []senderName // oldest first; the last one is in use
-	sends int          // under that one
+	mu       sync.Mutex
+	prefixes []tokenPrefix // oldest first; the last one is in use
+	sends    int           // under that one
 }
 
-type senderName struct {
+type tokenPrefix struct {
 	text  string
 	since time.Time
 }
@@ -89,15 +89,15 @@ type Chore struct {
 func (s *Sender) Token(now time.Time, limit time.Duration) (token string, chore Chore) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if n := len(s.names); n == 0 || time.Since(s.names[n-1].since) >= nameLife {
-		s.names = append(s.names, senderName{ids.OrderedAt(now)[:20], time.Now()})
+	if n := len(s.prefixes); n == 0 || time.Since(s.prefixes[n-1].since) >= prefixLife {
+		s.prefixes = append(s.prefixes, tokenPrefix{ids.OrderedAt(now)[:20], time.Now()})
 		chore.Sends, s.sends = s.sends, 0
-		for ; time.Since(s.names[0].since) > nameLife+limit+sentLife; s.names = s.names[1:] {
-			chore.Forget = append(chore.Forget, Tokens{s.names[0].text, s.names[0].text + "g"}) // behind all digits
+		for ; time.Since(s.prefixes[0].since) > prefixLife+limit+sentLife; s.prefixes = s.prefixes[1:] {
+			chore.Forget = append(chore.Forget, Tokens{s.prefixes[0].text, s.prefixes[0].text + "g"}) // behind all digits
 		}
 	}
 	s.sends++
-	return ids.RandomAfter(s.names[len(s.names)-1].text), chore
+	return ids.RandomAfter(s.prefixes[len(s.prefixes)-1].text), chore
 }
 
 // AbandonedTokens returns the tokens of requests that are so old that their processes must be gone.
@@ -153,7 +153,7 @@ func linkPrefix(execution string) string {
 
 // link returns the link of an event that is accepted once.
 func (w *Write) link() string {
-	period, key, _ := strings.Cut(max(w.Token, w.Other), "/")
+	period, key, _ := strings.Cut(max(w.Token, w.SecondToken), "/")
 	return period + "/" + linkPrefix(w.Plain.Sends[0].ID) + key
 }
 

@@ -6,23 +6,23 @@ import "github.com/quorate/quorate/store/engine"
 // outbox, the inbox and the list of spawns. Where the engine's answers do not bear them
 // out, they stay unknown.
 func (p *Plan) assignSeqs(results []engine.Result) {
-	beside := func(of func(*Beside) (int, *SeqRange)) func(*Write) (int, *SeqRange) {
+	beside := func(of func(*SideEffects) (int, *SeqRange)) func(*Write) (int, *SeqRange) {
 		return func(w *Write) (int, *SeqRange) {
-			if !w.Won || w.Kind != KindCommit || w.Beside == nil {
+			if !w.Won || w.Kind != KindCommit || w.SideEffects == nil {
 				return 0, nil
 			}
-			return of(w.Beside)
+			return of(w.SideEffects)
 		}
 	}
-	p.assign(results, emit, beside(func(b *Beside) (int, *SeqRange) { return len(b.Emits), &b.OutboxSeqs }))
-	p.assign(results, spawn, beside(func(b *Beside) (int, *SeqRange) { return len(b.Spawns), &b.SpawnSeqs }))
-	p.assign(results, send, beside(func(b *Beside) (int, *SeqRange) {
+	p.assign(results, emit, beside(func(b *SideEffects) (int, *SeqRange) { return len(b.Emits), &b.OutboxSeqs }))
+	p.assign(results, spawn, beside(func(b *SideEffects) (int, *SeqRange) { return len(b.Spawns), &b.SpawnSeqs }))
+	p.assign(results, send, beside(func(b *SideEffects) (int, *SeqRange) {
 		if b.hasClaims() {
 			return 0, nil
 		}
 		return len(b.Sends), &b.SendSeqs
 	}))
-	for _, s := range [...]statement{sendAlone, sendOnce} {
+	for _, s := range [...]statement{sendUnchecked, sendOnce} {
 		p.assign(results, s, func(w *Write) (int, *SeqRange) {
 			if w.Kind != KindSend || w.HasReceipt() || w.IsClaim() {
 				return 0, nil
@@ -35,7 +35,7 @@ func (p *Plan) assignSeqs(results []engine.Result) {
 // assign hands out the numbers of one statement's rows. of returns how many a write has, and
 // where they go.
 func (p *Plan) assign(results []engine.Result, s statement, of func(*Write) (int, *SeqRange)) {
-	p.assignRows(results, p.of(s), of)
+	p.assignRows(results, p.rowsOf(s), of)
 }
 
 func (p *Plan) assignRows(results []engine.Result, r *Rows, of func(*Write) (int, *SeqRange)) {
@@ -45,9 +45,9 @@ func (p *Plan) assignRows(results []engine.Result, r *Rows, of func(*Write) (int
 	results = results[r.First : r.First+r.Count]
 	var runs []SeqRange
 	if p.Statements[r.First].Returning {
-		runs = returned(results)
+		runs = seqsFromRows(results)
 	} else {
-		runs = counted(results)
+		runs = seqsFromCounts(results)
 	}
 	total, want := 0, 0
 	for _, run := range runs {
@@ -77,9 +77,9 @@ func (p *Plan) assignRows(results []engine.Result, r *Rows, of func(*Write) (int
 	}
 }
 
-// counted returns the numbers that statements gave out, from their counts: a
+// seqsFromCounts returns the numbers that statements gave out, from their counts: a
 // statement numbers its rows without gaps, in their order.
-func counted(results []engine.Result) []SeqRange {
+func seqsFromCounts(results []engine.Result) []SeqRange {
 	var runs []SeqRange
 	for i := range results {
 		n := results[i].RowsAffected
@@ -90,14 +90,14 @@ func counted(results []engine.Result) []SeqRange {
 		if n < 0 || first < 1 {
 			return nil
 		}
-		runs = join(runs, first, int(n))
+		runs = appendRun(runs, first, int(n))
 	}
 	return runs
 }
 
-// returned returns the numbers that statements returned. Other transactions may have
+// seqsFromRows returns the numbers that statements returned. Other transactions may have
 // taken some in between.
-func returned(results []engine.Result) []SeqRange {
+func seqsFromRows(results []engine.Result) []SeqRange {
 	var runs []SeqRange
 	for i := range results {
 		for r := range results[i].Len() {
@@ -110,14 +110,14 @@ func returned(results []engine.Result) []SeqRange {
 			if !ok {
 				return nil
 			}
-			runs = join(runs, seq, 1)
+			runs = appendRun(runs, seq, 1)
 		}
 	}
 	return runs
 }
 
-// join appends a run, to the last one if it goes on where that ends.
-func join(runs []SeqRange, first int64, n int) []SeqRange {
+// appendRun appends a run, to the last one if it goes on where that ends.
+func appendRun(runs []SeqRange, first int64, n int) []SeqRange {
 	if last := len(runs) - 1; last >= 0 && runs[last].First+int64(runs[last].Len) == first {
 		runs[last].Len += n
 		return runs

@@ -35,9 +35,9 @@ func stampedWithTransaction(lines string) string {
 	return `left(replace(` + lines + `||chr(10),` + key + `||` + end + `,` + key + `||` + serverStart + `||pg_current_xact_id()::text||` + end + `),-1)`
 }
 
-// stampedAlone is stampedWithTransaction for one event. It returns the SQL, and the argument for its parameter. The server
+// stampOneEvent is stampedWithTransaction for one event. It returns the SQL, and the argument for its parameter. The server
 // sets up each function anew for each statement, so this calls as few as it can.
-func stampedAlone(parameter, event string) (sql, argument string) {
+func stampOneEvent(parameter, event string) (sql, argument string) {
 	const end = `"}}`
 	asksForStamp := strings.HasSuffix(event, `"`+TransactionKey+`":"`+end)
 	if !asksForStamp {

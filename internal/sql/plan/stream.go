@@ -33,8 +33,8 @@ const (
 	insertStream = `INSERT INTO quorate_streams(execution_id,place,next_place,scope,token,entry,parent)`
 	appendRows   = `WITH w(seq,id,fingerprint,place,next_place,token,behind,entry,parent) AS (VALUES {(?,?,?,?,?,?,?,?,?)}) ` +
 		insertStream + ` SELECT w.id,w.place,w.next_place,i.checkpoints,w.token,w.entry,nullif(w.parent,'') FROM w CROSS JOIN `
-	isBehindLast = `coalesce((SELECT s.token FROM quorate_streams s WHERE s.execution_id=w.id ORDER BY s.place DESC LIMIT 1),'')=w.behind`
-	keepFirst    = ` ON CONFLICT(execution_id,place) DO NOTHING`
+	followsLastRow = `coalesce((SELECT s.token FROM quorate_streams s WHERE s.execution_id=w.id ORDER BY s.place DESC LIMIT 1),'')=w.behind`
+	keepFirst      = ` ON CONFLICT(execution_id,place) DO NOTHING`
 
 	trimRows   = `WITH w(id,place,token,low,high) AS (VALUES {(?,?,?,?,?)}) DELETE FROM quorate_streams WHERE `
 	isAppended = `(SELECT s.token FROM quorate_streams s WHERE s.execution_id=w.id AND s.place=w.place)=w.token`
@@ -42,15 +42,15 @@ const (
 )
 
 var (
-	appendSQLite = NewText("append", appendRows+`quorate_inbox i WHERE i.seq=w.seq AND `+isSameEvent+` AND `+isBehindLast+keepFirst+` RETURNING token`).
+	appendSQLite = NewText("append", appendRows+`quorate_inbox i WHERE i.seq=w.seq AND `+isSameEvent+` AND `+followsLastRow+keepFirst+` RETURNING token`).
 		// A null scope leaves the row out. With a SELECT in place of VALUES, SQLite would make a temporary table.
-		alone(`INSERT OR IGNORE INTO quorate_streams(execution_id,place,next_place,scope,token,entry,parent) VALUES(?2,?4,?5,` +
+		withSingleRow(`INSERT OR IGNORE INTO quorate_streams(execution_id,place,next_place,scope,token,entry,parent) VALUES(?2,?4,?5,` +
 			`(SELECT checkpoints FROM quorate_inbox WHERE seq=?1 AND CAST(execution_id AS TEXT)=?2 AND instr(event,?3)>0` +
 			` AND coalesce((SELECT token FROM quorate_streams WHERE execution_id=?2 ORDER BY place DESC LIMIT 1),'')=?7),?6,?8,nullif(?9,''))`)
 
 	// The lock makes a removal of the event wait, so that its trigger sees the new row.
 	appendPostgres = NewText("append", appendRows+`LATERAL (SELECT checkpoints FROM quorate_inbox WHERE seq=w.seq AND `+isSameEventPostgres+` OFFSET 0 FOR KEY SHARE) i`+
-		` WHERE `+isBehindLast+keepFirst+` RETURNING token`)
+		` WHERE `+followsLastRow+keepFirst+` RETURNING token`)
 
 	trimStreamSQLite   = NewText("trim stream", trimRows+`(execution_id,place) IN (SELECT o.execution_id,o.place FROM w CROSS JOIN quorate_streams o WHERE `+isTrimmed+` AND `+isAppended+`)`)
 	trimStreamPostgres = NewText("trim stream", trimRows+`ctid=ANY(ARRAY(SELECT o.ctid FROM w CROSS JOIN LATERAL (SELECT o.ctid FROM quorate_streams o WHERE `+isTrimmed+` OFFSET 0) o WHERE `+isAppended+`))`)
@@ -58,13 +58,13 @@ var (
 
 // On PostgreSQL the commit has taken its event by then, and so has waited for a row that was on its way.
 var (
-	needEndTogether    = needEndText(``, ``, `true`).id()
-	needEndApart       = needEndText(``, ``, isNotLost).id()
-	needEndInterleaved = needEndText(`token,`, `?,`, isWinner).id().token()
+	requireEndOptimistic  = requireEndText(``, ``, `true`).withID()
+	requireEndConditional = requireEndText(``, ``, isNotLost).withID()
+	requireEndPostgres    = requireEndText(`token,`, `?,`, isWinner).withID().withToken()
 )
 
-// needEndText writes nothing. Where a stream has gone on, it breaks a constraint.
-func needEndText(column, parameter, won string) *Text {
+// requireEndText writes nothing. Where a stream has gone on, it breaks a constraint.
+func requireEndText(column, parameter, won string) *Text {
 	return NewText("need", `WITH w(id,`+column+`place) AS (VALUES {(?,`+parameter+`?)}) `+insertJournal+` SELECT w.id,0,NULL FROM w`+
 		` WHERE (SELECT 1 FROM quorate_streams s WHERE s.execution_id=w.id AND s.place=w.place LIMIT 1)=1 AND `+won)
 }
@@ -85,7 +85,7 @@ func (p *Plan) addAppend(w *Write) {
 
 // readAppends sets Won for the rows that this request has written.
 func (p *Plan) readAppends(results []engine.Result) {
-	r := p.of(appendStream)
+	r := p.rowsOf(appendStream)
 	if r.Count == 0 {
 		return
 	}

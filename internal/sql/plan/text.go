@@ -15,16 +15,16 @@ type Text struct {
 	name               string
 	params             int // of a row
 	before, row, after string
-	one                string // the text for one row
+	singleRow          string // the text for one row
 
 	chunks map[int]string // the texts by their number of rows, if it is chunked
 	arrays string         // the text for an array of each column, if it has one
 
-	returning, oneReturning bool
+	returning, singleRowReturning bool
 
 	// A row begins with these, as far as they are set, before the values that are
 	// its own: its number, the execution's id, the commit's token.
-	numbered, named, signed bool
+	hasRowNumber, hasID, hasToken bool
 }
 
 // NewText parses a text. The name is the statement's for logs, metrics and test
@@ -34,19 +34,19 @@ func NewText(name, sql string) *Text {
 	row, after, _ := strings.Cut(rest, "}")
 	t := &Text{name: name, params: strings.Count(row, "?"), before: before, row: row, after: after}
 	t.returning = strings.Contains(after, " RETURNING ")
-	return t.alone(before + row + after)
+	return t.withSingleRow(before + row + after)
 }
 
-// alone gives the text another form for one row, which a database parses and runs
+// withSingleRow gives the text another form for one row, which a database parses and runs
 // in a fraction of the time. Its parameters are numbered.
-func (t *Text) alone(sql string) *Text {
-	t.one, t.oneReturning = sql, strings.Contains(sql, " RETURNING ")
+func (t *Text) withSingleRow(sql string) *Text {
+	t.singleRow, t.singleRowReturning = sql, strings.Contains(sql, " RETURNING ")
 	return t
 }
 
 // replacing returns a copy with another condition behind the rows.
 func (t Text) replacing(condition, by string) *Text {
-	t.after, t.one = strings.ReplaceAll(t.after, condition, by), strings.ReplaceAll(t.one, condition, by)
+	t.after, t.singleRow = strings.ReplaceAll(t.after, condition, by), strings.ReplaceAll(t.singleRow, condition, by)
 	return &t
 }
 
@@ -74,14 +74,14 @@ func (t *Text) chunkOf(left int, traits *engine.Traits) int {
 	return 1
 }
 
-func (t *Text) number() *Text { t.numbered = true; return t }
-func (t *Text) id() *Text     { t.named = true; return t }
-func (t *Text) token() *Text  { t.signed = true; return t }
+func (t *Text) withRowNumber() *Text { t.hasRowNumber = true; return t }
+func (t *Text) withID() *Text        { t.hasID = true; return t }
+func (t *Text) withToken() *Text     { t.hasToken = true; return t }
 
 // sql returns the statement for n rows.
 func (t *Text) sql(n int) string {
 	if n == 1 {
-		return t.one
+		return t.singleRow
 	}
 	if chunk, found := t.chunks[n]; found {
 		return chunk
@@ -115,18 +115,18 @@ func (r *Rows) Len() int { return len(r.Args) / r.Text.params }
 func (r *Rows) Emit(stmts []engine.Statement, traits *engine.Traits) []engine.Statement {
 	r.First, r.Count = len(stmts), 0
 	for from := 0; from < r.Len(); r.Count++ {
-		st := r.cut(from, traits)
+		st := r.nextStatement(from, traits)
 		stmts = append(stmts, st)
 		from += st.Rows
 	}
 	return stmts
 }
 
-// cut returns the statement that begins with the row at from.
-func (r *Rows) cut(from int, traits *engine.Traits) engine.Statement {
+// nextStatement returns the statement that begins with the row at from.
+func (r *Rows) nextStatement(from int, traits *engine.Traits) engine.Statement {
 	t := r.Text
 	if traits.Arrays && t.arrays != "" && traits.RowsPerStatement > 1 {
-		return r.cutArrays(from)
+		return r.nextArrayStatement(from)
 	}
 	n := min(r.perStatement(traits), r.Len()-from)
 	if n == 1 {
@@ -138,7 +138,7 @@ func (r *Rows) cut(from int, traits *engine.Traits) engine.Statement {
 	}
 	returning := n > 1 && t.returning
 	if n == 1 {
-		returning = t.oneReturning
+		returning = t.singleRowReturning
 	}
 	return engine.Statement{
 		Name: t.name, Rows: n,
@@ -148,8 +148,8 @@ func (r *Rows) cut(from int, traits *engine.Traits) engine.Statement {
 	}
 }
 
-// statements returns about how many there will be.
-func (r *Rows) statements(traits *engine.Traits) int {
+// estimateStatements returns about how many there will be.
+func (r *Rows) estimateStatements(traits *engine.Traits) int {
 	per := r.perStatement(traits)
 	if per > 1 || r.Text.chunks == nil {
 		return (r.Len() + per - 1) / per

@@ -22,7 +22,7 @@ import (
 // that is known, with the token of the commit that made that version.
 const isBase = `executions.id=w.id AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version)`
 
-var together = form{
+var sqliteOptimistic = form{
 	// The row itself. Assigning to an indexed column costs a page of the index even
 	// if nothing changes, so definition, list and moved are assigned only where they
 	// may have changed.
@@ -31,39 +31,39 @@ var together = form{
 		`WITH w(id,at,token,summary,data) AS (VALUES {(?,?,?,?,?)})`+
 			` UPDATE executions SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,`+
 			`quorate_listed=executions.version+1,quorate_summary=w.summary,data=w.data FROM w WHERE `+isBase).
-		alone(`UPDATE executions SET version=version+1,quorate_before=commit_token,commit_token=?3,quorate_listed=version+1,quorate_summary=?4,data=?5` +
+		withSingleRow(`UPDATE executions SET version=version+1,quorate_before=commit_token,commit_token=?3,quorate_listed=version+1,quorate_summary=?4,data=?5` +
 			` WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version)`),
 	relist: NewText("relist",
 		`WITH w(id,at,token,summary,data,definition,list,moved) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
 			` UPDATE executions SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,`+
 			`quorate_listed=executions.version+1,quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved FROM w WHERE `+isBase).
-		alone(`UPDATE executions SET version=version+1,quorate_before=commit_token,commit_token=?3,quorate_listed=version+1,quorate_summary=?4,data=?5,` +
+		withSingleRow(`UPDATE executions SET version=version+1,quorate_before=commit_token,commit_token=?3,quorate_listed=version+1,quorate_summary=?4,data=?5,` +
 			`definition_id=?6,quorate_list=?7,quorate_moved=?8 WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version)`),
 
 	// A database that lost rows hands out numbers again, so an event is known by its execution and its text too.
 	take: NewText("take", `WITH w(id,seq,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT i.seq`+
-		` FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND i.execution_id=w.id AND instr(i.event,w.fingerprint)>0)`).id().Chunked().
-		alone(`DELETE FROM quorate_inbox WHERE seq=?2 AND execution_id=?1 AND instr(event,?3)>0`),
+		` FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND i.execution_id=w.id AND instr(i.event,w.fingerprint)>0)`).withID().Chunked().
+		withSingleRow(`DELETE FROM quorate_inbox WHERE seq=?2 AND execution_id=?1 AND instr(event,?3)>0`),
 	stop: NewText("stop", `WITH w(id,name) AS (VALUES {(?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT i.seq`+
-		` FROM w CROSS JOIN quorate_inbox i ON i.execution_id=w.id AND i.name=w.name)`).id(),
+		` FROM w CROSS JOIN quorate_inbox i ON i.execution_id=w.id AND i.name=w.name)`).withID(),
 	send:      NewText("send", insertEvents).Chunked(),
-	fire:      NewText("fire", `DELETE FROM timers WHERE (execution_id,path,fire_at) IN (VALUES {(?,?,?)})`).id(),
+	fire:      NewText("fire", `DELETE FROM timers WHERE (execution_id,path,fire_at) IN (VALUES {(?,?,?)})`).withID(),
 	emit:      NewText("emit", `INSERT INTO outbox(target_id,event) VALUES {(?,?)}`),
-	processed: NewText("processed", `INSERT INTO processed_events(execution_id,event_id,quorate_at) VALUES {(?,?,?)} ON CONFLICT(execution_id,event_id) DO NOTHING`).id(),
-	cancel:    NewText("cancel", `DELETE FROM timers WHERE (execution_id,path) IN (VALUES {(?,?)})`).id(),
+	processed: NewText("processed", `INSERT INTO processed_events(execution_id,event_id,quorate_at) VALUES {(?,?,?)} ON CONFLICT(execution_id,event_id) DO NOTHING`).withID(),
+	cancel:    NewText("cancel", `DELETE FROM timers WHERE (execution_id,path) IN (VALUES {(?,?)})`).withID(),
 	schedule: NewText("schedule", `INSERT INTO timers(execution_id,path,fire_at) VALUES {(?,?,?)}`+
-		` ON CONFLICT(execution_id,path) DO UPDATE SET fire_at=excluded.fire_at`).id(),
-	spawn: NewText("spawn", `INSERT INTO spawns(parent_id,child_id,root_path,context) VALUES {(?,?,?,?)}`).id(),
+		` ON CONFLICT(execution_id,path) DO UPDATE SET fire_at=excluded.fire_at`).withID(),
+	spawn: NewText("spawn", `INSERT INTO spawns(parent_id,child_id,root_path,context) VALUES {(?,?,?,?)}`).withID(),
 	trace: NewText("trace", `WITH w(id,entry) AS (VALUES {(?,?)}) INSERT INTO trace(execution_id,idx,entry)`+
-		` SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry FROM w`).id(),
-	trim: NewText("trim", trimTrace).id(),
+		` SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry FROM w`).withID(),
+	trim: NewText("trim", trimTrace).withID(),
 
-	child:      NewText("child", insertChildren+` VALUES {(?,?,?,?,?,?)}`+replaceChildren).id(),
-	earlierJob: earlierTogether, trimEarlier: trimEarlierTogether,
-	appendStream: appendSQLite, trimStream: trimStreamSQLite, needEnd: needEndTogether,
-	reply: replyTogether, replyDropped: replyDroppedSQLite,
+	child:      NewText("child", insertChildren+` VALUES {(?,?,?,?,?,?)}`+replaceChildren).withID(),
+	earlierJob: earlierOptimistic, trimEarlier: trimEarlierOptimistic,
+	appendStream: appendSQLite, trimStream: trimStreamSQLite, requireStreamEnd: requireEndOptimistic,
+	reply: replyOptimistic, replyDropped: replyDroppedSQLite,
 	label: NewText("label", `INSERT INTO quorate_labels(execution_id,name,value) VALUES {(?,?,?)}`+
-		` ON CONFLICT(execution_id,name) DO UPDATE SET value=excluded.value`).id(),
+		` ON CONFLICT(execution_id,name) DO UPDATE SET value=excluded.value`).withID(),
 
 	ackOutbox:   NewText("ack outbox", `DELETE FROM outbox WHERE seq IN ({?})`),
 	ackSpawns:   NewText("ack spawns", `DELETE FROM spawns WHERE seq IN ({?})`),
@@ -71,21 +71,21 @@ var together = form{
 	appendTrace: NewText("append trace", `WITH w(id,entry,token) AS (VALUES {(?,?,?)}) INSERT INTO trace(execution_id,idx,entry,token)`+
 		` SELECT w.id,coalesce((SELECT t.idx+1 FROM trace t WHERE t.execution_id=w.id ORDER BY t.idx DESC LIMIT 1),0),w.entry,w.token FROM w`+
 		` WHERE (SELECT 1 FROM trace t WHERE t.execution_id=w.id AND t.token=w.token LIMIT 1) IS NULL`),
-	trimAppended: NewText("trim", trimTrace),
-	sendAlone:    NewText("send", insertEvents).Chunked(),
+	trimAppended:  NewText("trim", trimTrace),
+	sendUnchecked: NewText("send", insertEvents).Chunked(),
 	sendOnce: NewText("send", `WITH w(n,token,definition,target,slot,due,name,event) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
 		` INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT w.definition,w.target,w.slot,w.due,w.name,w.event FROM w`+
-		` WHERE NOT EXISTS(SELECT 1 FROM quorate_sent s WHERE s.token=w.token) ORDER BY w.n`).number().token().
-		alone(`INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT ?3,?4,?5,?6,?7,?8` +
+		` WHERE NOT EXISTS(SELECT 1 FROM quorate_sent s WHERE s.token=w.token) ORDER BY w.n`).withRowNumber().withToken().
+		withSingleRow(`INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT ?3,?4,?5,?6,?7,?8` +
 			` WHERE NOT EXISTS(SELECT 1 FROM quorate_sent WHERE token=?2)`),
-	sent:       NewText("sent", `INSERT INTO quorate_sent(token) VALUES {(?)} ON CONFLICT(token) DO NOTHING`).token(),
-	markEvent:  markEventSQLite,
-	checkpoint: checkpointSQLite,
-	journal:    journalTogether,
-	need:       needTogether,
-	ahead:      aheadTogether,
-	deferEvent: deferWhere(`quorate_inbox.seq=w.seq AND ` + isSameEvent),
-	dropEvents: dropSQLite,
+	sendToken:    NewText("sent", `INSERT INTO quorate_sent(token) VALUES {(?)} ON CONFLICT(token) DO NOTHING`).withToken(),
+	markEvent:    markEventSQLite,
+	checkpoint:   checkpointSQLite,
+	journal:      journalOptimistic,
+	requireEvent: requireEventOptimistic,
+	ahead:        aheadOptimistic,
+	deferEvent:   deferWhere(`quorate_inbox.seq=w.seq AND ` + isSameEvent),
+	dropEvents:   dropSQLite,
 }
 
 // isSameEvent compares a row of the inbox with an [InboxRow]. Another service may have bound
@@ -127,44 +127,44 @@ func deferWhere(isIts string) *Text {
 // rows as it should have.
 const rowCheck = `INSERT INTO quorate_lost(id) SELECT NULL WHERE changes()<>?1`
 
-// emitTogether cuts the rows into statements, those that decide first.
-func (p *Plan) emitTogether() {
-	if Undoable(p.writes, p.traits) {
+// emitSQLiteOptimistic cuts the rows into statements, those that decide first.
+func (p *Plan) emitSQLiteOptimistic() {
+	if ConflictAbortsBatch(p.writes, p.traits) {
 		// Within a statement, SQLite does not search an index for a key that follows its last one.
-		p.addDecisions(p.sortedCommits())
-		p.states[create].Text = createInChunks
+		p.addSwaps(p.sortedCommits())
+		p.casRows[create].Text = createInChunks
 	} else {
-		p.addDecisions(p.commits)
+		p.addSwaps(p.commits)
 	}
-	n := p.size()
-	if !p.traits.Counts && (p.others != nil || p.traits.RowsPerStatement > 1) {
+	n := p.estimateStatements()
+	if !p.traits.Counts && (p.otherRows != nil || p.traits.RowsPerStatement > 1) {
 		n *= 2 // with the checks
 	}
 	p.Statements = make([]engine.Statement, 0, n+1) // the sender may add a notification
-	for _, s := range deciding {
-		p.emitDecisions(s, func(d *decision) {
-			if len(d.writes) > 1 || d.writes[0].count() > 0 {
+	for _, s := range casStatements {
+		p.emitSwaps(s, func(d *swap) {
+			if len(d.commits) > 1 || d.commits[0].countSideRows() > 0 {
 				d.checked = true
-				p.check(len(d.writes))
+				p.requireRowCount(len(d.commits))
 			}
 		})
 	}
 	for _, s := range [...]statement{take, fire} {
-		if r := p.of(s); len(r.Args) > 0 {
+		if r := p.rowsOf(s); len(r.Args) > 0 {
 			for from := 0; from < r.Len(); {
-				st := r.cut(from, p.traits)
+				st := r.nextStatement(from, p.traits)
 				from += st.Rows
 				p.Statements = append(p.Statements, st)
-				p.check(st.Rows)
+				p.requireRowCount(st.Rows)
 			}
 		}
 	}
 	p.addAhead()
 	p.emit(ahead)
-	p.emit(besides...)
+	p.emit(sideStatements...)
 }
 
-func (p *Plan) check(rows int) {
+func (p *Plan) requireRowCount(rows int) {
 	if p.traits.Counts {
 		p.Statements[len(p.Statements)-1].Expect = rows
 		return
@@ -172,41 +172,41 @@ func (p *Plan) check(rows int) {
 	p.Statements = append(p.Statements, engine.Statement{Name: "check", SQL: rowCheck, Args: []engine.Value{engine.Int(int64(rows))}})
 }
 
-// readTogether finds the verdicts of a batch that was applied. A commit that was
+// readOptimistic finds the verdicts of a batch that was applied. A commit that was
 // checked has won; the counts must agree.
-func (p *Plan) readTogether(results []engine.Result) bool {
-	for i := range p.decisions {
-		d := &p.decisions[i]
-		n := results[d.at].RowsAffected
-		if n != int64(len(d.writes)) && (d.checked || n != 0) {
+func (p *Plan) readOptimistic(results []engine.Result) bool {
+	for i := range p.swaps {
+		d := &p.swaps[i]
+		n := results[d.index].RowsAffected
+		if n != int64(len(d.commits)) && (d.checked || n != 0) {
 			return false
 		}
-		for _, w := range d.writes {
+		for _, w := range d.commits {
 			w.Won = n > 0
 		}
 	}
 	return true
 }
 
-// Undoable reports whether one commit that loses could take others with it. Alone, or
+// ConflictAbortsBatch reports whether one commit that loses could take others with it. Alone, or
 // as one row among others with nothing beside the state, it harms no other.
-func Undoable(writes []*Write, traits *engine.Traits) bool {
+func ConflictAbortsBatch(writes []*Write, traits *engine.Traits) bool {
 	if traits.Dialect == engine.PostgreSQL {
-		return suitsOptimistic(writes, traits)
+		return suitsPostgresOptimistic(writes, traits)
 	}
 	commits, undoable := 0, traits.RowsPerStatement > 1
 	for _, w := range writes {
 		if w.Kind == KindCommit {
 			commits++
-			undoable = undoable || w.count() > 0
+			undoable = undoable || w.countSideRows() > 0
 		}
 	}
 	return commits > 1 && undoable
 }
 
-// Undone reports whether err says that a batch was taken back because not all of its
+// AbortedByConflict reports whether err says that a batch was taken back because not all of its
 // commits won. [Build] it again then, apart, unless it was [Plan.Guarded].
-func (p *Plan) Undone(err error) bool {
+func (p *Plan) AbortedByConflict(err error) bool {
 	var refused *engine.StatementError
 	if engine.OutcomeOf(err) != engine.NotApplied || !errors.As(err, &refused) {
 		return false
@@ -221,9 +221,9 @@ func (p *Plan) Undone(err error) bool {
 	case "check":
 		return true
 	case aheadName:
-		return p.form == &together
+		return p.form == &sqliteOptimistic
 	case "create": // The id of the new execution may be taken.
-		return p.Optimistic()
+		return p.IsPostgresOptimistic()
 	}
 	return false
 }

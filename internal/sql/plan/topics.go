@@ -16,8 +16,8 @@ func (p *Plan) Topics() []topic.Topic {
 			return nil
 		case w.Kind == KindSend:
 			sends = w.Plain.Sends
-		case w.Kind == KindCommit && w.Beside != nil:
-			sends = w.Beside.Sends
+		case w.Kind == KindCommit && w.SideEffects != nil:
+			sends = w.SideEffects.Sends
 		}
 		for i := range sends {
 			if t := topic.Of(Slot(sends[i].Definition, sends[i].ID)); !slices.Contains(topics, t) {

@@ -18,8 +18,8 @@ func TestTopics(t *testing.T) {
 	deferring := func(delegated bool) *plan.Write {
 		return &plan.Write{Kind: plan.KindDefer, Plain: &plan.Plain{Defer: &plan.Deferral{Passed: delegated}}}
 	}
-	commit := &plan.Write{Kind: plan.KindCommit, Commit: &plan.Commit{Beside: &plan.Beside{}}}
-	commit.Beside.Sends = []plan.Send{a, b}
+	commit := &plan.Write{Kind: plan.KindCommit, Commit: &plan.Commit{SideEffects: &plan.SideEffects{}}}
+	commit.SideEffects.Sends = []plan.Send{a, b}
 	mixed := build(sending(a, a), deferring(false), commit, &plan.Write{Kind: plan.KindCommit, Commit: &plan.Commit{}})
 	if got, want := mixed.Topics(), []topic.Topic{topic.Of(plan.Slot("order", "a")), topic.Of(plan.Slot("order", "b"))}; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)

@@ -30,7 +30,7 @@ func (p *Plan) addUnstored() {
 	event := SingleEvent(p.writes)
 	switch {
 	case event == nil || !p.writes[0].IsLocal:
-	case MayBeRepeated(p.traits):
+	case MayDuplicateRequests(p.traits):
 		p.addAs(unstoredByCount, unstored, nil, engine.Text(p.writes[0].Token), engine.Text(event.ID))
 	default:
 		p.addAs(unstoredByRows, unstored, nil, engine.Text(event.ID))
@@ -41,7 +41,7 @@ func (p *Plan) addUnstored() {
 func (p *Plan) FoundUnstored() bool { return p.foundUnstored }
 
 func (p *Plan) readUnstored(results []engine.Result) {
-	switch r := p.of(unstored); r.Text {
+	switch r := p.rowsOf(unstored); r.Text {
 	case unstoredByCount:
 		p.foundUnstored = results[r.First].RowsAffected == 1
 	case unstoredByRows:

@@ -15,9 +15,9 @@ type Write struct {
 	// without a definite answer. From then on a lost compare-and-swap may be this
 	// write's own doing, and is looked into before it is called a conflict.
 	Uncertain bool
-	// Undone is set by the sender when a batch that carried this write was undone. If the
+	// Aborted is set by the sender when a batch that carried this write was undone. If the
 	// database refuses it after that, a copy of that batch may have been applied before.
-	Undone bool
+	Aborted bool
 	// IsLocal is set by the sender if the write is a [SingleEvent] that its own process will handle.
 	IsLocal bool
 
@@ -44,7 +44,7 @@ const (
 	KindCheckpoint
 	KindAppend
 
-	kinds
+	numKinds
 )
 
 // Commit is the new row of an execution, and what belongs to it.
@@ -60,11 +60,11 @@ type Commit struct {
 	Summary    string
 	Data       string
 
-	*Beside // what goes beside the state, nil if nothing does
+	*SideEffects // what goes beside the state, nil if nothing does
 }
 
-// Beside is what a commit writes beside the state.
-type Beside struct {
+// SideEffects is what a commit writes beside the state.
+type SideEffects struct {
 	SideRows
 
 	// The numbers that Emits, Spawns and Sends got, set by [Plan.Read] where they are known.
@@ -87,9 +87,9 @@ type SideRows struct {
 	Labels    []Label
 	Children  []Child
 	Journal   []JournalRow
-	// Needs are events without which the database refuses the commit. They fence a commit that creates
+	// RequiredEvents are events without which the database refuses the commit. They fence a commit that creates
 	// its execution and takes no event, which no version could do.
-	Needs []InboxRow
+	RequiredEvents []InboxRow
 	// StreamEnd, unless it is 0, is a place of the execution's stream. The database refuses the commit if that has a row.
 	StreamEnd int64
 	Ahead     *Ahead      // or nil
@@ -191,11 +191,11 @@ type Plain struct {
 	Checkpoint *Checkpoint
 	Append     *Append
 
-	// Request is the write whose token stands for this one and all that were first sent with
+	// TokenOwner is the write whose token stands for this one and all that were first sent with
 	// it; nil for its own. See [Share].
-	Request *Write
-	// Other is a second token that an event leaves which is accepted once: see [OnceTokens].
-	Other string
+	TokenOwner *Write
+	// SecondToken is a second token that an event leaves which is accepted once: see [OnceTokens].
+	SecondToken string
 	// Holder is the id that holds the key of a write with a receipt, set by [Plan.Read]: see receipt.go.
 	Holder   string
 	SendSeqs SeqRange // as of a commit
@@ -208,14 +208,14 @@ type SeqRange struct {
 }
 
 // Consumes reports whether the commit needs rows to be there that it removes.
-func (c *Commit) Consumes() bool { return c.Beside != nil && len(c.Fires)+len(c.Takes) > 0 }
+func (c *Commit) Consumes() bool { return c.SideEffects != nil && len(c.Fires)+len(c.Takes) > 0 }
 
-// count returns how many rows a commit writes beside the state.
-func (c *Commit) count() int {
-	if c.Beside == nil {
+// countSideRows returns how many rows a commit writes beside the state.
+func (c *Commit) countSideRows() int {
+	if c.SideEffects == nil {
 		return 0
 	}
-	n := len(c.Emits) + len(c.Fires) + len(c.Cancels) + len(c.Schedules) + len(c.Spawns) + len(c.Takes) + len(c.Stops) + len(c.Sends) + len(c.Replies) + len(c.Labels) + len(c.Children) + len(c.Journal) + len(c.Needs) + len(c.Statements)
+	n := len(c.Emits) + len(c.Fires) + len(c.Cancels) + len(c.Schedules) + len(c.Spawns) + len(c.Takes) + len(c.Stops) + len(c.Sends) + len(c.Replies) + len(c.Labels) + len(c.Children) + len(c.Journal) + len(c.RequiredEvents) + len(c.Statements)
 	if c.Processed.Event != "" {
 		n++
 	}
@@ -231,11 +231,11 @@ func (c *Commit) count() int {
 	return n
 }
 
-// expected is what the row is compared with: 0 for none, the version as an integer,
+// expectedVersion is what the row is compared with: 0 for none, the version as an integer,
 // or version and token as one text. One parameter less for each row counts: a
 // cluster decodes, logs and binds each of them on every node. The texts of a batch share
 // the memory of b, which is made for as many.
-func (c *Commit) expected(b *strings.Builder, batch int) engine.Value {
+func (c *Commit) expectedVersion(b *strings.Builder, batch int) engine.Value {
 	if c.Base == 0 || !c.BaseKnown {
 		return engine.Int(c.Base)
 	}

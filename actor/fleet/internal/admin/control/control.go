@@ -172,7 +172,7 @@ func (o Operator) reportReplaced(id string, in lifecycle.Input) {
 // changeOrCreate is change, but stores a new execution if there is only an event for it so far.
 // The commit of that event's handler then loses, or this one does.
 func (o Operator) changeOrCreate(ctx context.Context, id string, in lifecycle.Input) error {
-	release := hidden.Of(o.Store.Sync()).TakeRightOfWay(id)
+	release := hidden.Of(o.Store.Sync()).PreemptLockWaits(id)
 	defer release()
 	if err := o.change(ctx, id, in); !errors.Is(err, store.ErrNotFound) {
 		return err

@@ -53,7 +53,7 @@ func (w *world) noteSendsOfApplications(d engine.Dialect) {
 	sends := []plan.Send{{Definition: "order", ID: "order/1", Event: `{"meta":{"` + plan.TransactionKey + `":""}}`}}
 	plain := &plan.Write{Plain: &plan.Plain{Sends: sends}}
 	once := &plan.Write{Plain: &plan.Plain{Sends: sends}}
-	once.Token, once.Other = plan.OnceTokens(time.Now(), "key")
+	once.Token, once.SecondToken = plan.OnceTokens(time.Now(), "key")
 
 	w.texts.add(plan.SendWithin(plain, d, names, "?")...)
 	w.texts.add(plan.SendWithin(once, d, names, "?")...)

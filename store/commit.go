@@ -79,7 +79,7 @@ type Commit struct {
 	statements          []appsql.Statement // see Exec
 	taken               []plan.InboxRow    // what Take knows about Takes, at the same positions
 	earlierJob          *plan.EarlierJob   // see [bridge.KeepEarlierJob]
-	wantsOwnTransaction bool               // see own.go
+	wantsOwnTransaction bool               // see own_transaction.go
 	journal
 }
 

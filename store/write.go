@@ -30,7 +30,7 @@ type Write struct {
 	isSettleCopy bool
 	// callsSetConfig tells that a statement of the application changes a setting of its transaction.
 	callsSetConfig bool
-	// needsOwnTransaction tells that the commit has statements, and has asked for a real transaction: see own.go.
+	// needsOwnTransaction tells that the commit has statements, and has asked for a real transaction: see own_transaction.go.
 	needsOwnTransaction bool
 	// state is what a commit's row says. A copy costs less than decoding the row
 	// would: its texts and Objects are immutable, so it shares them with the

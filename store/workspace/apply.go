@@ -97,7 +97,7 @@ type applier struct {
 
 	stage       heldup.Stage
 	handoff     heldup.Handoff // nil if this call sends all parts itself
-	deferred    []int          // held up, or behind those that are: see aside.go
+	deferred    []int          // held up, or behind those that are: see split.go
 	deferReason error          // of that
 }
 

@@ -3,8 +3,8 @@
 // how far that has come, and the engine grants time and connections accordingly.
 //
 // On PostgreSQL a write can wait for another transaction, or run a slow statement. It must then hold neither a flight
-// nor a connection that others need. store/aside.go parts a batch of commits, and actor/aside.go takes the parts out
-// of their flight. Event logs and coordination part their batches in the same way. store/postgres/lanes.go has what
+// nor a connection that others need. store/split.go parts a batch of commits, and actor/aside.go takes the parts out
+// of their flight. Event logs and coordination part their batches in the same way. store/postgres/quotas.go has what
 // each [State] is granted.
 //
 // A batch that a server has refused is divided in the same way, until each write to blame is alone: see [RefusalLimit].

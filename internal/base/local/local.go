@@ -1,5 +1,5 @@
 // Package local lets the store find out that a worker of its own process will handle an event that it sends. Such a
-// worker learns of the event from the response, so it needs no notification: see store/local.go.
+// worker learns of the event from the response, so it needs no notification: see store/local_delivery.go.
 package local
 
 import (

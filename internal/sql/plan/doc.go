@@ -4,16 +4,16 @@
 // statements for one transaction. A batch has one of four forms, each with its
 // texts in a file of its own, written as they are sent:
 //
-//   - together (together.go), the rule on SQLite and rqlite: every commit is
+//   - together (sqlite_optimistic.go), the rule on SQLite and rqlite: every commit is
 //     expected to win. If one loses, a check undoes the transaction.
-//   - apart (apart.go), for the same commits after that: the losers are found first
+//   - apart (sqlite_conditional.go), for the same commits after that: the losers are found first
 //     and left out of everything that follows.
-//   - interleaved (interleaved.go), on PostgreSQL, where transactions run side by
+//   - interleaved (postgres_conditional.go), on PostgreSQL, where transactions run side by
 //     side.
-//   - optimistic (optimistic.go), tried before that for batches that send or take events.
+//   - optimistic (postgres_optimistic.go), tried before that for batches that send or take events.
 //
 // In every form, a request that arrives twice does nothing the second time. That makes it safe to send one again
-// whose answer was lost. sent.go sees to this for events, which leave no row once they are handled, and
+// whose answer was lost. send_tokens.go sees to this for events, which leave no row once they are handled, and
 // application.go for the application's statements.
 //
 // # Plans on PostgreSQL
@@ -29,7 +29,7 @@
 //
 //   - write.go: its rows in SideRows, and count
 //   - plan.go: its name among the statements, its place in besides, and its values in addBeside
-//   - together.go, apart.go and interleaved.go: its text in each form
+//   - sqlite_optimistic.go, sqlite_conditional.go and postgres_conditional.go: its text in each form
 //   - store/commit.go and store/write.go: its field in Commit, its line in Join, and how it is checked and encoded
 //   - store/schema.go: its table
 //   - store/storetest/case_commit.go: what it promises

@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// send stores one event. With concurrent transactions it follows store/local.go: a due event for an own slot
+// send stores one event. With concurrent transactions it follows store/local_delivery.go: a due event for an own slot
 // notifies nobody, unless the response cannot deliver it.
 func (c connection) send(r row) error {
 	p, w := c.p, c.p.w

@@ -10,7 +10,7 @@ import (
 // A commit that has asked for a real transaction gets nothing of the imitation in isolate.go. Its statements run with
 // the server's settings, and COMMIT follows them.
 //
-// It does get the limits of lanes.go, since it would otherwise keep a connection and its execution's row for as long as it
+// It does get the limits of quotas.go, since it would otherwise keep a connection and its execution's row for as long as it
 // waits. So its statements too count only if they were quicker than a limit, whose error a trigger may have caught.
 //
 // The session is reset afterwards as in realend.go, since the engine's own statements depend on it. That takes a second

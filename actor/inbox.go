@@ -10,10 +10,10 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Inbox returns a future for the waiting events that match q (see [store.Store.Inbox]). It is queued in the
-// same way as [Store.List].
+// Inbox returns a future for the waiting events that match q (see [store.Store.Inbox]). Identical queries
+// share one request, as with [Store.List].
 func (s *Store) Inbox(ctx context.Context, q store.InboxQuery) *Future[[]store.InboxEntry] {
-	return submitScan(ctx, s, fmt.Sprintf("inbox\x00%+v", q), slices.Clone[[]store.InboxEntry],
+	return submitScan(ctx, s, fmt.Sprintf("inbox\x00%+v", q), nil, slices.Clone[[]store.InboxEntry],
 		func(ctx context.Context) ([]store.InboxEntry, error) { return s.st.Inbox(ctx, q) })
 }
 

@@ -10,9 +10,9 @@ import (
 )
 
 func newLoads(st *store.Store, o *options) (*reads[*store.Read], error) {
-	inFlight := cmp.Or(o.readInFlight, st.Traits().Readers)
+	inFlight := cmp.Or(o.readInFlight, smallReadSlots(st.Traits()))
 	embedded := nature.IsEmbedded(st.Traits())
-	return newReads(o, databaseOf(st), o.maxBatch, inFlight, func(ctx context.Context, ops []*readOp[*store.Read], report func(int, error)) {
+	fetch := func(ctx context.Context, ops []*readOp[*store.Read], report func(int, error)) {
 		if embedded && len(ops) == 1 {
 			// This goroutine runs ahead of other callers that are ready, and the read never blocks. So
 			// on busy processors each of them would find the lane idle, and get a request of its own.
@@ -23,7 +23,8 @@ func newLoads(st *store.Store, o *options) (*reads[*store.Read], error) {
 			reads[i] = op.value
 		}
 		st.FetchEach(ctx, reads, report)
-	})
+	}
+	return newReads(o, databaseOf(st), readConfig[*store.Read]{maxBatch: o.maxBatch, inFlight: inFlight, fetch: fetch})
 }
 
 // submitLoad queues a load for r; err is the error of its preparation.

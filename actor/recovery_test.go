@@ -83,7 +83,7 @@ func randomRecoveryScenario(seed uint64) recoveryScenario {
 		capacity:    oneOf(random, 250, 1000, 5000),
 		maxBatch:    oneOf(random, 0, 0, 8, 32, 100),
 		inFlight:    oneOf(random, 0, 0, 1, 2, 8),
-		operation:   oneOf(random, "save", "save", "load", "load"),
+		operation:   oneOf(random, "save", "save", "load", "list"),
 		deadline:    oneOf[time.Duration](random, 0, 0, 1, 5) * time.Second,
 		disturbance: oneOf(random, "stall", "stall", "lost leader", "burst", "slow period"),
 		lasts:       oneOf[time.Duration](random, 1, 3, 3, 8, 20, 40) * time.Second,

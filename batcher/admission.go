@@ -10,7 +10,7 @@ type admission struct {
 	maxItems, maxBytes int
 	items, bytes       int
 	large              struct{ items, bytes int } // of these
-	waiting            [classes]list.List         // of *waiter
+	waiting            [sizeClasses]list.List     // of *waiter
 	came               uint64
 }
 
@@ -70,7 +70,7 @@ func (a *admission) enqueue(size, class int) *waiter {
 
 // first returns the waiter that goes in next, or nil.
 func (a *admission) first() *waiter {
-	var heads [classes]*waiter
+	var heads [sizeClasses]*waiter
 	for i := range heads {
 		if e := a.waiting[i].Front(); e != nil {
 			heads[i] = e.Value.(*waiter)

@@ -140,10 +140,12 @@ type Batcher[T any] struct {
 
 	follows func(next, earlier T) bool // may be nil: see chain.go
 	thrifty bool                       // see thrift.go
+	eager   bool                       // see eager.go
+	groupOf func(T) (int, bool)        // may be nil: see group.go
 	policy  *overload.Policy[T]        // may be nil: see overload.go
 
 	mu      sync.Mutex
-	classes [classes]class[T]     // by size
+	classes []class[T]            // see class.go
 	age     fifo[T]               // all pending items
 	keys    map[string]*Ticket[T] // the youngest pending item of each key
 	adm     admission
@@ -219,9 +221,8 @@ func New[T any](cfg Config[T]) (*Batcher[T], error) {
 		adm:  admission{maxItems: cfg.MaxPending, maxBytes: cfg.MaxPendingBytes},
 		quit: make(chan struct{}),
 	}
-	for i := range b.classes {
-		b.classes[i].queue.chain = byReadiness
-	}
+	b.addClass(cfg.MaxItems, cfg.InFlight)           // small
+	b.addClass(cfg.MaxItems, max(1, cfg.InFlight-1)) // large
 	hidden.Of(&b.inside).b = b
 	b.ctx, b.abort = context.WithCancelCause(context.Background())
 	return b, nil
@@ -241,10 +242,10 @@ func (b *Batcher[T]) Submit(ctx context.Context, t *Ticket[T]) error {
 		b.mu.Unlock()
 		return ErrClosed
 	}
-	if b.adm.tryAcquire(t.Size, b.classOf(t)) {
+	if b.adm.tryAcquire(t.Size, b.sizeClassOf(t)) {
 		return b.insert(t)
 	}
-	w := b.adm.enqueue(t.Size, b.classOf(t))
+	w := b.adm.enqueue(t.Size, b.sizeClassOf(t))
 	b.mu.Unlock()
 	select {
 	case <-w.granted:
@@ -265,7 +266,7 @@ func (b *Batcher[T]) Submit(ctx context.Context, t *Ticket[T]) error {
 	if b.closed {
 		// Room came just before Close did, which does not wait for callers that
 		// have not used it.
-		b.adm.release(t.Size, b.classOf(t))
+		b.adm.release(t.Size, b.sizeClassOf(t))
 		b.mu.Unlock()
 		return ErrClosed
 	}
@@ -283,7 +284,7 @@ func (b *Batcher[T]) TrySubmit(t *Ticket[T]) error {
 		b.mu.Unlock()
 		return ErrClosed
 	}
-	if !b.adm.tryAcquire(t.Size, b.classOf(t)) {
+	if !b.adm.tryAcquire(t.Size, b.sizeClassOf(t)) {
 		b.stats.Rejected++
 		b.mu.Unlock()
 		return ErrFull
@@ -296,7 +297,7 @@ func (b *Batcher[T]) TrySubmit(t *Ticket[T]) error {
 func (b *Batcher[T]) insert(t *Ticket[T]) error {
 	if t.state != fresh || t.Size < 0 {
 		withdrawn := t.state == withdrawnEarly
-		b.adm.release(t.Size, b.classOf(t))
+		b.adm.release(t.Size, b.sizeClassOf(t))
 		b.mu.Unlock()
 		switch {
 		case withdrawn:
@@ -399,7 +400,7 @@ func (b *Batcher[T]) remove(t *Ticket[T]) {
 	}
 	b.age.remove(t)
 	t.state = flushed
-	b.adm.release(t.Size, b.classOf(t))
+	b.adm.release(t.Size, b.sizeClassOf(t))
 	b.checkIdle()
 }
 

@@ -15,14 +15,19 @@ import (
 const (
 	small = iota
 	large
-	classes
+	sizeClasses
 )
 
 // class is what the batcher knows of the items of one kind and their batches.
 type class[T any] struct {
+	maxItems   int // per batch
+	maxFlights int
+
+	flights   int
 	queue     fifo[T]       // items that may be sent
 	usual     time.Duration // how long flights take, smoothed
 	quickest  time.Duration // of the recent flights: see thrift.go
+	unloaded  time.Duration // see eager.go
 	gathering gathering
 	pace      overload.Pace // used only with a policy
 }
@@ -30,7 +35,21 @@ type class[T any] struct {
 // maxReserved bounds the time that small items have the slot to themselves.
 const maxReserved = time.Second
 
+func (b *Batcher[T]) addClass(maxItems, maxFlights int) {
+	b.classes = append(b.classes, class[T]{maxItems: maxItems, maxFlights: maxFlights, queue: fifo[T]{chain: byReadiness}})
+}
+
 func (b *Batcher[T]) classOf(t *Ticket[T]) int {
+	if b.groupOf == nil {
+		return b.sizeClassOf(t)
+	}
+	if group, ok := b.groupOf(t.Item); ok {
+		return firstGroup + group
+	}
+	return ungrouped
+}
+
+func (b *Batcher[T]) sizeClassOf(t *Ticket[T]) int {
 	if t.Size > b.cfg.MaxBytes/64 {
 		return large
 	}
@@ -39,8 +58,11 @@ func (b *Batcher[T]) classOf(t *Ticket[T]) int {
 
 // next returns the class of which a batch should be sent now, if there is one.
 func (b *Batcher[T]) next() (kind int, ok bool) {
+	isReservedForSmall := b.reserved && !b.closed
 	switch {
-	case b.largeMayFly() && b.sendable(large):
+	case b.groupOf != nil:
+		return b.nextGroup()
+	case !isReservedForSmall && b.sendable(large):
 		return large, true
 	case b.sendable(small):
 		return small, true
@@ -48,23 +70,9 @@ func (b *Batcher[T]) next() (kind int, ok bool) {
 	return 0, false
 }
 
-// largeMayFly reports whether large items leave a slot to small ones if they use one more.
-func (b *Batcher[T]) largeMayFly() bool {
-	if b.cfg.InFlight == 1 {
-		return !b.reserved || b.closed
-	}
-	flights := 0
-	for _, f := range b.flights {
-		if f.class == large {
-			flights++
-		}
-	}
-	return flights < b.cfg.InFlight-1
-}
-
 // reserve keeps the only slot for small items if they had to wait for f.
 func (b *Batcher[T]) reserve(f *flight[T]) {
-	if b.cfg.InFlight > 1 || f.class == small || b.classes[small].queue.len == 0 {
+	if b.cfg.InFlight > 1 || f.class != large || b.classes[small].queue.len == 0 {
 		return
 	}
 	b.reserved = true

@@ -17,6 +17,8 @@ type flight[T any] struct {
 	late   bool // takes much longer than usual: see gate.go
 	took   time.Duration
 
+	startedAlone bool // its class had no other flight at its start
+
 	isPaced bool             // the pace has limited its size
 	request overload.Request // for the pace, if the batcher has a policy
 
@@ -133,7 +135,8 @@ func (b *Batcher[T]) settle(f *flight[T], alive bool) {
 		}
 	}
 	f.took = took
-	b.classes[f.class].measure(len(f.batch), f.took)
+	b.classes[f.class].flights--
+	b.classes[f.class].measure(f)
 	for _, t := range f.batch {
 		if !t.detached {
 			b.remove(t)

@@ -34,57 +34,84 @@ const (
 	distanceMin   = time.Millisecond
 )
 
+// full reports whether a class has queued a full batch.
 func (b *Batcher[T]) full(kind int) bool {
-	queue := &b.classes[kind].queue
-	return queue.len >= b.cfg.MaxItems || queue.bytes >= b.cfg.MaxBytes
+	c := &b.classes[kind]
+	return c.queue.len >= c.maxItems || c.queue.bytes >= b.cfg.MaxBytes
 }
 
-// sendable reports whether a batch of a class is worth a slot now.
+// sendable reports whether a class should send a batch now. If only time has to pass for that, it sets a timer.
 func (b *Batcher[T]) sendable(kind int) bool {
-	queued := b.classes[kind].queue.len
+	c := &b.classes[kind]
+	hasSlot := len(b.flights)+b.between < b.cfg.InFlight && c.flights < c.maxFlights
 	switch {
-	case queued == 0 || len(b.flights)+b.between >= b.cfg.InFlight:
+	case c.queue.len == 0 || !hasSlot:
 		return false
 	case b.full(kind):
 		return true
 	case b.between > 0:
-		return false // whoever comes back from its batch takes it
+		return false // The worker that is between two batches will take the items.
 	}
-	counted := 0
-	var youngest, opens time.Time // opens: when the first of them becomes late
+	inFlight, earliest, latest := b.timelyFlights(kind)
+	if inFlight == 0 {
+		return true
+	}
+	spacing, mayFollow := b.spacing(kind, inFlight)
+	switch {
+	case !mayFollow:
+		b.lookAt(b.lateAt(earliest))
+		return false
+	case spacing >= distanceMin && time.Since(latest.start) < spacing:
+		b.lookAt(latest.start.Add(spacing))
+		return false
+	}
+	return true
+}
+
+// timelyFlights describes the flights of a class that are not late: how many items they carry, and
+// which of them started first and last.
+func (b *Batcher[T]) timelyFlights(kind int) (items int, earliest, latest *flight[T]) {
 	for _, f := range b.flights {
 		if f.class != kind || f.late {
 			continue
 		}
-		if at := b.lateAt(f); counted == 0 || at.Before(opens) {
-			opens = at
+		if earliest == nil || f.start.Before(earliest.start) {
+			earliest = f
 		}
-		if f.start.After(youngest) {
-			youngest = f.start
+		if latest == nil || f.start.After(latest.start) {
+			latest = f
 		}
-		counted += len(f.batch)
+		items += len(f.batch)
 	}
-	waitsItsTurn := counted > 0 && b.goesAlone(kind, queued)
-	if queued >= counted-counted/4 && !waitsItsTurn {
-		distance := min(b.classes[kind].usual, lateMax) / distanceShare
-		if counted == 0 || distance < distanceMin || time.Since(youngest) >= distance {
-			return true
-		}
-		opens = youngest.Add(distance)
-	}
-	b.lookAt(opens)
-	return false
+	return items, earliest, latest
 }
 
-// measure notes how long a flight of so many items took.
-func (c *class[T]) measure(items int, took time.Duration) {
-	if c.usual == 0 {
-		c.usual = took
-	} else {
-		c.usual += (took - c.usual) / 8
+// spacing returns how long after the latest flight the queued items of a class may follow. It
+// returns false if they are too few to be sent alongside the items in flight.
+func (b *Batcher[T]) spacing(kind, inFlight int) (time.Duration, bool) {
+	c := &b.classes[kind]
+	eagerSpacing, isEager := b.eagerSpacing(c, inFlight)
+	isWorthARequest := c.queue.len >= inFlight-inFlight/4 && !b.goesAlone(kind, c.queue.len)
+	if !isWorthARequest {
+		return eagerSpacing, isEager
 	}
-	c.noteQuickest(took)
-	c.gathering.cost.observe(items, took)
+	spacing := min(c.usual, lateMax) / distanceShare
+	if isEager {
+		spacing = min(spacing, eagerSpacing)
+	}
+	return spacing, true
+}
+
+// measure updates the class's estimates after a flight.
+func (c *class[T]) measure(f *flight[T]) {
+	if c.usual == 0 {
+		c.usual = f.took
+	} else {
+		c.usual += (f.took - c.usual) / 8
+	}
+	c.noteQuickest(f.took)
+	c.noteUnloaded(f)
+	c.gathering.cost.observe(len(f.batch), f.took)
 }
 
 // lateAt returns when f becomes late.

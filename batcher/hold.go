@@ -14,7 +14,7 @@ func (h holder[T]) Hold(t *Ticket[T]) bool {
 	b := h.b
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.closed || b.keys[t.Key] != nil || !b.adm.tryAcquire(t.Size, b.classOf(t)) {
+	if b.closed || b.keys[t.Key] != nil || !b.adm.tryAcquire(t.Size, b.sizeClassOf(t)) {
 		return false
 	}
 	b.enter(t)

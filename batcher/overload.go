@@ -136,7 +136,7 @@ func (b *Batcher[T]) shouldPace(head *Ticket[T], now time.Time) bool {
 
 // fullness returns the fraction of a full batch that a flight carries.
 func (b *Batcher[T]) fullness(f *flight[T]) float64 {
-	byItems := float64(len(f.batch)) / float64(b.cfg.MaxItems)
+	byItems := float64(len(f.batch)) / float64(b.classes[f.class].maxItems)
 	byBytes := float64(f.bytes) / float64(b.cfg.MaxBytes)
 	return min(1, max(byItems, byBytes))
 }

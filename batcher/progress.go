@@ -35,7 +35,7 @@ func (h holder[T]) SetPolicy(p overload.Policy[T]) {
 	b := h.b
 	b.policy = &p
 	for i := range b.classes {
-		b.classes[i].pace = overload.NewPace(b.cfg.MaxItems, b.cfg.InFlight)
+		b.classes[i].pace = overload.NewPace(b.classes[i].maxItems, b.cfg.InFlight)
 	}
 }
 

@@ -49,7 +49,7 @@ func (b *Batcher[T]) take(f *flight[T]) bool {
 func (b *Batcher[T]) takeFrom(f *flight[T], kind int) bool {
 	c := &b.classes[kind]
 	oldest := c.queue.head
-	d := draft[T]{now: time.Now(), maxItems: b.cfg.MaxItems, maxBytes: b.cfg.MaxBytes, items: f.batch[:0]}
+	d := draft[T]{now: time.Now(), maxItems: c.maxItems, maxBytes: b.cfg.MaxBytes, items: f.batch[:0]}
 	f.isPaced = b.shouldPace(oldest, d.now)
 	if f.isPaced {
 		d.shrink(c.pace.Share(b.loadOf(kind)))
@@ -69,6 +69,8 @@ func (b *Batcher[T]) takeFrom(f *flight[T], kind int) bool {
 	}
 
 	f.start, f.class, f.late, f.coming = d.now, kind, false, false
+	f.startedAlone = c.flights == 0
+	c.flights++
 	b.flights = append(b.flights, f)
 	b.flying += len(f.batch)
 	b.stats.Batches++

@@ -147,7 +147,7 @@ func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 			queries = append(queries, ListQuery{DefinitionID: b.DefinitionID, Status: []Status{status}})
 		}
 	}
-	counts, err := s.counts(ctx, queries...)
+	_, counts, err := s.listAndCount(ctx, Linearizable, nil, queries)
 	if err != nil {
 		return nil, err
 	}

@@ -101,13 +101,13 @@ func (s *Store) Purge(ctx context.Context, q ListQuery, share float64) (int, err
 	sparesFailedJobs := q.Status != nil && !slices.Contains(q.Status, StatusFailed)
 	var refused []error
 	for {
-		page, rows, err := s.list(ctx, q)
+		page, err := s.list(ctx, q)
 		if err != nil {
 			return 0, errors.Join(append(refused, err)...)
 		}
 		victims := make([]*cleanup.Victim, len(page.Items))
 		for i, it := range page.Items {
-			victims[i] = &cleanup.Victim{ID: it.ID, Definition: it.DefinitionID, Version: it.Version, Token: &rows.tokens[i], SparesFailedJobs: sparesFailedJobs}
+			victims[i] = &cleanup.Victim{ID: it.ID, Definition: it.DefinitionID, Version: it.Version, Token: &page.tokens[i], SparesFailedJobs: sparesFailedJobs}
 		}
 		n, err := s.purger.Purge(ctx, s.tables(), victims, share, func(_ *cleanup.Victim, err error) { refused = append(refused, err) })
 		if n > 0 || err != nil || page.Next == "" {

@@ -79,14 +79,13 @@ func (b bridge) DeleteWith(ctx context.Context, x *Execution, events []int64, sp
 	return &ConflictError{ID: x.ID, Expected: x.Version}
 }
 
-// ListWithTimes is List, and also returns the time that gives each execution its place in a list by time.
-func (b bridge) ListWithTimes(ctx context.Context, q ListQuery) (Page, []int64, error) {
-	page, rows, err := b.s.list(ctx, q)
-	if rows == nil {
-		return page, nil, err
-	}
-	return page, rows.moved, err
+// ListAndCount is List and Count for several queries, in one request at the given level.
+func (b bridge) ListAndCount(ctx context.Context, level Consistency, lists, counts []ListQuery) ([]listedPage, []Count, error) {
+	return b.s.listAndCount(ctx, level, lists, counts)
 }
+
+// IsSmall reports whether a list or a count can share a request without delaying or failing the others.
+func (b bridge) IsSmall(q ListQuery, isCount bool) bool { return b.s.isSmall(q, isCount) }
 
 // Place checks a query, and returns whether it lists by time, and where its cursor stands.
 func (b bridge) Place(q ListQuery) (timed bool, moved int64, id string, err error) {
@@ -141,11 +140,6 @@ func (b bridge) Poll(ctx context.Context, before []engine.Statement, q InboxQuer
 			return p, nil
 		}
 	}
-}
-
-// Counts is Count for several queries, in one request.
-func (b bridge) Counts(ctx context.Context, queries []ListQuery) ([]Count, error) {
-	return b.s.counts(ctx, queries...)
 }
 
 // StuckEvents is FailedEvents, to which events whose handler hangs count as retrying.

@@ -82,29 +82,33 @@ type Page struct {
 // List can fail with [ErrInvalid], [ErrUnavailable], [ErrClosed] or the context's error. A cursor
 // is invalid if it is malformed or belongs to other filters.
 func (s *Store) List(ctx context.Context, q ListQuery) (Page, error) {
-	page, _, err := s.list(ctx, q)
-	return page, err
+	page, err := s.list(ctx, q)
+	return page.Page, err
 }
 
-// listed is what a page does not tell of its executions: their tokens, and the times that order them.
-type listed struct {
-	tokens []string
-	moved  []int64
+const defaultPageSize = 100
+
+// listedPage is a page with two internal columns of each item.
+type listedPage struct {
+	Page
+	// SortTimes are the values of quorate_moved, which order a list by time.
+	SortTimes []int64
+	tokens    []string
 }
 
-func (s *Store) list(ctx context.Context, q ListQuery) (Page, *listed, error) {
-	l, err := s.listing(&q, 100)
-	if err != nil || l.nothing {
-		return Page{}, nil, err
-	}
-	l.page()
-	results, err := s.query(ctx, q.Consistency, []engine.Statement{{Name: "list", SQL: l.sql.String(), Args: l.args}})
+func (s *Store) list(ctx context.Context, q ListQuery) (listedPage, error) {
+	pages, _, err := s.listAndCount(ctx, q.Consistency, []ListQuery{q}, nil)
 	if err != nil {
-		return Page{}, nil, fmt.Errorf("list: %w", err)
+		return listedPage{}, err
 	}
-	rows, err := checkedRows(results[0], "id", "definition_id", "version", "list", "summary", "created", "moved", "token")
+	return pages[0], nil
+}
+
+// decodePage reads the result of a page's statement, which has one extra row if another page follows.
+func (l *listing) decodePage(result engine.Result) (listedPage, error) {
+	rows, err := checkedRows(result, "id", "definition_id", "version", "list", "summary", "created", "moved", "token")
 	if err != nil {
-		return Page{}, nil, err
+		return listedPage{}, err
 	}
 	n := min(len(rows), l.limit)
 	page, tokens, moved := Page{Items: make([]Summary, n)}, make([]string, n), make([]int64, n)
@@ -123,12 +127,12 @@ func (s *Store) list(ctx context.Context, q ListQuery) (Page, *listed, error) {
 	}
 	if len(rows) > l.limit {
 		last := page.Items[n-1].ID
-		if q.NewestFirst && len(last) > maxCursorID { // makeCursor would round it up, and repeat it
+		if l.query.NewestFirst && len(last) > maxCursorID { // makeCursor would round it up, and repeat it
 			last = strings.ToValidUTF8(last[:maxCursorID], "")
 		}
 		page.Next = makeCursor(moved[n-1], last, l.filter)
 	}
-	return page, &listed{tokens, moved}, nil
+	return listedPage{Page: page, SortTimes: moved, tokens: tokens}, nil
 }
 
 // maxCounted is where counting stops, unless a query says otherwise.
@@ -153,42 +157,17 @@ func (c Count) String() string {
 // Count counts the executions that q selects. To stay cheap on large tables, it stops at q.Limit,
 // 1,000 by default. Filters and errors are the same as for [Store.List].
 func (s *Store) Count(ctx context.Context, q ListQuery) (Count, error) {
-	counts, err := s.counts(ctx, q)
+	_, counts, err := s.listAndCount(ctx, q.Consistency, nil, []ListQuery{q})
 	if err != nil {
 		return Count{}, err
 	}
 	return counts[0], nil
 }
 
-// counts counts what each query selects, in one request with the consistency of the first.
-func (s *Store) counts(ctx context.Context, queries ...ListQuery) ([]Count, error) {
-	counts := make([]Count, len(queries))
-	var stmts []engine.Statement
-	var of []*Count
-	for i := range queries {
-		l, err := s.listing(&queries[i], maxCounted)
-		if err != nil {
-			return nil, err
-		}
-		if !l.nothing {
-			l.count()
-			stmts = append(stmts, engine.Statement{Name: "count", SQL: l.sql.String(), Args: l.args})
-			counts[i].N = l.limit
-			of = append(of, &counts[i])
-		}
-	}
-	if len(stmts) == 0 {
-		return counts, nil
-	}
-	results, err := s.query(ctx, queries[0].Consistency, stmts)
-	if err != nil {
-		return nil, fmt.Errorf("count: %w", err)
-	}
-	for i, c := range of {
-		n := intOf(query.FirstOf(results[i]).At(0))
-		c.N, c.More = min(n, c.N), n > c.N
-	}
-	return counts, nil
+// decodeCount reads the result of a count's statement, which counts to one above the limit.
+func (l *listing) decodeCount(result engine.Result) Count {
+	n := intOf(query.FirstOf(result).At(0))
+	return Count{N: min(n, l.limit), More: n > l.limit}
 }
 
 // ErrorCount is the number of executions that have similar errors.
@@ -374,7 +353,7 @@ func (l *listing) add(sql string, args ...engine.Value) {
 	l.args = append(l.args, args...)
 }
 
-func (l *listing) page() {
+func (l *listing) page() engine.Statement {
 	limit := engine.Int(int64(l.limit) + 1)
 	l.with()
 	l.add(`SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,` +
@@ -389,14 +368,16 @@ func (l *listing) page() {
 		l.add("executions e WHERE e.id=q.id ORDER BY ")
 	}
 	l.add(l.orderBy("e", l.id("e.id")))
+	return engine.Statement{Name: "list", SQL: l.sql.String(), Args: l.args}
 }
 
-func (l *listing) count() {
+func (l *listing) count() engine.Statement {
 	limit := engine.Int(int64(l.limit) + 1)
 	l.with()
 	l.add(`SELECT count(*) AS n FROM (SELECT e.id AS id`)
 	l.from(limit)
 	l.add(" LIMIT ?) q", limit)
+	return engine.Statement{Name: "count", SQL: l.sql.String(), Args: l.args}
 }
 
 // byKey reports whether the list is put together from the entries of an index for each

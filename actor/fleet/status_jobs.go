@@ -43,7 +43,7 @@ func (f *Fleet) countJobs(ctx context.Context, all []Status, announced map[strin
 	if err != nil {
 		return fmt.Errorf("count jobs: %w", err)
 	}
-	finished, err := hidden.Of(s).Counts(ctx, ended)
+	_, finished, err := hidden.Of(s).ListAndCount(ctx, store.Linearizable, nil, ended)
 	if err != nil {
 		return fmt.Errorf("count jobs: %w", err)
 	}

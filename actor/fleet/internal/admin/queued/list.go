@@ -191,15 +191,16 @@ func (l *listing) stored(ctx context.Context) (items []item, end *place, err err
 	}
 	for {
 		q.Limit = min(l.limit-len(items), storedPage)
-		page, moved, err := st.ListWithTimes(ctx, q)
+		pages, _, err := st.ListAndCount(ctx, q.Consistency, []store.ListQuery{q}, nil)
 		if err != nil {
 			return nil, nil, err
 		}
+		page := pages[0]
 		var last place
 		for i, it := range page.Items {
 			last = place{id: it.ID}
 			if l.timed {
-				last.moved = moved[i]
+				last.moved = page.SortTimes[i]
 			}
 			if it.DefinitionID != record.SettingsID {
 				items = append(items, item{last, it})

@@ -1,0 +1,97 @@
+package actor
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/nature"
+	"github.com/quorate/quorate/store"
+)
+
+// List returns a future for one page of execution summaries (see [store.Store.List]). Identical queries that
+// are queued at the same time share one read. See [Store.Load] for when the call blocks and how ctx is
+// used.
+//
+// On rqlite and PostgreSQL, small lists are also batched into one request. A list is small if its Limit is at most
+// the default, and it selects in one of these ways:
+//
+//   - by nothing, by ParentID or by one label, with an optional IDPrefix;
+//   - by DefinitionID, with optional Status and RootsOnly, and with either IDPrefix or NewestFirst and FinishedBefore.
+//
+// Any other list may read many rows, so it gets a request of its own.
+func (s *Store) List(ctx context.Context, q store.ListQuery) *Future[store.Page] {
+	q.Status, q.Labels = slices.Clone(q.Status), slices.Clone(q.Labels)
+	return submitScan(ctx, s, fmt.Sprintf("list\x00%#v", q), s.ifSmall(smallQuery{ListQuery: q}), clonePage,
+		func(ctx context.Context) (store.Page, error) { return s.st.List(ctx, q) })
+}
+
+func clonePage(p store.Page) store.Page {
+	p.Items = slices.Clone(p.Items)
+	return p
+}
+
+// Count returns a future for the number of executions that match q (see [store.Store.Count]). It is queued and
+// batched in the same way as [Store.List].
+func (s *Store) Count(ctx context.Context, q store.ListQuery) *Future[store.Count] {
+	q.Status, q.Labels = slices.Clone(q.Status), slices.Clone(q.Labels)
+	return submitScan(ctx, s, fmt.Sprintf("count\x00%#v", q), s.ifSmall(smallQuery{ListQuery: q, isCount: true}),
+		func(c store.Count) store.Count { return c },
+		func(ctx context.Context) (store.Count, error) { return s.st.Count(ctx, q) })
+}
+
+// smallQuery is a list or a count that may share a request with others of its consistency level.
+type smallQuery struct {
+	store.ListQuery
+	isCount bool
+}
+
+// maxSmallQueries bounds the queries in one request, because the database runs them one after the other.
+const maxSmallQueries = 32
+
+// consistencyLevels are the groups in which small queries are batched.
+var consistencyLevels = []store.Consistency{store.Linearizable, store.Weak, store.Stale}
+
+// ifSmall returns q if it should be batched, and otherwise nil. An embedded database has no round trip to save.
+func (s *Store) ifSmall(q smallQuery) *smallQuery {
+	if nature.IsEmbedded(s.st.Traits()) || !hidden.Of(s.st).IsSmall(q.ListQuery, q.isCount) {
+		return nil
+	}
+	return &q
+}
+
+// groupOfScan returns the group with which a scan is batched, or false if it needs a request of its own.
+func groupOfScan(op *readOp[*scan]) (int, bool) {
+	if op.value.small == nil {
+		return 0, false
+	}
+	group := slices.Index(consistencyLevels, op.value.small.Consistency)
+	return group, group >= 0
+}
+
+// runSmallQueries runs the scans of one group in one request, and sets their results.
+func runSmallQueries(ctx context.Context, st *store.Store, ops []*readOp[*scan]) error {
+	var lists, counts []store.ListQuery
+	for _, op := range ops {
+		if q := op.value.small; q.isCount {
+			counts = append(counts, q.ListQuery)
+		} else {
+			lists = append(lists, q.ListQuery)
+		}
+	}
+	pages, totals, err := hidden.Of(st).ListAndCount(ctx, ops[0].value.small.Consistency, lists, counts)
+	if err != nil {
+		return err
+	}
+	for _, op := range ops {
+		if op.value.small.isCount {
+			op.value.result = totals[0]
+			totals = totals[1:]
+		} else {
+			op.value.result = pages[0].Page
+			pages = pages[1:]
+		}
+	}
+	return nil
+}

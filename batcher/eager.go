@@ -1,0 +1,46 @@
+package batcher
+
+import "time"
+
+// The gate makes an item wait for a batch that is worth a request, which can take most of a round
+// trip. For reads from a distant database with spare capacity, that wait saves nothing of value. An
+// eager batcher therefore spreads its slots evenly over a round trip, and sends whatever is queued
+// when the next slot is due.
+//
+// It does so only while the load is light and the extra requests do not slow each other down.
+// Otherwise the gate's usual rule applies, because fewer and larger batches then achieve more.
+
+const (
+	// maxEagerItems is the most pending items that count as a light load.
+	maxEagerItems = 128
+	// maxEagerFlights bounds the eager flights per round trip. More would gain almost no latency.
+	maxEagerFlights = 8
+	// minEagerSpacing bounds the rate of eager flights, and so their cost, when the database is near.
+	minEagerSpacing = 2 * time.Millisecond
+)
+
+// BeEager makes the batcher eager. Call it before the first item.
+func (h holder[T]) BeEager() { h.b.eager = true }
+
+// eagerSpacing returns how long after the latest flight of a class a batch of any size may follow.
+// It returns false if the batcher should not be eager now.
+func (b *Batcher[T]) eagerSpacing(c *class[T], inFlight int) (time.Duration, bool) {
+	isLight := c.queue.len+inFlight <= maxEagerItems
+	hasSpareCapacity := c.usual < c.unloaded*3/2
+	if !b.eager || !isLight || !hasSpareCapacity {
+		return 0, false
+	}
+	flights := min(b.cfg.InFlight, maxEagerFlights)
+	return max(c.usual/time.Duration(flights), minEagerSpacing), true
+}
+
+// noteUnloaded updates the estimate of how long a flight takes that waits behind no other.
+func (c *class[T]) noteUnloaded(f *flight[T]) {
+	switch {
+	case c.unloaded == 0:
+		c.unloaded = f.took
+	case f.startedAlone:
+		c.unloaded += (f.took - c.unloaded) / 4
+	}
+	c.unloaded = min(c.unloaded, c.usual)
+}

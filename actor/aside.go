@@ -76,7 +76,7 @@ func (f *flight[W]) take(at []int, next heldup.Stage) bool {
 	}
 	// A part that is not itself held up only waits for its turn. Sends keep their deadline anyway, because the token
 	// that makes it safe to repeat them does not last.
-	l.inside.SetQueuedAside(part, !next.IsBlocked() && !next.MustWait)
+	l.inside.CountAsQueued(part, !next.IsBlocked() && !next.MustWait)
 	go (&flight[W]{lane: l, batch: part, ctx: f.ctx, left: part, stage: next, asides: asides}).flyAside()
 	return true
 }

@@ -175,7 +175,7 @@ func (f *flight[W]) noteRefusal() {
 	if !f.isInParts {
 		f.isInParts = true
 		isNoCommit := func(t *batcher.Ticket[*sending[W]]) bool { return f.lane.id(t.Item.w) == "" }
-		f.lane.inside.SetQueuedAside(slices.DeleteFunc(slices.Clone(f.left), isNoCommit), true)
+		f.lane.inside.CountAsQueued(slices.DeleteFunc(slices.Clone(f.left), isNoCommit), true)
 	}
 	f.lane.inside.Answered(f.batch)
 }

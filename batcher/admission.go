@@ -11,18 +11,18 @@ type admission struct {
 	items, bytes       int
 	large              struct{ items, bytes int } // of these
 	waiting            [sizeClasses]list.List     // of *waiter
-	came               uint64
+	arrivals           uint64
 }
 
 // waiter is a caller waiting for room. The fields are guarded by the batcher's
 // lock; granted is closed when settled becomes true.
 type waiter struct {
 	size, class int
-	number      uint64 // lower ones came first
-	granted     chan struct{}
-	settled     bool
+	arrival     uint64 // lower ones came first
+	decided     chan struct{}
+	isDecided   bool
 	refused     bool // the batcher was closed
-	place       *list.Element
+	element     *list.Element
 }
 
 // fits reports whether there is room for an item.
@@ -30,11 +30,11 @@ func (a *admission) fits(size, class int) bool {
 	if a.items == 0 {
 		return true
 	}
-	return a.items < a.maxItems && size <= a.maxBytes-a.bytes && a.inShare(size, class)
+	return a.items < a.maxItems && size <= a.maxBytes-a.bytes && a.fitsClassLimit(size, class)
 }
 
-// inShare reports whether there is room for an item in the share of its class.
-func (a *admission) inShare(size, class int) bool {
+// fitsClassLimit reports whether there is room for an item in the share of its class.
+func (a *admission) fitsClassLimit(size, class int) bool {
 	if class == small || a.large.items == 0 {
 		return true
 	}
@@ -43,8 +43,8 @@ func (a *admission) inShare(size, class int) bool {
 
 // tryAcquire takes room if no caller that waits comes first.
 func (a *admission) tryAcquire(size, class int) bool {
-	w := a.first()
-	waiterGoesFirst := w != nil && (class == w.class || a.inShare(w.size, w.class))
+	w := a.nextWaiter()
+	waiterGoesFirst := w != nil && (class == w.class || a.fitsClassLimit(w.size, w.class))
 	if waiterGoesFirst || !a.fits(size, class) {
 		return false
 	}
@@ -62,14 +62,14 @@ func (a *admission) acquire(size, class int) {
 }
 
 func (a *admission) enqueue(size, class int) *waiter {
-	a.came++
-	w := &waiter{size: size, class: class, number: a.came, granted: make(chan struct{})}
-	w.place = a.waiting[class].PushBack(w)
+	a.arrivals++
+	w := &waiter{size: size, class: class, arrival: a.arrivals, decided: make(chan struct{})}
+	w.element = a.waiting[class].PushBack(w)
 	return w
 }
 
-// first returns the waiter that goes in next, or nil.
-func (a *admission) first() *waiter {
+// nextWaiter returns the waiter that goes in next, or nil.
+func (a *admission) nextWaiter() *waiter {
 	var heads [sizeClasses]*waiter
 	for i := range heads {
 		if e := a.waiting[i].Front(); e != nil {
@@ -80,7 +80,7 @@ func (a *admission) first() *waiter {
 	if s == nil {
 		return l
 	}
-	if l != nil && l.number < s.number && a.inShare(l.size, large) {
+	if l != nil && l.arrival < s.arrival && a.fitsClassLimit(l.size, large) {
 		return l
 	}
 	return s
@@ -89,8 +89,8 @@ func (a *admission) first() *waiter {
 // abandon takes a waiter out of the line. Those behind it may fit where it did
 // not.
 func (a *admission) abandon(w *waiter) {
-	a.waiting[w.class].Remove(w.place)
-	a.wake()
+	a.waiting[w.class].Remove(w.element)
+	a.admitWaiters()
 }
 
 func (a *admission) release(size, class int) {
@@ -100,26 +100,26 @@ func (a *admission) release(size, class int) {
 		a.large.items--
 		a.large.bytes -= size
 	}
-	a.wake()
+	a.admitWaiters()
 }
 
-func (a *admission) wake() {
-	for w := a.first(); w != nil && a.fits(w.size, w.class); w = a.first() {
+func (a *admission) admitWaiters() {
+	for w := a.nextWaiter(); w != nil && a.fits(w.size, w.class); w = a.nextWaiter() {
 		a.acquire(w.size, w.class)
-		a.settle(w)
+		a.wake(w)
 	}
 }
 
-// refuse turns away all who wait.
-func (a *admission) refuse() {
-	for w := a.first(); w != nil; w = a.first() {
+// refuseWaiters turns away all who wait.
+func (a *admission) refuseWaiters() {
+	for w := a.nextWaiter(); w != nil; w = a.nextWaiter() {
 		w.refused = true
-		a.settle(w)
+		a.wake(w)
 	}
 }
 
-func (a *admission) settle(w *waiter) {
-	a.waiting[w.class].Remove(w.place)
-	w.settled = true
-	close(w.granted)
+func (a *admission) wake(w *waiter) {
+	a.waiting[w.class].Remove(w.element)
+	w.isDecided = true
+	close(w.decided)
 }

@@ -98,15 +98,15 @@ type Ticket[T any] struct {
 	// keep their order within the batch.
 	Joins bool
 
-	state         state
-	isFollower    bool // in flight with the item before it: see chain.go
-	overdue       bool
-	detached      bool
-	isHeldUp      bool          // an earlier item of its key is stuck: see holdUpSuccessors
-	isQueuedAside bool          // detached, but only waiting for its turn
-	deadline      time.Time     // one limit after its acceptance
-	extension     time.Duration // of the deadline: see extend
-	links         [chains]links[T]
+	state          state
+	isFollower     bool // in flight with the item before it: see chain.go
+	overdue        bool
+	detached       bool
+	isHeldUp       bool          // an earlier item of its key is stuck: see holdUpSuccessors
+	countsAsQueued bool          // detached, but only waiting for its turn
+	deadline       time.Time     // one limit after its acceptance
+	extension      time.Duration // of the deadline: see extendLimit
+	links          [listCount]links[T]
 }
 
 // Deadline returns the time at which the item exceeds [Config.Limit]. It returns the zero time if
@@ -144,34 +144,34 @@ type Batcher[T any] struct {
 	groupOf func(T) (int, bool)        // may be nil: see group.go
 	policy  *overload.Policy[T]        // may be nil: see overload.go
 
-	mu      sync.Mutex
-	classes []class[T]            // see class.go
-	age     fifo[T]               // all pending items
-	keys    map[string]*Ticket[T] // the youngest pending item of each key
-	adm     admission
-	closed  bool
-	idle    chan struct{} // closed when nothing is pending; made by Close
-	telling int           // calls of Drop or Overdue under way
-	stats   Stats
+	mu             sync.Mutex
+	classes        []class[T]            // see class.go
+	pending        fifo[T]               // all pending items
+	newestByKey    map[string]*Ticket[T] // the youngest pending item of each key
+	admission      admission
+	closed         bool
+	idle           chan struct{} // closed when nothing is pending; made by Close
+	callbackRounds int           // calls of Drop or Overdue under way
+	stats          Stats
 	progress
 
-	flights []*flight[T]
-	flying  int           // items in flight
-	apart   int           // items in flight that left their batch: see Detach
-	between int           // workers between two batches, which keep their slot
-	resting []*flight[T]  // whose workers have nothing to do
-	quit    chan struct{} // closed when everything is done; ends the workers
-	over    bool          // quit is closed
+	flights          []*flight[T]
+	flushingItems    int           // items in flight
+	detachedItems    int           // items in flight that left their batch: see Detach
+	gatheringWorkers int           // workers between two batches, which keep their slot
+	idleWorkers      []*flight[T]  // whose workers have nothing to do
+	quit             chan struct{} // closed when everything is done; ends the workers
+	hasQuit          bool          // quit is closed
 
-	gatherers []*flight[T] // whose workers gather
-	reserved  bool         // the only slot is kept for small items
+	waitingGatherers []*flight[T] // whose workers gather
+	reservedForSmall bool         // the only slot is kept for small items
 
 	gateTimer *time.Timer
 	gateArmed bool
 	gateAt    time.Time // when it fires
 
-	timer *time.Timer // for Limit
-	armed bool
+	expiryTimer *time.Timer // for Limit
+	expiryArmed bool
 }
 
 // Stats is a snapshot of a batcher's queue and counters.
@@ -215,11 +215,11 @@ func New[T any](cfg Config[T]) (*Batcher[T], error) {
 		return nil, fmt.Errorf("batcher: %w", err)
 	}
 	b := &Batcher[T]{
-		cfg:  cfg,
-		age:  fifo[T]{chain: byAge},
-		keys: make(map[string]*Ticket[T]),
-		adm:  admission{maxItems: cfg.MaxPending, maxBytes: cfg.MaxPendingBytes},
-		quit: make(chan struct{}),
+		cfg:         cfg,
+		pending:     fifo[T]{list: byAge},
+		newestByKey: make(map[string]*Ticket[T]),
+		admission:   admission{maxItems: cfg.MaxPending, maxBytes: cfg.MaxPendingBytes},
+		quit:        make(chan struct{}),
 	}
 	b.addClass(cfg.MaxItems, cfg.InFlight)           // small
 	b.addClass(cfg.MaxItems, max(1, cfg.InFlight-1)) // large
@@ -242,18 +242,18 @@ func (b *Batcher[T]) Submit(ctx context.Context, t *Ticket[T]) error {
 		b.mu.Unlock()
 		return ErrClosed
 	}
-	if b.adm.tryAcquire(t.Size, b.sizeClassOf(t)) {
+	if b.admission.tryAcquire(t.Size, b.sizeClassOf(t)) {
 		return b.insert(t)
 	}
-	w := b.adm.enqueue(t.Size, b.sizeClassOf(t))
+	w := b.admission.enqueue(t.Size, b.sizeClassOf(t))
 	b.mu.Unlock()
 	select {
-	case <-w.granted:
+	case <-w.decided:
 		b.mu.Lock()
 	case <-ctx.Done():
 		b.mu.Lock()
-		if !w.settled { // otherwise room came at the same moment
-			b.adm.abandon(w)
+		if !w.isDecided { // otherwise room came at the same moment
+			b.admission.abandon(w)
 			b.stats.Rejected++
 			b.mu.Unlock()
 			return notAdmitted(ctx)
@@ -266,7 +266,7 @@ func (b *Batcher[T]) Submit(ctx context.Context, t *Ticket[T]) error {
 	if b.closed {
 		// Room came just before Close did, which does not wait for callers that
 		// have not used it.
-		b.adm.release(t.Size, b.sizeClassOf(t))
+		b.admission.release(t.Size, b.sizeClassOf(t))
 		b.mu.Unlock()
 		return ErrClosed
 	}
@@ -284,7 +284,7 @@ func (b *Batcher[T]) TrySubmit(t *Ticket[T]) error {
 		b.mu.Unlock()
 		return ErrClosed
 	}
-	if !b.adm.tryAcquire(t.Size, b.sizeClassOf(t)) {
+	if !b.admission.tryAcquire(t.Size, b.sizeClassOf(t)) {
 		b.stats.Rejected++
 		b.mu.Unlock()
 		return ErrFull
@@ -297,7 +297,7 @@ func (b *Batcher[T]) TrySubmit(t *Ticket[T]) error {
 func (b *Batcher[T]) insert(t *Ticket[T]) error {
 	if t.state != fresh || t.Size < 0 {
 		withdrawn := t.state == withdrawnEarly
-		b.adm.release(t.Size, b.sizeClassOf(t))
+		b.admission.release(t.Size, b.sizeClassOf(t))
 		b.mu.Unlock()
 		switch {
 		case withdrawn:
@@ -307,29 +307,29 @@ func (b *Batcher[T]) insert(t *Ticket[T]) error {
 		}
 		panic("batcher: ticket submitted twice")
 	}
-	b.enter(t)
+	b.addPending(t)
 	if t.Key == "" {
 		b.makeReady(t)
-	} else if last := b.keys[t.Key]; last == nil {
-		b.keys[t.Key] = t
+	} else if last := b.newestByKey[t.Key]; last == nil {
+		b.newestByKey[t.Key] = t
 		b.makeReady(t)
 	} else {
 		t.state = blocked
 		t.links[byKey].prev, last.links[byKey].next = last, t
-		b.keys[t.Key] = t
+		b.newestByKey[t.Key] = t
 	}
-	b.gathered()
+	b.wakeGatherers()
 	b.startWorkers()
 	b.mu.Unlock()
 	return nil
 }
 
-// enter makes an admitted item pending, and begins its time limit.
-func (b *Batcher[T]) enter(t *Ticket[T]) {
-	b.age.push(t)
+// addPending makes an admitted item pending, and begins its time limit.
+func (b *Batcher[T]) addPending(t *Ticket[T]) {
+	b.pending.push(t)
 	if b.cfg.Limit > 0 {
 		t.deadline = time.Now().Add(b.cfg.Limit)
-		b.arm(t.deadline)
+		b.armExpiry(t.deadline)
 	}
 }
 
@@ -364,14 +364,14 @@ func (b *Batcher[T]) withdraw(t *Ticket[T], err error) bool {
 		b.mu.Unlock()
 		return false
 	}
-	b.telling++
+	b.callbackRounds++
 	b.drop(t)
 	b.startWorkers()
 	b.mu.Unlock()
 	if b.cfg.Drop != nil {
 		b.cfg.Drop(t, err)
 	}
-	b.told()
+	b.endCallbackRound()
 	return true
 }
 
@@ -391,16 +391,16 @@ func (b *Batcher[T]) remove(t *Ticket[T]) {
 	if t.Key != "" {
 		switch prev, next := t.unlink(byKey); {
 		case next == nil && prev == nil:
-			delete(b.keys, t.Key)
+			delete(b.newestByKey, t.Key)
 		case next == nil:
-			b.keys[t.Key] = prev
+			b.newestByKey[t.Key] = prev
 		case prev == nil && next.state == blocked:
 			b.makeReady(next)
 		}
 	}
-	b.age.remove(t)
+	b.pending.remove(t)
 	t.state = flushed
-	b.adm.release(t.Size, b.sizeClassOf(t))
+	b.admission.release(t.Size, b.sizeClassOf(t))
 	b.checkIdle()
 }
 
@@ -409,10 +409,10 @@ func (b *Batcher[T]) Stats() Stats {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	s := b.stats
-	s.Queued = b.age.len - b.flying - b.apart
-	s.InFlight = b.flying + b.apart
+	s.Queued = b.pending.len - b.flushingItems - b.detachedItems
+	s.InFlight = b.flushingItems + b.detachedItems
 	s.Flights = len(b.flights)
-	s.PendingBytes = b.adm.bytes
-	s.Waiting = b.adm.waiting[small].Len() + b.adm.waiting[large].Len()
+	s.PendingBytes = b.admission.bytes
+	s.Waiting = b.admission.waiting[small].Len() + b.admission.waiting[large].Len()
 	return s
 }

@@ -9,7 +9,7 @@ import "slices"
 const maxChain = 64
 
 // Chain sets what tells whether an item follows another. That runs under the batcher's lock. Call Chain before the first item.
-func (h holder[T]) Chain(follows func(next, earlier T) bool) { h.b.follows = follows }
+func (h bridge[T]) Chain(follows func(next, earlier T) bool) { h.b.follows = follows }
 
 // addFollowers adds the items that follow those of a batch.
 func (b *Batcher[T]) addFollowers(d *draft[T], class int) {
@@ -19,7 +19,7 @@ func (b *Batcher[T]) addFollowers(d *draft[T], class int) {
 		for _, t := range round {
 			next := t.links[byKey].next
 			follows := next != nil && next.state == blocked && b.classOf(next) == class && b.follows(next.Item, t.Item)
-			if !follows || b.isFutile(next, d.now) {
+			if !follows || b.shouldDrop(next, d.now) {
 				continue
 			}
 			if !d.fits(next) {
@@ -32,11 +32,11 @@ func (b *Batcher[T]) addFollowers(d *draft[T], class int) {
 }
 
 // HasChains reports whether a batch has an item that follows another.
-func (holder[T]) HasChains(batch []*Ticket[T]) bool { return batch[len(batch)-1].isFollower }
+func (bridge[T]) HasChains(batch []*Ticket[T]) bool { return batch[len(batch)-1].isFollower }
 
 // Unchain may be called by Flush. Of the items of a chain that are not done, it leaves the first in the batch, and puts the
 // others back into the queue. It returns what is left of the batch.
-func (h holder[T]) Unchain(batch []*Ticket[T], isDone func(T) bool) []*Ticket[T] {
+func (h bridge[T]) Unchain(batch []*Ticket[T], isDone func(T) bool) []*Ticket[T] {
 	b := h.b
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -46,15 +46,15 @@ func (h holder[T]) Unchain(batch []*Ticket[T], isDone func(T) bool) []*Ticket[T]
 		t.isFollower = false
 		if goesBack {
 			t.state = blocked
-			b.flying--
+			b.flushingItems--
 			b.stats.Items--
 			b.stats.Bytes -= uint64(t.Size)
 		}
 		return goesBack
 	})
 	if b.cfg.Limit > 0 && len(f.batch) < len(batch) {
-		b.armed = false // The timer may have passed over these items while they were in flight.
-		b.arm(b.age.head.deadline)
+		b.expiryArmed = false // The timer may have passed over these items while they were in flight.
+		b.armExpiry(b.pending.head.deadline)
 	}
 	return f.batch
 }

@@ -23,20 +23,20 @@ type class[T any] struct {
 	maxItems   int // per batch
 	maxFlights int
 
-	flights   int
-	queue     fifo[T]       // items that may be sent
-	usual     time.Duration // how long flights take, smoothed
-	quickest  time.Duration // of the recent flights: see thrift.go
-	unloaded  time.Duration // see eager.go
-	gathering gathering
-	pace      overload.Pace // used only with a policy
+	flights          int
+	queue            fifo[T]       // items that may be sent
+	meanDuration     time.Duration // how long flights take, smoothed
+	minDuration      time.Duration // of the recent flights: see thrift.go
+	unloadedDuration time.Duration // see eager.go
+	gathering        gathering
+	pace             overload.Pace // used only with a policy
 }
 
 // maxReserved bounds the time that small items have the slot to themselves.
 const maxReserved = time.Second
 
 func (b *Batcher[T]) addClass(maxItems, maxFlights int) {
-	b.classes = append(b.classes, class[T]{maxItems: maxItems, maxFlights: maxFlights, queue: fifo[T]{chain: byReadiness}})
+	b.classes = append(b.classes, class[T]{maxItems: maxItems, maxFlights: maxFlights, queue: fifo[T]{list: byReadiness}})
 }
 
 func (b *Batcher[T]) classOf(t *Ticket[T]) int {
@@ -56,30 +56,30 @@ func (b *Batcher[T]) sizeClassOf(t *Ticket[T]) int {
 	return small
 }
 
-// next returns the class of which a batch should be sent now, if there is one.
-func (b *Batcher[T]) next() (kind int, ok bool) {
-	isReservedForSmall := b.reserved && !b.closed
+// nextClass returns the class of which a batch should be sent now, if there is one.
+func (b *Batcher[T]) nextClass() (kind int, ok bool) {
+	isReservedForSmall := b.reservedForSmall && !b.closed
 	switch {
 	case b.groupOf != nil:
 		return b.nextGroup()
-	case !isReservedForSmall && b.sendable(large):
+	case !isReservedForSmall && b.shouldSend(large):
 		return large, true
-	case b.sendable(small):
+	case b.shouldSend(small):
 		return small, true
 	}
 	return 0, false
 }
 
-// reserve keeps the only slot for small items if they had to wait for f.
-func (b *Batcher[T]) reserve(f *flight[T]) {
+// reserveSlotForSmall keeps the only slot for small items if they had to wait for f.
+func (b *Batcher[T]) reserveSlotForSmall(f *flight[T]) {
 	if b.cfg.InFlight > 1 || f.class != large || b.classes[small].queue.len == 0 {
 		return
 	}
-	b.reserved = true
+	b.reservedForSmall = true
 	time.AfterFunc(min(f.took, maxReserved), func() {
 		b.mu.Lock()
 		defer b.mu.Unlock()
-		b.reserved = false
+		b.reservedForSmall = false
 		b.startWorkers()
 	})
 }

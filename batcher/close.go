@@ -36,23 +36,23 @@ func (e *CloseError) Unwrap() error { return e.Err }
 func (b *Batcher[T]) Close(ctx context.Context) error {
 	b.mu.Lock()
 	b.closed = true
-	b.adm.refuse()
-	b.gathered()
+	b.admission.refuseWaiters()
+	b.wakeGatherers()
 	b.startWorkers() // nothing is reserved any more
 	idle := b.whenIdle()
 	b.mu.Unlock()
 
 	select {
 	case <-idle:
-		b.finish()
+		b.stopWorkers()
 		return nil
 	case <-ctx.Done():
 	}
 
 	b.mu.Lock()
-	b.telling++
+	b.callbackRounds++
 	var unsent []*Ticket[T]
-	for t := b.age.head; t != nil; t = t.links[byAge].next {
+	for t := b.pending.head; t != nil; t = t.links[byAge].next {
 		if t.state != inFlight {
 			unsent = append(unsent, t)
 		}
@@ -61,7 +61,7 @@ func (b *Batcher[T]) Close(ctx context.Context) error {
 	for i := len(unsent) - 1; i >= 0; i-- {
 		b.drop(unsent[i])
 	}
-	left := &CloseError{Unsent: len(unsent), InFlight: b.flying + b.apart, Err: retry.Ended(ctx)}
+	left := &CloseError{Unsent: len(unsent), InFlight: b.flushingItems + b.detachedItems, Err: retry.Ended(ctx)}
 	b.mu.Unlock()
 
 	b.abort(ErrClosed)
@@ -70,9 +70,9 @@ func (b *Batcher[T]) Close(ctx context.Context) error {
 			b.cfg.Drop(t, ErrClosed)
 		}
 	}
-	b.told()
+	b.endCallbackRound()
 	<-idle
-	b.finish()
+	b.stopWorkers()
 	if left.Unsent == 0 && left.InFlight == 0 {
 		return nil
 	}
@@ -92,21 +92,21 @@ func (b *Batcher[T]) whenIdle() <-chan struct{} {
 
 // checkIdle wakes the calls that wait for the batcher to be idle, if it is.
 func (b *Batcher[T]) checkIdle() {
-	if b.idle != nil && b.age.len == 0 && b.telling == 0 {
+	if b.idle != nil && b.pending.len == 0 && b.callbackRounds == 0 {
 		close(b.idle)
 		b.idle = nil
 	}
 }
 
-func (b *Batcher[T]) finish() {
+func (b *Batcher[T]) stopWorkers() {
 	b.abort(ErrClosed)
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if !b.over {
-		b.over = true
+	if !b.hasQuit {
+		b.hasQuit = true
 		close(b.quit)
 	}
-	for _, t := range []*time.Timer{b.timer, b.gateTimer} {
+	for _, t := range []*time.Timer{b.expiryTimer, b.gateTimer} {
 		if t != nil {
 			t.Stop()
 		}

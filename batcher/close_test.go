@@ -178,8 +178,8 @@ func TestRoomGrantedBeforeClose(t *testing.T) {
 		}
 		g.open()
 		mustClose(t, b)
-		if b.adm.items != 0 || b.adm.bytes != 0 {
-			t.Errorf("%+v", b.adm)
+		if b.admission.items != 0 || b.admission.bytes != 0 {
+			t.Errorf("%+v", b.admission)
 		}
 	})
 }

@@ -13,7 +13,7 @@ func TestDeprecatedNames(t *testing.T) {
 	b, err := New(Config[int]{Flush: func(flush context.Context, batch []*Ticket[int]) {
 		b.Landing(batch)
 		b.mu.Lock()
-		if !b.flights[0].coming {
+		if !b.flights[0].hasResults {
 			t.Error("Landing did not announce the results")
 		}
 		b.mu.Unlock()

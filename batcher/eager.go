@@ -20,27 +20,27 @@ const (
 )
 
 // BeEager makes the batcher eager. Call it before the first item.
-func (h holder[T]) BeEager() { h.b.eager = true }
+func (h bridge[T]) BeEager() { h.b.eager = true }
 
 // eagerSpacing returns how long after the latest flight of a class a batch of any size may follow.
 // It returns false if the batcher should not be eager now.
 func (b *Batcher[T]) eagerSpacing(c *class[T], inFlight int) (time.Duration, bool) {
 	isLight := c.queue.len+inFlight <= maxEagerItems
-	hasSpareCapacity := c.usual < c.unloaded*3/2
+	hasSpareCapacity := c.meanDuration < c.unloadedDuration*3/2
 	if !b.eager || !isLight || !hasSpareCapacity {
 		return 0, false
 	}
 	flights := min(b.cfg.InFlight, maxEagerFlights)
-	return max(c.usual/time.Duration(flights), minEagerSpacing), true
+	return max(c.meanDuration/time.Duration(flights), minEagerSpacing), true
 }
 
 // noteUnloaded updates the estimate of how long a flight takes that waits behind no other.
 func (c *class[T]) noteUnloaded(f *flight[T]) {
 	switch {
-	case c.unloaded == 0:
-		c.unloaded = f.took
+	case c.unloadedDuration == 0:
+		c.unloadedDuration = f.took
 	case f.startedAlone:
-		c.unloaded += (f.took - c.unloaded) / 4
+		c.unloadedDuration += (f.took - c.unloadedDuration) / 4
 	}
-	c.unloaded = min(c.unloaded, c.usual)
+	c.unloadedDuration = min(c.unloadedDuration, c.meanDuration)
 }

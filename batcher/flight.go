@@ -14,7 +14,7 @@ type flight[T any] struct {
 	bytes  int
 	start  time.Time
 	class  int
-	late   bool // takes much longer than usual: see gate.go
+	isLate bool // takes much longer than usual: see gate.go
 	took   time.Duration
 
 	startedAlone bool // its class had no other flight at its start
@@ -22,11 +22,11 @@ type flight[T any] struct {
 	isPaced bool             // the pace has limited its size
 	request overload.Request // for the pace, if the batcher has a policy
 
-	coming bool // queued is set
-	queued int  // queue length when the results began to come
-	target int  // what a worker that gathers waits for: see gather.go
-	wake   chan struct{}
-	timer  *time.Timer
+	hasResults          bool // queuedBeforeResults is set
+	queuedBeforeResults int  // queue length when the results began to come
+	gatherUntil         int  // what a worker that gathers waits for: see gather.go
+	wake                chan struct{}
+	timer               *time.Timer
 }
 
 // flightOf returns the flight that carries batch, or nil if the items were detached.
@@ -44,23 +44,23 @@ func (b *Batcher[T]) flightOf(batch []*Ticket[T]) *flight[T] {
 // that has flushed before has a stack that is large enough.
 func (b *Batcher[T]) startWorkers() {
 	for {
-		if _, ok := b.next(); !ok {
+		if _, ok := b.nextClass(); !ok {
 			return
 		}
-		n := len(b.resting)
+		n := len(b.idleWorkers)
 		if n == 0 {
 			f := &flight[T]{resume: make(chan struct{}, 1)}
-			if !b.take(f) {
+			if !b.formBatch(f) {
 				return
 			}
 			go b.work(f)
 			continue
 		}
-		f := b.resting[n-1]
-		if !b.take(f) {
+		f := b.idleWorkers[n-1]
+		if !b.formBatch(f) {
 			return
 		}
-		b.resting = b.resting[:n-1]
+		b.idleWorkers = b.idleWorkers[:n-1]
 		f.resume <- struct{}{}
 	}
 }
@@ -72,13 +72,13 @@ func (b *Batcher[T]) work(f *flight[T]) {
 		b.flush(f)
 		b.gather(f)
 		b.mu.Lock()
-		b.between--
-		ok := b.take(f)
+		b.gatheringWorkers--
+		ok := b.formBatch(f)
 		if ok {
 			b.startWorkers()
 		} else {
 			clear(f.batch)
-			b.resting = append(b.resting, f)
+			b.idleWorkers = append(b.idleWorkers, f)
 		}
 		b.mu.Unlock()
 		if ok {
@@ -102,22 +102,22 @@ func (b *Batcher[T]) flush(f *flight[T]) {
 			alive = value != nil
 			b.cfg.Panicked(f.batch, value)
 		}
-		b.settle(f, alive)
+		b.finishFlight(f, alive)
 	}()
 	b.cfg.Flush(b.ctx, f.batch)
 	alive = true
 }
 
-// settle removes the items of a flushed batch from the pending items. If the worker's
+// finishFlight removes the items of a flushed batch from the pending items. If the worker's
 // goroutine is ending, others take over its slot.
-func (b *Batcher[T]) settle(f *flight[T], alive bool) {
+func (b *Batcher[T]) finishFlight(f *flight[T], alive bool) {
 	took := time.Since(f.start)
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.cfg.Skip != nil {
 		for _, t := range f.batch {
 			if !t.detached && t.links[byKey].next != nil {
-				b.skip(t)
+				b.dropObsoleteSuccessors(t)
 			}
 		}
 	}
@@ -131,7 +131,7 @@ func (b *Batcher[T]) settle(f *flight[T], alive bool) {
 	}
 	for _, t := range f.batch {
 		if !t.detached {
-			b.flying--
+			b.flushingItems--
 		}
 	}
 	f.took = took
@@ -145,10 +145,10 @@ func (b *Batcher[T]) settle(f *flight[T], alive bool) {
 	if b.policy != nil {
 		b.adjustPace(f)
 	}
-	b.gathered() // items whose key was in flight are ready now
-	b.reserve(f)
+	b.wakeGatherers() // items whose key was in flight are ready now
+	b.reserveSlotForSmall(f)
 	if alive {
-		b.between++
+		b.gatheringWorkers++
 	} else {
 		b.startWorkers()
 	}
@@ -163,24 +163,24 @@ func (b *Batcher[T]) Detach(t *Ticket[T]) (done func()) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	t.detached = true
-	b.flying--
-	b.apart++
+	b.flushingItems--
+	b.detachedItems++
 	return func() {
 		b.mu.Lock()
 		defer b.mu.Unlock()
 		if b.cfg.Skip != nil && t.links[byKey].next != nil {
-			b.skip(t)
+			b.dropObsoleteSuccessors(t)
 		}
-		b.apart--
+		b.detachedItems--
 		b.remove(t)
 		b.startWorkers()
 	}
 }
 
-// skip drops the items behind t that Config.Skip finds obsolete. They are blocked while t is
+// dropObsoleteSuccessors drops the items behind t that Config.Skip finds obsolete. They are blocked while t is
 // pending, so none of them is sent meanwhile. skip is called with the lock held, and releases it
 // while Config.Skip runs.
-func (b *Batcher[T]) skip(t *Ticket[T]) {
+func (b *Batcher[T]) dropObsoleteSuccessors(t *Ticket[T]) {
 	for earlier := t; ; {
 		next := t.links[byKey].next
 		if next == nil || next.state != blocked {

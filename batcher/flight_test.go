@@ -270,7 +270,7 @@ func TestWorkerBetweenBatchesTakesWhatComes(t *testing.T) {
 		l := newLog()
 		b := mustNew(t, Config[int]{InFlight: 2, MaxItems: 3, Flush: func(_ context.Context, got batch) { l.flushed(got) }})
 		b.mu.Lock()
-		b.between++
+		b.gatheringWorkers++
 		b.mu.Unlock()
 		for i := range 5 {
 			mustSubmit(t, b, &ticket{Item: i})
@@ -281,8 +281,8 @@ func TestWorkerBetweenBatchesTakesWhatComes(t *testing.T) {
 		}
 		f := &flight[int]{resume: make(chan struct{}, 1)}
 		b.mu.Lock()
-		b.between--
-		ok := b.take(f)
+		b.gatheringWorkers--
+		ok := b.formBatch(f)
 		b.mu.Unlock()
 		if !ok || len(f.batch) != 2 {
 			t.Fatalf("took %d", len(f.batch))

@@ -30,26 +30,26 @@ const (
 
 // The distance is this fraction of the usual duration. One below the resolution of timers is not kept.
 const (
-	distanceShare = 4
-	distanceMin   = time.Millisecond
+	spacingDivisor = 4
+	minSpacing     = time.Millisecond
 )
 
-// full reports whether a class has queued a full batch.
-func (b *Batcher[T]) full(kind int) bool {
+// hasFullBatch reports whether a class has queued a full batch.
+func (b *Batcher[T]) hasFullBatch(kind int) bool {
 	c := &b.classes[kind]
 	return c.queue.len >= c.maxItems || c.queue.bytes >= b.cfg.MaxBytes
 }
 
-// sendable reports whether a class should send a batch now. If only time has to pass for that, it sets a timer.
-func (b *Batcher[T]) sendable(kind int) bool {
+// shouldSend reports whether a class should send a batch now. If only time has to pass for that, it sets a timer.
+func (b *Batcher[T]) shouldSend(kind int) bool {
 	c := &b.classes[kind]
-	hasSlot := len(b.flights)+b.between < b.cfg.InFlight && c.flights < c.maxFlights
+	hasSlot := len(b.flights)+b.gatheringWorkers < b.cfg.InFlight && c.flights < c.maxFlights
 	switch {
 	case c.queue.len == 0 || !hasSlot:
 		return false
-	case b.full(kind):
+	case b.hasFullBatch(kind):
 		return true
-	case b.between > 0:
+	case b.gatheringWorkers > 0:
 		return false // The worker that is between two batches will take the items.
 	}
 	inFlight, earliest, latest := b.timelyFlights(kind)
@@ -59,10 +59,10 @@ func (b *Batcher[T]) sendable(kind int) bool {
 	spacing, mayFollow := b.spacing(kind, inFlight)
 	switch {
 	case !mayFollow:
-		b.lookAt(b.lateAt(earliest))
+		b.recheckGateAt(b.lateAt(earliest))
 		return false
-	case spacing >= distanceMin && time.Since(latest.start) < spacing:
-		b.lookAt(latest.start.Add(spacing))
+	case spacing >= minSpacing && time.Since(latest.start) < spacing:
+		b.recheckGateAt(latest.start.Add(spacing))
 		return false
 	}
 	return true
@@ -72,7 +72,7 @@ func (b *Batcher[T]) sendable(kind int) bool {
 // which of them started first and last.
 func (b *Batcher[T]) timelyFlights(kind int) (items int, earliest, latest *flight[T]) {
 	for _, f := range b.flights {
-		if f.class != kind || f.late {
+		if f.class != kind || f.isLate {
 			continue
 		}
 		if earliest == nil || f.start.Before(earliest.start) {
@@ -91,11 +91,11 @@ func (b *Batcher[T]) timelyFlights(kind int) (items int, earliest, latest *fligh
 func (b *Batcher[T]) spacing(kind, inFlight int) (time.Duration, bool) {
 	c := &b.classes[kind]
 	eagerSpacing, isEager := b.eagerSpacing(c, inFlight)
-	isWorthARequest := c.queue.len >= inFlight-inFlight/4 && !b.goesAlone(kind, c.queue.len)
+	isWorthARequest := c.queue.len >= inFlight-inFlight/4 && !b.isSentSerially(kind, c.queue.len)
 	if !isWorthARequest {
 		return eagerSpacing, isEager
 	}
-	spacing := min(c.usual, lateMax) / distanceShare
+	spacing := min(c.meanDuration, lateMax) / spacingDivisor
 	if isEager {
 		spacing = min(spacing, eagerSpacing)
 	}
@@ -104,10 +104,10 @@ func (b *Batcher[T]) spacing(kind, inFlight int) (time.Duration, bool) {
 
 // measure updates the class's estimates after a flight.
 func (c *class[T]) measure(f *flight[T]) {
-	if c.usual == 0 {
-		c.usual = f.took
+	if c.meanDuration == 0 {
+		c.meanDuration = f.took
 	} else {
-		c.usual += (f.took - c.usual) / 8
+		c.meanDuration += (f.took - c.meanDuration) / 8
 	}
 	c.noteQuickest(f.took)
 	c.noteUnloaded(f)
@@ -116,35 +116,35 @@ func (c *class[T]) measure(f *flight[T]) {
 
 // lateAt returns when f becomes late.
 func (b *Batcher[T]) lateAt(f *flight[T]) time.Time {
-	usual := b.classes[f.class].usual
+	usual := b.classes[f.class].meanDuration
 	if usual > lateMax/lateFactor {
 		return f.start.Add(lateMax)
 	}
 	return f.start.Add(max(lateFactor*usual, lateMin))
 }
 
-// lookAt makes sure that a worker looks at the gate by that time.
-func (b *Batcher[T]) lookAt(at time.Time) {
+// recheckGateAt makes sure that a worker looks at the gate by that time.
+func (b *Batcher[T]) recheckGateAt(at time.Time) {
 	if b.gateArmed && !at.Before(b.gateAt) {
 		return
 	}
 	b.gateArmed, b.gateAt = true, at
 	d := time.Until(at)
 	if b.gateTimer == nil {
-		b.gateTimer = time.AfterFunc(d, b.passLate)
+		b.gateTimer = time.AfterFunc(d, b.recheckGate)
 	} else {
 		b.gateTimer.Reset(d)
 	}
 }
 
-// passLate marks the flights that have become late and sends what the gate lets through now.
-func (b *Batcher[T]) passLate() {
+// recheckGate marks the flights that have become late and sends what the gate lets through now.
+func (b *Batcher[T]) recheckGate() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.gateArmed = false
 	for _, f := range b.flights {
 		if !time.Now().Before(b.lateAt(f)) {
-			f.late = true
+			f.isLate = true
 		}
 	}
 	b.startWorkers()

@@ -31,57 +31,57 @@ import (
 // than a full batch. A batch of one item is not worth waiting after, so a lone
 // caller never waits, nor does an idle batcher.
 type gathering struct {
-	skip    int // flights to go without
-	penalty int // how many the next fruitless one will cost
-	cost    costModel
+	flightsToSkip int // flights to go without
+	backoff       int // how many the next fruitless one will cost
+	cost          costModel
 }
 
 const (
-	gatherShare      = 4 // at most this fraction of the flight's time
+	gatherDivisor    = 4 // at most this fraction of the flight's time
 	gatherMin        = 50 * time.Microsecond
 	gatherMax        = 5 * time.Millisecond
-	gatherMaxPenalty = 256
+	gatherMaxBackoff = 256
 )
 
 // costModel estimates what a flight costs that carries nothing, by a least
 // squares fit of flight times against sizes in which older flights count less and
 // less. As long as the sizes hardly differ the last estimate stands.
 type costModel struct {
-	n, t, nn, nt float64 // moving averages of size, time, and their products
-	fixed        time.Duration
-	known        bool
+	meanSize, meanTime, meanSizeSquared, meanSizeTime float64 // moving averages of size, time, and their products
+	fixed                                             time.Duration
+	known                                             bool
 }
 
 const costWeight = 1.0 / 16
 
 func (c *costModel) observe(size int, took time.Duration) {
 	n, t := float64(size), float64(took)
-	if c.n == 0 {
-		c.n, c.t, c.nn, c.nt = n, t, n*n, n*t
+	if c.meanSize == 0 {
+		c.meanSize, c.meanTime, c.meanSizeSquared, c.meanSizeTime = n, t, n*n, n*t
 		return
 	}
-	c.n += (n - c.n) * costWeight
-	c.t += (t - c.t) * costWeight
-	c.nn += (n*n - c.nn) * costWeight
-	c.nt += (n*t - c.nt) * costWeight
-	variance := c.nn - c.n*c.n
-	if variance < c.n*c.n/64 {
+	c.meanSize += (n - c.meanSize) * costWeight
+	c.meanTime += (t - c.meanTime) * costWeight
+	c.meanSizeSquared += (n*n - c.meanSizeSquared) * costWeight
+	c.meanSizeTime += (n*t - c.meanSizeTime) * costWeight
+	variance := c.meanSizeSquared - c.meanSize*c.meanSize
+	if variance < c.meanSize*c.meanSize/64 {
 		return
 	}
-	perItem := max(0, (c.nt-c.n*c.t)/variance)
-	c.fixed, c.known = time.Duration(max(0, c.t-perItem*c.n)), true
+	perItem := max(0, (c.meanSizeTime-c.meanSize*c.meanTime)/variance)
+	c.fixed, c.known = time.Duration(max(0, c.meanTime-perItem*c.meanSize)), true
 }
 
-// expect returns how many items should be queued after the batch of f, counted
+// gatherTarget returns how many items should be queued after the batch of f, counted
 // from how many, and how long they are worth waiting for.
-func (b *Batcher[T]) expect(f *flight[T]) (from, target int, d time.Duration) {
+func (b *Batcher[T]) gatherTarget(f *flight[T]) (from, target int, d time.Duration) {
 	n := len(f.batch)
-	from, d = b.classes[f.class].queue.len, min(f.took/gatherShare, gatherMax)
-	if f.coming {
-		from = f.queued
+	from, d = b.classes[f.class].queue.len, min(f.took/gatherDivisor, gatherMax)
+	if f.hasResults {
+		from = f.queuedBeforeResults
 	}
 	c := &b.classes[f.class].gathering.cost
-	overlaps := b.cfg.InFlight > 1 && !b.goesAlone(f.class, n)
+	overlaps := b.cfg.InFlight > 1 && !b.isSentSerially(f.class, n)
 	if overlaps || c.known && 2*c.fixed < f.took {
 		target = min((n+1)/2, b.cfg.MaxItems)
 		return min(from, target), target, d
@@ -103,21 +103,21 @@ func (b *Batcher[T]) ResultsComing(batch []*Ticket[T]) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if f := b.flightOf(batch); f != nil {
-		f.coming, f.queued = true, b.classes[f.class].queue.len
+		f.hasResults, f.queuedBeforeResults = true, b.classes[f.class].queue.len
 	}
 }
 
 // gather waits for the items that are expected after the batch of f.
 func (b *Batcher[T]) gather(f *flight[T]) {
 	b.mu.Lock()
-	from, target, d := b.expect(f)
+	from, target, d := b.gatherTarget(f)
 	c := &b.classes[f.class]
 	delaysSmall := f.class == large && b.classes[small].queue.len > 0
 	switch {
 	case len(f.batch) < 2:
 		b.mu.Unlock()
 		return
-	case b.closed || b.full(f.class) || delaysSmall:
+	case b.closed || b.hasFullBatch(f.class) || delaysSmall:
 		b.mu.Unlock()
 		return
 	case c.queue.len >= target:
@@ -129,8 +129,8 @@ func (b *Batcher[T]) gather(f *flight[T]) {
 		b.mu.Unlock()
 		runtime.Gosched()
 		return
-	case c.gathering.skip > 0:
-		c.gathering.skip--
+	case c.gathering.flightsToSkip > 0:
+		c.gathering.flightsToSkip--
 		b.mu.Unlock()
 		return
 	}
@@ -140,8 +140,8 @@ func (b *Batcher[T]) gather(f *flight[T]) {
 	} else {
 		f.timer.Reset(d)
 	}
-	f.target = target
-	b.gatherers = append(b.gatherers, f)
+	f.gatherUntil = target
+	b.waitingGatherers = append(b.waitingGatherers, f)
 	b.mu.Unlock()
 
 	select {
@@ -153,9 +153,9 @@ func (b *Batcher[T]) gather(f *flight[T]) {
 
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for i, g := range b.gatherers {
+	for i, g := range b.waitingGatherers {
 		if g == f {
-			b.gatherers = append(b.gatherers[:i], b.gatherers[i+1:]...)
+			b.waitingGatherers = append(b.waitingGatherers[:i], b.waitingGatherers[i+1:]...)
 			break
 		}
 	}
@@ -166,17 +166,17 @@ func (b *Batcher[T]) gather(f *flight[T]) {
 	switch got, hoped := c.queue.len-from, target-from; {
 	case got < 0: // another worker took them
 	case 2*got >= hoped:
-		c.gathering.penalty = 0
+		c.gathering.backoff = 0
 	default:
-		c.gathering.penalty = min(max(2*c.gathering.penalty, 4), gatherMaxPenalty)
-		c.gathering.skip = c.gathering.penalty
+		c.gathering.backoff = min(max(2*c.gathering.backoff, 4), gatherMaxBackoff)
+		c.gathering.flightsToSkip = c.gathering.backoff
 	}
 }
 
-// gathered wakes the workers that wait for no more than what is queued now.
-func (b *Batcher[T]) gathered() {
-	for _, f := range b.gatherers {
-		if b.classes[f.class].queue.len >= f.target || b.closed || b.full(f.class) {
+// wakeGatherers wakes the workers that wait for no more than what is queued now.
+func (b *Batcher[T]) wakeGatherers() {
+	for _, f := range b.waitingGatherers {
+		if b.classes[f.class].queue.len >= f.gatherUntil || b.closed || b.hasFullBatch(f.class) {
 			bell.Ring(f.wake)
 		}
 	}

@@ -144,7 +144,7 @@ func TestGatheringInVainIsLeftOut(t *testing.T) {
 		for i := 2; i < len(starts); i += 3 {
 			switch gap := starts[i].Sub(starts[i-1]); gap {
 			case flush:
-			case flush + flush/gatherShare:
+			case flush + flush/gatherDivisor:
 				waited++
 			default:
 				t.Errorf("flight %d began %v after the one before it", i, gap)

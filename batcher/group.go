@@ -13,7 +13,7 @@ const (
 // SetGroups makes the batcher batch by group instead of by size. groupOf returns a number below
 // groups, or false for an item that must be sent alone. At most maxUngrouped of those are in flight,
 // so that they can leave slots to the groups. Call SetGroups before SetPolicy and the first item.
-func (h holder[T]) SetGroups(groups int, groupOf func(T) (int, bool), maxUngrouped int) {
+func (h bridge[T]) SetGroups(groups int, groupOf func(T) (int, bool), maxUngrouped int) {
 	b := h.b
 	b.groupOf = groupOf
 	b.addClass(1, maxUngrouped)
@@ -26,7 +26,7 @@ func (h holder[T]) SetGroups(groups int, groupOf func(T) (int, bool), maxUngroup
 func (b *Batcher[T]) nextGroup() (next int, ok bool) {
 	var oldest *Ticket[T]
 	for kind := ungrouped; kind < len(b.classes); kind++ {
-		if !b.sendable(kind) {
+		if !b.shouldSend(kind) {
 			continue
 		}
 		head := b.classes[kind].queue.head

@@ -13,18 +13,18 @@ import (
 // Each run has to visit all such items, so the timer cannot fire for every single deadline.
 const recheckInterval = time.Second
 
-// arm makes sure that the timer fires by the deadline. No item's deadline is later than that of a
+// armExpiry makes sure that the timer fires by the deadline. No item's deadline is later than that of a
 // new item, so a timer that is armed already fires early enough.
-func (b *Batcher[T]) arm(deadline time.Time) {
-	if b.armed {
+func (b *Batcher[T]) armExpiry(deadline time.Time) {
+	if b.expiryArmed {
 		return
 	}
-	b.armed = true
+	b.expiryArmed = true
 	d := time.Until(deadline)
-	if b.timer == nil {
-		b.timer = time.AfterFunc(d, b.expire)
+	if b.expiryTimer == nil {
+		b.expiryTimer = time.AfterFunc(d, b.expire)
 	} else {
-		b.timer.Reset(d)
+		b.expiryTimer.Reset(d)
 	}
 }
 
@@ -37,7 +37,7 @@ func (b *Batcher[T]) hasExpired(t *Ticket[T], now time.Time) bool {
 	if b.cfg.Limit == 0 {
 		return false
 	}
-	b.extend(t)
+	b.extendLimit(t)
 	return !t.Deadline().After(now)
 }
 
@@ -48,10 +48,10 @@ func (b *Batcher[T]) expire() {
 	hasExtended := false
 
 	b.mu.Lock()
-	b.armed = false
-	b.telling++
+	b.expiryArmed = false
+	b.callbackRounds++
 	now := time.Now()
-	t := b.age.head
+	t := b.pending.head
 	for t != nil && !t.deadline.After(now) {
 		younger := t.links[byAge].next
 		switch {
@@ -64,7 +64,7 @@ func (b *Batcher[T]) expire() {
 			dropped = append(dropped, t)
 		default:
 			b.noteMiss(now)
-			if isStuck := t.detached || b.answered.Sub(t.Deadline()) > overload.LongWait; isStuck {
+			if isStuck := t.detached || b.lastAnswer.Sub(t.Deadline()) > overload.LongWait; isStuck {
 				b.holdUpSuccessors(t)
 			}
 			if end := t.Deadline().Add(b.grace()); end.After(now) {
@@ -78,16 +78,16 @@ func (b *Batcher[T]) expire() {
 	}
 	switch {
 	case hasExtended:
-		next = earlier(now.Add(recheckInterval), b.answered.Add(b.cfg.Limit))
+		next = earlier(now.Add(recheckInterval), b.lastAnswer.Add(b.cfg.Limit))
 	case t != nil:
 		next = earlier(next, t.deadline)
 	}
 	if !next.IsZero() {
-		b.arm(next)
+		b.armExpiry(next)
 	}
 	b.startWorkers()
 	b.mu.Unlock()
-	b.tellExpired(dropped, overdue)
+	b.reportExpired(dropped, overdue)
 }
 
 // earlier returns the earlier of two times. The first may be zero, which stands for never.
@@ -98,8 +98,8 @@ func earlier(a, b time.Time) time.Time {
 	return a
 }
 
-// tellExpired calls Drop and Overdue. The caller has incremented telling, and holds no lock.
-func (b *Batcher[T]) tellExpired(dropped, overdue []*Ticket[T]) {
+// reportExpired calls Drop and Overdue. The caller has incremented telling, and holds no lock.
+func (b *Batcher[T]) reportExpired(dropped, overdue []*Ticket[T]) {
 	if b.cfg.Drop != nil {
 		for _, t := range dropped {
 			b.cfg.Drop(t, ErrExpired)
@@ -110,14 +110,14 @@ func (b *Batcher[T]) tellExpired(dropped, overdue []*Ticket[T]) {
 			b.cfg.Overdue(t)
 		}
 	}
-	b.told()
+	b.endCallbackRound()
 }
 
-// told ends a round of calls to Drop or Overdue. So that Close waits for those calls, the round is
+// endCallbackRound ends a round of calls to Drop or Overdue. So that Close waits for those calls, the round is
 // counted in telling before its items stop being pending.
-func (b *Batcher[T]) told() {
+func (b *Batcher[T]) endCallbackRound() {
 	b.mu.Lock()
-	b.telling--
+	b.callbackRounds--
 	b.checkIdle()
 	b.mu.Unlock()
 }

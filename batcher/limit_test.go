@@ -55,8 +55,8 @@ func TestLimit(t *testing.T) {
 		pass(time.Minute) // the timer finds nothing more to do
 		synctest.Wait()
 		dropped, _ = l.told()
-		if s := b.Stats(); s.Dropped != 3 || len(dropped) != 3 || b.armed {
-			t.Errorf("%+v, dropped %v, armed %v", s, dropped, b.armed)
+		if s := b.Stats(); s.Dropped != 3 || len(dropped) != 3 || b.expiryArmed {
+			t.Errorf("%+v, dropped %v, armed %v", s, dropped, b.expiryArmed)
 		}
 		mustClose(t, b)
 	})

@@ -117,7 +117,7 @@ func verify[T any](t testing.TB, b *Batcher[T]) {
 
 	n, bytes, flying, queued, expired := 0, 0, 0, 0, 0
 	perKey := make(map[string]int)
-	for tk := b.age.head; tk != nil; tk = tk.links[byAge].next {
+	for tk := b.pending.head; tk != nil; tk = tk.links[byAge].next {
 		n++
 		bytes += tk.Size
 		switch tk.state {
@@ -139,11 +139,11 @@ func verify[T any](t testing.TB, b *Batcher[T]) {
 			t.Errorf("item %d of key %q has state %d", perKey[tk.Key], tk.Key, tk.state)
 		}
 	}
-	if n != b.age.len || flying != b.flying || queued != b.classes[small].queue.len+b.classes[large].queue.len {
-		t.Errorf("pending %d (%d on the books), in flight %d (%d), ready %d (%d)", n, b.age.len, flying, b.flying, queued, b.classes[small].queue.len+b.classes[large].queue.len)
+	if n != b.pending.len || flying != b.flushingItems || queued != b.classes[small].queue.len+b.classes[large].queue.len {
+		t.Errorf("pending %d (%d on the books), in flight %d (%d), ready %d (%d)", n, b.pending.len, flying, b.flushingItems, queued, b.classes[small].queue.len+b.classes[large].queue.len)
 	}
-	if len(perKey) != len(b.keys) {
-		t.Errorf("%d keys on the books, %d pending", len(b.keys), len(perKey))
+	if len(perKey) != len(b.newestByKey) {
+		t.Errorf("%d keys on the books, %d pending", len(b.newestByKey), len(perKey))
 	}
 	carried := 0
 	for _, f := range b.flights {
@@ -153,23 +153,23 @@ func verify[T any](t testing.TB, b *Batcher[T]) {
 		t.Errorf("%d items in batches in flight, %d in flight", carried, flying)
 	}
 	// Room may be granted to a caller that has not put its item in yet.
-	if b.adm.items < n || b.adm.bytes < bytes {
-		t.Errorf("admitted %d items of %d bytes, pending %d of %d", b.adm.items, b.adm.bytes, n, bytes)
+	if b.admission.items < n || b.admission.bytes < bytes {
+		t.Errorf("admitted %d items of %d bytes, pending %d of %d", b.admission.items, b.admission.bytes, n, bytes)
 	}
-	if b.adm.items > b.cfg.MaxPending || b.adm.bytes > b.cfg.MaxPendingBytes && b.adm.items > 1 {
-		t.Errorf("admitted %d items of %d bytes, above the limits", b.adm.items, b.adm.bytes)
+	if b.admission.items > b.cfg.MaxPending || b.admission.bytes > b.cfg.MaxPendingBytes && b.admission.items > 1 {
+		t.Errorf("admitted %d items of %d bytes, above the limits", b.admission.items, b.admission.bytes)
 	}
-	if w := b.adm.first(); w != nil && b.adm.fits(w.size, w.class) {
+	if w := b.admission.nextWaiter(); w != nil && b.admission.fits(w.size, w.class) {
 		t.Errorf("somebody waits for %d bytes although there is room", w.size)
 	}
-	if len(b.flights)+b.between > b.cfg.InFlight {
-		t.Errorf("%d flights and %d about to start, of %d", len(b.flights), b.between, b.cfg.InFlight)
+	if len(b.flights)+b.gatheringWorkers > b.cfg.InFlight {
+		t.Errorf("%d flights and %d about to start, of %d", len(b.flights), b.gatheringWorkers, b.cfg.InFlight)
 	}
-	if queued > expired && len(b.flights)+b.between == 0 && !b.reserved {
+	if queued > expired && len(b.flights)+b.gatheringWorkers == 0 && !b.reservedForSmall {
 		t.Errorf("%d items wait although nothing is in flight", queued-expired)
 	}
-	if len(b.resting)+len(b.flights)+b.between > b.cfg.InFlight {
-		t.Errorf("%d workers rest", len(b.resting))
+	if len(b.idleWorkers)+len(b.flights)+b.gatheringWorkers > b.cfg.InFlight {
+		t.Errorf("%d workers rest", len(b.idleWorkers))
 	}
 }
 

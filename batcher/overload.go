@@ -21,22 +21,22 @@ func (b *Batcher[T]) limitBegan(t *Ticket[T]) time.Time { return t.Deadline().Ad
 
 // waitsForTurn reports whether t is delayed by nothing but the items ahead of it.
 func (t *Ticket[T]) waitsForTurn() bool {
-	isHeld := t.state == blocked && t.links[byKey].prev == nil // see holder.Hold
-	isQueued := t.state == ready || t.state == blocked || t.state == inFlight && t.isQueuedAside
+	isHeld := t.state == blocked && t.links[byKey].prev == nil // see bridge.Hold
+	isQueued := t.state == ready || t.state == blocked || t.state == inFlight && t.countsAsQueued
 	return isQueued && !isHeld && !t.isHeldUp && !t.overdue
 }
 
-// extend lets t's time limit begin at the database's last answer, if t is entitled to that.
-func (b *Batcher[T]) extend(t *Ticket[T]) {
+// extendLimit lets t's time limit begin at the database's last answer, if t is entitled to that.
+func (b *Batcher[T]) extendLimit(t *Ticket[T]) {
 	if b.policy == nil || b.policy.IsStrict || !t.waitsForTurn() {
 		return
 	}
 	t.extension = 0
 	accepted := b.acceptedAt(t)
-	if !b.answered.After(accepted) {
+	if !b.lastAnswer.After(accepted) {
 		return
 	}
-	waited := b.answered.Sub(accepted)
+	waited := b.lastAnswer.Sub(accepted)
 	if waited < minExtension || !b.policy.Caller(t.Item).Waits {
 		return
 	}
@@ -51,7 +51,7 @@ func (b *Batcher[T]) holdUpSuccessors(t *Ticket[T]) {
 	if b.policy == nil {
 		return
 	}
-	for s := b.keys[t.Key]; s != nil && s.state == blocked && !s.isHeldUp; s = s.links[byKey].prev {
+	for s := b.newestByKey[t.Key]; s != nil && s.state == blocked && !s.isHeldUp; s = s.links[byKey].prev {
 		s.isHeldUp = true
 		s.extension = 0
 	}
@@ -79,16 +79,16 @@ func (b *Batcher[T]) budget(t *Ticket[T]) time.Duration {
 	return b.wantedUntil(t).Sub(b.acceptedAt(t))
 }
 
-// isLate reports whether t would probably run out of time in flight.
-func (b *Batcher[T]) isLate(t *Ticket[T], now time.Time) bool {
-	b.extend(t)
+// wouldExpireInFlight reports whether t would probably run out of time in flight.
+func (b *Batcher[T]) wouldExpireInFlight(t *Ticket[T], now time.Time) bool {
+	b.extendLimit(t)
 	end := b.wantedUntil(t)
 	budget := end.Sub(b.acceptedAt(t))
-	return end.Sub(now) < b.classes[b.classOf(t)].pace.Needs(b.age.len, budget)
+	return end.Sub(now) < b.classes[b.classOf(t)].pace.Needs(b.pending.len, budget)
 }
 
-// isFutile reports whether a queued item should be dropped instead of sent.
-func (b *Batcher[T]) isFutile(t *Ticket[T], now time.Time) bool {
+// shouldDrop reports whether a queued item should be dropped instead of sent.
+func (b *Batcher[T]) shouldDrop(t *Ticket[T], now time.Time) bool {
 	switch {
 	case b.hasExpired(t, now):
 		return true
@@ -97,18 +97,18 @@ func (b *Batcher[T]) isFutile(t *Ticket[T], now time.Time) bool {
 	case b.policy.ForReads:
 		return !b.policy.Caller(t.Item).Waits
 	}
-	return b.isLate(t, now) && !b.isLate(b.age.tail, now)
+	return b.wouldExpireInFlight(t, now) && !b.wouldExpireInFlight(b.pending.tail, now)
 }
 
-// choose returns the item of a class to consider next. That is the oldest, unless it is a read
+// nextCandidate returns the item of a class to consider next. That is the oldest, unless it is a read
 // that would be answered too late. Such a read stays queued, and is still sent if room is left.
-func (b *Batcher[T]) choose(d *draft[T], c *class[T]) *Ticket[T] {
+func (b *Batcher[T]) nextCandidate(d *draft[T], c *class[T]) *Ticket[T] {
 	oldest, newest := c.queue.head, c.queue.tail
-	mayPassOver := b.isOverloaded(d.now) && b.policy.ForReads && !b.isFutile(oldest, d.now)
-	if !mayPassOver || !b.isLate(oldest, d.now) {
+	mayPassOver := b.isOverloaded(d.now) && b.policy.ForReads && !b.shouldDrop(oldest, d.now)
+	if !mayPassOver || !b.wouldExpireInFlight(oldest, d.now) {
 		return oldest
 	}
-	if !c.pace.CanFinish(b.age.len, b.budget(oldest)) {
+	if !c.pace.CanFinish(b.pending.len, b.budget(oldest)) {
 		return newest
 	}
 	// The database is fast enough for all pending reads. Serving the newest first would let older
@@ -117,7 +117,7 @@ func (b *Batcher[T]) choose(d *draft[T], c *class[T]) *Ticket[T] {
 	if d.passedOver != nil {
 		t = d.passedOver.links[byReadiness].next
 	}
-	for t != nil && b.isLate(t, d.now) {
+	for t != nil && b.wouldExpireInFlight(t, d.now) {
 		d.passedOver = t
 		t = t.links[byReadiness].next
 	}
@@ -152,10 +152,10 @@ func (b *Batcher[T]) loadOf(kind int) (flights int, load float64) {
 	return flights, load
 }
 
-// describe records what the pace needs to know about a flight that has just begun.
-func (b *Batcher[T]) describe(f *flight[T]) {
+// recordRequestStart records what the pace needs to know about a flight that has just begun.
+func (b *Batcher[T]) recordRequestStart(f *flight[T]) {
 	pace := &b.classes[f.class].pace
-	f.request = overload.Request{Start: f.start, Window: pace.Window(), Budget: b.budgetOf(f)}
+	f.request = overload.Request{Start: f.start, Window: pace.Window(), Budget: b.flightBudget(f)}
 	for _, other := range b.flights {
 		if other.class != f.class {
 			continue
@@ -168,9 +168,9 @@ func (b *Batcher[T]) describe(f *flight[T]) {
 	}
 }
 
-// budgetOf returns the time that the items of a flight have. Under overload it is their mean, so
+// flightBudget returns the time that the items of a flight have. Under overload it is their mean, so
 // that a single caller with a very short or very long deadline does not decide for all.
-func (b *Batcher[T]) budgetOf(f *flight[T]) time.Duration {
+func (b *Batcher[T]) flightBudget(f *flight[T]) time.Duration {
 	if !b.isOverloaded(f.start) {
 		return min(b.cfg.Limit, overload.MaxBudget)
 	}
@@ -190,16 +190,16 @@ func (b *Batcher[T]) adjustPace(f *flight[T]) {
 		f.request.IsPressed = f.isPaced && (b.isOverloaded(f.start) || b.holdsBurst())
 		pace.Observe(f.request)
 	}
-	if b.age.len == 0 {
+	if b.pending.len == 0 {
 		pace.Relax()
 	}
 }
 
 // holdsBurst reports whether more than a full batch is queued, including items that wait for their key.
 func (b *Batcher[T]) holdsBurst() bool {
-	bytes := b.age.bytes
+	bytes := b.pending.bytes
 	for _, f := range b.flights {
 		bytes -= f.bytes
 	}
-	return b.age.len-b.flying-b.apart > b.cfg.MaxItems || bytes > b.cfg.MaxBytes
+	return b.pending.len-b.flushingItems-b.detachedItems > b.cfg.MaxItems || bytes > b.cfg.MaxBytes
 }

@@ -1,32 +1,32 @@
 package batcher
 
-// A ticket is in up to three chains at once, each from the oldest to the youngest.
+// A ticket is in up to three lists at once, each from the oldest to the youngest.
 const (
 	byReadiness = iota // the items that may be sent
 	byAge              // all pending items, which is also the order of their original deadlines
 	byKey              // those of one key
-	chains
+	listCount
 )
 
 type links[T any] struct{ prev, next *Ticket[T] }
 
-// unlink takes t out of a chain and returns its neighbours.
-func (t *Ticket[T]) unlink(chain int) (prev, next *Ticket[T]) {
-	at := &t.links[chain]
+// unlink takes t out of a list and returns its neighbours.
+func (t *Ticket[T]) unlink(list int) (prev, next *Ticket[T]) {
+	at := &t.links[list]
 	prev, next = at.prev, at.next
 	if prev != nil {
-		prev.links[chain].next = next
+		prev.links[list].next = next
 	}
 	if next != nil {
-		next.links[chain].prev = prev
+		next.links[list].prev = prev
 	}
 	at.prev, at.next = nil, nil
 	return prev, next
 }
 
-// fifo is a chain with its ends and its weight.
+// fifo is a list with its ends and its weight.
 type fifo[T any] struct {
-	chain      int
+	list       int
 	head, tail *Ticket[T]
 	len, bytes int
 }
@@ -35,7 +35,7 @@ func (l *fifo[T]) push(t *Ticket[T]) {
 	if l.tail == nil {
 		l.head = t
 	} else {
-		t.links[l.chain].prev, l.tail.links[l.chain].next = l.tail, t
+		t.links[l.list].prev, l.tail.links[l.list].next = l.tail, t
 	}
 	l.tail = t
 	l.len++
@@ -43,7 +43,7 @@ func (l *fifo[T]) push(t *Ticket[T]) {
 }
 
 func (l *fifo[T]) remove(t *Ticket[T]) {
-	prev, next := t.unlink(l.chain)
+	prev, next := t.unlink(l.list)
 	if prev == nil {
 		l.head = next
 	}

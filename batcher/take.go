@@ -32,21 +32,21 @@ func (d *draft[T]) add(t *Ticket[T]) {
 	d.bytes += t.Size
 }
 
-// take forms the next batch in f, and reports whether one should be sent now.
-func (b *Batcher[T]) take(f *flight[T]) bool {
+// formBatch forms the next batch in f, and reports whether one should be sent now.
+func (b *Batcher[T]) formBatch(f *flight[T]) bool {
 	for {
-		kind, ok := b.next()
+		kind, ok := b.nextClass()
 		if !ok {
 			return false
 		}
-		if b.takeFrom(f, kind) {
+		if b.formBatchOf(f, kind) {
 			return true
 		}
 	}
 }
 
-// takeFrom forms a batch of one class in f. It returns false if all queued items had to be dropped.
-func (b *Batcher[T]) takeFrom(f *flight[T], kind int) bool {
+// formBatchOf forms a batch of one class in f. It returns false if all queued items had to be dropped.
+func (b *Batcher[T]) formBatchOf(f *flight[T], kind int) bool {
 	c := &b.classes[kind]
 	oldest := c.queue.head
 	d := draft[T]{now: time.Now(), maxItems: c.maxItems, maxBytes: b.cfg.MaxBytes, items: f.batch[:0]}
@@ -60,7 +60,7 @@ func (b *Batcher[T]) takeFrom(f *flight[T], kind int) bool {
 		b.addFollowers(&d, kind)
 	}
 	if len(d.dropped) > 0 {
-		go b.tellExpired(d.dropped, nil) // Drop must not run under the lock.
+		go b.reportExpired(d.dropped, nil) // Drop must not run under the lock.
 	}
 	clear(d.items[len(d.items):cap(d.items)])
 	f.batch, f.bytes = d.items, d.bytes
@@ -68,17 +68,17 @@ func (b *Batcher[T]) takeFrom(f *flight[T], kind int) bool {
 		return false
 	}
 
-	f.start, f.class, f.late, f.coming = d.now, kind, false, false
+	f.start, f.class, f.isLate, f.hasResults = d.now, kind, false, false
 	f.startedAlone = c.flights == 0
 	c.flights++
 	b.flights = append(b.flights, f)
-	b.flying += len(f.batch)
+	b.flushingItems += len(f.batch)
 	b.stats.Batches++
 	b.stats.Items += uint64(len(f.batch))
 	b.stats.Bytes += uint64(f.bytes)
 	b.stats.Largest = max(b.stats.Largest, len(f.batch))
 	if b.policy != nil {
-		b.describe(f)
+		b.recordRequestStart(f)
 		b.noteWait(oldest, d.now)
 	}
 	return true
@@ -87,11 +87,11 @@ func (b *Batcher[T]) takeFrom(f *flight[T], kind int) bool {
 // addReady moves items from a queue into the batch until one does not fit.
 func (b *Batcher[T]) addReady(d *draft[T], c *class[T]) {
 	for c.queue.len > 0 {
-		t := b.choose(d, c)
+		t := b.nextCandidate(d, c)
 		switch {
 		case !d.fits(t):
 			return
-		case b.isFutile(t, d.now):
+		case b.shouldDrop(t, d.now):
 			b.discard(d, t)
 		default:
 			c.queue.remove(t)
@@ -108,7 +108,7 @@ func (b *Batcher[T]) addJoining(d *draft[T], last *Ticket[T]) {
 		switch {
 		case next == nil || !next.Joins || !d.fits(next):
 			return
-		case b.isFutile(next, d.now):
+		case b.shouldDrop(next, d.now):
 			b.discard(d, next)
 		default:
 			d.add(next)
@@ -120,7 +120,7 @@ func (b *Batcher[T]) addJoining(d *draft[T], last *Ticket[T]) {
 // discard drops an item that is out of time. The first such item begins a round of calls to Drop.
 func (b *Batcher[T]) discard(d *draft[T], t *Ticket[T]) {
 	if len(d.dropped) == 0 {
-		b.telling++
+		b.callbackRounds++
 		b.noteMiss(d.now)
 	}
 	b.noteWait(t, d.now)

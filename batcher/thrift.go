@@ -20,18 +20,18 @@ const (
 )
 
 // BeThrifty turns this on. Call it before the first item.
-func (h holder[T]) BeThrifty() { h.b.thrifty = true }
+func (h bridge[T]) BeThrifty() { h.b.thrifty = true }
 
 func (c *class[T]) noteQuickest(took time.Duration) {
-	if c.quickest == 0 {
-		c.quickest = took
+	if c.minDuration == 0 {
+		c.minDuration = took
 	}
-	c.quickest = min(took, c.quickest+(took-c.quickest)/quickestMemory)
+	c.minDuration = min(took, c.minDuration+(took-c.minDuration)/quickestMemory)
 }
 
-// goesAlone reports whether a batch of so many items should have no other flight beside it.
-func (b *Batcher[T]) goesAlone(kind, items int) bool {
-	quickest := b.classes[kind].quickest
+// isSentSerially reports whether a batch of so many items should have no other flight beside it.
+func (b *Batcher[T]) isSentSerially(kind, items int) bool {
+	quickest := b.classes[kind].minDuration
 	isNear := quickest > 0 && quickest < nearFlight
 	return b.thrifty && isNear && kind == small && items < worthARequest
 }

@@ -18,13 +18,13 @@ import (
 // up to 16 MiB. If one of them changes in the meantime, all reads are repeated in a single request.
 func (s *Store) Fetch(ctx context.Context, reads []*Read, report func(i int, err error)) {
 	if s.large == nil {
-		s.fetchOnce(reads, s.smallRows(ctx, len(reads)), report)
+		s.fetchOnce(reads, s.smallRowsQuery(ctx, len(reads)), report)
 		return
 	}
 	deadline := time.Now().Add(s.timeLimit)
 	errs := make([]error, len(reads))
 	note := func(i int, err error) { errs[i] = err }
-	large := s.fetchOnce(reads, s.smallRows(ctx, len(reads)), note)
+	large := s.fetchOnce(reads, s.smallRowsQuery(ctx, len(reads)), note)
 	stamps := make([]rowStamp, len(large))
 	for i, v := range large {
 		stamps[i] = reads[v.key].stamp
@@ -32,7 +32,7 @@ func (s *Store) Fetch(ctx context.Context, reads []*Read, report func(i int, err
 	s.fetchLarge(ctx, deadline, reads, large, note)
 	for i, v := range large {
 		if _, failed := errors.AsType[*engine.Error](errs[v.key]); !failed && len(reads) > 1 && reads[v.key].stamp != stamps[i] {
-			s.fetchOnce(reads, s.largeRows(ctx, deadline, s.large.page), func(i int, err error) {
+			s.fetchOnce(reads, s.largeRowsQuery(ctx, deadline, s.large.maxPageBytes), func(i int, err error) {
 				if !errors.Is(errs[i], ErrRolledBack) { // which is found only once
 					errs[i] = err
 				}
@@ -50,7 +50,7 @@ func (s *Store) Fetch(ctx context.Context, reads []*Read, report func(i int, err
 // and each is reported as soon as it finishes.
 func (s *Store) FetchEach(ctx context.Context, reads []*Read, report func(i int, err error)) {
 	deadline := time.Now().Add(s.timeLimit)
-	large := s.fetchSplit(reads, s.smallRows(ctx, len(reads)), report)
+	large := s.fetchSplit(reads, s.smallRowsQuery(ctx, len(reads)), report)
 	s.fetchLarge(ctx, deadline, reads, large, report)
 }
 
@@ -78,13 +78,13 @@ func (s *Store) fetchSplit(reads []*Read, q fetchQuery, report func(i int, err e
 // fetchLarge repeats the reads whose executions were withheld, a few at a time.
 func (s *Store) fetchLarge(ctx context.Context, deadline time.Time, reads []*Read, large []largeValue, report func(i int, err error)) {
 	for len(large) > 0 {
-		part, size, rest := s.large.cut(large)
+		part, size, rest := s.large.nextRequest(large)
 		large = rest
 		some := make([]*Read, len(part))
 		for i, v := range part {
 			some[i] = reads[v.key]
 		}
-		s.fetchSplit(some, s.largeRows(ctx, deadline, size), func(i int, err error) { report(int(part[i].key), err) })
+		s.fetchSplit(some, s.largeRowsQuery(ctx, deadline, size), func(i int, err error) { report(int(part[i].key), err) })
 	}
 }
 
@@ -94,14 +94,14 @@ type fetchQuery struct {
 	withholds bool // large executions
 }
 
-func (s *Store) smallRows(ctx context.Context, rows int) fetchQuery {
+func (s *Store) smallRowsQuery(ctx context.Context, rows int) fetchQuery {
 	return fetchQuery{withholds: s.large != nil, run: func(stmts []engine.Statement) ([]engine.Result, error) {
 		return s.querySmall(ctx, executionData, rows, stmts)
 	}}
 }
 
-// largeRows reads executions of a known total size, until the store's deadline for the whole call.
-func (s *Store) largeRows(ctx context.Context, deadline time.Time, size int64) fetchQuery {
+// largeRowsQuery reads executions of a known total size, until the store's deadline for the whole call.
+func (s *Store) largeRowsQuery(ctx context.Context, deadline time.Time, size int64) fetchQuery {
 	return fetchQuery{run: func(stmts []engine.Statement) ([]engine.Result, error) {
 		limited, cancel := context.WithDeadlineCause(ctx, deadline, failure.ErrTimeout)
 		defer cancel()

@@ -89,11 +89,11 @@ func (b bridge) IsSmall(q ListQuery, isCount bool) bool { return b.s.isSmall(q, 
 
 // Place checks a query, and returns whether it lists by time, and where its cursor stands.
 func (b bridge) Place(q ListQuery) (timed bool, moved int64, id string, err error) {
-	l, err := b.s.listing(&q, 1)
+	l, err := b.s.newListBuilder(&q, 1)
 	if err != nil {
 		return false, 0, "", err
 	}
-	return l.timed(), l.moved, l.after, nil
+	return l.isOrderedByTime(), l.cursorTime, l.cursorID, nil
 }
 
 // Cursor returns the one that stands at a place.

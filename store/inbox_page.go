@@ -16,7 +16,7 @@ const (
 )
 
 // pageColumns are the columns of a page on the engines that do not bound all reads.
-var pageColumns = inboxEvents.replaceIn(entryColumns, inboxEvents.upTo(maxSmallEvent))
+var pageColumns = inboxEvents.replaceIn(entryColumns, inboxEvents.selectUpTo(maxSmallEvent))
 
 // polled is a page of the inbox.
 type polled struct {

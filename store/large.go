@@ -26,9 +26,9 @@ import (
 
 // largeReads bounds the read requests of a store, in bytes.
 type largeReads struct {
-	request  int64 // of the values in one answer, unless there is only one
-	page     int64 // of all large values of a scan
-	inFlight *semaphore.Weighted
+	maxRequestBytes int64 // of the values in one answer, unless there is only one
+	maxPageBytes    int64 // of all large values of a scan
+	inFlight        *semaphore.Weighted
 
 	oldServer atomic.Bool // its SQLite cannot tell sizes
 }
@@ -36,7 +36,7 @@ type largeReads struct {
 const maxReadBytes = 16 << 20
 
 func newLargeReads(request int64) *largeReads {
-	return &largeReads{request: request, page: 16 * request, inFlight: semaphore.NewWeighted(2 * request)}
+	return &largeReads{maxRequestBytes: request, maxPageBytes: 16 * request, inFlight: semaphore.NewWeighted(2 * request)}
 }
 
 // largeColumn is a column whose values may have megabytes.
@@ -59,8 +59,8 @@ func traceEntries(id string) *largeColumn {
 	return &largeColumn{expr: "entry", name: "entry", from: "trace WHERE execution_id=? AND", key: "idx", args: []engine.Value{engine.Text(id)}}
 }
 
-// upTo returns SQL that selects the column's values up to a size, and the sizes of the others as "withheld".
-func (c *largeColumn) upTo(size int64) string {
+// selectUpTo returns SQL that selects the column's values up to a size, and the sizes of the others as "withheld".
+func (c *largeColumn) selectUpTo(size int64) string {
 	return fmt.Sprintf("CASE WHEN octet_length(%[1]s)<=%[2]d THEN %[1]s END AS %[3]s,"+
 		"CASE WHEN octet_length(%[1]s)>%[2]d THEN octet_length(%[1]s) END AS withheld", c.expr, size, c.name)
 }
@@ -76,8 +76,8 @@ func (s *Store) querySmall(ctx context.Context, col *largeColumn, rows int, stmt
 	if s.large == nil || s.large.oldServer.Load() {
 		return s.query(ctx, Linearizable, stmts)
 	}
-	share := s.large.request / int64(min(max(rows, 16), 4096))
-	selected := col.upTo(share)
+	share := s.large.maxRequestBytes / int64(min(max(rows, 16), 4096))
+	selected := col.selectUpTo(share)
 	bounded := slices.Clone(stmts)
 	for i := range bounded {
 		bounded[i].SQL = col.replaceIn(stmts[i].SQL, selected)
@@ -104,7 +104,7 @@ func withheldSize(row []engine.Value, at int) int64 {
 
 // queryLarge is query for an answer of a known size. It waits while others are in flight.
 func (s *Store) queryLarge(ctx context.Context, size int64, stmts []engine.Statement) ([]engine.Result, error) {
-	size = min(size, 2*s.large.request)
+	size = min(size, 2*s.large.maxRequestBytes)
 	if err := s.large.inFlight.Acquire(ctx, size); err != nil {
 		return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Err: failure.WithTrouble(s.eng, fmt.Errorf("waiting behind other large reads: %w", err))}
 	}
@@ -118,11 +118,11 @@ type largeValue struct {
 	size int64
 }
 
-// cut returns the first values that fit into one request, their size, and the rest.
-func (l *largeReads) cut(values []largeValue) (part []largeValue, size int64, rest []largeValue) {
+// nextRequest returns the first values that fit into one request, their size, and the rest.
+func (l *largeReads) nextRequest(values []largeValue) (part []largeValue, size int64, rest []largeValue) {
 	n := 0
 	for ; n < min(len(values), 1000); n++ {
-		if n > 0 && size+values[n].size > l.request {
+		if n > 0 && size+values[n].size > l.maxRequestBytes {
 			break
 		}
 		size += values[n].size
@@ -141,7 +141,7 @@ func (s *Store) queryInParts(ctx context.Context, col *largeColumn, rows int, st
 		values := make(map[largeValue]engine.Value)
 		for complete := false; !complete && err == nil; {
 			if results, err = s.querySmall(ctx, col, rows, stmts); err == nil {
-				complete, err = s.fillIn(ctx, col, results, values)
+				complete, err = s.fillWithheld(ctx, col, results, values)
 			}
 		}
 		return err
@@ -149,9 +149,9 @@ func (s *Store) queryInParts(ctx context.Context, col *largeColumn, rows int, st
 	return results, err
 }
 
-// fillIn puts the withheld values into results, and reports whether all were still there. Values
+// fillWithheld puts the withheld values into results, and reports whether all were still there. Values
 // keeps those that were read for the next attempt.
-func (s *Store) fillIn(ctx context.Context, col *largeColumn, results []engine.Result, values map[largeValue]engine.Value) (bool, error) {
+func (s *Store) fillWithheld(ctx context.Context, col *largeColumn, results []engine.Result, values map[largeValue]engine.Value) (bool, error) {
 	gaps := make(map[largeValue][]*engine.Value)
 	var unread []largeValue
 	var total int64
@@ -176,9 +176,9 @@ func (s *Store) fillIn(ctx context.Context, col *largeColumn, results []engine.R
 			total += v.size
 		}
 	}
-	if total > s.large.page && len(gaps) > 1 {
+	if total > s.large.maxPageBytes && len(gaps) > 1 {
 		return false, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: ErrTooLarge,
-			Err: fmt.Errorf("the rows hold %d bytes, above the limit of %d: ask for fewer", total, s.large.page)}
+			Err: fmt.Errorf("the rows hold %d bytes, above the limit of %d: ask for fewer", total, s.large.maxPageBytes)}
 	}
 	maps.DeleteFunc(values, func(v largeValue, _ engine.Value) bool { return gaps[v] == nil })
 	if err := s.readValues(ctx, col, unread, values); err != nil {
@@ -199,7 +199,7 @@ func (s *Store) fillIn(ctx context.Context, col *largeColumn, results []engine.R
 // readValues adds those of unread to values that are still there.
 func (s *Store) readValues(ctx context.Context, col *largeColumn, unread []largeValue, values map[largeValue]engine.Value) error {
 	for len(unread) > 0 {
-		part, size, rest := s.large.cut(unread)
+		part, size, rest := s.large.nextRequest(unread)
 		unread = rest
 		args := slices.Clone(col.args)
 		for _, v := range part {

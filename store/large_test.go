@@ -153,7 +153,7 @@ func TestReadRequestsAreBoundedInBytes(t *testing.T) {
 		trace, err := s.ReadTrace(ctx, "target")
 		wantBodies(t, trace, err, func(e TraceStep) Object { return e.Entry })
 
-		s.large.page = 2 * testReadBytes
+		s.large.maxPageBytes = 2 * testReadBytes
 		_, err = s.Inbox(ctx, InboxQuery{})
 		testkit.WantErr(t, err, ErrTooLarge, engine.ErrNotApplied)
 	})

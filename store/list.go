@@ -105,7 +105,7 @@ func (s *Store) list(ctx context.Context, q ListQuery) (listedPage, error) {
 }
 
 // decodePage reads the result of a page's statement, which has one extra row if another page follows.
-func (l *listing) decodePage(result engine.Result) (listedPage, error) {
+func (l *listBuilder) decodePage(result engine.Result) (listedPage, error) {
 	rows, err := checkedRows(result, "id", "definition_id", "version", "list", "summary", "created", "moved", "token")
 	if err != nil {
 		return listedPage{}, err
@@ -130,7 +130,7 @@ func (l *listing) decodePage(result engine.Result) (listedPage, error) {
 		if l.query.NewestFirst && len(last) > maxCursorID { // makeCursor would round it up, and repeat it
 			last = strings.ToValidUTF8(last[:maxCursorID], "")
 		}
-		page.Next = makeCursor(moved[n-1], last, l.filter)
+		page.Next = makeCursor(moved[n-1], last, l.filterHash)
 	}
 	return listedPage{Page: page, SortTimes: moved, tokens: tokens}, nil
 }
@@ -165,7 +165,7 @@ func (s *Store) Count(ctx context.Context, q ListQuery) (Count, error) {
 }
 
 // decodeCount reads the result of a count's statement, which counts to one above the limit.
-func (l *listing) decodeCount(result engine.Result) Count {
+func (l *listBuilder) decodeCount(result engine.Result) Count {
 	n := intOf(query.FirstOf(result).At(0))
 	return Count{N: min(n, l.limit), More: n > l.limit}
 }
@@ -178,8 +178,8 @@ type ErrorCount struct {
 	Count
 }
 
-// errorCounts goes from each group to the next by one look into the index of values.
-func errorCounts(d engine.Dialect) string {
+// errorCountsSQL goes from each group to the next by one look into the index of values.
+func errorCountsSQL(d engine.Dialect) string {
 	labels := `quorate_labels l` + query.NoSortOn(d) + ` WHERE l.name='` + labelError + `' AND l.value`
 	behind := func(value string) string {
 		return `(SELECT l.value FROM ` + labels + `>` + value + ` ORDER BY l.value LIMIT 1)`
@@ -195,14 +195,14 @@ func errorCounts(d engine.Dialect) string {
 // executions. It fails in the same ways as [Store.List].
 func (s *Store) Errors(ctx context.Context, q ListQuery) ([]ErrorCount, error) {
 	q.Limit, q.Cursor = 1000, ""
-	count := s.countErrors
+	count := s.countErrorsByGroup
 	if filterHash(&q) != filterHash(&ListQuery{}) { // for all there is a quicker way
 		n, err := s.Count(ctx, q)
 		if err != nil {
 			return nil, err
 		}
 		if !n.More {
-			count = s.countListed
+			count = s.countErrorsByRow
 		}
 	}
 	found, err := count(ctx, q)
@@ -221,17 +221,17 @@ func (s *Store) Errors(ctx context.Context, q ListQuery) ([]ErrorCount, error) {
 	return groups, nil
 }
 
-// countListed counts the errors of executions that fit on a page. It goes by their labels, as a
+// countErrorsByRow counts the errors of executions that fit on a page. It goes by their labels, as a
 // filter does: a summary may be cut, and another service's label is the text itself.
-func (s *Store) countListed(ctx context.Context, q ListQuery) (map[string]Count, error) {
-	l, err := s.listing(&q, maxCounted)
-	if err != nil || l.nothing {
+func (s *Store) countErrorsByRow(ctx context.Context, q ListQuery) (map[string]Count, error) {
+	l, err := s.newListBuilder(&q, maxCounted)
+	if err != nil || l.matchesNothing {
 		return nil, err
 	}
 	limit := engine.Int(int64(l.limit))
-	l.with()
-	l.add(`SELECT (SELECT g.value FROM quorate_labels g WHERE g.execution_id=` + l.id("e.id") + ` AND g.name||''='` + labelError + `') AS error`)
-	l.from(limit)
+	l.addWith()
+	l.add(`SELECT (SELECT g.value FROM quorate_labels g WHERE g.execution_id=` + l.inByteOrder("e.id") + ` AND g.name||''='` + labelError + `') AS error`)
+	l.addFrom(limit)
 	l.add(" LIMIT ?", limit)
 	results, err := s.query(ctx, q.Consistency, []engine.Statement{{Name: "errors", SQL: l.sql.String(), Args: l.args}})
 	if err != nil {
@@ -246,9 +246,9 @@ func (s *Store) countListed(ctx context.Context, q ListQuery) (map[string]Count,
 	return groups, nil
 }
 
-// countErrors counts errors by the labels, group by group if q has filters.
-func (s *Store) countErrors(ctx context.Context, q ListQuery) (map[string]Count, error) {
-	rows, err := s.scanRows(ctx, nil, "errors", 1000, errorCounts(s.traits.Dialect), nil, "error", "n")
+// countErrorsByGroup counts errors by the labels, group by group if q has filters.
+func (s *Store) countErrorsByGroup(ctx context.Context, q ListQuery) (map[string]Count, error) {
+	rows, err := s.scanRows(ctx, nil, "errors", 1000, errorCountsSQL(s.traits.Dialect), nil, "error", "n")
 	if err != nil {
 		return nil, err
 	}
@@ -272,26 +272,26 @@ func (s *Store) countErrors(ctx context.Context, q ListQuery) (map[string]Count,
 	return groups, nil
 }
 
-// listing is a query in the making.
-type listing struct {
-	dialect engine.Dialect
-	query   *ListQuery
-	keys    []string // of quorate_list; nil for all
-	labels  []Label  // the narrowest first
-	limit   int
-	nothing bool // can match
-	filter  uint64
+// listBuilder is a query in the making.
+type listBuilder struct {
+	dialect        engine.Dialect
+	query          *ListQuery
+	listKeys       []string // of quorate_list; nil for all
+	labels         []Label  // the narrowest first
+	limit          int
+	matchesNothing bool // can match
+	filterHash     uint64
 
-	moved int64 // where the cursor is
-	after string
+	cursorTime int64 // where the cursor is
+	cursorID   string
 
 	sql  strings.Builder
 	args []engine.Value
 }
 
-// listing checks a query.
-func (s *Store) listing(q *ListQuery, limit int) (*listing, error) {
-	l := &listing{dialect: s.traits.Dialect, query: q, limit: cmp.Or(q.Limit, limit), filter: filterHash(q)}
+// newListBuilder checks a query.
+func (s *Store) newListBuilder(q *ListQuery, limit int) (*listBuilder, error) {
+	l := &listBuilder{dialect: s.traits.Dialect, query: q, limit: cmp.Or(q.Limit, limit), filterHash: filterHash(q)}
 	l.limit = min(l.limit, math.MaxInt-1) // one more is read
 	if l.limit < 1 {
 		return nil, &InvalidError{Field: "Limit", Reason: "is less than 1"}
@@ -320,7 +320,7 @@ func (s *Store) listing(q *ListQuery, limit int) (*listing, error) {
 		}
 	}
 	filtered := q.Status != nil || q.DefinitionID != "" || q.RootsOnly
-	if filtered || l.timed() {
+	if filtered || l.isOrderedByTime() {
 		for _, status := range append(slices.Clone(allStatuses), "") { // what others wrote may have none
 			notNamed := q.Status != nil && !slices.Contains(q.Status, status)
 			lacksEnd := !q.FinishedBefore.IsZero() && !status.Finished()
@@ -328,66 +328,66 @@ func (s *Store) listing(q *ListQuery, limit int) (*listing, error) {
 			if notNamed || lacksEnd || cannotStall {
 				continue
 			}
-			l.keys = append(l.keys, string(status))
+			l.listKeys = append(l.listKeys, string(status))
 			if !q.RootsOnly {
-				l.keys = append(l.keys, string(status)+childMark)
+				l.listKeys = append(l.listKeys, string(status)+childMark)
 			}
 		}
-		l.nothing = l.keys == nil
+		l.matchesNothing = l.listKeys == nil
 	}
 	var err error
-	l.moved, l.after, err = parseCursor(q.Cursor, l.filter, l.dialect)
+	l.cursorTime, l.cursorID, err = parseCursor(q.Cursor, l.filterHash, l.dialect)
 	return l, err
 }
 
-// timed reports whether the list goes by time.
-func (l *listing) timed() bool {
+// isOrderedByTime reports whether the list goes by time.
+func (l *listBuilder) isOrderedByTime() bool {
 	q := l.query
 	filtersByTime := !q.FinishedBefore.IsZero() || !q.NotMovedSince.IsZero() || !q.MovedSince.IsZero()
 	return q.NewestFirst || filtersByTime
 }
 
 // add appends to the statement, with its parameters.
-func (l *listing) add(sql string, args ...engine.Value) {
+func (l *listBuilder) add(sql string, args ...engine.Value) {
 	l.sql.WriteString(sql)
 	l.args = append(l.args, args...)
 }
 
-func (l *listing) page() engine.Statement {
+func (l *listBuilder) pageStatement() engine.Statement {
 	limit := engine.Int(int64(l.limit) + 1)
-	l.with()
+	l.addWith()
 	l.add(`SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,` +
 		`e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token FROM (SELECT e.id AS id`)
-	l.from(limit)
+	l.addFrom(limit)
 	// CROSS keeps SQLite from going through all executions in the order of the result, and OFFSET
 	// keeps PostgreSQL from it.
-	l.add(" ORDER BY "+l.order("e")+" LIMIT ?) q CROSS JOIN ", limit)
+	l.add(" ORDER BY "+l.indexOrder("e")+" LIMIT ?) q CROSS JOIN ", limit)
 	if l.dialect == engine.PostgreSQL {
 		l.add("LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e ORDER BY ")
 	} else {
 		l.add("executions e WHERE e.id=q.id ORDER BY ")
 	}
-	l.add(l.orderBy("e", l.id("e.id")))
+	l.add(l.orderBy("e", l.inByteOrder("e.id")))
 	return engine.Statement{Name: "list", SQL: l.sql.String(), Args: l.args}
 }
 
-func (l *listing) count() engine.Statement {
+func (l *listBuilder) countStatement() engine.Statement {
 	limit := engine.Int(int64(l.limit) + 1)
-	l.with()
+	l.addWith()
 	l.add(`SELECT count(*) AS n FROM (SELECT e.id AS id`)
-	l.from(limit)
+	l.addFrom(limit)
 	l.add(" LIMIT ?) q", limit)
 	return engine.Statement{Name: "count", SQL: l.sql.String(), Args: l.args}
 }
 
-// byKey reports whether the list is put together from the entries of an index for each
+// usesStatusIndex reports whether the list is put together from the entries of an index for each
 // definition and status.
-func (l *listing) byKey() bool { return len(l.labels) == 0 && l.keys != nil }
+func (l *listBuilder) usesStatusIndex() bool { return len(l.labels) == 0 && l.listKeys != nil }
 
-// with begins the statement with the definitions, found by as many looks into an index, and
+// addWith begins the statement with the definitions, found by as many looks into an index, and
 // the statuses.
-func (l *listing) with() {
-	if !l.byKey() {
+func (l *listBuilder) addWith() {
+	if !l.usesStatusIndex() {
 		return
 	}
 	if l.query.DefinitionID != "" {
@@ -395,11 +395,11 @@ func (l *listing) with() {
 	} else {
 		l.add("WITH RECURSIVE " + query.Definitions("executions n WHERE true") + ",")
 	}
-	l.add("k(y) AS (VALUES (?)"+strings.Repeat(",(?)", len(l.keys)-1)+") ", query.Args(engine.Text, l.keys...)...)
+	l.add("k(y) AS (VALUES (?)"+strings.Repeat(",(?)", len(l.listKeys)-1)+") ", query.Args(engine.Text, l.listKeys...)...)
 }
 
-// from appends where the executions e come from.
-func (l *listing) from(limit engine.Value) {
+// addFrom appends where the executions e come from.
+func (l *listBuilder) addFrom(limit engine.Value) {
 	switch {
 	case len(l.labels) > 0:
 		if l.dialect == engine.PostgreSQL {
@@ -410,35 +410,35 @@ func (l *listing) from(limit engine.Value) {
 		if l.query.DefinitionID != "" {
 			l.add(" AND e.definition_id=?", engine.Text(l.query.DefinitionID))
 		}
-		if l.keys != nil {
-			l.add(" AND e.quorate_list IN ("+query.Marks(len(l.keys))+")", query.Args(engine.Text, l.keys...)...)
+		if l.listKeys != nil {
+			l.add(" AND e.quorate_list IN ("+query.Marks(len(l.listKeys))+")", query.Args(engine.Text, l.listKeys...)...)
 		}
-		l.behind("e")
-	case !l.byKey():
+		l.addRangeConditions("e")
+	case !l.usesStatusIndex():
 		l.add(" FROM executions e WHERE true")
-		l.behind("e")
+		l.addRangeConditions("e")
 	case l.dialect == engine.PostgreSQL:
-		l.fromKeysOnPostgres(limit)
+		l.fromStatusIndexOnPostgres(limit)
 	default:
 		l.add(" FROM d CROSS JOIN k CROSS JOIN executions e WHERE e.id IN (SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y")
-		l.behind("p")
-		l.add(" ORDER BY "+l.order("p")+" LIMIT ?)", limit)
+		l.addRangeConditions("p")
+		l.add(" ORDER BY "+l.indexOrder("p")+" LIMIT ?)", limit)
 	}
 }
 
 // fromLabels appends the executions e that have all labels, and the row l of the first.
-func (l *listing) fromLabels() {
+func (l *listBuilder) fromLabels() {
 	l.add(" FROM quorate_labels l CROSS JOIN executions e WHERE e.id=l.execution_id")
-	l.hasLabel("l", l.labels[0])
+	l.addLabelCondition("l", l.labels[0])
 	for _, label := range l.labels[1:] {
 		l.add(" AND EXISTS(SELECT 1 FROM quorate_labels o WHERE o.execution_id=l.execution_id")
-		l.hasLabel("o", label)
+		l.addLabelCondition("o", label)
 		l.add(")")
 	}
 }
 
-// hasLabel appends the condition on a row of quorate_labels.
-func (l *listing) hasLabel(table string, label Label) {
+// addLabelCondition appends the condition on a row of quorate_labels.
+func (l *listBuilder) addLabelCondition(table string, label Label) {
 	l.add(" AND "+table+".name=? AND "+table+".value", engine.Text(label.Name))
 	if values := l.valuesOf(label); len(values) > 1 {
 		l.add(" IN (?,?)", values...)
@@ -449,15 +449,15 @@ func (l *listing) hasLabel(table string, label Label) {
 
 // valuesOf returns the one or two values that match a label. For an error that another service
 // wrote, the trigger has stored the first characters of the text, not its group.
-func (l *listing) valuesOf(label Label) []engine.Value {
+func (l *listBuilder) valuesOf(label Label) []engine.Value {
 	if text := fmt.Sprintf("%.*s", maxError, l.query.Error); label.Name == labelError && text != label.Value && isPortable(text) {
 		return query.Args(engine.Text, label.Value, text)
 	}
 	return query.Args(engine.Text, label.Value)
 }
 
-// behind appends the conditions on time, and that an execution is behind the cursor.
-func (l *listing) behind(table string) {
+// addRangeConditions appends the conditions on time, and that an execution is behind the cursor.
+func (l *listBuilder) addRangeConditions(table string) {
 	moved := " AND " + table + ".quorate_moved"
 	if t := l.query.FinishedBefore; !t.IsZero() {
 		l.add(moved+">0"+moved+"<?", engine.Int(bounded(t).UnixMicro())) // 0 is not known
@@ -474,27 +474,27 @@ func (l *listing) behind(table string) {
 		l.add(moved+">? AND ("+table+".quorate_moved>=? OR "+table+".commit_token BETWEEN ? AND ?)",
 			engine.Int(max(0, since-movedStep)), engine.Int(since), token(since), token(since+movedStep))
 	}
-	l.inPrefix(table)
-	id := l.idOf(table)
+	l.addPrefixConditions(table)
+	id := l.indexedID(table)
 	switch {
 	case l.query.Cursor == "":
-	case l.timed():
+	case l.isOrderedByTime():
 		beyond := ">"
 		if l.query.NewestFirst {
 			beyond = "<"
 		}
-		l.add(" AND ("+table+".quorate_moved,"+id+")"+beyond+"(?", engine.Int(l.moved))
-		l.addID(",", l.after)
+		l.add(" AND ("+table+".quorate_moved,"+id+")"+beyond+"(?", engine.Int(l.cursorTime))
+		l.addID(",", l.cursorID)
 		l.add(")")
 	default:
-		l.addID(" AND "+id+">", l.after)
+		l.addID(" AND "+id+">", l.cursorID)
 	}
 }
 
-// inPrefix appends the conditions on the beginning of the id.
-func (l *listing) inPrefix(table string) {
+// addPrefixConditions appends the conditions on the beginning of the id.
+func (l *listBuilder) addPrefixConditions(table string) {
 	// Each end of the range of ids gets one bound, since SQLite's index search uses only one.
-	id, prefix := l.idOf(table), l.query.IDPrefix
+	id, prefix := l.indexedID(table), l.query.IDPrefix
 	if end := names.PrefixEnd(prefix); end != "" {
 		l.addID(" AND "+id+"<", end)
 	} else if l.dialect == engine.SQLite {
@@ -502,13 +502,13 @@ func (l *listing) inPrefix(table string) {
 		// text is less than any blob.
 		l.add(" AND " + id + "<x''")
 	}
-	if prefix != "" && (l.timed() || l.after < prefix) {
+	if prefix != "" && (l.isOrderedByTime() || l.cursorID < prefix) {
 		l.addID(" AND "+id+">=", prefix)
 	}
 }
 
 // addID appends sql, and an id as a parameter.
-func (l *listing) addID(sql, id string) {
+func (l *listBuilder) addID(sql, id string) {
 	if l.dialect == engine.SQLite && names.IsBlobLiteral(id) {
 		// rqlite would take it for a blob, behind which there is no text.
 		l.add(sql+"substr(?,2)", query.Bound(id))
@@ -517,33 +517,33 @@ func (l *listing) addID(sql, id string) {
 	}
 }
 
-func (l *listing) order(table string) string {
-	if len(l.labels) > 0 && !l.timed() && l.dialect == engine.PostgreSQL {
+func (l *listBuilder) indexOrder(table string) string {
+	if len(l.labels) > 0 && !l.isOrderedByTime() && l.dialect == engine.PostgreSQL {
 		return labelOrder
 	}
-	return l.orderBy(table, l.idOf(table))
+	return l.orderBy(table, l.indexedID(table))
 }
 
-func (l *listing) orderBy(table, id string) string {
+func (l *listBuilder) orderBy(table, id string) string {
 	switch {
 	case l.query.NewestFirst:
 		return table + ".quorate_moved DESC," + id + " DESC"
-	case l.timed():
+	case l.isOrderedByTime():
 		return table + ".quorate_moved," + id
 	}
 	return id
 }
 
-// idOf is the column by which the index in use finds ids.
-func (l *listing) idOf(table string) string {
+// indexedID is the column by which the index in use finds ids.
+func (l *listBuilder) indexedID(table string) string {
 	if len(l.labels) > 0 {
 		return "l.execution_id"
 	}
-	return l.id(table + ".id")
+	return l.inByteOrder(table + ".id")
 }
 
-// id is the column in the byte order of its texts.
-func (l *listing) id(column string) string { return query.InByteOrder(l.dialect, column) }
+// inByteOrder is the column in the byte order of its texts.
+func (l *listBuilder) inByteOrder(column string) string { return query.InByteOrder(l.dialect, column) }
 
 // maxCursorID is the size of the longest id in a cursor, far above what this library gives
 // an execution.

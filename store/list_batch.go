@@ -14,28 +14,28 @@ func (s *Store) listAndCount(ctx context.Context, level Consistency, lists, coun
 	var stmts []engine.Statement
 	var decoders []func(engine.Result) error // one for each statement
 	for i := range lists {
-		l, err := s.listing(&lists[i], defaultPageSize)
+		l, err := s.newListBuilder(&lists[i], defaultPageSize)
 		if err != nil {
 			return nil, nil, err
 		}
-		if l.nothing {
+		if l.matchesNothing {
 			continue
 		}
-		stmts = append(stmts, l.page())
+		stmts = append(stmts, l.pageStatement())
 		decoders = append(decoders, func(result engine.Result) (err error) {
 			pages[i], err = l.decodePage(result)
 			return err
 		})
 	}
 	for i := range counts {
-		l, err := s.listing(&counts[i], maxCounted)
+		l, err := s.newListBuilder(&counts[i], maxCounted)
 		if err != nil {
 			return nil, nil, err
 		}
-		if l.nothing {
+		if l.matchesNothing {
 			continue
 		}
-		stmts = append(stmts, l.count())
+		stmts = append(stmts, l.countStatement())
 		decoders = append(decoders, func(result engine.Result) error {
 			totals[i] = l.decodeCount(result)
 			return nil
@@ -64,23 +64,23 @@ func (s *Store) isSmall(q ListQuery, isCount bool) bool {
 	if isCount {
 		maxLimit = maxCounted
 	}
-	l, err := s.listing(&q, maxLimit)
+	l, err := s.newListBuilder(&q, maxLimit)
 	return err == nil && l.limit <= maxLimit && l.isBoundedByLimit()
 }
 
 // isBoundedByLimit reports whether an index delivers the matching rows in order, without rows that
 // a filter has to discard.
-func (l *listing) isBoundedByLimit() bool {
+func (l *listBuilder) isBoundedByLimit() bool {
 	q := l.query
 	switch {
 	case len(l.labels) > 0:
 		// An error can match two labels, whose rows must be sorted together.
-		return len(l.labels) == 1 && l.keys == nil && q.Error == ""
-	case l.keys == nil:
+		return len(l.labels) == 1 && l.listKeys == nil && q.Error == ""
+	case l.listKeys == nil:
 		return true // The query reads a range of the primary key.
 	case q.DefinitionID == "":
 		return false // The query reads up to a page for each definition.
-	case l.timed():
+	case l.isOrderedByTime():
 		return q.IDPrefix == "" && q.NotMovedSince.IsZero() && q.MovedSince.IsZero()
 	}
 	return true

@@ -13,7 +13,7 @@ import (
 const labelOrder = "l.name,l.execution_id"
 
 // fromLabelsOnPostgres is [listing.fromLabels].
-func (l *listing) fromLabelsOnPostgres() {
+func (l *listBuilder) fromLabelsOnPostgres() {
 	first := l.labels[0]
 	l.add(" FROM (")
 	for i, value := range l.valuesOf(first) {
@@ -23,7 +23,7 @@ func (l *listing) fromLabelsOnPostgres() {
 		l.add("(SELECT l.name,l.execution_id FROM quorate_labels l"+query.NoSort+" WHERE l.name=ANY(ARRAY[?]) AND l.value=? ORDER BY "+labelOrder+")",
 			engine.Text(first.Name), value)
 	}
-	l.add(") l CROSS JOIN LATERAL (SELECT * FROM executions x WHERE " + l.id("x.id") + "=l.execution_id OFFSET 0) e WHERE true")
+	l.add(") l CROSS JOIN LATERAL (SELECT * FROM executions x WHERE " + l.inByteOrder("x.id") + "=l.execution_id OFFSET 0) e WHERE true")
 	for _, label := range l.labels[1:] {
 		values := l.valuesOf(label)
 		l.add(" AND (SELECT o.value FROM quorate_labels o WHERE o.execution_id=l.execution_id AND o.name||''=?)", engine.Text(label.Name))
@@ -35,32 +35,32 @@ func (l *listing) fromLabelsOnPostgres() {
 // in the order of time. More are looked for in that order.
 const maxSortedByTime = 5000
 
-// fromKeysOnPostgres appends executions e, among which are the first of each definition and status.
-func (l *listing) fromKeysOnPostgres(limit engine.Value) {
+// fromStatusIndexOnPostgres appends executions e, among which are the first of each definition and status.
+func (l *listBuilder) fromStatusIndexOnPostgres(limit engine.Value) {
 	const executions = "SELECT p.id,p.quorate_moved FROM executions p" + query.NoSort + " WHERE p.quorate_list=k.y AND p.definition_id="
 	// Without the definition in it, the primary key would have the order by id too.
 	const byID, byTime = executions + "ANY(ARRAY[d.x])", executions + "d.x"
-	idOrder := " ORDER BY p.definition_id," + l.id("p.id")
-	timeOrder := " ORDER BY " + l.order("p")
+	idOrder := " ORDER BY p.definition_id," + l.inByteOrder("p.id")
+	timeOrder := " ORDER BY " + l.indexOrder("p")
 
 	l.add(" FROM d CROSS JOIN k CROSS JOIN LATERAL (")
 	switch {
-	case !l.timed():
+	case !l.isOrderedByTime():
 		l.add(byID)
-		l.behind("p")
+		l.addRangeConditions("p")
 		l.add(idOrder+" LIMIT ?) e", limit)
 	case l.query.IDPrefix == "":
 		l.add(byTime)
-		l.behind("p")
+		l.addRangeConditions("p")
 		l.add(timeOrder+" LIMIT ?) e", limit)
 	default:
 		most := strconv.Itoa(maxSortedByTime)
 		l.add("SELECT count(*)<" + most + " AS few FROM (" + byID)
-		l.inPrefix("p")
+		l.addPrefixConditions("p")
 		l.add(idOrder + " LIMIT " + most + ") c) prefix CROSS JOIN LATERAL ((" + byID + " AND prefix.few")
-		l.behind("p")
+		l.addRangeConditions("p")
 		l.add(idOrder + " LIMIT " + most + ") UNION ALL (" + byTime + " AND NOT prefix.few")
-		l.behind("p")
+		l.addRangeConditions("p")
 		l.add(timeOrder+" LIMIT ?)) e", limit)
 	}
 }

@@ -63,14 +63,14 @@ func TestListStatementBindsEachParameter(t *testing.T) {
 				q.Cursor = makeCursor(1, after, filterHash(&q))
 			}
 			for _, counted := range []bool{false, true} {
-				l, err := s.listing(&q, 10)
+				l, err := s.newListBuilder(&q, 10)
 				if err != nil {
 					t.Fatal(err)
 				}
 				if counted {
-					l.count()
+					l.countStatement()
 				} else {
-					l.page()
+					l.pageStatement()
 				}
 				if got := strings.Count(l.sql.String(), "?"); got != len(l.args) {
 					t.Errorf("%d parameters, %d arguments: %s", got, len(l.args), l.sql.String())

@@ -18,11 +18,11 @@ type Read struct {
 	kind      readKind
 	id, event string
 
-	before    knownVersion // of the execution, when the read was sent
-	exec      *Execution
-	processed bool
-	stamp     rowStamp
-	withheld  int64 // the size of an execution that the answer has left out
+	knownBefore  knownVersion // of the execution, when the read was sent
+	exec         *Execution
+	processed    bool
+	stamp        rowStamp
+	withheldSize int64 // the size of an execution that the answer has left out
 }
 
 // rowStamp tells the states of an execution's row apart. It is zero if there is no row.
@@ -94,7 +94,7 @@ func (s *Store) Load(ctx context.Context, id string) (*Execution, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := s.fetch(ctx, r); err != nil {
+	if err := s.fetchThrottled(ctx, r); err != nil {
 		return nil, err
 	}
 	return r.exec, nil
@@ -109,7 +109,7 @@ func (s *Store) LoadForEvent(ctx context.Context, id, event string) (Loaded, err
 	if err != nil {
 		return Loaded{}, err
 	}
-	if err := s.fetch(ctx, r); err != nil {
+	if err := s.fetchThrottled(ctx, r); err != nil {
 		return Loaded{}, err
 	}
 	return Loaded{Execution: r.exec, Processed: r.processed}, nil
@@ -123,7 +123,7 @@ func (s *Store) IsProcessed(ctx context.Context, id, event string) (bool, error)
 	if err != nil {
 		return false, err
 	}
-	if err := s.fetch(ctx, r); err != nil {
+	if err := s.fetchThrottled(ctx, r); err != nil {
 		return false, err
 	}
 	return r.processed, nil
@@ -162,23 +162,23 @@ func (s *Store) LoadMany(ctx context.Context, ids ...string) ([]*Execution, erro
 	return out, errors.Join(invalid...)
 }
 
-// fetch sends a read of one execution. A node of rqlite keeps two connections to its file, and parses the whole schema
+// fetchThrottled sends a read of one execution. A node of rqlite keeps two connections to its file, and parses the whole schema
 // for each further one. So it answers many reads sooner if they come a few at a time. Other reads may be slow by
 // their nature, and stay out of the window.
-func (s *Store) fetch(ctx context.Context, r *Read) error {
+func (s *Store) fetchThrottled(ctx context.Context, r *Read) error {
 	if s.loads == nil {
-		return s.fetchNow(ctx, r)
+		return s.fetchOne(ctx, r)
 	}
 	return s.limited(ctx, func(ctx context.Context) (err error) {
 		s.loads.Do(ctx, func() (answered bool) {
-			err = s.fetchNow(ctx, r)
+			err = s.fetchOne(ctx, r)
 			return err == nil || errors.Is(err, ErrNotFound)
 		})
 		return err
 	})
 }
 
-func (s *Store) fetchNow(ctx context.Context, r *Read) (err error) {
+func (s *Store) fetchOne(ctx context.Context, r *Read) (err error) {
 	s.Fetch(ctx, []*Read{r}, func(_ int, e error) { err = e })
 	return err
 }
@@ -195,7 +195,7 @@ func (s *Store) fetchOnce(reads []*Read, q fetchQuery, report func(i int, err er
 	for i, r := range reads {
 		*r = Read{kind: r.kind, id: r.id, event: r.event}
 		if r.kind != readIsProcessed {
-			r.before = s.versions.lookup(r.id)
+			r.knownBefore = s.versions.lookup(r.id)
 		}
 		switch r.kind {
 		case readLoad:
@@ -240,16 +240,16 @@ func (s *Store) fetchOnce(reads []*Read, q fetchQuery, report func(i int, err er
 	for i, r := range reads {
 		if r.exec != nil && errs[i] == nil {
 			version, created := r.exec.Version, r.exec.base.created
-			if errs[i] = s.versions.detectRollback(s.log, r.id, r.before, version, created); errs[i] == nil {
+			if errs[i] = s.versions.detectRollback(s.log, r.id, r.knownBefore, version, created); errs[i] == nil {
 				s.versions.acknowledge(r.id, version, created)
 			}
 		}
 		switch {
 		case errs[i] != nil:
 			report(i, errs[i])
-		case r.withheld > 0 && q.withholds:
-			large = append(large, largeValue{int64(i), r.withheld})
-		case r.withheld > 0:
+		case r.withheldSize > 0 && q.withholds:
+			large = append(large, largeValue{int64(i), r.withheldSize})
+		case r.withheldSize > 0:
 			report(i, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: errors.New("the answer lacks the execution's data")})
 		case r.kind == readLoad && r.exec == nil && stray:
 			// In a table that others made, ids may compare in ways of their own.
@@ -296,7 +296,7 @@ func take(reads []*Read, byID []int, load, ledger bool, res *engine.Result, errs
 				}
 			}
 			for ; next < len(byID) && reads[byID[next]].id == id; next++ {
-				if err := reads[byID[next]].take(row, &cols, withheldSize(row, withheld)); err != nil {
+				if err := reads[byID[next]].decodeRow(row, &cols, withheldSize(row, withheld)); err != nil {
 					errs[byID[next]] = err
 				}
 			}
@@ -311,7 +311,7 @@ func take(reads []*Read, byID []int, load, ledger bool, res *engine.Result, errs
 			r.processed = true
 			continue
 		}
-		if err := r.take(row, &cols, withheldSize(row, withheld)); err != nil {
+		if err := r.decodeRow(row, &cols, withheldSize(row, withheld)); err != nil {
 			errs[int(n)] = err
 			continue
 		}
@@ -321,14 +321,14 @@ func take(reads []*Read, byID []int, load, ledger bool, res *engine.Result, errs
 	return nil
 }
 
-// take puts one row of executions into the read.
-func (r *Read) take(row []engine.Value, cols *[9]int, withheld int64) error {
+// decodeRow puts one row of executions into the read.
+func (r *Read) decodeRow(row []engine.Value, cols *[9]int, withheld int64) error {
 	version, ok := row[cols[1]].Int()
 	if !ok {
 		return &InvalidDataError{ID: r.id, Reason: invalidVersion}
 	}
 	created, _ := row[cols[5]].Int()
-	r.stamp, r.withheld = rowStamp{version, created}, withheld
+	r.stamp, r.withheldSize = rowStamp{version, created}, withheld
 	if withheld > 0 {
 		return nil
 	}

@@ -63,8 +63,8 @@ func listKey(status Status, parent string) string {
 // moves all the time costs its index a write in so many minutes, not one for each commit.
 const movedStep = int64(10 * time.Minute / time.Microsecond)
 
-// movedBy returns what quorate_moved is to be after a commit of e.
-func (b *base) movedBy(e *Execution, list string, now int64) int64 {
+// sortTimeAfter returns what quorate_moved is to be after a commit of e.
+func (b *base) sortTimeAfter(e *Execution, list string, now int64) int64 {
 	if ended := e.FinishedAt.UnixMicro(); e.Status.Finished() && b.moved < ended && ended <= now {
 		return now // a reused id may begin and end a run in one commit
 	}

@@ -102,7 +102,7 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 		r.Created = e.base.created
 		r.BaseToken, r.BaseKnown = e.base.token, e.base.known()
 		// Without a token, the row may have been written by another program.
-		r.Moved = e.base.movedBy(e, r.List, r.Moved)
+		r.Moved = e.base.sortTimeAfter(e, r.List, r.Moved)
 		changesPlace := e.base.definition != r.Definition || e.base.list != r.List || e.base.moved != r.Moved
 		r.Relist = e.base.token == "" || changesPlace
 	}

@@ -1,0 +1,62 @@
+package store
+
+import (
+	"encoding/base64"
+	"encoding/binary"
+	"fmt"
+	"hash/fnv"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+// maxCursorID is the size of the longest id in a cursor, far above what this library gives
+// an execution.
+const maxCursorID = 64 << 10
+
+func filterHash(q *ListQuery) uint64 {
+	h := fnv.New64a()
+	statuses := slices.Clone(q.Status)
+	slices.Sort(statuses)
+	fmt.Fprintf(h, "%q %q %t %q %q %q %d %d", slices.Compact(statuses), q.DefinitionID, q.RootsOnly, q.ParentID, q.Labels, q.Error, q.FinishedBefore.UnixMicro(), q.NotMovedSince.UnixMicro())
+	if q.IDPrefix != "" || q.NewestFirst || !q.MovedSince.IsZero() { // cursors of earlier releases stay valid
+		fmt.Fprintf(h, " %q %t %d", q.IDPrefix, q.NewestFirst, q.MovedSince.UnixMicro())
+	}
+	return h.Sum64()
+}
+
+// makeCursor returns a cursor: when the last execution moved (0 if the list goes by id), its
+// id, and a sum of both and the filters, in URL-safe base64. Without the sum, one that was
+// cut short would go back to an earlier id.
+func makeCursor(moved int64, last string, filter uint64) string {
+	if len(last) > maxCursorID {
+		// Another service made it. The list goes on behind all that begin like it.
+		last = strings.ToValidUTF8(last[:maxCursorID-utf8.UTFMax], "") + string(utf8.MaxRune)
+	}
+	b := append(binary.BigEndian.AppendUint64(nil, uint64(moved)), last...)
+	sum := fnv.New64a()
+	sum.Write(b)
+	return base64.RawURLEncoding.EncodeToString(binary.BigEndian.AppendUint64(b, sum.Sum64()^filter))
+}
+
+func parseCursor(cursor string, filter uint64, dialect engine.Dialect) (moved int64, last string, err error) {
+	if cursor == "" {
+		return 0, "", nil
+	}
+	b, _ := base64.RawURLEncoding.DecodeString(cursor)
+	if end := len(b) - 8; end >= 8 {
+		moved, last = int64(binary.BigEndian.Uint64(b)), string(b[8:end])
+	}
+	if makeCursor(moved, last, filter) != cursor {
+		return 0, "", &InvalidError{Field: "Cursor", Reason: "is not one that a list with these filters returned"}
+	}
+	// Services in other languages may have made an id that this library would refuse, and
+	// the list has to go on behind it. So only what the database cannot hold is refused;
+	// SQLite holds everything.
+	if dialect == engine.PostgreSQL && (strings.IndexByte(last, 0) >= 0 || !utf8.ValidString(last)) {
+		return 0, "", &InvalidError{Field: "Cursor", Reason: "holds an id that PostgreSQL cannot hold"}
+	}
+	return moved, last, nil
+}

@@ -2,30 +2,30 @@ package batcher
 
 import "container/list"
 
-// admission bounds what is pending by count and bytes, of which large items get at most
-// three quarters. Callers that find no room wait in line; the first goes in as soon as it
-// fits, and each release lets in all callers that now fit. A large item that waits for others of
-// its kind lets small ones pass. All of it runs under the batcher's lock.
+// admission limits the number and the total size of the pending items. Callers that find no room wait,
+// and are admitted in the order of their arrival.
+//
+// Large items may use only three quarters of the room. While a large item waits because of that limit,
+// small items may pass it. All methods run under the batcher's lock.
 type admission struct {
 	maxItems, maxBytes int
 	items, bytes       int
-	large              struct{ items, bytes int } // of these
-	waiting            [sizeClasses]list.List     // of *waiter
-	arrivals           uint64
+	large              struct{ items, bytes int } // the part of items and bytes that large items use
+	waiting            [sizeClasses]list.List     // a list of *waiter for each class
+	arrivals           uint64                     // the number of waiters so far
 }
 
-// waiter is a caller waiting for room. The fields are guarded by the batcher's
-// lock; granted is closed when settled becomes true.
+// waiter is a caller that waits for room. The batcher's lock guards its fields.
 type waiter struct {
 	size, class int
-	arrival     uint64 // lower ones came first
-	decided     chan struct{}
-	isDecided   bool
-	refused     bool // the batcher was closed
+	arrival     uint64        // orders waiters across the classes
+	decided     chan struct{} // closed when isDecided is set
+	isDecided   bool          // the waiter was admitted or refused
+	refused     bool          // the batcher was closed
 	element     *list.Element
 }
 
-// fits reports whether there is room for an item.
+// fits reports whether there is room for an item. An empty queue accepts an item of any size.
 func (a *admission) fits(size, class int) bool {
 	if a.items == 0 {
 		return true
@@ -33,7 +33,8 @@ func (a *admission) fits(size, class int) bool {
 	return a.items < a.maxItems && size <= a.maxBytes-a.bytes && a.fitsClassLimit(size, class)
 }
 
-// fitsClassLimit reports whether there is room for an item in the share of its class.
+// fitsClassLimit reports whether an item stays within the limit for large items. A small item always
+// does.
 func (a *admission) fitsClassLimit(size, class int) bool {
 	if class == small || a.large.items == 0 {
 		return true
@@ -41,7 +42,7 @@ func (a *admission) fitsClassLimit(size, class int) bool {
 	return a.large.items < a.maxItems-a.maxItems/4 && size <= a.maxBytes-a.maxBytes/4-a.large.bytes
 }
 
-// tryAcquire takes room if no caller that waits comes first.
+// tryAcquire reserves room for an item, unless it does not fit or a waiting caller has precedence.
 func (a *admission) tryAcquire(size, class int) bool {
 	w := a.nextWaiter()
 	waiterGoesFirst := w != nil && (class == w.class || a.fitsClassLimit(w.size, w.class))
@@ -68,7 +69,7 @@ func (a *admission) enqueue(size, class int) *waiter {
 	return w
 }
 
-// nextWaiter returns the waiter that goes in next, or nil.
+// nextWaiter returns the waiter that must be admitted next, or nil.
 func (a *admission) nextWaiter() *waiter {
 	var heads [sizeClasses]*waiter
 	for i := range heads {
@@ -86,8 +87,7 @@ func (a *admission) nextWaiter() *waiter {
 	return s
 }
 
-// abandon takes a waiter out of the line. Those behind it may fit where it did
-// not.
+// abandon removes a waiter whose context has ended. Smaller items behind it may then fit.
 func (a *admission) abandon(w *waiter) {
 	a.waiting[w.class].Remove(w.element)
 	a.admitWaiters()
@@ -103,6 +103,7 @@ func (a *admission) release(size, class int) {
 	a.admitWaiters()
 }
 
+// admitWaiters reserves room for the waiters in order, until one does not fit.
 func (a *admission) admitWaiters() {
 	for w := a.nextWaiter(); w != nil && a.fits(w.size, w.class); w = a.nextWaiter() {
 		a.acquire(w.size, w.class)
@@ -110,7 +111,7 @@ func (a *admission) admitWaiters() {
 	}
 }
 
-// refuseWaiters turns away all who wait.
+// refuseWaiters wakes all waiters without giving them room.
 func (a *admission) refuseWaiters() {
 	for w := a.nextWaiter(); w != nil; w = a.nextWaiter() {
 		w.refused = true

@@ -98,13 +98,13 @@ type Ticket[T any] struct {
 	Joins bool
 
 	state          state
-	isFollower     bool // in flight with the item before it: see chain.go
-	overdue        bool
-	detached       bool
+	isFollower     bool          // shares a batch with the previous item of its key: see chain.go
+	overdue        bool          // has been passed to Config.Overdue
+	detached       bool          // see Batcher.Detach
 	isHeldUp       bool          // an earlier item of its key is stuck: see holdUpSuccessors
-	countsAsQueued bool          // detached, but only waiting for its turn
-	deadline       time.Time     // one limit after its acceptance
-	extension      time.Duration // of the deadline: see extendLimit
+	countsAsQueued bool          // in flight, but only waiting for its turn: see CountAsQueued
+	deadline       time.Time     // the time of acceptance plus Config.Limit
+	extension      time.Duration // added to the deadline: see extendLimit
 	links          [listCount]links[T]
 }
 
@@ -120,13 +120,13 @@ func (t *Ticket[T]) Deadline() time.Time {
 type state uint8
 
 const (
-	fresh          state = iota
-	blocked              // an older item of its key is pending
-	ready                // may be sent
-	inFlight             // given to Flush
-	flushed              // done
-	dropped              // left unsent
-	withdrawnEarly       // before it was admitted
+	fresh          state = iota // not accepted yet
+	blocked                     // an older item of its key is pending
+	ready                       // may be sent
+	inFlight                    // given to Flush
+	flushed                     // done
+	dropped                     // left unsent
+	withdrawnEarly              // withdrawn before it was accepted
 )
 
 // Batcher queues items and flushes them in batches. Create one with [New], and stop it with
@@ -145,31 +145,31 @@ type Batcher[T any] struct {
 
 	mu             sync.Mutex
 	classes        []class[T]            // see class.go
-	pending        fifo[T]               // all pending items
-	newestByKey    map[string]*Ticket[T] // the youngest pending item of each key
+	pending        fifo[T]               // queued and in-flight items, oldest first
+	newestByKey    map[string]*Ticket[T] // the newest pending item of each key
 	admission      admission
 	closed         bool
 	idle           chan struct{} // closed when nothing is pending; made by Close
-	callbackRounds int           // calls of Drop or Overdue under way
+	callbackRounds int           // running rounds of calls to Drop or Overdue, for which Close waits
 	stats          Stats
 	progress
 
 	flights          []*flight[T]
-	flushingItems    int           // items in flight
-	detachedItems    int           // items in flight that left their batch: see Detach
-	gatheringWorkers int           // workers between two batches, which keep their slot
-	idleWorkers      []*flight[T]  // whose workers have nothing to do
+	flushingItems    int           // items in the batches of flights
+	detachedItems    int           // items in flight that have left their batch: see Detach
+	gatheringWorkers int           // workers between two batches, which keep their slots
+	idleWorkers      []*flight[T]  // each worker is identified by its reusable flight
 	quit             chan struct{} // closed when everything is done; ends the workers
 	hasQuit          bool          // quit is closed
 
-	waitingGatherers []*flight[T] // whose workers gather
-	reservedForSmall bool         // the only slot is kept for small items
+	waitingGatherers []*flight[T] // the gathering workers that sleep until enough items are queued
+	reservedForSmall bool         // see reserveSlotForSmall
 
 	gateTimer *time.Timer
 	gateArmed bool
-	gateAt    time.Time // when it fires
+	gateAt    time.Time // when gateTimer fires
 
-	expiryTimer *time.Timer // for Limit
+	expiryTimer *time.Timer // enforces Config.Limit
 	expiryArmed bool
 }
 

@@ -2,16 +2,19 @@ package batcher
 
 import "slices"
 
-// An item that follows the one before it in its key may share that one's batch. Such items take only the room that those
-// of other keys leave, one of each key in turn. So they hold up nobody, and a batch has few of any one key if there are many keys.
+// A chain is a sequence of items with the same key, each of which builds on the previous one. A chain
+// may travel in one batch. Its later items, the followers, get only the room that ready items leave,
+// and are added round-robin across the keys. A long chain therefore delays no other key.
 
-// maxChain bounds the items of one chain in a batch, which the others in it have to wait for.
+// maxChain bounds the length of a chain in one batch, because the batch's other items wait for all of
+// it.
 const maxChain = 64
 
-// Chain sets what tells whether an item follows another. That runs under the batcher's lock. Call Chain before the first item.
+// Chain sets the function that reports whether an item builds on the previous one. The function runs
+// under the batcher's lock. Call Chain before the first item.
 func (h bridge[T]) Chain(follows func(next, earlier T) bool) { h.b.follows = follows }
 
-// addFollowers adds the items that follow those of a batch.
+// addFollowers extends the chains of a batch, by one item per chain and round.
 func (b *Batcher[T]) addFollowers(d *draft[T], class int) {
 	for from, length := 0, 1; from < len(d.items) && length < maxChain; length++ {
 		round := d.items[from:]
@@ -31,11 +34,12 @@ func (b *Batcher[T]) addFollowers(d *draft[T], class int) {
 	}
 }
 
-// HasChains reports whether a batch has an item that follows another.
+// HasChains reports whether a batch has followers. They are always at its end.
 func (bridge[T]) HasChains(batch []*Ticket[T]) bool { return batch[len(batch)-1].isFollower }
 
-// Unchain may be called by Flush. Of the items of a chain that are not done, it leaves the first in the batch, and puts the
-// others back into the queue. It returns what is left of the batch.
+// Unchain breaks up a batch's chains after their request has failed. The first unfinished item of each
+// chain stays in the batch, and the later ones return to the queue. It returns the remaining batch.
+// Only Flush may call it.
 func (h bridge[T]) Unchain(batch []*Ticket[T], isDone func(T) bool) []*Ticket[T] {
 	b := h.b
 	b.mu.Lock()

@@ -6,27 +6,27 @@ import (
 	"github.com/quorate/quorate/internal/base/overload"
 )
 
-// Small and large items travel in batches of their own, so that small ones do not wait
-// behind megabytes of others. An item is large if fewer than 64 of its size fill a batch.
+// Items are divided into classes, and a batch has items of only one class. By default the classes are
+// small and large, so that small items do not wait behind megabytes of data. An item is large if fewer
+// than 64 of its size fill a batch.
 //
-// Large batches use all slots but one. If there is only one, they take turns: after a
-// large batch that small items had to wait for, these have the slot to themselves for as
-// long as it took. What is pending is shared as well: see admission.
+// A slot is one of the Config.InFlight concurrent flushes. Large batches may use all slots but one. If
+// there is only one slot, the classes alternate: see reserveSlotForSmall.
 const (
 	small = iota
 	large
 	sizeClasses
 )
 
-// class is what the batcher knows of the items of one kind and their batches.
+// class holds the queue and the flight statistics of one class of items.
 type class[T any] struct {
 	maxItems   int // per batch
 	maxFlights int
 
 	flights          int
 	queue            fifo[T]       // items that may be sent
-	meanDuration     time.Duration // how long flights take, smoothed
-	minDuration      time.Duration // of the recent flights: see thrift.go
+	meanDuration     time.Duration // the moving average of a flight's duration
+	minDuration      time.Duration // the shortest recent flight: see thrift.go
 	unloadedDuration time.Duration // see eager.go
 	gathering        gathering
 	pace             overload.Pace // used only with a policy
@@ -70,7 +70,8 @@ func (b *Batcher[T]) nextClass() (kind int, ok bool) {
 	return 0, false
 }
 
-// reserveSlotForSmall keeps the only slot for small items if they had to wait for f.
+// reserveSlotForSmall shares a single slot fairly. If small items had to wait for the large batch of
+// f, they get the slot to themselves for as long as that batch took.
 func (b *Batcher[T]) reserveSlotForSmall(f *flight[T]) {
 	if b.cfg.InFlight > 1 || f.class != large || b.classes[small].queue.len == 0 {
 		return

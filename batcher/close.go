@@ -57,7 +57,7 @@ func (b *Batcher[T]) Close(ctx context.Context) error {
 			unsent = append(unsent, t)
 		}
 	}
-	// Youngest first, so that no item comes forward when the one before it goes.
+	// Dropping the newest first keeps blocked items from becoming ready.
 	for i := len(unsent) - 1; i >= 0; i-- {
 		b.drop(unsent[i])
 	}

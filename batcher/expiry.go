@@ -98,7 +98,7 @@ func earlier(a, b time.Time) time.Time {
 	return a
 }
 
-// reportExpired calls Drop and Overdue. The caller has incremented telling, and holds no lock.
+// reportExpired calls Drop and Overdue. The caller has incremented callbackRounds, and holds no lock.
 func (b *Batcher[T]) reportExpired(dropped, overdue []*Ticket[T]) {
 	if b.cfg.Drop != nil {
 		for _, t := range dropped {
@@ -114,7 +114,7 @@ func (b *Batcher[T]) reportExpired(dropped, overdue []*Ticket[T]) {
 }
 
 // endCallbackRound ends a round of calls to Drop or Overdue. So that Close waits for those calls, the round is
-// counted in telling before its items stop being pending.
+// counted in callbackRounds before its items stop being pending.
 func (b *Batcher[T]) endCallbackRound() {
 	b.mu.Lock()
 	b.callbackRounds--

@@ -6,10 +6,10 @@ import (
 	"github.com/quorate/quorate/internal/base/overload"
 )
 
-// flight is one batch on its way. It belongs to one worker, which uses it again for
-// the next batch.
+// flight is a batch that is being flushed. Each worker goroutine owns one flight, and reuses it for
+// its next batch.
 type flight[T any] struct {
-	resume chan struct{} // wakes the worker, which rests
+	resume chan struct{} // wakes the idle worker
 	batch  []*Ticket[T]
 	bytes  int
 	start  time.Time
@@ -22,11 +22,11 @@ type flight[T any] struct {
 	isPaced bool             // the pace has limited its size
 	request overload.Request // for the pace, if the batcher has a policy
 
-	hasResults          bool // queuedBeforeResults is set
-	queuedBeforeResults int  // queue length when the results began to come
-	gatherUntil         int  // what a worker that gathers waits for: see gather.go
-	wake                chan struct{}
-	timer               *time.Timer
+	hasResults          bool          // ResultsComing was called
+	queuedBeforeResults int           // the length of the queue at that call
+	gatherUntil         int           // the length of the queue at which the worker stops gathering
+	wake                chan struct{} // ends the gathering early
+	timer               *time.Timer   // limits the gathering
 }
 
 // flightOf returns the flight that carries batch, or nil if the items were detached.
@@ -39,9 +39,8 @@ func (b *Batcher[T]) flightOf(batch []*Ticket[T]) *flight[T] {
 	return nil
 }
 
-// startWorkers wakes or starts as many workers as there are batches to send now.
-// Workers that have nothing to do rest until the batcher is closed: a goroutine
-// that has flushed before has a stack that is large enough.
+// startWorkers gives each batch that should be sent now to an idle or a new worker. Idle workers are
+// kept until Close, because their stacks have already grown to the size that Flush needs.
 func (b *Batcher[T]) startWorkers() {
 	for {
 		if _, ok := b.nextClass(); !ok {
@@ -65,8 +64,8 @@ func (b *Batcher[T]) startWorkers() {
 	}
 }
 
-// work flushes the batch of f and then whatever has gathered, until nothing is
-// left to send. Between batches it keeps its slot. Then it rests.
+// work is a worker's loop. It flushes the batch of f, and then further batches for as long as there
+// are any. It then sleeps until startWorkers gives it another batch.
 func (b *Batcher[T]) work(f *flight[T]) {
 	for {
 		b.flush(f)
@@ -92,8 +91,8 @@ func (b *Batcher[T]) work(f *flight[T]) {
 	}
 }
 
-// flush gives the batch to the owner and settles its items. It does not return
-// if Flush ends the goroutine by runtime.Goexit.
+// flush calls Config.Flush, and finishes the flight even after a panic. It does not return if Flush
+// calls runtime.Goexit.
 func (b *Batcher[T]) flush(f *flight[T]) {
 	alive := false
 	defer func() {
@@ -108,8 +107,8 @@ func (b *Batcher[T]) flush(f *flight[T]) {
 	alive = true
 }
 
-// finishFlight removes the items of a flushed batch from the pending items. If the worker's
-// goroutine is ending, others take over its slot.
+// finishFlight removes a flushed batch from the pending items, and updates the statistics. A worker
+// that is alive keeps its slot. Otherwise its goroutine is ending, and another worker takes over.
 func (b *Batcher[T]) finishFlight(f *flight[T], alive bool) {
 	took := time.Since(f.start)
 	b.mu.Lock()
@@ -177,9 +176,9 @@ func (b *Batcher[T]) Detach(t *Ticket[T]) (done func()) {
 	}
 }
 
-// dropObsoleteSuccessors drops the items behind t that Config.Skip finds obsolete. They are blocked while t is
-// pending, so none of them is sent meanwhile. skip is called with the lock held, and releases it
-// while Config.Skip runs.
+// dropObsoleteSuccessors drops the later items of t's key for which Config.Skip returns an error. The
+// caller holds the lock, which is released while Config.Skip runs. That is safe because those items
+// stay blocked while t is pending.
 func (b *Batcher[T]) dropObsoleteSuccessors(t *Ticket[T]) {
 	for earlier := t; ; {
 		next := t.links[byKey].next

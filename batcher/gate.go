@@ -2,33 +2,28 @@ package batcher
 
 import "time"
 
-// The gate decides whether a free slot is used for what is queued.
+// The gate decides whether the queued items may use a free slot now.
 //
-// When nothing is in flight whatever is queued goes at once. Otherwise a free
-// slot is used only for a batch worth a request of its own: one that is full, or
-// that holds about as many items as are in flight already. So a steady load
-// settles at a few batches of equal size that take turns, instead of a stream of
-// small ones: each request has a fixed cost, and splitting the same items over
-// more requests lowers the throughput of all.
+// If nothing is in flight, they are sent immediately. Otherwise they must be worth a request: they
+// fill a batch, or are about as many as the items in flight. A steady load therefore settles into a
+// few batches of equal size. That matters because each request has a fixed cost.
 //
-// By that rule a burst would fill the slots with batches of 1, 1, 2 and 3 items. So
-// one that is not full also keeps a distance to the flight before it. That matters
-// most where many processes share a server, since its load makes flights slow.
+// With that rule alone, a burst would fill the slots with batches of 1, 1, 2 and 3 items. So a batch
+// that is not full also waits for a short time, the spacing, after the previous flight has started.
 //
-// A flight that takes much longer than flights usually do may never end, and
-// does not count: what is queued behind it goes as if it were not there, as long
-// as there are free slots.
+// Both rules ignore a late flight, which has taken much longer than usual and may never end. thrift.go
+// makes the gate stricter, and eager.go relaxes it.
 
-// A flight is late after this many times the usual duration, within bounds: the
-// lower keeps scheduling noise out, the upper bounds what a stuck flight can
-// cost the items of others.
+// A flight is late after lateFactor times the mean duration. lateMin filters out scheduling noise, and
+// lateMax bounds how long a stuck flight can delay other items.
 const (
 	lateFactor = 4
 	lateMin    = 10 * time.Millisecond
 	lateMax    = 200 * time.Millisecond
 )
 
-// The distance is this fraction of the usual duration. One below the resolution of timers is not kept.
+// The spacing is the mean duration divided by spacingDivisor. Below minSpacing it is skipped, because
+// timers are not that precise.
 const (
 	spacingDivisor = 4
 	minSpacing     = time.Millisecond
@@ -123,7 +118,7 @@ func (b *Batcher[T]) lateAt(f *flight[T]) time.Time {
 	return f.start.Add(max(lateFactor*usual, lateMin))
 }
 
-// recheckGateAt makes sure that a worker looks at the gate by that time.
+// recheckGateAt makes sure that recheckGate runs no later than the given time.
 func (b *Batcher[T]) recheckGateAt(at time.Time) {
 	if b.gateArmed && !at.Before(b.gateAt) {
 		return

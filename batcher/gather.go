@@ -7,49 +7,35 @@ import (
 	"github.com/quorate/quorate/internal/base/bell"
 )
 
-// Gathering is what a worker does between two batches: it waits a moment, so that
-// the callers whose items were just done can hand in their next ones. Callers
-// that wait for each result before they submit again are the rule. With a database
-// 20 ms away they commit about a fifth more for it; nearby it makes no difference.
+// gathering is the state of the short wait between two batches of a worker.
 //
-// With one slot, they would otherwise fall into halves that take turns, one
-// flying while the other queues. That pays the fixed cost of a flight (a sync, a
-// round trip) twice for the same items, but lets callers prepare one half while
-// the other flies. So one batch of all is better if the fixed cost, which is
-// estimated from flights of different sizes, is most of a flight and they come
-// back within it: the worker waits that long, at most, for about as many items as
-// went out.
+// Most callers submit their next item as soon as they have a result. If the worker sent its next batch
+// immediately, they would just miss it. Waiting for them raises the commit rate by about a fifth when
+// the database is 20 ms away. gatherTarget decides how many items to wait for. Meanwhile, the gate
+// lets only full batches pass.
 //
-// With more slots flights overlap, and where the fixed cost is small halves do as
-// well: nothing is gained by one batch of all.
-// There the worker waits for half of what went out, so that neither the first
-// caller to come back takes the slot for an item of its own, nor one flight
-// grows at the cost of the others.
-//
-// If few come, these callers do not submit again at once, and gathering is left
-// out for a while, longer each time. Meanwhile the gate is shut for anything less
-// than a full batch. A batch of one item is not worth waiting after, so a lone
-// caller never waits, nor does an idle batcher.
+// If few items arrive, the callers evidently do not submit again at once. The wait is then skipped for
+// an exponentially growing number of flights. There is no wait after a batch of one item, so a single
+// caller is never delayed.
 type gathering struct {
-	flightsToSkip int // flights to go without
-	backoff       int // how many the next fruitless one will cost
+	flightsToSkip int
+	backoff       int // the last value given to flightsToSkip, or 0 after a useful wait
 	cost          costModel
 }
 
 const (
-	gatherDivisor    = 4 // at most this fraction of the flight's time
+	gatherDivisor    = 4 // The wait is at most the flight's duration divided by this.
 	gatherMin        = 50 * time.Microsecond
 	gatherMax        = 5 * time.Millisecond
 	gatherMaxBackoff = 256
 )
 
-// costModel estimates what a flight costs that carries nothing, by a least
-// squares fit of flight times against sizes in which older flights count less and
-// less. As long as the sizes hardly differ the last estimate stands.
+// costModel estimates the fixed cost of a flight, by an exponentially weighted least-squares fit of
+// duration against batch size. While the sizes hardly vary, it keeps its last estimate.
 type costModel struct {
 	meanSize, meanTime, meanSizeSquared, meanSizeTime float64 // moving averages of size, time, and their products
 	fixed                                             time.Duration
-	known                                             bool
+	known                                             bool // fixed has been estimated
 }
 
 const costWeight = 1.0 / 16
@@ -72,24 +58,29 @@ func (c *costModel) observe(size int, took time.Duration) {
 	c.fixed, c.known = time.Duration(max(0, c.meanTime-perItem*c.meanSize)), true
 }
 
-// gatherTarget returns how many items should be queued after the batch of f, counted
-// from how many, and how long they are worth waiting for.
-func (b *Batcher[T]) gatherTarget(f *flight[T]) (from, target int, d time.Duration) {
+// gatherTarget returns the queue length to wait for after the flight f, and the longest wait. baseline
+// is the queue length without the returning callers.
+//
+// If flights run one at a time and consist mostly of fixed cost, the worker waits for nearly all
+// callers. They would otherwise form two halves that alternate, and pay that cost twice. In other
+// cases one large batch gains nothing, and the worker waits for half of them. That still keeps the
+// first returning caller from occupying a slot alone.
+func (b *Batcher[T]) gatherTarget(f *flight[T]) (baseline, target int, maxWait time.Duration) {
 	n := len(f.batch)
-	from, d = b.classes[f.class].queue.len, min(f.took/gatherDivisor, gatherMax)
+	baseline, maxWait = b.classes[f.class].queue.len, min(f.took/gatherDivisor, gatherMax)
 	if f.hasResults {
-		from = f.queuedBeforeResults
+		baseline = f.queuedBeforeResults
 	}
 	c := &b.classes[f.class].gathering.cost
 	overlaps := b.cfg.InFlight > 1 && !b.isSentSerially(f.class, n)
 	if overlaps || c.known && 2*c.fixed < f.took {
 		target = min((n+1)/2, b.cfg.MaxItems)
-		return min(from, target), target, d
+		return min(baseline, target), target, maxWait
 	}
 	if c.known {
-		d = min(d, c.fixed)
+		maxWait = min(maxWait, c.fixed)
 	}
-	return from, min(from+n-n/16, b.cfg.MaxItems), d
+	return baseline, min(baseline+n-n/16, b.cfg.MaxItems), maxWait
 }
 
 // ResultsComing is an optional hint that can shorten the pause between batches. Call it from
@@ -110,7 +101,7 @@ func (b *Batcher[T]) ResultsComing(batch []*Ticket[T]) {
 // gather waits for the items that are expected after the batch of f.
 func (b *Batcher[T]) gather(f *flight[T]) {
 	b.mu.Lock()
-	from, target, d := b.gatherTarget(f)
+	baseline, target, maxWait := b.gatherTarget(f)
 	c := &b.classes[f.class]
 	delaysSmall := f.class == large && b.classes[small].queue.len > 0
 	switch {
@@ -122,10 +113,10 @@ func (b *Batcher[T]) gather(f *flight[T]) {
 		return
 	case c.queue.len >= target:
 		b.mu.Unlock()
-		runtime.Gosched() // stragglers would wait for the flights of others
+		runtime.Gosched() // Runnable callers can still make this batch.
 		return
-	case d < gatherMin:
-		// Too short for a timer: let goroutines run that are ready to.
+	case maxWait < gatherMin:
+		// The wait is too short for a timer, so the worker only yields to runnable callers.
 		b.mu.Unlock()
 		runtime.Gosched()
 		return
@@ -136,9 +127,9 @@ func (b *Batcher[T]) gather(f *flight[T]) {
 	}
 	if f.wake == nil {
 		f.wake = make(chan struct{}, 1)
-		f.timer = time.NewTimer(d)
+		f.timer = time.NewTimer(maxWait)
 	} else {
-		f.timer.Reset(d)
+		f.timer.Reset(maxWait)
 	}
 	f.gatherUntil = target
 	b.waitingGatherers = append(b.waitingGatherers, f)
@@ -147,7 +138,7 @@ func (b *Batcher[T]) gather(f *flight[T]) {
 	select {
 	case <-f.wake:
 		f.timer.Stop()
-		runtime.Gosched() // as above
+		runtime.Gosched() // Runnable callers can still make this batch.
 	case <-f.timer.C:
 	}
 
@@ -160,12 +151,12 @@ func (b *Batcher[T]) gather(f *flight[T]) {
 		}
 	}
 	select {
-	case <-f.wake: // it came together with the timer
+	case <-f.wake: // A signal that came together with the timer must not end the next wait.
 	default:
 	}
-	switch got, hoped := c.queue.len-from, target-from; {
-	case got < 0: // another worker took them
-	case 2*got >= hoped:
+	switch arrived, expected := c.queue.len-baseline, target-baseline; {
+	case arrived < 0: // Another worker has taken the items.
+	case 2*arrived >= expected:
 		c.gathering.backoff = 0
 	default:
 		c.gathering.backoff = min(max(2*c.gathering.backoff, 4), gatherMaxBackoff)
@@ -173,7 +164,7 @@ func (b *Batcher[T]) gather(f *flight[T]) {
 	}
 }
 
-// wakeGatherers wakes the workers that wait for no more than what is queued now.
+// wakeGatherers wakes the gathering workers that have no reason to wait any longer.
 func (b *Batcher[T]) wakeGatherers() {
 	for _, f := range b.waitingGatherers {
 		if b.classes[f.class].queue.len >= f.gatherUntil || b.closed || b.hasFullBatch(f.class) {

@@ -1,7 +1,10 @@
 package batcher
 
-// Hold admits t as if it waited for an older item, so that it expires and is waited for like any other. It
-// reports false, and admits nothing, if there is an older item, or no room. Release or Remove has to follow.
+// Hold accepts t without making it ready, for an item that may turn out not to be needed. The item
+// keeps its place in its key's order, can expire, and delays Close. Call Release or Remove afterwards.
+//
+// Hold returns false and accepts nothing if the key has a pending item, or if the queue is full or
+// closed.
 func (h bridge[T]) Hold(t *Ticket[T]) bool {
 	b := h.b
 	b.mu.Lock()
@@ -17,15 +20,16 @@ func (h bridge[T]) Hold(t *Ticket[T]) bool {
 // Release lets a held item be sent, unless it was dropped.
 func (h bridge[T]) Release(t *Ticket[T]) { h.endHold(t, (*Batcher[T]).makeReady) }
 
-// Remove takes a held item off the books. Drop does not hear of it.
+// Remove discards a held item without calling Drop.
 func (h bridge[T]) Remove(t *Ticket[T]) { h.endHold(t, (*Batcher[T]).remove) }
 
-func (h bridge[T]) endHold(t *Ticket[T], how func(*Batcher[T], *Ticket[T])) {
+// endHold applies an action to a held item, unless the item has been dropped meanwhile.
+func (h bridge[T]) endHold(t *Ticket[T], action func(*Batcher[T], *Ticket[T])) {
 	b := h.b
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if t.state == blocked {
-		how(b, t)
+		action(b, t)
 		b.wakeGatherers()
 		b.startWorkers()
 	}

@@ -26,7 +26,8 @@ func (t *Ticket[T]) waitsForTurn() bool {
 	return isQueued && !isHeld && !t.isHeldUp && !t.overdue
 }
 
-// extendLimit lets t's time limit begin at the database's last answer, if t is entitled to that.
+// extendLimit restarts t's time limit at the database's last answer, so that waiting in a moving queue
+// does not count. That applies only to the default limit, and only while t's caller still waits.
 func (b *Batcher[T]) extendLimit(t *Ticket[T]) {
 	if b.policy == nil || b.policy.IsStrict || !t.waitsForTurn() {
 		return
@@ -57,7 +58,8 @@ func (b *Batcher[T]) holdUpSuccessors(t *Ticket[T]) {
 	}
 }
 
-// noteMiss records that an item has run out of time.
+// noteMiss records that an item has run out of time. The queue then counts as overloaded for one time
+// limit.
 func (b *Batcher[T]) noteMiss(now time.Time) {
 	if b.policy != nil {
 		b.overloadedUntil = now.Add(b.cfg.Limit)
@@ -87,7 +89,9 @@ func (b *Batcher[T]) wouldExpireInFlight(t *Ticket[T], now time.Time) bool {
 	return end.Sub(now) < b.classes[b.classOf(t)].pace.Needs(b.pending.len, budget)
 }
 
-// shouldDrop reports whether a queued item should be dropped instead of sent.
+// shouldDrop reports whether a queued item should be dropped instead of sent. An expired item always
+// is. Under overload, so is a read whose callers have left, and a write that would expire in flight
+// while the newest write would not.
 func (b *Batcher[T]) shouldDrop(t *Ticket[T], now time.Time) bool {
 	switch {
 	case b.hasExpired(t, now):
@@ -181,7 +185,8 @@ func (b *Batcher[T]) flightBudget(f *flight[T]) time.Duration {
 	return sum / time.Duration(len(f.batch))
 }
 
-// adjustPace is called when a flight has ended, and its items are no longer pending.
+// adjustPace reports a finished flight to its class's pace. The flight's items must no longer be
+// pending.
 func (b *Batcher[T]) adjustPace(f *flight[T]) {
 	pace := &b.classes[f.class].pace
 	// An outage says nothing about the speed of the database.

@@ -14,8 +14,8 @@ type progress struct {
 	lastAnswer      time.Time        // when the database last answered a request
 	movingSince     time.Time        // the first answer after the last long silence
 	overloadedUntil time.Time        // one limit after an item last ran out of time
-	backlog         overload.Backlog // the longest of about the last second
-	backlogAt       time.Time
+	backlog         overload.Backlog // the longest wait seen in about the last second
+	backlogAt       time.Time        // when backlog was recorded
 }
 
 // noteWait records how long an item that leaves the queue has waited.
@@ -70,7 +70,8 @@ func (h bridge[T]) Missed() {
 	h.b.noteMiss(time.Now())
 }
 
-// CountAsQueued records whether items that have left the queue only wait for their turn, as if they were still queued.
+// CountAsQueued records whether items in flight are only waiting for their turn, as the parts of a
+// split batch do. Their time limit is then extended like that of queued items.
 func (h bridge[T]) CountAsQueued(items []*Ticket[T], isQueued bool) {
 	h.b.mu.Lock()
 	defer h.b.mu.Unlock()

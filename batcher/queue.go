@@ -1,10 +1,10 @@
 package batcher
 
-// A ticket is in up to three lists at once, each from the oldest to the youngest.
+// A ticket is in up to three doubly linked lists at once, each ordered from the oldest to the newest.
 const (
 	byReadiness = iota // the items that may be sent
 	byAge              // all pending items, which is also the order of their original deadlines
-	byKey              // those of one key
+	byKey              // the pending items of one key
 	listCount
 )
 
@@ -24,7 +24,7 @@ func (t *Ticket[T]) unlink(list int) (prev, next *Ticket[T]) {
 	return prev, next
 }
 
-// fifo is a list with its ends and its weight.
+// fifo is a linked list of tickets, with their number and total size.
 type fifo[T any] struct {
 	list       int
 	head, tail *Ticket[T]

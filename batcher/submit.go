@@ -32,7 +32,7 @@ func (b *Batcher[T]) Submit(ctx context.Context, t *Ticket[T]) error {
 		b.mu.Lock()
 	case <-ctx.Done():
 		b.mu.Lock()
-		if !w.isDecided { // otherwise room came at the same moment
+		if !w.isDecided { // Otherwise the decision came at the same moment, and it stands.
 			b.admission.abandon(w)
 			b.stats.Rejected++
 			b.mu.Unlock()
@@ -44,8 +44,8 @@ func (b *Batcher[T]) Submit(ctx context.Context, t *Ticket[T]) error {
 		return ErrClosed
 	}
 	if b.closed {
-		// Room came just before Close did, which does not wait for callers that
-		// have not used it.
+		// Room was granted just before Close. Close does not wait for this caller, so the item must be
+		// refused.
 		b.admission.release(t.Size, b.sizeClassOf(t))
 		b.mu.Unlock()
 		return ErrClosed
@@ -162,8 +162,8 @@ func (b *Batcher[T]) drop(t *Ticket[T]) {
 	b.stats.Dropped++
 }
 
-// remove unlinks an item that leaves the queue unsent or is done, and lets the
-// next item of its key come forward.
+// remove ends the pending state of a flushed or dropped item. It releases the item's room, and makes
+// the next item of its key ready.
 func (b *Batcher[T]) remove(t *Ticket[T]) {
 	if t.state == ready {
 		b.classes[b.classOf(t)].queue.remove(t)

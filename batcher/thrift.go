@@ -2,16 +2,16 @@ package batcher
 
 import "time"
 
-// Some servers do much work for each request, however little it carries. A thrifty batcher sends small batches to such
-// a server one at a time, as if it had one slot, so that they are fewer and fuller. It does so only while the server is
-// near. At a distance an item would wait too long for the flight before it: at 5 ms, a third fewer requests already make
-// a workflow about a tenth slower.
+// Some servers do much work for each request, however little it carries. A thrifty batcher sends small
+// batches to such a server one at a time, so that they are fewer and fuller. It does so only while the
+// server is near, because waiting for the previous flight costs up to a round trip. At 5 ms, saving a
+// third of the requests already makes a workflow about a tenth slower.
 //
-// The distance is told by the quickest of the recent flights. The usual one also grows with the server's load, and
-// then saving matters most.
+// The shortest recent flight serves as the measure of distance. The mean would also grow with the
+// server's load, which is when saving requests matters most.
 
 const (
-	// nearFlight is more than the quickest flight to a near server takes.
+	// A server is near if its shortest flight takes less than nearFlight.
 	nearFlight = 10 * time.Millisecond
 	// worthARequest is how many items cost the server about as much as their request.
 	worthARequest = 32
@@ -19,9 +19,10 @@ const (
 	quickestMemory = 64
 )
 
-// BeThrifty turns this on. Call it before the first item.
+// BeThrifty makes the batcher thrifty. Call it before the first item.
 func (h bridge[T]) BeThrifty() { h.b.thrifty = true }
 
+// noteQuickest updates minDuration, which falls immediately and rises slowly.
 func (c *class[T]) noteQuickest(took time.Duration) {
 	if c.minDuration == 0 {
 		c.minDuration = took
@@ -29,7 +30,8 @@ func (c *class[T]) noteQuickest(took time.Duration) {
 	c.minDuration = min(took, c.minDuration+(took-c.minDuration)/quickestMemory)
 }
 
-// isSentSerially reports whether a batch of so many items should have no other flight beside it.
+// isSentSerially reports whether a batch with that many items must wait until its class has no other
+// flight.
 func (b *Batcher[T]) isSentSerially(kind, items int) bool {
 	quickest := b.classes[kind].minDuration
 	isNear := quickest > 0 && quickest < nearFlight

@@ -31,9 +31,12 @@ func (s *Store) Fetch(ctx context.Context, reads []*Read, report func(i int, err
 	}
 	s.fetchLarge(ctx, deadline, reads, large, note)
 	for i, v := range large {
-		if _, failed := errors.AsType[*engine.Error](errs[v.key]); !failed && len(reads) > 1 && reads[v.key].stamp != stamps[i] {
+		_, requestFailed := errors.AsType[*engine.Error](errs[v.key])
+		hasChanged := !requestFailed && reads[v.key].stamp != stamps[i]
+		if hasChanged && len(reads) > 1 {
+			// The results are no longer from one snapshot, so all reads are repeated together.
 			s.fetchOnce(reads, s.largeRowsQuery(ctx, deadline, s.large.maxPageBytes), func(i int, err error) {
-				if !errors.Is(errs[i], ErrRolledBack) { // which is found only once
+				if !errors.Is(errs[i], ErrRolledBack) { // A rollback is detected only once, so its error must be kept.
 					errs[i] = err
 				}
 			})
@@ -54,7 +57,8 @@ func (s *Store) FetchEach(ctx context.Context, reads []*Read, report func(i int,
 	s.fetchLarge(ctx, deadline, reads, large, report)
 }
 
-// fetchSplit is fetchOnce, which halves the reads while the engine finds their answer too large.
+// fetchSplit is like fetchOnce, but halves the batch for as long as the engine finds the response too
+// large.
 func (s *Store) fetchSplit(reads []*Read, q fetchQuery, report func(i int, err error)) []largeValue {
 	tooLarge := false
 	large := s.fetchOnce(reads, q, func(i int, err error) {
@@ -88,12 +92,13 @@ func (s *Store) fetchLarge(ctx context.Context, deadline time.Time, reads []*Rea
 	}
 }
 
-// fetchQuery is how the statements of reads are sent.
+// fetchQuery sends the statements of reads.
 type fetchQuery struct {
 	run       func([]engine.Statement) ([]engine.Result, error)
-	withholds bool // large executions
+	withholds bool // the response may leave out the data of large executions
 }
 
+// smallRowsQuery reads that many executions, and on rqlite leaves out the data of large ones.
 func (s *Store) smallRowsQuery(ctx context.Context, rows int) fetchQuery {
 	return fetchQuery{withholds: s.large != nil, run: func(stmts []engine.Statement) ([]engine.Result, error) {
 		return s.querySmall(ctx, executionData, rows, stmts)

@@ -10,78 +10,40 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// fetchOnce sends reads in one request. It returns those whose executions were withheld,
-// and reports the others.
+// fetchOnce sends reads in one request. It returns the reads whose executions were withheld for
+// their size, and reports the outcome of all others.
 func (s *Store) fetchOnce(reads []*Read, q fetchQuery, report func(i int, err error)) (large []largeValue) {
 	if len(reads) == 0 {
 		return nil
 	}
-	d := s.traits.Dialect
-	loads, forEvent, ledger := plan.Rows{Text: plan.Load[d]}, plan.Rows{Text: plan.LoadForEvent[d]}, plan.Rows{Text: plan.IsProcessed}
-	byID := make([]int, 0, len(reads)) // positions of the loads
-	for i, r := range reads {
-		*r = Read{kind: r.kind, id: r.id, event: r.event}
-		if r.kind != readIsProcessed {
-			r.knownBefore = s.versions.lookup(r.id)
-		}
-		switch r.kind {
-		case readLoad:
-			byID = append(byID, i)
-		case readLoadForEvent:
-			forEvent.Args = append(forEvent.Args, engine.Int(int64(i)), engine.Text(r.id), engine.Text(r.event))
-		case readIsProcessed:
-			ledger.Args = append(ledger.Args, engine.Int(int64(i)), engine.Text(r.id), engine.Text(r.event))
-		}
+	request := s.newFetchRequest(reads)
+	results, err := q.run(request.statements(&s.traits))
+	if err == nil {
+		err = request.decodeResults(results)
 	}
-	slices.SortFunc(byID, func(i, j int) int { return strings.Compare(reads[i].id, reads[j].id) })
-	for n, i := range byID {
-		if n == 0 || reads[i].id != reads[byID[n-1]].id {
-			loads.Args = append(loads.Args, engine.Text(reads[i].id))
-		}
-	}
-	var stmts []engine.Statement
-	for _, r := range []*plan.Rows{&loads, &forEvent, &ledger} {
-		if len(r.Args) > 0 {
-			stmts = r.Emit(stmts, &s.traits)
-		}
-	}
-	results, err := q.run(stmts)
 	if err != nil {
 		for i := range reads {
 			report(i, fmt.Errorf("load: %w", err))
 		}
 		return nil
 	}
-	errs := make(map[int]error)
-	stray := false
-	for _, r := range []*plan.Rows{&loads, &forEvent, &ledger} {
-		for k := range r.Count {
-			if err := take(reads, byID, r == &loads, r == &ledger, &results[r.First+k], errs, &stray); err != nil {
-				for i := range reads {
-					report(i, fmt.Errorf("load: %w", err))
-				}
-				return nil
-			}
-		}
-	}
 	for i, r := range reads {
-		if r.exec != nil && errs[i] == nil {
-			version, created := r.exec.Version, r.exec.base.created
-			if errs[i] = s.versions.detectRollback(s.log, r.id, r.knownBefore, version, created); errs[i] == nil {
-				s.versions.acknowledge(r.id, version, created)
-			}
+		err := request.rowErrors[i]
+		if err == nil && r.exec != nil {
+			err = s.checkLoadedVersion(r)
 		}
+		isMissing := r.kind == readLoad && r.exec == nil
 		switch {
-		case errs[i] != nil:
-			report(i, errs[i])
+		case err != nil:
+			report(i, err)
 		case r.withheldSize > 0 && q.withholds:
 			large = append(large, largeValue{int64(i), r.withheldSize})
 		case r.withheldSize > 0:
 			report(i, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: errors.New("the answer lacks the execution's data")})
-		case r.kind == readLoad && r.exec == nil && stray:
-			// In a table that others made, ids may compare in ways of their own.
-			report(i, &InvalidDataError{ID: r.id, Reason: "the id in the row is another text, or none"})
-		case r.kind == readLoad && r.exec == nil:
+		case isMissing && request.hasUnrequestedID:
+			// A table that another service created may compare ids differently, for example ignoring case.
+			report(i, &InvalidDataError{ID: r.id, Reason: "the id in the row is another text, or none; check the type and collation of the id column"})
+		case isMissing:
 			report(i, &NotFoundError{ID: r.id})
 		default:
 			report(i, nil)
@@ -90,76 +52,177 @@ func (s *Store) fetchOnce(reads []*Read, q fetchQuery, report func(i int, err er
 	return large
 }
 
-// take puts the rows of one result into the reads they are for. byID holds the
-// positions of the loads, in the order of their ids; stray is set if there is a row
-// with an id that none of them asked for. It returns an error if the result as a
-// whole cannot be understood.
-func take(reads []*Read, byID []int, load, ledger bool, res *engine.Result, errs map[int]error, stray *bool) error {
+// checkLoadedVersion returns an error if the database has lost a version that the store had seen.
+// Otherwise it remembers the loaded version.
+func (s *Store) checkLoadedVersion(r *Read) error {
+	version, created := r.exec.Version, r.exec.base.created
+	if err := s.versions.detectRollback(s.log, r.id, r.knownBefore, version, created); err != nil {
+		return err
+	}
+	s.versions.acknowledge(r.id, version, created)
+	return nil
+}
+
+// fetchRequest turns a batch of reads into statements, and assigns the resulting rows to the reads.
+type fetchRequest struct {
+	reads     []*Read
+	byKind    [readKinds]plan.Rows
+	loadsByID []int // the indexes of the plain loads, sorted by id
+
+	rowErrors        map[int]error // by the index of the read
+	hasUnrequestedID bool          // a row has an id that no load asked for
+}
+
+// newFetchRequest clears any earlier results of the reads, and collects their parameters.
+func (s *Store) newFetchRequest(reads []*Read) fetchRequest {
+	f := fetchRequest{reads: reads, loadsByID: make([]int, 0, len(reads))}
+	f.byKind[readLoad].Text = plan.Load[s.traits.Dialect]
+	f.byKind[readLoadForEvent].Text = plan.LoadForEvent[s.traits.Dialect]
+	f.byKind[readIsProcessed].Text = plan.IsProcessed
+	for i, r := range reads {
+		*r = Read{kind: r.kind, id: r.id, event: r.event}
+		if r.kind != readIsProcessed {
+			r.knownBefore = s.versions.lookup(r.id)
+		}
+		if r.kind == readLoad {
+			f.loadsByID = append(f.loadsByID, i)
+			continue
+		}
+		rows := &f.byKind[r.kind]
+		rows.Args = append(rows.Args, engine.Int(int64(i)), engine.Text(r.id), engine.Text(r.event))
+	}
+
+	slices.SortFunc(f.loadsByID, func(i, j int) int { return strings.Compare(reads[i].id, reads[j].id) })
+	loads := &f.byKind[readLoad]
+	for n, i := range f.loadsByID {
+		isDuplicate := n > 0 && reads[i].id == reads[f.loadsByID[n-1]].id
+		if !isDuplicate {
+			loads.Args = append(loads.Args, engine.Text(reads[i].id))
+		}
+	}
+	return f
+}
+
+func (f *fetchRequest) statements(traits *engine.Traits) (stmts []engine.Statement) {
+	for kind := range readKinds {
+		if rows := &f.byKind[kind]; len(rows.Args) > 0 {
+			stmts = rows.Emit(stmts, traits)
+		}
+	}
+	return stmts
+}
+
+// decodeResults stores each row in its reads. An invalid row fails only those reads. An error means
+// that the response as a whole is malformed.
+func (f *fetchRequest) decodeResults(results []engine.Result) error {
+	for kind := range readKinds {
+		rows := &f.byKind[kind]
+		for i := range rows.Count {
+			var err error
+			if kind == readLoad {
+				err = f.decodeLoads(&results[rows.First+i])
+			} else {
+				err = f.decodeEventReads(kind, &results[rows.First+i])
+			}
+			if err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// These are the positions of the columns in the calls to [columns] below.
+const (
+	fetchedKey = iota
+	fetchedVersion
+	fetchedToken
+	fetchedData
+	fetchedDefinition
+	fetchedCreated
+	fetchedMoved
+	fetchedProcessed
+)
+
+// decodeLoads matches rows to plain loads by their ids.
+func (f *fetchRequest) decodeLoads(res *engine.Result) error {
+	cols, err := columns(res, "id", "version", "token", "data", "definition", "created", "moved")
+	if err != nil {
+		return err
+	}
+	withheld := res.Column("withheld")
+	next := 0 // a position in loadsByID
+	isNext := func(id string) bool { return next < len(f.loadsByID) && f.reads[f.loadsByID[next]].id == id }
+	for i := range res.Len() {
+		row := res.Row(i)
+		id, _ := row[cols[fetchedKey]].Bytes()
+		// Rows usually arrive in the order of their ids, but that is not guaranteed.
+		if !isNext(id) {
+			var found bool
+			next, found = slices.BinarySearchFunc(f.loadsByID, id, func(i int, id string) int { return strings.Compare(f.reads[i].id, id) })
+			f.hasUnrequestedID = f.hasUnrequestedID || !found
+		}
+		for ; isNext(id); next++ {
+			index := f.loadsByID[next]
+			if err := f.reads[index].decodeRow(row, &cols, withheldSize(row, withheld)); err != nil {
+				f.failRead(index, err)
+			}
+		}
+	}
+	return nil
+}
+
+// decodeEventReads matches rows to the reads that name an event. The column n has the read's index.
+func (f *fetchRequest) decodeEventReads(kind readKind, res *engine.Result) error {
 	names := []string{"n", "version", "token", "data", "definition", "created", "moved", "processed"}
-	switch {
-	case load:
-		names = names[:7]
-		names[0] = "id"
-	case ledger:
+	if kind == readIsProcessed {
 		names = names[:1]
 	}
 	cols, err := columns(res, names...)
 	if err != nil {
 		return err
 	}
-	next, withheld := 0, res.Column("withheld")
+	withheld := res.Column("withheld")
 	for i := range res.Len() {
 		row := res.Row(i)
-		if load {
-			id, _ := row[cols[0]].Bytes()
-			// The rows come in the order of the ids in practice, but nothing promises
-			// it.
-			if next == len(byID) || reads[byID[next]].id != id {
-				var found bool
-				next, found = slices.BinarySearchFunc(byID, id, func(i int, id string) int { return strings.Compare(reads[i].id, id) })
-				if !found {
-					*stray = true
-					continue
-				}
-			}
-			for ; next < len(byID) && reads[byID[next]].id == id; next++ {
-				if err := reads[byID[next]].decodeRow(row, &cols, withheldSize(row, withheld)); err != nil {
-					errs[byID[next]] = err
-				}
-			}
-			continue
+		index, ok := row[cols[fetchedKey]].Int()
+		if !ok || index < 0 || index >= int64(len(f.reads)) {
+			return &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: errors.New(`column "n" does not name a row that was asked for`)}
 		}
-		n, ok := row[cols[0]].Int()
-		if !ok || n < 0 || n >= int64(len(reads)) {
-			return &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: fmt.Errorf("column %q does not name a row that was asked for", names[0])}
-		}
-		r := reads[n]
-		if ledger {
-			r.processed = true
+		r := f.reads[index]
+		if kind == readIsProcessed {
+			r.processed = true // Only processed events have a row.
 			continue
 		}
 		if err := r.decodeRow(row, &cols, withheldSize(row, withheld)); err != nil {
-			errs[int(n)] = err
+			f.failRead(int(index), err)
 			continue
 		}
-		p, _ := row[cols[7]].Int()
-		r.processed = p != 0
+		processed, _ := row[cols[fetchedProcessed]].Int()
+		r.processed = processed != 0
 	}
 	return nil
 }
 
+func (f *fetchRequest) failRead(index int, err error) {
+	if f.rowErrors == nil {
+		f.rowErrors = make(map[int]error)
+	}
+	f.rowErrors[index] = err
+}
+
 // decodeRow puts one row of executions into the read.
 func (r *Read) decodeRow(row []engine.Value, cols *[9]int, withheld int64) error {
-	version, ok := row[cols[1]].Int()
+	version, ok := row[cols[fetchedVersion]].Int()
 	if !ok {
 		return &InvalidDataError{ID: r.id, Reason: invalidVersion}
 	}
-	created, _ := row[cols[5]].Int()
+	created, _ := row[cols[fetchedCreated]].Int()
 	r.stamp, r.withheldSize = rowStamp{version, created}, withheld
 	if withheld > 0 {
 		return nil
 	}
-	data, ok := row[cols[3]].Bytes()
+	data, ok := row[cols[fetchedData]].Bytes()
 	if !ok {
 		return &InvalidDataError{ID: r.id, Reason: "data is not text"}
 	}
@@ -167,20 +230,19 @@ func (r *Read) decodeRow(row []engine.Value, cols *[9]int, withheld int64) error
 	if err != nil {
 		return err
 	}
-	token, ok := row[cols[2]].Bytes()
-	// The row's own definition, which others may have written differently from the
-	// JSON's.
-	definition, _ := row[cols[4]].Bytes()
-	moved, _ := row[cols[6]].Int()
-	if ok {
+	token, hasToken := row[cols[fetchedToken]].Bytes()
+	// Another service may have written a different definition in the column than in the JSON.
+	definition, _ := row[cols[fetchedDefinition]].Bytes()
+	moved, _ := row[cols[fetchedMoved]].Int()
+	if hasToken {
 		e.base = base{token: token, definition: definition, list: listKey(e.Status, e.ParentID), parent: e.ParentID, err: e.Error, created: created, moved: moved}
 	}
 	r.exec = e
 	return nil
 }
 
-// decode decodes one row. Should the decoder panic on some input, that fails
-// this row and none beside it.
+// decode decodes one execution. It turns a panic of the decoder into an error, so that only this row
+// fails.
 func decode(id, data string, version int64) (e *Execution, err error) {
 	defer func() {
 		if p := recover(); p != nil {

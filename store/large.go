@@ -26,11 +26,11 @@ import (
 
 // largeReads bounds the read requests of a store, in bytes.
 type largeReads struct {
-	maxRequestBytes int64 // of the values in one answer, unless there is only one
-	maxPageBytes    int64 // of all large values of a scan
+	maxRequestBytes int64 // the total of the values in one response; a single value may exceed it
+	maxPageBytes    int64 // the total of the large values of one scan
 	inFlight        *semaphore.Weighted
 
-	oldServer atomic.Bool // its SQLite cannot tell sizes
+	oldServer atomic.Bool // the server's SQLite lacks octet_length
 }
 
 const maxReadBytes = 16 << 20
@@ -70,8 +70,8 @@ func (c *largeColumn) replaceIn(sql, selected string) string {
 	return strings.Replace(sql, c.expr+" AS "+c.name, selected, 1)
 }
 
-// querySmall is query for about so many rows. It withholds values of col that are larger than
-// their share of a request: see withheldSize.
+// querySmall runs a query that returns about the given number of rows. On rqlite, it withholds each
+// value of col that exceeds its share of the response: see withheldSize.
 func (s *Store) querySmall(ctx context.Context, col *largeColumn, rows int, stmts []engine.Statement) ([]engine.Result, error) {
 	if s.large == nil || s.large.oldServer.Load() {
 		return s.query(ctx, Linearizable, stmts)
@@ -102,7 +102,8 @@ func withheldSize(row []engine.Value, at int) int64 {
 	return min(max(size, 0), 1<<31) // no value of SQLite is larger
 }
 
-// queryLarge is query for an answer of a known size. It waits while others are in flight.
+// queryLarge runs a query whose response has a known size. It waits while too many bytes are in
+// flight.
 func (s *Store) queryLarge(ctx context.Context, size int64, stmts []engine.Statement) ([]engine.Result, error) {
 	size = min(size, 2*s.large.maxRequestBytes)
 	if err := s.large.inFlight.Acquire(ctx, size); err != nil {
@@ -114,7 +115,7 @@ func (s *Store) queryLarge(ctx context.Context, size int64, stmts []engine.State
 
 // largeValue is a value that was withheld.
 type largeValue struct {
-	key  int64 // of its row in a scan; the position of its read in a fetch
+	key  int64 // in a scan, the row's key; in a fetch, the index of the read
 	size int64
 }
 
@@ -130,9 +131,11 @@ func (l *largeReads) nextRequest(values []largeValue) (part []largeValue, size i
 	return values[:n], size, values[n:]
 }
 
-// queryInParts is query for about so many rows, whose values of col never change. Col may be nil.
-// If a row is removed before its value is read, it begins again: callers take a short page for the
-// last one.
+// queryInParts runs a query that returns about the given number of rows, and fetches the withheld
+// values of col afterwards. Those values must be immutable. col may be nil.
+//
+// If a row is deleted between the two steps, the query is repeated, because callers would mistake a
+// short page for the last one.
 func (s *Store) queryInParts(ctx context.Context, col *largeColumn, rows int, stmts []engine.Statement) (results []engine.Result, err error) {
 	if s.large == nil || col == nil {
 		return s.query(ctx, Linearizable, stmts)
@@ -149,8 +152,8 @@ func (s *Store) queryInParts(ctx context.Context, col *largeColumn, rows int, st
 	return results, err
 }
 
-// fillWithheld puts the withheld values into results, and reports whether all were still there. Values
-// keeps those that were read for the next attempt.
+// fillWithheld reads the withheld values and puts them into results. It returns false if one of their
+// rows has been deleted. values caches them for the next attempt.
 func (s *Store) fillWithheld(ctx context.Context, col *largeColumn, results []engine.Result, values map[largeValue]engine.Value) (bool, error) {
 	gaps := make(map[largeValue][]*engine.Value)
 	var unread []largeValue
@@ -196,7 +199,7 @@ func (s *Store) fillWithheld(ctx context.Context, col *largeColumn, results []en
 	return true, nil
 }
 
-// readValues adds those of unread to values that are still there.
+// readValues reads the unread values into values. It skips those whose rows have been deleted.
 func (s *Store) readValues(ctx context.Context, col *largeColumn, unread []largeValue, values map[largeValue]engine.Value) error {
 	for len(unread) > 0 {
 		part, size, rest := s.large.nextRequest(unread)

@@ -114,7 +114,7 @@ func (l *listBuilder) decodePage(result engine.Result) (listedPage, error) {
 	}
 	if len(rows) > l.limit {
 		last := page.Items[n-1].ID
-		if l.query.NewestFirst && len(last) > maxCursorID { // makeCursor would round it up, and repeat it
+		if l.query.NewestFirst && len(last) > maxCursorID { // makeCursor would round the id up, so the next page would repeat it.
 			last = strings.ToValidUTF8(last[:maxCursorID], "")
 		}
 		page.Next = makeCursor(moved[n-1], last, l.filterHash)

@@ -12,10 +12,10 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// maxCursorID is the size of the longest id in a cursor, far above what this library gives
-// an execution.
+// maxCursorID is the size of the longest id in a cursor. Only other services can write longer ids.
 const maxCursorID = 64 << 10
 
+// filterHash identifies the filters of a query, so that a cursor is refused with any other filters.
 func filterHash(q *ListQuery) uint64 {
 	h := fnv.New64a()
 	statuses := slices.Clone(q.Status)
@@ -27,12 +27,12 @@ func filterHash(q *ListQuery) uint64 {
 	return h.Sum64()
 }
 
-// makeCursor returns a cursor: when the last execution moved (0 if the list goes by id), its
-// id, and a sum of both and the filters, in URL-safe base64. Without the sum, one that was
-// cut short would go back to an earlier id.
+// makeCursor encodes the sort time and the id of a page's last execution, in URL-safe base64. A
+// checksum covers both and the filters. Without it, a truncated cursor would silently restart at an
+// earlier id.
 func makeCursor(moved int64, last string, filter uint64) string {
 	if len(last) > maxCursorID {
-		// Another service made it. The list goes on behind all that begin like it.
+		// The id is too long for a cursor, so the list continues after all ids with the same beginning.
 		last = strings.ToValidUTF8(last[:maxCursorID-utf8.UTFMax], "") + string(utf8.MaxRune)
 	}
 	b := append(binary.BigEndian.AppendUint64(nil, uint64(moved)), last...)
@@ -41,6 +41,7 @@ func makeCursor(moved int64, last string, filter uint64) string {
 	return base64.RawURLEncoding.EncodeToString(binary.BigEndian.AppendUint64(b, sum.Sum64()^filter))
 }
 
+// parseCursor is the inverse of makeCursor. An empty cursor gives zero values.
 func parseCursor(cursor string, filter uint64, dialect engine.Dialect) (moved int64, last string, err error) {
 	if cursor == "" {
 		return 0, "", nil
@@ -52,9 +53,8 @@ func parseCursor(cursor string, filter uint64, dialect engine.Dialect) (moved in
 	if makeCursor(moved, last, filter) != cursor {
 		return 0, "", &InvalidError{Field: "Cursor", Reason: "is not one that a list with these filters returned"}
 	}
-	// Services in other languages may have made an id that this library would refuse, and
-	// the list has to go on behind it. So only what the database cannot hold is refused;
-	// SQLite holds everything.
+	// Other services may have written an id that Quorate would refuse, and the list must be able to
+	// continue after it. So only ids that the database cannot store are refused.
 	if dialect == engine.PostgreSQL && (strings.IndexByte(last, 0) >= 0 || !utf8.ValidString(last)) {
 		return 0, "", &InvalidError{Field: "Cursor", Reason: "holds an id that PostgreSQL cannot hold"}
 	}

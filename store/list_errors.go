@@ -19,13 +19,14 @@ type ErrorCount struct {
 	Count
 }
 
-// errorCountsSQL goes from each group to the next by one look into the index of values.
+// errorCountsSQL counts the executions of each error group. It skips from one group to the next with a
+// single index lookup.
 func errorCountsSQL(d engine.Dialect) string {
 	labels := `quorate_labels l` + query.NoSortOn(d) + ` WHERE l.name='` + labelError + `' AND l.value`
-	behind := func(value string) string {
+	nextAfter := func(value string) string {
 		return `(SELECT l.value FROM ` + labels + `>` + value + ` ORDER BY l.value LIMIT 1)`
 	}
-	return `WITH RECURSIVE g(error) AS (SELECT ` + behind(`''`) + ` UNION ALL SELECT ` + behind(`g.error`) + ` FROM g WHERE g.error IS NOT NULL)` +
+	return `WITH RECURSIVE g(error) AS (SELECT ` + nextAfter(`''`) + ` UNION ALL SELECT ` + nextAfter(`g.error`) + ` FROM g WHERE g.error IS NOT NULL)` +
 		` SELECT g.error AS error,(SELECT count(*) FROM (SELECT 1 FROM ` + labels + ` BETWEEN g.error AND g.error ORDER BY l.value LIMIT 1001) c) AS n` +
 		` FROM g WHERE g.error IS NOT NULL LIMIT ?`
 }
@@ -37,7 +38,7 @@ func errorCountsSQL(d engine.Dialect) string {
 func (s *Store) Errors(ctx context.Context, q ListQuery) ([]ErrorCount, error) {
 	q.Limit, q.Cursor = 1000, ""
 	count := s.countErrorsByGroup
-	if filterHash(&q) != filterHash(&ListQuery{}) { // for all there is a quicker way
+	if filterHash(&q) != filterHash(&ListQuery{}) { // With filters, reading a few rows is cheaper than a count per group.
 		n, err := s.Count(ctx, q)
 		if err != nil {
 			return nil, err
@@ -62,8 +63,8 @@ func (s *Store) Errors(ctx context.Context, q ListQuery) ([]ErrorCount, error) {
 	return groups, nil
 }
 
-// countErrorsByRow counts the errors of executions that fit on a page. It goes by their labels, as a
-// filter does: a summary may be cut, and another service's label is the text itself.
+// countErrorsByRow groups the errors of at most maxCounted executions. Like the filter, it reads their
+// error labels, because the text in a summary may be truncated.
 func (s *Store) countErrorsByRow(ctx context.Context, q ListQuery) (map[string]Count, error) {
 	l, err := s.newListBuilder(&q, maxCounted)
 	if err != nil || l.matchesNothing {
@@ -87,17 +88,18 @@ func (s *Store) countErrorsByRow(ctx context.Context, q ListQuery) (map[string]C
 	return groups, nil
 }
 
-// countErrorsByGroup counts errors by the labels, group by group if q has filters.
+// countErrorsByGroup reads all error groups with their sizes. If q has filters, it then counts each
+// group again with those filters.
 func (s *Store) countErrorsByGroup(ctx context.Context, q ListQuery) (map[string]Count, error) {
 	rows, err := s.scanRows(ctx, nil, "errors", 1000, errorCountsSQL(s.traits.Dialect), nil, "error", "n")
 	if err != nil {
 		return nil, err
 	}
-	all := filterHash(&q) == filterHash(&ListQuery{})
+	isUnfiltered := filterHash(&q) == filterHash(&ListQuery{})
 	groups := make(map[string]Count, len(rows))
 	for _, row := range rows {
 		text, n := row.Text(0), row.Int(1)
-		if all {
+		if isUnfiltered {
 			groups[text] = Count{N: min(int(n), 1000), More: n > 1000}
 			continue
 		}

@@ -7,12 +7,14 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// On PostgreSQL each part of a list names its index by its order, so that no statistics decide: see [query.NoSort].
+// On PostgreSQL, each subquery of a list has an ORDER BY that only the intended index satisfies. The
+// plan then does not depend on statistics: see [query.NoSort].
 
-// labelOrder is by id, for the rows of one label. With the name in it, it is not that of the primary key.
+// labelOrder orders the rows of one label by id. Including the name keeps the planner from using the
+// primary key.
 const labelOrder = "l.name,l.execution_id"
 
-// fromLabelsOnPostgres is [listing.fromLabels].
+// fromLabelsOnPostgres is the PostgreSQL form of [listBuilder.fromLabels].
 func (l *listBuilder) fromLabelsOnPostgres() {
 	first := l.labels[0]
 	l.add(" FROM (")
@@ -31,14 +33,17 @@ func (l *listBuilder) fromLabelsOnPostgres() {
 	}
 }
 
-// maxSortedByTime is how many executions of a definition and status may have a prefix, if all are read to put them
-// in the order of time. More are looked for in that order.
+// maxSortedByTime chooses the plan for a list with an id prefix that is ordered by time. If fewer
+// executions of a definition and status have the prefix, all of them are read and sorted. Otherwise
+// the time index is scanned for the prefix.
 const maxSortedByTime = 5000
 
-// fromStatusIndexOnPostgres appends executions e, among which are the first of each definition and status.
+// fromStatusIndexOnPostgres appends a FROM clause that yields, as e, at least the first page of each
+// definition and status.
 func (l *listBuilder) fromStatusIndexOnPostgres(limit engine.Value) {
 	const executions = "SELECT p.id,p.quorate_moved FROM executions p" + query.NoSort + " WHERE p.quorate_list=k.y AND p.definition_id="
-	// Without the definition in it, the primary key would have the order by id too.
+	// ANY keeps the definition in the sort order. With plain equality, the primary key would satisfy that
+	// order too.
 	const byID, byTime = executions + "ANY(ARRAY[d.x])", executions + "d.x"
 	idOrder := " ORDER BY p.definition_id," + l.inByteOrder("p.id")
 	timeOrder := " ORDER BY " + l.indexOrder("p")

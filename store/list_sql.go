@@ -15,27 +15,27 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// listBuilder is a query in the making.
+// listBuilder holds a validated query, and builds its SQL statement.
 type listBuilder struct {
 	dialect        engine.Dialect
 	query          *ListQuery
-	listKeys       []string // of quorate_list; nil for all
-	labels         []Label  // the narrowest first
+	listKeys       []string // the matching values of quorate_list, or nil for all
+	labels         []Label  // the first one is looked up in the index
 	limit          int
-	matchesNothing bool // can match
+	matchesNothing bool // the filters exclude every status
 	filterHash     uint64
 
-	cursorTime int64 // where the cursor is
+	cursorTime int64
 	cursorID   string
 
 	sql  strings.Builder
 	args []engine.Value
 }
 
-// newListBuilder checks a query.
-func (s *Store) newListBuilder(q *ListQuery, limit int) (*listBuilder, error) {
-	l := &listBuilder{dialect: s.traits.Dialect, query: q, limit: cmp.Or(q.Limit, limit), filterHash: filterHash(q)}
-	l.limit = min(l.limit, math.MaxInt-1) // one more is read
+// newListBuilder validates a query. defaultLimit applies if the query has no limit.
+func (s *Store) newListBuilder(q *ListQuery, defaultLimit int) (*listBuilder, error) {
+	l := &listBuilder{dialect: s.traits.Dialect, query: q, limit: cmp.Or(q.Limit, defaultLimit), filterHash: filterHash(q)}
+	l.limit = min(l.limit, math.MaxInt-1) // The statement reads one row more.
 	if l.limit < 1 {
 		return nil, &InvalidError{Field: "Limit", Reason: "is less than 1"}
 	}
@@ -64,18 +64,7 @@ func (s *Store) newListBuilder(q *ListQuery, limit int) (*listBuilder, error) {
 	}
 	filtered := q.Status != nil || q.DefinitionID != "" || q.RootsOnly
 	if filtered || l.isOrderedByTime() {
-		for _, status := range append(slices.Clone(allStatuses), "") { // what others wrote may have none
-			notNamed := q.Status != nil && !slices.Contains(q.Status, status)
-			lacksEnd := !q.FinishedBefore.IsZero() && !status.Finished()
-			cannotStall := !q.NotMovedSince.IsZero() && (status.Finished() || status == "")
-			if notNamed || lacksEnd || cannotStall {
-				continue
-			}
-			l.listKeys = append(l.listKeys, string(status))
-			if !q.RootsOnly {
-				l.listKeys = append(l.listKeys, string(status)+childMark)
-			}
-		}
+		l.listKeys = matchingListKeys(q)
 		l.matchesNothing = l.listKeys == nil
 	}
 	var err error
@@ -83,7 +72,24 @@ func (s *Store) newListBuilder(q *ListQuery, limit int) (*listBuilder, error) {
 	return l, err
 }
 
-// isOrderedByTime reports whether the list goes by time.
+// matchingListKeys returns the values of quorate_list that the query's filters allow.
+func matchingListKeys(q *ListQuery) (keys []string) {
+	for _, status := range append(slices.Clone(allStatuses), "") { // Rows of other services may have no status.
+		notNamed := q.Status != nil && !slices.Contains(q.Status, status)
+		lacksEnd := !q.FinishedBefore.IsZero() && !status.Finished()
+		cannotStall := !q.NotMovedSince.IsZero() && (status.Finished() || status == "")
+		if notNamed || lacksEnd || cannotStall {
+			continue
+		}
+		keys = append(keys, string(status))
+		if !q.RootsOnly {
+			keys = append(keys, string(status)+childMark)
+		}
+	}
+	return keys
+}
+
+// isOrderedByTime reports whether the results are ordered by time instead of by id.
 func (l *listBuilder) isOrderedByTime() bool {
 	q := l.query
 	filtersByTime := !q.FinishedBefore.IsZero() || !q.NotMovedSince.IsZero() || !q.MovedSince.IsZero()
@@ -96,14 +102,16 @@ func (l *listBuilder) add(sql string, args ...engine.Value) {
 	l.args = append(l.args, args...)
 }
 
+// pageStatement selects the page's ids, and then reads their summaries. One extra row shows whether
+// another page follows.
 func (l *listBuilder) pageStatement() engine.Statement {
 	limit := engine.Int(int64(l.limit) + 1)
 	l.addWith()
 	l.add(`SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,` +
 		`e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token FROM (SELECT e.id AS id`)
 	l.addFrom(limit)
-	// CROSS keeps SQLite from going through all executions in the order of the result, and OFFSET
-	// keeps PostgreSQL from it.
+	// CROSS JOIN on SQLite and OFFSET 0 on PostgreSQL fix the join order. The planner might otherwise scan
+	// all executions in the order of the result.
 	l.add(" ORDER BY "+l.indexOrder("e")+" LIMIT ?) q CROSS JOIN ", limit)
 	if l.dialect == engine.PostgreSQL {
 		l.add("LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e ORDER BY ")
@@ -114,6 +122,7 @@ func (l *listBuilder) pageStatement() engine.Statement {
 	return engine.Statement{Name: "list", SQL: l.sql.String(), Args: l.args}
 }
 
+// countStatement counts the matching executions, up to one more than the limit.
 func (l *listBuilder) countStatement() engine.Statement {
 	limit := engine.Int(int64(l.limit) + 1)
 	l.addWith()
@@ -123,12 +132,12 @@ func (l *listBuilder) countStatement() engine.Statement {
 	return engine.Statement{Name: "count", SQL: l.sql.String(), Args: l.args}
 }
 
-// usesStatusIndex reports whether the list is put together from the entries of an index for each
-// definition and status.
+// usesStatusIndex reports whether the query merges one index range for each pair of definition and
+// status.
 func (l *listBuilder) usesStatusIndex() bool { return len(l.labels) == 0 && l.listKeys != nil }
 
-// addWith begins the statement with the definitions, found by as many looks into an index, and
-// the statuses.
+// addWith begins the statement with the tables of those pairs: d has the definitions, and k the list
+// keys.
 func (l *listBuilder) addWith() {
 	if !l.usesStatusIndex() {
 		return
@@ -141,7 +150,7 @@ func (l *listBuilder) addWith() {
 	l.add("k(y) AS (VALUES (?)"+strings.Repeat(",(?)", len(l.listKeys)-1)+") ", query.Args(engine.Text, l.listKeys...)...)
 }
 
-// addFrom appends where the executions e come from.
+// addFrom appends the FROM and WHERE clauses, which yield the matching executions as e.
 func (l *listBuilder) addFrom(limit engine.Value) {
 	switch {
 	case len(l.labels) > 0:
@@ -199,15 +208,15 @@ func (l *listBuilder) valuesOf(label Label) []engine.Value {
 	return query.Args(engine.Text, label.Value)
 }
 
-// addRangeConditions appends the conditions on time, and that an execution is behind the cursor.
+// addRangeConditions appends the conditions for the time filters, the id prefix and the cursor.
 func (l *listBuilder) addRangeConditions(table string) {
 	moved := " AND " + table + ".quorate_moved"
 	if t := l.query.FinishedBefore; !t.IsZero() {
-		l.add(moved+">0"+moved+"<?", engine.Int(bounded(t).UnixMicro())) // 0 is not known
+		l.add(moved+">0"+moved+"<?", engine.Int(bounded(t).UnixMicro())) // 0 means that the time is unknown.
 	}
 	if t := l.query.NotMovedSince; !t.IsZero() {
 		t = bounded(t)
-		// quorate_moved lags behind; where that matters, the token tells.
+		// quorate_moved can lag by movedStep. Within that margin, the time in the commit token decides.
 		l.add(moved+">0"+moved+"<? AND ("+table+".quorate_moved<? OR "+table+".commit_token<?)",
 			engine.Int(t.UnixMicro()), engine.Int(t.UnixMicro()-movedStep), engine.Text(ids.OrderedAt(t)[:12]))
 	}
@@ -241,8 +250,8 @@ func (l *listBuilder) addPrefixConditions(table string) {
 	if end := names.PrefixEnd(prefix); end != "" {
 		l.addID(" AND "+id+"<", end)
 	} else if l.dialect == engine.SQLite {
-		// An id that is a blob cannot be loaded, nor can a list go on behind it. Every
-		// text is less than any blob.
+		// This excludes ids that are blobs, which can be neither loaded nor put in a cursor. SQLite sorts all
+		// texts before any blob.
 		l.add(" AND " + id + "<x''")
 	}
 	if prefix != "" && (l.isOrderedByTime() || l.cursorID < prefix) {
@@ -253,13 +262,14 @@ func (l *listBuilder) addPrefixConditions(table string) {
 // addID appends sql, and an id as a parameter.
 func (l *listBuilder) addID(sql, id string) {
 	if l.dialect == engine.SQLite && names.IsBlobLiteral(id) {
-		// rqlite would take it for a blob, behind which there is no text.
+		// rqlite would bind this id as a blob, so it is sent with an extra character that substr removes.
 		l.add(sql+"substr(?,2)", query.Bound(id))
 	} else {
 		l.add(sql+"?", engine.Text(id))
 	}
 }
 
+// indexOrder returns the ORDER BY expression that matches the index in use.
 func (l *listBuilder) indexOrder(table string) string {
 	if len(l.labels) > 0 && !l.isOrderedByTime() && l.dialect == engine.PostgreSQL {
 		return labelOrder
@@ -277,7 +287,7 @@ func (l *listBuilder) orderBy(table, id string) string {
 	return id
 }
 
-// indexedID is the column by which the index in use finds ids.
+// indexedID returns the id column of the index in use.
 func (l *listBuilder) indexedID(table string) string {
 	if len(l.labels) > 0 {
 		return "l.execution_id"
@@ -285,5 +295,5 @@ func (l *listBuilder) indexedID(table string) string {
 	return l.inByteOrder(table + ".id")
 }
 
-// inByteOrder is the column in the byte order of its texts.
+// inByteOrder returns the column with a collation that compares bytes.
 func (l *listBuilder) inByteOrder(column string) string { return query.InByteOrder(l.dialect, column) }

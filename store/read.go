@@ -13,14 +13,14 @@ type Read struct {
 	kind      readKind
 	id, event string
 
-	knownBefore  knownVersion // of the execution, when the read was sent
+	knownBefore  knownVersion // what the store knew of the execution when it sent the read, to detect a rollback
 	exec         *Execution
 	processed    bool
 	stamp        rowStamp
-	withheldSize int64 // the size of an execution that the answer has left out
+	withheldSize int64 // the size of the execution if the response has left it out: see large.go
 }
 
-// rowStamp tells the states of an execution's row apart. It is zero if there is no row.
+// rowStamp identifies one version of an execution's row. It is zero if there is no row.
 type rowStamp struct{ version, created int64 }
 
 type readKind uint8
@@ -29,6 +29,7 @@ const (
 	readLoad readKind = iota
 	readLoadForEvent
 	readIsProcessed
+	readKinds
 )
 
 // Loaded is the result of [Store.LoadForEvent].
@@ -157,9 +158,9 @@ func (s *Store) LoadMany(ctx context.Context, ids ...string) ([]*Execution, erro
 	return out, errors.Join(invalid...)
 }
 
-// fetchThrottled sends a read of one execution. A node of rqlite keeps two connections to its file, and parses the whole schema
-// for each further one. So it answers many reads sooner if they come a few at a time. Other reads may be slow by
-// their nature, and stay out of the window.
+// fetchThrottled sends one read, within the congestion window if the engine has one. An rqlite node
+// keeps two connections to its file, and parses the whole schema for each further one. It therefore
+// answers many loads sooner if they arrive a few at a time.
 func (s *Store) fetchThrottled(ctx context.Context, r *Read) error {
 	if s.loads == nil {
 		return s.fetchOne(ctx, r)

@@ -52,6 +52,7 @@ type Summary struct {
 
 const childMark = "+"
 
+// listKey returns the value of quorate_list.
 func listKey(status Status, parent string) string {
 	if parent != "" {
 		return string(status) + childMark
@@ -59,11 +60,11 @@ func listKey(status Status, parent string) string {
 	return string(status)
 }
 
-// movedStep is how far quorate_moved may lag behind, in microseconds. An execution that
-// moves all the time costs its index a write in so many minutes, not one for each commit.
+// movedStep is how far quorate_moved may lag, in microseconds. A busy execution then updates the time
+// index once in this period, rather than with each commit.
 const movedStep = int64(10 * time.Minute / time.Microsecond)
 
-// sortTimeAfter returns what quorate_moved is to be after a commit of e.
+// sortTimeAfter returns the value of quorate_moved after a commit of e with the given list key.
 func (b *base) sortTimeAfter(e *Execution, list string, now int64) int64 {
 	if ended := e.FinishedAt.UnixMicro(); e.Status.Finished() && b.moved < ended && ended <= now {
 		return now // a reused id may begin and end a run in one commit
@@ -76,8 +77,8 @@ func (b *base) sortTimeAfter(e *Execution, list string, now int64) int64 {
 	return now
 }
 
-// lastMoved returns when an execution last moved. The token of its last commit begins with
-// that time. Tokens of earlier releases are random, so a time that cannot be is ignored.
+// lastMoved returns the exact time of an execution's last commit, which is the beginning of its token.
+// Early releases wrote random tokens, so an implausible time is ignored.
 func lastMoved(moved int64, token string) int64 {
 	if len(token) == 32 {
 		if ms, err := strconv.ParseInt(token[:12], 16, 64); err == nil && ms*1000 > moved && ms*1000-moved < movedStep {
@@ -97,8 +98,8 @@ func fromMicros(n int64) time.Time {
 // maxError is how much of an error lists show, and group by, in bytes.
 const maxError = 200
 
-// summaryOf returns what a list shows of an execution beside its status, as a JSON
-// array; nothing if all of it is empty.
+// summaryOf returns the value of quorate_summary: a JSON array of the outcome, active path, parent and
+// error. It returns "" if all are empty.
 func summaryOf(e *Execution) string {
 	hasResult := e.Outcome != "" || e.Error != ""
 	if !hasResult && e.ActivePath == "" && e.ParentID == "" {
@@ -116,7 +117,7 @@ func summaryOf(e *Execution) string {
 	return string(b)
 }
 
-// cut shortens an error between two characters.
+// cut truncates an error to maxError bytes, at a character boundary.
 func cut(text string) string {
 	if len(text) <= maxError {
 		return text
@@ -128,7 +129,7 @@ func cut(text string) string {
 	return text[:n]
 }
 
-// readSummary is the inverse of summaryOf. What is not a text reads as "".
+// readSummary is the inverse of summaryOf. An element that is not a string is read as "".
 func (s *Summary) readSummary(summary string) {
 	var fields [4]any
 	if summary == "" || json.Unmarshal([]byte(summary), &fields) != nil {
@@ -140,7 +141,7 @@ func (s *Summary) readSummary(summary string) {
 	s.Error, _ = fields[3].(string)
 }
 
-// The labels that the store gives by itself.
+// The store sets these labels automatically.
 const (
 	labelParent = ".parent"
 	labelError  = ".error"

@@ -13,11 +13,11 @@ import "time"
 // A load is an amount of work in flight, measured in full batches.
 type Pace struct {
 	window      float64 // the load that all requests together may have
-	firstWindow float64 // while nothing is known of the database
+	firstWindow float64 // the window while nothing is known about the database
 	maxWindow   float64
 	restarted   time.Time     // when window was last set to smallestWindow
-	quickest    time.Duration // of the answered requests since then; zero if there was none
-	slowest     time.Duration // of the recent requests
+	quickest    time.Duration // the shortest answered request since the restart, or zero
+	slowest     time.Duration // the longest recent request
 
 	// The ratio of these moving averages is the database's recent throughput, by Little's law.
 	meanItems float64 // operations in flight
@@ -66,13 +66,13 @@ type Request struct {
 	Took  time.Duration
 	// Budget is the time that its operations had in all, up to MaxBudget.
 	Budget time.Duration
-	// Load is that of all requests in flight once it was sent.
+	// Load is the total load in flight when the request was sent, including its own.
 	Load float64
 	// Items is the number of operations in those requests.
 	Items int
 	// StaleLoad is the part of Load that was sent before the last restart: see [Pace.IsStale].
 	StaleLoad float64
-	// Window is what [Pace.Window] returned then.
+	// Window is the value of [Pace.Window] when the request was sent.
 	Window float64
 	// IsPressed is set if the queue is overloaded, or holds a burst that can wait. Otherwise the
 	// database keeps up however slow its requests are, and smaller batches could only do harm.
@@ -81,7 +81,8 @@ type Request struct {
 	WasAnswered bool
 }
 
-// Observe adjusts the pace after a request.
+// Observe adjusts the window after a request. A request that was far too slow restarts the window at
+// its smallest size. An answered request lets it grow to the load that would take the target duration.
 func (p *Pace) Observe(r Request) {
 	p.recordSpeed(r)
 	if p.IsStale(r.Start) {
@@ -101,6 +102,7 @@ func (p *Pace) Observe(r Request) {
 	hasOvertaken := r.StaleLoad > 2*r.Window
 	switch {
 	case isSlowAtAnySize:
+		// The time is fixed cost, which small batches would only pay more often.
 		p.quickest = took
 		p.Relax()
 	case isTooSlow && r.IsPressed:

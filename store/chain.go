@@ -199,12 +199,6 @@ func (a *applier) failIfExpired(batch []*Write, err error) {
 	}
 }
 
-func markUncertain(batch []*Write) {
-	for _, w := range batch {
-		w.rows.Uncertain = true
-	}
-}
-
 // planOf returns the plan of a round, in the form that run would choose.
 func (a *applier) planOf(round []*Write) *plan.Plan {
 	rows := make([]*plan.Write, len(round))
@@ -215,8 +209,4 @@ func (a *applier) planOf(round []*Write) *plan.Plan {
 	}
 	apart := plan.ConflictAbortsBatch(rows, &a.s.traits) && (a.s.contention.expected() || uncertain)
 	return plan.Build(rows, &a.s.traits, a.s.traceMax, apart)
-}
-
-func errNoVerdicts() error {
-	return &engine.Error{Op: "exec", Outcome: engine.Applied, Reason: engine.ErrProtocol, Err: errors.New("the results do not tell which commits were won")}
 }

@@ -1,10 +1,7 @@
 package store
 
 import (
-	"slices"
-
 	"github.com/quorate/quorate/internal/sql/appsql"
-	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -149,55 +146,4 @@ func (w *Write) addStatements(c *Commit, traits *engine.Traits) (size int, err e
 
 func callsSetConfig(w *Write) bool { return w.callsSetConfig }
 
-// applyWithSetConfig runs a batch in which some commits call set_config.
-func (a *applier) applyWithSetConfig(batch []*Write) {
-	a.s.setConfigWarning.Do(func() {
-		a.s.log.Warn("store: steps whose SQL calls set_config are committed one at a time, which is slow",
-			"cure", "fleet.WithOwnTransaction() runs them side by side; postgres.WithSessionSettings() does not help here")
-	})
-	a.applyUnbatched(batch, callsSetConfig)
-}
-
-// applyUnbatched gives each commit that needs it a transaction of its own, for which the other writes do not wait.
-func (a *applier) applyUnbatched(batch []*Write, needsOwn func(*Write) bool) {
-	batch = a.handOffUnbatched(batch, needsOwn)
-	if rest := slices.DeleteFunc(slices.Clone(batch), needsOwn); len(rest) > 0 {
-		a.applyBatch(rest)
-	}
-	for _, w := range batch {
-		if needsOwn(w) {
-			a.applyBatch([]*Write{w})
-		}
-	}
-}
-
-// applyWithoutLosers goes on after a commit with statements has lost, and undone its batch. One read finds the commits
-// whose executions have moved on. If there are none, as when an event is gone, the batch is divided like a refused one.
-func (a *applier) applyWithoutLosers(batch []*Write, refusal error) {
-	suspects := slices.DeleteFunc(slices.Clone(batch), func(w *Write) bool { return !hasStatements(w) })
-	rows, _ := a.readBack(suspects) // Dividing the batch needs no rows.
-	var decided []*Write
-	rest := slices.DeleteFunc(slices.Clone(batch), func(w *Write) bool {
-		row, there := rows[w.rows.ID]
-		moved := there && w.IsCommit() && row.version > w.rows.Base
-		if moved {
-			decided = append(decided, w)
-		}
-		return moved
-	})
-	switch {
-	case len(decided) > 0:
-		a.resolveFromRows(rows, nil, decided, nil)
-	case a.canSplitConcurrently(batch):
-		a.deferRefused(batch, refusal, plan.Culprit{})
-		return
-	default:
-		var first []*Write
-		first, rest = a.bisect(batch)
-		a.s.counters.splits.Add(1)
-		a.applyBatch(first)
-	}
-	if len(rest) > 0 {
-		a.applyBatch(rest)
-	}
-}
+func hasStatements(w *Write) bool { return w.rows.HasStatements() }

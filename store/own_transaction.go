@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/internal/base/retry"
@@ -38,3 +39,42 @@ func (s *Store) acquireOwnTransaction(ctx context.Context) error {
 }
 
 func (s *Store) releaseOwnTransaction() { <-s.ownTransactions }
+
+// applyUnbatched gives each commit that needs it a transaction of its own, for which the other writes do not wait.
+func (a *applier) applyUnbatched(batch []*Write, needsOwn func(*Write) bool) {
+	batch = a.handOffUnbatched(batch, needsOwn)
+	if rest := slices.DeleteFunc(slices.Clone(batch), needsOwn); len(rest) > 0 {
+		a.applyBatch(rest)
+	}
+	for _, w := range batch {
+		if needsOwn(w) {
+			a.applyBatch([]*Write{w})
+		}
+	}
+}
+
+// applyWithSetConfig runs a batch in which some commits call set_config.
+func (a *applier) applyWithSetConfig(batch []*Write) {
+	a.s.setConfigWarning.Do(func() {
+		a.s.log.Warn("store: steps whose SQL calls set_config are committed one at a time, which is slow",
+			"cure", "fleet.WithOwnTransaction() runs them side by side; postgres.WithSessionSettings() does not help here")
+	})
+	a.applyUnbatched(batch, callsSetConfig)
+}
+
+// handOffUnbatched gives each commit that needs a transaction of its own to the taker, so that the flight does not wait for
+// it. It returns the other writes, and all of them if they are in no flight.
+func (a *applier) handOffUnbatched(batch []*Write, needsOwn func(*Write) bool) []*Write {
+	isInFlight := a.handoff != nil && a.stage.State == heldup.First
+	if !isInFlight || !slices.ContainsFunc(batch, needsOwn) {
+		return batch
+	}
+	alone := heldup.Stage{State: heldup.Unbatched, Batch: a.stage.Batch}
+	var rest []*Write
+	for _, w := range batch {
+		if !needsOwn(w) || !a.handoff([]int{int(w.index)}, alone) {
+			rest = append(rest, w)
+		}
+	}
+	return rest
+}

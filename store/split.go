@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/internal/base/heldup"
-	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -15,52 +15,6 @@ import (
 type part struct {
 	writes []*Write
 	stage  heldup.Stage
-}
-
-// applyAll sends a batch, and then the parts of what was held up or refused, unless the taker sends those.
-func (a *applier) applyAll(batch []*Write) {
-	if batch = a.handOffUnbatched(batch, needsOwnTransaction); len(batch) == 0 {
-		return
-	}
-	var later []part
-	for {
-		a.applyBatch(batch)
-		for _, p := range a.splitDeferred() {
-			if !engine.HeldUp(a.deferReason) {
-				p.stage = a.stage.AfterRefusal(refusalGroup(p.writes[0]))
-			}
-			switch p.stage.MustWait = p.writes[0].rows.Kind == plan.KindSend; {
-			case a.handoff != nil && !a.s.isPreempted(p) && a.handoff(indexesOf(p.writes), p.stage):
-			case a.handoff != nil, a.hasSeveralWrites && a.stage.IsBlocked() && !p.stage.MustWait:
-				a.failDeferred(p.writes, p.stage.Cause)
-			default:
-				later = append(later, p)
-			}
-		}
-		if len(later) == 0 {
-			return
-		}
-		batch, a.stage, a.deferred, later = later[0].writes, later[0].stage, nil, later[1:]
-		a.requestCtx = heldup.With(a.ctx, a.stage, nil)
-		retry.Sleep(a.ctx, a.stage.Pause())
-	}
-}
-
-// handOffUnbatched gives each commit that needs a transaction of its own to the taker, so that the flight does not wait for
-// it. It returns the other writes, and all of them if they are in no flight.
-func (a *applier) handOffUnbatched(batch []*Write, needsOwn func(*Write) bool) []*Write {
-	isInFlight := a.handoff != nil && a.stage.State == heldup.First
-	if !isInFlight || !slices.ContainsFunc(batch, needsOwn) {
-		return batch
-	}
-	alone := heldup.Stage{State: heldup.Unbatched, Batch: a.stage.Batch}
-	var rest []*Write
-	for _, w := range batch {
-		if !needsOwn(w) || !a.handoff([]int{int(w.index)}, alone) {
-			rest = append(rest, w)
-		}
-	}
-	return rest
 }
 
 // refusalGroup returns the [heldup.Stage.Group] of a part that begins with w.
@@ -178,5 +132,79 @@ func (a *applier) failDeferred(writes []*Write, held error) {
 		} else {
 			a.report(int(w.index), held)
 		}
+	}
+}
+
+// bisect parts a batch, but not the events of an earlier request. Statements of the application
+// are the likely cause, so they go last. The second half is empty if there is nothing to part.
+func (a *applier) bisect(batch []*Write) (first, second []*Write) {
+	if slices.ContainsFunc(batch, hasStatements) {
+		if first = slices.DeleteFunc(slices.Clone(batch), hasStatements); len(first) > 0 {
+			return first, slices.DeleteFunc(slices.Clone(batch), func(w *Write) bool { return !hasStatements(w) })
+		}
+	}
+	if plan.NeedsSendTokens(&a.s.traits) && slices.ContainsFunc(batch, func(w *Write) bool { return w.rows.IsRepeatedSend() }) {
+		for _, w := range batch {
+			if w.rows.IsRepeatedSend() {
+				second = append(second, w)
+			} else {
+				first = append(first, w)
+			}
+		}
+		if len(first) == 0 {
+			return second, nil
+		}
+		return first, second
+	}
+	half := (len(batch) + 1) / 2
+	return batch[:half], batch[half:]
+}
+
+// canSplitConcurrently reports whether a refused batch leaves its flight and continues in parts that are sent concurrently.
+//
+// Halving takes fewer requests, but sends them in series while the flight keeps its slot. With a distant server, a few
+// refused commits would then stall all others. Halving remains for the cases in which nothing can be sent concurrently,
+// and for engines that have no [heldup.RefusalLimit].
+func (a *applier) canSplitConcurrently(batch []*Write) bool {
+	isServer := a.s.traits.Dialect == engine.PostgreSQL || nature.IsReplicated(a.s.traits)
+	canBeParted := len(batch) > 1 && slices.ContainsFunc(batch, (*Write).IsCommit)
+	mayLeaveFlight := a.handoff != nil && !a.stage.Serial
+	return isServer && canBeParted && mayLeaveFlight && a.ctx.Err() == nil
+}
+
+// deferRefused leaves a refused batch to [applying.finish], which divides it.
+func (a *applier) deferRefused(batch []*Write, refusal error, culprit plan.Culprit) {
+	a.s.counters.splits.Add(1)
+	a.deferred, a.deferReason, a.culprit = slices.Clone(batch), refusal, culprit
+}
+
+// applyWithoutLosers goes on after a commit with statements has lost, and undone its batch. One read finds the commits
+// whose executions have moved on. If there are none, as when an event is gone, the batch is divided like a refused one.
+func (a *applier) applyWithoutLosers(batch []*Write, refusal error) {
+	suspects := slices.DeleteFunc(slices.Clone(batch), func(w *Write) bool { return !hasStatements(w) })
+	rows, _ := a.readBack(suspects) // Dividing the batch needs no rows.
+	var decided []*Write
+	rest := slices.DeleteFunc(slices.Clone(batch), func(w *Write) bool {
+		row, there := rows[w.rows.ID]
+		moved := there && w.IsCommit() && row.version > w.rows.Base
+		if moved {
+			decided = append(decided, w)
+		}
+		return moved
+	})
+	switch {
+	case len(decided) > 0:
+		a.resolveFromRows(rows, nil, decided, nil)
+	case a.canSplitConcurrently(batch):
+		a.deferRefused(batch, refusal, plan.Culprit{})
+		return
+	default:
+		var first []*Write
+		first, rest = a.bisect(batch)
+		a.s.counters.splits.Add(1)
+		a.applyBatch(first)
+	}
+	if len(rest) > 0 {
+		a.applyBatch(rest)
 	}
 }

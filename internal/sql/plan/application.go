@@ -71,10 +71,6 @@ func (p *Plan) SkipApplicationLock() {
 	p.Statements = slices.DeleteFunc(p.Statements, func(st engine.Statement) bool { return st.Name == ApplicationLockName })
 }
 
-// IsConditional reports whether only a commit with statements can undo the plan. No form helps then: the
-// batch has to go without that commit.
-func (p *Plan) IsConditional() bool { return p.form != &sqliteOptimistic && !p.IsPostgresOptimistic() }
-
 // AttributeError restates the error of a plan that was not applied, if a statement of the application caused
 // it. With one commit, the index becomes that among its statements. A deferred constraint counts
 // against the last one.

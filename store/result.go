@@ -1,0 +1,121 @@
+package store
+
+import (
+	"fmt"
+
+	"github.com/quorate/quorate/internal/sql/plan"
+)
+
+// Committed is the result of a successful commit.
+type Committed struct {
+	// ID is the execution's id, and Version is its new version.
+	ID      string
+	Version int64
+	// Token is the unique token that the commit wrote into the execution's row.
+	Token string
+	// Outbox and Spawns are the sequence numbers of the commit's Emits and Spawns, in order. They
+	// are empty if there were none, if the response to the successful request was lost, or if the
+	// result comes from [Store.Settle].
+	Outbox, Spawns SeqRange
+
+	write *Write
+}
+
+// Ref returns the [CommitRef] that identifies this commit.
+func (c Committed) Ref() CommitRef {
+	if c.write == nil {
+		return CommitRef{}
+	}
+	return c.write.Ref()
+}
+
+// Execution returns the committed state at its new version, on which you can base the next commit.
+// Each call returns an independent copy. It returns nil for a zero Committed, which [Store.Update]
+// returns after [ErrSkip].
+func (c Committed) Execution() *Execution {
+	if c.write == nil {
+		return nil
+	}
+	return c.write.Next()
+}
+
+// Committed returns the result of a commit that [Store.Apply] has reported as successful.
+func (w *Write) Committed() Committed {
+	c := Committed{ID: w.rows.ID, Version: w.rows.Base + 1, Token: w.rows.Token, write: w}
+	if b := w.rows.SideEffects; b != nil && !w.isSettleCopy {
+		c.Outbox, c.Spawns = SeqRange(b.OutboxSeqs), SeqRange(b.SpawnSeqs)
+	}
+	return c
+}
+
+// UnknownError reports that a commit was sent, but its outcome could not be determined. Pass it to
+// [Store.Settle] to find out. It matches [ErrOutcomeUnknown] and any error that Err wraps.
+type UnknownError struct {
+	// Ref identifies the commit; give it to [Store.Resolve] to ask later.
+	Ref CommitRef
+	// Found is the last version seen in the database, or [NoVersion] if the row was missing. It is
+	// valid only if Seen is true.
+	Found int64
+	// Seen reports whether the store read the row after sending the commit.
+	Seen bool
+	// Err is the failure that prevented a definite response.
+	Err error
+
+	write *Write
+}
+
+// Again lets you retry the commit whose outcome is unknown: it returns a copy of the commit to pass
+// to [Store.Apply]. The commit is applied at most once, however often it is sent. Again returns nil
+// if the error did not originate in this process. Most callers should use [Store.Settle], which
+// does the resending.
+func (e *UnknownError) Again() *Write {
+	if e.write == nil {
+		return nil
+	}
+	return e.write.cloneForResend()
+}
+
+// Error describes the commit, the last version seen and the cause.
+func (e *UnknownError) Error() string {
+	s := fmt.Sprintf("execution %q: outcome of the commit on version %d is unknown", e.Ref.ID, e.Ref.Base)
+	if e.Seen {
+		if e.Found == NoVersion {
+			s += ", no row was found"
+		} else {
+			s += fmt.Sprintf(", found version %d", e.Found)
+		}
+	}
+	if e.Err != nil {
+		s += ": " + e.Err.Error()
+	}
+	return s
+}
+
+// Unwrap returns ErrOutcomeUnknown and the cause.
+func (e *UnknownError) Unwrap() []error {
+	if e.Err == nil {
+		return []error{ErrOutcomeUnknown}
+	}
+	return []error{ErrOutcomeUnknown, e.Err}
+}
+
+// Unknown returns an error which says that the outcome of the commit w is unknown, with err as the
+// cause. Use it if you stop waiting for a commit that has already been sent. w must be a commit.
+func (w *Write) Unknown(err error) *UnknownError {
+	return &UnknownError{Ref: w.Ref(), Err: err, write: w}
+}
+
+// cloneForResend returns a copy of a commit, to be sent again. The first request may still be
+// under way, so what it notes in w is left alone.
+func (w *Write) cloneForResend() *Write {
+	commit := *w.rows.Commit
+	if b := commit.SideEffects; b != nil {
+		commit.SideEffects = &plan.SideEffects{SideRows: b.SideRows}
+	}
+	second := &Write{
+		rows: plan.Write{Kind: w.rows.Kind, Uncertain: true, ID: w.rows.ID, Token: w.rows.Token, Commit: &commit},
+		size: w.size, state: w.state, isSettleCopy: true,
+	}
+	second.successorTokens.Store(w.successorTokens.Load())
+	return second
+}

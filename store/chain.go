@@ -34,8 +34,8 @@ func (bridge) MayBeApplied(w *Write) bool { return w.rows.Uncertain }
 
 // hasAppliedSuccessor reports whether a row has the token of a commit that was sent behind this one in a chain.
 func (w *Write) hasAppliedSuccessor(row versionRow) bool {
-	later := w.successorTokens.Load()
-	return later != nil && (slices.Contains(*later, row.token) || slices.Contains(*later, row.previousToken))
+	successors := w.successorTokens.Load()
+	return successors != nil && (slices.Contains(*successors, row.token) || slices.Contains(*successors, row.previousToken))
 }
 
 // ApplyChains sends the commits among writes, of which those of one execution follow each other. It reports those that
@@ -68,14 +68,16 @@ func roundsOf(writes []*Write) (rounds [][]*Write) {
 			rounds = append(rounds, nil)
 		}
 		w.index = int32(i)
-		rounds[round], tokens[w.rows.ID] = append(rounds[round], w), append(tokens[w.rows.ID], w.rows.Token)
+		rounds[round] = append(rounds[round], w)
+		tokens[w.rows.ID] = append(tokens[w.rows.ID], w.rows.Token)
 	}
 	for i, round := range rounds {
 		for _, w := range round {
-			later, earlier := tokens[w.rows.ID][i+1:], w.successorTokens.Load()
-			isLongerOneOpen := w.rows.Uncertain && earlier != nil && len(*earlier) > len(later)
-			if len(later) > 0 && !isLongerOneOpen {
-				w.successorTokens.Store(&later)
+			successors := tokens[w.rows.ID][i+1:]
+			recorded := w.successorTokens.Load()
+			longerChainMayApply := w.rows.Uncertain && recorded != nil && len(*recorded) > len(successors)
+			if len(successors) > 0 && !longerChainMayApply {
+				w.successorTokens.Store(&successors)
 			}
 		}
 	}
@@ -83,11 +85,11 @@ func roundsOf(writes []*Write) (rounds [][]*Write) {
 }
 
 // applyRounds sends rounds in one request. If a later one has undone it, runRounds returns those before, which are worth another.
-func (a *applier) applyRounds(rounds [][]*Write) (again [][]*Write) {
+func (a *applier) applyRounds(rounds [][]*Write) (toResend [][]*Write) {
 	s, all := a.s, slices.Concat(rounds...)
 	plans := make([]*plan.Plan, len(rounds))
 	for i, round := range rounds {
-		plans[i] = a.planOf(round)
+		plans[i] = a.buildPlan(planWrites(round))
 	}
 	err := a.sendRounds(plans)
 	refused, isRefused := errors.AsType[*engine.StatementError](err)
@@ -159,16 +161,12 @@ func (a *applier) recoverWinners(batch []*Write, cause error) (noneHasWon bool) 
 	if len(batch) == 0 {
 		return true
 	}
-	ctx := a.ctx
 	ids := make([]string, len(batch))
 	for i, w := range batch {
 		ids[i] = w.rows.ID
 	}
-	if slices.ContainsFunc(batch, func(w *Write) bool { return w.rows.Uncertain }) {
-		ctx = enginectx.Replicated.Mark(ctx)
-	}
 	slices.Sort(ids)
-	rows, err := a.s.readBack(ctx, slices.Compact(ids))
+	rows, err := a.s.readBack(a.readBackContext(batch), slices.Compact(ids))
 	if err != nil {
 		markUncertain(batch)
 		a.failIfExpired(batch, errors.Join(cause, err))
@@ -176,7 +174,7 @@ func (a *applier) recoverWinners(batch []*Write, cause error) (noneHasWon bool) 
 	}
 	noneHasWon = true
 	for _, w := range batch {
-		if row, there := rows[w.rows.ID]; there && w.verdict(row) == verdictWon {
+		if w.verdict(rows.get(w.rows.ID)) == verdictWon {
 			a.s.counters.recovered.Add(1)
 			a.reportApplied(w)
 			noneHasWon = false
@@ -187,7 +185,7 @@ func (a *applier) recoverWinners(batch []*Write, cause error) (noneHasWon bool) 
 
 // failIfExpired reports commits that have failed with err, if no time is left for another request.
 func (a *applier) failIfExpired(batch []*Write, err error) {
-	if a.ctx.Err() == nil {
+	if !a.isExpired() {
 		return
 	}
 	for _, w := range batch {
@@ -197,16 +195,4 @@ func (a *applier) failIfExpired(batch []*Write, err error) {
 			a.report(int(w.index), err)
 		}
 	}
-}
-
-// planOf returns the plan of a round, in the form that run would choose.
-func (a *applier) planOf(round []*Write) *plan.Plan {
-	rows := make([]*plan.Write, len(round))
-	uncertain := false
-	for i, w := range round {
-		rows[i] = &w.rows
-		uncertain = uncertain || w.rows.Uncertain
-	}
-	apart := plan.ConflictAbortsBatch(rows, &a.s.traits) && (a.s.contention.expected() || uncertain)
-	return plan.Build(rows, &a.s.traits, a.s.traceMax, apart)
 }

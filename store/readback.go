@@ -10,98 +10,92 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// resolve finds out what became of writes that lost, or seem to have lost, their
-// compare-and-swap. refusal is the error of the last send, if it was refused.
-func (a *applier) resolve(batch []*Write, refusal error) {
-	rows, err := a.readBack(batch)
-	a.resolveFromRows(rows, err, batch, refusal)
+// resolve reads back the rows of writes that an earlier copy of their request may have applied, and reports or resends
+// each write. reason is why their latest request was not applied, or nil if they lost their compare-and-swap in it.
+func (a *applier) resolve(batch []*Write, reason error) {
+	rows, readErr := a.readBack(batch)
+	a.resolveFromRows(batch, reason, rows, readErr)
 }
 
-// resolveFromRows is judge with the results of lookAt.
-func (a *applier) resolveFromRows(rows map[string]versionRow, err error, batch []*Write, refusal error) {
-	var again []*Write
+// resolveFromRows carries out the step that [afterReadBack] chooses for each commit. rows and readErr are the results
+// of readBack.
+func (a *applier) resolveFromRows(batch []*Write, reason error, rows versionRows, readErr error) {
+	var toResend []*Write
 	for _, w := range batch {
-		if !w.IsCommit() {
-			// Beside commits only a refusal leads here: an earlier send of this
-			// write may have been applied.
-			a.reportUnknown(w, UnknownError{}, refusal)
+		if !w.IsCommit() { // Only a commit leaves its token in an execution's row.
+			a.reportUnknown(w, UnknownError{}, reason)
 			continue
 		}
-		if err != nil {
-			a.reportUnknown(w, UnknownError{}, errors.Join(refusal, err))
+		if readErr != nil {
+			a.reportUnknown(w, UnknownError{}, errors.Join(reason, readErr))
 			continue
 		}
-		row, there := rows[w.rows.ID]
-		if !there {
-			row.version = NoVersion
-		}
-		v := w.verdict(row)
-		// It lost, but not to another commit.
-		gone := v == verdictOpen && refusal == nil && w.rows.Consumes()
-		movedOn := v == verdictUnclear && row.version > w.rows.Base
-		switch {
-		case v == verdictWon:
+		row := rows.get(w.rows.ID)
+		switch afterReadBack(w, row, reason, plan.MayDuplicateRequests(&a.s.traits)) {
+		case reportApplied:
 			a.s.counters.recovered.Add(1)
 			a.reportApplied(w)
-		case row.hasInvalidVersion && !w.rows.Uncertain:
-			a.report(int(w.index), &InvalidDataError{ID: w.rows.ID, Reason: invalidVersion})
-		case row.hasInvalidVersion:
-			a.reportUnknown(w, UnknownError{}, errors.Join(refusal, &InvalidDataError{ID: w.rows.ID, Reason: invalidVersion}))
-		case row.rollback != nil && w.rows.Uncertain:
-			a.reportUnknown(w, UnknownError{Found: row.version, Seen: true}, errors.Join(refusal, row.rollback))
-		case row.rollback != nil:
-			a.report(int(w.index), row.rollback)
-		case movedOn && w.rows.IsAhead() && plan.MayDuplicateRequests(&a.s.traits):
-			// A first copy may have won, and no event is gone that would keep the step from being made again.
-			a.reportUnknown(w, UnknownError{Found: row.version, Seen: true}, refusal)
-		case v == verdictLost, gone, refusal == nil && !w.rows.Uncertain:
-			// A definite answer that the compare-and-swap was lost stays one, whatever
-			// the row says by now.
+		case reportConflict:
 			a.s.counters.conflicts.Add(1)
+			gone := isInputGone(w, row, reason)
 			a.report(int(w.index), &ConflictError{ID: w.rows.ID, Expected: w.rows.Base, Found: row.version, token: row.token, gone: gone})
-		case v == verdictOpen && refusal == nil && !w.rows.IsAhead():
-			// One that lost to a waiting event would only lose again, while an earlier send of it may yet win.
-			again = append(again, w)
-		case v == verdictOpen && !w.rows.Uncertain:
-			a.report(int(w.index), refusal)
-		default:
-			a.reportUnknown(w, UnknownError{Found: row.version, Seen: true}, refusal)
+		case reportNotApplied:
+			a.report(int(w.index), reason)
+		case reportBadRow:
+			a.report(int(w.index), row.check(w.rows.ID))
+		case reportUnknown:
+			a.reportUnknownWithRow(w, row, reason)
+		case resendWrite:
+			toResend = append(toResend, w)
 		}
 	}
-	if len(again) == 0 {
+	if len(toResend) == 0 {
 		return
 	}
 	if !a.pause() {
-		for _, w := range again {
-			found := NoVersion
-			if row, there := rows[w.rows.ID]; there {
-				found = row.version
-			}
-			a.reportUnknown(w, UnknownError{Found: found, Seen: true}, nil)
+		for _, w := range toResend {
+			a.reportUnknownWithRow(w, rows.get(w.rows.ID), nil)
 		}
 		return
 	}
-	a.applyBatch(again)
+	a.applyBatch(toResend)
+}
+
+// reportUnknownWithRow reports that a commit's outcome is unknown, and includes what its row showed.
+func (a *applier) reportUnknownWithRow(w *Write, row versionRow, reason error) {
+	var unknown UnknownError
+	if !row.hasInvalidVersion {
+		unknown = UnknownError{Found: row.version, Seen: true}
+	}
+	if err := row.check(w.rows.ID); err != nil {
+		reason = errors.Join(reason, err)
+	}
+	a.reportUnknown(w, unknown, reason)
 }
 
 // readBack reads the rows of a batch's commits.
-func (a *applier) readBack(batch []*Write) (map[string]versionRow, error) {
+func (a *applier) readBack(batch []*Write) (versionRows, error) {
 	ids := make([]string, 0, len(batch))
 	for _, w := range batch {
 		if w.IsCommit() {
 			ids = append(ids, w.rows.ID)
 		}
 	}
-	ctx := a.ctx
+	return a.s.readBack(a.readBackContext(batch), ids)
+}
+
+// readBackContext returns the context for reading back a batch. A request whose response was lost may have been
+// committed on the primary alone, so the read must then wait for a synchronous standby before it proves anything.
+func (a *applier) readBackContext(batch []*Write) context.Context {
 	if slices.ContainsFunc(batch, func(w *Write) bool { return w.rows.Uncertain }) {
-		ctx = enginectx.Replicated.Mark(ctx) // an earlier send may have reached the primary alone
+		return enginectx.Replicated.Mark(a.ctx)
 	}
-	return a.s.readBack(ctx, ids)
+	return a.ctx
 }
 
 // readBack reads what shows the fate of commits. Ids without a row are absent from the
 // map.
-func (s *Store) readBack(ctx context.Context, ids []string) (map[string]versionRow, error) {
+func (s *Store) readBack(ctx context.Context, ids []string) (versionRows, error) {
 	r := plan.Rows{Text: plan.ReadBack[s.traits.Dialect], Args: make([]engine.Value, 0, len(ids))}
 	known := make(map[string]knownVersion, len(ids))
 	for _, id := range ids {
@@ -112,7 +106,7 @@ func (s *Store) readBack(ctx context.Context, ids []string) (map[string]versionR
 	if err != nil {
 		return nil, err
 	}
-	found := make(map[string]versionRow, len(ids))
+	found := make(versionRows, len(ids))
 	for i := range results {
 		res := &results[i]
 		cols, err := columns(res, "id", "version", "token", "before", "created")

@@ -30,12 +30,12 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 	base, known := w.rows.BaseToken, w.rows.BaseKnown
 	if err != nil {
 		var conflict *ConflictError
-		var back *RolledBackError
+		var rollback *RolledBackError
 		switch {
 		case errors.As(err, &conflict):
 			lost.Found, lost.token = conflict.Found, conflict.token
-		case errors.As(err, &back) && !errors.Is(err, ErrOutcomeUnknown):
-			lost.Found, lost.token = back.Found, ""
+		case errors.As(err, &rollback) && !errors.Is(err, ErrOutcomeUnknown):
+			lost.Found, lost.token = rollback.Found, ""
 		case engine.OutcomeOf(err) == engine.NotApplied:
 			lost.Found, lost.token = earlier.rows.Base, ""
 		default:
@@ -121,11 +121,8 @@ func (s *Store) Resolve(ctx context.Context, ref CommitRef) (Resolution, error) 
 	if err != nil {
 		return ResolutionUnclear, fmt.Errorf("resolve execution %q: %w", ref.ID, err)
 	}
-	row, there := rows[ref.ID]
-	switch {
-	case !there:
-		row.version = NoVersion
-	case row.rollback != nil:
+	row := rows.get(ref.ID)
+	if row.rollback != nil {
 		return ResolutionUnclear, row.rollback
 	}
 	w := &Write{rows: plan.Write{ID: ref.ID, Token: ref.Token, Commit: &plan.Commit{Base: ref.Base, BaseToken: ref.BaseToken, BaseKnown: ref.BaseToken != ""}}}

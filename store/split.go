@@ -11,10 +11,40 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// part is writes that are to be sent again at a stage.
+// One write that is refused, locked or slow must not fail or delay the rest of its batch. The error rarely identifies
+// that write for certain, so the batch is split and resent until the write is alone. Package heldup describes how the
+// engines treat the parts.
+
+// part is a subset of a split batch, and the stage at which to resend it.
 type part struct {
 	writes []*Write
 	stage  heldup.Stage
+}
+
+// dispatchDeferred splits the deferred writes into parts, and empties a.deferred. It hands off or fails the parts that
+// this call must not wait for, and returns the others.
+func (a *applier) dispatchDeferred() (toSend []part) {
+	for _, p := range a.splitDeferred() {
+		if !engine.HeldUp(a.deferReason) {
+			p.stage = a.stage.AfterRefusal(refusalGroup(p.writes[0]))
+		}
+		p.stage.MustWait = p.writes[0].rows.Kind == plan.KindSend
+		// A synchronous call sends its parts in series, so a write that is still blocked would delay the others.
+		delaysOthers := a.hasSeveralWrites && a.stage.IsBlocked()
+		switch {
+		case a.handoff != nil:
+			isHandedOff := !a.s.isPreempted(p) && a.handoff(indexesOf(p.writes), p.stage)
+			if !isHandedOff {
+				a.failDeferred(p.writes, p.stage.Cause)
+			}
+		case delaysOthers && !p.stage.MustWait:
+			a.failDeferred(p.writes, p.stage.Cause)
+		default:
+			toSend = append(toSend, p)
+		}
+	}
+	a.deferred = nil
+	return toSend
 }
 
 // refusalGroup returns the [heldup.Stage.Group] of a part that begins with w.
@@ -29,82 +59,98 @@ func refusalGroup(w *Write) string {
 }
 
 func indexesOf(writes []*Write) []int {
-	at := make([]int, len(writes))
+	indexes := make([]int, len(writes))
 	for i, w := range writes {
-		at[i] = int(w.index)
+		indexes[i] = int(w.index)
 	}
-	return at
+	return indexes
 }
 
-// splitDeferred divides what was held up, so that writes which are unlikely to be the cause get through with
-// the next request: events and writes without statements of the application first, and then the
-// others by their first statement.
+// splitDeferred splits the deferred writes by how likely they are to have caused the failure, so that most of them
+// succeed with their next request.
 func (a *applier) splitDeferred() []part {
 	if len(a.deferred) == 0 {
 		return nil
 	}
 	slices.SortFunc(a.deferred, func(v, w *Write) int { return cmp.Compare(v.index, w.index) })
-	events := make(map[string]int) // by execution
-	for _, w := range a.deferred {
-		if w.rows.Kind == plan.KindSend {
-			for _, e := range w.rows.Plain.Sends {
-				events[e.ID]++
-			}
-		}
-	}
-	// Events stay together, for their order and for the token that they share.
-	var sends, plain, once []*Write
-	var texts []string
-	byText := make(map[string][]*Write)
-	for _, w := range a.deferred {
-		switch r := &w.rows; {
-		case r.Kind == plan.KindSend && r.HasOwnToken() && events[r.Plain.Sends[0].ID] == 1:
-			once = append(once, w)
-		case r.Kind == plan.KindSend:
-			sends = append(sends, w)
-		case r.HasStatements():
-			text := r.Statements[0].SQL
-			if byText[text] == nil {
-				texts = append(texts, text)
-			}
-			byText[text] = append(byText[text], w)
-		default:
-			plain = append(plain, w)
-		}
-	}
-	cannotBeParted := len(a.deferred) == 1 || len(sends) == len(a.deferred)
-	// Behind others, a statement waits twice: for its place at the row, and for the row. A first try has no time for both,
-	// unless it is an own transaction. If it passed for slow, it would keep its execution's row for as long as it waits.
-	isFirstTryOfSQL := a.stage.Tries == 0 && len(texts) > 0 && !a.deferred[0].needsOwnTransaction
+	groups := groupWrites(a.deferred)
+	isIndivisible := len(a.deferred) == 1 || len(groups.orderedSends) == len(a.deferred)
+	// A statement on a contended row waits twice: for its place in the row's queue, and then for the row. Unless it has
+	// its own transaction, its first try can time out meanwhile and look slow instead of locked. It gets another short
+	// try, because a slow write keeps its execution's row locked for as long as it waits.
+	isFirstTryOfSQL := a.stage.Tries == 0 && len(groups.statements) > 0 && !a.deferred[0].needsOwnTransaction
 	mayHaveQueued := isFirstTryOfSQL && !errors.Is(a.deferReason, engine.ErrLocked)
-	if cannotBeParted && !mayHaveQueued && engine.HeldUp(a.deferReason) {
+	if isIndivisible && !mayHaveQueued && engine.HeldUp(a.deferReason) {
 		return []part{{a.deferred, a.stage.AfterIsolation(a.deferReason)}}
 	}
-	// The more likely a part is the cause, the more parts of other batches go before it.
+	// Each AfterSplit counts as a try, and the engine admits requests with fewer tries first. So the more likely a part
+	// is to be the cause, the lower is its priority.
 	unlikely := a.stage.AfterSplit(a.deferReason)
 	possible := unlikely.AfterSplit(a.deferReason)
 	likely := possible.AfterSplit(a.deferReason)
-	all := []part{{sends, unlikely}, {plain, unlikely}, {once, unlikely}}
-	blamed, _ := errors.AsType[*heldup.StatementError](a.deferReason)
-	for _, texts := range heldup.Split(texts) {
+	parts := []part{{groups.orderedSends, unlikely}, {groups.others, unlikely}, {groups.independentSends, unlikely}}
+	blocked, _ := errors.AsType[*heldup.StatementError](a.deferReason)
+	for _, statements := range heldup.Split(groups.statements) {
 		p := part{stage: possible}
-		for _, text := range texts {
-			p.writes = append(p.writes, byText[text]...)
-			if blamed != nil && blamed.SQL == text {
+		for _, sql := range statements {
+			p.writes = append(p.writes, groups.byStatement[sql]...)
+			if blocked != nil && blocked.SQL == sql {
 				p.stage = likely
 			}
 		}
-		all = append(all, p)
+		parts = append(parts, p)
 	}
-	all = slices.DeleteFunc(all, func(p part) bool { return len(p.writes) == 0 })
-	if len(all) > 1 || len(sends) > 0 {
-		return all
+	parts = slices.DeleteFunc(parts, func(p part) bool { return len(p.writes) == 0 })
+	if len(parts) > 1 || len(groups.orderedSends) > 0 {
+		return parts
 	}
-	all = nil
+	// All writes are in the same group, so grouping has not narrowed the search.
+	parts = nil
 	for _, writes := range a.splitSimilar(a.deferred) {
-		all = append(all, part{writes, likely})
+		parts = append(parts, part{writes, likely})
 	}
-	return all
+	return parts
+}
+
+// writeGroups holds writes in groups whose members tend to succeed or fail together.
+type writeGroups struct {
+	// orderedSends are never split, because they share a token or must keep their order.
+	orderedSends []*Write
+	// independentSends each have their own token, and are the only event for their execution.
+	independentSends []*Write
+	// byStatement holds the commits with statements of the application, by the SQL of their first statement.
+	byStatement map[string][]*Write
+	statements  []string // the keys of byStatement, in order of appearance
+	others      []*Write
+}
+
+func groupWrites(writes []*Write) writeGroups {
+	eventsByID := make(map[string]int)
+	for _, w := range writes {
+		if w.rows.Kind == plan.KindSend {
+			for _, e := range w.rows.Plain.Sends {
+				eventsByID[e.ID]++
+			}
+		}
+	}
+	groups := writeGroups{byStatement: make(map[string][]*Write)}
+	for _, w := range writes {
+		switch r := &w.rows; {
+		case r.Kind == plan.KindSend && r.HasOwnToken() && eventsByID[r.Plain.Sends[0].ID] == 1:
+			groups.independentSends = append(groups.independentSends, w)
+		case r.Kind == plan.KindSend:
+			groups.orderedSends = append(groups.orderedSends, w)
+		case r.HasStatements():
+			sql := r.Statements[0].SQL
+			if groups.byStatement[sql] == nil {
+				groups.statements = append(groups.statements, sql)
+			}
+			groups.byStatement[sql] = append(groups.byStatement[sql], w)
+		default:
+			groups.others = append(groups.others, w)
+		}
+	}
+	return groups
 }
 
 // splitSimilar divides writes that look alike.
@@ -123,41 +169,58 @@ func (a *applier) splitSimilar(writes []*Write) [][]*Write {
 	return append(slices.Collect(slices.Chunk(others, size)), []*Write{writes[at]})
 }
 
-// failDeferred reports writes that are held up. An earlier send of them may have been applied.
-func (a *applier) failDeferred(writes []*Write, held error) {
+// failDeferred fails writes that may not wait any longer. It first reads back any write that an earlier request may
+// have applied.
+func (a *applier) failDeferred(writes []*Write, reason error) {
 	for _, w := range writes {
-		mustBeJudged := w.rows.Aborted && (w.IsCommit() || w.rows.IsRepeatedSend())
-		if w.rows.Uncertain || mustBeJudged {
-			a.resolve([]*Write{w}, held)
+		mayHaveBeenDuplicated := w.rows.Aborted && (w.IsCommit() || w.rows.IsRepeatedSend())
+		if w.rows.Uncertain || mayHaveBeenDuplicated {
+			a.resolve([]*Write{w}, reason)
 		} else {
-			a.report(int(w.index), held)
+			a.report(int(w.index), reason)
 		}
 	}
 }
 
-// bisect parts a batch, but not the events of an earlier request. Statements of the application
-// are the likely cause, so they go last. The second half is empty if there is nothing to part.
-func (a *applier) bisect(batch []*Write) (first, second []*Write) {
-	if slices.ContainsFunc(batch, hasStatements) {
-		if first = slices.DeleteFunc(slices.Clone(batch), hasStatements); len(first) > 0 {
-			return first, slices.DeleteFunc(slices.Clone(batch), func(w *Write) bool { return !hasStatements(w) })
-		}
+// applyHalves splits a batch in two, and applies one half after the other.
+func (a *applier) applyHalves(batch []*Write) {
+	first, second := a.bisect(batch)
+	a.s.counters.splits.Add(1)
+	a.applyBatch(first)
+	if len(second) > 0 {
+		a.applyBatch(second)
 	}
-	if plan.NeedsSendTokens(&a.s.traits) && slices.ContainsFunc(batch, func(w *Write) bool { return w.rows.IsRepeatedSend() }) {
-		for _, w := range batch {
-			if w.rows.IsRepeatedSend() {
-				second = append(second, w)
-			} else {
-				first = append(first, w)
-			}
+}
+
+// bisect splits a batch in two. The second half is empty if the batch cannot be split.
+func (a *applier) bisect(batch []*Write) (first, second []*Write) {
+	// Statements of the application are the likely cause of a failure, so they go last.
+	withStatements, others := partition(batch, hasStatements)
+	if len(withStatements) > 0 && len(others) > 0 {
+		return others, withStatements
+	}
+	// The sends of an earlier request share its token, so they must stay together.
+	repeatedSends, others := partition(batch, func(w *Write) bool { return w.rows.IsRepeatedSend() })
+	if len(repeatedSends) > 0 && plan.NeedsSendTokens(&a.s.traits) {
+		if len(others) == 0 {
+			return repeatedSends, nil
 		}
-		if len(first) == 0 {
-			return second, nil
-		}
-		return first, second
+		return others, repeatedSends
 	}
 	half := (len(batch) + 1) / 2
 	return batch[:half], batch[half:]
+}
+
+// partition returns the writes that match and those that do not, each in their original order.
+func partition(writes []*Write, matches func(*Write) bool) (matching, others []*Write) {
+	for _, w := range writes {
+		if matches(w) {
+			matching = append(matching, w)
+		} else {
+			others = append(others, w)
+		}
+	}
+	return matching, others
 }
 
 // canSplitConcurrently reports whether a refused batch leaves its flight and continues in parts that are sent concurrently.
@@ -167,9 +230,9 @@ func (a *applier) bisect(batch []*Write) (first, second []*Write) {
 // and for engines that have no [heldup.RefusalLimit].
 func (a *applier) canSplitConcurrently(batch []*Write) bool {
 	isServer := a.s.traits.Dialect == engine.PostgreSQL || nature.IsReplicated(a.s.traits)
-	canBeParted := len(batch) > 1 && slices.ContainsFunc(batch, (*Write).IsCommit)
+	isDivisible := len(batch) > 1 && slices.ContainsFunc(batch, (*Write).IsCommit)
 	mayLeaveFlight := a.handoff != nil && !a.stage.Serial
-	return isServer && canBeParted && mayLeaveFlight && a.ctx.Err() == nil
+	return isServer && isDivisible && mayLeaveFlight
 }
 
 // deferRefused leaves a refused batch to [applying.finish], which divides it.
@@ -178,33 +241,24 @@ func (a *applier) deferRefused(batch []*Write, refusal error, culprit plan.Culpr
 	a.deferred, a.deferReason, a.culprit = slices.Clone(batch), refusal, culprit
 }
 
-// applyWithoutLosers goes on after a commit with statements has lost, and undone its batch. One read finds the commits
-// whose executions have moved on. If there are none, as when an event is gone, the batch is divided like a refused one.
-func (a *applier) applyWithoutLosers(batch []*Write, refusal error) {
-	suspects := slices.DeleteFunc(slices.Clone(batch), func(w *Write) bool { return !hasStatements(w) })
-	rows, _ := a.readBack(suspects) // Dividing the batch needs no rows.
-	var decided []*Write
-	rest := slices.DeleteFunc(slices.Clone(batch), func(w *Write) bool {
-		row, there := rows[w.rows.ID]
-		moved := there && w.IsCommit() && row.version > w.rows.Base
-		if moved {
-			decided = append(decided, w)
-		}
-		return moved
+// applyWithoutLosers continues after a commit with statements of the application has lost and aborted its batch. One
+// read finds the commits whose executions have a newer version, and the other writes are resent. If the read finds
+// none, for example because the loser's event is gone, the batch is split like a refused one.
+func (a *applier) applyWithoutLosers(batch []*Write, abortErr error) {
+	suspects, _ := partition(batch, hasStatements)
+	rows, _ := a.readBack(suspects) // If the read fails, splitting still finds the loser.
+	outdated, others := partition(batch, func(w *Write) bool {
+		return w.IsCommit() && rows.get(w.rows.ID).version > w.rows.Base
 	})
 	switch {
-	case len(decided) > 0:
-		a.resolveFromRows(rows, nil, decided, nil)
-	case a.canSplitConcurrently(batch):
-		a.deferRefused(batch, refusal, plan.Culprit{})
-		return
+	case len(outdated) > 0:
+		a.resolveFromRows(outdated, nil, rows, nil)
+		if len(others) > 0 {
+			a.applyBatch(others)
+		}
+	case a.canSplitConcurrently(batch) && !a.isExpired():
+		a.deferRefused(batch, abortErr, plan.Culprit{})
 	default:
-		var first []*Write
-		first, rest = a.bisect(batch)
-		a.s.counters.splits.Add(1)
-		a.applyBatch(first)
-	}
-	if len(rest) > 0 {
-		a.applyBatch(rest)
+		a.applyHalves(batch)
 	}
 }

@@ -11,6 +11,26 @@ type versionRow struct {
 
 const invalidVersion = "version is not an integer"
 
+// check returns an error if the row, which has the given id, is invalid or was rolled back.
+func (r versionRow) check(id string) error {
+	if r.hasInvalidVersion {
+		return &InvalidDataError{ID: id, Reason: invalidVersion}
+	}
+	return r.rollback
+}
+
+// versionRows holds the rows that were read back, by execution id.
+type versionRows map[string]versionRow
+
+// get returns the row of an execution. Its version is NoVersion if the execution does not exist.
+func (rows versionRows) get(id string) versionRow {
+	if row, found := rows[id]; found {
+		return row
+	}
+	return versionRow{version: NoVersion}
+}
+
+// verdict is what an execution's row proves about a commit.
 type verdict uint8
 
 const (

@@ -112,16 +112,16 @@ type swap struct {
 }
 
 // Build puts writes into statements. No two of them may be for the same execution.
-// keep is how many steps of a trace stay, 0 for all. undone is for a batch that was
+// traceMax is how many steps of a trace stay, 0 for all. undone is for a batch that was
 // undone, or is likely to be: it gets the form apart, or interleaved.
-func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan {
+func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional bool) *Plan {
 	p := &Plan{traits: traits, writes: writes, form: &sqliteOptimistic}
 	switch {
-	case !undone && suitsPostgresOptimistic(writes, traits):
+	case !conditional && suitsPostgresOptimistic(writes, traits):
 		p.form = &postgresOptimistic
 	case traits.Dialect == engine.PostgreSQL:
 		p.form = &postgresConditional
-	case undone:
+	case conditional:
 		p.form = &sqliteConditional
 	}
 	for _, w := range writes {
@@ -132,17 +132,17 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 	} else {
 		p.commits = writes[:0] // the same ones again
 	}
-	sending := sendOnce
+	sendStatement := sendOnce
 	if p.IsPostgresOptimistic() && sendsAreNew(writes) {
-		sending = sendUnchecked
+		sendStatement = sendUnchecked
 	}
-	var request *Write // of the events that were added last
+	var lastOwner *Write // of the events that were added last
 	for _, w := range writes {
 		switch w.Kind {
 		case KindCommit:
 			p.commits = append(p.commits, w)
 			if w.SideEffects != nil {
-				p.addSideEffects(w, keep)
+				p.addSideEffects(w, traceMax)
 			}
 		case KindAckOutbox:
 			p.addSeqs(ackOutbox, w.Seqs)
@@ -152,8 +152,8 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 			p.add(deleteTimer, w, engine.Text(w.ID), engine.Text(w.Timer.Path), engine.Float(w.Timer.At))
 		case KindAppendTrace:
 			p.add(appendTrace, w, engine.Text(w.ID), engine.Text(w.Step), engine.Text(w.Token))
-			if keep > 0 {
-				p.add(trimAppended, w, engine.Text(w.ID), engine.Int(int64(keep)))
+			if traceMax > 0 {
+				p.add(trimAppended, w, engine.Text(w.ID), engine.Int(int64(traceMax)))
 			}
 		case KindSend:
 			p.hasSends = true
@@ -169,30 +169,21 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 				p.addSends(sendUnchecked, w, w.Plain.Sends)
 				continue
 			}
-			from := w
+			owner := w
 			if w.TokenOwner != nil {
-				from = w.TokenOwner
+				owner = w.TokenOwner
 			}
-			p.addSends(sending, from, w.Plain.Sends)
-			if from != request {
-				request = from
-				p.add(sendToken, from)
+			p.addSends(sendStatement, owner, w.Plain.Sends)
+			if owner != lastOwner {
+				lastOwner = owner
+				p.add(sendToken, owner)
 			}
 			if w.SecondToken != "" {
 				p.add(sendToken, &Write{Token: w.SecondToken})
 				p.add(sendToken, &Write{Token: w.link()})
 			}
 		case KindDefer:
-			d := w.Defer
-			parked := int64(0)
-			if d.Parked {
-				parked = 1
-			} else if d.Passed {
-				parked = 2
-			}
-			p.add(deferEvent, w, engine.Int(d.Seq), engine.Text(d.Execution), engine.Text(d.Fingerprint),
-				engine.Int(int64(d.Attempts)), engine.Int(int64(d.Crashes)), engine.Int(d.RetryAt), engine.Int(parked), engine.Text(d.Error),
-				engine.Int(int64(d.ExhaustedAfter)), engine.Text(d.ExhaustedBy), engine.Int(int64(d.MaxAttempts)), engine.Text(d.EarlierErrors), engine.Int(d.Noted))
+			p.addDeferral(w)
 		case KindCheckpoint:
 			p.addCheckpoint(w)
 		case KindAppend:
@@ -277,6 +268,20 @@ func (r *Rows) addRow(w *Write, values ...engine.Value) {
 	r.Args = append(r.Args, values...)
 }
 
+// addDeferral adds the row that updates a failed event. [deferWhere] interprets the values of parked.
+func (p *Plan) addDeferral(w *Write) {
+	d := w.Defer
+	parked := int64(0)
+	if d.Parked {
+		parked = 1
+	} else if d.Passed {
+		parked = 2
+	}
+	p.add(deferEvent, w, engine.Int(d.Seq), engine.Text(d.Execution), engine.Text(d.Fingerprint),
+		engine.Int(int64(d.Attempts)), engine.Int(int64(d.Crashes)), engine.Int(d.RetryAt), engine.Int(parked), engine.Text(d.Error),
+		engine.Int(int64(d.ExhaustedAfter)), engine.Text(d.ExhaustedBy), engine.Int(int64(d.MaxAttempts)), engine.Text(d.EarlierErrors), engine.Int(d.Noted))
+}
+
 func (p *Plan) addSeqs(s statement, seqs []int64) {
 	for _, seq := range seqs {
 		p.add(s, nil, engine.Int(seq))
@@ -295,7 +300,7 @@ func (e *Send) row() [6]engine.Value {
 }
 
 // addSideEffects adds the rows of what a commit writes beside the state.
-func (p *Plan) addSideEffects(w *Write, keep int) {
+func (p *Plan) addSideEffects(w *Write, traceMax int) {
 	if w.Ahead != nil {
 		p.aheadCommits = append(p.aheadCommits, w)
 	}
@@ -353,8 +358,8 @@ func (p *Plan) addSideEffects(w *Write, keep int) {
 	}
 	if w.Trace != "" {
 		p.add(trace, w, engine.Text(w.Trace))
-		if keep > 0 {
-			p.add(trim, w, engine.Int(int64(keep)))
+		if traceMax > 0 {
+			p.add(trim, w, engine.Int(int64(traceMax)))
 		}
 	}
 }
@@ -393,8 +398,8 @@ func (p *Plan) addSwap(s statement, w *Write, values ...engine.Value) {
 	p.casCommits[s] = append(p.casCommits[s], w)
 }
 
-// emitSwaps cuts one of the deciding statements and calls behind after each.
-func (p *Plan) emitSwaps(s statement, behind func(*swap)) {
+// emitSwaps cuts one of the deciding statements and calls afterEach after each.
+func (p *Plan) emitSwaps(s statement, afterEach func(*swap)) {
 	r := &p.casRows[s]
 	if len(r.Args) == 0 {
 		return
@@ -407,8 +412,8 @@ func (p *Plan) emitSwaps(s statement, behind func(*swap)) {
 		p.swaps = append(p.swaps, swap{index: len(p.Statements), commits: writes[:st.Rows]})
 		writes = writes[st.Rows:]
 		p.Statements = append(p.Statements, st)
-		if behind != nil {
-			behind(&p.swaps[len(p.swaps)-1])
+		if afterEach != nil {
+			afterEach(&p.swaps[len(p.swaps)-1])
 		}
 	}
 }

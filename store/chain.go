@@ -11,15 +11,16 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A chain is commits of one execution, each built on [Write.Next] of the one before. Chains share a request in
-// rounds: the first commit of each, then the second, and so on. Each round has the statements that it would have as a request of its
-// own. A commit tests the token of the one before, so it wins only if that one has.
+// A chain is a sequence of commits to one execution, each built on [Write.Next] of its predecessor. Several chains
+// share a request in rounds: the first commit of each chain, then the second, and so on. Each round is planned like a
+// separate batch. A commit compares its predecessor's token, so it wins only if the predecessor has won.
 //
-// This is only a shortcut for commits that win. The first of a chain that has not goes through Apply, which knows each way
-// to fail. That has to learn one thing: the row of a chain that was applied has the tokens of its last commits, which prove
-// the earlier ones. So a commit remembers those that were sent behind it.
+// ApplyChains is only a fast path for commits that win. It leaves the others to Apply, which handles all failures. A
+// row keeps just two tokens, so a chain overwrites the evidence that its early commits were applied. Each commit
+// therefore remembers its successors' tokens, any of which proves that it won.
 
-// canChain reports whether a write may be in such a request. The application's statements need their own guard, and on PostgreSQL their own session.
+// canChain reports whether a write may be part of a chain. Statements of the application may not, because they need
+// their own guard, and on PostgreSQL their own session.
 func (w *Write) canChain() bool {
 	return w.IsCommit() && !w.isSettleCopy && !w.rows.HasStatements() && !w.rows.IsAhead()
 }
@@ -32,14 +33,15 @@ func (bridge) Follows(next, earlier *Write) bool {
 // MayBeApplied reports whether a request with the write has ended without a definite answer.
 func (bridge) MayBeApplied(w *Write) bool { return w.rows.Uncertain }
 
-// hasAppliedSuccessor reports whether a row has the token of a commit that was sent behind this one in a chain.
+// hasAppliedSuccessor reports whether row has the token of a later commit in w's chain.
 func (w *Write) hasAppliedSuccessor(row versionRow) bool {
 	successors := w.successorTokens.Load()
 	return successors != nil && (slices.Contains(*successors, row.token) || slices.Contains(*successors, row.previousToken))
 }
 
-// ApplyChains sends the commits among writes, of which those of one execution follow each other. It reports those that
-// have won, and if ctx ends, all of them. The others are left for Apply, one of each execution at a time.
+// ApplyChains sends the commits in writes, where the commits of each execution must form a chain. It reports the
+// commits that won. If the request fails and the time is up, it reports the others too. The caller must pass
+// unreported writes to Apply, one per execution at a time.
 func (b bridge) ApplyChains(ctx context.Context, writes []*Write, report func(i int, err error)) {
 	s := b.s
 	rounds := roundsOf(writes)
@@ -56,7 +58,7 @@ func (b bridge) ApplyChains(ctx context.Context, writes []*Write, report func(i 
 	}
 }
 
-// roundsOf sorts commits into rounds, and tells each the tokens of those behind it.
+// roundsOf sorts commits into rounds, and records the tokens of each commit's successors.
 func roundsOf(writes []*Write) (rounds [][]*Write) {
 	tokens := make(map[string][]string)
 	for i, w := range writes {
@@ -84,7 +86,8 @@ func roundsOf(writes []*Write) (rounds [][]*Write) {
 	return rounds
 }
 
-// applyRounds sends rounds in one request. If a later one has undone it, runRounds returns those before, which are worth another.
+// applyRounds sends rounds in one request. If a round aborts the transaction, applyRounds returns the rounds before
+// it, which may succeed on their own.
 func (a *applier) applyRounds(rounds [][]*Write) (toResend [][]*Write) {
 	s, all := a.s, slices.Concat(rounds...)
 	plans := make([]*plan.Plan, len(rounds))
@@ -119,7 +122,7 @@ func (a *applier) applyRounds(rounds [][]*Write) (toResend [][]*Write) {
 	return nil
 }
 
-// sendRounds sends plans in one transaction. Without an error, each of their commits knows whether it won.
+// sendRounds sends plans in one transaction. On success, Won is set in each of their commits.
 func (a *applier) sendRounds(plans []*plan.Plan) error {
 	var stmts []engine.Statement
 	for _, p := range plans {
@@ -145,7 +148,8 @@ func (a *applier) sendRounds(plans []*plan.Plan) error {
 	return nil
 }
 
-// roundOf returns the plan that has a statement, or 0.
+// roundOf returns the index of the plan that contains the request's statement with the given index, or 0 if none
+// does.
 func roundOf(plans []*plan.Plan, statement int) int {
 	for i, p := range plans {
 		statement -= len(p.Statements)
@@ -156,7 +160,8 @@ func roundOf(plans []*plan.Plan, statement int) int {
 	return 0
 }
 
-// recoverWinners reports the commits that have won by an earlier request, or by one whose answer was lost. cause is the error of the last.
+// recoverWinners reads back a batch, and reports the commits that turn out to be applied. cause is the error of the
+// latest request. The result is true only if the read proves no commit to be applied, and false if the read fails.
 func (a *applier) recoverWinners(batch []*Write, cause error) (noneHasWon bool) {
 	if len(batch) == 0 {
 		return true

@@ -77,7 +77,7 @@ type Commit struct {
 	Children []ChildRow
 
 	statements          []appsql.Statement // see Exec
-	taken               []plan.InboxRow    // what Take knows about Takes, at the same positions
+	taken               []plan.InboxRow    // the rows that Take has identified, at the same indexes as in Takes
 	earlierJob          *plan.EarlierJob   // see [bridge.KeepEarlierJob]
 	wantsOwnTransaction bool               // see own_transaction.go
 	journal
@@ -114,6 +114,7 @@ func (c *Commit) takenRow(i int) plan.InboxRow {
 	return plan.InboxRow{Seq: seq}
 }
 
+// appendTaken appends the inbox row of each element of c.Takes to rows.
 func (c *Commit) appendTaken(rows []plan.InboxRow) []plan.InboxRow {
 	rows = slices.Grow(rows, len(c.Takes))
 	for i := range c.Takes {
@@ -222,7 +223,7 @@ type InboxEntry struct {
 	// Err is an [*InvalidDataError] if the stored event cannot be decoded. Event is then empty.
 	Err error
 
-	fingerprint string      // of the stored event
+	fingerprint string      // identifies the stored event: see fingerprint.go
 	basis       *plan.Basis // see [bridge.DecidedOn]
 	unstoredAt
 }

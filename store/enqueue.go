@@ -31,7 +31,8 @@ type Receipt struct {
 
 func receiptFor(own, holder string) Receipt { return Receipt{ID: holder, Duplicate: holder != own} }
 
-// setEnqueueKey makes w, which sends one event, one with a receipt.
+// setEnqueueKey adds a deduplication key to w, which sends one event. The key's scope is the definition and the id's
+// prefix.
 func (s *Store) setEnqueueKey(w *plan.Write, key string) {
 	e := &w.Plain.Sends[0]
 	scope := strconv.Quote(e.Definition)
@@ -41,7 +42,7 @@ func (s *Store) setEnqueueKey(w *plan.Write, key string) {
 	sum := sha256.Sum256([]byte(scope + "/" + key))
 	w.ID = plan.DefinitionKey(hex.EncodeToString(sum[:16]))
 	w.Token, w.SecondToken = plan.OnceTokens(clock.Now(s.eng), w.ID)
-	w.ID = "~" + w.ID // two of them never share a transaction
+	w.ID = "~" + w.ID // As an ordering key, this keeps two writes with one key out of the same transaction.
 }
 
 // PrepareEnqueue is [Store.PrepareSend] for an event to a new id. The key may be "".
@@ -56,7 +57,7 @@ func (b bridge) PrepareEnqueue(key string, e Send) (*Write, error) {
 	return w, err
 }
 
-// Receipt returns that of a write of PrepareEnqueue, which was applied.
+// Receipt returns the receipt of an applied write from PrepareEnqueue.
 func (bridge) Receipt(w *Write) Receipt {
 	own := w.rows.Plain.Sends[0].ID
 	if w.rows.IsClaim() {

@@ -20,8 +20,8 @@ const fingerprintReach = 512
 // fingerprint returns the piece of an event's stored text that identifies it. The text need
 // not be valid JSON, or valid UTF-8.
 func fingerprint(text string) string {
-	// Our own begin with id, kind and time. The id alone would not do: a step that runs again
-	// gives its events the same ids, and perhaps other data.
+	// Events that Quorate encodes begin with their id, kind and time. The id alone is not enough, because a step that
+	// runs again gives its events the same ids, but perhaps other data.
 	if strings.HasPrefix(text, `{"id":"`) {
 		if head, _, ok := strings.Cut(text[:min(len(text), fingerprintReach)], `,"received_time"`); ok && isPortable(head) {
 			return jsontext.Detach(head, text)
@@ -74,7 +74,8 @@ func isPortable(text string) bool {
 	return wellEncoded && !strings.Contains(text, "\x00") && !names.IsBlobLiteral(text)
 }
 
-// row identifies the entry's row. One that the application made up has only its number.
+// row identifies the entry's row in the inbox. An entry that the application has constructed has only its sequence
+// number.
 func (e *InboxEntry) row() plan.InboxRow {
 	row := plan.InboxRow{Seq: e.Seq, Fingerprint: e.fingerprint}
 	if e.fingerprint != "" && isPortable(e.ExecutionID) {

@@ -12,19 +12,20 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// What the fleet reaches through [hidden.Of]. It is no part of the API.
+// The fleet accesses these fields through [hidden.Of]. They are not part of the API.
 type (
-	inside  = hidden.Field[bridge]       // of a Store
-	journal = hidden.Field[journalWrite] // of a Commit
+	inside  = hidden.Field[bridge]       // embedded in Store
+	journal = hidden.Field[journalWrite] // embedded in Commit
 
-	// unstoredAt is of an InboxEntry that this store has sent. Unless it is nil, the execution was not stored when the
-	// event was, and this is when that request began.
+	// unstoredAt is embedded in InboxEntry. It is set if this store sent the event and found that its execution did
+	// not exist yet. It holds the time at which that request began.
 	unstoredAt = hidden.Field[*time.Time]
 )
 
+// bridge holds the methods of a Store that only this module may call.
 type bridge struct{ s *Store }
 
-// MaxState returns that limit.
+// MaxState returns the store's [Limits.MaxState].
 func (b bridge) MaxState() int { return b.s.limits.MaxState }
 
 // HasSessionSQL reports whether a commit has statements that would share their settings, temporary tables and deferred
@@ -50,11 +51,11 @@ func (b bridge) Uncreate(ctx context.Context, x *Execution) (bool, error) {
 	return cleanup.Uncreate(ctx, b.s.tables(), victimOf(x, false))
 }
 
-// DecidedOn returns a copy of an entry that PrepareDropEntries and PrepareReply remove only while its execution is stored as x, or is
-// not stored if x has no version. The write fails with [ErrConflict] if it may have left such an entry, and may have
-// removed others then.
+// DecidedOn returns a copy of e that PrepareDropEntries and PrepareReply remove only if its execution is still stored
+// as x. If x has version 0, the execution must not exist. The write fails with [ErrConflict] if it may have skipped
+// such an entry, even if it has removed others.
 func (bridge) DecidedOn(e *InboxEntry, x *Execution) *InboxEntry {
-	if e.row().Execution != x.ID { // as when no parameter would find that execution
+	if e.row().Execution != x.ID { // For example, the stored id is not valid UTF-8, so SQL could not look it up.
 		return e
 	}
 	decided := *e
@@ -65,12 +66,13 @@ func (bridge) DecidedOn(e *InboxEntry, x *Execution) *InboxEntry {
 	return &decided
 }
 
-// Delete is [Store.Delete], which may leave the earlier jobs of the id that have failed.
+// Delete is like [Store.Delete], but can keep the id's earlier failed jobs.
 func (b bridge) Delete(ctx context.Context, x *Execution, sparesFailedJobs bool) error {
 	return b.s.delete(ctx, x, sparesFailedJobs)
 }
 
-// DeleteWith is Delete without a search through the backlog: of its due events, those with these numbers go.
+// DeleteWith is like Delete, but does not search the backlog for due events. It removes those with the given sequence
+// numbers instead.
 func (b bridge) DeleteWith(ctx context.Context, x *Execution, events []int64, sparesFailedJobs bool) error {
 	v := victimOf(x, sparesFailedJobs)
 	if gone, err := cleanup.DeleteWith(ctx, b.s.tables(), v, events); gone || err != nil {
@@ -106,6 +108,7 @@ func (b bridge) WaitingInFront(ctx context.Context, executionID, definitionID st
 	return b.s.waiting(ctx, executionID, []string{definitionID}, 1)
 }
 
+// journalWrite holds the parts of a commit that only the fleet can set.
 type journalWrite struct {
 	rows           []plan.JournalRow
 	requiredEvents []plan.InboxRow
@@ -114,13 +117,13 @@ type journalWrite struct {
 	ahead     *plan.Ahead
 }
 
-// GoAhead makes a commit of a stored execution lose if an event waits for that: one with a number above known
-// that is due by a time.
+// GoAhead makes the commit lose if the inbox has an event for its execution whose sequence number is above known, and
+// which is due by the given time. The execution must exist. See [plan.Ahead].
 func (j *journalWrite) GoAhead(known int64, due time.Time) {
 	j.ahead = &plan.Ahead{Known: known, Due: dueMillis(due)}
 }
 
-// Set gives a commit its journal rows, and makes it need an event unless that is nil.
+// Set sets the commit's journal rows. If needs is not nil, the commit fails unless that event is still in the inbox.
 func (j *journalWrite) Set(rows []plan.JournalRow, needs *InboxEntry) {
 	j.rows = rows
 	if needs != nil {
@@ -142,7 +145,7 @@ func (b bridge) Poll(ctx context.Context, before []engine.Statement, q InboxQuer
 	}
 }
 
-// StuckEvents is FailedEvents, to which events whose handler hangs count as retrying.
+// StuckEvents is like FailedEvents, but also counts an event as retrying if its handler hangs.
 func (b bridge) StuckEvents(ctx context.Context, q FailedQuery) ([]FailedGroup, bool, error) {
 	return b.s.failedEvents(ctx, q, `(`+isRetried+` OR `+facts.SQLIsHung(b.s.traits.Dialect, "q")+`)`)
 }

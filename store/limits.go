@@ -58,7 +58,7 @@ func tooLarge(field string, size, limit int) error {
 	return &InvalidError{Field: field, Reason: fmt.Sprintf("is %d, above the limit of %d", size, limit), TooLarge: true}
 }
 
-// name checks an id or path: every engine can keep what passes.
+// name checks that every engine can store an id or path.
 func (l *Limits) name(field, s string) error { return names.Check(field, s, l.MaxName) }
 
 // text checks a name that may be empty.

@@ -30,7 +30,7 @@ type localSend struct {
 	receiver local.Receiver
 }
 
-// localSendOf returns nil for any other batch.
+// localSendOf returns batch as a localSend, or nil if it is not one.
 func localSendOf(ctx context.Context, batch []*plan.Write) *localSend {
 	event := plan.SingleEvent(batch)
 	if event == nil {

@@ -11,18 +11,19 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A commit with statements of the application may ask for a real transaction. It then leaves its flight before anything
-// is sent, and is a batch of one. So its verdict is found as that of any other commit.
+// A commit with statements of the application may ask for its own transaction. It is then taken out of its batch
+// before anything is sent, and is applied like any other batch of one.
 //
-// Many such commits may wait, and sends and leases must not queue behind them. PostgreSQL's engine sees to that, since it
-// knows its pool. For the other engines the store lets only a few in at a time.
+// Many such commits may be waiting, and sends and lease renewals must not queue behind them. The PostgreSQL engine
+// limits their share of its pool. For the other engines, the store limits them with a semaphore.
 
-// AskForOwnTransaction gives a commit a real transaction, if it has statements.
+// AskForOwnTransaction gives a commit its own transaction, if it has statements.
 func (bridge) AskForOwnTransaction(c *Commit) { c.wantsOwnTransaction = true }
 
 func needsOwnTransaction(w *Write) bool { return w.needsOwnTransaction }
 
-// acquireOwnTransaction waits until such a commit may be sent. Unless it fails, endOwnTurn has to follow.
+// acquireOwnTransaction waits until another commit may run in its own transaction. If it succeeds, the caller must
+// call releaseOwnTransaction.
 func (s *Store) acquireOwnTransaction(ctx context.Context) error {
 	queueing, cancel := heldup.WithQueueTimeout(ctx)
 	defer cancel()
@@ -40,7 +41,8 @@ func (s *Store) acquireOwnTransaction(ctx context.Context) error {
 
 func (s *Store) releaseOwnTransaction() { <-s.ownTransactions }
 
-// applyUnbatched gives each commit that needs it a transaction of its own, for which the other writes do not wait.
+// applyUnbatched applies each commit that matches needsOwn in its own transaction. The other writes do not wait for
+// those commits.
 func (a *applier) applyUnbatched(batch []*Write, needsOwn func(*Write) bool) {
 	batch = a.handOffUnbatched(batch, needsOwn)
 	if rest := slices.DeleteFunc(slices.Clone(batch), needsOwn); len(rest) > 0 {
@@ -53,7 +55,8 @@ func (a *applier) applyUnbatched(batch []*Write, needsOwn func(*Write) bool) {
 	}
 }
 
-// applyWithSetConfig runs a batch in which some commits call set_config.
+// applyWithSetConfig applies a batch in which some commits call set_config. Their settings last until the transaction
+// ends, so they cannot share one.
 func (a *applier) applyWithSetConfig(batch []*Write) {
 	a.s.setConfigWarning.Do(func() {
 		a.s.log.Warn("store: steps whose SQL calls set_config are committed one at a time, which is slow",
@@ -62,8 +65,8 @@ func (a *applier) applyWithSetConfig(batch []*Write) {
 	a.applyUnbatched(batch, callsSetConfig)
 }
 
-// handOffUnbatched gives each commit that needs a transaction of its own to the taker, so that the flight does not wait for
-// it. It returns the other writes, and all of them if they are in no flight.
+// handOffUnbatched hands off each commit that matches needsOwn, so that the flight does not wait for it, and returns
+// the remaining writes. It hands off nothing in a synchronous call, or in a part that has already left its flight.
 func (a *applier) handOffUnbatched(batch []*Write, needsOwn func(*Write) bool) []*Write {
 	isInFlight := a.handoff != nil && a.stage.State == heldup.First
 	if !isInFlight || !slices.ContainsFunc(batch, needsOwn) {

@@ -6,10 +6,11 @@ import (
 	"github.com/quorate/quorate/internal/base/heldup"
 )
 
-// A commit that waits for a lock holds up the later writes of its execution in the same process. An operator who wants to
-// stop that execution would wait as long, and then come too late. So such a commit gives way between two of its tries.
+// A commit that waits for a lock delays the later writes of its execution in the same process. An operator's request
+// to stop that execution would wait too, and take effect too late. The request therefore preempts the commit, which
+// fails instead of trying the lock again.
 
-// preemptions counts, by execution, the callers who have one.
+// preemptions counts the unreleased calls of PreemptLockWaits for each execution.
 type preemptions struct {
 	mu   sync.Mutex
 	byID map[string]int
@@ -40,7 +41,7 @@ func (b bridge) PreemptLockWaits(id string) (release func()) {
 	return func() { b.s.preemptions.add(id, -1) }
 }
 
-// isPreempted reports whether a part is such a commit.
+// isPreempted reports whether p is a commit that must stop waiting for its lock.
 func (s *Store) isPreempted(p part) bool {
 	w := p.writes[0]
 	return p.stage.State == heldup.Locked && hasStatements(w) && s.preemptions.has(w.Key())

@@ -93,8 +93,7 @@ func (a *applier) readBackContext(batch []*Write) context.Context {
 	return a.ctx
 }
 
-// readBack reads what shows the fate of commits. Ids without a row are absent from the
-// map.
+// readBack reads the versions and commit tokens of the given executions, and checks them for a rollback.
 func (s *Store) readBack(ctx context.Context, ids []string) (versionRows, error) {
 	r := plan.Rows{Text: plan.ReadBack[s.traits.Dialect], Args: make([]engine.Value, 0, len(ids))}
 	known := make(map[string]knownVersion, len(ids))

@@ -21,7 +21,7 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 	if !w.IsCommit() || !earlier.IsCommit() {
 		return nil
 	}
-	// One that was sent in a chain may have won, but not if the commit before it has failed.
+	// A commit that was already sent in a chain may have won, unless its predecessor failed.
 	followsFailure := err != nil && (bridge{}).Follows(w, earlier)
 	if w.rows.Uncertain && !followsFailure {
 		return nil
@@ -39,10 +39,10 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 		case engine.OutcomeOf(err) == engine.NotApplied:
 			lost.Found, lost.token = earlier.rows.Base, ""
 		default:
-			return nil // perhaps it was applied
+			return nil // The earlier commit may have been applied.
 		}
 		if known && base == earlier.rows.Token {
-			return lost // it was built on what never came to be
+			return lost // w is based on a state that was never stored.
 		}
 		if conflict == nil {
 			return nil

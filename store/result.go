@@ -105,8 +105,8 @@ func (w *Write) Unknown(err error) *UnknownError {
 	return &UnknownError{Ref: w.Ref(), Err: err, write: w}
 }
 
-// cloneForResend returns a copy of a commit, to be sent again. The first request may still be
-// under way, so what it notes in w is left alone.
+// cloneForResend returns a copy of a commit that is marked as Uncertain. The original request may still be running
+// and storing its results in w, so the copy shares only immutable data.
 func (w *Write) cloneForResend() *Write {
 	commit := *w.rows.Commit
 	if b := commit.SideEffects; b != nil {

@@ -10,8 +10,8 @@ import (
 	"time"
 )
 
-// A store remembers acknowledged versions in a table of fixed size. They are compared wherever rows are read: by
-// loads, and where a commit that has lost looks for the reason.
+// To detect rollbacks, a store caches acknowledged versions in a table of fixed size. Loads and read-backs compare
+// the rows that they read with the cache.
 //
 // An execution that is deleted and created again starts at version 1 too. The column quorate_created tells the two
 // apart. It is written only at creation, so updates do not pay for it.
@@ -54,17 +54,17 @@ func (e *RolledBackError) Error() string {
 // Is reports whether target is ErrRolledBack.
 func (e *RolledBackError) Is(target error) bool { return target == ErrRolledBack }
 
-// knownVersion is what the store remembers of an execution: the highest version that was
-// acknowledged. An id that is used again has another time of creation.
+// knownVersion is the highest acknowledged version of an execution. The creation time distinguishes executions that
+// have used the same id.
 type knownVersion struct {
 	hash             uint64
 	version, created int64
 }
 
-// versionCache remembers executions by the hashes of their ids. Where two share a place, the
-// one used last has it.
+// versionCache is a direct-mapped cache, indexed by the hash of an execution's id. After a collision, the execution
+// that was used last keeps the entry.
 type versionCache struct {
-	rolledBack atomic.Uint64 // executions that went back
+	rolledBack atomic.Uint64 // the number of detected rollbacks
 
 	mu         sync.Mutex
 	entries    [1 << 13]knownVersion
@@ -73,15 +73,15 @@ type versionCache struct {
 
 var versionsSeed = maphash.MakeSeed()
 
-// lockEntry locks and returns the place for an id, and its hash.
+// lockEntry returns the entry for an id, and the id's hash. It locks v.mu, which the caller must unlock.
 func (v *versionCache) lockEntry(id string) (*knownVersion, uint64) {
 	hash := maphash.String(versionsSeed, id)
 	v.mu.Lock()
 	return &v.entries[hash%uint64(len(v.entries))], hash
 }
 
-// acknowledge notes a version that a commit or load reports. Without a time of creation
-// there would be no telling whether an id was used again.
+// acknowledge records a version that a commit or load has returned. It ignores an execution without a creation time,
+// because a reuse of its id would look like a rollback.
 func (v *versionCache) acknowledge(id string, version, created int64) {
 	if created == 0 {
 		return
@@ -93,8 +93,8 @@ func (v *versionCache) acknowledge(id string, version, created int64) {
 	}
 }
 
-// lookup returns what is known of an execution before a request is sent that reads it: what
-// is acknowledged while that is under way need not be in its answer.
+// lookup returns the cached version of an execution, or the zero value. Call it before sending a read, because the
+// read need not see commits that are acknowledged while it runs.
 func (v *versionCache) lookup(id string) knownVersion {
 	k, hash := v.lockEntry(id)
 	defer v.mu.Unlock()
@@ -104,8 +104,8 @@ func (v *versionCache) lookup(id string) knownVersion {
 	return *k
 }
 
-// detectRollback reports whether a row that was read is older than what was known before, unless
-// that was reported already.
+// detectRollback returns a [*RolledBackError] if the version that was read is lower than before, the result of
+// lookup. It then lowers the cached version, so that each rollback is reported once.
 func (v *versionCache) detectRollback(log *slog.Logger, id string, before knownVersion, version, created int64) error {
 	if version >= before.version || created != before.created {
 		return nil

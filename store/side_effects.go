@@ -14,7 +14,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// addSideEffects adds what the commit writes beside the state, and returns its size.
+// addSideEffects validates and encodes everything that c writes in addition to the state, and returns its approximate
+// size in bytes. The application's statements are left to addStatements.
 func (w *Write) addSideEffects(l *Limits, c *Commit, now time.Time) (size int, err error) {
 	labels, err := l.labelsOf(c)
 	if err != nil {
@@ -29,7 +30,7 @@ func (w *Write) addSideEffects(l *Limits, c *Commit, now time.Time) (size int, e
 	case !hasRows && !notesEvent:
 		return 0, nil
 	}
-	// One allocation for all of it, since most often it takes one event, which may be a call.
+	// The typical commit takes one event and may reply to it, so those two rows share the allocation.
 	all := new(struct {
 		plan.SideEffects
 		take  [1]plan.InboxRow
@@ -147,7 +148,8 @@ func (l *Limits) labelsOf(c *Commit) ([]plan.Label, error) {
 	return labels, nil
 }
 
-// label checks a label of the application's. Name and value are in one index with the id.
+// label validates a label that the application has set. The name and value share a size limit, because they are in
+// one index entry with the id.
 func (l *Limits) label(label Label) error {
 	if err := l.name("Name", label.Name); err != nil {
 		return err
@@ -182,8 +184,8 @@ func (em *Emit) encode(l *Limits, row *plan.Emit, buf *[]byte) error {
 	return checkDocument("Event", row.Event, l.MaxState)
 }
 
-// addTimers adds the timers that fire, and folds the operations per path, the last
-// one winning.
+// addTimers adds the timers that c fires, schedules and cancels. Of several operations on one path, only the last is
+// kept.
 func (w *Write) addTimers(l *Limits, c *Commit) error {
 	b := w.rows.SideEffects
 	for i, t := range c.Fires {

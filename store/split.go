@@ -153,7 +153,7 @@ func groupWrites(writes []*Write) writeGroups {
 	return groups
 }
 
-// splitSimilar divides writes that look alike.
+// splitSimilar splits writes that belong to one group. A known culprit gets a part of its own.
 //
 // After a refusal, small parts save round trips and large parts save requests, which matters when connections are
 // scarce. The best size is about the distance between two refused writes, and the number of writes that passed before
@@ -235,7 +235,7 @@ func (a *applier) canSplitConcurrently(batch []*Write) bool {
 	return isServer && isDivisible && mayLeaveFlight
 }
 
-// deferRefused leaves a refused batch to [applying.finish], which divides it.
+// deferRefused leaves a refused batch for [applier.dispatchDeferred] to split.
 func (a *applier) deferRefused(batch []*Write, refusal error, culprit plan.Culprit) {
 	a.s.counters.splits.Add(1)
 	a.deferred, a.deferReason, a.culprit = slices.Clone(batch), refusal, culprit

@@ -5,8 +5,8 @@ import "github.com/quorate/quorate/internal/sql/plan"
 // PrepareAppend prepares to write a row to the stream of an event's execution. marked tells that an earlier append has
 // marked the event's row in the inbox, which saves a statement: see [plan.Append.Marked].
 //
-// Once the write is reported as applied, written tells whether this request has stored the row. If not, the event is
-// gone, or the stream has gone on, perhaps by an earlier copy of the same request.
+// After the write is reported as applied, written returns whether this request stored the row. If not, the event is
+// gone or the stream has grown, perhaps through an earlier copy of the same request.
 func (b bridge) PrepareAppend(e *InboxEntry, row plan.StreamRow, marked bool) (w *Write, written func() bool, err error) {
 	if err := b.s.limits.name("ExecutionID", e.ExecutionID); err != nil {
 		return nil, nil, err

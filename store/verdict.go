@@ -1,12 +1,16 @@
 package store
 
-// versionRow is what a row says about the commits made to it.
+// Two workers can write the same state for different events, so the state does not identify a commit. Each commit
+// therefore writes a token of 128 bits into its execution's row: the time, and 80 random bits. The row keeps the
+// tokens of its last two commits.
+
+// versionRow is the part of an execution's row that shows which commits were applied.
 type versionRow struct {
 	version           int64  // NoVersion if there is no row
-	token             string // of the commit that made this version
-	previousToken     string // of the one before
+	token             string // the token of the commit that wrote this version
+	previousToken     string // the token of the commit that wrote the previous version
 	hasInvalidVersion bool   // the version is not a number, so that no commit can win
-	rollback          error  // the version is older than one that was acknowledged
+	rollback          error  // set if the version is lower than one that was acknowledged
 }
 
 const invalidVersion = "version is not an integer"
@@ -40,7 +44,8 @@ const (
 	verdictOpen            // the row is still as it was before: it may yet be applied
 )
 
-// verdict tells from the row what became of a commit whose answer was lost.
+// verdict returns what row proves about the commit w. It is unclear if the row was deleted, or if later commits have
+// overwritten both tokens.
 func (w *Write) verdict(row versionRow) verdict {
 	c := w.rows.Commit
 	atBase := row.version == c.Base && c.Base > 0
@@ -49,7 +54,7 @@ func (w *Write) verdict(row versionRow) verdict {
 		return verdictWon
 	case row.hasInvalidVersion:
 		return verdictUnclear
-	case row.version == c.Base+1, row.version == c.Base+2: // before would be ours
+	case row.version == c.Base+1, row.version == c.Base+2: // Had w won, one of the two tokens would be its own.
 		return verdictLost
 	case atBase && c.BaseKnown && row.token != c.BaseToken:
 		return verdictLost

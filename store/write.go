@@ -19,20 +19,19 @@ import (
 type Write struct {
 	rows  plan.Write
 	size  int32
-	index int32 // its position in the call of Apply
-	// isSettleCopy tells that the commit is sent again after an unknown outcome. Several updates
-	// may share that, so the numbers of its rows are nobody's alone.
+	index int32 // the write's position in the slice that was passed to Apply
+	// isSettleCopy is true for a commit that is resent after an unknown outcome. Several merged updates may share
+	// that commit, so its sequence numbers belong to none of them, and are not reported.
 	isSettleCopy bool
-	// callsSetConfig tells that a statement of the application changes a setting of its transaction.
+	// callsSetConfig is true if a statement of the application changes a setting of its transaction.
 	callsSetConfig bool
-	// needsOwnTransaction tells that the commit has statements, and has asked for a real transaction: see own_transaction.go.
+	// needsOwnTransaction is true if the commit has statements and must not be batched: see own_transaction.go.
 	needsOwnTransaction bool
-	// state is what a commit's row says. A copy costs less than decoding the row
-	// would: its texts and Objects are immutable, so it shares them with the
-	// caller's.
+	// state is a copy of the committed execution, which saves Next from decoding the row. Its strings and Objects are
+	// immutable, so it shares them with the caller's execution.
 	state *Execution
-	sends *[]InboxEntry // what goes into the inbox, or nil
-	// successorTokens has the tokens of the commits that were sent behind this one in a chain: see chain.go.
+	sends *[]InboxEntry // the events that the write adds to the inbox, or nil
+	// successorTokens holds the tokens of the later commits in this commit's chain: see chain.go.
 	successorTokens atomic.Pointer[[]string]
 }
 
@@ -80,7 +79,7 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 		return nil, err
 	}
 	now := clock.Now(s.eng)
-	// One allocation for all of it.
+	// The three structs share one allocation.
 	all := &struct {
 		w     Write
 		r     plan.Commit
@@ -96,9 +95,9 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	} else {
 		r.Created = e.base.created
 		r.BaseToken, r.BaseKnown = e.base.token, e.base.known()
-		// Without a token, the row may have been written by another program.
 		r.Moved = e.base.sortTimeAfter(e, r.List, r.Moved)
 		changesPlace := e.base.definition != r.Definition || e.base.list != r.List || e.base.moved != r.Moved
+		// Without a token, another program may have written the row and left its indexed columns stale.
 		r.Relist = e.base.token == "" || changesPlace
 	}
 	var err error
@@ -167,10 +166,11 @@ func encodeExecution(e *Execution, version int64, limit int) (string, error) {
 	return data, nil
 }
 
-// inList says that err is about an entry of a list. The name of the field is put
-// together only here, when something is wrong.
+// inList prefixes the field of a validation error with list[i]. Building the name only after an error keeps valid
+// commits from allocating it.
 func inList(list string, i int, err error) error { return inField(fmt.Sprintf("%s[%d]", list, i), err) }
 
+// inField prefixes the field of a validation error with the name of the enclosing field.
 func inField(field string, err error) error {
 	if invalid, ok := errors.AsType[*InvalidError](err); ok {
 		invalid.Field = field + "." + invalid.Field

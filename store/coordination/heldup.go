@@ -9,7 +9,8 @@ import (
 	"github.com/quorate/quorate/internal/base/heldup"
 )
 
-// sendDetached sends operations in a request that takes none of the lane's slots.
+// sendDetached sends operations in the background, in a request that does not count towards the limit on batches in
+// flight.
 func (q *requestQueue) sendDetached(ctx context.Context, ops []*operation, stage heldup.Stage) {
 	for _, o := range ops {
 		if o.done == nil {
@@ -19,8 +20,9 @@ func (q *requestQueue) sendDetached(ctx context.Context, ops []*operation, stage
 	go q.run(ctx, nil, ops, stage)
 }
 
-// heldNames remembers whose operations were held up. Their callers send them again themselves, since a
-// lease counts from its request, and must not hold up a batch each time.
+// heldNames remembers the names whose operations were recently held up. A lease counts from the time of its request,
+// so callers retry such operations themselves. The retries are detached, so that they do not hold up a batch each
+// time.
 type heldNames struct {
 	mu    sync.Mutex
 	names map[string]heldName

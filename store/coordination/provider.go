@@ -112,7 +112,7 @@ func (p *Provider) Close(ctx context.Context) error {
 		<-idle
 		err = context.Cause(ctx)
 	}
-	// The tasks sent requests, so the lanes close after them.
+	// The tasks send requests, so the queues close after them.
 	err = cmp.Or(err, p.writes.Close(ctx), p.reads.Close(ctx))
 	p.abort(ErrClosed)
 	if err != nil {

@@ -187,10 +187,10 @@ const (
 	// keeping calls keep the connection if they succeed, and stay users of the
 	// pool.
 	keeping
-	// hasQuota calls are bounded by a lane, and leave the share's turns to others.
+	// hasQuota calls are limited by a quota, so they do not count towards the share in share.go.
 	hasQuota
-	// single calls pass the lane of that name. They do so for each attempt, so that they all wait at the
-	// same time for a server that is not there.
+	// single calls enter quotas.singles. They enter it anew for each attempt, so that all of them can wait
+	// concurrently for an unreachable server.
 	single
 )
 

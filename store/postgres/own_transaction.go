@@ -7,11 +7,12 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A commit that has asked for a real transaction gets nothing of the imitation in isolate.go. Its statements run with
-// the server's settings, and COMMIT follows them.
+// A commit that has its own transaction does not need the emulated isolation of isolate.go. Its statements run with
+// the server's settings, and are followed by COMMIT.
 //
-// It does get the limits of quotas.go, since it would otherwise keep a connection and its execution's row for as long as it
-// waits. So its statements too count only if they were quicker than a limit, whose error a trigger may have caught.
+// The timeouts of quotas.go still apply. Without them, a waiting commit would keep a connection and the lock on its
+// execution's row. A trigger may catch a timeout's error, so the engine also checks the clock, and rolls back
+// statements that ran longer than a timeout.
 //
 // The session is reset afterwards as in realend.go, since the engine's own statements depend on it. That takes a second
 // round trip. Two Sync messages are never sent at once: PgBouncer may then give one client another's reply.
@@ -22,7 +23,8 @@ func beginsOwnTransaction(st engine.Statement) bool { return st.Name == appsql.O
 // undoes the transaction if it fails. The reset of the session closes the cursor.
 const sqlCheckClockAtCommit = "DECLARE quorate_clock NO SCROLL CURSOR WITH HOLD FOR " + sqlCheckClock
 
-// runOwnTransaction runs a request with one such commit. a is for the engine's statements, and l for the application's.
+// runOwnTransaction runs a request whose only commit has its own transaction. a limits Quorate's statements, and l
+// limits the application's.
 func (e *Engine) runOwnTransaction(c *conn, stmts []engine.Statement, a allowance, l limits, mayReset bool) ([]engine.Result, *failure) {
 	iso := &isolation{limits: l, session: e.sessionOf(c), mayReset: mayReset}
 	first := slices.IndexFunc(stmts, beginsOwnTransaction)

@@ -14,33 +14,32 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A request gets time and connections by its state: see package heldup.
+// A request's state (see package heldup) determines how long it may wait, and which connections it may use.
 //
-//	state    it may wait                                          its connections
-//	First    briefly, and hardly at all just after one was held   the pool's
-//	Suspect  not at all                                           an eighth
-//	Locked   200 ms if one of Slow's is free, otherwise 10 ms     that one, or a single one for polling
-//	Slow     as the server allows                                 a quarter
-//	Alone    as First                                             a quarter, and 4 at most
-//	Own      as First                                             half
-//	Refused  as First                                             seven eighths
+//	state           may wait                                           share of the pool
+//	First           briefly; less if a request was just held up        all
+//	Suspect         not at all                                         an eighth
+//	Locked          200 ms if Slow's quota has room, otherwise 10 ms   Slow's, or one connection for polling
+//	Slow            as long as the server allows                       a quarter
+//	Unbatched       like First                                         a quarter, and at most 4 connections
+//	OwnTransaction  like First                                         half
+//	Refused         like First                                         seven eighths
 //
 // Requests with fewer tries go first, so a new batch never queues behind the search in an old one.
 //
 // The server enforces the limits, by lock_timeout and statement_timeout. Cancelling from the client would cost a
 // connection each time, and could leave the outcome unknown.
 
-// quotas bound the connections of calls that may wait for long, so that any number of them leave
-// the rest of the pool to the others.
+// quotas limit the connections of calls that may wait for long, so that such calls can never exhaust the pool.
 type quotas struct {
-	searching       quota // requests that find out which writes wait
-	polling         quota // writes that look whether their lock is free
+	searching       quota // parts of a split batch, in the search for its blocked writes
+	polling         quota // writes that check whether their lock is free
 	long            quota // writes that wait on the server, or take long
 	txs             quota // interactive transactions
 	unbatched       quota // commits that would share a batch if they could
-	ownTransactions quota // commits that have asked for a real transaction, until they are held up
-	// singles are the writes of single callers. They may use the whole pool, but the rest of them
-	// queue here, so that batches and reads get the next connection that is free.
+	ownTransactions quota // commits that have asked for their own transaction, until they are held up
+	// singles admits the writes of single callers. They may use the whole pool, but any excess queues here, so that
+	// batches and reads get the next free connection.
 	singles quota
 
 	refused *heldup.RefusalLimit
@@ -56,7 +55,8 @@ func newQuotas(maxConns int) *quotas {
 		polling:   quota{free: 1, mode: hasQuota},
 		long:      quota{free: max(1, maxConns/4), mode: hasQuota},
 		txs:       quota{free: maxConns - maxConns/4},
-		// These two are in use all the time, so they take turns in the share, which follows the room on the server.
+		// These two are used under normal load, so their calls also count towards the process's share of the server's
+		// connections: see share.go.
 		unbatched:       quota{free: max(1, min(4, maxConns/4))},
 		ownTransactions: quota{free: max(1, maxConns/2)},
 
@@ -73,7 +73,7 @@ type allowance struct {
 
 var (
 	firstTry = allowance{application: 300 * time.Millisecond}
-	// Writes that wait tend to come in numbers. So after one, first tries get less for waryTime.
+	// Blocked writes tend to come in bursts. After one, first tries get less time for shortFirstTryPeriod.
 	shortFirstTry = allowance{lock: 10 * time.Millisecond, application: 100 * time.Millisecond}
 	searching     = allowance{lock: time.Millisecond, application: 100 * time.Millisecond}
 	polling       = allowance{lock: 10 * time.Millisecond, application: 100 * time.Millisecond}
@@ -83,7 +83,8 @@ const shortFirstTryPeriod = time.Second
 
 func millis(d time.Duration) string { return strconv.FormatInt(d.Milliseconds(), 10) }
 
-// admit waits until a request may run. Unless it fails, it returns the lane that the caller has to leave, if any.
+// admit waits until a request at stage s may run, and returns its allowance. If it succeeds and returns a quota, the
+// caller must leave that quota afterwards.
 func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*quota, allowance, *failure) {
 	q := e.quotas
 	var in *quota
@@ -104,7 +105,8 @@ func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*quota, allowance, 
 	case heldup.Slow:
 		in = &q.long
 	case heldup.Locked:
-		// Only who waits on the server has a place in the queue of a row that is always in demand.
+		// Waiting on the server keeps the write's place in the row's lock queue. Polling might never find a busy row
+		// free.
 		if q.long.tryEnter() {
 			return &q.long, allowance{}, nil
 		}
@@ -116,7 +118,8 @@ func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*quota, allowance, 
 	return in, a, nil
 }
 
-// awaitTurn enters a lane in order. If the time runs out, the failure tells that the same request may succeed later.
+// awaitTurn enters a quota in order of arrival. A timeout matches ErrUnavailable, because the request may succeed
+// later.
 func (e *Engine) awaitTurn(ctx context.Context, q *quota) *failure {
 	f := e.enter(ctx, q, 0)
 	if f != nil && f.reason == nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
@@ -125,7 +128,8 @@ func (e *Engine) awaitTurn(ctx context.Context, q *quota) *failure {
 	return f
 }
 
-// currentAllowance returns the allowance of a request that has got its connection, which may have taken a while.
+// currentAllowance shortens the allowance of a first try if another was held up recently. Call it once the request
+// has its connection, since that may take a while.
 func (q *quotas) currentAllowance(a allowance) allowance {
 	if at := q.lastHeldUp.Load(); a == firstTry && at != nil && time.Since(*at) < shortFirstTryPeriod {
 		return shortFirstTry
@@ -133,12 +137,13 @@ func (q *quotas) currentAllowance(a allowance) allowance {
 	return a
 }
 
-// priorityLevels is how many numbers of tries a lane tells apart.
+// priorityLevels is the number of queues in a quota. Calls with more tries share the last queue.
 const priorityLevels = 12
 
-// quota lets a number of calls in: those with the fewest tries first, and otherwise in order.
+// quota is a semaphore for connections. It admits the calls with the fewest tries first, and otherwise in order of
+// arrival.
 type quota struct {
-	mode mode // what it adds to that of its calls
+	mode mode // added to the mode of each admitted call
 
 	mu     sync.Mutex
 	free   int
@@ -155,7 +160,7 @@ func (q *quota) tryEnter() bool {
 	return true
 }
 
-// enter waits for a place in a lane, until ctx or the engine ends.
+// enter waits until the quota admits the call, ctx ends or the engine closes.
 func (e *Engine) enter(ctx context.Context, q *quota, tries int) (f *failure) {
 	q.mu.Lock()
 	if q.free > 0 {
@@ -178,13 +183,14 @@ func (e *Engine) enter(ctx context.Context, q *quota, tries int) (f *failure) {
 	defer q.mu.Unlock()
 	select {
 	case <-turn:
-		return nil // the call finds out by itself that it has ended
+		return nil // The call was admitted meanwhile. It will notice the cancellation, and leave the quota.
 	default:
 		queue.Remove(place)
 		return f
 	}
 }
 
+// leave passes the caller's place to the next waiting call, or frees it.
 func (q *quota) leave() {
 	q.mu.Lock()
 	defer q.mu.Unlock()

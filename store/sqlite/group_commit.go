@@ -12,14 +12,13 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A goroutine that waits for the writer costs more to wake than a small transaction
-// costs to run, and each transaction waits for the disk. So calls of Exec that find the
-// writer taken queue up, and the first one that gets it runs the others too, in one
-// transaction. If anything fails, the transaction is undone, and the one to blame runs alone.
+// Each transaction waits for the disk, and waking a goroutine costs more than running a small transaction. So calls
+// of Exec queue up while the writer is busy. The call that gets the writer next becomes the leader, and runs the
+// queued calls in its transaction. If one fails, the transaction is rolled back, and that call is retried alone.
 //
 // There are no savepoints, because SQLite rolls back the whole transaction after an interrupt.
 
-// Bounds of what shares a transaction.
+// These limit the writes that share a transaction.
 const (
 	maxGroupWrites = 128
 	maxGroupBytes  = maxBatchBytes
@@ -36,9 +35,9 @@ type write struct {
 	// Guarded by writer.mu.
 	state               writeState
 	callerLeft          *atomic.Bool // tells the transaction that the caller has left
-	needsOwnTransaction bool         // it has asked for a transaction of its own, or has made one fail
+	needsOwnTransaction bool         // requested, or set after the write has made a group fail
 
-	isBegin bool // it is a call of Begin that waits, which no later call overtakes
+	isBegin bool // a waiting call of Begin, which no later call may overtake
 	fail    *engine.Error
 }
 
@@ -122,7 +121,7 @@ func (q *writer) remove(w *write) {
 	}
 }
 
-// lead runs w, for its caller, who holds the slot, and others that wait.
+// lead runs w and other queued writes as one group. The caller must hold the writer's slot.
 func (e *Engine) lead(w *write) {
 	q := &e.writer
 	left := new(atomic.Bool)
@@ -152,12 +151,12 @@ func (q *writer) gather(w *write, left *atomic.Bool) []*write {
 			rest = append(rest, q.queue[i:]...)
 			break
 		}
-		if next.needsOwnTransaction { // it has a turn of its own, and holds up nobody until then
+		if next.needsOwnTransaction { // It stays in the queue, but later writes may pass it.
 			rest = append(rest, next)
 			continue
 		}
 		select {
-		case <-next.woken: // of an earlier change
+		case <-next.woken: // Discard a stale signal.
 		default:
 		}
 		next.state, next.callerLeft = running, left
@@ -179,8 +178,8 @@ func (q *writer) settle(group []*write, fail *engine.Error) {
 	}
 }
 
-// requeue lets writes that were running wait again: the culprit for a transaction of its own,
-// and so all of them if it is not known.
+// requeue returns the writes of a failed group to the front of the queue. The culprit will get its own transaction.
+// If the culprit is nil, all of them will.
 func (q *writer) requeue(group []*write, culprit *write) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -191,8 +190,8 @@ func (q *writer) requeue(group []*write, culprit *write) {
 	q.queue = slices.Insert(q.queue, 0, group...)
 }
 
-// writeGroup runs a group in one transaction. It reports whether the outcome is common
-// to all of it, and otherwise whose fault it is, if it can tell.
+// writeGroup runs a group in one transaction. common is true if the outcome applies to all of its writes. Otherwise
+// culprit is the write that failed, or nil if that is unknown.
 func (e *Engine) writeGroup(group []*write, left *atomic.Bool) (fail *engine.Error, common bool, culprit *write) {
 	const op = "exec"
 	ctx := group[0].ctx

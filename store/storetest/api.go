@@ -252,7 +252,7 @@ func (f *asyncAPI) start(ctx context.Context, c *store.Commit) pending {
 	return asyncPending{f.s.Commit(ctx, c), ctx}
 }
 
-// together puts a plug into the request lane, lets the writes gather behind it,
+// together puts a plug into the request queue, lets the writes gather behind it,
 // and pulls it.
 func (f *asyncAPI) together(ctx context.Context, ops []op) []result {
 	release := f.tap.holdExec()
@@ -281,7 +281,7 @@ func (f *asyncAPI) together(ctx context.Context, ops []op) []result {
 		out[i] = wait()
 	}
 	if err := done(ctx, plug); err != nil {
-		f.tap.complain("the write that held up the lane failed: %v", err)
+		f.tap.complain("the write that held up the queue failed: %v", err)
 	}
 	return out
 }
@@ -300,7 +300,7 @@ func (f *asyncAPI) loads(ctx context.Context, ids []string) ([]*store.Execution,
 		out[i], errs[i] = fut.Await(ctx)
 	}
 	if _, err := plug.Await(ctx); err != nil {
-		f.tap.complain("the read that held up the lane failed: %v", err)
+		f.tap.complain("the read that held up the queue failed: %v", err)
 	}
 	return out, errs
 }

@@ -97,8 +97,8 @@ type applier struct {
 
 	stage       heldup.Stage
 	handoff     heldup.Handoff // nil if this call sends all parts itself
-	deferred    []int          // held up, or behind those that are: see split.go
-	deferReason error          // of that
+	deferred    []int          // the appends that were held up, and the unsent ones that follow them: see split.go
+	deferReason error          // why the appends in deferred were not applied
 }
 
 // group is appends to one workspace that move the end of its log together.

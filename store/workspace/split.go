@@ -7,13 +7,14 @@ import (
 	"github.com/quorate/quorate/internal/base/heldup"
 )
 
-// part is appends that are to be sent again at a stage.
+// part is a subset of a split batch, as indexes into applier.all, and the stage at which to resend it.
 type part struct {
 	index []int
 	stage heldup.Stage
 }
 
-// applyAll applies appends, and then the parts of what was held up, unless the taker sends those.
+// applyAll applies the appends with the given indexes. If they are held up, it splits them, and hands off the parts
+// or sends them itself.
 func (a *applier) applyAll(index []int) {
 	var later []part
 	for {
@@ -32,7 +33,7 @@ func (a *applier) applyAll(index []int) {
 	}
 }
 
-// splitDeferred divides what was held up. The appends to one workspace stay together, in order.
+// splitDeferred splits the deferred appends into parts. The appends to one workspace stay together, in order.
 func (a *applier) splitDeferred() (parts []part) {
 	if len(a.deferred) == 0 {
 		return nil
@@ -60,7 +61,7 @@ func (a *applier) splitDeferred() (parts []part) {
 	return parts
 }
 
-// failDeferred reports appends that are held up.
+// failDeferred fails appends that may not wait any longer. The outcome is unknown if an earlier response was lost.
 func (a *applier) failDeferred(index []int) {
 	for _, at := range index {
 		if a.all[at].uncertain {

@@ -24,8 +24,8 @@ type field struct {
 	offered   []*operation // what choices has returned, or nil if that is out of date
 }
 
-// operationGroup is open operations that are alike to a wait. The first stands for all, since it is the next timer to be due or
-// the next receive to get a message, and since the journal tells when a step, child or call ends.
+// operationGroup holds open operations that a wait treats alike. A wait needs to watch only the first: it is the next
+// timer to fire or the next receive to get a message, and the journal records when a step, child or call ends.
 type operationGroup struct{ open []*operation }
 
 func newField(r *Run, operations []*operation) *field {
@@ -130,7 +130,7 @@ func (f *field) noteEnds() {
 	f.seen = len(ends)
 }
 
-// front returns the first n that are still open, and drops those between them that have ended.
+// front returns the first n operations that are still open, and removes the ended ones that it passes.
 func (g *operationGroup) front(n int) []*operation {
 	var front []*operation
 	passed := 0

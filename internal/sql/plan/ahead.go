@@ -2,11 +2,12 @@ package plan
 
 import "github.com/quorate/quorate/store/engine"
 
-// Ahead is the condition of a commit that handles an event which was never stored: it loses if another one waits
-// for its execution. Only a commit of an execution that exists can have it.
+// Ahead is the condition of a direct call, whose commit handles an event that was never stored in the inbox. The
+// commit loses if a stored event is waiting for its execution, so that the call cannot overtake that event. The
+// execution must already exist.
 //
-// Due events have no index by execution. So one statement for the whole batch goes through the end of the inbox,
-// by the widest of the conditions. A commit may lose by that of another, which costs its caller only time.
+// Due events are not indexed by execution. One statement therefore scans the end of the inbox for the whole batch,
+// with the widest of its conditions. This can make a commit lose needlessly, which costs its caller only time.
 type Ahead struct {
 	// Known is the number up to which the committer knows that no event waits.
 	Known int64
@@ -24,13 +25,13 @@ const (
 		` WHERE i.seq>(SELECT min(known) FROM w) AND i.parked=0 AND i.due<=(SELECT max(due) FROM w))`
 )
 
-// Both have one row, whatever the batch.
+// Each of these has one row of parameters for the whole batch.
 var (
 	aheadOptimistic  = NewText(aheadName, `{(?,?,?)}`).withSingleRow(`INSERT INTO quorate_lost(id) SELECT NULL` + waitingSQLite)
 	aheadConditional = NewText(aheadName, `{(?,?,?)}`).withSingleRow(`INSERT INTO quorate_lost(id) SELECT CAST(execution_id AS TEXT)` + waitingSQLite + ` ON CONFLICT(id) DO NOTHING RETURNING id`)
 )
 
-// IsAhead reports whether the commit has that condition.
+// IsAhead reports whether the commit has an [Ahead] condition.
 func (c *Commit) IsAhead() bool { return c.SideEffects != nil && c.Ahead != nil }
 
 // addAhead adds the condition of a batch for SQLite.

@@ -10,25 +10,25 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// The application's statements cannot be given a condition. So they come last, behind a guard that
-// fails the transaction unless each commit that has some has won in it. The second copy of a request
-// fails there too. The forms together and optimistic need no guard: they check all commits.
+// Quorate cannot add a condition to the application's statements. They therefore come last, after a guard that aborts
+// the transaction if any of their commits has lost. The guard also stops the second copy of a request. The optimistic
+// forms need no guard, because they check all commits.
 //
-// When the guard has undone a batch, one read finds the losers, and the store sends the rest again. Package appsql
-// admits only statements that cannot commit the transaction, since rqlite would run those.
+// After an abort, the store finds the losers with one read, and resends the other writes. Package appsql rejects
+// statements that could commit the transaction, because rqlite would run them.
 var (
 	guardSQLite = NewText("check", `WITH w(id) AS (VALUES {(?)}) INSERT INTO quorate_lost(id) SELECT NULL FROM w WHERE NOT `+isNotLost)
-	// The cast fails, with a text for whoever reads the server's log.
+	// The cast fails on purpose, with a message for whoever reads the server's log.
 	guardPostgres = NewText("check", `WITH w(id,token) AS (VALUES {(?,?)}) SELECT ('quorate repeats this batch without the commits that lost: '||count(*))::int`+
 		` FROM w WHERE (`+isWinner+`) IS NOT TRUE HAVING count(*)>0`)
 )
 
-// applicationLock keeps batches from deadlocking on the application's rows, which they lock in no
-// particular order. A single commit does without, so that it holds up nobody while it waits for a
-// row. The first number is arbitrary, the second tells stores apart.
+// applicationLock serializes batches that have statements of the application. They lock the application's rows in no
+// particular order, and could otherwise deadlock. A single commit skips this lock, so that it delays no other batch
+// while it waits for a row. The first key is arbitrary, and the second distinguishes stores.
 var applicationLock = engine.Statement{Name: ApplicationLockName, SQL: `SELECT pg_advisory_xact_lock(1366650738,'executions'::regclass::oid::int)::text`}
 
-// ApplicationLockName is the name of the statement by which batches take turns.
+// ApplicationLockName is the name of the statement that takes applicationLock.
 const ApplicationLockName = "turn"
 
 // HasStatements reports whether the write is a commit with statements of the application.
@@ -36,6 +36,7 @@ func (w *Write) HasStatements() bool {
 	return w.Kind == KindCommit && w.SideEffects != nil && len(w.Statements) > 0
 }
 
+// emitApplication emits the application's statements, after the guard and the lock if they are needed.
 func (p *Plan) emitApplication() {
 	var guard Rows
 	var stmts []engine.Statement
@@ -65,15 +66,15 @@ func (p *Plan) emitApplication() {
 	p.Statements = append(p.Statements, stmts...)
 }
 
-// SkipApplicationLock is for a request that gives up too soon for a deadlock, and must not wait for batches that
-// are held up.
+// SkipApplicationLock removes applicationLock from the plan. It is for a part of a split batch, which must not wait
+// for blocked batches, and whose lock timeout is too short for a deadlock.
 func (p *Plan) SkipApplicationLock() {
 	p.Statements = slices.DeleteFunc(p.Statements, func(st engine.Statement) bool { return st.Name == ApplicationLockName })
 }
 
-// AttributeError restates the error of a plan that was not applied, if a statement of the application caused
-// it. With one commit, the index becomes that among its statements. A deferred constraint counts
-// against the last one.
+// AttributeError rewrites the error of a plan that was not applied, if a statement of the application caused it. The
+// new error quotes that statement, and its index counts only the application's statements. A violation of a deferred
+// constraint is attributed to the last statement.
 func (p *Plan) AttributeError(err error) error {
 	cause, ok := errors.AsType[*engine.Error](err)
 	if !ok || !slices.ContainsFunc(p.commits, (*Write).HasStatements) {

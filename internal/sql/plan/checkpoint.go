@@ -11,8 +11,8 @@ type Checkpoint struct {
 	Data     string
 }
 
-// The event's row is marked first, so that its removal takes the checkpoints along. On PostgreSQL
-// the mark is written each time: it locks the row against a removal that would miss the new checkpoint.
+// The event's row is marked first, so that removing the event also removes its checkpoints. PostgreSQL writes the
+// mark every time, because that locks the row against a concurrent removal, which would miss the new checkpoint.
 var (
 	markEventSQLite   = markEventWhere(`quorate_inbox.seq=w.seq AND checkpoints=0 AND ` + isSameEvent)
 	markEventPostgres = markEventWhere(`quorate_inbox.seq=ANY(ARRAY[w.seq]) AND ` + isSameEventPostgres)
@@ -41,8 +41,8 @@ func (p *Plan) addCheckpoint(w *Write) {
 	p.add(checkpoint, w, seq, id, fingerprint, engine.Text(c.Name), engine.Int(c.Revision), engine.Int(c.At), engine.Int(int64(len(c.Data))), engine.Text(c.Data))
 }
 
-// readCheckpoints sets Won if all checkpoints of the batch were written. Otherwise the counts do not
-// tell which.
+// readCheckpoints sets Won in the checkpoints only if all of them were written. A lower row count does not show which
+// were skipped.
 func (p *Plan) readCheckpoints(results []engine.Result) {
 	r := p.rowsOf(checkpoint)
 	if r.Count == 0 {

@@ -81,7 +81,7 @@ func (e *Send) appendVerdict(args []engine.Value, token string) []engine.Value {
 // claims are the rows of the claims in a batch.
 type claims struct {
 	texts  *claimTexts
-	tokens []string // that are locked, on PostgreSQL
+	tokens []string // the tokens to lock, on PostgreSQL
 
 	ofCommits Rows
 	// following are the other sends of those commits. A message must not arrive before the start of its run.
@@ -91,7 +91,7 @@ type claims struct {
 	standalone, verdicts Rows
 }
 
-// claimsWith returns the claims of the batch, after it has added the lock for another one.
+// claimsWith adds the lock for the claim of e, and returns p.claims, which it creates on first use.
 func (p *Plan) claimsWith(e *Send) *claims {
 	if p.claims == nil {
 		texts := claimTextsOf(p.form)
@@ -137,8 +137,8 @@ func (p *Plan) addSendsWithClaims(w *Write) {
 	}
 }
 
-// emitClaims comes after all other changes to the inbox. A job's own start is gone by then, so the job can enqueue its
-// successor, and a start that a commit takes and sends again is back.
+// emitClaims must follow all other changes to the inbox. By then a job's own start is removed, so the job can enqueue
+// its successor, and a start that a commit has taken and resent is stored again.
 func (p *Plan) emitClaims() {
 	c := p.claims
 	if c == nil {
@@ -157,8 +157,8 @@ func (p *Plan) emitClaims() {
 	}
 }
 
-// Verdicts finds the verdicts of claims among the results of any statements. It tells, by the token of each write,
-// whether its start was stored.
+// Verdicts returns whether each claim's start was stored, by the claim's token. It skips the results of other
+// statements.
 func Verdicts(results []engine.Result) map[string]bool {
 	stored := make(map[string]bool)
 	for i := range results {

@@ -57,14 +57,15 @@ func (c claimSQL) ofExecution(value string) string {
 	return c.first(value, c.tables.Executions+` e`, `e.id`, `e.definition_id||''=w.definition`)
 }
 
-// hasStart tells that the index of starts has a row i that meets a condition.
+// hasStart returns a condition that is true if the claimed id has a start event i that meets the given condition.
 func (c claimSQL) hasStart(condition string) string {
 	return c.first(`1`, c.tables.Inbox+` i`, `i.execution_id`, `i.name IS NULL
 		AND `+query.Instr(c.d)+`(i.event,'"`+inboxrow.StartKind+`"')>0
 		AND `+condition) + ` IS NOT NULL`
 }
 
-// hasCancelAfter tells that a request to cancel waits behind a sequence number. Such a request is urgent or delegated.
+// hasCancelAfter returns a condition that is true if the claimed id has a request to cancel with a sequence number
+// above seq. Such a request is always urgent or delegated.
 func (c claimSQL) hasCancelAfter(seq string) string {
 	return c.first(`1`, c.tables.Inbox+` c`, `c.execution_id`, `(c.name IS NOT NULL OR c.due>0 OR c.parked=1)
 		AND c.due-0 IN (1,2)
@@ -74,7 +75,8 @@ func (c claimSQL) hasCancelAfter(seq string) string {
 		AND `+facts.SQLIsOfKind(c.d, "c", inboxrow.CancelKind)) + ` IS NOT NULL`
 }
 
-// isHeldByStart tells that a job is unfinished, or that a run is about to begin.
+// isHeldByStart returns a condition that is true if a start in the inbox holds the id, because a job is unfinished or
+// a run is about to begin.
 //
 // A request to cancel frees the id before a worker has handled it. Otherwise cancelling and then enqueuing would
 // report a duplicate of work that never runs.
@@ -91,7 +93,8 @@ func (c claimSQL) isHeldByStart() string {
 		END`)
 }
 
-// unfinishedHolds tells that the unfinished execution e holds the id. That of a job never does, since the job's start decides.
+// unfinishedHolds returns a condition that is true if the unfinished execution e holds the id. For a job, the start
+// event decides instead.
 func (c claimSQL) unfinishedHolds() string {
 	inHistory := func(path ...string) string {
 		return facts.SQLHas(c.d, "e.data", append([]string{"history"}, path...)...)
@@ -107,7 +110,7 @@ func (c claimSQL) unfinishedHolds() string {
 		END`
 }
 
-// finishedHolds tells that the finished execution e holds the id.
+// finishedHolds returns a condition that is true if the finished execution e holds the id.
 //
 // Work that an operator has terminated before it began may lack the mark of reuse until a worker has removed its start.
 func (c claimSQL) finishedHolds() string {
@@ -141,13 +144,13 @@ func (c claimSQL) storedVerdict() string {
 		LIMIT 1)`
 }
 
-// single is for a claim whose statement runs once.
+// single returns the statement for a claim whose request cannot be repeated.
 func (c claimSQL) single() string {
 	return `WITH w(` + claimColumns + `) AS (VALUES {(` + claimValues + `)})
 		` + c.insertIfFree(`w.event`, c.finishedHolds())
 }
 
-// repeatable is for claims whose request may arrive twice. No two of them are for the same id.
+// repeatable returns the statement for claims whose request may arrive twice. The claims must be for different ids.
 func (c claimSQL) repeatable(event string) string {
 	sql := `WITH w(n,token,` + claimColumns + `) AS (VALUES {(?,?,` + claimValues + `)})
 		` + c.insertIfFree(event, c.finishedHolds()) + `
@@ -159,7 +162,7 @@ func (c claimSQL) repeatable(event string) string {
 	return sql
 }
 
-// verdict follows repeatable. It stores and returns the verdicts.
+// verdict returns the statement that runs after repeatable, and stores and returns the verdicts.
 func (c claimSQL) verdict() string {
 	isStored := c.hasStart(`substr(i.event,1,length(w.head))=w.head`)
 	return `WITH w(token,target,head) AS (VALUES {(?,?,?)})
@@ -171,7 +174,8 @@ func (c claimSQL) verdict() string {
 		RETURNING token AS ` + verdictColumn
 }
 
-// ofCommit is for the claims of commits. Of several for one id it takes the first whose commit has won.
+// ofCommit returns the statement for claims that are part of commits. If several are for one id, it takes the first
+// whose commit has won.
 //
 // No receipt can tell the sender that a finished run still holds the id. So the start is stored in that case, and the worker
 // that drops it reports the loss.

@@ -6,8 +6,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// ConflictAbortsBatch reports whether one commit that loses could take others with it. Alone, or
-// as one row among others with nothing beside the state, it harms no other.
+// ConflictAbortsBatch reports whether one loser could abort the optimistic plan for these writes, so that they have
+// to be resent. On SQLite that cannot happen to a single commit, or to commits that each have their own statement and
+// no side effects.
 func ConflictAbortsBatch(writes []*Write, traits *engine.Traits) bool {
 	if traits.Dialect == engine.PostgreSQL {
 		return suitsPostgresOptimistic(writes, traits)
@@ -22,8 +23,8 @@ func ConflictAbortsBatch(writes []*Write, traits *engine.Traits) bool {
 	return commits > 1 && undoable
 }
 
-// AbortedByConflict reports whether err says that a batch was taken back because not all of its
-// commits won. [Build] it again then, apart, unless it was [Plan.Guarded].
+// AbortedByConflict reports whether err means that one of the plan's checks failed and rolled back the transaction,
+// normally because a commit lost.
 func (p *Plan) AbortedByConflict(err error) bool {
 	var refused *engine.StatementError
 	if engine.OutcomeOf(err) != engine.NotApplied || !errors.As(err, &refused) {
@@ -46,6 +47,6 @@ func (p *Plan) AbortedByConflict(err error) bool {
 	return false
 }
 
-// IsConditional reports whether only a commit with statements can undo the plan. No form helps then: the
-// batch has to go without that commit.
+// IsConditional reports whether the plan has a conditional form. Such a plan aborts only if a commit with statements
+// of the application loses: see application.go.
 func (p *Plan) IsConditional() bool { return p.form != &sqliteOptimistic && !p.IsPostgresOptimistic() }

@@ -1,20 +1,24 @@
-// Package plan turns a batch of writes into SQL, and the results into verdicts.
+// Package plan turns a batch of writes into the SQL of one transaction, and reads each write's outcome from the results.
 //
-// What goes in are rows as plain data ([Write]); what comes out is a list of
-// statements for one transaction. A batch has one of four forms, each with its
-// texts in a file of its own, written as they are sent:
+// A commit is a compare-and-swap on its execution's row. It wins if the row still has the expected version, and the
+// events and timers that it handles still exist. Otherwise it loses, and none of its side effects may be stored. The SQL
+// itself must ensure this, because the whole transaction is sent at once. There are two strategies:
 //
-//   - together (sqlite_optimistic.go), the rule on SQLite and rqlite: every commit is
-//     expected to win. If one loses, a check undoes the transaction.
-//   - apart (sqlite_conditional.go), for the same commits after that: the losers are found first
-//     and left out of everything that follows.
-//   - interleaved (postgres_conditional.go), on PostgreSQL, where transactions run side by
-//     side.
-//   - optimistic (postgres_optimistic.go), tried before that for batches that send or take events.
+//   - An optimistic plan expects every commit to win, and writes the side effects without conditions. If a commit
+//     loses, a check aborts the transaction.
+//   - A conditional plan writes each side effect only if its commit has won. It costs more, so the store prefers an
+//     optimistic plan unless a batch was aborted or a conflict is likely.
 //
-// In every form, a request that arrives twice does nothing the second time. That makes it safe to send one again
-// whose answer was lost. send_tokens.go sees to this for events, which leave no row once they are handled, and
-// application.go for the application's statements.
+// Each strategy has a form for SQLite, which rqlite uses too, and one for PostgreSQL. The four forms are in
+// sqlite_optimistic.go, sqlite_conditional.go, postgres_optimistic.go and postgres_conditional.go. PostgreSQL uses its
+// optimistic form only for batches that send or handle events.
+//
+// In every form, the second copy of a request has no effect, so a request whose response was lost can be resent.
+// A commit simply loses to its first copy. send_tokens.go protects events, which leave no row once they are handled,
+// and application.go protects the application's statements.
+//
+// The methods of [Plan] work in three phases. Those named add… collect the rows of each statement, emit… turn the rows
+// into statements, and read… interpret the results.
 //
 // # Plans on PostgreSQL
 //
@@ -23,14 +27,14 @@
 // values, by =ANY(ARRAY[w.id]), by a subquery for each row, or by a LATERAL one with an OFFSET.
 // TestPostgresTakesGrownTablesForEmpty in store/conformance watches this.
 //
-// # Adding a side write
+// # Adding a side effect
 //
-// To let commits write something more beside the state, change these files:
+// To let commits write another kind of row, change these files:
 //
-//   - write.go: its rows in SideRows, and count
-//   - plan.go: its name among the statements, its place in besides, and its values in addBeside
+//   - write.go: its rows in SideRows, and countSideRows
+//   - plan.go: its name among the statements, its place in sideStatements, and its values in addSideEffects
 //   - sqlite_optimistic.go, sqlite_conditional.go and postgres_conditional.go: its text in each form
-//   - store/commit.go and store/write.go: its field in Commit, its line in Join, and how it is checked and encoded
+//   - store/commit.go and store/side_effects.go: its field in Commit, its line in Join, and how it is checked and encoded
 //   - store/schema.go: its table
 //   - store/storetest/case_commit.go: what it promises
 package plan

@@ -9,7 +9,7 @@ import (
 // Drop is an event that is removed without a commit.
 type Drop struct {
 	InboxRow
-	// Basis is nil unless the event has to stay if its execution is no longer as it was read.
+	// Basis, if set, makes the drop conditional: the event stays if its execution has changed since it was read.
 	Basis *Basis
 }
 
@@ -26,8 +26,9 @@ const (
 	dropFrom = `WITH w(seq,id,fingerprint,version,token,call_id,expires) AS (VALUES {(?,?,?,?,?,?,?)}) DELETE FROM quorate_inbox WHERE `
 	isAsRead = `(w.version<0 OR w.version=coalesce((SELECT CASE WHEN w.token IN ('',CAST(e.commit_token AS TEXT)) THEN e.version ELSE -1 END` +
 		` FROM executions e WHERE e.id=w.id),0))`
-	// A call goes if its reply was stored. On PostgreSQL a second look at the execution could find another version than the
-	// reply's statement did, and leave a call to be handled that has been turned away.
+	// A call is dropped if its reply was stored. On PostgreSQL, checking the execution again could find a newer
+	// version than the reply's statement did. A call that was already rejected would then stay in the inbox and be
+	// handled.
 	isAnswered = `(SELECT 1 FROM quorate_replies r WHERE r.execution_id=w.id AND r.call_id=w.call_id AND r.expires+0=w.expires) IS NOT NULL`
 	mayDrop    = `CASE WHEN w.call_id='' THEN ` + isAsRead + ` ELSE ` + isAnswered + ` END`
 )
@@ -56,7 +57,8 @@ func (p *Plan) addDrops(w *Write) {
 	}
 }
 
-// readDrops sets Won if this request has removed all events that the batch drops. Otherwise the counts do not tell which.
+// readDrops sets Won in the drops only if this request removed all of their events. A lower row count does not show
+// which events stayed.
 func (p *Plan) readDrops(results []engine.Result) {
 	r := p.rowsOf(dropEvents)
 	if r.Count == 0 {
@@ -73,7 +75,8 @@ func (p *Plan) readDrops(results []engine.Result) {
 	}
 }
 
-// MayHaveSkippedDrop reports whether a write that was applied may have left an event alone because of its basis.
+// MayHaveSkippedDrop reports whether an applied write may have left an event in the inbox because its [Basis] no
+// longer matched.
 func (w *Write) MayHaveSkippedDrop() bool {
 	return w.Kind == KindDrop && !w.Won && slices.ContainsFunc(w.Drops, func(d Drop) bool { return d.Basis != nil })
 }

@@ -6,8 +6,8 @@ import "github.com/quorate/quorate/store/engine"
 const (
 	EndedDone   = "done" // or cancelled
 	EndedFailed = "failed"
-	// Spared is that of a row which is no job, and lasts only within one transaction. It keeps the id's history from going
-	// with its execution.
+	// Spared marks a temporary row that exists only within one transaction. It keeps the id's history from being
+	// deleted with its execution.
 	Spared = "spared"
 )
 
@@ -21,7 +21,7 @@ type EarlierJob struct {
 	// Key finds the job, and Parent and Behalf tell an erasure whose it is. Each may be "".
 	Key, Parent, Behalf string
 	Data                string
-	// Places, unless it is 0, is how many of the id's latest rows stay. Of the older ones, only those of failed jobs do.
+	// Places is the number of the id's latest rows to keep, or 0 for all. Older rows of failed jobs are kept too.
 	Places int
 }
 
@@ -51,6 +51,8 @@ var (
 		` CROSS JOIN LATERAL (SELECT o.ctid FROM quorate_history o WHERE `+isTooOld(engine.PostgreSQL, "w.id", "w.places")+` OFFSET 0) o WHERE `+isWinner+`))`).withID().withToken()
 )
 
+// earlierText returns the statement that inserts an EarlierJob if the condition won is true. column and parameter add
+// the commit's token to each row, or are empty.
 func earlierText(d engine.Dialect, column, parameter, won string) *Text {
 	return NewText("earlier job", `WITH w(id,`+column+`ending,definition,finished,job_key,parent,behalf,data) AS (VALUES {(?,`+parameter+`?,?,?,?,?,?,?)}) `+insertEarlier+
 		` SELECT w.id,w.ending,`+LastPlace(d, "w.id")+`+1,w.definition,w.finished,nullif(w.job_key,''),nullif(w.parent,''),nullif(w.behalf,''),w.data FROM w WHERE `+won)
@@ -61,7 +63,8 @@ func trimEarlierSQLite(won string) *Text {
 		` CROSS JOIN quorate_history o WHERE `+isTooOld(engine.SQLite, "w.id", "w.places")+` AND `+won+`)`).withID()
 }
 
-// isTooOld is about a row o. The key has the ending before the place, so the failed jobs that stay are not gone through.
+// isTooOld returns the condition for trimming the history row o. The index has ending before place, so the search
+// skips the failed jobs that are kept.
 func isTooOld(d engine.Dialect, id, places string) string {
 	return `o.execution_id=` + id + ` AND o.ending='` + EndedDone + `' AND o.place<=` + LastPlace(d, id) + `-` + places
 }

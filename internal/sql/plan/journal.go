@@ -24,12 +24,14 @@ const (
 	requireOneEvent = insertJournal + ` SELECT ?1,0,NULL WHERE (SELECT CAST(execution_id AS TEXT)=?1 AND instr(event,?3)>0 FROM quorate_inbox WHERE seq=?2) IS NOT TRUE`
 )
 
+// journalText returns the statement that writes journal rows if the condition won is true. column and parameter add
+// the commit's token to each row, or are empty.
 func journalText(column, parameter, won string) *Text {
 	return NewText("journal", `WITH w(id,`+column+`place,data) AS (VALUES {(?,`+parameter+`?,?)}) `+
 		insertJournal+` SELECT w.id,w.place,w.data FROM w WHERE `+won+replaceJournal)
 }
 
-// requireEventText writes nothing. Where a needed event is gone, it breaks a constraint.
+// requireEventText returns a statement that writes nothing, but violates a constraint if a required event is gone.
 func requireEventText(column, parameter, sameEvent, won string) *Text {
 	return NewText("need", `WITH w(id,`+column+`seq,fingerprint) AS (VALUES {(?,`+parameter+`?,?)}) `+
 		insertJournal+` SELECT w.id,0,NULL FROM w WHERE (SELECT `+sameEvent+` FROM quorate_inbox i WHERE i.seq=w.seq) IS NOT TRUE AND `+won)

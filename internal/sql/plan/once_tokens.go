@@ -9,10 +9,9 @@ import (
 	"time"
 )
 
-// An event whose sender chose its id is accepted once. Its token consists of that id and the
-// period of time in which it was sent, and sorts behind all others. It is left behind for two
-// periods, so that another sending finds one of them within a day, also if the clocks of the
-// two processes differ.
+// An event with a deduplication key is accepted once. Its token consists of the current period and the key, and sorts
+// after all other tokens. The sender stores tokens for two adjacent periods, so that a repetition within a day finds
+// one of them, even if the senders' clocks differ.
 
 const (
 	clockError = 3 * time.Hour
@@ -24,7 +23,7 @@ func oncePeriod(t time.Time) int64 { return t.Unix() / int64(OncePeriod/time.Sec
 
 func onceToken(period int64, key string) string { return fmt.Sprintf("~%08d/%s", period, key) }
 
-// splitToken returns what onceToken was given.
+// splitToken is the inverse of onceToken.
 func splitToken(token string) (period int64, key string) {
 	digits, key, _ := strings.Cut(strings.TrimPrefix(token, "~"), "/")
 	period, _ = strconv.ParseInt(digits, 10, 64)
@@ -36,19 +35,19 @@ func ExpiredKeys(now time.Time) Tokens {
 	return Tokens{"~", onceToken(oncePeriod(now.Add(-clockError)), "")}
 }
 
-// OnceTokens returns the tokens of an event that is accepted once. The first tells whether it
-// was sent before. Both are left behind.
+// OnceTokens returns the two tokens to store for a deduplication key. The event is a duplicate if the first already
+// exists.
 func OnceTokens(now time.Time, key string) (token, other string) {
 	period := oncePeriod(now)
-	beside := period + 1
+	adjacent := period + 1
 	if oncePeriod(now.Add(-clockError)) < period {
-		beside = period - 1
+		adjacent = period - 1
 	}
-	return onceToken(period, key), onceToken(beside, key)
+	return onceToken(period, key), onceToken(adjacent, key)
 }
 
-// The tokens of a key do not tell its execution. So a third one, the link, lets the deletion of
-// an execution find them. It is forgotten with the later of the two.
+// A key's tokens do not identify its execution. A third token, the link, lets the deletion of an execution find them.
+// It expires with the later of the two.
 
 func linkPrefix(execution string) string {
 	sum := sha256.Sum256([]byte(execution))
@@ -61,13 +60,13 @@ func (w *Write) link() string {
 	return period + "/" + linkPrefix(w.Plain.Sends[0].ID) + key
 }
 
-// OnceLinks returns where the links of an execution are, as far as their keys still count.
+// OnceLinks returns the ranges that contain the links of an execution's unexpired keys.
 func OnceLinks(now time.Time, execution string) []Tokens {
 	var ranges []Tokens
 	prefix := linkPrefix(execution)
 	for period := oncePeriod(now.Add(-clockError)); period <= oncePeriod(now.Add(clockError))+1; period++ {
 		from := onceToken(period, prefix)
-		ranges = append(ranges, Tokens{from, from + "g"}) // behind all digits
+		ranges = append(ranges, Tokens{from, from + "g"}) // "g" sorts after all hexadecimal digits.
 	}
 	return ranges
 }

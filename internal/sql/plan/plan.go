@@ -11,14 +11,14 @@ import (
 type statement uint8
 
 const (
-	create statement = iota // the executions themselves
+	create statement = iota // The compare-and-swap statements, which write the executions.
 	update
 	relist
-	createTaking // only on PostgreSQL, as the next two
+	createTaking // This and the next two exist only on PostgreSQL.
 	relistAhead
 	relistTaking
 
-	take // what belongs to commits
+	take // The side effects of commits.
 	fire
 	emit
 	processed
@@ -38,17 +38,17 @@ const (
 	earlierJob
 	trimEarlier
 
-	ackOutbox // what travels beside them
+	ackOutbox // Writes other than commits.
 	ackSpawns
 	deleteTimer
 	appendTrace
 	trimAppended
 	sendUnchecked
-	sendOnce // in place of it, where a request may arrive twice
+	sendOnce // replaces sendUnchecked if the request may have been applied before
 	sendToken
 	unstored
-	sendKeyed // with a key that counts within the definition
-	receipt   // of such a key; not on PostgreSQL
+	sendKeyed // sends an event whose key has the scope of its definition
+	receipt   // stores the receipt of that key; not on PostgreSQL
 	replyDropped
 	deferEvent
 	dropEvents
@@ -57,13 +57,13 @@ const (
 	appendStream
 	trimStream
 
-	ahead // only together and apart
+	ahead // only on SQLite
 
-	loseExecutions // only apart
+	loseExecutions // These find the losers in sqliteConditional.
 	loseTimers
 	loseEvents
 
-	lockExecutions // only interleaved
+	lockExecutions // These take locks on PostgreSQL.
 	lockTraces
 	lockCalls
 
@@ -74,6 +74,7 @@ const (
 type form [numStatements]*Text
 
 var (
+	// These lists give the order of the statements on SQLite.
 	casStatements  = []statement{create, update, relist}
 	sideStatements = []statement{
 		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendUnchecked, sendOnce, sendToken, unstored, sendKeyed, receipt, markEvent, checkpoint, appendStream, trimStream, deferEvent, replyDropped, dropEvents,
@@ -89,31 +90,30 @@ type Plan struct {
 	traits       *engine.Traits
 	writes       []*Write
 	commits      []*Write
-	aheadCommits []*Write                    // those with that condition
-	casRows      [take]Rows                  // of the executions themselves
-	otherRows    *[numStatements - take]Rows // all else; nil if there is nothing
+	aheadCommits []*Write                    // the commits with an [Ahead] condition
+	casRows      [take]Rows                  // the rows of the compare-and-swap statements
+	otherRows    *[numStatements - take]Rows // the rows of all other statements, or nil if there are none
 	claims       *claims                     // nil if there are none
 
-	countByKind [numKinds]int // how many writes there are of each
+	countByKind [numKinds]int
 
-	hasSends      bool // a write is of KindSend
+	hasSends      bool // the batch has a write of KindSend, or a claim
 	foundUnstored bool
 
 	byID       map[string]*Write          // the commits, built when first needed
-	casCommits [relistTaking + 1][]*Write // whose rows the deciding statements have
+	casCommits [relistTaking + 1][]*Write // the commit for each row in casRows
 	swaps      []swap
 }
 
-// swap is a statement that decides about commits.
+// swap is an emitted compare-and-swap statement, whose result shows which of its commits won.
 type swap struct {
-	index   int
+	index   int // in Plan.Statements
 	commits []*Write
-	checked bool
+	checked bool // a loser aborts the transaction
 }
 
-// Build puts writes into statements. No two of them may be for the same execution.
-// traceMax is how many steps of a trace stay, 0 for all. undone is for a batch that was
-// undone, or is likely to be: it gets the form apart, or interleaved.
+// Build returns the plan for a batch, which must not have two writes for one execution. traceMax is the number of
+// steps to keep in a trace, or 0 for all. If conditional is true, Build does not use an optimistic form.
 func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional bool) *Plan {
 	p := &Plan{traits: traits, writes: writes, form: &sqliteOptimistic}
 	switch {
@@ -130,13 +130,13 @@ func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional boo
 	if n := p.countByKind[KindCommit]; n < len(writes) {
 		p.commits = make([]*Write, 0, n)
 	} else {
-		p.commits = writes[:0] // the same ones again
+		p.commits = writes[:0] // All writes are commits, so the slices can share their memory.
 	}
 	sendStatement := sendOnce
 	if p.IsPostgresOptimistic() && sendsAreNew(writes) {
 		sendStatement = sendUnchecked
 	}
-	var lastOwner *Write // of the events that were added last
+	var lastOwner *Write // the write whose send token was added last
 	for _, w := range writes {
 		switch w.Kind {
 		case KindCommit:
@@ -211,7 +211,8 @@ func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional boo
 	return p
 }
 
-// rowsOf returns the rows of a statement, to be read.
+// rowsOf returns the rows that have been collected for a statement. The result is shared and must not be changed if
+// p.otherRows is nil and s is not a compare-and-swap.
 func (p *Plan) rowsOf(s statement) *Rows {
 	switch {
 	case s < take:
@@ -235,7 +236,7 @@ func (p *Plan) estimateStatements() int {
 	return n
 }
 
-// add adds a row: what rows of this form begin with, and the values that are its own.
+// add adds a row of the write w to the statement s.
 func (p *Plan) add(s statement, w *Write, values ...engine.Value) {
 	p.addAs(p.form[s], s, w, values...)
 }
@@ -247,13 +248,13 @@ func (p *Plan) addAs(t *Text, s statement, w *Write, values ...engine.Value) {
 	}
 	r := p.rowsOf(s)
 	r.Text = t
-	if r.Args == nil && w != nil && s != sendToken { // most writes of a kind have the same rows
+	if r.Args == nil && w != nil && s != sendToken { // Most writes of a kind need the same statements, so reserve a row for each.
 		r.Args = make([]engine.Value, 0, p.countByKind[w.Kind]*t.params)
 	}
 	r.addRow(w, values...)
 }
 
-// addRow adds the values with which the rows of the text begin, followed by the given ones.
+// addRow adds a row. It prepends the row number, id and token to values, as far as the text asks for them.
 func (r *Rows) addRow(w *Write, values ...engine.Value) {
 	t := r.Text
 	if t.hasRowNumber {
@@ -299,7 +300,7 @@ func (e *Send) row() [6]engine.Value {
 	return [...]engine.Value{engine.Text(e.Definition), engine.Text(e.ID), engine.Int(Slot(e.Definition, e.ID)), engine.Int(e.Due), e.Name, engine.Text(e.Event)}
 }
 
-// addSideEffects adds the rows of what a commit writes beside the state.
+// addSideEffects adds the rows of a commit's side effects.
 func (p *Plan) addSideEffects(w *Write, traceMax int) {
 	if w.Ahead != nil {
 		p.aheadCommits = append(p.aheadCommits, w)
@@ -371,7 +372,7 @@ func (p *Plan) sortedCommits() []*Write {
 	return sorted
 }
 
-// addSwaps adds the rows of the executions themselves.
+// addSwaps adds the compare-and-swap of each commit, on SQLite.
 func (p *Plan) addSwaps(commits []*Write) {
 	var expected strings.Builder
 	for _, w := range commits {
@@ -398,7 +399,8 @@ func (p *Plan) addSwap(s statement, w *Write, values ...engine.Value) {
 	p.casCommits[s] = append(p.casCommits[s], w)
 }
 
-// emitSwaps cuts one of the deciding statements and calls afterEach after each.
+// emitSwaps emits the rows of a compare-and-swap, in one or more statements. It calls afterEach, if that is not nil,
+// after each statement.
 func (p *Plan) emitSwaps(s statement, afterEach func(*swap)) {
 	r := &p.casRows[s]
 	if len(r.Args) == 0 {
@@ -418,7 +420,7 @@ func (p *Plan) emitSwaps(s statement, afterEach func(*swap)) {
 	}
 }
 
-// emit cuts rows into statements, in this order.
+// emit appends the given statements to the plan in order, and skips those without rows.
 func (p *Plan) emit(order ...statement) {
 	for _, s := range order {
 		if r := p.rowsOf(s); len(r.Args) > 0 {
@@ -439,8 +441,8 @@ func (p *Plan) commitTo(id engine.Value) *Write {
 	return p.byID[text]
 }
 
-// Read finds out which commits have won, and the numbers that their rows got. It
-// returns false if the results do not tell.
+// Read stores each write's outcome and sequence numbers in the write. It returns false if the results do not match
+// the statements, so that the outcomes are unknown.
 func (p *Plan) Read(results []engine.Result) bool {
 	var ok bool
 	switch p.form {
@@ -468,7 +470,7 @@ func (p *Plan) Sends() bool {
 	return p.hasSends || len(p.rowsOf(send).Args) > 0
 }
 
-// MostRows returns the number of writes, or that of their most numerous side rows if those are more.
+// MostRows returns the number of writes or the row count of the largest statement, whichever is greater.
 func (p *Plan) MostRows() int {
 	most := len(p.writes)
 	if c := p.claims; c != nil {

@@ -70,14 +70,14 @@ func TestStatementsAreUnderstood(t *testing.T) {
 				t.Fatal(err)
 			}
 			for _, rows := range []int{1, 64} {
-				for _, apart := range []bool{false, true} {
+				for _, conditional := range []bool{false, true} {
 					traits := eng.Traits()
 					traits.RowsPerStatement = rows
-					p := plan.Build(append(full(), beside()...), &traits, 10, apart)
+					p := plan.Build(append(full(), beside()...), &traits, 10, conditional)
 					for _, st := range p.Statements {
 						st.SQL, st.Expect = "EXPLAIN "+st.SQL, 0
 						if _, err := eng.Exec(t.Context(), []engine.Statement{st}); err != nil {
-							t.Errorf("%d rows, apart %t: %s: %v\n%s", rows, apart, st.Name, err, st.SQL)
+							t.Errorf("%d rows, conditional %t: %s: %v\n%s", rows, conditional, st.Name, err, st.SQL)
 						}
 					}
 				}
@@ -91,9 +91,9 @@ func TestStatementsAreUnderstood(t *testing.T) {
 func TestStatementsBindTheirRows(t *testing.T) {
 	for _, dialect := range []engine.Dialect{engine.SQLite, engine.PostgreSQL} {
 		for _, rows := range []int{1, 3, 64} {
-			for _, apart := range []bool{false, true} {
+			for _, conditional := range []bool{false, true} {
 				traits := engine.Traits{Dialect: dialect, MaxParams: 100, RowsPerStatement: rows}
-				for _, st := range plan.Build(append(full(), beside()...), &traits, 10, apart).Statements {
+				for _, st := range plan.Build(append(full(), beside()...), &traits, 10, conditional).Statements {
 					numbered := strings.Contains(st.SQL, "?1")
 					if got := strings.Count(st.SQL, "?"); !numbered && got != len(st.Args) {
 						t.Errorf("%d parameters, %d arguments: %s", got, len(st.Args), st.SQL)
@@ -128,25 +128,25 @@ func names(p *plan.Plan) []string {
 	return out
 }
 
-// Together, the executions come first, each statement of theirs with a check behind it;
-// apart, the losers are found first.
+// The optimistic form writes the executions first, with a check after each statement.
+// The conditional form finds the losers first.
 func TestOrderOfStatements(t *testing.T) {
 	rest := []string{"ack outbox", "ack spawns", "delete timer", "append trace", "trim"}
 	sides := []string{"emit", "processed", "cancel", "schedule", "spawn", "trace", "trim", "label"}
 	if got, want := names(plan.Build(append(full(), beside()...), &traits, 10, false)), slices.Concat(
 		[]string{"create", "check", "update", "check", "relist", "check", "fire", "check"}, rest, sides); !slices.Equal(got, want) {
-		t.Errorf("together: %q\nwant %q", got, want)
+		t.Errorf("optimistic: %q\nwant %q", got, want)
 	}
 	if got, want := names(plan.Build(append(full(), beside()...), &traits, 10, true)), slices.Concat(
 		[]string{"forget", "lose", "lose", "create", "update", "relist", "fire"}, rest, sides); !slices.Equal(got, want) {
-		t.Errorf("apart: %q\nwant %q", got, want)
+		t.Errorf("conditional: %q\nwant %q", got, want)
 	}
-	interleaved := traits
-	interleaved.Dialect = engine.PostgreSQL
-	p := plan.Build(full(), &interleaved, 0, false)
+	postgres := traits
+	postgres.Dialect = engine.PostgreSQL
+	p := plan.Build(full(), &postgres, 0, false)
 	// It cuts rows into powers of two.
 	if got, want := slices.Compact(names(p)), slices.Concat([]string{"lock", "create", "lock", "relist", "fire"}, sides[:6], sides[7:]); !slices.Equal(got, want) {
-		t.Errorf("interleaved: %q\nwant %q", got, want)
+		t.Errorf("postgres: %q\nwant %q", got, want)
 	}
 	var ids []string
 	for _, st := range p.Statements {
@@ -177,7 +177,7 @@ func TestALonelyRowIsNotChecked(t *testing.T) {
 		t.Errorf("verdicts %t %t %t", writes[0].Won, writes[1].Won, writes[2].Won)
 	}
 	if plan.ConflictAbortsBatch(writes, &one) || !plan.ConflictAbortsBatch(writes, &traits) || !plan.ConflictAbortsBatch(append(writes, full()[0]), &one) || plan.ConflictAbortsBatch(full()[:1], &one) {
-		t.Error("what can be undone is not what a loser could take with it")
+		t.Error("ConflictAbortsBatch is wrong about which batches a loser aborts")
 	}
 }
 
@@ -231,9 +231,9 @@ func TestSequenceNumbers(t *testing.T) {
 	emits := func(id string, n int) *plan.Write {
 		return &plan.Write{ID: id, Token: id, Commit: &plan.Commit{SideEffects: &plan.SideEffects{SideRows: plan.SideRows{Emits: make([]plan.Emit, n)}}}}
 	}
-	interleaved := engine.Traits{Dialect: engine.PostgreSQL, MaxParams: 1000, RowsPerStatement: 64}
+	postgres := engine.Traits{Dialect: engine.PostgreSQL, MaxParams: 1000, RowsPerStatement: 64}
 	writes := []*plan.Write{emits("b", 2), emits("a", 2), emits("c", 1)}
-	p := plan.Build(writes, &interleaved, 0, false)
+	p := plan.Build(writes, &postgres, 0, false)
 	results := make([]engine.Result, len(p.Statements))
 	seqs := []int64{5, 6, 8, 11, 12}
 	for i, st := range p.Statements {

@@ -11,27 +11,21 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// This form is for PostgreSQL, whose transactions run side by side: at READ COMMITTED
-// each statement sees what others have committed by then, and waits for transactions
-// that have written the same row.
+// PostgreSQL runs transactions concurrently, so its conditional form cannot list the losers in advance. At READ
+// COMMITTED, each statement sees all earlier commits, and waits for transactions that have written the same row.
 //
-// The executions are written first. Of two commits for one execution the second waits
-// there for the end of the first, and then loses, before it has left anything behind.
-// What belongs to a commit follows, guarded on what only the winner finds: its own
-// token, written by this very transaction. An earlier send of the same request has the
-// same token, but was another transaction; so a request that is sent twice does
-// nothing the second time.
+// The compare-and-swap statements run first. If two transactions commit to one execution, the second waits for the
+// first and then loses. Each side effect has the condition isWinner: the execution's row has the commit's token, and
+// this transaction wrote it. The second copy of a request has the same token but another transaction id, so it has no
+// effect.
 //
-// A dump keeps the transaction ids that rows name, and another cluster gives them out again. So such a row
-// counts only if its xmin is no older than the transaction, which also holds within a savepoint.
+// A dump preserves the transaction ids in quorate_tx, and the cluster that restores it reuses those ids. So isWinner
+// also requires that the row's xmin is no older than the transaction, which holds within a savepoint too.
 //
-// Everything that can make a transaction wait for another is done in one order, the
-// same in every batch, so that no two wait for each other: acknowledged numbers in
-// their order, locks on traces and calls, executions that are created, and then those that are
-// there, each in the order of their ids. Statements for several rows follow the order
-// of their list, since the engine's plans go through it from the start; should a
-// server choose otherwise after all, it finds the deadlock, undoes one of the two, and
-// the engine runs that one again.
+// To prevent deadlocks, all batches take their locks in the same order: acknowledged rows by sequence number, traces
+// and calls, new executions by id, and existing executions by id. A statement for several rows normally locks them in
+// the order of its list. If the server chooses another order and detects a deadlock, the aborted transaction is
+// retried.
 
 const (
 	// Most commits take one event, for which unnest would cost more than the lookup.
@@ -41,13 +35,12 @@ const (
 
 	isSameEventPostgres = `w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0`
 
-	// Not EXISTS, which the planner may turn into a join that goes through all executions: a
-	// plan outlives the time when there were few. The same holds for sent tokens.
+	// isWinner avoids EXISTS, which the planner may turn into a scan of all executions while the table is small. The
+	// cached plan would stay in use after the table has grown. The lookup of send tokens avoids it too.
 	isWinner = `(SELECT 1 FROM executions e WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0 LIMIT 1)=1`
 
-	// Not =, for which the planner may go through the whole table in the order of its index, as it
-	// would for a merge. It does so where it takes the table for empty, since it was when it was last
-	// analysed. A LATERAL query with an OFFSET is no join, for the same reason.
+	// equalsRowID avoids a plain =. If the table was empty when it was last analysed, the planner may choose a merge
+	// join for that, and scan the whole index. Other statements use LATERAL with OFFSET 0 for the same reason.
 	equalsRowID = `=ANY(ARRAY[w.id])`
 
 	trimSteps = `DELETE FROM trace t USING w WHERE t.execution_id` + equalsRowID + ` AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep`
@@ -119,7 +112,7 @@ var postgresConditional = form{
 		` WHERE t.execution_id`+equalsRowID+` AND t.path=w.path AND t.fire_at=ANY(ARRAY[w.at])`),
 	appendTrace:  sqliteOptimistic[appendTrace],
 	trimAppended: NewText("trim", `WITH w(id,keep) AS (VALUES {(?,?)}) `+trimSteps),
-	// Of two copies of a request the second waits at the token for the end of the first.
+	// The second copy of a request waits here until the first has ended.
 	sendToken: NewText("sent", `INSERT INTO quorate_sent(token) VALUES {(?)} ON CONFLICT(token) DO NOTHING`).withToken(),
 	sendOnce: NewText("send", `WITH w(n,token,definition,target,slot,due,name,event) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
 		` INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT w.definition,w.target,w.slot,w.due,w.name,`+stampedEvent+` FROM w`+
@@ -139,6 +132,8 @@ var postgresConditional = form{
 		` THEN pg_advisory_xact_lock(w.bucket)::text ELSE pg_advisory_xact_lock_shared(w.bucket)::text END) AS n FROM w`),
 }.withArrays()
 
+// emitPostgres adds the compare-and-swap of each commit, and emits all statements in lock order. Both forms for
+// PostgreSQL use it.
 func (p *Plan) emitPostgres() {
 	var expected strings.Builder
 	sorted := p.sortedCommits()
@@ -148,7 +143,7 @@ func (p *Plan) emitPostgres() {
 		created, moved := engine.Int(w.Created), engine.Int(w.Moved)
 		at := w.expectedVersion(&expected, len(p.commits))
 		if n, ok := at.Int(); ok {
-			at = engine.Text(strconv.FormatInt(n, 10)) // a column has one type
+			at = engine.Text(strconv.FormatInt(n, 10)) // All values of a column must have the same type.
 		}
 		switch {
 		case w.Base == 0 && w.Consumes() && p.IsPostgresOptimistic():
@@ -187,7 +182,7 @@ func (w *Write) firesJSON() engine.Value {
 	return jsonOf(list)
 }
 
-// seqArray is the numbers of rows as PostgreSQL writes an array.
+// seqArray returns the sequence numbers of rows as a PostgreSQL array literal.
 func seqArray(rows []InboxRow) engine.Value {
 	b := make([]byte, 0, 2+20*len(rows))
 	b = append(b, '{')
@@ -200,7 +195,7 @@ func seqArray(rows []InboxRow) engine.Value {
 	return engine.Text(string(append(b, '}')))
 }
 
-// fingerprintArray is the same for their fingerprints.
+// fingerprintArray returns the fingerprints of rows as a PostgreSQL array literal.
 func fingerprintArray(rows []InboxRow) engine.Value {
 	var b strings.Builder
 	b.Grow(2 + 48*len(rows))
@@ -230,7 +225,7 @@ func jsonOf(list any) engine.Value {
 	return engine.Text(string(text))
 }
 
-// addLocks adds the locks that the rows written first do not bring by themselves.
+// addLocks sorts the acknowledgements into lock order, and adds the explicit locks on executions and traces.
 func (p *Plan) addLocks() {
 	for _, s := range [...]statement{ackOutbox, ackSpawns} {
 		r := p.rowsOf(s)
@@ -244,10 +239,10 @@ func (p *Plan) addLocks() {
 		})
 		r.Args = slices.Compact(r.Args)
 	}
-	// A timer is removed under the lock of its execution, as commits schedule it again. One
-	// that fires is looked for under that lock too: a statement that only then waits for it
-	// goes by what it saw before. All others of the batch are locked with them, for the
-	// order's sake, as they are when two statements write them.
+	// Deleting a timer needs the lock on its execution, because a commit may be rescheduling it. A commit that checks
+	// its timers needs that lock in an earlier statement, because a statement that waits for a lock keeps its old
+	// snapshot. To preserve the lock order, all existing executions of the batch are then locked at once. The same
+	// applies if two statements update them.
 	removesTimers := len(p.rowsOf(deleteTimer).Args) > 0
 	relistsAhead := len(p.aheadCommits) > 0 && len(p.rowsOf(relist).Args) > 0
 	if removesTimers || len(p.rowsOf(relistTaking).Args) > 0 || relistsAhead {
@@ -269,15 +264,15 @@ const (
 	// traceBuckets is the number of locks that stand for all traces, so that a large
 	// batch does not fill the server's table of locks.
 	traceBuckets = 256
-	// traceLockBase is any number; the locks of traces are those from it on.
+	// traceLockBase is the first advisory lock key for traces. Its value is arbitrary.
 	traceLockBase int64 = 0x51756f726174_0000
 )
 
-// lockTraces locks the traces that the batch appends to, since the next index is
-// read before it is taken. Commits do that under the lock of their execution, so
-// they only have to keep out writes that append without one.
+// lockTraces locks the traces that the batch appends to, because an append reads the last index before it writes the
+// next. Commits already exclude each other through their execution's row, so they take a shared lock. Appends without
+// a commit take an exclusive lock.
 func (p *Plan) lockTraces() {
-	alone := make(map[int64]int64)
+	exclusive := make(map[int64]int64)
 	for _, w := range p.writes {
 		appends := w.Kind == KindAppendTrace
 		commitsTrace := w.Kind == KindCommit && w.SideEffects != nil && w.Trace != ""
@@ -288,23 +283,23 @@ func (p *Plan) lockTraces() {
 		h.Write([]byte(w.ID))
 		bucket := traceLockBase + int64(h.Sum32()%traceBuckets)
 		if appends {
-			alone[bucket] = 1
-		} else if _, there := alone[bucket]; !there {
-			alone[bucket] = 0
+			exclusive[bucket] = 1
+		} else if _, there := exclusive[bucket]; !there {
+			exclusive[bucket] = 0
 		}
 	}
-	buckets := make([]int64, 0, len(alone))
-	for k := range alone {
+	buckets := make([]int64, 0, len(exclusive))
+	for k := range exclusive {
 		buckets = append(buckets, k)
 	}
 	slices.Sort(buckets)
 	for _, k := range buckets {
-		p.add(lockTraces, nil, engine.Int(k), engine.Int(alone[k]))
+		p.add(lockTraces, nil, engine.Int(k), engine.Int(exclusive[k]))
 	}
 }
 
-// readPostgresConditional finds the verdicts where statements return the winners' ids, or have one
-// row and count it.
+// readPostgresConditional sets Won in each commit, from the winners' ids that the statements return. A statement for
+// a single commit may return only its row count. The result is false if the results do not match the plan.
 func (p *Plan) readPostgresConditional(results []engine.Result) bool {
 	for i := range p.swaps {
 		d := &p.swaps[i]

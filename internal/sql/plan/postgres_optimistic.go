@@ -8,12 +8,12 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// This form is to interleaved what together is to apart. The engine undoes the transaction unless
-// each execution is written, each event removed and each token new. So every row is looked up once,
-// and none is locked beforehand or asks whether its commit has won. A busy fleet handles about a quarter more events for it.
+// postgresOptimistic is postgresConditional without its conditions. The engine aborts the transaction unless each
+// execution is written, each event is removed and each token is new. Every row is then looked up only once, so a busy
+// fleet handles about a quarter more events.
 //
-// It never decides that a commit lost: an undone batch, such as the second copy of a request, is sent
-// again interleaved. Both forms take their locks in the same order.
+// An abort does not show which write caused it, so the store resends the batch in the conditional form. Both forms
+// take their locks in the same order.
 var postgresOptimistic = func() form {
 	f := postgresConditional
 	for s, t := range f {
@@ -32,8 +32,8 @@ var postgresOptimistic = func() form {
 	return f.withArrays()
 }()
 
-// suitsPostgresOptimistic reports whether a batch is for this form. The server logs each transaction that is
-// undone, so it is only for events, whose executions have one owner and rarely a conflict.
+// suitsPostgresOptimistic reports whether a batch should try this form. The server logs each aborted transaction, so
+// the form is used only for batches that send or handle events. Their executions have one owner, and rarely conflict.
 func suitsPostgresOptimistic(writes []*Write, traits *engine.Traits) bool {
 	commits, takes := false, false
 	for _, w := range writes {
@@ -67,10 +67,11 @@ func sendsAreNew(writes []*Write) (found bool) {
 	return found
 }
 
-// IsPostgresOptimistic reports whether the plan has this form.
+// IsPostgresOptimistic reports whether the plan has the form postgresOptimistic.
 func (p *Plan) IsPostgresOptimistic() bool { return p.form == &postgresOptimistic }
 
-// addTakes adds the events of all commits in the order of their numbers, in which drops lock them too.
+// addTakes adds the events that the commits remove. It sorts them by sequence number, because drops lock them in that
+// order too.
 func (p *Plan) addTakes() {
 	type taken struct {
 		*InboxRow
@@ -90,7 +91,8 @@ func (p *Plan) addTakes() {
 	}
 }
 
-// expectAll has the engine check the statements that all others rely on.
+// expectAll makes the engine abort the transaction if a compare-and-swap, the removal of an event or the insertion of
+// a send token misses a row.
 func (p *Plan) expectAll() {
 	expect := func(first, count int) {
 		for i := first; i < first+count; i++ {

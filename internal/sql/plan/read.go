@@ -4,8 +4,7 @@ import "github.com/quorate/quorate/store/engine"
 
 // Texts of reads, by dialect.
 var (
-	// Load says whose row it is by the id: a number for each would make a list of
-	// pairs of what is a list of ids, twice as long and slower to look up.
+	// Load identifies each result by its id. Numbering the ids would double the parameters and slow the lookup.
 	Load = [...]*Text{
 		engine.SQLite:     NewText("load", `SELECT e.id AS id,`+loadColumns+` FROM executions e WHERE e.id IN ({?})`),
 		engine.PostgreSQL: NewText("load", `WITH w(id) AS (VALUES {(?)}) SELECT e.id AS id,`+loadColumns+` FROM w JOIN executions e ON e.id`+equalsRowID).withArrays(),
@@ -17,7 +16,7 @@ var (
 	IsProcessed = NewText("is processed",
 		`WITH w(n,id,event) AS (VALUES {(?,?,?)}) SELECT w.n AS n FROM w WHERE (SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.event LIMIT 1)=1`).
 		withSingleRow(`SELECT ?1 AS n FROM processed_events p WHERE p.execution_id=?2 AND p.event_id=?3`)
-	// ReadBack reads what shows the fate of a commit.
+	// ReadBack reads the versions and tokens that show whether commits were applied.
 	ReadBack = [...]*Text{
 		engine.SQLite:     NewText("look", `SELECT e.id AS id,`+readBackColumns+` FROM executions e WHERE e.id IN ({?})`),
 		engine.PostgreSQL: NewText("look", `WITH w(id) AS (VALUES {(?)}) SELECT e.id AS id,`+readBackColumns+` FROM w JOIN executions e ON e.id`+equalsRowID),
@@ -30,16 +29,16 @@ const (
 )
 
 // loadForEvent returns the text that finds executions by the given condition on their id.
-func loadForEvent(isIts string) *Text {
+func loadForEvent(condition string) *Text {
 	return NewText("load for event", `WITH w(n,id,event) AS (VALUES {(?,?,?)}) SELECT w.n AS n,`+loadColumns+`,`+
-		`(SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.event LIMIT 1) IS NOT NULL AS processed FROM w JOIN executions e ON e.id`+isIts).
+		`(SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.event LIMIT 1) IS NOT NULL AS processed FROM w JOIN executions e ON e.id`+condition).
 		withSingleRow(`SELECT ?1 AS n,` + loadColumns + `,` +
 			`EXISTS(SELECT 1 FROM processed_events p WHERE p.execution_id=?2 AND p.event_id=?3) AS processed FROM executions e WHERE e.id=?2`)
 }
 
-// BehindInDefinition returns the condition for a definition's events behind a sequence number, for a query
-// that orders them by definition and number. With a condition on the number alone, PostgreSQL may take the
-// primary key through all timers. SQLite cannot search for a pair that has its row id in it.
+// BehindInDefinition returns the condition for a definition's events after a sequence number, for a query that orders
+// by definition and number. PostgreSQL gets a row comparison, because it might otherwise scan all timers through the
+// primary key. SQLite cannot use an index for a row comparison that includes the rowid.
 func BehindInDefinition(dialect engine.Dialect, definition, seq string) string {
 	if dialect == engine.PostgreSQL {
 		return "(definition_id,seq)>(" + definition + "," + seq + ") AND definition_id<=" + definition

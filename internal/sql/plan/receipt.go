@@ -7,18 +7,20 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// An enqueued event goes to a new id, and its key counts within its definition. Whoever repeats the key has to learn
-// the first id. So such a key leaves a receipt in quorate_sent, under the later of its two periods:
+// Enqueue sends each event to a new id, so its deduplication key has the scope of the definition. A caller that
+// repeats the key must learn the original id. The key therefore leaves a receipt in quorate_sent, under the later of
+// its two periods (see once_tokens.go):
 //
 //	~00016000/+KEY@HASH/ID
 //
-// What follows the key is the holder: the id, behind the prefix of its links, which SQL could not compute. An event
-// is accepted unless its key has a receipt in this period or the next. Either way the sender then writes the receipt
-// of the holder for its own periods, so a repetition lets the time begin again, and reads it back. The sender whose
-// id is the holder is the first, however often its request has arrived.
+// The part after the key is the holder: the id, preceded by its link prefix, which SQL could not compute. An event is
+// stored unless its key has a receipt in the current or next period. In both cases, the sender writes the holder's
+// receipt for its own periods, which renews the key, and reads the receipt back. The enqueue is a duplicate if the
+// holder is another id, no matter how often its request has arrived.
 //
-// The receipt has a link as any token does, so deletion and erasure remove it, also those of earlier releases.
-// On PostgreSQL the senders of a key wait for each other at its two tokens, which have a link of their own.
+// Like any key's tokens, the receipt has a link, so deletion and erasure remove it, even in earlier releases. On
+// PostgreSQL, concurrent senders of a key wait for each other when they insert its two tokens, which have their own
+// link.
 
 const (
 	// definitionKeyMark begins a key that counts within a definition. It sorts before the digits, as links require.
@@ -36,7 +38,8 @@ func IsOfDefinition(token string) bool { return strings.Contains(token, definiti
 // HasReceipt reports whether w sends one event whose key counts within its definition.
 func (w *Write) HasReceipt() bool { return w.Kind == KindSend && IsOfDefinition(w.SecondToken) }
 
-// The rows of the statements have the key's token in this period, the next one, and the later of those that it covers.
+// In these rows, token and next are the key's tokens for the current and next period, later is the later of the two
+// tokens that the sender writes, and own is the sender's id as a holder.
 const (
 	keyedColumns = `WITH w(n,token,next,later,own,definition,target,slot,due,event)`
 	keyedRows    = keyedColumns + ` AS (VALUES {(?,?,?,?,?,?,?,?,?,?)})`
@@ -45,7 +48,7 @@ const (
 	insertKeyed = `(definition_id,execution_id,slot,due,event) SELECT w.definition,w.target,w.slot,w.due,`
 )
 
-// storedHolder is the holder of the key of the row w, or null.
+// storedHolder returns SQL for the stored holder of the key in row w, or NULL. sent is the name of the table.
 func storedHolder(sent string) string {
 	under := func(token string) string {
 		return `(SELECT substr(s.token,length(w.token)+1) FROM ` + sent + ` s WHERE s.token>` + token + `||'@' AND s.token<` + token + `||'A' ORDER BY s.token LIMIT 1)`
@@ -68,14 +71,14 @@ var (
 		` INSERT INTO quorate_sent(token) SELECT `+receiptOfRow+` FROM h UNION ALL SELECT `+receiptLinkOfRow+` FROM h WHERE true`+
 		` ON CONFLICT(token) DO UPDATE SET token=excluded.token RETURNING token AS `+receiptColumn)
 
-	// It follows the statement that takes the tokens, and so sees the receipts of those for whom that has waited.
+	// This runs after the tokens are inserted, so it sees the receipts of any senders that the insertion waited for.
 	sendKeyedPostgres = NewText("send", keyedRows+decideKeys("quorate_sent", "true")+
 		`,e AS (`+insertFirst("quorate_inbox", "w.event")+` RETURNING seq)`+
 		` SELECT `+receiptOfRow+` AS `+receiptColumn+`,NULL::bigint AS seq FROM h UNION ALL SELECT NULL,e.seq FROM e`).withRowNumber().withArrays()
 )
 
-// decideKeys makes the rows h from the rows w on PostgreSQL, and writes their receipts. It leaves out a row whose key has
-// no receipt, unless that meets isFree.
+// decideKeys returns WITH queries for PostgreSQL that define h, the rows w with their holders, and write their
+// receipts. A row whose key has no receipt yet is included only if it meets the condition isFree.
 func decideKeys(sent, isFree string) string {
 	return `,f AS MATERIALIZED (SELECT w.*,` + storedHolder(sent) + ` AS found FROM w)` +
 		`,h AS (SELECT w.*,coalesce(w.found,w.own) AS holder FROM f w WHERE w.found IS NOT NULL OR ` + isFree + `)` +
@@ -83,12 +86,12 @@ func decideKeys(sent, isFree string) string {
 		` ON CONFLICT(token) DO NOTHING)`
 }
 
-// insertFirst sends the events of those rows h that are no duplicates.
+// insertFirst returns SQL that stores the events of the rows in h that are not duplicates.
 func insertFirst(inbox, event string) string {
 	return `INSERT INTO ` + inbox + insertKeyed + event + ` FROM h w WHERE w.found IS NULL ORDER BY w.n`
 }
 
-// keyedRow returns the values of keyedColumns, but for the first.
+// keyedRow returns the values of keyedColumns, without the row number.
 func (w *Write) keyedRow() [9]engine.Value {
 	e, next := &w.Plain.Sends[0], w.SecondToken
 	if w.SecondToken < w.Token {
@@ -101,6 +104,7 @@ func (w *Write) keyedRow() [9]engine.Value {
 	}
 }
 
+// addKeyed adds a write for which HasReceipt is true.
 func (p *Plan) addKeyed(w *Write) {
 	row := w.keyedRow()
 	if p.traits.Dialect == engine.PostgreSQL {
@@ -127,7 +131,7 @@ func ParseReceipt(text string) (key, id string, ok bool) {
 	return key, id, IsOfDefinition(key) && id != ""
 }
 
-// VisitReceipts goes through those among the results of any statements.
+// VisitReceipts calls visit for each receipt in results. It skips the results of other statements.
 func VisitReceipts(results []engine.Result, visit func(key, id string)) {
 	for i := range results {
 		column := results[i].Column(receiptColumn)
@@ -172,8 +176,8 @@ func (w *Write) IsDuplicate() bool { return w.HasReceipt() && w.Holder != w.Plai
 
 // EnqueueWithin is [SendWithin] for a write that has a receipt, which the last statement returns in its only column.
 //
-// On PostgreSQL there is one statement. If it has waited for the first sender of the key, it cannot see that one's
-// receipt, and so it sends and returns nothing. Run it again then.
+// On PostgreSQL there is one statement. If it had to wait for another sender of the key, its snapshot lacks that
+// sender's receipt, so it stores and returns nothing. The caller must then run it again.
 func EnqueueWithin(w *Write, dialect engine.Dialect, tables SendTables, mark string) []engine.Statement {
 	row := w.keyedRow()
 	args := append([]engine.Value{engine.Int(0)}, row[:]...)

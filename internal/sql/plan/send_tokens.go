@@ -8,25 +8,25 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Each request that sends events leaves a token behind, so that a second copy of it sends
-// nothing. One token stands for all its events; so after a request without a clear answer they
-// stay together. A token may be forgotten once its request can no longer be on its way. Only the
-// process that made it can tell when that is: the clocks of others may differ, and each may
-// jump. So a process gives its tokens a name that changes every minute, and later forgets
-// the names one by one, by its monotonic clock. What it leaves behind when it ends is
-// forgotten by the others, after so long that their clocks may well be wrong.
+// Each request that sends events stores a token in quorate_sent, so that a second copy of the request sends nothing.
+// One token covers all events of the request, so they must stay together when they are resent.
+//
+// A token can be deleted once its request can no longer arrive. Only the sending process knows when that is, because
+// wall clocks differ and may jump. A process therefore gives its tokens a prefix that changes every minute, and later
+// deletes them prefix by prefix, by its monotonic clock. Other processes delete the tokens that it leaves when it
+// exits, after a delay that allows for wrong clocks.
 
 const (
 	// sentLife is how long a token is kept beyond the time that its request may take.
 	sentLife = 10 * time.Minute
-	// prefixLife is how long a name is given to new tokens.
+	// prefixLife is how long a prefix is used for new tokens.
 	prefixLife = time.Minute
-	// abandonedLife is how long one is kept whose process is gone.
+	// abandonedLife is how long a token is kept if its process has exited.
 	abandonedLife = 24 * time.Hour
 )
 
-// NeedsSendTokens reports whether requests that send events need tokens: in this process no answer
-// is lost.
+// NeedsSendTokens reports whether requests that send events need tokens. Embedded SQLite does not, because it cannot
+// lose a response.
 func NeedsSendTokens(traits *engine.Traits) bool {
 	return traits.Dialect != engine.SQLite || traits.RowsPerStatement > 1
 }
@@ -36,7 +36,8 @@ func MayDuplicateRequests(traits *engine.Traits) bool {
 	return traits.Dialect == engine.SQLite && NeedsSendTokens(traits)
 }
 
-// ShareToken lets the events of a batch share a token that were not sent before.
+// ShareToken makes the sends of a batch share one token. It skips sends that have their own token, or may already be
+// stored under an earlier one.
 func ShareToken(batch []*Write) {
 	var first *Write
 	for _, w := range batch {
@@ -52,15 +53,15 @@ func ShareToken(batch []*Write) {
 // HasOwnToken reports whether a send shares no token with others, because it has a key or a claim.
 func (w *Write) HasOwnToken() bool { return w.SecondToken != "" || w.IsClaim() }
 
-// IsRepeatedSend reports whether events may have arrived with an earlier request, so that they have to
-// stay with the others of that.
+// IsRepeatedSend reports whether w is a send that an earlier request may have stored. It must stay with the other
+// sends of that request, because they share a token.
 func (w *Write) IsRepeatedSend() bool { return w.Kind == KindSend && (w.Uncertain || w.Aborted) }
 
 // Sender makes the tokens of a process. The zero value is ready.
 type Sender struct {
 	mu       sync.Mutex
 	prefixes []tokenPrefix // oldest first; the last one is in use
-	sends    int           // under that one
+	sends    int           // the number of tokens with the current prefix
 }
 
 type tokenPrefix struct {
@@ -68,14 +69,14 @@ type tokenPrefix struct {
 	since time.Time
 }
 
-// Tokens are those from one text up to another.
+// Tokens is a range of tokens, in the order of their text.
 type Tokens struct{ From, To string }
 
-// Chore is what the sends of a process have left to clean up. The zero value is nothing.
+// Chore is the cleanup that is due for a process's sends. The zero value means none.
 type Chore struct {
-	// Sends is how many there were since the last chore.
+	// Sends is the number of sends since the last chore.
 	Sends int
-	// Forget are the process's own tokens that can go now.
+	// Forget holds the process's own tokens that can now be deleted.
 	Forget []Tokens
 }
 
@@ -88,7 +89,7 @@ func (s *Sender) Token(now time.Time, limit time.Duration) (token string, chore 
 		s.prefixes = append(s.prefixes, tokenPrefix{ids.OrderedAt(now)[:20], time.Now()})
 		chore.Sends, s.sends = s.sends, 0
 		for ; time.Since(s.prefixes[0].since) > prefixLife+limit+sentLife; s.prefixes = s.prefixes[1:] {
-			chore.Forget = append(chore.Forget, Tokens{s.prefixes[0].text, s.prefixes[0].text + "g"}) // behind all digits
+			chore.Forget = append(chore.Forget, Tokens{s.prefixes[0].text, s.prefixes[0].text + "g"}) // "g" sorts after all hexadecimal digits.
 		}
 	}
 	s.sends++

@@ -68,7 +68,7 @@ func (a *sendArrays) args(definition string) []engine.Value {
 	return []engine.Value{engine.Text(definition), a.ids.value(), a.slots.value(), a.dues.value(), engine.Text(a.events.String()[1:])}
 }
 
-// arrayText is the elements of an array as PostgreSQL reads them, each behind a comma.
+// arrayText builds a PostgreSQL array literal. Each element is preceded by a comma.
 type arrayText []byte
 
 func (a *arrayText) value() engine.Value { return engine.Text("{" + string((*a)[1:]) + "}") }

@@ -20,8 +20,9 @@ const (
 	// SendTypes are the types of those arguments.
 	SendTypes = "text,text,jsonb,text,timestamptz,text"
 
-	// prioritySetting gives the function's events a priority. It is no argument, since operators' grants name the function
-	// with its types or without: the first would fail after a change of them, and the second beside an overload.
+	// prioritySetting sets the priority of the function's events. A new argument would break operators' GRANT
+	// statements: those that list the argument types if it replaced the function, and those that do not if it were an
+	// overload.
 	prioritySetting = "quorate.priority"
 
 	// SendCalls is a sequence that counts the events of the function. Others see it move before the sender commits, and
@@ -73,8 +74,8 @@ func nameProblems(argument string) string {
 		WHEN strpos({name},'''')>0 AND {name}~'^[[:space:]]*[xX]''.*''[[:space:]]*$' THEN '{name} has the shape of a blob literal'`, "{name}", argument)
 }
 
-// takeKey leaves the tokens of [OnceTokens] and their link, and returns if the first was there. JSON quotes a name as Go
-// does, unless it has characters that cannot be printed.
+// takeKey stores the tokens of [OnceTokens] and their link, and returns false from the function for a duplicate. JSON
+// quotes a name as Go does, unless it has unprintable characters.
 var takeKey = strings.NewReplacer("{period}", seconds(OncePeriod), "{clockError}", seconds(clockError)).Replace(`
 	IF once<>'' THEN
 		digest:=left(encode(sha256(convert_to(to_json(definition)::text||'/'||to_json(id)::text||'/'||once,'UTF8')),'hex'),32);
@@ -91,7 +92,8 @@ var takeKey = strings.NewReplacer("{period}", seconds(OncePeriod), "{clockError}
 
 func seconds(d time.Duration) string { return strconv.Itoa(int(d / time.Second)) }
 
-// fnvInto is [fnv32a] of an argument. Without a slot, every process would read the row.
+// fnvInto returns code that assigns the [fnv32a] hash of an argument to a variable, to compute the slot. Without a
+// slot, every process would read the row.
 func fnvInto(variable, argument string) string {
 	return strings.NewReplacer("{hash}", variable, "{text}", argument).Replace(`
 	bytes:=convert_to({text},'UTF8');

@@ -18,9 +18,9 @@ const FindSendTables = `SELECT i.relnamespace::regnamespace||'.quorate_inbox' AS
 	`(pg_identify_object('pg_proc'::regclass,to_regprocedure('quorate_json(text,text)'),0)).schema||'.quorate_json' AS json_function` +
 	` FROM pg_class i,pg_class s WHERE i.oid='quorate_inbox'::regclass AND s.oid='quorate_sent'::regclass`
 
-// SendWithin returns the statements that send the one event of w in a transaction of the application.
-// If w has tokens, the event is accepted once, also within that transaction. mark begins a parameter.
-// They wake nobody: see package commitwatch.
+// SendWithin returns the statements that send the only event of w in a transaction of the application. If w has
+// tokens, the event is deduplicated, even within that transaction. mark is the driver's placeholder prefix, "?" or
+// "$". The statements notify no worker: see package commitwatch.
 func SendWithin(w *Write, dialect engine.Dialect, tables SendTables, mark string) []engine.Statement {
 	// The tables' names are left out of this, since a schema's name may have a question mark.
 	marked := func(sql string) string { return strings.ReplaceAll(sql, "?", mark) }

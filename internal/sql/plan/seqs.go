@@ -2,21 +2,20 @@ package plan
 
 import "github.com/quorate/quorate/store/engine"
 
-// assignSeqs gives each write that was applied the sequence numbers of its rows in the
-// outbox, the inbox and the list of spawns. Where the engine's answers do not bear them
-// out, they stay unknown.
+// assignSeqs gives each applied write the sequence numbers of its rows in the outbox, the inbox and the list of
+// spawns. The numbers stay unknown if the results do not match the expected row counts.
 func (p *Plan) assignSeqs(results []engine.Result) {
-	beside := func(of func(*SideEffects) (int, *SeqRange)) func(*Write) (int, *SeqRange) {
+	ofWinner := func(target func(*SideEffects) (int, *SeqRange)) func(*Write) (int, *SeqRange) {
 		return func(w *Write) (int, *SeqRange) {
 			if !w.Won || w.Kind != KindCommit || w.SideEffects == nil {
 				return 0, nil
 			}
-			return of(w.SideEffects)
+			return target(w.SideEffects)
 		}
 	}
-	p.assign(results, emit, beside(func(b *SideEffects) (int, *SeqRange) { return len(b.Emits), &b.OutboxSeqs }))
-	p.assign(results, spawn, beside(func(b *SideEffects) (int, *SeqRange) { return len(b.Spawns), &b.SpawnSeqs }))
-	p.assign(results, send, beside(func(b *SideEffects) (int, *SeqRange) {
+	p.assign(results, emit, ofWinner(func(b *SideEffects) (int, *SeqRange) { return len(b.Emits), &b.OutboxSeqs }))
+	p.assign(results, spawn, ofWinner(func(b *SideEffects) (int, *SeqRange) { return len(b.Spawns), &b.SpawnSeqs }))
+	p.assign(results, send, ofWinner(func(b *SideEffects) (int, *SeqRange) {
 		if b.hasClaims() {
 			return 0, nil
 		}
@@ -32,13 +31,13 @@ func (p *Plan) assignSeqs(results []engine.Result) {
 	}
 }
 
-// assign hands out the numbers of one statement's rows. of returns how many a write has, and
-// where they go.
-func (p *Plan) assign(results []engine.Result, s statement, of func(*Write) (int, *SeqRange)) {
-	p.assignRows(results, p.rowsOf(s), of)
+// assign distributes the sequence numbers that the statement s generated among the writes. target returns how many of
+// the rows belong to a write, and where to store their numbers.
+func (p *Plan) assign(results []engine.Result, s statement, target func(*Write) (int, *SeqRange)) {
+	p.assignRows(results, p.rowsOf(s), target)
 }
 
-func (p *Plan) assignRows(results []engine.Result, r *Rows, of func(*Write) (int, *SeqRange)) {
+func (p *Plan) assignRows(results []engine.Result, r *Rows, target func(*Write) (int, *SeqRange)) {
 	if r.Count == 0 {
 		return
 	}
@@ -54,18 +53,18 @@ func (p *Plan) assignRows(results []engine.Result, r *Rows, of func(*Write) (int
 		total += run.Len
 	}
 	for _, w := range p.writes {
-		n, _ := of(w)
+		n, _ := target(w)
 		want += n
 	}
 	if total != want {
 		return
 	}
 	for _, w := range p.writes {
-		n, seqs := of(w)
+		n, seqs := target(w)
 		if n > 0 && n <= runs[0].Len {
 			*seqs = SeqRange{First: runs[0].First, Len: n}
 		}
-		for n > 0 { // its rows may lie in several runs: then the numbers stay unknown
+		for n > 0 { // If a write's numbers are not consecutive, they are skipped and stay unknown.
 			k := min(n, runs[0].Len)
 			runs[0].First += int64(k)
 			runs[0].Len -= k
@@ -77,8 +76,8 @@ func (p *Plan) assignRows(results []engine.Result, r *Rows, of func(*Write) (int
 	}
 }
 
-// seqsFromCounts returns the numbers that statements gave out, from their counts: a
-// statement numbers its rows without gaps, in their order.
+// seqsFromCounts derives sequence numbers from each statement's row count and last insert id. SQLite numbers the rows
+// of a statement consecutively.
 func seqsFromCounts(results []engine.Result) []SeqRange {
 	var runs []SeqRange
 	for i := range results {
@@ -95,8 +94,7 @@ func seqsFromCounts(results []engine.Result) []SeqRange {
 	return runs
 }
 
-// seqsFromRows returns the numbers that statements returned. Other transactions may have
-// taken some in between.
+// seqsFromRows collects the sequence numbers that statements returned. Concurrent transactions may cause gaps.
 func seqsFromRows(results []engine.Result) []SeqRange {
 	var runs []SeqRange
 	for i := range results {
@@ -116,7 +114,7 @@ func seqsFromRows(results []engine.Result) []SeqRange {
 	return runs
 }
 
-// appendRun appends a run, to the last one if it goes on where that ends.
+// appendRun appends n numbers that start at first. It extends the last run if they are adjacent to it.
 func appendRun(runs []SeqRange, first int64, n int) []SeqRange {
 	if last := len(runs) - 1; last >= 0 && runs[last].First+int64(runs[last].Len) == first {
 		runs[last].Len += n

@@ -6,17 +6,15 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// In this form the losers are found first: a commit that cannot win is written to
-// quorate_lost, and all that follows leaves it out. Nothing comes between
-// the statements of a transaction, so what held for the first one holds for them
-// all. A batch costs more like this, but it never has to be undone.
+// The conditional form for SQLite finds the losers first. It writes their ids to quorate_lost, and all later
+// statements skip those ids. SQLite has a single writer, so the list stays correct for the whole transaction.
 //
-// The same request sent twice does nothing the second time: it finds only losers.
+// The second copy of a request has no effect, because all of its commits lose.
 
 const isNotLost = `NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id)`
 
-// clearLost empties the list of an earlier batch. Without the condition, SQLite
-// would write the table's page even if there is nothing in it.
+// clearLost removes the losers of the previous batch. Without the WHERE clause, SQLite would write the table's page
+// even if it is empty.
 const clearLost = `DELETE FROM quorate_lost WHERE true`
 
 var sqliteConditional = form{
@@ -83,6 +81,7 @@ var sqliteConditional = form{
 	deferEvent: sqliteOptimistic[deferEvent], dropEvents: sqliteOptimistic[dropEvents], markEvent: markEventSQLite, checkpoint: checkpointSQLite, journal: journalConditional, requireEvent: requireEventConditional,
 }
 
+// emitSQLiteConditional emits the statements that find the losers, followed by the writes.
 func (p *Plan) emitSQLiteConditional() {
 	var expected strings.Builder
 	for _, w := range p.commits {
@@ -106,8 +105,8 @@ func (p *Plan) emitSQLiteConditional() {
 	p.emit(sideStatements...)
 }
 
-// readSQLiteConditional finds the verdicts: the losers are few, and named. That as many executions
-// were written as were not lost is checked, statement by statement.
+// readSQLiteConditional sets Won in each commit from the list of losers. It returns false unless each
+// compare-and-swap changed as many rows as it had winners.
 func (p *Plan) readSQLiteConditional(results []engine.Result) bool {
 	for _, w := range p.commits {
 		w.Won = true
@@ -132,8 +131,8 @@ func (p *Plan) readSQLiteConditional(results []engine.Result) bool {
 	return true
 }
 
-// readLost notes the losers that statements found. Where one has one row, its count
-// tells, and none is returned.
+// readLost marks the losers that the statements of r found. A statement for a single commit returns no id, so its row
+// count is used.
 func (p *Plan) readLost(r *Rows, results []engine.Result) bool {
 	for at := r.First; at < r.First+r.Count; at++ {
 		st, res := &p.Statements[at], &results[at]
@@ -156,8 +155,8 @@ func (p *Plan) readLost(r *Rows, results []engine.Result) bool {
 	return true
 }
 
-// markLost notes that the commit to an execution lost. It returns false if there is none
-// that could.
+// markLost records that the commit to an execution lost. It returns false if the batch has no such commit, or if it
+// is already marked.
 func (p *Plan) markLost(id engine.Value) bool {
 	w := p.commitTo(id)
 	if w == nil || !w.Won {

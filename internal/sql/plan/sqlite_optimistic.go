@@ -4,26 +4,21 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// In this form the executions are written first, each under the condition that it
-// is as the commit expects. Behind each of these statements a check compares the
-// number of rows that it changed with the number there should be, and breaks a
-// constraint if it is less, which takes back the whole transaction. So everything
-// that follows is a plain list of rows, the cheapest SQL there is: no row tests a
-// condition, and none is returned.
+// The optimistic form for SQLite runs the compare-and-swap statements first. After each, a check aborts the
+// transaction if the statement changed too few rows. The side effects can then be plain lists of rows, without
+// conditions or results, which is the cheapest SQL.
 //
-// One row whose commit has nothing beside the state needs no check: the count of
-// its statement is the verdict, and if it lost, it left nothing behind.
+// A statement for a single commit without side effects needs no check. Its row count shows whether the commit won,
+// and a loser has nothing to roll back.
 //
-// The same request sent twice does nothing the second time: all have lost by then.
+// The second copy of a request has no effect, because all of its commits lose.
 
-// isBase holds for the execution that a commit was built on: at its version and, where
-// that is known, with the token of the commit that made that version.
+// isBase is true if an execution still has the version that the commit w expects, and also the token if w knows it.
 const isBase = `executions.id=w.id AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version)`
 
 var sqliteOptimistic = form{
-	// The row itself. Assigning to an indexed column costs a page of the index even
-	// if nothing changes, so definition, list and moved are assigned only where they
-	// may have changed.
+	// Assigning to an indexed column writes a page of the index even if the value is unchanged. So update leaves
+	// definition, list and moved alone, and relist is used if they may have changed.
 	create: NewText("create", insertExecutions),
 	update: NewText("update",
 		`WITH w(id,at,token,summary,data) AS (VALUES {(?,?,?,?,?)})`+
@@ -38,7 +33,7 @@ var sqliteOptimistic = form{
 		withSingleRow(`UPDATE executions SET version=version+1,quorate_before=commit_token,commit_token=?3,quorate_listed=version+1,quorate_summary=?4,data=?5,` +
 			`definition_id=?6,quorate_list=?7,quorate_moved=?8 WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version)`),
 
-	// A database that lost rows hands out numbers again, so an event is known by its execution and its text too.
+	// A restored database reuses sequence numbers, so the event's execution and fingerprint must match too.
 	take: NewText("take", `WITH w(id,seq,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT i.seq`+
 		` FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND i.execution_id=w.id AND instr(i.event,w.fingerprint)>0)`).withID().Chunked().
 		withSingleRow(`DELETE FROM quorate_inbox WHERE seq=?2 AND execution_id=?1 AND instr(event,?3)>0`),
@@ -93,7 +88,8 @@ const isSameEvent = `w.id IN ('',CAST(execution_id AS TEXT)) AND instr(event,w.f
 const insertExecutions = `INSERT INTO executions(id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data)` +
 	` VALUES {(?,?,1,?,?,?,?,1,?,?)} ON CONFLICT(id) DO NOTHING`
 
-// createInChunks is cheaper, but one row that loses undoes the batch. So it is for batches that are [Undoable] anyway.
+// createInChunks is cheaper than a statement per row, but one loser aborts the batch. It is therefore used only if
+// [ConflictAbortsBatch] is true anyway.
 var createInChunks = NewText("create", insertExecutions).Chunked()
 
 const insertEvents = `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) VALUES {(?,?,?,?,?,?)}`
@@ -107,28 +103,29 @@ const (
 const trimTrace = `WITH w(id,keep) AS (VALUES {(?,?)}) DELETE FROM trace WHERE (execution_id,idx) IN (SELECT t.execution_id,t.idx` +
 	` FROM w CROSS JOIN trace t WHERE t.execution_id=w.id AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep)`
 
-// wasDue is the value of that column after a deferral w. An event that is delegated keeps its due time there. Any other event has
-// when its last attempt ended, if the deferral notes that.
+// wasDue is the value of the column was_due after the deferral w. For a delegated event, it is the original due time.
+// For any other event, it is the end of the last attempt, if the deferral records that.
 const wasDue = `CASE WHEN due=2 AND w.parked<>1 THEN was_due WHEN w.parked=2 THEN CASE WHEN due>2 THEN due ELSE 0 END` +
 	` WHEN w.parked=1 OR w.attempts>quorate_inbox.attempts OR w.retry_at>quorate_inbox.retry_at THEN w.noted ELSE was_due END`
 
-// deferWhere returns the text that puts events off, which finds them by the given condition.
-func deferWhere(isIts string) *Text {
+// deferWhere returns the statement that applies each [Deferral] to the inbox row that meets the condition. In its
+// parameters, parked is 1 to park the event and 2 to delegate it.
+func deferWhere(condition string) *Text {
 	return NewText("defer", `WITH w(seq,id,fingerprint,attempts,crashes,retry_at,parked,error,exhausted_after,exhausted_by,max_attempts,earlier_errors,noted) AS (VALUES {(?,?,?,?,?,?,?,?,?,?,?,?,?)})`+
 		` UPDATE quorate_inbox SET attempts=w.attempts,crashes=w.crashes,retry_at=w.retry_at,error=w.error,parked=CASE WHEN w.parked=1 THEN 1 ELSE 0 END,`+
 		`exhausted_after=w.exhausted_after,exhausted_by=w.exhausted_by,max_attempts=w.max_attempts,earlier_errors=w.earlier_errors,`+
 		`was_due=`+wasDue+`,`+
-		`slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,due=CASE WHEN w.parked=2 THEN 2 ELSE due END FROM w WHERE `+isIts+` AND quorate_inbox.parked=0 AND quorate_inbox.attempts<=w.attempts`)
+		`slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,due=CASE WHEN w.parked=2 THEN 2 ELSE due END FROM w WHERE `+condition+` AND quorate_inbox.parked=0 AND quorate_inbox.attempts<=w.attempts`)
 }
 
-// rowCheck breaks the transaction unless the statement before it changed as many
-// rows as it should have.
+// rowCheck aborts the transaction, by violating a NOT NULL constraint, unless the previous statement changed ?1 rows.
 const rowCheck = `INSERT INTO quorate_lost(id) SELECT NULL WHERE changes()<>?1`
 
-// emitSQLiteOptimistic cuts the rows into statements, those that decide first.
+// emitSQLiteOptimistic emits the statements that can lose, each with its check, and then all others.
 func (p *Plan) emitSQLiteOptimistic() {
 	if ConflictAbortsBatch(p.writes, p.traits) {
-		// Within a statement, SQLite does not search an index for a key that follows its last one.
+		// Sorting is faster, because SQLite skips the index search for a key that follows the statement's previous
+		// key.
 		p.addSwaps(p.sortedCommits())
 		p.casRows[create].Text = createInChunks
 	} else {
@@ -162,6 +159,7 @@ func (p *Plan) emitSQLiteOptimistic() {
 	p.emit(sideStatements...)
 }
 
+// requireRowCount makes the transaction abort unless the last emitted statement changes that many rows.
 func (p *Plan) requireRowCount(rows int) {
 	if p.traits.Counts {
 		p.Statements[len(p.Statements)-1].Expect = rows
@@ -170,8 +168,8 @@ func (p *Plan) requireRowCount(rows int) {
 	p.Statements = append(p.Statements, engine.Statement{Name: "check", SQL: rowCheck, Args: []engine.Value{engine.Int(int64(rows))}})
 }
 
-// readOptimistic finds the verdicts of a batch that was applied. A commit that was
-// checked has won; the counts must agree.
+// readOptimistic sets Won in each commit of an applied optimistic plan, in either dialect. Only a commit without a
+// check can have lost. It returns false if a row count contradicts that.
 func (p *Plan) readOptimistic(results []engine.Result) bool {
 	for i := range p.swaps {
 		d := &p.swaps[i]

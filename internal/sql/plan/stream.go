@@ -2,7 +2,7 @@ package plan
 
 import "github.com/quorate/quorate/store/engine"
 
-// A stream keeps the rows of its last StreamKept places. Older ones go trimStep places at a time.
+// A stream keeps the rows of its last StreamKept positions. Older rows are deleted trimStep positions at a time.
 const (
 	StreamKept = 16 << 10
 	trimStep   = 64
@@ -10,22 +10,22 @@ const (
 
 // StreamRow is a row of quorate_streams. It takes the places from Place up to Next.
 //
-// It is written only while its event is in the inbox, and only directly behind the row that its writer
-// has seen last. So a row is never visible before an earlier one, and a request that arrives twice
-// does nothing the second time.
+// The row is written only while its event is in the inbox, and only if the stream still ends with the row that the
+// writer saw last. So rows become visible in order, and the second copy of a request has no effect.
 type StreamRow struct {
 	Place, Next int64
-	// Token is random. Behind is that of the stream's last row, or "" if it has none.
+	// Token is random. Behind is the token of the stream's last row, or "" if the stream is empty.
 	Token, Behind string
-	// Parent is that of the writer, if it has chosen the id. It may be erased while the stream stays, which empties Entry.
+	// Parent is the writer's parent, if the parent chose the writer's id. Erasing the parent empties Entry, but keeps
+	// the row.
 	Parent, Entry string
 }
 
-// Append is the writing of a row.
+// Append is a write that adds a row to a stream while Event is being handled.
 type Append struct {
 	StreamRow
 	Event InboxRow
-	// Marked tells that the event has its scope already: see markEventWhere.
+	// Marked is true if an earlier write has marked the event's row: see markEventWhere.
 	Marked bool
 }
 
@@ -56,14 +56,15 @@ var (
 	trimStreamPostgres = NewText("trim stream", trimRows+`ctid=ANY(ARRAY(SELECT o.ctid FROM w CROSS JOIN LATERAL (SELECT o.ctid FROM quorate_streams o WHERE `+isTrimmed+` OFFSET 0) o WHERE `+isAppended+`))`)
 )
 
-// On PostgreSQL the commit has taken its event by then, and so has waited for a row that was on its way.
+// These check [SideRows.StreamEnd]. On PostgreSQL they run after the commit has removed its event, which waits for
+// any concurrent append.
 var (
 	requireEndOptimistic  = requireEndText(``, ``, `true`).withID()
 	requireEndConditional = requireEndText(``, ``, isNotLost).withID()
 	requireEndPostgres    = requireEndText(`token,`, `?,`, isWinner).withID().withToken()
 )
 
-// requireEndText writes nothing. Where a stream has gone on, it breaks a constraint.
+// requireEndText returns a statement that writes nothing, but violates a constraint if the stream has grown.
 func requireEndText(column, parameter, won string) *Text {
 	return NewText("need", `WITH w(id,`+column+`place) AS (VALUES {(?,`+parameter+`?)}) `+insertJournal+` SELECT w.id,0,NULL FROM w`+
 		` WHERE (SELECT 1 FROM quorate_streams s WHERE s.execution_id=w.id AND s.place=w.place LIMIT 1)=1 AND `+won)
@@ -77,7 +78,7 @@ func (p *Plan) addAppend(w *Write) {
 	}
 	place, token := engine.Int(a.Place), engine.Text(a.Token)
 	p.add(appendStream, w, seq, id, fingerprint, place, engine.Int(a.Next), token, engine.Text(a.Behind), engine.Text(a.Entry), engine.Text(a.Parent))
-	// Each row has a range of its own, so none goes over the dead rows that earlier ones have left.
+	// Each append trims a separate range, so that it does not scan the dead rows that earlier trims have left.
 	if low, high := a.Place/trimStep*trimStep-StreamKept, a.Next/trimStep*trimStep-StreamKept; high > max(low, 0) {
 		p.add(trimStream, w, id, place, token, engine.Int(low), engine.Int(high))
 	}

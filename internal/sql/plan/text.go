@@ -13,7 +13,7 @@ import (
 //	INSERT INTO outbox(target_id,event) VALUES {(?,?)}
 type Text struct {
 	name               string
-	params             int // of a row
+	params             int // the number of parameters in a row
 	before, row, after string
 	singleRow          string // the text for one row
 
@@ -22,13 +22,12 @@ type Text struct {
 
 	returning, singleRowReturning bool
 
-	// A row begins with these, as far as they are set, before the values that are
-	// its own: its number, the execution's id, the commit's token.
+	// These say which values precede a row's own values, in this order: the row's number, the execution's id, and the
+	// write's token.
 	hasRowNumber, hasID, hasToken bool
 }
 
-// NewText parses a text. The name is the statement's for logs, metrics and test
-// doubles.
+// NewText parses a text. name identifies the statement in logs, metrics and test doubles.
 func NewText(name, sql string) *Text {
 	before, rest, _ := strings.Cut(sql, "{")
 	row, after, _ := strings.Cut(rest, "}")
@@ -37,14 +36,14 @@ func NewText(name, sql string) *Text {
 	return t.withSingleRow(before + row + after)
 }
 
-// withSingleRow gives the text another form for one row, which a database parses and runs
-// in a fraction of the time. Its parameters are numbered.
+// withSingleRow sets simpler SQL for the case of one row, which the database parses and runs much faster. Its
+// parameters are numbered.
 func (t *Text) withSingleRow(sql string) *Text {
 	t.singleRow, t.singleRowReturning = sql, strings.Contains(sql, " RETURNING ")
 	return t
 }
 
-// replacing returns a copy with another condition behind the rows.
+// replacing returns a copy of the text in which one condition is replaced by another.
 func (t Text) replacing(condition, by string) *Text {
 	t.after, t.singleRow = strings.ReplaceAll(t.after, condition, by), strings.ReplaceAll(t.singleRow, condition, by)
 	return &t
@@ -53,8 +52,8 @@ func (t Text) replacing(condition, by string) *Text {
 // chunkRows are the sizes of the statements of a chunked text, the largest first.
 var chunkRows = [...]int{64, 16, 4}
 
-// Chunked lets an engine that prefers single rows take many at a time where there are enough. On a
-// table with triggers, SQLite copies each page that a statement changes, to be able to undo it alone.
+// Chunked makes the text use statements of several rows even on an engine that prefers single rows. That is faster on
+// a table with triggers, where SQLite journals the changed pages for each statement.
 func (t *Text) Chunked() *Text {
 	chunks := make(map[int]string)
 	for _, rows := range chunkRows {
@@ -64,7 +63,7 @@ func (t *Text) Chunked() *Text {
 	return t
 }
 
-// chunkOf returns how many of the rows that are left go into the next statement, on an engine that prefers single ones.
+// chunkOf returns how many of the remaining rows go into the next statement, on an engine that prefers single rows.
 func (t *Text) chunkOf(left int, traits *engine.Traits) int {
 	for _, rows := range chunkRows {
 		if t.chunks != nil && rows <= left && rows*t.params <= traits.MaxParams {
@@ -103,7 +102,7 @@ func (t *Text) sql(n int) string {
 type Rows struct {
 	Text *Text
 	Args []engine.Value
-	// First and Count say where its statements are.
+	// Emit sets First and Count to the index of the first emitted statement, and the number of statements.
 	First, Count int
 }
 
@@ -133,7 +132,7 @@ func (r *Rows) nextStatement(from int, traits *engine.Traits) engine.Statement {
 		n = t.chunkOf(r.Len()-from, traits)
 	}
 	if traits.Dialect == engine.PostgreSQL {
-		// It keeps prepared statements, so there must not be a text for each number of rows.
+		// The engine caches prepared statements, so round down to a power of two to limit their number.
 		n = 1 << (bits.Len(uint(n)) - 1)
 	}
 	returning := n > 1 && t.returning
@@ -148,7 +147,7 @@ func (r *Rows) nextStatement(from int, traits *engine.Traits) engine.Statement {
 	}
 }
 
-// estimateStatements returns about how many there will be.
+// estimateStatements returns roughly how many statements Emit will produce.
 func (r *Rows) estimateStatements(traits *engine.Traits) int {
 	per := r.perStatement(traits)
 	if per > 1 || r.Text.chunks == nil {

@@ -2,8 +2,8 @@ package plan
 
 import "github.com/quorate/quorate/store/engine"
 
-// A process that handles an event of its own has to know whether the execution is stored. Under light load, no other
-// read shares that request. So an event that is sent alone finds the answer in its own transaction.
+// A process that handles an event that it has just sent must know whether the execution exists. Under light load,
+// that read would be a request of its own. A single event therefore checks this in the transaction that stores it.
 
 var (
 	// A write returns no rows on rqlite, so the answer is the count of a statement that changes nothing.

@@ -11,21 +11,20 @@ import (
 type Write struct {
 	Kind Kind
 	Won  bool // set by [Plan.Read], for commits, claims, checkpoints, drops and rows of streams
-	// Uncertain is set by the sender when a request that carried this write ended
-	// without a definite answer. From then on a lost compare-and-swap may be this
-	// write's own doing, and is looked into before it is called a conflict.
+	// Uncertain is set by the store when a request with this write ends without a definite response. That request may
+	// have applied the write, or may still apply it, whatever later responses say.
 	Uncertain bool
-	// Aborted is set by the sender when a batch that carried this write was undone. If the
-	// database refuses it after that, a copy of that batch may have been applied before.
+	// Aborted is set by the store when a conflict has aborted a request with this write. A proxy may have duplicated
+	// that request, in which case the conflict was with its applied first copy.
 	Aborted bool
 	// IsLocal is set by the sender if the write is a [SingleEvent] that its own process will handle.
 	IsLocal bool
 
 	ID    string // the execution; empty for acknowledgements
-	Token string // of a commit, a trace step that is appended, or events that are sent
+	Token string // identifies a commit, an appended trace step or a send
 
-	*Commit // of a commit
-	*Plain  // of any other write
+	*Commit // set for KindCommit
+	*Plain  // set for all other kinds
 }
 
 // Kind is what a write does.
@@ -47,50 +46,51 @@ const (
 	numKinds
 )
 
-// Commit is the new row of an execution, and what belongs to it.
+// Commit is the new row of an execution, with its side effects.
 type Commit struct {
 	Base       int64  // the version it was built on, 0 to create
 	BaseToken  string // the token of that version, if BaseKnown
 	BaseKnown  bool
 	Relist     bool  // the indexed columns, Definition, List and Moved, may change
 	Created    int64 // when the execution was created, in microseconds since 1970; 0 if that is not known
-	Moved      int64 // what quorate_moved is to be
+	Moved      int64 // the new value of quorate_moved
 	Definition string
 	List       string
 	Summary    string
 	Data       string
 
-	*SideEffects // what goes beside the state, nil if nothing does
+	*SideEffects // nil if the commit writes only the state
 }
 
-// SideEffects is what a commit writes beside the state.
+// SideEffects holds what a commit writes in addition to the state, and the resulting sequence numbers.
 type SideEffects struct {
 	SideRows
 
-	// The numbers that Emits, Spawns and Sends got, set by [Plan.Read] where they are known.
+	// [Plan.Read] sets the sequence numbers of Emits, Spawns and Sends, if the results show them.
 	OutboxSeqs, SpawnSeqs, SendSeqs SeqRange
 }
 
-// SideRows are the rows that a commit writes beside the state. They never change.
+// SideRows are the rows of a commit's side effects. They are immutable, so copies of a commit can share them.
 type SideRows struct {
 	Processed Processed
 	Emits     []Emit
-	Fires     []Timer // must be there; they are removed
+	Fires     []Timer // timers to remove; the commit loses if one is missing
 	Cancels   []string
 	Schedules []Timer
 	Spawns    []Spawn
 	Trace     string
-	Takes     []InboxRow // rows of the inbox that must be there; they are removed
+	Takes     []InboxRow // events to remove; the commit loses if one is missing
 	Stops     []string   // names of delayed events of the execution, which are removed
 	Sends     []Send
 	Replies   []Reply
 	Labels    []Label
 	Children  []Child
 	Journal   []JournalRow
-	// RequiredEvents are events without which the database refuses the commit. They fence a commit that creates
-	// its execution and takes no event, which no version could do.
+	// RequiredEvents must be in the inbox, or the database refuses the commit. They fence a commit that creates its
+	// execution and takes no event, since it has no version to compare.
 	RequiredEvents []InboxRow
-	// StreamEnd, unless it is 0, is a place of the execution's stream. The database refuses the commit if that has a row.
+	// StreamEnd is the position at which the execution's stream must end, or 0 for no condition. The database refuses
+	// the commit if the stream has a row there.
 	StreamEnd int64
 	Ahead     *Ahead      // or nil
 	Earlier   *EarlierJob // or nil
@@ -106,7 +106,7 @@ type Child struct {
 	Data     string
 }
 
-// Processed is a row of the ledger, At in microseconds since 1970.
+// Processed is a row of processed_events. At is in microseconds since 1970.
 type Processed struct {
 	Event string
 	At    int64
@@ -136,8 +136,8 @@ type Send struct {
 	Claim          *Claim // nil unless the event is stored only if its id is free
 }
 
-// Slot is the part of a definition's executions that one belongs to, and the definition
-// itself, in one number.
+// Slot returns the partition of the inbox for an execution. The high bits are a hash of the definition, and the low
+// byte is a hash of the id modulo Slots.
 func Slot(definition, id string) int64 { return int64(fnv32a(definition))<<8 | int64(fnv32a(id)%Slots) }
 
 func fnv32a(s string) uint32 {
@@ -148,25 +148,25 @@ func fnv32a(s string) uint32 {
 	return h
 }
 
-// Slots is how many parts the executions of a definition fall into.
+// Slots is the number of partitions of each definition.
 const Slots = 64
 
-// InboxRow identifies a row of the inbox, also if its number has been given out twice.
+// InboxRow identifies a row of the inbox, even if a failover has caused its sequence number to be reused.
 type InboxRow struct {
 	Seq         int64
 	Execution   string // "" matches any; a commit takes only rows of its own execution
 	Fingerprint string // a text that the row's event contains
 }
 
-// Deferral is what becomes of an event whose handling failed.
+// Deferral is the new delivery state of an event whose handling failed.
 type Deferral struct {
 	InboxRow
 	Attempts int
 	Crashes  int
 	RetryAt  int64 // in milliseconds since 1970
-	Noted    int64 // the present time, likewise, or 0 if the row is not to keep it
+	Noted    int64 // the current time in milliseconds, or 0 if it should not be stored
 	Parked   bool
-	Passed   bool // all processes get it
+	Passed   bool // the event is delegated to all processes
 	Error    string
 
 	ExhaustedAfter int
@@ -180,25 +180,25 @@ type Spawn struct{ Child, RootPath, Context string }
 
 // Plain is the content of a write that is not a commit. Its kind says which fields count.
 type Plain struct {
-	Seqs  []int64 // acknowledged
+	Seqs  []int64 // the sequence numbers to acknowledge
 	Drops []Drop
-	Reply *Reply // to the one event of Drops
+	Reply *Reply // the reply to the only event in Drops
 	Sends []Send
 	Defer *Deferral
-	Timer Timer  // deleted
-	Step  string // appended to the trace
+	Timer Timer  // the timer to delete
+	Step  string // the step to append to the trace
 
 	Checkpoint *Checkpoint
 	Append     *Append
 
-	// TokenOwner is the write whose token stands for this one and all that were first sent with
-	// it; nil for its own. See [Share].
+	// TokenOwner is the write whose token covers all sends of this write's first request. If it is nil, the write
+	// uses its own token. See [ShareToken].
 	TokenOwner *Write
-	// SecondToken is a second token that an event leaves which is accepted once: see [OnceTokens].
+	// SecondToken is set for an event with a deduplication key: see [OnceTokens].
 	SecondToken string
 	// Holder is the id that holds the key of a write with a receipt, set by [Plan.Read]: see receipt.go.
 	Holder   string
-	SendSeqs SeqRange // as of a commit
+	SendSeqs SeqRange // the sequence numbers of Sends, set by [Plan.Read]
 }
 
 // SeqRange is a run of sequence numbers without gaps.
@@ -207,7 +207,7 @@ type SeqRange struct {
 	Len   int
 }
 
-// Consumes reports whether the commit needs rows to be there that it removes.
+// Consumes reports whether the commit handles events or timers, and therefore loses if they are gone.
 func (c *Commit) Consumes() bool { return c.SideEffects != nil && len(c.Fires)+len(c.Takes) > 0 }
 
 // countSideRows returns how many rows a commit writes beside the state.
@@ -231,10 +231,9 @@ func (c *Commit) countSideRows() int {
 	return n
 }
 
-// expectedVersion is what the row is compared with: 0 for none, the version as an integer,
-// or version and token as one text. One parameter less for each row counts: a
-// cluster decodes, logs and binds each of them on every node. The texts of a batch share
-// the memory of b, which is made for as many.
+// expectedVersion returns the value that the compare-and-swap expects: 0 for a new execution, "version:token", or
+// only the version if the token is unknown. It is one parameter, because rqlite decodes, logs and binds each
+// parameter on every node. The strings of a batch share the buffer b, which is sized for batch commits.
 func (c *Commit) expectedVersion(b *strings.Builder, batch int) engine.Value {
 	if c.Base == 0 || !c.BaseKnown {
 		return engine.Int(c.Base)

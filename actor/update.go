@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/overload"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -35,7 +36,7 @@ type UpdateFuture = Future[store.Committed]
 // [store.ErrSkip], which resolves the future with a zero Committed and no error. See [Store.Load] and [Store.Commit]
 // for the other errors.
 func (s *Store) Update(ctx context.Context, id string, fn func(*store.Commit) error) *UpdateFuture {
-	u := &update{all: s.updates, id: id, fn: fn, ctx: ctx}
+	u := &update{all: s.updates, id: id, fn: fn, ctx: ctx, lifetime: overload.LifetimeOf(ctx)}
 	u.op = u
 	if err := s.updates.admit(u, s.try); err != nil {
 		u.fail(err)
@@ -49,7 +50,8 @@ type update struct {
 	all      *updates
 	id       string
 	fn       func(*store.Commit) error
-	ctx      context.Context // the caller's
+	ctx      context.Context   // After Update has returned, only the failure callback gets it.
+	lifetime overload.Lifetime // of ctx
 	admitted time.Time
 	timer    *time.Timer // for the time limit: see update_limit.go
 	conflict error       // the latest; written only while the update is not queued
@@ -98,6 +100,7 @@ func (u *update) settle(done store.Committed, err error) {
 		u.resolve(done, nil, nil)
 	}
 	<-u.all.room
+	u.all.unsettled.Done()
 }
 
 func (u *update) fail(err error) {

@@ -62,7 +62,7 @@ func (o *owner) endRequest(hasCommitted bool) {
 // of updates held.
 func (o *owner) keepIfInTime(u *update) bool {
 	began := u.admitted
-	if !o.all.db.isStrict && u.ctx.Err() == nil {
+	if !o.all.db.isStrict && u.lifetime.Caller().Waits {
 		if later := o.clock.read(); later.After(began) {
 			began = later
 		}

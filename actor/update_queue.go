@@ -13,14 +13,15 @@ import (
 
 // updates holds the owner of each execution that is being updated.
 type updates struct {
-	c        *core
-	db       database
-	room     chan struct{}  // holds one for each update that is not settled
-	owners   sync.WaitGroup // their goroutines
-	ctx      context.Context
-	giveUp   context.CancelCauseFunc
-	failures *failures
-	streaks  streaks
+	c         *core
+	db        database
+	room      chan struct{}  // holds one for each update that is not settled
+	unsettled sync.WaitGroup // counts the admitted updates that are not settled
+	owners    sync.WaitGroup // their goroutines
+	ctx       context.Context
+	giveUp    context.CancelCauseFunc
+	failures  *failures
+	streaks   streaks
 
 	mu     sync.Mutex
 	byID   map[string]*owner
@@ -71,6 +72,7 @@ func (all *updates) admit(u *update, try bool) error {
 		all.byID[u.id] = o
 		all.owners.Go(o.run)
 	}
+	all.unsettled.Add(1)
 	o.admitted++
 	u.number = o.admitted
 	u.queued = true
@@ -88,10 +90,13 @@ func (all *updates) drain(ctx context.Context) (unsent int) {
 	all.closed = true
 	all.mu.Unlock()
 	settled := make(chan struct{})
-	go func() { all.owners.Wait(); close(settled) }()
+	go func() {
+		all.unsettled.Wait()
+		close(settled)
+	}()
 	select {
 	case <-settled:
-		all.giveUp(nil)
+		all.giveUp(nil) // An owner may still be loading for updates that have expired or were cancelled.
 		return 0
 	case <-ctx.Done():
 	}

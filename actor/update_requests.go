@@ -40,7 +40,7 @@ func (o *owner) send(g *group) (store.Committed, error) {
 	}
 	f := &groupCommit{CommitFuture: c.newCommit(o.all.ctx, w)}
 	for _, t := range g.turns {
-		f.callers = append(f.callers, t.u.ctx)
+		f.callers = append(f.callers, &t.u.lifetime)
 	}
 	f.sent.ctx, f.sent.future = nil, f
 	o.beginRequest(func() time.Time { return c.commits.inside.MovedAt(&f.sent.ticket) })
@@ -53,13 +53,13 @@ func (o *owner) send(g *group) (store.Committed, error) {
 // groupCommit is the [proxy] for the updates that share a commit. Each of them reports its own failure.
 type groupCommit struct {
 	*CommitFuture
-	callers []context.Context
+	callers []*overload.Lifetime
 }
 
 func (f *groupCommit) caller() overload.Caller {
 	var last overload.Caller
-	for _, ctx := range f.callers {
-		last = last.Or(overload.CallerOf(ctx))
+	for _, lifetime := range f.callers {
+		last = last.Or(lifetime.Caller())
 	}
 	return last
 }

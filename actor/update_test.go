@@ -634,3 +634,28 @@ func TestUpdatesThatLandTogetherKeepEverything(t *testing.T) {
 		mustClose(t, s)
 	})
 }
+
+func TestAcceptedUpdateDoesNotUseItsContext(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		f := newFake(t)
+		s := newStore(t, f, WithMaxBatch(1))
+		defer mustClose(t, s)
+		create(t, s, "a")
+		other := storeAt(t, f, 0)
+		defer mustClose(t, other)
+		f.setScript(func(context.Context, *request) error {
+			pass(time.Second)
+			return nil
+		})
+
+		ctx := new(pooledContext)
+		u := s.Update(ctx, "a", count)
+		ctx.uses.Store(0)
+		pass(1500 * time.Millisecond)
+		await(t, other.Update(t.Context(), "a", count))
+		await(t, u)
+		if uses, conflicts := ctx.uses.Load(), s.Stats().Outcomes.Conflicts; uses > 0 || conflicts != 1 {
+			t.Errorf("the context was used %d times after the call had returned, with %d conflicts", uses, conflicts)
+		}
+	})
+}

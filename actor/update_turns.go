@@ -149,8 +149,8 @@ func (o *owner) giveWay() {
 // shortenPauseFor keeps a pause from taking more than half of the time that u's caller has left. It is called with the
 // lock of updates held.
 func (o *owner) shortenPauseFor(u *update) {
-	deadline, hasDeadline := u.ctx.Deadline()
-	if !hasDeadline {
+	deadline := u.lifetime.Caller().Deadline
+	if deadline.IsZero() {
 		return
 	}
 	now := time.Now()

@@ -50,7 +50,7 @@ func (s *Store) Close(ctx context.Context) error {
 		wg.Go(func() { errs[i] = closeLane(ctx) })
 	}
 	wg.Wait()
-	s.updates.owners.Wait()
+	s.updates.finishClose(ctx)
 	<-s.mailboxDone
 	s.isClosed.Store(true)
 	s.commits.failures.flush()

@@ -23,10 +23,11 @@ type UpdateFuture = Future[store.Committed]
 // adds a trace step, later updates go into the next commit. If an update fires a timer that no longer exists, the
 // update fails with [store.ErrGone].
 //
-// Stores take turns on a busy execution. A store that has updated an execution for over a second, with no gap of
-// 80 ms (5 ms on SQLite), pauses those updates for 280 ms every two seconds so that other processes can commit. After
-// a recent conflict it pauses twice as long. The pause is at most half of the time limit, and half of the time until a
-// waiting update's deadline.
+// Writers take turns on a busy execution. A store whose commits to an execution have met only conflicts for half a
+// second asks for a turn. Until it has succeeded, or has stopped trying for three seconds, Update pauses on that
+// execution for 560 ms every two seconds. The pause is at most half of the time limit, and half of the time until a
+// waiting update's deadline. Without such a request, Update never pauses. While a store keeps any execution busy, it
+// polls for requests in the background, up to four times per second.
 //
 // The function passed to Update runs on one of the store's goroutines. It may run several times, so it must not
 // keep state between calls. It must return quickly, and must not wait for another update of the same execution. If it

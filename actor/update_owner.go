@@ -7,6 +7,7 @@ import (
 	"github.com/cenkalti/backoff/v4"
 
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/rivals"
 	"github.com/quorate/quorate/store"
 )
 
@@ -43,7 +44,7 @@ type owner struct {
 
 func newOwner(all *updates, id string) *owner {
 	o := &owner{all: all, id: id, pause: retry.Pauses()}
-	o.pause.MaxInterval = 50 * time.Millisecond // A longer delay would waste much of a rival's pause.
+	o.pause.MaxInterval = rivals.RetryDelay
 	return o
 }
 
@@ -57,7 +58,11 @@ func (o *owner) run() {
 		o.gather()
 		if o.group.changes > 0 {
 			o.commit()
-			o.all.streaks.suspend(o.id, o.streak, time.Now())
+			now := time.Now()
+			o.all.streaks.suspend(o.id, o.streak, now)
+			if o.streak.isBusy(now) {
+				o.all.pollRivals(now)
+			}
 		} else {
 			o.decide()
 		}

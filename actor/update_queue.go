@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/batcher"
-	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/rivals"
 	"github.com/quorate/quorate/store"
 )
 
@@ -23,6 +23,10 @@ type updates struct {
 	failures  *failures
 	streaks   streaks
 
+	// Updates do not share the synchronous store's requester, because they can starve that store's other commits too.
+	requester    *rivals.Requester
+	turnRequests turnRequests
+
 	mu     sync.Mutex
 	byID   map[string]*owner
 	closed bool
@@ -31,7 +35,7 @@ type updates struct {
 func newUpdates(c *core, o *options) *updates {
 	all := &updates{c: c, db: c.commits.db, room: make(chan struct{}, o.maxPending), failures: c.commits.failures, byID: make(map[string]*owner)}
 	all.ctx, all.giveUp = context.WithCancelCause(context.Background())
-	all.streaks.isEmbedded = nature.IsEmbedded(all.db.traits)
+	all.requester = rivals.NewRequester(c.st.Engine())
 	return all
 }
 
@@ -116,6 +120,12 @@ func (all *updates) drain(ctx context.Context) (unsent int) {
 		u.settle(store.Committed{}, notApplied("update", batcher.ErrClosed))
 	}
 	return len(left)
+}
+
+// finishClose waits for the owners, and withdraws their requests for a turn. The lanes must be closed first.
+func (all *updates) finishClose(ctx context.Context) {
+	all.owners.Wait()
+	all.requester.Close(ctx)
 }
 
 // hasWork reports whether an update waits. If none does the owner is released.

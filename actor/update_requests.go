@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/overload"
 	"github.com/quorate/quorate/store"
 )
@@ -38,6 +39,7 @@ func (o *owner) send(g *group) (store.Committed, error) {
 			return store.Committed{}, err
 		}
 	}
+	*hidden.Of(w) = o.all.requester
 	f := &groupCommit{CommitFuture: c.newCommit(o.all.ctx, w)}
 	for _, t := range g.turns {
 		f.callers = append(f.callers, &t.u.lifetime)

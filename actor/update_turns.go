@@ -8,12 +8,12 @@ import (
 // Stores take turns on a busy execution.
 //
 // A commit succeeds only if nobody else has committed since its state was read. A store that commits one group of
-// updates after another therefore locks out its rivals, which need the time for a load and a commit. It cannot tell
-// that they are trying, because a failed commit leaves nothing in the database.
+// updates after another therefore locks out its rivals, which need the time for a load and a commit. A rival that
+// keeps losing asks for a turn (see package rivals), and a store that keeps an execution busy polls for such requests.
 //
-// So time is divided into periods, and a store that keeps an execution busy pauses once in each, after its first
-// successful commit. A rival gets through during that pause, commits the updates that have been waiting, and then
-// pauses by the same rule, which lets the next rival through.
+// Time is divided into periods. While a request lasts, the store pauses once in each period, after a successful commit.
+// A rival gets through during that pause, commits the updates that have been waiting, and then pauses by the same
+// rule, which lets the next rival through.
 //
 // The periods follow the wall clock, so that the pauses of all stores overlap. Otherwise two stores near the database
 // would fill each other's pauses, and a distant one would never get a turn. Only that depends on the clocks agreeing.
@@ -21,20 +21,14 @@ const (
 	// turnPeriod is about how long a rival waits for its turn.
 	turnPeriod = 2 * time.Second
 
-	// pausePercent is the share of the time for which a store pauses if it knows of no rival. That is 280 ms per period,
-	// which suffices for a rival 100 ms from the database.
-	pausePercent = 14
-
-	// rivalMemory is how long after a conflict a store assumes that it has rivals. A rival may miss a pause or two.
-	rivalMemory = 3 * turnPeriod
+	// turnPause suffices for a rival 100 ms from the database to finish a failing attempt, load again and commit.
+	turnPause = 560 * time.Millisecond
 
 	// A streak ends when the store leaves the execution alone for streakGap, since rivals can use such gaps.
-	// No rival is far from an embedded database, so much shorter gaps suffice there.
-	streakGap         = 80 * time.Millisecond
-	embeddedStreakGap = 5 * time.Millisecond
+	streakGap = 250 * time.Millisecond
 
-	// An execution is busy once a streak has reached both bounds, so neither a burst nor one slow commit causes a pause.
-	busyAfter   = 1250 * time.Millisecond
+	// An execution is busy once a streak has reached both bounds, so neither a burst nor one slow commit causes a poll.
+	busyAfter   = 500 * time.Millisecond
 	busyCommits = 5
 )
 
@@ -45,6 +39,7 @@ type streak struct {
 	lastConflict time.Time
 	gotThrough   time.Time // the first successful commit after a conflict
 	lastTurn     time.Time // No further pause is due in the period that contains this time.
+	runningSince time.Time // the start of the streak, or the end of its last pause
 	idleSince    time.Time
 }
 
@@ -54,28 +49,23 @@ func (s *streak) lost(now time.Time) {
 	s.lastConflict = now
 }
 
-// won records a successful commit, and returns how long to pause after it. hasBacklog says that some of the updates
-// that were waiting at the last conflict are still queued. They may use the rest of the period.
-func (s *streak) won(now time.Time, hasBacklog bool) time.Duration {
+// won records a successful commit.
+func (s *streak) won(now time.Time) {
 	s.commits++
 	if s.gotThrough.Before(s.lastConflict) {
 		s.gotThrough = now
 	}
-	isCatchingUp := hasBacklog && inSamePeriod(s.gotThrough, now)
-	if isCatchingUp || inSamePeriod(s.lastTurn, now) {
-		return 0
-	}
-	s.lastTurn = now
+}
 
-	length := now.Sub(s.began)
-	if length < busyAfter || s.commits < busyCommits {
-		return 0
-	}
-	pause := min(length, turnPeriod) * pausePercent / 100
-	if hasRivals := now.Sub(s.lastConflict) < rivalMemory; hasRivals {
-		return 2 * pause // There may be several, and they can only get through one after another.
-	}
-	return pause
+func (s *streak) isBusy(now time.Time) bool {
+	return s.commits >= busyCommits && now.Sub(s.began) >= busyAfter
+}
+
+// mayPause reports whether a rival's request would be granted now. hasBacklog says that some of the updates that were
+// waiting at the last conflict are still queued. They may use the rest of the period.
+func (s *streak) mayPause(now time.Time, hasBacklog bool) bool {
+	isCatchingUp := hasBacklog && inSamePeriod(s.gotThrough, now)
+	return !isCatchingUp && !inSamePeriod(s.lastTurn, now)
 }
 
 func inSamePeriod(a, b time.Time) bool {
@@ -85,8 +75,6 @@ func inSamePeriod(a, b time.Time) bool {
 // streaks remembers each execution's streak between commits. An owner cannot do that, because it ends whenever its
 // queue is empty for a moment. The zero value is ready to use.
 type streaks struct {
-	isEmbedded bool
-
 	mu sync.Mutex
 	// Streaks that have ended are forgotten a whole map at a time.
 	newer, older map[string]streak
@@ -101,12 +89,8 @@ func (all *streaks) resume(id string, now time.Time) streak {
 	if !found {
 		s, found = all.older[id]
 	}
-	gap := streakGap
-	if all.isEmbedded {
-		gap = embeddedStreakGap
-	}
-	if !found || now.Sub(s.idleSince) >= gap {
-		return streak{began: now}
+	if !found || now.Sub(s.idleSince) >= streakGap {
+		return streak{began: now, runningSince: now}
 	}
 	return s
 }
@@ -128,11 +112,15 @@ func (all *streaks) suspend(id string, s streak, now time.Time) {
 func (o *owner) giveWay() {
 	newest := o.group.turns[len(o.group.turns)-1].u
 	hasBacklog := newest.number < o.backlog
-	pause := o.streak.won(time.Now(), hasBacklog)
-	if pause == 0 {
+	now := time.Now()
+	o.streak.won(now)
+	// A request that was read before the last pause has probably been served by that pause.
+	isRequested := o.all.turnRequests.has(o.id, o.streak.runningSince)
+	if !isRequested || !o.streak.mayPause(now, hasBacklog) {
 		return
 	}
-	pause = min(pause, o.all.db.limit/2)
+	o.streak.lastTurn = now
+	pause := min(turnPause, o.all.db.limit/2)
 	o.all.mu.Lock()
 	o.pauseEnds = time.Now().Add(pause)
 	o.pauseTimer = time.NewTimer(pause)
@@ -144,6 +132,7 @@ func (o *owner) giveWay() {
 	case <-o.pauseTimer.C:
 	case <-o.all.c.closing:
 	}
+	o.streak.runningSince = time.Now()
 }
 
 // shortenPauseFor keeps a pause from taking more than half of the time that u's caller has left. It is called with the

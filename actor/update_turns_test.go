@@ -2,6 +2,7 @@ package actor
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -10,8 +11,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/sql/rivals"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 )
 
 // storeAt opens a store on the database of f whose requests take rtt, and are applied halfway.
@@ -21,6 +24,7 @@ func storeAt(t *testing.T, f *fakeEngine, rtt time.Duration, opts ...store.Optio
 	if err != nil {
 		t.Fatal(err)
 	}
+	t.Cleanup(func() { _ = s.Sync().Close() })
 	distant.setScript(func(_ context.Context, r *request) error {
 		pass(rtt / 2)
 		_, err := r.apply()
@@ -141,53 +145,202 @@ func TestReplicasWithBacklogsTakeTurns(t *testing.T) {
 	})
 }
 
-// The bound holds after every commit, wherever in a period the streak begins.
-func TestTurnsCostAtMost15PercentWithoutRivals(t *testing.T) {
-	random := rand.New(rand.NewPCG(1, 1))
-	for range 200 {
-		rtt := time.Duration(1+random.IntN(400)) * time.Millisecond
-		now := time.Unix(0, random.Int64())
-		s := streak{began: now}
-		var paused time.Duration
-		for now.Sub(s.began) < time.Minute {
-			now = now.Add(rtt)
-			pause := s.won(now, false)
-			now = now.Add(pause)
-			paused += pause
-			if elapsed := now.Sub(s.began); paused > elapsed*15/100 {
-				t.Fatalf("with commits of %v, it paused for %v of %v", rtt, paused, elapsed)
+// keepBusy updates "a" without a gap until stop is called.
+func keepBusy(t *testing.T, s *Store) (stop func()) {
+	ctx, cancel := context.WithCancel(t.Context())
+	var running sync.WaitGroup
+	for range 2 {
+		running.Go(func() {
+			for ctx.Err() == nil && !t.Failed() {
+				await(t, s.Update(t.Context(), "a", countAlone))
 			}
+		})
+	}
+	return func() {
+		cancel()
+		running.Wait()
+	}
+}
+
+// starve plays a rival that loses every conflict on an execution until stop is called.
+func starve(t *testing.T, f *fakeEngine, id string) (stop func()) {
+	ctx, cancel := context.WithCancel(t.Context())
+	requester := rivals.NewRequester(f.db)
+	var running sync.WaitGroup
+	running.Go(func() {
+		for version := int64(1); ctx.Err() == nil; version++ {
+			requester.Lost(id, version)
+			pass(100 * time.Millisecond)
 		}
-		if paused == 0 {
-			t.Fatalf("with commits of %v, it never paused", rtt)
+	})
+	return func() {
+		cancel()
+		running.Wait()
+		requester.Close(t.Context())
+	}
+}
+
+// rivalCalls are the ways to change "a". The caller repeats them after a conflict.
+var rivalCalls = map[string]func(context.Context, *Store) error{
+	"Update": func(ctx context.Context, s *Store) error {
+		_, err := s.Update(ctx, "a", count).Await(ctx)
+		return err
+	},
+	"synchronous Update": func(ctx context.Context, s *Store) error {
+		_, err := s.Sync().Update(ctx, "a", count)
+		return err
+	},
+	"Load and Save": func(ctx context.Context, s *Store) error {
+		e, err := s.Load(ctx, "a").Await(ctx)
+		if err == nil {
+			pass(25 * time.Millisecond) // Meanwhile, another update of the same store can commit.
+			_, err = s.Save(ctx, e).Await(ctx)
+		}
+		return err
+	},
+	"synchronous Load and Save": func(ctx context.Context, s *Store) error {
+		e, err := s.Sync().Load(ctx, "a")
+		if err == nil {
+			_, err = s.Sync().Save(ctx, e)
+		}
+		return err
+	},
+}
+
+// wantTurn repeats a call until it succeeds, which must take at most four seconds.
+func wantTurn(t *testing.T, s *Store, call func(context.Context, *Store) error) {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Second)
+	defer cancel()
+	err := call(ctx, s)
+	for errors.Is(err, store.ErrConflict) && ctx.Err() == nil {
+		err = call(ctx, s)
+	}
+	if err != nil {
+		t.Error(err)
+	}
+}
+
+func TestDistantRivalGetsItsTurnWithinFourSeconds(t *testing.T) {
+	testkit.Slow(t)
+	for name, call := range rivalCalls {
+		for _, busyStores := range []int{1, 2} {
+			t.Run(fmt.Sprint(name, " against ", busyStores), func(t *testing.T) {
+				faketime.Test(t, func(t *testing.T) {
+					f := newFake(t)
+					rival := storeAt(t, f, 100*time.Millisecond)
+					defer mustClose(t, rival)
+					create(t, rival, "a")
+					for range busyStores {
+						s := storeAt(t, f, 20*time.Millisecond)
+						defer mustClose(t, s)
+						defer keepBusy(t, s)()
+					}
+					random := rand.New(rand.NewPCG(1, 1))
+					for range testkit.Size(3, 60) {
+						pass(time.Duration(random.Int64N(int64(2 * turnPeriod))))
+						wantTurn(t, rival, call)
+					}
+					if rival.Stats().Outcomes.Conflicts == 0 {
+						t.Error("the rival met no conflict")
+					}
+				})
+			})
 		}
 	}
 }
 
-func TestLatencyOfUpdatesWithoutRivals(t *testing.T) {
+func TestUpdatesPauseForOtherCommitsOfTheirOwnStore(t *testing.T) {
+	for name, call := range rivalCalls {
+		t.Run(name, func(t *testing.T) {
+			faketime.Test(t, func(t *testing.T) {
+				s := storeAt(t, newFake(t), 20*time.Millisecond)
+				defer mustClose(t, s)
+				create(t, s, "a")
+				defer keepBusy(t, s)()
+				pass(105 * time.Millisecond)
+				wantTurn(t, s, call)
+			})
+		})
+	}
+}
+
+func TestUpdatesPauseOnlyForAStarvingRival(t *testing.T) {
 	const ms = time.Millisecond
 	for _, tc := range []struct {
-		name                        string
-		gap, length, limit, timeout time.Duration
-		least, most                 time.Duration // the bounds of the longest latency
+		name, starvingOn string
+		limit, timeout   time.Duration
+		least, most      time.Duration // the bounds of the longest latency
 	}{
-		{"not busy", 100 * ms, 5000 * ms, time.Minute, time.Minute, 8 * ms, 8 * ms},
-		{"short burst", 20 * ms, 1200 * ms, time.Minute, time.Minute, 8 * ms, 8 * ms},
-		{"busy", 20 * ms, 3500 * ms, time.Minute, time.Minute, 250 * ms, 290 * ms},
-		{"short time limit", 20 * ms, 3500 * ms, 100 * ms, time.Minute, 20 * ms, 60 * ms},
-		{"short deadline", 20 * ms, 3500 * ms, time.Minute, 100 * ms, 20 * ms, 60 * ms},
+		{"another execution", "b", time.Minute, time.Minute, 8 * ms, 8 * ms},
+		{"this execution", "a", time.Minute, time.Minute, 530 * ms, 570 * ms},
+		{"short time limit", "a", 100 * ms, time.Minute, 20 * ms, 60 * ms},
+		{"short deadline", "a", time.Minute, 100 * ms, 20 * ms, 60 * ms},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			faketime.Test(t, func(t *testing.T) {
-				s := storeAt(t, newFake(t), 4*ms, store.WithTimeLimit(tc.limit))
+				f := newFake(t)
+				s := storeAt(t, f, 4*ms, store.WithTimeLimit(tc.limit))
+				defer mustClose(t, s)
 				create(t, s, "a")
-				pass(turnPeriod / 2) // Even the burst then reaches into a second period.
-				longest := slices.Max(updateFor(t, s, tc.length, tc.timeout, evenGaps(tc.gap)))
-				if longest < tc.least || longest > tc.most {
+				longestIn := func(length time.Duration) time.Duration {
+					return slices.Max(updateFor(t, s, length, tc.timeout, evenGaps(20*ms)))
+				}
+
+				stop := starve(t, f, tc.starvingOn)
+				if longest := longestIn(3 * time.Second); longest < tc.least || longest > tc.most {
 					t.Errorf("the longest latency is %v, want %v to %v", longest, tc.least, tc.most)
 				}
-				mustClose(t, s)
+				stop()
+				if longest := longestIn(turnPeriod); longest != 8*ms {
+					t.Errorf("without a rival, the longest latency is %v", longest)
+				}
 			})
+		})
+	}
+}
+
+func TestOnlyABusyStorePollsForRivals(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		f := newFake(t)
+		s := newStore(t, f)
+		defer mustClose(t, s)
+		create(t, s, "a")
+		updateFor(t, s, 5*time.Second, time.Minute, evenGaps(streakGap))
+		updateFor(t, s, busyAfter/2, time.Minute, evenGaps(10*time.Millisecond))
+		if polls := f.count("requested turns"); polls > 0 {
+			t.Errorf("occasional updates and a burst caused %d polls", polls)
+		}
+
+		updateFor(t, s, 10*pollInterval, time.Minute, evenGaps(50*time.Millisecond))
+		pass(time.Minute)
+		if polls, writes := f.count("requested turns"), f.count("request turns"); polls < 8 || polls > 10 || writes > 0 {
+			t.Errorf("a store that was busy and then idle sent %d polls and %d requests", polls, writes)
+		}
+	})
+}
+
+func TestFailingPollsDelayNothing(t *testing.T) {
+	for name, answer := range map[string]func(context.Context, *request) error{
+		"refused": func(context.Context, *request) error { return engine.ErrUnauthorized },
+		"hanging": func(ctx context.Context, r *request) error { return newGate().hold(ctx, r) },
+	} {
+		faketime.Test(t, func(t *testing.T) {
+			f := newFake(t)
+			s := newStore(t, f)
+			create(t, s, "a")
+			f.setScript(func(ctx context.Context, r *request) error {
+				if r.kinds["requested turns"] > 0 {
+					return answer(ctx, r)
+				}
+				return nil
+			})
+			longest := slices.Max(updateFor(t, s, 7*time.Second, time.Minute, evenGaps(100*time.Millisecond)))
+			start := time.Now()
+			mustClose(t, s)
+			if polls := f.count("requested turns"); polls < 2 || longest > 0 || time.Since(start) > 0 {
+				t.Errorf("with %d %s polls, an update took %v and Close %v", polls, name, longest, time.Since(start))
+			}
 		})
 	}
 }
@@ -196,23 +349,19 @@ func TestBacklogMayUseThePeriodInWhichItGetsThrough(t *testing.T) {
 	s := streak{began: time.UnixMilli(0), commits: busyCommits}
 	s.lost(time.UnixMilli(1990))
 	for _, at := range []int64{2100, 3900, 4100} {
-		if pause := s.won(time.UnixMilli(at), true); (pause > 0) != (at > 4000) {
-			t.Errorf("at %d ms, it pauses for %v", at, pause)
+		s.won(time.UnixMilli(at))
+		if got := s.mayPause(time.UnixMilli(at), true); got != (at > 4000) {
+			t.Errorf("at %d ms, mayPause is %t", at, got)
 		}
-	}
-}
-
-func TestSlowCommitCausesNoPause(t *testing.T) {
-	s := streak{began: time.Unix(0, 0)}
-	if pause := s.won(time.Unix(10, 0), false); pause != 0 {
-		t.Errorf("it pauses for %v", pause)
 	}
 }
 
 func TestClosingStoreDoesNotPause(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
 		const updates, rtt = 50, 100 * time.Millisecond
-		s := storeAt(t, newFake(t), rtt)
+		f := newFake(t)
+		defer starve(t, f, "a")()
+		s := storeAt(t, f, rtt)
 		create(t, s, "a")
 		var last *UpdateFuture
 		for range updates {
@@ -238,27 +387,11 @@ func TestEndedStreaksAreForgotten(t *testing.T) {
 	}
 }
 
-func TestMostlyIdleEmbeddedExecutionHasNoPause(t *testing.T) {
-	faketime.Test(t, func(t *testing.T) {
-		f := newFake(t)
-		f.traits.Embedded = true
-		s := storeAt(t, f, time.Millisecond)
-		defer mustClose(t, s)
-		create(t, s, "a")
-		for range 100 {
-			start := time.Now()
-			await(t, s.Update(t.Context(), "a", countAlone))
-			if took := time.Since(start); took > 10*time.Millisecond {
-				t.Fatalf("an update took %v", took)
-			}
-			pass(50 * time.Millisecond)
-		}
-	})
-}
-
 func TestShortDeadlineShortensAPause(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
-		s := storeAt(t, newFake(t), 10*time.Millisecond)
+		f := newFake(t)
+		defer starve(t, f, "a")()
+		s := storeAt(t, f, 10*time.Millisecond)
 		defer mustClose(t, s)
 		create(t, s, "a")
 		for i := range 400 {

@@ -1,6 +1,10 @@
 package store
 
-import "sync/atomic"
+import (
+	"sync/atomic"
+
+	"github.com/quorate/quorate/internal/base/hidden"
+)
 
 // contention reports whether to expect that some commit of a batch loses: as long as
 // others commit to the same executions. Its methods may be called from several
@@ -28,3 +32,14 @@ func (c *contention) expected() bool {
 		}
 	}
 }
+
+// noteConflict records that the commit w has failed with a conflict, and found the given version. Repeated losses to
+// newer versions lead to a request for a turn: see package rivals.
+func (w *Write) noteConflict(found int64) {
+	if found > w.rows.Base {
+		(*hidden.Of(w)).Lost(w.rows.ID, w.rows.Base)
+	}
+}
+
+// noteSuccess records that the commit w was applied, so its writer needs no turn.
+func (w *Write) noteSuccess() { (*hidden.Of(w)).Won(w.rows.ID) }

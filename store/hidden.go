@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/sql/rivals"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -16,6 +17,9 @@ import (
 type (
 	inside  = hidden.Field[bridge]       // embedded in Store
 	journal = hidden.Field[journalWrite] // embedded in Commit
+
+	// requester is embedded in Write, and tracks a commit's conflicts. The asynchronous store's Update sets its own.
+	requester = hidden.Field[*rivals.Requester]
 
 	// unstoredAt is embedded in InboxEntry. It is set if this store sent the event and found that its execution did
 	// not exist yet. It holds the time at which that request began.

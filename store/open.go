@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/sql/rivals"
 	"github.com/quorate/quorate/internal/sql/statistics"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -50,6 +51,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 	}
 	s := &Store{options: o, eng: eng, traits: eng.Traits()}
 	hidden.Of(&s.inside).s = s
+	s.requester = rivals.NewRequester(eng)
 	s.ownTransactions = make(chan struct{}, max(1, s.traits.Writers/2))
 	if nature.IsReplicated(s.traits) {
 		s.large = newLargeReads(maxReadBytes)
@@ -84,6 +86,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 // more than once.
 func (s *Store) Close() error {
 	s.chores.Close()
+	s.requester.Close(context.Background())
 	s.statistics.Close()
 	s.commitWatch.Close()
 	if !s.owned {

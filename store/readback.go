@@ -37,6 +37,7 @@ func (a *applier) resolveFromRows(batch []*Write, reason error, rows versionRows
 			a.reportApplied(w)
 		case reportConflict:
 			a.s.counters.conflicts.Add(1)
+			w.noteConflict(row.version)
 			gone := isInputGone(w, row, reason)
 			a.report(int(w.index), &ConflictError{ID: w.rows.ID, Expected: w.rows.Base, Found: row.version, token: row.token, gone: gone})
 		case reportNotApplied:

@@ -51,6 +51,7 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 	sameVersion := lost.Found == w.rows.Base && w.rows.Base > 0
 	otherToken := known && lost.token != "" && base != lost.token
 	if lost.Found > w.rows.Base || sameVersion && otherToken {
+		w.noteConflict(lost.Found)
 		return lost
 	}
 	return nil

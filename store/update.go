@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/rivals"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -24,6 +25,10 @@ var ErrSkip = errors.New("skip this update")
 // Updates of the same execution through one Store run one at a time, to avoid conflicts. If fn
 // takes more than 250 ms, the next update starts anyway. An update that is still waiting for its
 // turn at the time limit fails with [ErrUnavailable].
+//
+// After half a second of conflicts on one execution, the store asks asynchronous stores to pause
+// their updates of it. It does the same for your own loop of Load and Commit. This method itself
+// never pauses for other writers.
 //
 // If fn returns [ErrSkip], Update returns a zero Committed and no error. Any other error from fn is
 // returned unchanged. Update can also fail like [Store.Load] and [Store.Commit].
@@ -44,6 +49,9 @@ func (s *Store) Update(ctx context.Context, id string, fn func(*Commit) error) (
 		}
 		conflict = err
 		wait := pause.NextBackOff()
+		if s.requester.IsStarving(id) {
+			wait = min(wait, rivals.RetryDelay)
+		}
 		if wait > time.Until(deadline) {
 			return Committed{}, conflict
 		}

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/internal/sql/plan"
 )
@@ -17,6 +18,7 @@ import (
 // [Store.PrepareCommit], and pass it to [Store.Apply] once. It shares no mutable memory with the
 // caller.
 type Write struct {
+	requester
 	rows  plan.Write
 	size  int32
 	index int32 // the write's position in the slice that was passed to Apply
@@ -87,6 +89,7 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	}{state: *e}
 	w, r := &all.w, &all.r
 	w.state = &all.state
+	*hidden.Of(w) = s.requester
 	w.rows = plan.Write{Kind: plan.KindCommit, ID: e.ID, Token: ids.OrderedAt(now), Commit: r}
 	r.Base, r.Definition, r.List, r.Summary = e.Version, e.DefinitionID, listKey(e.Status, e.ParentID), summaryOf(e)
 	r.Moved = now.UnixMicro()

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/quorate/quorate/internal/sql/rivals"
 	"github.com/quorate/quorate/store"
 )
 
@@ -37,4 +38,20 @@ func (w *world) playStore() {
 
 	w.scene("outbox of one target")
 	must(s.PendingOutbox(ctx, store.OutboxQuery{Target: "plain"}))
+}
+
+// playTurns requests a turn on a busy execution, and withdraws the request.
+func (w *world) playTurns() {
+	w.scene("turns")
+	loser, winner := rivals.NewRequester(w.eng), rivals.NewRequester(w.eng)
+	defer loser.Close(w.ctx)
+	defer winner.Close(w.ctx)
+	for version := range int64(100) {
+		loser.Lost("busy", version)
+		time.Sleep(250 * time.Millisecond)
+		if winner.ReadOthers(w.ctx).Has("busy") {
+			return
+		}
+	}
+	w.Error("the request for a turn was not seen")
 }

@@ -38,6 +38,8 @@ func commits() []bound {
 			is("lock subject", few, 1, "its keys").only(onPostgres),
 			is("unstored", few, 1, "its keys"),
 			is("ahead", 200, 1, "the events that came since the owner's last poll"),
+			is("request turns", few, 1, "the stores that are starving"),
+			is("requested turns", few, 0, "the stores that are starving"),
 			is("lose", few, 1, "its keys").rare(),
 			is("free", few, 0, "its keys").rare(),
 			is("large values", few, 0, "its keys").rare(),

@@ -27,6 +27,7 @@ var quiet = slog.New(slog.DiscardHandler)
 func (w *world) play() {
 	w.playFleet()
 	w.playStore()
+	w.playTurns()
 	w.playCoordination()
 	w.playWorkspaces()
 	w.playRare()

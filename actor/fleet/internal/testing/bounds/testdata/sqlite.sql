@@ -10778,6 +10778,20 @@ INSERT INTO quorate_replies(execution_id,call_id,expires,data) VALUES(?1,?2,CAST
 -- reported waits
 SELECT data AS data FROM quorate_replies WHERE execution_id=?1 AND expires+0>CAST(?2 AS BIGINT)/1000 LIMIT ?3;
 
+-- request turns
+DELETE FROM quorate_replies WHERE execution_id='quorate/turns' AND (call_id=?1 OR expires+0<CAST(?2 AS BIGINT)/1000);
+
+-- request turns
+INSERT INTO quorate_replies(execution_id,call_id,expires,data)
+VALUES('quorate/turns',?1,CAST(?2 AS BIGINT)/1000,?3)
+ON CONFLICT DO NOTHING;
+
+-- requested turns
+SELECT data AS data
+FROM quorate_replies
+WHERE execution_id='quorate/turns' AND call_id<>?1 AND expires+0 BETWEEN CAST(?2 AS BIGINT)/1000 AND CAST(?3 AS BIGINT)/1000
+LIMIT 100;
+
 -- requests to cancel
 SELECT q.seq AS seq,
   CASE

@@ -1,0 +1,50 @@
+package actor
+
+import (
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/internal/sql/rivals"
+)
+
+// pollInterval is how often a store reads its rivals' requests for a turn while it keeps any execution busy.
+const pollInterval = 250 * time.Millisecond
+
+// turnRequests caches the rivals' requests for a turn. The zero value is ready to use.
+type turnRequests struct {
+	mu        sync.Mutex
+	latest    rivals.Requests
+	asOf      time.Time // when the poll that returned latest began
+	isPolling bool
+}
+
+// has reports whether a poll that began at or after the given time has found a request for an execution.
+func (r *turnRequests) has(id string, since time.Time) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return !r.asOf.Before(since) && r.latest.Has(id)
+}
+
+// pollRivals reads the requests in the background if that is due. Only an owner may call it.
+func (all *updates) pollRivals(now time.Time) {
+	select {
+	case <-all.c.closing: // A closing store does not pause.
+		return
+	default:
+	}
+	r := &all.turnRequests
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.isPolling || now.Sub(r.asOf) < pollInterval {
+		return
+	}
+	r.isPolling = true
+	all.owners.Go(func() {
+		requests := all.requester.ReadOthers(all.ctx)
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.latest = requests
+		r.asOf = now
+		r.isPolling = false
+	})
+}

@@ -1,0 +1,193 @@
+package rivals
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/ids"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// RetryDelay is the longest delay that a starving writer should put between attempts. A longer one would waste much of
+// its rival's pause.
+const RetryDelay = 50 * time.Millisecond
+
+const (
+	// A writer is starving once its consecutive conflicts on an execution reach both bounds.
+	starvingConflicts = 3
+	starvingAfter     = 500 * time.Millisecond
+
+	// forgetAfter is how long after its last conflict a writer is assumed to have given up.
+	forgetAfter = 3 * time.Second
+
+	// maxTracked limits the executions whose conflicts are tracked, and so also the size of a row.
+	maxTracked = 1024
+
+	checkInterval = 100 * time.Millisecond // how often the row is compared with the conflicts
+	renewInterval = time.Second            // how often an unchanged row is written again
+	closeTimeout  = 250 * time.Millisecond // how long Close tries to delete the row
+)
+
+// Requester tracks a writer's conflicts, and requests turns on the executions on which that writer is starving.
+// Without recent conflicts, it has no timer or goroutine and sends nothing. It is safe for concurrent use.
+// A nil Requester tracks nothing.
+type Requester struct {
+	eng    engine.Engine
+	name   string          // identifies its row
+	ctx    context.Context // ends with Close
+	cancel context.CancelFunc
+
+	// isActive is set while a check is scheduled or running. It lets successful commits skip the lock.
+	isActive atomic.Bool
+
+	mu     sync.Mutex
+	losses map[string]losses // by execution
+	timer  *time.Timer       // for the next check
+
+	checking  sync.WaitGroup
+	written   []key // what the row should contain; used by the running check, and then by Close
+	writtenAt time.Time
+	closeOnce sync.Once
+}
+
+// losses is a series of conflicts on one execution, without a successful commit in between.
+type losses struct {
+	count       int
+	first, last time.Time
+	base        int64 // the version on which the last commit was based
+}
+
+func (l losses) isStarving() bool {
+	return l.count >= starvingConflicts && l.last.Sub(l.first) >= starvingAfter
+}
+
+// NewRequester returns a requester that stores its requests through eng.
+func NewRequester(eng engine.Engine) *Requester {
+	r := &Requester{eng: eng, name: ids.Random(), losses: make(map[string]losses)}
+	r.ctx, r.cancel = context.WithCancel(context.Background())
+	return r
+}
+
+// Lost records a conflict of a commit that was based on the given version. It does not wait for the database.
+func (r *Requester) Lost(id string, base int64) {
+	if r == nil {
+		return
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	l, isTracked := r.losses[id]
+	// No pause can help a writer that creates an existing execution, or that retries without loading again.
+	isHopeless := base == 0 || base == l.base
+	hasRoom := isTracked || len(r.losses) < maxTracked
+	if isHopeless || !hasRoom || r.ctx.Err() != nil {
+		return
+	}
+	l.count++
+	l.base = base
+	l.last = time.Now()
+	if !isTracked {
+		l.first = l.last
+	}
+	r.losses[id] = l
+	if !r.isActive.Swap(true) {
+		r.scheduleCheck()
+	}
+}
+
+// Won records a successful commit, which ends any request for that execution.
+func (r *Requester) Won(id string) {
+	if r == nil || !r.isActive.Load() {
+		return
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	delete(r.losses, id)
+}
+
+// IsStarving reports whether the writer needs a turn on an execution.
+func (r *Requester) IsStarving(id string) bool {
+	if r == nil {
+		return false
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.losses[id].isStarving()
+}
+
+// scheduleCheck is called with the lock held.
+func (r *Requester) scheduleCheck() {
+	r.checking.Add(1)
+	r.timer = time.AfterFunc(checkInterval, r.check)
+}
+
+// check brings the row up to date, and schedules the next check if there is anything left to track or to withdraw.
+func (r *Requester) check() {
+	defer r.checking.Done()
+	keys := r.starvingKeys()
+	needsRenewal := len(keys) > 0 && time.Since(r.writtenAt) >= renewInterval
+	if needsRenewal || !slices.Equal(keys, r.written) {
+		err := r.writeRow(r.ctx, keys)
+		if wasInterrupted := err != nil && r.ctx.Err() != nil; wasInterrupted {
+			r.written = append(r.written, keys...) // Close must delete the old row or the new one.
+			return
+		}
+		// After any other error, the next renewal repeats a request, and a withdrawn one expires.
+		r.written = keys
+		r.writtenAt = time.Now()
+	}
+
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	isIdle := len(r.losses) == 0 && len(r.written) == 0
+	if isIdle || r.ctx.Err() != nil {
+		r.isActive.Store(false)
+		return
+	}
+	r.scheduleCheck()
+}
+
+// starvingKeys forgets old conflicts, and returns the sorted keys of the executions on which the writer is starving.
+func (r *Requester) starvingKeys() []key {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	now := time.Now()
+	var keys []key
+	for id, l := range r.losses {
+		if now.Sub(l.last) >= forgetAfter {
+			delete(r.losses, id)
+		} else if l.isStarving() {
+			keys = append(keys, keyOf(id))
+		}
+	}
+	slices.Sort(keys)
+	return keys
+}
+
+// Close stops the background work. If there are open requests, it briefly tries to withdraw them, unless ctx has ended.
+func (r *Requester) Close(ctx context.Context) {
+	if r == nil {
+		return
+	}
+	r.closeOnce.Do(func() {
+		r.stopChecks()
+		if len(r.written) == 0 || ctx.Err() != nil {
+			return
+		}
+		ctx, cancel := context.WithTimeout(ctx, closeTimeout)
+		defer cancel()
+		_ = r.writeRow(ctx, nil) // The row expires anyway.
+	})
+}
+
+func (r *Requester) stopChecks() {
+	r.mu.Lock()
+	r.cancel()
+	if r.timer != nil && r.timer.Stop() {
+		r.checking.Done()
+	}
+	r.mu.Unlock()
+	r.checking.Wait()
+}

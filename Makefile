@@ -137,12 +137,13 @@ vuln: ## Look for known vulnerabilities in what the code uses
 	esac
 
 .PHONY: bench
-bench: ## Compare the asynchronous with the synchronous store on SQLite, and on rqlite also with bare tables, in YCSB and under overload: real nodes if there is an rqlited, else simulated ones at a distance
+bench: ## Compare the asynchronous with the synchronous store on SQLite, and on rqlite also with bare tables, at a steady rate, in YCSB and under overload: real nodes if there is an rqlited, else simulated ones at a distance
 	$(GO) run ./bench -engine sqlite -mode sync-pool,raw-batch,actor -op commit,load -callers 1,256 -duration 1500ms
 	@command -v "$${RQLITED:-rqlited}" >/dev/null 2>&1 || echo "note: no rqlited on PATH or in RQLITED, so the nodes are simulated, and so is their distance"
 	$(GO) run ./bench -engine rqlite -node-rtt 0,20ms -limit-reads -mode bare,sync-pool,actor,channel -op commit,load -callers 1,32,256,1024 -best -duration 2s -rounds 2 -warmup 200ms
 	$(GO) run ./bench -engine rqlite -node-rtt 20ms -limit-reads -mode bare,sync-pool,actor -op ycsb-a,ycsb-b,ycsb-f -callers 256 -duration 2s -rounds 1
 	$(GO) run ./bench -engine rqlite -node-rtt 20ms -limit-reads -mode bare,sync-pool,actor,actor-try -op overload-commit,overload-load -max-batch 16 -in-flight 2 -callers 32 -duration 2s -rounds 1
+	$(GO) run ./bench -engine rqlite -node-rtt 20ms -limit-reads -mode bare,actor -op latency-commit,latency-load,latency-list -callers 64 -duration 6s -rounds 2 -warmup 700ms
 
 .PHONY: peers
 peers: ## Compare with River and DBOS on SQLite and PostgreSQL, a private one without QUORATE_POSTGRES_URL; RQLITED, RESTATE_SERVER and TEMPORAL add those (ARGS=flags)

@@ -14,8 +14,10 @@ import (
 var bareMode = &mode{
 	Name:  "bare",
 	About: "a synchronous client on the six shared tables alone, in a cluster of its own, with a connection for each caller",
-	does:  func(cfg *config, o *op) bool { return !cfg.contended && (o == opCommit || o == opLoad) },
-	open:  openBare,
+	does: func(cfg *config, o *op) bool {
+		return !cfg.contended && slices.Contains([]*op{opCommit, opLoad, opList}, o.base())
+	},
+	open: openBare,
 }
 
 var bareTables = []string{
@@ -56,11 +58,14 @@ func (t *bareTarget) populate(ctx context.Context) error {
 		return err
 	}
 	t.execs = t.env.data.executions(t.env.cfg.ids)
-	return bareService{t.eng}.createAll(ctx, t.execs, t.env.data.perRequest())
+	return bareService{t.eng}.createAll(ctx, slices.Concat(t.execs, t.newListed()), t.env.data.perRequest())
 }
 
 // loops lets each caller work on its own executions, one after the other.
 func (t *bareTarget) loops(o *op, callers int) []step {
+	if o == opList {
+		return t.listSteps(bareService{t.eng}.list, callers)
+	}
 	do := bareService{t.eng}.commit
 	if o == opLoad {
 		do = t.load

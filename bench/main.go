@@ -8,6 +8,7 @@
 //	go run ./bench -engine null -cpuprofile cpu.out -mode actor -op commit
 //	go run ./bench -engine postgres -op commit -rtt 0,2ms,20ms -svg chart.svg
 //	go run ./bench -engine rqlite -op commit -mode bare,actor -node-rtt 0,20ms,60ms
+//	go run ./bench -engine rqlite -op latency-commit,latency-load,latency-list -callers 64
 //	go run ./bench -engine rqlite -op ycsb-a,ycsb-b,ycsb-f -callers 256
 //	go run ./bench -engine rqlite -op overload-commit,overload-load -svg goodput.svg
 //	go run ./bench -engine postgres -op procs,floor

@@ -34,11 +34,17 @@ type environment struct {
 }
 
 var (
-	poolMode = &mode{"sync-pool", "the synchronous store with a connection for each caller",
-		func(_ *config, o *op) bool { return o.events == 0 }, openPool}
-	actorMode = &mode{"actor", "the asynchronous store, each caller awaits each future",
-		func(_ *config, o *op) bool { return o.events == 0 }, openActor}
+	poolMode  = &mode{"sync-pool", "the synchronous store with a connection for each caller", usesStore, openPool}
+	actorMode = &mode{"actor", "the asynchronous store, each caller awaits each future", usesStore, openActor}
 )
+
+// usesStore reports whether a store without a fleet can do an operation.
+func usesStore(cfg *config, o *op) bool {
+	if o.base() == opList {
+		return cfg.engine != "null" && !cfg.contended
+	}
+	return o.events == 0
+}
 
 func (m *mode) isAsynchronous() bool { return m == actorMode || m == tryMode }
 
@@ -54,8 +60,7 @@ func modesFor(o *op) []*mode {
 // part is what the others are compared with.
 var modes = append([]*mode{
 	bareMode,
-	{"sync", "the synchronous store with the engine's default number of connections",
-		func(_ *config, o *op) bool { return o.events == 0 }, openSync},
+	{"sync", "the synchronous store with the engine's default number of connections", usesStore, openSync},
 	poolMode,
 	{"queued", "rqlite's queued writes with wait; the server tells nobody whether a compare-and-swap was won",
 		func(cfg *config, o *op) bool {
@@ -67,12 +72,12 @@ var modes = append([]*mode{
 		}, openGorqlite},
 	{"raw-batch", "a loop by hand that sends full batches with as many operations outstanding, makes no futures and decodes nothing: the ceiling",
 		func(cfg *config, o *op) bool {
-			return (cfg.engine == "sqlite" || cfg.engine == "rqlite") && !cfg.contended && o.events == 0
+			isBatched := o == opCommit || o == opCommitFull || o == opLoad
+			return (cfg.engine == "sqlite" || cfg.engine == "rqlite") && !cfg.contended && isBatched
 		}, openRaw},
 	actorMode,
 	tryMode,
-	{"channel", "actor, with commits and loads sent through the store's Mailbox",
-		func(_ *config, o *op) bool { return o.events == 0 }, openChannel},
+	{"channel", "actor, with commits and loads sent through the store's Mailbox", usesStore, openChannel},
 	{"raw-batch", "for events: a loop by hand that reads the outbox, loads, handles, commits and acknowledges, all in batches; one process, no retries",
 		func(cfg *config, o *op) bool {
 			return cfg.engine != "null" && o.events > 0 && o != opTimers && o != opCall && o != opIdle

@@ -23,7 +23,8 @@ var (
 )
 
 var ops = []*op{
-	opCommit, opCommitFull, opLoad,
+	opCommit, opCommitFull, opLoad, opList,
+	opLatencyCommit, opLatencyLoad, opLatencyList,
 	opYCSBA, opYCSBB, opYCSBF, opOverloadCommit, opOverloadLoad,
 	opEvent, opEventBacklog, opEventHot, opEventPickup, opEventRemote, opTimers, opCall, opIdle,
 }

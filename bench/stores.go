@@ -16,8 +16,9 @@ import (
 // storeTarget measures operations on executions of its own.
 type storeTarget struct {
 	*connection
-	env   *environment
-	execs []*store.Execution // as last acknowledged
+	env      *environment
+	execs    []*store.Execution // as last acknowledged
+	prefixes []string           // of the executions that are listed
 	// steps returns the loop body of each goroutine for an operation with that many callers.
 	steps func(o *op, callers int) []step
 }
@@ -32,6 +33,7 @@ type step struct {
 type api interface {
 	Commit(ctx context.Context, c *store.Commit) (store.Committed, error)
 	Load(ctx context.Context, id string) (*store.Execution, error)
+	List(ctx context.Context, q store.ListQuery) (store.Page, error)
 	Update(ctx context.Context, id string, fn func(*store.Commit) error) (store.Committed, error)
 }
 
@@ -44,6 +46,10 @@ func (a awaiting) Commit(ctx context.Context, c *store.Commit) (store.Committed,
 
 func (a awaiting) Load(ctx context.Context, id string) (*store.Execution, error) {
 	return a.s.Load(ctx, id).Await(ctx)
+}
+
+func (a awaiting) List(ctx context.Context, q store.ListQuery) (store.Page, error) {
+	return a.s.List(ctx, q).Await(ctx)
 }
 
 func (a awaiting) Update(ctx context.Context, id string, fn func(*store.Commit) error) (store.Committed, error) {
@@ -86,6 +92,9 @@ func openStore(ctx context.Context, env *environment, pool int) (*storeTarget, e
 	if t.execs, err = populate(ctx, conn.store.Sync(), env.data, env.cfg.ids); err != nil {
 		return nil, errors.Join(fmt.Errorf("creating executions: %w", err), t.close(ctx))
 	}
+	if err := createAll(ctx, conn.store.Sync(), t.newListed(), env.data.perRequest()); err != nil {
+		return nil, errors.Join(fmt.Errorf("creating executions for lists: %w", err), t.close(ctx))
+	}
 	return t, nil
 }
 
@@ -116,6 +125,9 @@ func createAll(ctx context.Context, st *store.Store, execs []*store.Execution, p
 // in a contended run on any of them, at random.
 func (t *storeTarget) callers(s api) func(o *op, callers int) []step {
 	return func(o *op, callers int) []step {
+		if o == opList {
+			return t.listSteps(storeService{s}.list, callers)
+		}
 		out := make([]step, callers)
 		for i := range out {
 			execs, at := share(t.execs, i, callers), 0
@@ -167,7 +179,11 @@ func (t *storeTarget) change(c *store.Commit, o *op) {
 func share[T any](all []T, i, n int) []T { return all[len(all)*i/n : len(all)*(i+1)/n] }
 
 func (t *storeTarget) round(ctx context.Context, o *op, callers int) (*round, error) {
-	return runFor(ctx, t.steps(o, callers), t.env.cfg.warmup, t.env.cfg.window())
+	cfg, steps := t.env.cfg, t.steps(o.base(), callers)
+	if measuresLatency := o != o.base(); measuresLatency {
+		return runSteadily(ctx, steps, cfg.warmup, cfg.window(), cfg.seed)
+	}
+	return runFor(ctx, steps, cfg.warmup, cfg.window())
 }
 
 func (t *storeTarget) verify(ctx context.Context) error {

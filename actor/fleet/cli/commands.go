@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 )
@@ -44,7 +45,7 @@ var commands = []command{
 	{name: "top", does: "status, refreshed until you press q", run: top,
 		more: "The rate of events sent includes timers and messages.\nIf the output is not a terminal, it prints once."},
 	{name: "jobs", args: "[WORDS...]", does: "list jobs and runs; act on them with -retry, -cancel, -delete, -rerun", max: many, run: jobs,
-		flags: "state definition prefix id parent since label contains limit retry cancel delete rerun rate yes",
+		flags: strings.Join(joblist.FilterFlags(), " ") + " limit retry cancel delete rerun rate yes",
 		more: "  quorate jobs -state parked,failed -since 30m refused\n" +
 			"  quorate jobs -state parked,failed -since 30m refused -retry\n\n" +
 			"Each word must occur in the id, the definition, an error or the input, or be a label.\n" +

@@ -239,28 +239,22 @@ func (f *flags) filtered() bool {
 	return f.all || f.roots || byValue
 }
 
-// sameFilters returns the filters as they were typed, for a suggested command.
+// sameFilters returns the filters of executions and events as they were typed, for a suggested command.
 func (f *flags) sameFilters(except ...string) string {
+	return f.repeatFlags(strings.Fields(changeFilters+" "+eventFilters), except...)
+}
+
+// repeatFlags returns the given flags that are in names but not in except, as they were typed.
+func (f *flags) repeatFlags(names []string, except ...string) string {
 	var b strings.Builder
 	for _, g := range f.given {
 		switch {
-		case slices.Contains(except, g.name) || !slices.Contains(strings.Fields(changeFilters+" "+eventFilters), g.name):
+		case slices.Contains(except, g.name) || !slices.Contains(names, g.name):
 		case g.bare:
 			fmt.Fprintf(&b, " -%s", g.name)
 		case isSwitch(new(flags).set().Lookup(g.name)):
 			fmt.Fprintf(&b, " -%s=%s", g.name, g.value)
 		default:
-			fmt.Fprintf(&b, " -%s %s", g.name, quote(g.value))
-		}
-	}
-	return b.String()
-}
-
-// onlyFilters is sameFilters for some filters that have values.
-func (f *flags) onlyFilters(names ...string) string {
-	var b strings.Builder
-	for _, g := range f.given {
-		if slices.Contains(names, g.name) {
 			fmt.Fprintf(&b, " -%s %s", g.name, quote(g.value))
 		}
 	}

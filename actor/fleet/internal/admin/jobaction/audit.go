@@ -3,11 +3,9 @@ package jobaction
 import (
 	"context"
 	"fmt"
-	"strconv"
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet/internal/report/auditlog"
-	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 )
 
 // DoAndRecord is [Action.Do] with an entry in the audit log, unless there is nothing to change. The entry is written before the
@@ -31,32 +29,11 @@ func (a Action) DoAndRecord(ctx context.Context, who, via string) (o Outcome, un
 	return o, begun.End(ctx, s, entry, err), err
 }
 
-// target returns the filters, without the texts that may be a customer's.
+// target describes the action's filters and rate for the audit log.
 func (a Action) target() string {
-	q, parts := a.Query, []string{"jobs"}
-	add := func(name, value string) {
-		if value != "" {
-			parts = append(parts, name+" "+strconv.Quote(value))
-		}
-	}
-	for _, state := range q.States {
-		add("state", string(state))
-	}
-	add("definition", q.Definition)
-	add("prefix", q.Prefix)
-	add("id", strings.Join(q.IDs, " "))
-	add("parent", q.Parent)
-	for _, label := range q.Labels {
-		add("label", label.Name+"="+auditlog.Withheld)
-	}
-	if q.Search+q.Error+q.Cause != "" {
-		add("text", auditlog.Withheld)
-	}
-	if !q.Since.IsZero() {
-		add("since", words.Stamp(q.Since))
-	}
+	parts := append([]string{"jobs"}, a.Query.AuditFilters()...)
 	if a.Rate > 0 {
-		add("rate", fmt.Sprintf("%.4g/s", a.Rate))
+		parts = append(parts, fmt.Sprintf(`rate "%.4g/s"`, a.Rate))
 	}
 	return strings.Join(parts, ", ")
 }

@@ -40,7 +40,7 @@ const (
 	maxText      = 1000
 )
 
-// Query selects rows. Each field that is set narrows the list.
+// Query selects rows. Each field that is set narrows the list. A new filter also needs an entry in [userFilters].
 type Query struct {
 	States     []jobrows.State
 	Definition string

@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -185,4 +186,112 @@ func TestResultBeforeFinish(t *testing.T) {
 			t.Errorf("the result is %v", got.Load())
 		}
 	})
+}
+
+// Of many children that end at once, one is the last.
+func TestManyChildrenEndAtOnce(t *testing.T) {
+	testkit.Slow(t)
+	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		const children = 300
+		last := 0
+		orders := fleet.Define[item](f.Fleet, "order")
+		fleet.On(orders, "go", func(_ context.Context, s *fleet.Step[item], _ struct{}) error {
+			for range children {
+				s.Spawn("shipment", nil)
+			}
+			return nil
+		})
+		fleet.OnChild(orders, "shipment", func(_ context.Context, s *fleet.Step[item], _ fleet.Child) error {
+			if s.State.N++; s.Running() == 0 {
+				last++
+			}
+			return nil
+		})
+		mended := false
+		fleet.On(fleet.Define[order](f.Fleet, "shipment"), fleet.Start, func(_ context.Context, s *fleet.Step[order], _ struct{}) error {
+			if !mended && s.ID < "1" { // one of 16
+				return fleet.Permanent(errors.New("no truck"))
+			}
+			s.Finish("arrived")
+			return nil
+		})
+		f.Send("order", "a", "go", nil)
+		parked, err := f.Parked(t.Context(), 0, children)
+		if err != nil || len(parked) == 0 || last != 0 {
+			t.Fatalf("%d are parked, %v; joined %d times", len(parked), err, last)
+		}
+		mended = true
+		seqs := make([]int64, len(parked))
+		for i := range parked {
+			seqs[i] = parked[i].Seq
+		}
+		surely(t, func() error { return f.Replay(t.Context(), seqs...) })
+		f.Wait()
+		if s := fleettest.State[item](f, "a"); s.N != children || last != 1 {
+			t.Errorf("heard of %d children, joined %d times", s.N, last)
+		}
+	})
+}
+
+// An execution hears only of children that it has spawned itself, not of those of an earlier one
+// that had its id.
+func TestChildOfAnEarlierExecution(t *testing.T) {
+	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		orders := fleet.Define[order](f.Fleet, "order")
+		fleet.On(orders, "go", func(_ context.Context, s *fleet.Step[order], e item) error {
+			if e.N > 0 {
+				s.Spawn("shipment", nil)
+			}
+			return nil
+		})
+		fleet.OnChild(orders, "shipment", func(_ context.Context, s *fleet.Step[order], _ fleet.Child) error { s.Finish("all sent"); return nil })
+		shipments := fleet.Define[order](f.Fleet, "shipment")
+		fleet.On(shipments, fleet.Start, func(_ context.Context, s *fleet.Step[order], _ struct{}) error {
+			s.After("arrive", time.Hour)
+			return nil
+		})
+		fleet.OnTimer(shipments, "arrive", func(_ context.Context, s *fleet.Step[order]) error { s.Finish("arrived"); return nil })
+		f.Send("order", "a", "go", item{1})
+		remove(t, f, f.Execution("a"))
+		f.Send("order", "a", "go", item{0})
+		f.Advance(2 * time.Hour)
+		if x := f.Execution("a"); x.Status != store.StatusRunning {
+			t.Errorf("it is %s, %q", x.Status, x.Outcome)
+		}
+	})
+}
+
+// A child that is cancelled before its first event was handled has ended, and its parent hears
+// of that.
+func TestChildThatIsCancelledBeforeItBegins(t *testing.T) {
+	for name, opts := range map[string][]fleet.Option{"by any event": nil, "by its start": {fleet.WithCreatedBy(fleet.Start)}} {
+		t.Run(name, func(t *testing.T) {
+			fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+				var child string
+				started := 0
+				orders := fleet.Define[order](f.Fleet, "order")
+				fleet.On(orders, "go", func(_ context.Context, s *fleet.Step[order], _ struct{}) error {
+					child = s.Spawn("shipment", nil)
+					return nil
+				})
+				fleet.OnChild(orders, "shipment", func(_ context.Context, s *fleet.Step[order], c fleet.Child) error {
+					s.Finish(fmt.Sprint(c.Outcome, s.Running()))
+					return nil
+				})
+				fleet.On(fleet.Define[order](f.Fleet, "shipment", opts...), fleet.Start, func(context.Context, *fleet.Step[order], struct{}) error {
+					started++
+					return nil
+				})
+				must(t, f.Pause(t.Context(), "shipment"))
+				f.Advance(time.Minute)
+				f.Send("order", "a", "go", nil)
+				f.Cancel(t.Context(), "shipment", child)
+				must(t, f.Unpause(t.Context(), "shipment"))
+				f.Advance(time.Minute)
+				if x := f.Execution("a"); x.Outcome != "cancelled0" || started != 0 {
+					t.Errorf("the parent is %q; the child has started %d times", x.Outcome, started)
+				}
+			})
+		})
+	}
 }

@@ -150,3 +150,25 @@ func (s switched) Query(ctx context.Context, c engine.Consistency, stmts []engin
 	}
 	return s.Engine.Query(ctx, c, stmts)
 }
+
+// Run ends when the database is closed beneath it.
+func TestRunOnAClosedStore(t *testing.T) {
+	on(t, func(t *testing.T, source engine.Source) {
+		f := open(t, source)
+		handling(func(context.Context, *fleet.Step[order]) error { return nil })(f)
+		ctx, stop := context.WithCancel(t.Context())
+		defer stop()
+		ended := make(chan error, 1)
+		go func() { ended <- f.Run(ctx) }()
+		time.Sleep(5 * time.Second)
+		must(t, f.Close(t.Context()))
+		select {
+		case err := <-ended:
+			if !errors.Is(err, store.ErrClosed) {
+				t.Errorf("Run: %v", err)
+			}
+		case <-time.After(time.Hour):
+			t.Error("Run goes on")
+		}
+	})
+}

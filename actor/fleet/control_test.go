@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -407,6 +408,71 @@ func TestSecondCancel(t *testing.T) {
 		time.Sleep(time.Minute)
 		if x, _ := load(t, f, "a"); handled.Load() != 0 || x.Status != store.StatusCancelled {
 			t.Errorf("handled %d times though it was cancelled before; the execution is %s", handled.Load(), x.Status)
+		}
+	})
+}
+
+// An execution that is resumed while its owner still reads that it is suspended goes on at once.
+func TestResumeWhileItsOwnerLooks(t *testing.T) {
+	everywhere(t, func(t *testing.T, eng engine.Engine) {
+		delay := make(chan time.Duration, 1) // The next answer about an execution comes so much later.
+		slow := &wire.Wire{Engine: eng}
+		slow.OnRead(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			results, err := send()
+			if stmts[0].Name == "load" {
+				select {
+				case d := <-delay:
+					time.Sleep(d)
+				default:
+				}
+			}
+			return results, err
+		})
+		owner, other := storeOn(t, slow), storeOn(t, eng)
+		var tried tries
+		stop := process(t, owner, handling(func(context.Context, *fleet.Step[order]) error { tried.add("a"); return nil }))
+		defer stop()
+		control, err := fleet.New(other)
+		if err != nil {
+			t.Fatal(err)
+		}
+		x := store.NewExecution("order")
+		x.ID, x.Status = "a", store.StatusSuspended
+		if _, err := other.Save(t.Context(), x).Await(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(5 * time.Second)
+		delay <- 5 * time.Second
+		control.Send(t.Context(), "order", "a", "go", nil)
+		time.Sleep(2 * time.Second)
+		must(t, control.Resume(t.Context(), "a"))
+		time.Sleep(10 * time.Second)
+		if len(delay) > 0 {
+			t.Error("the test delays nothing")
+		}
+		tried.paused(t, 1, 0)
+	})
+}
+
+// Terminate cancels a handler's context within two seconds, also after a handover.
+func TestTerminateCancelsTheHandler(t *testing.T) {
+	onSQLite(t, func(t *testing.T, eng engine.Engine) {
+		var ended atomic.Int64
+		define := handling(func(ctx context.Context, _ *fleet.Step[order]) error {
+			defer ended.Add(1)
+			return busyFor(ctx, time.Hour)
+		})
+		process(t, storeOn(t, eng), define)
+		sendAll(t, eng, 20, "go")
+		time.Sleep(3 * time.Second)
+		process(t, storeOn(t, eng), define)
+		time.Sleep(5 * time.Second)
+		f := fleetOn(t, eng)
+		for n := range 20 {
+			must(t, f.Terminate(t.Context(), fmt.Sprint(n)))
+		}
+		if time.Sleep(2 * time.Second); ended.Load() != 20 {
+			t.Errorf("%d of 20 handlers have ended", ended.Load())
 		}
 	})
 }

@@ -4,12 +4,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -212,5 +215,58 @@ func TestDiscardCostsNoAttempts(t *testing.T) {
 		if len(parked) != 0 {
 			t.Errorf("%q is parked within 10 seconds, after %d attempts that are to take 10 minutes or more", parked[0].Event.Kind, parked[0].Attempts)
 		}
+	})
+}
+
+// A message that somebody has discarded while it waited for another attempt is not delivered any
+// more, and no longer holds up the later ones.
+func TestDiscardedMessageIsNotDelivered(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		var mails fleettest.Target[item]
+		f.Publisher("mail", mails.Publish)
+		fleet.On(fleet.Define[order](f.Fleet, "order"), "item", func(_ context.Context, s *fleet.Step[order], e item) error {
+			s.Publish("mail", e)
+			return nil
+		})
+		mails.Fail(errors.New("the mail server is down"))
+		f.Send("order", "a", "item", item{1})
+		f.Send("order", "a", "item", item{2})
+		f.Advance(time.Minute)
+		in, err := f.Inspect(t.Context(), "a")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := f.Discard(t.Context(), in.Waiting[0].Seq); err != nil {
+			t.Fatal(err)
+		}
+		mails.Fail(nil)
+		f.Advance(10 * time.Minute)
+		if got := mails.Messages(); !slices.Equal(got, []item{{2}}) {
+			t.Errorf("delivered: %v", got)
+		}
+	})
+}
+
+// An event that was removed while it waited for its next attempt holds up no others.
+func TestRemovedEventHoldsUpNoOthers(t *testing.T) {
+	on(t, func(t *testing.T, source engine.Source) {
+		f := open(t, source, fleet.WithMaxAttempts(1<<30))
+		orders := fleet.Define[order](f, "order")
+		tried := make(chan struct{})
+		once := sync.OnceFunc(func() { close(tried) })
+		fleet.On(orders, "poison", func(context.Context, *fleet.Step[order], struct{}) error { once(); return errors.New("poison") })
+		fleet.On(orders, "item", add)
+		send(t, f, "a", "poison", nil)
+		send(t, f, "a", "item", item{1})
+		run(t, f)
+		<-tried
+		left, err := f.Store().Inbox(t.Context(), store.InboxQuery{}).Await(t.Context())
+		if err != nil || len(left) != 2 {
+			t.Fatal(left, err)
+		}
+		if err := f.Discard(t.Context(), left[0].Seq); err != nil {
+			t.Fatal(err)
+		}
+		until(t, "the next event is handled", func() bool { _, o := load(t, f, "a"); return len(o.Items) == 1 })
 	})
 }

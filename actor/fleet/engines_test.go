@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
@@ -171,4 +172,18 @@ func notifying(eng, beneath engine.Engine) engine.Engine {
 type notifications interface {
 	Notification(channel string) engine.Statement
 	Listen(ctx context.Context, channel string, wake func()) error
+}
+
+func storeOn(t *testing.T, eng engine.Engine) *actor.Store {
+	t.Helper()
+	st, err := store.New(t.Context(), eng)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := actor.New(st)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { s.Close(context.Background()) })
+	return s
 }

@@ -571,3 +571,33 @@ func TestSendAt(t *testing.T) {
 		}
 	})
 }
+
+// An event with a key of the sender's is accepted once, also if its execution is purged, until the
+// key was not sent for a day or more, or somebody deletes the execution.
+func TestOnceWithinADay(t *testing.T) {
+	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		handled := 0
+		handling(func(_ context.Context, s *fleet.Step[order]) error { handled++; s.Finish("end"); return nil })(f.Fleet)
+		for _, c := range []struct {
+			after time.Duration
+			want  int
+		}{{0, 1}, {time.Hour, 1}, {22 * time.Hour, 1}, {61 * time.Hour, 2}} {
+			f.Advance(c.after)
+			f.Send("order", "a", "go", nil, fleet.Once("payment 17"))
+			if handled != c.want {
+				t.Errorf("after %s more: handled %d times, want %d", c.after, handled, c.want)
+			}
+			if c.want == 1 {
+				surely(t, func() error {
+					_, err := f.Store().Sync().Purge(t.Context(), store.ListQuery{FinishedBefore: time.Now().Add(time.Hour)}, 1)
+					return err
+				})
+			}
+		}
+		remove(t, f, f.Execution("a"))
+		f.Send("order", "a", "go", nil, fleet.Once("payment 17"))
+		if handled != 3 {
+			t.Errorf("after a deletion: handled %d times, want 3", handled)
+		}
+	})
+}

@@ -309,3 +309,9 @@ func TestUnknownFieldsSurvive(t *testing.T) {
 		t.Errorf("%s, want %s", e.Context.Raw(), want)
 	}
 }
+
+// add is a handler that notes the number of an event.
+func add(_ context.Context, s *fleet.Step[order], e item) error {
+	s.State.Items = append(s.State.Items, e.N)
+	return nil
+}

@@ -1,15 +1,21 @@
 package fleet_test
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -595,5 +601,131 @@ func TestGuestBecomesOwner(t *testing.T) {
 		stopOld()
 		time.Sleep(3 * time.Minute)
 		calls.check(t, 40)
+	})
+}
+
+// What is for a definition that no process knows any more waits for one that does, and holds up
+// nothing else: here the end of a child whose parent nobody runs.
+func TestDefinitionThatNobodyRuns(t *testing.T) {
+	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		var arrived atomic.Int64
+		shipments := func(f *fleet.Fleet) {
+			d := fleet.Define[order](f, "shipment")
+			fleet.On(d, fleet.Start, func(_ context.Context, s *fleet.Step[order], _ struct{}) error {
+				s.After("arrive", 10*time.Second)
+				return nil
+			})
+			fleet.OnTimer(d, "arrive", func(_ context.Context, s *fleet.Step[order]) error { arrived.Add(1); s.Finish("arrived"); return nil })
+		}
+		orders := func(f *fleet.Fleet) {
+			d := fleet.Define[order](f, "order")
+			fleet.On(d, "go", func(_ context.Context, s *fleet.Step[order], _ struct{}) error { s.Spawn("shipment", nil); return nil })
+			fleet.OnChild(d, "shipment", func(_ context.Context, s *fleet.Step[order], c fleet.Child) error { s.Finish(c.Outcome); return nil })
+		}
+		for n := range 10 {
+			f.Fleet.Send(t.Context(), "order", fmt.Sprint(n), "go", nil)
+		}
+		for _, define := range []func(*fleet.Fleet){func(f *fleet.Fleet) { orders(f); shipments(f) }, shipments} {
+			stop := process(t, f.Store(), define)
+			time.Sleep(8 * time.Second)
+			stop()
+		}
+		if w := f.Waiting("0"); arrived.Load() != 10 || len(w) != 1 || w[0].Kind != "child:shipment" {
+			t.Errorf("%d have arrived; waiting: %v", arrived.Load(), w)
+		}
+		orders(f.Fleet)
+		shipments(f.Fleet)
+		f.Wait()
+		for n := range 10 {
+			if x := f.Execution(fmt.Sprint(n)); x.Outcome != "arrived" {
+				t.Errorf("order %d: %q", n, x.Outcome)
+			}
+		}
+	})
+}
+
+// What a suspended execution has passed to another process goes on there when it is resumed.
+func TestResumeReachesTheProcessThatKnows(t *testing.T) {
+	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		var tried tries
+		fine := func(context.Context, *fleet.Step[order], struct{}) error { return nil }
+		fleet.On(fleet.Define[order](f.Fleet, "order"), "old", fine)
+		f.Wait()
+		defer process(t, f.Store(), func(f *fleet.Fleet) {
+			orders := fleet.Define[order](f, "order")
+			fleet.On(orders, "old", fine)
+			fleet.On(orders, "new", func(_ context.Context, s *fleet.Step[order], _ struct{}) error { tried.add(s.ID); return nil })
+		})()
+		time.Sleep(5 * time.Second)
+		for n := range 10 {
+			id := fmt.Sprint(n)
+			f.Fleet.Send(t.Context(), "order", id, "old", nil)
+			time.Sleep(time.Second)
+			must(t, f.Suspend(t.Context(), id))
+			f.Fleet.Send(t.Context(), "order", id, "new", nil)
+		}
+		time.Sleep(10 * time.Second)
+		synctest.Wait()
+		if len(tried.at) > 0 {
+			t.Errorf("suspended executions ran: %v", tried.at)
+		}
+		for n := range 10 {
+			must(t, f.Resume(t.Context(), fmt.Sprint(n)))
+		}
+		time.Sleep(20 * time.Second)
+		if tried.paused(t, 1, 0); len(tried.at) != 10 {
+			t.Errorf("%d of 10 went on", len(tried.at))
+		}
+	})
+}
+
+// The log says once what holds for many events.
+func TestLogOfManyUnknownEvents(t *testing.T) {
+	everywhere(t, func(t *testing.T, eng engine.Engine) {
+		var log bytes.Buffer
+		f, err := fleet.New(storeOn(t, eng), fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+		if err != nil {
+			t.Fatal(err)
+		}
+		handling(func(context.Context, *fleet.Step[order]) error { return nil })(f)
+		stop := run(t, f)
+		for n := range 50 {
+			f.Send(t.Context(), "order", fmt.Sprint(n), "come", nil)
+		}
+		time.Sleep(70 * time.Second)
+		stop()
+		if n := strings.Count(log.String(), "knows their kind"); n < 1 || n > 2 {
+			t.Errorf("%d lines in 70 seconds, such as %.300s", n, log.String())
+		}
+	})
+}
+
+// An event that its owner cannot handle keeps its pauses and attempts in the process that can.
+func TestPassedEventsKeepTheirPauses(t *testing.T) {
+	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		var tried tries
+		fine := func(context.Context, *fleet.Step[order], struct{}) error { return nil }
+		fleet.On(fleet.Define[order](f.Fleet, "order"), "old", fine)
+		f.Wait()
+		defer process(t, f.Store(), func(f *fleet.Fleet) {
+			orders := fleet.Define[order](f, "order", fleet.WithRetryPause(4*time.Second), fleet.WithMaxAttempts(3))
+			fleet.On(orders, "old", fine)
+			fleet.On(orders, "new", func(_ context.Context, s *fleet.Step[order], _ struct{}) error {
+				tried.add(s.ID)
+				return errors.New("not now")
+			})
+		})()
+		time.Sleep(5 * time.Second)
+		for n := range 20 {
+			f.Fleet.Send(t.Context(), "order", fmt.Sprint(n), "new", nil)
+		}
+		time.Sleep(30 * time.Second)
+		tried.paused(t, 3, 2*time.Second)
+		if parked, err := f.Parked(t.Context(), 0, 0); err != nil || len(parked) != 20 {
+			t.Errorf("%d events are parked, %v", len(parked), err)
+		}
+		for n := range 20 {
+			f.Waiting(fmt.Sprint(n))
+		}
 	})
 }

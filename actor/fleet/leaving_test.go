@@ -2,6 +2,7 @@ package fleet_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -299,6 +300,96 @@ func TestLimitWhenRefused(t *testing.T) {
 		time.Sleep(time.Minute)
 		if most.Load() > 1 {
 			t.Errorf("%d handlers at once", most.Load())
+		}
+	})
+}
+
+// When a process joins or stops, no long handler restarts, its later events keep their order, and
+// other executions do not wait.
+func TestHandoverByExecution(t *testing.T) {
+	for _, stops := range []bool{false, true} {
+		t.Run(fmt.Sprint("stops=", stops), func(t *testing.T) {
+			everywhere(t, func(t *testing.T, eng engine.Engine) {
+				const executions = 12
+				var calls alone
+				var short atomic.Int64
+				define := program(func(ctx context.Context, s *fleet.Step[order]) error {
+					if s.Kind == "short" {
+						short.Add(1)
+						return nil
+					}
+					s.State.Items = append(s.State.Items, len(s.Kind))
+					return calls.during(s.ID, func() error { return busyFor(ctx, map[string]time.Duration{"long": 25 * time.Second}[s.Kind]) })
+				}, "long", "after", "short")
+				grace := map[bool]time.Duration{false: 5 * time.Second, true: time.Minute}[stops]
+				stop := process(t, storeOn(t, eng), define, fleet.WithGrace(grace), fleet.WithLease(0))
+				sendAll(t, eng, executions, "long", "after")
+				time.Sleep(3 * time.Second)
+				process(t, storeOn(t, eng), define, fleet.WithLease(0))
+				if stops {
+					go stop()
+				}
+				time.Sleep(2 * time.Second)
+				f := fleetOn(t, eng)
+				for n := range executions { // each in the slot of a long one
+					id := fleet.NewID()
+					for store.Slot("order", id) != store.Slot("order", fmt.Sprint(n)) {
+						id = fleet.NewID()
+					}
+					send(t, f, id, "short", nil)
+				}
+				time.Sleep(6 * time.Second)
+				if n := short.Load(); n != executions {
+					t.Errorf("%d of %d short events are handled", n, executions)
+				}
+				calls.check(t, executions)
+				time.Sleep(25 * time.Second)
+				calls.check(t, 2*executions)
+				for n := range executions {
+					if _, o := load(t, f, fmt.Sprint(n)); fmt.Sprint(o.Items) != "[4 5]" {
+						t.Errorf("%d has handled %v", n, o.Items)
+					}
+				}
+			})
+		})
+	}
+}
+
+func TestHandoverOfAPublisher(t *testing.T) {
+	onSQLite(t, func(t *testing.T, eng engine.Engine) {
+		var tried tries
+		define := func(f *fleet.Fleet) {
+			handling(func(_ context.Context, s *fleet.Step[order]) error { s.Publish("mail", nil); return nil })(f)
+			f.Publisher("mail", func(ctx context.Context, messages []fleet.Message) error {
+				for _, m := range messages {
+					tried.add(m.ID)
+				}
+				return busyFor(ctx, 40*time.Second)
+			})
+		}
+		process(t, storeOn(t, eng), define)
+		sendAll(t, eng, 20, "go")
+		time.Sleep(5 * time.Second)
+		process(t, storeOn(t, eng), define)
+		time.Sleep(45 * time.Second)
+		if tried.paused(t, 1, 0); len(tried.at) != 20 || len(inbox(t, fleetOn(t, eng))) > 0 {
+			t.Errorf("%d of 20 messages were delivered, or some still wait", len(tried.at))
+		}
+	})
+}
+
+func TestTimeoutDuringShutdown(t *testing.T) {
+	onSQLite(t, func(t *testing.T, eng engine.Engine) {
+		var why error
+		stop := process(t, storeOn(t, eng), handling(func(ctx context.Context, _ *fleet.Step[order]) error {
+			why = busyFor(ctx, time.Hour)
+			return why
+		}, fleet.WithTimeout(30*time.Second)), fleet.WithGrace(10*time.Minute))
+		began := time.Now()
+		sendAll(t, eng, 1, "go")
+		time.Sleep(3 * time.Second)
+		if stop(); !errors.Is(why, fleet.ErrTimeout) || time.Since(began) > 32*time.Second {
+			t.Errorf("%v after %s", why, time.Since(began))
 		}
 	})
 }

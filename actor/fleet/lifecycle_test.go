@@ -400,3 +400,112 @@ func TestControlOfAnotherServicesExecutionLeavesNoEvent(t *testing.T) {
 		}
 	})
 }
+
+// After an execution was removed, another one of its id knows nothing of it: no state, no timer,
+// and no child. A parked event stays until somebody decides about it.
+func TestIDOfARemovedExecution(t *testing.T) {
+	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		orders := fleet.Define[order](f.Fleet, "order", fleet.WithRetention(time.Hour, time.Hour))
+		fleet.On(orders, "go", func(_ context.Context, s *fleet.Step[order], _ struct{}) error {
+			s.State.Items = append(s.State.Items, 1)
+			s.After("x", 3*time.Hour)
+			return nil
+		})
+		fleet.On(orders, "poison", func(context.Context, *fleet.Step[order], struct{}) error {
+			return fleet.Permanent(errors.New("poison"))
+		})
+		fleet.On(orders, "end", func(_ context.Context, s *fleet.Step[order], _ struct{}) error { s.Finish("end"); return nil })
+		fleet.OnTimer(orders, "x", func(_ context.Context, s *fleet.Step[order]) error { s.State.Paid = true; return nil })
+		for _, kind := range []string{"go", "poison", "end"} {
+			f.Send("order", "a", kind, nil)
+		}
+		f.Waiting("a")
+		f.Advance(time.Hour)
+		time.Sleep(2 * time.Minute)
+		if w := f.Waiting("a"); len(w) != 1 || !w[0].Parked {
+			t.Errorf("waiting: %v", w)
+		}
+		f.Send("order", "a", "go", nil)
+		f.Advance(150 * time.Minute)
+		if x, o := f.Execution("a"), fleettest.State[order](f, "a"); x.Status != store.StatusRunning || x.Outcome != "" || len(o.Items) != 1 || o.Paid {
+			t.Errorf("%s, %q, %+v", x.Status, x.Outcome, o)
+		}
+	})
+}
+
+// An execution that was removed is not brought back by a timer or a child of its own.
+func TestRemovedParentStaysAway(t *testing.T) {
+	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		orders := fleet.Define[order](f.Fleet, "order")
+		fleet.On(orders, "go", func(_ context.Context, s *fleet.Step[order], _ struct{}) error {
+			s.Spawn("shipment", nil)
+			s.Finish("done")
+			return nil
+		})
+		fleet.OnChild(orders, "shipment", func(context.Context, *fleet.Step[order], fleet.Child) error {
+			t.Error("a parent that is not there hears of its child")
+			return nil
+		})
+		shipments := fleet.Define[order](f.Fleet, "shipment")
+		fleet.On(shipments, fleet.Start, func(_ context.Context, s *fleet.Step[order], _ struct{}) error {
+			s.After("arrive", time.Hour)
+			return nil
+		})
+		fleet.OnTimer(shipments, "arrive", func(_ context.Context, s *fleet.Step[order]) error { s.Finish("arrived"); return nil })
+		f.Send("order", "a", "go", nil)
+		remove(t, f, f.Execution("a"))
+		f.Advance(2 * time.Hour)
+		if x, err := f.Store().Load(t.Context(), "a").Await(t.Context()); !errors.Is(err, store.ErrNotFound) {
+			t.Errorf("it is there again: %+v, %v", x, err)
+		}
+	})
+}
+
+// Halting is for executions that can go on: a stray that is parked changes neither one that has
+// finished, nor one of another definition, nor brings one into being.
+func TestStraysHaltNothing(t *testing.T) {
+	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		orders := fleet.Define[order](f.Fleet, "order", fleet.WithHalt(), fleet.WithStraysParked(), fleet.WithCreatedBy("end"))
+		for _, kind := range []string{"order:item", "end"} {
+			fleet.On(orders, kind, func(_ context.Context, s *fleet.Step[order], _ struct{}) error { s.Finish("end"); return nil })
+		}
+		fleet.On(fleet.Define[order](f.Fleet, "other"), "go", func(context.Context, *fleet.Step[order], struct{}) error { return nil })
+		f.Send("other", "b", "go", nil)
+		f.Send("order", "a", "end", nil)
+		for _, id := range []string{"a", "b", "c"} {
+			f.Send("order", id, "order:item", nil)
+			if w := f.Waiting(id); len(w) != 1 || !w[0].Parked {
+				t.Errorf("waiting for %s: %v", id, w)
+			}
+		}
+		if a, b := f.Execution("a"), f.Execution("b"); a.Status != store.StatusDone || b.Status != store.StatusRunning {
+			t.Errorf("%s, %s", a.Status, b.Status)
+		}
+		if x, err := f.Store().Load(t.Context(), "c").Await(t.Context()); !errors.Is(err, store.ErrNotFound) {
+			t.Errorf("there is %+v, %v", x, err)
+		}
+	})
+}
+
+// An event for an execution of another definition is parked, and changes nothing.
+func TestOtherDefinition(t *testing.T) {
+	on(t, func(t *testing.T, source engine.Source) {
+		f := open(t, source)
+		fleet.On(fleet.Define[order](f, "order"), "item", add)
+		fleet.On(fleet.Define[order](f, "total"), "item", add)
+		run(t, f)
+		send(t, f, "a", "item", item{1})
+		until(t, "the order is there", func() bool { _, o := load(t, f, "a"); return len(o.Items) == 1 })
+		for range 2 {
+			if _, err := f.Send(t.Context(), "total", "a", "item", item{2}).Await(t.Context()); err != nil {
+				t.Fatal(err)
+			}
+		}
+		until(t, "the other events are parked", func() bool {
+			parked, err := f.Parked(t.Context(), 0, 0)
+			return err == nil && len(parked) == 2
+		})
+		send(t, f, "a", "item", item{3})
+		until(t, "the order goes on", func() bool { _, o := load(t, f, "a"); return slices.Equal(o.Items, []int{1, 3}) })
+	})
+}

@@ -292,3 +292,53 @@ type notes struct {
 func (n *notes) add(s string) { n.mu.Lock(); defer n.mu.Unlock(); n.all = append(n.all, s) }
 
 func (n *notes) read() []string { n.mu.Lock(); defer n.mu.Unlock(); return slices.Clone(n.all) }
+
+// An execution with more events than are read at once gets them all, in order.
+func TestLongLine(t *testing.T) {
+	const events, page = 3000, 500
+	on(t, func(t *testing.T, source engine.Source) {
+		f := open(t, source)
+		fleet.On(fleet.Define[order](f, "order"), "item", func(_ context.Context, s *fleet.Step[order], e item) error {
+			if last := append([]int{-1}, s.State.Items...); last[len(last)-1] != e.N-1 {
+				t.Errorf("%d comes after %v", e.N, s.State.Items)
+			}
+			s.State.Items = []int{e.N}
+			return nil
+		})
+		for first := 0; first < events; first += page {
+			sends := make([]store.Send, page)
+			for i := range sends {
+				sends[i] = store.Send{DefinitionID: "order", ExecutionID: "a"}
+				sends[i].Event, _ = store.NewEvent("item", item{first + i})
+			}
+			if _, err := f.Store().Send(t.Context(), sends...).Await(t.Context()); err != nil {
+				t.Fatal(err)
+			}
+		}
+		run(t, f)
+		until(t, "all events are handled", func() bool { _, o := load(t, f, "a"); return slices.Equal(o.Items, []int{events - 1}) })
+	})
+}
+
+func TestReplayedEventsKeepTheirOrder(t *testing.T) {
+	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		var fixed atomic.Bool
+		fleet.On(fleet.Define[order](f.Fleet, "order"), "item", func(ctx context.Context, s *fleet.Step[order], e item) error {
+			if !fixed.Load() {
+				return fleet.Permanent(errors.New("broken"))
+			}
+			if e.N == 1 && s.Attempt == 1 {
+				return errors.New("not now")
+			}
+			return add(ctx, s, e)
+		})
+		f.Send("order", "a", "item", item{1})
+		f.Send("order", "a", "item", item{2})
+		fixed.Store(true)
+		surely(t, func() error { return f.Replay(t.Context(), parkedNow(t, f)...) })
+		f.Advance(10 * time.Second)
+		if got := fleettest.State[order](f, "a").Items; fmt.Sprint(got) != "[1 2]" {
+			t.Errorf("handled %v", got)
+		}
+	})
+}

@@ -2,7 +2,9 @@ package fleet_test
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
+	"fmt"
 	"log/slog"
 	"math/big"
 	"strings"
@@ -15,6 +17,7 @@ import (
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store/sqlite"
 )
 
 // A value passes through an event, a child's result, a state and a message. The JSON methods of
@@ -173,5 +176,68 @@ func TestTypeThatHoldsLessThanIsStoredIsReported(t *testing.T) {
 				t.Errorf("%s: waiting are %v, and the log has %s", stored, inbox(t, f), log.String())
 			}
 		})
+	}
+}
+
+// set is a type whose fields do not show in its JSON.
+type set struct{ members map[string]bool }
+
+func (s set) MarshalJSON() ([]byte, error) { return json.Marshal(s.members) }
+
+func (s *set) UnmarshalJSON(text []byte) error { return json.Unmarshal(text, &s.members) }
+
+// A type that encodes itself keeps what a handler did to it.
+func TestStateThatEncodesItself(t *testing.T) {
+	f := open(t, sqlite.File(":memory:"))
+	type state struct {
+		Seen set `json:"seen"`
+	}
+	fleet.On(fleet.Define[state](f, "order"), "see", func(_ context.Context, s *fleet.Step[state], e item) error {
+		if s.State.Seen.members == nil {
+			s.State.Seen.members = make(map[string]bool)
+		}
+		s.State.Seen.members[fmt.Sprint(e.N)] = true
+		return nil
+	})
+	run(t, f)
+	for n := range 2 {
+		send(t, f, "a", "see", item{n})
+		until(t, "the event is handled", func() bool { e, _ := load(t, f, "a"); return e.Version == int64(n+1) })
+	}
+	if e, _ := load(t, f, "a"); e.Context.Raw() != `{"seen":{"0":true,"1":true}}` {
+		t.Error(e.Context.Raw())
+	}
+}
+
+// Kind and Place are embedded in the state of the next test.
+type Kind string
+
+type Place struct{ City string }
+
+// Embedded fields are merged as package encoding/json encodes them.
+func TestEmbeddedFields(t *testing.T) {
+	f := open(t, sqlite.File(":memory:"))
+	type state struct {
+		Kind
+		Place `json:"place"`
+	}
+	fleet.On(fleet.Define[state](f, "order"), "item", func(_ context.Context, s *fleet.Step[state], e item) error {
+		s.State.Kind, s.State.Place.City = Kind(fmt.Sprint(e.N)), "Oslo"
+		return nil
+	})
+	e := store.NewExecution("order")
+	e.ID, e.Status = "a", store.StatusRunning
+	var err error
+	if e.Context, err = store.ParseObject(`{"Kind":"0","City":"unknown","place":{"City":"Rome","zip":"1"}}`); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := f.Store().Save(t.Context(), e).Await(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	send(t, f, "a", "item", item{1})
+	run(t, f)
+	until(t, "the event is handled", func() bool { e, _ := load(t, f, "a"); return e.Version == 2 })
+	if e, _ := load(t, f, "a"); e.Context.Raw() != `{"Kind":"1","City":"unknown","place":{"City":"Oslo","zip":"1"}}` {
+		t.Error(e.Context.Raw())
 	}
 }

@@ -138,3 +138,42 @@ func TestInspectTellsWhichChildFails(t *testing.T) {
 	must(t, f.Resume(t.Context(), in.Children[0].ID))
 	why(" was parked after it had failed 2 times: no ink.")
 }
+
+// Inspect lists events as they will run, and a slow attempt leaves the last error as it is.
+func TestInspectDuringASlowAttempt(t *testing.T) {
+	onSQLite(t, func(t *testing.T, eng engine.Engine) {
+		const text = "export is running since Monday"
+		var handled notes
+		f := fleetOn(t, eng)
+		define := program(func(ctx context.Context, s *fleet.Step[order]) error {
+			if s.Kind != "slow" {
+				handled.add(s.Kind)
+				return nil
+			}
+			if s.Attempt == 1 {
+				return errors.New(text)
+			}
+			return busyFor(ctx, time.Minute)
+		}, "slow", "delayed", "plain")
+		process(t, storeOn(t, eng), define)
+		send(t, f, "a", "slow", nil)
+		f.Send(t.Context(), "order", "a", "delayed", nil, fleet.At(time.Now().Add(time.Second)))
+		time.Sleep(45 * time.Second)
+		send(t, f, "a", "plain", nil)
+		cancel(t, f, "a")
+		in, err := f.Inspect(t.Context(), "a")
+		must(t, err)
+		var listed []string
+		for _, e := range in.Waiting {
+			if e.Event.Kind != "slow" {
+				listed = append(listed, e.Event.Kind)
+			} else if !strings.HasPrefix(e.Error, text+"\n") {
+				t.Errorf("the error is %q", e.Error)
+			}
+		}
+		if time.Sleep(time.Minute); len(listed) != 3 || !strings.Contains(in.Why, "in process") {
+			t.Errorf("listed are %q: %s", listed, in.Why)
+		}
+		handled.are(t, listed...)
+	})
+}

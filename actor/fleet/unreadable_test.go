@@ -120,3 +120,41 @@ func TestUnreadableMessage(t *testing.T) {
 		}
 	})
 }
+
+// strict is an engine that refuses answers above a size.
+type strict struct{ engine.Engine }
+
+func (s strict) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
+	results, err := s.Engine.Query(ctx, level, stmts)
+	size := 0
+	for i := range results {
+		for n := range results[i].Len() {
+			for _, v := range results[i].Row(n) {
+				text, _ := v.Bytes()
+				size += len(text)
+			}
+		}
+	}
+	if size > 1<<18 {
+		return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrTooLarge, Err: errors.New("the answer is too large")}
+	}
+	return results, err
+}
+
+// An event that cannot be read is parked, and holds up no others.
+func TestUnreadableEvent(t *testing.T) {
+	on(t, func(t *testing.T, source engine.Source) {
+		f := open(t, source)
+		fleet.On(fleet.Define[order](f, "order"), "item", add)
+		execute(t, f, engine.Statement{
+			SQL:  `INSERT INTO quorate_inbox(definition_id,execution_id,slot,event) SELECT 'order','a',?,'{}' WHERE NOT EXISTS(SELECT 1 FROM quorate_inbox)`,
+			Args: []engine.Value{engine.Int(store.Slot("order", "a"))},
+		})
+		send(t, f, "a", "item", item{1})
+		run(t, f)
+		until(t, "the next event is handled", func() bool { _, o := load(t, f, "a"); return len(o.Items) == 1 })
+		if parked, err := f.Parked(t.Context(), 0, 0); err != nil || len(parked) != 1 || !strings.Contains(parked[0].Error, "id is missing") {
+			t.Errorf("parked are %+v, %v", parked, err)
+		}
+	})
+}

@@ -134,7 +134,7 @@ func (s *Store) tables() cleanup.DB {
 
 func (s *Store) choreFailed(err error) {
 	if !errors.Is(err, ErrClosed) {
-		s.log.Warn("quorate: what earlier sends have left cannot be removed", "error", err)
+		s.log.Warn("quorate: failed to delete expired send tokens and keys; a later cleanup will delete them", "error", err)
 	}
 }
 

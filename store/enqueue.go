@@ -107,7 +107,7 @@ func (b bridge) EnqueueStatements(key string, e Send) (stmts []engine.Statement,
 }
 
 func errNoReceipt() error {
-	return &InvalidError{Field: "results", Reason: "lack those of the statements that enqueue"}
+	return &InvalidError{Field: "results", Reason: "do not include the results of the enqueue statements; pass all results of the request"}
 }
 
 // EnqueueTx is [Store.SendTx] for an event to a new id.
@@ -184,7 +184,7 @@ func readerOf(tx engine.Execer) (textReader, error) {
 	case sqlQuerier:
 		return sqlReader{tx}, nil
 	}
-	return nil, &InvalidError{Field: "tx", Reason: fmt.Sprintf("is a %T without QueryContext, which it takes to enqueue with Once", tx)}
+	return nil, &InvalidError{Field: "tx", Reason: fmt.Sprintf("is a %T without QueryContext, which is needed to enqueue with Once", tx)}
 }
 
 type sqlReader struct{ tx sqlQuerier }

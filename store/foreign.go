@@ -60,6 +60,6 @@ func (s *Store) stampArrivals(ctx context.Context, definition string, now engine
 		Args: []engine.Value{now, engine.Int(minArrival), engine.Int(lastMilli), engine.Text(definition), engine.Int(maxCounted + 1)},
 	}})
 	if err != nil {
-		s.log.Warn("quorate: events of another service do not say when they arrived, so they are not counted as late", "definition", definition, "error", err)
+		s.log.Warn("quorate: failed to record the arrival time of another service's events, so they are not counted as late", "definition", definition, "error", err)
 	}
 }

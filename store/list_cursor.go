@@ -51,7 +51,7 @@ func parseCursor(cursor string, filter uint64, dialect engine.Dialect) (moved in
 		moved, last = int64(binary.BigEndian.Uint64(b)), string(b[8:end])
 	}
 	if makeCursor(moved, last, filter) != cursor {
-		return 0, "", &InvalidError{Field: "Cursor", Reason: "is not one that a list with these filters returned"}
+		return 0, "", &InvalidError{Field: "Cursor", Reason: "was not returned by a list with these filters; use the same filters, or start again without a cursor"}
 	}
 	// Other services may have written an id that Quorate would refuse, and the list must be able to
 	// continue after it. So only ids that the database cannot store are refused.

@@ -116,7 +116,7 @@ func (s *Store) Resolve(ctx context.Context, ref CommitRef) (Resolution, error) 
 		return ResolutionUnclear, err
 	}
 	if len(ref.Token) != 32 || ref.Base < 0 {
-		return ResolutionUnclear, &InvalidError{Field: "CommitRef", Reason: "is not one that a commit had"}
+		return ResolutionUnclear, &InvalidError{Field: "CommitRef", Reason: "is malformed; pass the unchanged reference of a commit"}
 	}
 	rows, err := s.readBack(enginectx.Replicated.Mark(ctx), []string{ref.ID})
 	if err != nil {

@@ -126,7 +126,7 @@ func (v *versionCache) detectRollback(log *slog.Logger, id string, before knownV
 	v.rolledBack.Add(1)
 	err := &RolledBackError{ID: id, Known: before.version, Found: version}
 	if warn {
-		log.Error("quorate: the database went back behind acknowledged commits; others like it are counted, and not logged for a minute", "error", err)
+		log.Error("quorate: the database has lost acknowledged commits, as after a restore or failover; see docs/restore.md; further cases are not logged for a minute", "error", err)
 	}
 	return err
 }

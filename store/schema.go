@@ -279,7 +279,7 @@ func (s *Store) ensureSchema(ctx context.Context) error {
 		case s.mustExist && found.version == 0:
 			return fmt.Errorf("%w: the database has no executions of Quorate; if it is the right one, %s", ErrSchema, migrateHint)
 		case s.mustExist && (len(found.missing) > 0 || older):
-			return fmt.Errorf("%w: an earlier version made it, and this one has not worked on it yet: %s", ErrSchema, migrateHint)
+			return fmt.Errorf("%w: an earlier version of Quorate created the tables, and they have not been upgraded: %s", ErrSchema, migrateHint)
 		case s.mustExist && found.has[movedFunctions]:
 			return fmt.Errorf("%w: %s", errMoved, migrateHint)
 		case s.mustExist, len(ddl) == 0 && !tried && !isUnrecorded && !found.has[upgradeMarker]:
@@ -290,7 +290,7 @@ func (s *Store) ensureSchema(ctx context.Context) error {
 			}
 			return s.finishUpgrade(ctx)
 		case pass > passes:
-			return fmt.Errorf("create schema: %w: this had no effect: %.80s", ErrSchema, ddl[0])
+			return fmt.Errorf("create schema: %w: a schema change is still missing after its statement ran; check for a conflicting object or a concurrent migration: %.80s", ErrSchema, ddl[0])
 		}
 		tried = true
 		if older && found.has[jobrows.ViewName] {

@@ -125,7 +125,7 @@ func (s *Store) buildSearchIndexes(ctx context.Context) error {
 		if ddl != "" {
 			tried++
 			if tried > attempts {
-				return fmt.Errorf("%w: this had no effect: %.80s", ErrSchema, ddl)
+				return fmt.Errorf("%w: a schema change is still missing after its statement ran; check for a conflicting object or a concurrent migration: %.80s", ErrSchema, ddl)
 			}
 			// Two builds that begin together wait for each other, until the server ends one.
 			if err = s.eng.Define(ctx, []string{ddl}); err == nil {

@@ -14,7 +14,7 @@ func (s *Store) reportSurroundings(ctx context.Context) {
 		s.log.Warn("quorate: the rights on the views and on quorate_send were not checked", "error", err)
 	}
 	if len(found.Outsiders) > 0 {
-		s.log.Warn("quorate: some roles have got rights that may not be meant: "+migration.AdviceOnOutsiders, "roles", strings.Join(found.Outsiders, ", "))
+		s.log.Warn("quorate: some roles have privileges that may be unintended: "+migration.AdviceOnOutsiders, "roles", strings.Join(found.Outsiders, ", "))
 	}
 	for _, role := range found.WithoutHistory {
 		s.log.Warn("quorate: this role lacks a right: " + migration.AdviceOnHistory + role)

@@ -229,7 +229,7 @@ func (f *Fleet) do(ctx context.Context, a Action, it store.Summary, q *queued.Ex
 	case ActionDelete:
 		return f.control.Delete(ctx, it, false)
 	}
-	return &store.InvalidError{Field: "Action", Reason: "is not one of the actions"}
+	return &store.InvalidError{Field: "Action", Reason: "is not a known action"}
 }
 
 func (f *Fleet) cancelQueued(ctx context.Context, q *queued.Execution) error {

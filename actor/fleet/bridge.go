@@ -40,7 +40,7 @@ func (b bridge) DefineWorkflow(name string, opts []Option, takeTurn turn.Handler
 	inherited.workflow = true
 	o, err := inherited.with(ofDefinition, opts)
 	if err == nil && len(o.createdBy) > 0 {
-		err = &store.InvalidError{Field: "WithCreatedBy", Reason: "means nothing for a workflow"}
+		err = &store.InvalidError{Field: "WithCreatedBy", Reason: "does not apply to a workflow"}
 	}
 	must("define "+name, err)
 	d := b.f.newDefinition(name, o)

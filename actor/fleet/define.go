@@ -244,7 +244,7 @@ func (f *Fleet) defining(name string) (unlock func()) {
 	f.mu.Lock()
 	if f.life != nil {
 		f.mu.Unlock()
-		panic(fmt.Sprintf("fleet: %s is defined while Run is under way; define all before", name))
+		panic(fmt.Sprintf("fleet: %s is defined while Run is under way; define everything before calling Run", name))
 	}
 	return f.mu.Unlock
 }

@@ -56,7 +56,7 @@ func OnFailure[S any](d *Definition[S], handle func(ctx context.Context, s *Step
 	inherited.maxAttempts = 1
 	o, err := inherited.with(ofHandler, opts)
 	if err == nil && len(o.limits) > len(inherited.limits) {
-		err = &store.InvalidError{Field: "WithLimit", Reason: "means nothing here: the limits of the event's handler apply"}
+		err = &store.InvalidError{Field: "WithLimit", Reason: "does not apply to OnFailure, which uses the limits of the event's handler"}
 	}
 	must("OnFailure of "+d.d.name, err)
 	defer d.f.defining(d.d.name)()

@@ -336,7 +336,7 @@ func (f *Fleet) Run(ctx context.Context) error {
 		if f.life != nil {
 			return errors.New("fleet: Run is under way already")
 		}
-		return errors.New("fleet: nothing is defined that Run could handle")
+		return errors.New("fleet: nothing is defined that Run could handle; define a job, handler or workflow first")
 	}
 	ctx, f.stop = context.WithCancelCause(ctx)
 	f.life, f.ended = ctx, make(chan struct{})

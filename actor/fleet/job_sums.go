@@ -28,7 +28,7 @@ func (f *Fleet) reportSums(ctx context.Context, tallies []*jobtally.Tally) {
 	for retry.Sleep(ctx, sumsInterval) {
 		err := jobtally.Store(ctx, tallies, f.tables().Exec)
 		if err != nil && ctx.Err() == nil && news.IsNews("sums") {
-			f.options.log.Warn("fleet: the web UI may lack the latest work of jobs", "error", err)
+			f.options.log.Warn("fleet: failed to store job statistics; the web UI may not count the latest jobs", "error", err)
 		}
 	}
 }

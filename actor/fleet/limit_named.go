@@ -114,7 +114,7 @@ func checkSetting(name, group string, to Limit, program record.LimitNumbers) err
 	case field != "":
 		return invalid(field, "is out of range")
 	case to.Name != "" && to.Name != name:
-		return invalid("Limit.Name", "is that of another limit")
+		return invalid("Limit.Name", "names another limit; leave it empty")
 	case group != "" && !program.Grouped:
 		return invalid("group", fmt.Sprintf("cannot be set, since the limit %q has no By", name))
 	case to.Running > 0 && program.Running == 0:
@@ -126,7 +126,7 @@ func checkSetting(name, group string, to Limit, program record.LimitNumbers) err
 }
 
 func errNoSuchLimit(name string) error {
-	return &store.InvalidError{Field: "name", Reason: fmt.Sprintf("%q is that of no limit that a worker has used within a week", name)}
+	return &store.InvalidError{Field: "name", Reason: fmt.Sprintf("%q matches no limit that a worker has used within a week", name)}
 }
 
 func (f *Fleet) resetLimit(ctx context.Context, name, group string) (changed bool, _ error) {
@@ -207,7 +207,7 @@ func (f *Fleet) announceLimits(ctx context.Context) {
 		}
 		pause = afterError
 		if f.options.news.IsNews("named limits") {
-			f.options.log.Warn("fleet: other processes may not know the named limits", "error", err)
+			f.options.log.Warn("fleet: failed to record the named limits; other processes may not find them until a retry succeeds", "error", err)
 		}
 	}
 }

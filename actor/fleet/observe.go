@@ -120,13 +120,13 @@ func (f *Fleet) reportStatus(ctx context.Context, p *coordination.Provider) {
 				if err == nil {
 					f.options.guarded.Status(all)
 				} else if ctx.Err() == nil && news.IsNews("status") {
-					f.options.log.Warn("fleet: the observer cannot be told how the definitions stand", "error", err)
+					f.options.log.Warn("fleet: failed to read the status of the definitions; the observer's metrics are stale until a retry succeeds", "error", err)
 				}
 			}
 			return nil
 		})
 	}
 	if ctx.Err() == nil {
-		f.options.log.Error("fleet: nobody tells the observer how the definitions stand", "error", err)
+		f.options.log.Error("fleet: this process has stopped reporting the status of the definitions to the observer; restart it to resume", "error", err)
 	}
 }

@@ -59,7 +59,7 @@ func (f *Fleet) newPayloadReader(d *definition, read func(store.Object, any) err
 		if lost == nil {
 			unfilled := statejson.CheckFilled(record.Unpack(e.Data), v)
 			if unfilled != nil && warned.isFirst(unfilled.Error()) {
-				f.options.log.Warn("fleet: a field gets nothing of an event's data, which has an unknown key; "+
+				f.options.log.Warn("fleet: an event's data has an unknown key, and no value for a field of the handler's input; "+
 					"give the field that key as its json tag, or the option omitzero if it may be missing", "definition", d.name, "kind", e.Kind, "error", unfilled)
 			}
 			return nil
@@ -68,7 +68,7 @@ func (f *Fleet) newPayloadReader(d *definition, read func(store.Object, any) err
 			return Permanent(fmt.Errorf("the event's data: %w", lost))
 		}
 		if warned.isFirst(lost.Error()) {
-			f.options.log.Warn("fleet: a handler gets nothing of its event's data", "definition", d.name, "kind", e.Kind, "error", lost)
+			f.options.log.Warn("fleet: a handler gets nothing of its event's data, because no field matches; check the json tags", "definition", d.name, "kind", e.Kind, "error", lost)
 		}
 		return nil
 	}

@@ -100,7 +100,7 @@ func (f *Fleet) tables() cleanup.DB {
 func (f *Fleet) lookAtCleanup(ctx context.Context, all []Status, names []string) (unstored map[string]standing.Unstored, jobs map[string]bool, _ error) {
 	report, err := cleanup.Look(ctx, f.tables(), names)
 	if err != nil && !failure.Refused(err) && !errors.Is(err, engine.ErrUnauthorized) {
-		return nil, nil, fmt.Errorf("look at the clean-up: %w", err)
+		return nil, nil, fmt.Errorf("read the status of the cleanup: %w", err)
 	}
 	unstored, jobs = make(map[string]standing.Unstored), make(map[string]bool)
 	for i := range all {

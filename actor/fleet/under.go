@@ -56,6 +56,6 @@ func (f *Fleet) warnOfOpenPrefix(s *sending) {
 	last, _ := utf8.DecodeLastRuneInString(s.prefix)
 	if unicode.IsLetter(last) || unicode.IsDigit(last) {
 		f.process.WarnOfMistake(s.DefinitionID, s.ExecutionID,
-			"fleet: nothing tells where the prefix of Under ends, so limits and erasures may mix up tenants; end it with a separator such as /")
+			"fleet: the prefix of Under has no final separator, so limits and erasures may mix up tenants; end it with a separator such as /")
 	}
 }

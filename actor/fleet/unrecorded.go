@@ -24,7 +24,7 @@ func (f *Fleet) reportSuccesses(ctx context.Context) {
 		}
 		err := f.process.Successes.Post(ctx, f.tables())
 		if err != nil && ctx.Err() == nil && news.IsNews("successes") {
-			f.options.log.Warn("fleet: the share of failures may lack jobs that have succeeded without a record", "error", err)
+			f.options.log.Warn("fleet: failed to store the count of successful jobs that use WithoutRecord; their failure rate may appear too high", "error", err)
 		}
 		retry.Sleep(ctx, successesInterval)
 	}

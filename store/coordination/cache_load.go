@@ -96,7 +96,7 @@ func (c *Cache) getOrLoad(ctx context.Context, key string, seen *entry, ttl time
 			if ctx.Err() != nil {
 				return nil, err
 			}
-			c.warn("coordination: a value was computed without the cache", err)
+			c.warn("coordination: failed to read the cache; computing the value instead", err)
 			return late.race(ctx, func(ctx context.Context) ([]byte, error) {
 				return c.loadUnread(ctx, key, earlierLoads, load)
 			})
@@ -198,7 +198,7 @@ func (c *Cache) compute(ctx context.Context, key string, seen *entry, ttl time.D
 		case ctx.Err() != nil:
 			return nil, err
 		default:
-			c.warn("coordination: a value was computed without the lock", err)
+			c.warn("coordination: failed to lock a cache key; other processes may compute its value too", err)
 		}
 	}
 	// Others may have computed it since it was read.
@@ -242,7 +242,7 @@ func (c *Cache) staleOr(ctx context.Context, key string, e *entry, tags []string
 	if !e.spare() || ctx.Err() != nil || !c.still(ctx, key, e, tags) {
 		return nil, failure
 	}
-	c.warn("coordination: an ended value was returned, since a new one could not be computed", failure)
+	c.warn("coordination: the cache returned an expired value, because computing a new one failed", failure)
 	return e.value, nil
 }
 

@@ -16,7 +16,7 @@ import (
 )
 
 // errStored is the failure of reading what this package cannot have written.
-var errStored = errors.New("the row in the database is not of a form this package writes")
+var errStored = errors.New("the row in the database has an unknown format; another program may have changed it")
 
 // ElectionOptions configures an [Election]. A zero field selects its default.
 type ElectionOptions struct {

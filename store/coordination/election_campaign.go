@@ -402,7 +402,7 @@ func (c *candidate) stop() {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.values), c.opts.RenewDeadline/2)
 	defer cancel()
 	if err := c.release(ctx, holder, number); err != nil && !errors.Is(err, ErrLost) {
-		c.p.log.Warn("coordination: a leadership was not released, so its lease has to end", "election", c.name, "error", err)
+		c.p.log.Warn("coordination: failed to release leadership; the next leader must wait for the lease to expire", "election", c.name, "error", err)
 	}
 }
 

@@ -326,7 +326,7 @@ func (h *hold) isUnclear() bool {
 }
 
 // errUntold: too much has happened since to know.
-var errUntold = errors.New("others have held it since")
+var errUntold = errors.New("other processes have held the lease since, so its row no longer shows the outcome")
 
 // abandon gives back in the background what is not used. It goes behind the
 // request that may still acquire it.
@@ -337,7 +337,7 @@ func (h *hold) abandon(why leaving) {
 			return err
 		})
 		if err != nil {
-			h.p.log.Warn("coordination: an unused lease was not given back, so it has to end", "kind", h.kind, "name", h.name, "error", err)
+			h.p.log.Warn("coordination: failed to release an unused lease; other processes must wait for it to expire", "kind", h.kind, "name", h.name, "error", err)
 		}
 	})
 }

@@ -99,7 +99,7 @@ func (p *Provider) Limiter(name string, r Rate) (*Limiter, error) {
 	}
 	unit := (micros(r.Window) + r.Limit - 1) / r.Limit
 	if r.Burst > 100*maxLease.Microseconds()/unit {
-		return nil, invalid("Rate.Burst", "takes longer than a hundred years to gather")
+		return nil, invalid("Rate.Burst", "would take more than a hundred years to refill at this rate")
 	}
 	p.sweep()
 	return &Limiter{p: p, name: name, unit: unit, capacity: unit * r.Burst, burst: r.Burst}, nil

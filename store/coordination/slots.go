@@ -199,7 +199,7 @@ func (s *Slots) run(ctx context.Context, begin beginFunc) error {
 			break
 		}
 		if err != nil && !failing && ctx.Err() == nil {
-			s.p.log.Warn("coordination: the slots cannot be shared again while the database does not answer", "slots", s.name[1:], "error", err)
+			s.p.log.Warn("coordination: failed to rebalance slots; retrying until the database answers", "slots", s.name[1:], "error", err)
 		}
 		failing = err != nil
 		s.rest(ctx, member, failing)
@@ -458,6 +458,6 @@ func (s *Slots) lost() {
 // released logs the failure of a release.
 func (s *Slots) released(err error) {
 	if err != nil && !errors.Is(err, ErrNotHeld) {
-		s.p.log.Warn("coordination: a slot was not released, so its lease has to end", "slots", s.name[1:], "error", err)
+		s.p.log.Warn("coordination: failed to release a slot; its next owner must wait for the lease to expire", "slots", s.name[1:], "error", err)
 	}
 }

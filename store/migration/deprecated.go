@@ -130,7 +130,7 @@ func version(ctx context.Context, eng engine.Engine, component string) (int, err
 		return 0, err
 	}
 	if len(results) != 1 || results[0].Len() != 1 {
-		return 0, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: errors.New("no single row of an aggregate")}
+		return 0, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: errors.New("the query for the schema version did not return exactly one row")}
 	}
 	at, _ := results[0].Row(0)[0].Int()
 	return int(at), nil

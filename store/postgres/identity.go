@@ -16,7 +16,7 @@ import (
 // subscriber, and the pool follows. If it has those of another store, it is refused. A server that shows no identity has
 // to be believed: its restore may be under way, or its backup from an earlier release.
 
-var errOtherStore = errors.New("the server has the tables of another store than the one that this process has used; if that is meant, start the process again")
+var errOtherStore = errors.New("the server has the tables of another store than the one that this process has used; if that is intended, restart the process")
 
 // learnIdentity does what the context of a call asks for.
 func (e *Engine) learnIdentity(ctx context.Context, c *conn) *failure {

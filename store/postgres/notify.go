@@ -38,7 +38,7 @@ func (e *Engine) Notification(channel string) engine.Statement {
 func (e *Engine) Listen(ctx context.Context, channel string, wake func()) error {
 	const op = "listen"
 	if channel == "" || strings.Trim(channel, "abcdefghijklmnopqrstuvwxyz_") != "" {
-		return (&failure{outcome: engine.NotApplied, err: fmt.Errorf("channel %q has other characters than a to z and _", channel)}).toError(op)
+		return (&failure{outcome: engine.NotApplied, err: fmt.Errorf("channel %q may contain only the characters a to z and _", channel)}).toError(op)
 	}
 	if !e.pool.enter() {
 		return closedFailure().toError(op)

@@ -132,7 +132,7 @@ func (p *pool) logRefusal(c *conn, why error) {
 	p.refused = c.serverID
 	p.mu.Unlock()
 	if isNews {
-		p.e.opts.logger.Warn("quorate: a server of PostgreSQL is not used", "host", c.server.address(), "reason", why)
+		p.e.opts.logger.Warn("quorate: refusing to use a PostgreSQL server", "host", c.server.address(), "reason", why)
 	}
 }
 

@@ -50,7 +50,7 @@ func (e *Engine) mendSequences(c *conn) *failure {
 		return &failure{outcome: engine.NotApplied, err: err}
 	}
 	if moved {
-		e.opts.logger.Warn("quorate: sequences were behind their tables, as after logical replication, and were moved on")
+		e.opts.logger.Warn("quorate: sequences were behind their tables, as after logical replication, and have been advanced")
 	}
 	e.numbered.Store(new(c.serverID))
 	return nil

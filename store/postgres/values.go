@@ -110,7 +110,7 @@ func decode(f *pgconn.FieldDescription, raw []byte) (engine.Value, error) {
 		return engine.Float(x), err
 	case oidBytes:
 		if len(s) < 2 || s[:2] != `\x` {
-			return engine.Value{}, fmt.Errorf("bytes that are not in hexadecimal")
+			return engine.Value{}, fmt.Errorf("the server returned a bytea value that is not in hex format")
 		}
 		b, err := hex.DecodeString(s[2:])
 		return engine.Blob(string(b)), err

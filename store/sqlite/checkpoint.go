@@ -102,7 +102,7 @@ func (e *Engine) checkpointer() {
 			var err error
 			if c, err = e.openConn(context.Background(), checkpointRole); err != nil {
 				c = nil
-				e.opts.logger.Warn("sqlite: no connection for checkpoints", "path", e.path, "error", err)
+				e.opts.logger.Warn("sqlite: failed to open a connection for checkpoints; the write-ahead log may grow until a retry succeeds", "path", e.path, "error", err)
 				k.last.Store(k.pages.Load())
 				continue
 			}

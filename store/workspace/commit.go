@@ -220,7 +220,7 @@ func (s *Store) Resolve(ctx context.Context, ref CommitRef) (store.Resolution, e
 		return store.ResolutionUnclear, err
 	}
 	if ref.Base < 0 || ref.Token == "" {
-		return store.ResolutionUnclear, invalid("CommitRef", "is not one that a commit had")
+		return store.ResolutionUnclear, invalid("CommitRef", "is malformed; pass the unchanged reference of a commit")
 	}
 	results, err := s.query(enginectx.Replicated.Mark(ctx), engine.Linearizable, ref.ask())
 	if err != nil {

@@ -149,7 +149,7 @@ func (s *Store) checkTime(ref Ref, us int64) {
 		return
 	}
 	if last := s.warned.Load(); now.Sub(time.UnixMicro(last)).Abs() >= time.Minute && s.warned.CompareAndSwap(last, now.UnixMicro()) {
-		s.log.Warn("workspace: a clock was wrong: new events get the log's last time until the right one has caught up", "workspace", ref, "ahead", ahead)
+		s.log.Warn("workspace: a clock was wrong: the log's last event is dated in the future; new events get that time until the clock catches up", "workspace", ref, "ahead", ahead)
 	}
 }
 

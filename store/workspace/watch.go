@@ -205,7 +205,7 @@ func (s *Store) listen(ctx context.Context) {
 			s.watch.notice.Do(func() { s.log.Info("workspace: notifications are not available; polling instead", "reason", err) })
 			return
 		}
-		s.log.Warn("workspace: no notifications, polling goes on", "error", err)
+		s.log.Warn("workspace: listening for notifications failed; polling until it works again", "error", err)
 		if time.Since(began) > pause {
 			pause = least
 		}

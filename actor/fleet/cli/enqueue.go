@@ -100,7 +100,7 @@ func (c *call) noteDueTime() {
 // checkJobName refuses a definition that takes no jobs, and asks about one that is unknown.
 func (c *call) checkJobName(name string) error {
 	if isPublisher(name) {
-		return usagef("nothing was enqueued: %q is a publisher, and no job", name)
+		return usagef("nothing was enqueued: %q is a publisher, not a job", name)
 	}
 	isPeriodic, err := c.isPeriodic(name)
 	if err != nil {

@@ -20,7 +20,7 @@ func TestEnqueueStartsAJob(t *testing.T) {
 		s.cli(`enqueue mail "later" -at 2001-01-31`, "Enqueued mail")
 		for args, want := range map[string]string{
 			"mail ann": "not JSON", "mail 1 -under=": "empty", "mail 1 -once=": "empty", "mail 1 -at soon": "nor a date",
-			"publisher:mail 1": "no job",
+			"publisher:mail 1": "not a job",
 		} {
 			s.cli("enqueue "+args, want, "!Enqueued")
 		}

@@ -15,7 +15,7 @@ func limits(c *call) error {
 		return showList(oncall.Limits)(c)
 	}
 	if c.definition != "" {
-		return usageError("-definition does not go with -named")
+		return usageError("-definition cannot be combined with -named")
 	}
 	return showList(oncall.NamedLimits)(c)
 }

@@ -55,7 +55,7 @@ func sendToSelected(c *call) error {
 	case c.definition == "":
 		return usageError("with filters, send needs -definition, since a kind of event belongs to one")
 	case len(c.args) == 2 && c.args[1] == "-" && !c.yes:
-		return usageError("standard input cannot bring both the data and your answer: add -yes")
+		return usageError("standard input cannot supply both the data and the confirmation: add -yes")
 	case hasStray(c.args[0]):
 		return errStraySend(c.args[0])
 	}

@@ -84,7 +84,7 @@ func (r Route) check() error {
 	}
 	for _, name := range wildcard.FindAllString(r.id, -1) {
 		if !strings.Contains(r.path, name) {
-			return fmt.Errorf("the id has the wildcard %s, and the path has not", name)
+			return fmt.Errorf("the id has the wildcard %s, which the path lacks", name)
 		}
 	}
 	return nil

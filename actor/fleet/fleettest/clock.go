@@ -138,7 +138,7 @@ func (c *serverClock) stop() {
 		if err != nil {
 			c.t.Errorf("fleettest: %v", err)
 		} else if calls != c.calls {
-			c.t.Errorf("fleettest: quorate_send has gone by the server's real time: give RunOn the role that owns Quorate's tables: %v", c.denied)
+			c.t.Errorf("fleettest: quorate_send used the server's real time instead of the fake time: give RunOn the role that owns Quorate's tables: %v", c.denied)
 		}
 	}
 	c.server, c.timer, c.denied = nil, nil, nil

@@ -61,7 +61,7 @@ func NoteKind(ctx context.Context, db DB, definition string, kind Kind) error {
 		stmt.SQL, stmt.Args = removeNotice, stmt.Args[:1]
 	}
 	if _, err := db.Exec(ctx, []engine.Statement{stmt}); err != nil {
-		return fmt.Errorf("note that it is a job: %w", err)
+		return fmt.Errorf("record whether the definition is a job: %w", err)
 	}
 	return nil
 }

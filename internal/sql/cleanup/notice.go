@@ -78,7 +78,7 @@ func (n *notice) post(ctx context.Context, db DB, r *Retention) error {
 		stmt.SQL, stmt.Args = removeNotice, stmt.Args[:1]
 	}
 	if _, err := db.Exec(ctx, []engine.Statement{stmt}); err != nil {
-		return fmt.Errorf("note how retention stands: %w", err)
+		return fmt.Errorf("record the progress of retention: %w", err)
 	}
 	n.posted, n.outdated = time.Now(), false
 	return nil

@@ -175,7 +175,7 @@ func (r *Retention) pass(ctx context.Context, db DB) (looked time.Duration, err 
 			err = findIndexed(ctx, db, victims)
 		}
 		if err != nil {
-			return looked, fmt.Errorf("look for what waits: %w", err)
+			return looked, fmt.Errorf("check for pending events and children: %w", err)
 		}
 		// A large backlog may take its time, so that nobody notices. But executions have to go well
 		// faster than they finished, whatever share that takes. Those of one interval are spread over

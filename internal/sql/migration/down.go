@@ -148,7 +148,7 @@ func (v Versioned) recorded(ctx context.Context, eng engine.Engine) (int, error)
 			return int(at), nil
 		}
 	}
-	return 0, fmt.Errorf("%w: it is not a number", engine.ErrSchema)
+	return 0, fmt.Errorf("%w: the stored version is not a number", engine.ErrSchema)
 }
 
 // check returns all that speaks against the step.

@@ -180,7 +180,7 @@ func look(ctx context.Context, eng engine.Engine, component string, ddl []string
 		return 0, false, err
 	}
 	if len(results) == 0 || results[0].Len() != 1 {
-		return 0, false, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: errors.New("no single row of an aggregate")}
+		return 0, false, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: errors.New("the query for the schema version did not return exactly one row")}
 	}
 	return int(query.FirstOf(results[0]).Int(0)), complete, nil
 }

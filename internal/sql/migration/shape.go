@@ -50,7 +50,7 @@ func (c Component) checkShape(ctx context.Context, eng engine.Engine) error {
 	for _, row := range rows {
 		i := slices.Index(missing, row.Text(0))
 		if i < 0 {
-			return fmt.Errorf("%w: it does not know the column %s", errOtherShape, row.Text(0))
+			return fmt.Errorf("%w: this release does not know the column %s", errOtherShape, row.Text(0))
 		}
 		missing = slices.Delete(missing, i, i+1)
 	}

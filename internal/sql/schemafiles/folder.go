@@ -83,7 +83,7 @@ func numberOf(s step, dir string, tool Tool, now time.Time) (string, error) {
 		if title == s.name() {
 			isPaired := ending != ".sql"
 			if isPaired != (tool == GolangMigrate) {
-				return "", fmt.Errorf("%s is for another tool than %s", filepath.Join(dir, entry.Name()), tool)
+				return "", fmt.Errorf("%s is not a migration file of %s; check -tool and the folder", filepath.Join(dir, entry.Name()), tool)
 			}
 			return number, nil
 		}

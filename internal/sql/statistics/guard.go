@@ -64,7 +64,7 @@ func (g *Guard) look(ctx context.Context, everywhere bool) {
 	defer g.mu.Unlock()
 	if !g.warned {
 		g.warned = true
-		g.log.Warn("quorate: the statistics of its tables cannot be removed, so ANALYZE and PRAGMA optimize may make it slow", "error", err)
+		g.log.Warn("quorate: failed to remove the planner's statistics for Quorate's tables; queries may be slow after ANALYZE or PRAGMA optimize", "error", err)
 	}
 }
 

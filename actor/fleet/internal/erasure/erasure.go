@@ -43,7 +43,7 @@ func (t Target) Check() error {
 	if err := names.Check("prefix", t.Text, names.Longest); err != nil || names.PrefixEnd(t.Text) != "" {
 		return err
 	}
-	return &store.InvalidError{Field: "prefix", Reason: "has only the last of all characters"}
+	return &store.InvalidError{Field: "prefix", Reason: "consists only of the highest Unicode character, so it defines no range of ids"}
 }
 
 // String is the target as the CLI takes it.

@@ -52,8 +52,8 @@ func (e *Erasure) reportLeft(id string) {
 		return
 	}
 	e.left[id] = true
-	e.Log.Warn("fleet: others may have used the id of an erased child, so labels, timeline, journal, messages or children of that child may stay there; "+
-		"erase that id to remove all that it has", "execution", id)
+	e.Log.Warn("fleet: other work may have shared the id of an erased child, so labels, timeline, journal, messages or children of that child may stay there; "+
+		"erase that id to remove all of its data", "execution", id)
 	if e.Left != nil {
 		e.Left(id)
 	}

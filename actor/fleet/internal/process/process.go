@@ -140,7 +140,7 @@ func (n *News) IsNews(what string) bool {
 func (p *Process) CheckWritable(ctx context.Context) error {
 	eng := p.Store.Sync().Engine()
 	if err := failure.Full(eng); err != nil {
-		return fmt.Errorf("writes have failed lately: %w", err)
+		return fmt.Errorf("recent writes have failed: %w", err)
 	}
 	if err := eng.Ping(ctx); err != nil {
 		return err

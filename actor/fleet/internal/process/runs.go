@@ -56,7 +56,7 @@ func (p *Process) forwardReplies(ctx context.Context, dropped []*store.InboxEntr
 		_, err = p.Store.Send(ctx, sends...).Await(ctx)
 	}
 	if err != nil {
-		p.Log.Warn("fleet: runs get the replies to their calls late", "execution", runs[0].ID, "error", err)
+		p.Log.Warn("fleet: failed to wake workflow runs whose calls were answered; they will get the replies late", "execution", runs[0].ID, "error", err)
 	}
 }
 

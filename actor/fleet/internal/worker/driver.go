@@ -207,7 +207,7 @@ func (w *worker) perform(e sched.Effect) {
 	case sched.Overflow:
 		if w.env.News.IsNews("overflow/" + e.Text) {
 			w.tasks.Go(func() {
-				w.process.Log.Warn("fleet: so many executions have events waiting in this process that those of others stay in the database", "definition", e.Text)
+				w.process.Log.Warn("fleet: too many executions have events waiting in this process; events of further executions stay in the database until there is room", "definition", e.Text)
 			})
 		}
 	}

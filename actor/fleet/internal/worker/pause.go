@@ -26,7 +26,7 @@ func (w *worker) serveUnlessPaused(ctx context.Context, serve func(context.Conte
 		if err != nil {
 			wait = max(wait, time.Second)
 			if ctx.Err() == nil {
-				w.process.Log.Warn("fleet: cannot look which definitions are paused", "error", err)
+				w.process.Log.Warn("fleet: failed to read which definitions are paused; retrying", "error", err)
 			}
 			continue
 		}

@@ -50,7 +50,7 @@ func (w *worker) exchange(ctx context.Context) {
 			grants, err = client.Exchange(ctx, lease, asks)
 		}
 		if err != nil && ctx.Err() == nil && w.env.News.IsNews("permits") {
-			w.process.Log.Warn("fleet: limited events wait, since permits cannot be had", "error", err)
+			w.process.Log.Warn("fleet: failed to get permits from the database; events with a limit wait until a retry succeeds", "error", err)
 		}
 		w.input(func(c *sched.Core) {
 			if w.permits == nil {
@@ -71,7 +71,7 @@ func (w *worker) warnOfOtherLimits(ctx context.Context, definitions []string) {
 			return
 		}
 		if err != nil {
-			w.process.Log.Warn("fleet: cannot tell whether other processes go by other limits", "error", err)
+			w.process.Log.Warn("fleet: failed to check whether other processes define different limits; this process's limits still apply", "error", err)
 			break
 		}
 		for _, limit := range others {
@@ -82,8 +82,8 @@ func (w *worker) warnOfOtherLimits(ctx context.Context, definitions []string) {
 		return
 	}
 	slices.Sort(found)
-	w.process.Log.Warn("fleet: limits that these definitions lack in this program are in use, as after a change of Limit.Name or Limit.By; "+
-		"they count apart from its own, so more handlers may run than either allows while that lasts; "+
+	w.process.Log.Warn("fleet: these definitions have limits in use that this program does not define, as after a change of Limit.Name or Limit.By; "+
+		"the two sets of limits are counted separately, so more handlers may run than either allows; "+
 		"a rate is in use until it has recovered from its last start, even if its processes have left",
 		"limits", strings.Join(found, ", "))
 }

@@ -50,7 +50,7 @@ func (w *worker) listen(ctx context.Context) {
 			return
 		}
 		if err != nil && ctx.Err() == nil && w.env.News.IsNews("listen") {
-			w.process.Log.Warn("fleet: not told of new events; polling for them meanwhile", "error", err)
+			w.process.Log.Warn("fleet: listening for new events failed; polling until it works again", "error", err)
 		}
 		ok = retry.Sleep(ctx, time.Second)
 	}

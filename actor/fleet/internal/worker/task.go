@@ -138,7 +138,7 @@ func (t *task) Taken(seqs []int64) {
 func (t *task) abandon() {
 	t.abandoned.Store(true)
 	if t.invoker.RunsCode() {
-		t.w.process.Log.Error("fleet: a handler goes on although its context has ended; others take its execution over", "definition", t.def.Name, "execution", t.invoker.ID)
+		t.w.process.Log.Error("fleet: a handler is still running after its context has ended, and another process may take over its execution; make it return when ctx is done", "definition", t.def.Name, "execution", t.invoker.ID)
 	}
 	t.Unlock()
 }
@@ -191,7 +191,7 @@ func (t *task) TellOwner(gone []int64) {
 
 func (t *task) Unreachable(err error) {
 	if t.w.env.News.IsNews("database") {
-		t.w.process.Log.Warn("fleet: events have to wait for the database", "execution", t.invoker.ID, "error", err)
+		t.w.process.Log.Warn("fleet: a database request failed; the affected events wait until the database answers again", "execution", t.invoker.ID, "error", err)
 	}
 }
 

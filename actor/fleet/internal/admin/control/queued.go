@@ -20,7 +20,7 @@ import (
 
 var errNotQueued = fmt.Errorf("it is not queued any more: %w: %w", store.ErrConflict, engine.ErrNotApplied)
 
-var errReuseUnknown = fmt.Errorf("it was terminated, and no worker has told yet whether its id can be reused: %w: %w", store.ErrConflict, engine.ErrNotApplied)
+var errReuseUnknown = fmt.Errorf("it was terminated, and no worker has recorded yet whether its id can be reused; try again once a worker runs its definition: %w: %w", store.ErrConflict, engine.ErrNotApplied)
 
 // IsOpen reports whether an execution is stored, and has not finished.
 func (o Operator) IsOpen(ctx context.Context, id string) (bool, error) {

@@ -25,7 +25,7 @@ func (c cursor) String() string {
 	return base64.RawURLEncoding.EncodeToString(text)
 }
 
-var errBadCursor = &store.InvalidError{Field: "cursor", Reason: "is not that of such a list of jobs"}
+var errBadCursor = &store.InvalidError{Field: "cursor", Reason: "is not valid for this list of jobs; start again without a cursor"}
 
 // ParseCursor decodes a position in a list by time. An empty text is the start of the list.
 func ParseCursor(text string) (c cursor, _ error) {

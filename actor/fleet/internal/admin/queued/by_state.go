@@ -118,7 +118,7 @@ func parsePlace(cursor string) (at jobrows.Place, err error) {
 		err = json.Unmarshal(text, &at)
 	}
 	if err != nil {
-		return jobrows.Place{}, &store.InvalidError{Field: "Cursor", Reason: "is not one that a list with these filters returned"}
+		return jobrows.Place{}, &store.InvalidError{Field: "Cursor", Reason: "was not returned by a list with these filters; use the same filters, or start again without a cursor"}
 	}
 	return at, nil
 }

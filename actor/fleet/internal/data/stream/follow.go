@@ -29,7 +29,7 @@ type ParkedError struct{ Why string }
 
 func (e *ParkedError) Error() string { return e.Why }
 
-var errImpatient = errors.New("fleettest: the stream has neither gone on nor ended within a minute; give the context a deadline")
+var errImpatient = errors.New("fleettest: the stream got no new entry and did not end within a minute; give the context a deadline")
 
 // Check refuses an id or a cursor that no stream can have. One such id would fail a read for all followers.
 func Check(id, after string) error {

@@ -212,7 +212,7 @@ func (t *Executor) completeEnd(e *store.InboxEntry) error {
 		s.AnswerCallers()
 	}
 	if t.def.Periodic && t.id == record.PeriodicPrefix+t.def.Name && s.Commit.Execution.Status == store.StatusCancelled {
-		t.log.Warn("fleet: a periodic job was ended, and its schedule goes on; a pause would hold it", "definition", t.def.Name)
+		t.log.Warn("fleet: a periodic job was ended, but its schedule continues; to stop it, pause its definition", "definition", t.def.Name)
 		s.SendAt(time.Time{}, t.def.Name, t.id, record.ScheduleKind, nil)
 	}
 	if len(s.Commit.Sends)+len(s.Commit.Replies) == 0 {

@@ -120,7 +120,7 @@ func (c *Call) expire() {
 	time.AfterFunc(sched.Patience, func() {
 		c.expired.Store(true)
 		if t := c.task; t.Host.Stuck(c) {
-			t.Process.Log.Error("fleet: a handler goes on although its context has ended; its execution stands still", "definition", t.Scheduled.Definition, "kind", c.Event.Event.Kind, "execution", t.ID)
+			t.Process.Log.Error("fleet: a handler is still running after its context has ended, which blocks its execution; make it return when ctx is done", "definition", t.Scheduled.Definition, "kind", c.Event.Event.Kind, "execution", t.ID)
 		}
 	})
 }

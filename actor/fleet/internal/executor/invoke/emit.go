@@ -84,7 +84,7 @@ func (c *Call) TakeBack(voids ...stream.Void) {
 	defer cancel()
 	err := c.takeBack(ctx, voids)
 	if err != nil && t.Ctx.Err() == nil {
-		t.Process.Log.Warn("fleet: readers of a stream may keep the entries of a step that has not succeeded", "definition", t.Scheduled.Definition, "execution", t.ID, "error", err)
+		t.Process.Log.Warn("fleet: failed to retract the stream entries of an unsuccessful step; readers may still show them", "definition", t.Scheduled.Definition, "execution", t.ID, "error", err)
 	}
 }
 

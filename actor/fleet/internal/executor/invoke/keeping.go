@@ -204,11 +204,11 @@ func (c *Code) warnOfGuesses(account asked.Account) {
 	}
 	for _, r := range account.Repeated {
 		if r.Kind.Adds() {
-			warn("fleet: several attempts have made the same request beside a checkpoint, and it takes effect once; make it before Recall if that is meant, and otherwise in a Memo", r)
+			warn("fleet: several attempts of a handler with checkpoints requested the same effect, and it takes effect once; if that is intended, request it before Recall, and otherwise in a Memo", r)
 			break
 		}
 	}
 	if account.Doubted != nil {
-		warn("fleet: several attempts have made such a request beside a cursor, and each takes effect; make it before Recall if it is meant once", account.Doubted)
+		warn("fleet: several attempts of a handler with a cursor requested a similar effect, and each takes effect; to apply it only once, request it before Recall", account.Doubted)
 	}
 }

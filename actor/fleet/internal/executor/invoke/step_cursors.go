@@ -147,7 +147,7 @@ func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 	}
 	if len(encoded) > min(maxKeptByStep, hidden.Of(t.Process.Store.Sync()).MaxState()/4) && len(c.items[name]) > 0 {
 		// The step may well succeed. If it does not, the last stored cursor and its requests still agree.
-		t.Process.Log.Warn("fleet: a step has asked for more than its cursor can keep, so another attempt would go on from an earlier cursor; use several steps, or a job",
+		t.Process.Log.Warn("fleet: a step has requested more effects than its cursor can store, so a retry would resume from an earlier cursor; use several steps, or a job",
 			"definition", t.Scheduled.Definition, "execution", t.ID, "step", c.code.name, "cursor", name)
 		c.unstored[name] = text
 		return nil

@@ -15,7 +15,7 @@ import (
 func ParseLimit(text string) (l fleet.Limit, err error) {
 	fields := strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return unicode.IsSpace(r) || r == ',' })
 	if len(fields) == 0 {
-		return l, errors.New("there are no numbers: write running=5, rate=100/m, or both")
+		return l, errors.New("no limit was given: write running=5, rate=100/m, or both")
 	}
 	seen := make(map[string]bool)
 	for _, field := range fields {
@@ -46,7 +46,7 @@ func ParseLimit(text string) (l fleet.Limit, err error) {
 func parsePositive(text string) (int, error) {
 	n, err := strconv.Atoi(text)
 	if err != nil || n < 1 {
-		return 0, errors.New("it needs a whole number from 1 on; to stop all work, pause the definition")
+		return 0, errors.New("it needs a whole number of at least 1; to stop all work, pause the definition")
 	}
 	return n, nil
 }

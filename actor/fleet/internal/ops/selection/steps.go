@@ -135,7 +135,7 @@ func (q Executions) stored(ctx context.Context, f *fleet.Fleet) (page store.Page
 	encoded, cursor, continues := strings.Cut(q.Cursor, ".")
 	decoded, err := base64.RawURLEncoding.DecodeString(encoded)
 	if err != nil || !continues && q.Cursor != "" {
-		return page, &store.InvalidError{Field: "Cursor", Reason: "is not one that a list with these filters returned"}
+		return page, &store.InvalidError{Field: "Cursor", Reason: "was not returned by a list with these filters; use the same filters, or start again without a cursor"}
 	}
 	group := string(decoded)
 	if !continues {

@@ -85,7 +85,7 @@ func (d database) sequence(ctx context.Context, t table) (int64, error) {
 	case rows[0].int(2) == 1:
 		return d.number(ctx, `SELECT pg_sequence_last_value(?::regclass) AS n`, engine.Text(name))
 	default: // PostgreSQL 18 would answer null, as for one that was never used
-		return 0, fmt.Errorf("%s: %w: the numbers of %s cannot go on where they stopped: GRANT SELECT ON SEQUENCE %s to this role", d.role, engine.ErrUnauthorized, t.name, name)
+		return 0, fmt.Errorf("%s: %w: the sequence of %s cannot be read, so the copy could not continue its numbers: GRANT SELECT ON SEQUENCE %s to this role", d.role, engine.ErrUnauthorized, t.name, name)
 	}
 }
 

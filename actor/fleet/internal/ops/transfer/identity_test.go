@@ -56,7 +56,7 @@ func TestAProcessFollowsItsAddressToACopyButNotToAStranger(t *testing.T) {
 
 	use(other.URL())
 	testkit.WantErr(t, writeAt(other), engine.ErrNotApplied, engine.ErrUnavailable)
-	if strings.Count(log.String(), "is not used") != 1 {
+	if strings.Count(log.String(), "refusing to use") != 1 {
 		t.Errorf("the log: %s", &log)
 	}
 	succeed(writeAt(home))

@@ -47,7 +47,7 @@ type Unstored struct {
 func Look(ctx context.Context, s *store.Store, definitions []string, unstored map[string]Unstored) (map[string]*Report, error) {
 	reports, err := lookAtEndings(ctx, s, definitions, unstored)
 	if err != nil {
-		return nil, fmt.Errorf("look at the latest endings: %w", err)
+		return nil, fmt.Errorf("read the latest finished executions: %w", err)
 	}
 	runs, _, err := HeldUp(ctx, s, definitions, counted)
 	for _, g := range Groups(runs) {

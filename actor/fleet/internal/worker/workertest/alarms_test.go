@@ -41,7 +41,7 @@ func TestATurnThatWaitsForItsCommitIsNoHungHandler(t *testing.T) {
 		run(t, f)
 		harness.Send(t, t.Context(), fleet.NewMethod[int, int](f, "trip", fleet.Start), "t", 1)
 		until(t, "the run ends", func() bool { return count(t, f, "quorate_inbox") == 0 })
-		if silentUntil.Load() == nil || strings.Contains(log.String(), "goes on although") {
+		if silentUntil.Load() == nil || strings.Contains(log.String(), "is still running after") {
 			t.Errorf("the log: %s", log.String())
 		}
 	})

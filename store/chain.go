@@ -161,7 +161,7 @@ func roundOf(plans []*plan.Plan, statement int) int {
 }
 
 // recoverWinners reads back a batch, and reports the commits that turn out to be applied. cause is the error of the
-// latest request. The result is true only if the read proves no commit to be applied, and false if the read fails.
+// latest request. It returns true if the read succeeded and found no such commit.
 func (a *applier) recoverWinners(batch []*Write, cause error) (noneHasWon bool) {
 	if len(batch) == 0 {
 		return true

@@ -115,10 +115,12 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	if err != nil {
 		return nil, err
 	}
+	// The size is an estimate. Here and in other writes, the constant stands for tokens, numbers and framing.
 	size += bytes + len(r.Data) + 2*len(e.ID) + len(r.Definition) + len(r.Summary) + 160
 	if size > l.MaxCommit {
 		return nil, tooLarge("commit", size, l.MaxCommit)
 	}
+	// An earlier job adds to the request, but is exempt from the limit: see KeepEarlierJob.
 	if c.earlierJob != nil {
 		size += len(c.earlierJob.Data)
 	}

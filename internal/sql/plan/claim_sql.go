@@ -22,7 +22,8 @@ const (
 	touchToken = `ON CONFLICT(token) DO UPDATE SET token=excluded.token`
 )
 
-// claimSQL writes the statements of claims for a dialect.
+// claimSQL writes the statements of claims for a dialect. Expressions such as seq-0 and the concatenation of an empty
+// string keep the planner from using an index on that column instead of the index by id.
 type claimSQL struct {
 	d      engine.Dialect
 	tables SendTables

@@ -39,7 +39,7 @@ func (p *Plan) AbortedByConflict(err error) bool {
 	switch p.Statements[refused.Index].Name {
 	case "check":
 		return true
-	case aheadName:
+	case aheadName: // Only this form aborts if an event is waiting.
 		return p.form == &sqliteOptimistic
 	case "create": // The id of the new execution may be taken.
 		return p.IsPostgresOptimistic()

@@ -70,6 +70,9 @@ const (
 	numStatements
 )
 
+// numCAS is the number of compare-and-swap statements, which come first in the list above.
+const numCAS = relistTaking + 1
+
 // form is the text of each statement in one form of a batch.
 type form [numStatements]*Text
 
@@ -90,18 +93,18 @@ type Plan struct {
 	traits       *engine.Traits
 	writes       []*Write
 	commits      []*Write
-	aheadCommits []*Write                    // the commits with an [Ahead] condition
-	casRows      [take]Rows                  // the rows of the compare-and-swap statements
-	otherRows    *[numStatements - take]Rows // the rows of all other statements, or nil if there are none
-	claims       *claims                     // nil if there are none
+	aheadCommits []*Write                      // the commits with an [Ahead] condition
+	casRows      [numCAS]Rows                  // the rows of the compare-and-swap statements
+	otherRows    *[numStatements - numCAS]Rows // the rows of all other statements, or nil if there are none
+	claims       *claims                       // nil if there are none
 
 	countByKind [numKinds]int
 
 	hasSends      bool // the batch has a write of KindSend, or a claim
 	foundUnstored bool
 
-	byID       map[string]*Write          // the commits, built when first needed
-	casCommits [relistTaking + 1][]*Write // the commit for each row in casRows
+	byID       map[string]*Write // the commits, built when first needed
+	casCommits [numCAS][]*Write  // the commit for each row in casRows
 	swaps      []swap
 }
 
@@ -215,12 +218,12 @@ func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional boo
 // p.otherRows is nil and s is not a compare-and-swap.
 func (p *Plan) rowsOf(s statement) *Rows {
 	switch {
-	case s < take:
+	case s < numCAS:
 		return &p.casRows[s]
 	case p.otherRows == nil:
 		return &noRows
 	}
-	return &p.otherRows[s-take]
+	return &p.otherRows[s-numCAS]
 }
 
 var noRows Rows
@@ -244,7 +247,7 @@ func (p *Plan) add(s statement, w *Write, values ...engine.Value) {
 // addAs is add for a statement whose text is the same in each form.
 func (p *Plan) addAs(t *Text, s statement, w *Write, values ...engine.Value) {
 	if p.otherRows == nil {
-		p.otherRows = new([numStatements - take]Rows)
+		p.otherRows = new([numStatements - numCAS]Rows)
 	}
 	r := p.rowsOf(s)
 	r.Text = t

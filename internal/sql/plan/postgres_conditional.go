@@ -217,6 +217,7 @@ func fingerprintArray(rows []InboxRow) engine.Value {
 	return engine.Text(b.String())
 }
 
+// jsonOf encodes a slice as a JSON array, even if it is nil.
 func jsonOf(list any) engine.Value {
 	text, _ := json.Marshal(list) // texts and finite numbers: it cannot fail
 	if string(text) == "null" {

@@ -114,7 +114,7 @@ func (p *Plan) addKeyed(w *Write) {
 		return
 	}
 	p.addAs(sendKeyedSQLite, sendKeyed, w, row[:]...)
-	p.addAs(receiptSQLite, receipt, w, row[:4]...)
+	p.addAs(receiptSQLite, receipt, w, row[:4]...) // receiptRows has only the first four columns.
 }
 
 // OnceKey returns the key in the tokens of a write.

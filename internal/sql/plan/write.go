@@ -53,11 +53,11 @@ type Commit struct {
 	BaseKnown  bool
 	Relist     bool  // the indexed columns, Definition, List and Moved, may change
 	Created    int64 // when the execution was created, in microseconds since 1970; 0 if that is not known
-	Moved      int64 // the new value of quorate_moved
+	Moved      int64 // the time by which lists sort the execution, in microseconds since 1970
 	Definition string
-	List       string
-	Summary    string
-	Data       string
+	List       string // the key by which lists find the execution, from its status and parent
+	Summary    string // what lists show, so that they need not read Data
+	Data       string // the execution as JSON
 
 	*SideEffects // nil if the commit writes only the state
 }

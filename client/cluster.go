@@ -77,7 +77,7 @@ func newCluster(nodes *endpoints, o *options) *cluster {
 	c.pool = newPool(c.base, o, c.stats)
 	if o.perSecond > 0 {
 		c.limit = newRateLimit(o.perSecond, o.burst)
-		// Calls pass the rate limit in order, so a lease renewal waits for all parts of refused batches that are queued there.
+		// Calls pass the rate limit in order, so each waits for all parts of refused batches that are queued there.
 		// Those parts may therefore take up only half a second's worth of requests.
 		c.refused = heldup.NewRefusalLimit(int(min(float64(o.maxConns), o.perSecond/2)))
 	}

@@ -52,6 +52,18 @@ type node struct {
 // slots is a counting semaphore: a send takes one.
 type slots chan struct{}
 
+// acquire waits for a free slot. It fails if ctx ends or the engine is closed first.
+func (s slots) acquire(ctx context.Context, closed <-chan struct{}) error {
+	select {
+	case s <- struct{}{}:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-closed:
+		return engine.ErrClosed
+	}
+}
+
 func (s slots) release() { <-s }
 
 // flight is one attempt that is under way at a node.

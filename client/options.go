@@ -180,6 +180,9 @@ func WithConnectInterval(d time.Duration) Option {
 // One call may contain many commits. Retries, confirmations of reads, the search for a leader and [Engine.Ping] are not
 // counted. A fleet's polls and lease renewals are counted, so leave room for them. With a limit, a worker polls less often:
 // it finds the events of other processes within 0.5 s instead of 0.15 s.
+//
+// Lease renewals overtake the calls that are waiting, and so do the other writes of package coordination, which share
+// their requests. While other calls wait, these get at most half of the rate.
 func WithRateLimit(perSecond float64, burst int) Option {
 	return func(o *options) { o.perSecond, o.burst = perSecond, burst }
 }

@@ -6,6 +6,7 @@ import (
 
 	"go.uber.org/ratelimit"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -14,8 +15,12 @@ import (
 type rateLimit struct {
 	limiter  ratelimit.Limiter
 	interval time.Duration
-	turn     chan struct{} // held by the caller that waits for the next moment
-	next     time.Time     // a moment that a caller gave up; zero if there is none
+	turn     slots     // held by the caller that waits for the next moment
+	next     time.Time // a moment that a caller gave up; zero if there is none
+
+	// Lease renewals and other calls wait in separate queues, and only the head of each queue waits for the turn.
+	// So the two kinds alternate, and a backlog of one kind does not delay the other.
+	renewals, others slots
 }
 
 func newRateLimit(perSecond float64, burst int) *rateLimit {
@@ -24,21 +29,27 @@ func newRateLimit(perSecond float64, burst int) *rateLimit {
 		// After a pause the limiter lets slack+1 through at once.
 		limiter:  ratelimit.New(1, ratelimit.Per(interval), ratelimit.WithSlack(burst-1), ratelimit.WithClock(planner{})),
 		interval: interval,
-		turn:     make(chan struct{}, 1),
+		turn:     make(slots, 1),
+		renewals: make(slots, 1),
+		others:   make(slots, 1),
 	}
 }
 
 // wait blocks until a call may go. If ctx ends before, it returns the context's error, and
 // engine.ErrClosed if closed is.
 func (l *rateLimit) wait(ctx context.Context, closed <-chan struct{}) error {
-	select {
-	case l.turn <- struct{}{}:
-		defer func() { <-l.turn }()
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-closed:
-		return engine.ErrClosed
+	queue := l.others
+	if enginectx.Renewal.In(ctx) {
+		queue = l.renewals
 	}
+	if err := queue.acquire(ctx, closed); err != nil {
+		return err
+	}
+	defer queue.release()
+	if err := l.turn.acquire(ctx, closed); err != nil {
+		return err
+	}
+	defer l.turn.release()
 	if err := ctx.Err(); err != nil {
 		return err
 	}

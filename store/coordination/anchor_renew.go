@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -83,7 +82,7 @@ func (a *anchor) renewedBy(stmt engine.Statement, sent time.Time) {
 		ctx, cancel := context.WithTimeout(ctx, a.lease/renewShare)
 		defer cancel()
 		read := statement(tiedSQL[a.p.traits.Dialect], engine.Text(a.token), jsonText(allSlots))
-		res, err := a.p.eng.Query(enginectx.ByIndex.Mark(ctx), engine.Linearizable, []engine.Statement{read})
+		res, err := a.p.eng.Query(forRenewal(ctx), engine.Linearizable, []engine.Statement{read})
 		if err != nil || res[0].Len() != 1 {
 			a.p.nextRenewal(&a.hold, time.Now().Add(a.lease/renewWindow))
 			return

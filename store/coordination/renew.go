@@ -37,6 +37,11 @@ const (
 // maxRenewals bounds the leases in one request.
 const maxRenewals = 4096
 
+// forRenewal returns the context for a request on which the renewal of a lease depends.
+func forRenewal(ctx context.Context) context.Context {
+	return enginectx.Renewal.Mark(enginectx.ByIndex.Mark(ctx))
+}
+
 // keep renews a hold whose lease was requested at the moment sent, until it is over.
 func (p *Provider) keep(h *hold, sent time.Time) {
 	p.mu.Lock()
@@ -155,7 +160,7 @@ func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 	timedOut := sync.OnceFunc(func() { p.renewalFailed(due, context.Cause(ctx)) })
 	stopWatching := context.AfterFunc(ctx, timedOut)
 	p.statistics.Wrote(len(stmts))
-	results, err := p.eng.Exec(enginectx.ByIndex.Mark(ctx), stmts)
+	results, err := p.eng.Exec(forRenewal(ctx), stmts)
 	if !stopWatching() {
 		timedOut() // This waits for the other call, which must not overwrite a success.
 		if err != nil {

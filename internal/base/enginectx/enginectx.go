@@ -42,6 +42,10 @@ const (
 	// BroadcastOnly marks a write that adds an event without a notification, because the event's owner needs none.
 	// The PostgreSQL engine still sends the paced broadcast for listeners without topics.
 	BroadcastOnly
+
+	// Renewal marks a request that may renew leases, or that a renewal has to wait for. At the rate limit of an rqlite
+	// engine, it overtakes the unmarked requests.
+	Renewal
 )
 
 // ErrRationed is the cause of the refusal of a [Dispensable] query.

@@ -56,7 +56,8 @@
 // and db.operation.name, which is BATCH for a transaction that commits and SELECT for a read.
 //
 // These show whether the database keeps up with this process. They have the attribute quorate.queue, which is writes
-// or reads. For a store without a fleet, call [Observer.ObserveQueues].
+// or reads. For a store without a fleet, call [Observer.ObserveQueues]. If several stores report to one meter provider,
+// the gauges show the sum of their lengths and the greatest age.
 //
 //	quorate.store.queue.length {operation} operations that are queued or in flight
 //	quorate.store.queue.age    s           time since the oldest of them was accepted

@@ -21,8 +21,7 @@ func (t *Observer) ObserveQueues(s *actor.Store) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	q.stores = slices.DeleteFunc(q.stores, func(other *actor.Store) bool {
-		isSame := hidden.Of(other) == hidden.Of(s) // This also holds for the result of Try.
-		return isSame || isClosed(other)
+		return isSame(other, s) || isClosed(other)
 	})
 	q.stores = append(q.stores, s)
 }
@@ -33,13 +32,13 @@ type queues struct {
 	stores []*actor.Store
 }
 
-func (q *queues) create(m metric.Meter) error {
+func createQueueGauges(m metric.Meter, siblings func() []*Observer) error {
 	length, lengthErr := m.Int64ObservableGauge("quorate.store.queue.length",
 		metric.WithUnit("{operation}"), metric.WithDescription("Operations of the store that are queued or in flight."))
 	age, ageErr := m.Float64ObservableGauge("quorate.store.queue.age",
 		metric.WithUnit("s"), metric.WithDescription("Time since the oldest of these operations was accepted."))
 	_, err := m.RegisterCallback(func(_ context.Context, o metric.Observer) error {
-		for name, depth := range q.depths() {
+		for name, depth := range queueDepths(siblings()) {
 			queue := metric.WithAttributes(attribute.String("quorate.queue", name))
 			o.ObserveInt64(length, int64(depth.Length), queue)
 			o.ObserveFloat64(age, depth.Age.Seconds(), queue)
@@ -49,18 +48,33 @@ func (q *queues) create(m metric.Meter) error {
 	return errors.Join(lengthErr, ageErr, err)
 }
 
-// depths adds up the queues of all open stores, by name.
-func (q *queues) depths() map[string]overload.Depth {
+func (q *queues) openStores() []*actor.Store {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	q.stores = slices.DeleteFunc(q.stores, isClosed)
+	return slices.Clone(q.stores)
+}
+
+// queueDepths adds up the queues of the observers' open stores, by name. A store with several observers counts once.
+func queueDepths(siblings []*Observer) map[string]overload.Depth {
+	var stores []*actor.Store
+	for _, t := range siblings {
+		stores = append(stores, t.queues.openStores()...)
+	}
 	sums := make(map[string]overload.Depth)
-	for _, s := range q.stores {
+	for i, s := range stores {
+		isCounted := slices.ContainsFunc(stores[:i], func(other *actor.Store) bool { return isSame(other, s) })
+		if isCounted {
+			continue
+		}
 		writes, reads := hidden.Of(s).Depths()
 		sums["writes"] = sums["writes"].Plus(writes)
 		sums["reads"] = sums["reads"].Plus(reads)
 	}
 	return sums
 }
+
+// isSame also holds for a store and the result of its method Try.
+func isSame(a, b *actor.Store) bool { return hidden.Of(a) == hidden.Of(b) }
 
 func isClosed(s *actor.Store) bool { return hidden.Of(s).IsClosed() }

@@ -26,7 +26,27 @@ type look struct {
 // lookLife is for how long a look is reported. If the next ones fail, silence is better than an old "all is well".
 const lookLife = 2 * time.Minute
 
-func (s *status) create(m metric.Meter) error {
+// current returns the latest status of each definition, unless it is too old to report.
+func (s *status) current() []fleet.Status {
+	latest := s.latest.Load()
+	if latest == nil || time.Since(latest.at) > lookLife {
+		return nil
+	}
+	return latest.all
+}
+
+// databaseProblems reports whether the database of any of the observers has these problems.
+func databaseProblems(siblings []*Observer) (isUnswept, isPinned bool) {
+	for _, t := range siblings {
+		if all := t.status.current(); len(all) > 0 {
+			isUnswept = isUnswept || all[0].Cleanup.Unswept != ""
+			isPinned = isPinned || all[0].Cleanup.Pinned != ""
+		}
+	}
+	return isUnswept, isPinned
+}
+
+func (s *status) create(m metric.Meter, siblings func() []*Observer) error {
 	late, err := m.Float64ObservableGauge("quorate.late", metric.WithUnit("s"), metric.WithDescription("How long the oldest due event has waited."))
 	errs := []error{err}
 	gauge := func(name, unit, description string) metric.Int64ObservableGauge {
@@ -54,12 +74,9 @@ func (s *status) create(m metric.Meter) error {
 	unswept := gauge("quorate.database.unswept", "", "1 if expired keys or replies are not removed in time, otherwise 0.")
 	pinned := gauge("quorate.database.pinned", "", "1 if an old snapshot or a long reader keeps the database from reusing space, otherwise 0.")
 	_, err = m.RegisterCallback(func(_ context.Context, o metric.Observer) error {
-		latest := s.latest.Load()
-		if latest == nil || time.Since(latest.at) > lookLife {
-			return nil
-		}
-		for i := range latest.all {
-			d := &latest.all[i]
+		all := s.current()
+		for i := range all {
+			d := &all[i]
 			o.ObserveFloat64(late, d.Late().Seconds(), of(d.DefinitionID))
 			o.ObserveFloat64(forWorker, d.Waits.ForWorker.Seconds(), of(d.DefinitionID))
 			o.ObserveFloat64(heldBack, d.Waits.HeldBack.Seconds(), of(d.DefinitionID))
@@ -91,8 +108,9 @@ func (s *status) create(m metric.Meter) error {
 			o.ObserveFloat64(retention, d.Cleanup.RetentionLate.Seconds(), of(d.DefinitionID))
 			o.ObserveInt64(kept, int64(d.Cleanup.Kept.N), of(d.DefinitionID))
 			if i == 0 {
-				o.ObserveInt64(unswept, oneIf(d.Cleanup.Unswept != ""))
-				o.ObserveInt64(pinned, oneIf(d.Cleanup.Pinned != ""))
+				isUnswept, isPinned := databaseProblems(siblings())
+				o.ObserveInt64(unswept, oneIf(isUnswept))
+				o.ObserveInt64(pinned, oneIf(isPinned))
 			}
 		}
 		return nil

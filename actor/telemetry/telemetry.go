@@ -23,6 +23,7 @@ import (
 type Observer struct {
 	metrics
 	aroundSteps
+	meters metric.MeterProvider
 	tracer trace.Tracer
 	status status
 	queues queues
@@ -58,10 +59,11 @@ func New(opts ...Option) *Observer {
 	if o.tracers == nil {
 		o.tracers = otel.GetTracerProvider()
 	}
-	t := &Observer{tracer: o.tracers.Tracer(scope)}
+	t := &Observer{meters: o.meters, tracer: o.tracers.Tracer(scope)}
+	register(t)
 	*hidden.Of(&t.aroundSteps) = t.traceStep
 	m := o.meters.Meter(scope)
-	if err := errors.Join(t.metrics.create(m), t.status.create(m), t.queues.create(m)); err != nil {
+	if err := errors.Join(t.metrics.create(m), t.status.create(m, t.siblings), createQueueGauges(m, t.siblings)); err != nil {
 		otel.Handle(err)
 	}
 	return t

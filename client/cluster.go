@@ -74,7 +74,7 @@ func newCluster(nodes *endpoints, o *options) *cluster {
 		strongReads:     o.strongReads,
 	}
 	c.base, c.cancel = context.WithCancel(context.Background())
-	c.pool = newPool(c.base, o, c.stats)
+	c.pool = newPool(c.base, o, c.stats, c.dialChecked)
 	if o.perSecond > 0 {
 		c.limit = newRateLimit(o.perSecond, o.burst)
 		// Calls pass the rate limit in order, so each waits for all parts of refused batches that are queued there.
@@ -152,7 +152,8 @@ type call struct {
 	// accept judges an answer with status 200. Nil accepts all.
 	accept func(body []byte, v version) *failure
 
-	full []*node // that refused it because their disk was full
+	full       []*node // that refused it because their disk was full
+	rejectedBy []*node // see rejection.go
 }
 
 // reply is a complete answer.
@@ -370,10 +371,11 @@ func (c *cluster) yieldIfDeposed(n *node, cl *call) bool {
 
 // learn updates what the client knows of the leader after a failure.
 func (c *cluster) learn(ctx context.Context, cl *call, n *node, f *failure) {
-	if cl.spread {
-		return
-	}
 	switch {
+	case f.isRejection():
+		c.handleRejection(ctx, cl, n, f)
+	case cl.spread:
+		// The call was not sent to n as the leader.
 	case f.redirect != "":
 		leader, why := c.pathToLeader(ctx, n, f.redirect, cl.path)
 		switch {
@@ -520,7 +522,7 @@ func (c *cluster) attempt(ctx context.Context, n *node, cl *call) (reply, *failu
 		req.Body, req.ContentLength = timeout.extendedBy(body), int64(len(cl.body.b))
 		req.Header = n.post
 	}
-	resp, err := c.pool.http.RoundTrip(req.WithContext(httptrace.WithClientTrace(c.withGreeting(actx, n), trace)))
+	resp, err := c.pool.http.RoundTrip(req.WithContext(httptrace.WithClientTrace(context.WithValue(actx, nodeKey{}, n), trace)))
 	if err != nil {
 		// Only when no more of the request can follow is it certain how much was sent.
 		if own != nil {

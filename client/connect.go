@@ -115,10 +115,7 @@ func (c *cluster) connectOnce(ctx context.Context, limit time.Duration) error {
 	if err := c.ping(ctx, "connect", max(limit, minStep)); err != nil {
 		return err
 	}
-	// Without the permission for it, the configured nodes are all there is.
-	if why := c.refresh(ctx, f.leader); why != nil && !c.nodes.fixed {
-		c.log.Warn("rqlite nodes cannot be listed, only the configured ones are used", "error", why.err)
-	}
+	c.startDiscovery(ctx, f.leader)
 	return nil
 }
 

@@ -32,6 +32,11 @@
 // the client abandons its requests to the old one. If they can reach the leader but the client cannot, the client sends
 // its requests through a follower until the leader responds again.
 //
+// If the leader rejects the client, as with a wrong certificate or password, the client asks the other nodes whether one
+// of them has taken over. If none has, the call fails within half a second.
+//
+// The client lists the cluster's nodes every 20 s, even while it is idle, so that it can fail over to nodes that have joined.
+//
 // A node whose disk is full is avoided for 30 s. If it remains the leader although it cannot store rows, the client asks it
 // to step down. That requires rqlite's permission "leader-ops".
 //
@@ -67,6 +72,16 @@
 // An engine that is opened later, or that serves a worker, checks the identity on each new connection, and refuses a
 // different store with [engine.ErrUnavailable]. If the identity was created after the engine's last check, the engine
 // assumes that an older backup was restored, logs a warning, and continues.
+//
+// A node may also be removed, wiped and reused for another cluster. So when the client connects to a node to which it has
+// no other connection, it compares the node's list of members with the last known one. It refuses the node if the known
+// cluster continues without it. That takes one request and the permission "status".
+//
+// # Distant nodes
+//
+// Batches are replicated and stored in the Raft log uncompressed, which saves CPU. Allow for a larger log, and for the
+// bandwidth that a lagging node needs to catch up. Smaller batches overlap better, so actor.WithMaxBatch(256) can raise
+// throughput slightly, at the cost of more requests.
 //
 // # Your own SQL
 //

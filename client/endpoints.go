@@ -34,8 +34,12 @@ type node struct {
 	member        atomic.Bool // it was listed, and has shown that it is of this cluster
 	stranger      atomic.Bool // it was listed, and has shown that it is not
 	hasOtherStore atomic.Bool // when it was last asked: see identity.go
+	hasLeft       atomic.Bool // when it was last asked: see identity_members.go
 	answered      atomic.Bool // at least once
+	isPursued     atomic.Bool // see [cluster.pursue]
 	selfRedirects atomic.Int64
+
+	listedAs memberID // the member that last advertised this address; guarded by endpoints.mu
 
 	seen atomic.Pointer[version] // what the node said last
 
@@ -45,6 +49,7 @@ type node struct {
 	fullTill time.Time // its disk was full; prefer others until then
 	flights  map[*flight]struct{}
 
+	lastRecheck  recheck // see rejection.go
 	lastAnswer   time.Time
 	silenceEnded time.Time // when it last answered after a long silence: see stale.go
 }
@@ -174,9 +179,10 @@ type endpoints struct {
 	fixed    bool        // no node is taken from lists
 	scrubber *scrub.Scrubber
 
-	mu    sync.Mutex
-	nodes []*node
-	turn  int
+	mu      sync.Mutex
+	nodes   []*node
+	turn    int
+	members []memberID // from the latest list that named a leader
 }
 
 // newEndpoints builds the set from the configured URLs.
@@ -345,15 +351,40 @@ func (e *endpoints) ours() []*node {
 	return slices.DeleteFunc(e.all(), func(n *node) bool { return !n.isOurs() })
 }
 
+// others returns our nodes at other addresses than n, in the order in which to try them.
+func (e *endpoints) others(n *node) []*node {
+	return slices.DeleteFunc(e.next(), func(other *node) bool { return other.base == n.base })
+}
+
+// lastMembers returns the last known members of the cluster.
+func (e *endpoints) lastMembers() []memberID {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	return e.members
+}
+
+// memberAt returns the member that last advertised the address of n, if any did.
+func (e *endpoints) memberAt(n *node) (_ memberID, wasListed bool) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	direct := cmp.Or(e.find(&n.base, n.base.Path), n) // n may be a gateway
+	return direct.listedAs, direct.listedAs != memberID{}
+}
+
 // listed takes over the addresses that a node of the set lists, and returns the nodes that
 // they are; nil for those that are not usable. If the list is complete, nodes that were
 // listed earlier and no longer are go, except keep.
-func (e *endpoints) listed(by *node, addresses []string, keep *node) []*node {
-	nodes := make([]*node, len(addresses))
-	complete := true
+func (e *endpoints) listed(by *node, list nodeList, keep *node) []*node {
+	nodes := make([]*node, len(list.addresses))
+	// A node without a leader may have been removed long ago, so its list says nothing about who has left.
+	isCurrent := list.leader >= 0
+	complete := isCurrent
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	for i, address := range addresses {
+	if isCurrent {
+		e.members = list.members
+	}
+	for i, address := range list.addresses {
 		u, err := e.parseNamed(by, address)
 		if err != nil || u.Path != "" {
 			complete = false // an unreachable node has no address
@@ -362,6 +393,9 @@ func (e *endpoints) listed(by *node, addresses []string, keep *node) []*node {
 		if nodes[i] = e.find(u, ""); nodes[i] == nil && !e.fixed {
 			nodes[i] = e.newNode(*u, false)
 			e.nodes = append(e.nodes, nodes[i])
+		}
+		if nodes[i] != nil && isCurrent {
+			nodes[i].listedAs = list.members[i]
 		}
 	}
 	extra := -maxNodes

@@ -18,13 +18,13 @@ func TestTLSNodeNeverNamesAPlainOne(t *testing.T) {
 		t.Fatal(err)
 	}
 	plain, secure := e.nodes[0], e.nodes[1]
-	if n := e.listed(secure, []string{"http://new:4001", "http://plain:4001"}, nil); n[0] != nil || n[1] != nil {
+	if n := e.listed(secure, listOf("http://new:4001", "http://plain:4001"), nil); n[0] != nil || n[1] != nil {
 		t.Errorf("listed by a node with TLS: %v", n)
 	}
 	if _, err := e.redirected(secure, "http://plain:4001/db/execute", "/db/execute"); !errors.Is(err, errBadRedirect) {
 		t.Errorf("redirected by a node with TLS: %v", err)
 	}
-	if n := e.listed(plain, []string{"http://new:4001", "https://secure:4001"}, nil); n[0] == nil || n[1] != secure {
+	if n := e.listed(plain, listOf("http://new:4001", "https://secure:4001"), nil); n[0] == nil || n[1] != secure {
 		t.Errorf("listed by a node without TLS: %v", n)
 	}
 }
@@ -57,7 +57,7 @@ func TestConfiguredNodesStayWhereTheyAre(t *testing.T) {
 			t.Errorf("%s: followed to %v", location, n)
 		}
 	}
-	e.listed(by, []string{"http://one:4001", "http://two:4001/evil", "http://three:4001/evil"}, nil)
+	e.listed(by, listOf("http://one:4001", "http://two:4001/evil", "http://three:4001/evil"), nil)
 	if after := fmt.Sprint(e.all()); after != before {
 		t.Errorf("%s became %s", before, after)
 	}
@@ -79,7 +79,7 @@ func TestListedNodesAreBounded(t *testing.T) {
 		for j := range 20 {
 			addresses = append(addresses, fmt.Sprintf("http://n%d-%d:4001", i, j))
 		}
-		last = e.listed(e.nodes[0], addresses, nil)[1:]
+		last = e.listed(e.nodes[0], listOf(addresses...), nil)[1:]
 	}
 	all := e.all()
 	if len(all) != 1+maxNodes || !all[0].configured {
@@ -91,8 +91,13 @@ func TestListedNodesAreBounded(t *testing.T) {
 		}
 	}
 	// A complete list ends them.
-	e.listed(e.nodes[0], []string{"http://one:4001", "http://two:4001"}, nil)
+	e.listed(e.nodes[0], listOf("http://one:4001", "http://two:4001"), nil)
 	if got := fmt.Sprint(e.all()); got != "[http://one:4001 http://two:4001]" {
 		t.Error(got)
 	}
+}
+
+// listOf returns a list of nodes whose first is the leader.
+func listOf(addresses ...string) nodeList {
+	return nodeList{members: make([]memberID, len(addresses)), addresses: addresses}
 }

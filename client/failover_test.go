@@ -54,8 +54,11 @@ func TestSearchEndsWithItsCallers(t *testing.T) {
 		<-time.After(time.Second)
 		c.ResetLog()
 		<-time.After(time.Minute)
-		if n := requests(c, rqlitetest.KindAny); n != 0 {
+		if n := requests(c, rqlitetest.KindAny&^rqlitetest.KindNodes); n != 0 {
 			t.Errorf("%d requests without a caller", n)
+		}
+		if n := requests(c, rqlitetest.KindNodes); n > 5*c.Len() {
+			t.Errorf("%d lists in a minute, want at most five from each node", n)
 		}
 	})
 }

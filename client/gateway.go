@@ -123,11 +123,12 @@ func (c *cluster) reach(n *node) <-chan singleflight.Result {
 
 // pursue goes on trying to reach a node for as long as that may help: to vet it, or to leave a gateway.
 func (c *cluster) pursue(n *node) {
-	c.search.DoChan("pursue "+n.String(), func() (any, error) {
-		if !c.begin() {
-			return nil, nil
-		}
+	if n.isPursued.Swap(true) || !c.begin() {
+		return
+	}
+	go func() {
 		defer c.end()
+		defer n.isPursued.Store(false)
 		for pause := reachPauses(); c.sleep(c.base, pause.NextBackOff()); {
 			current := c.lead.current()
 			isBypassed := n.isOurs() && current != nil && current.forwards
@@ -139,8 +140,7 @@ func (c *cluster) pursue(n *node) {
 				break
 			}
 		}
-		return nil, nil
-	})
+	}()
 }
 
 // withoutRedirect returns a query string that lets a follower forward the request.

@@ -1,12 +1,8 @@
 package client
 
 import (
-	"bufio"
-	"bytes"
 	"context"
 	"errors"
-	"io"
-	"net"
 	"net/http"
 	"slices"
 	"time"
@@ -125,64 +121,14 @@ func (c *cluster) judgeIdentity(n *node, shown []string) error {
 	return nil
 }
 
-// greeting asks a new connection what it leads to. It reports whether the connection can take another request.
-type greeting func(net.Conn) (staysOpen bool, _ error)
-
-type greetingKey struct{}
-
-// withGreeting returns a context for a request to n. A connection that is opened for it has to show the identity first.
-func (c *cluster) withGreeting(ctx context.Context, n *node) context.Context {
+// checkStore fails if a new connection leads to another store.
+func (c *cluster) checkStore(ctx context.Context, conn *newConn) error {
 	if c.identity.Load() == nil {
-		return ctx
+		return nil
 	}
-	return context.WithValue(ctx, greetingKey{}, greeting(func(conn net.Conn) (bool, error) { return c.greet(n, conn) }))
-}
-
-func (c *cluster) greet(n *node, conn net.Conn) (staysOpen bool, _ error) {
-	req, err := http.NewRequest(http.MethodPost, n.String()+"/db/query?level=none", bytes.NewReader(identityQuestion))
+	_, body, err := conn.send(ctx, http.MethodPost, "/db/query?level=none", identityQuestion)
 	if err != nil {
-		return false, err
+		return err
 	}
-	req.Header = n.post
-	c.stats.probes.Add(1)
-	if err := req.Write(conn); err != nil {
-		return false, err
-	}
-	resp, err := http.ReadResponse(bufio.NewReader(conn), req)
-	if err != nil {
-		return false, err
-	}
-	defer resp.Body.Close() // it reads the rest
-	body, err := io.ReadAll(io.LimitReader(resp.Body, maxProbe))
-	if err != nil {
-		return false, err
-	}
-	return !resp.Close, c.judgeIdentity(n, namesIn(body))
-}
-
-// greeted returns a dial function whose connections have passed the greeting of their request, if that has one.
-func (p *pool) greeted(dial dialFunc) dialFunc {
-	return func(ctx context.Context, network, addr string) (net.Conn, error) {
-		conn, err := dial(ctx, network, addr)
-		greet, _ := ctx.Value(greetingKey{}).(greeting)
-		if err != nil || greet == nil {
-			return conn, err
-		}
-		limited, cancel := p.dialContext(ctx)
-		defer cancel()
-		stop := context.AfterFunc(limited, func() { conn.Close() })
-		staysOpen, err := greet(conn)
-		if !stop() {
-			err = limited.Err()
-		}
-		if err == nil && staysOpen {
-			return conn, nil
-		}
-		conn.Close()
-		if err != nil {
-			return nil, &dialError{err: err, insecure: isTLSAlert(err)}
-		}
-		// A proxy that closes each connection after one request lets only its address be checked.
-		return dial(ctx, network, addr)
-	}
+	return c.judgeIdentity(conn.node, namesIn(body))
 }

@@ -2,7 +2,6 @@ package client
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -404,50 +403,6 @@ func (c *cluster) resolveRedirect(ctx context.Context, from *node, location, pat
 		return nil, fmt.Errorf("redirected: %w", err)
 	}
 	return n, nil
-}
-
-// list asks a node which nodes its cluster has, takes them over, and returns the leader if
-// the node can reach it. It needs the permission "status".
-func (c *cluster) list(ctx context.Context, n *node) (leader *node, f *failure) {
-	r, f := c.probe(ctx, n, http.MethodGet, "/nodes", "timeout=300ms", nil)
-	if f != nil {
-		return nil, f
-	}
-	defer r.buf.release()
-	var byID map[string]struct {
-		Address   string `json:"api_addr"`
-		Reachable bool   `json:"reachable"`
-		Leader    bool   `json:"leader"`
-	}
-	if err := json.Unmarshal(r.buf.b, &byID); err != nil || len(byID) > maxNodes {
-		err := errors.New("/nodes: not a list of the nodes of a cluster")
-		return nil, &failure{outcome: engine.NotApplied, reason: engine.ErrProtocol, err: c.explain(n, err)}
-	}
-	var addresses []string
-	leads := -1
-	for _, listed := range byID {
-		if listed.Leader && listed.Reachable {
-			leads = len(addresses)
-		}
-		addresses = append(addresses, listed.Address)
-	}
-	nodes := c.nodes.listed(n, addresses, c.lead.current())
-	for _, listed := range nodes {
-		if listed != nil && listed.isUndecided() {
-			c.reach(listed)
-			c.pursue(listed)
-		}
-	}
-	if leads >= 0 {
-		leader = nodes[leads]
-	}
-	return leader, nil
-}
-
-// refresh takes over the nodes that n lists.
-func (c *cluster) refresh(ctx context.Context, n *node) *failure {
-	_, f := c.list(ctx, n)
-	return f
 }
 
 // askWhoLeadsNow asks a node for the state of all nodes, and returns the leader if it can be

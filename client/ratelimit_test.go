@@ -8,6 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -125,6 +126,34 @@ func TestRateLimitBanksNoMoreThanTheBurst(t *testing.T) {
 		}
 		if d := time.Since(began); d < time.Second {
 			t.Errorf("a third call went after %v", d)
+		}
+	})
+}
+
+func TestRenewalsAndOtherCallsDoNotWaitForEachOthersBacklog(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		other, renewal := t.Context(), enginectx.Renewal.Mark(t.Context())
+		for _, kinds := range []struct{ backlog, latecomer context.Context }{{other, renewal}, {renewal, other}} {
+			l := newRateLimit(1, 1)
+			wait := func(ctx context.Context) {
+				if err := l.wait(ctx, nil); err != nil {
+					t.Error(err)
+				}
+			}
+			began := time.Now()
+			var backlog sync.WaitGroup
+			for range 100 {
+				backlog.Go(func() { wait(kinds.backlog) })
+			}
+			synctest.Wait()
+			wait(kinds.latecomer)
+			if took := time.Since(began); took > 2*time.Second {
+				t.Errorf("the latecomer waited %v", took)
+			}
+			backlog.Wait()
+			if took := time.Since(began); took != 100*time.Second {
+				t.Errorf("101 calls took %v at one per second", took)
+			}
 		}
 	})
 }

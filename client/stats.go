@@ -7,7 +7,7 @@ type Stats struct {
 	// Requests is the number of HTTP requests sent for callers. It includes retries, and the extra
 	// requests which check that the node that answered a read is still the leader.
 	Requests uint64
-	// Probes is the number of HTTP requests sent to find the leader.
+	// Probes is the number of HTTP requests sent to find the leader, and to list and check the nodes.
 	Probes uint64
 	// Retries is the number of requests sent again.
 	Retries uint64

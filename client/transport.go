@@ -59,7 +59,7 @@ type pool struct {
 	open   map[*conn]struct{}
 }
 
-func newPool(base context.Context, o *options, stats *counters) *pool {
+func newPool(base context.Context, o *options, stats *counters, dialChecked dialFunc) *pool {
 	p := &pool{
 		dial:  o.dial,
 		tls:   o.tls.Clone(),
@@ -90,8 +90,8 @@ func newPool(base context.Context, o *options, stats *counters) *pool {
 	protocols := new(http.Protocols)
 	protocols.SetHTTP1(true)
 	p.http = &http.Transport{
-		DialContext:         p.greeted(p.dialPlain),
-		DialTLSContext:      p.greeted(p.dialTLS),
+		DialContext:         dialChecked,
+		DialTLSContext:      dialChecked,
 		Protocols:           protocols,
 		MaxConnsPerHost:     o.maxConns,
 		MaxIdleConnsPerHost: o.maxConns,
@@ -162,6 +162,25 @@ func (p *pool) connect(ctx context.Context, network, addr string) (*conn, error)
 	return c, nil
 }
 
+// markChecked records that a connection to addr has passed the identity checks.
+func (p *pool) markChecked(c net.Conn, addr string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	connOf(c).checkedAddr = addr
+}
+
+// hasChecked reports whether a connection to addr has passed the identity checks, and is still open.
+func (p *pool) hasChecked(addr string) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for c := range p.open {
+		if c.checkedAddr == addr {
+			return true
+		}
+	}
+	return false
+}
+
 // dropIdle closes the connections that no request uses. It is called when a node
 // did not answer: the path to it may be gone for all of them.
 func (p *pool) dropIdle() { p.http.CloseIdleConnections() }
@@ -186,6 +205,8 @@ func (p *pool) close() {
 type conn struct {
 	net.Conn
 	pool *pool
+
+	checkedAddr string // set by markChecked; guarded by pool.mu
 
 	// offered counts the bytes given to the operating system, or about to be. If
 	// it did not change since a request got the connection, nothing was sent.

@@ -46,6 +46,7 @@ func TestNodeTuningOutlastsTheLossOfTheSettingsAndAnOutage(t *testing.T) {
 			t.Error("not tuned again")
 		}
 		e.Close()
+		plain.Close()
 		synctest.Wait()
 		c.ResetLog()
 		if time.Sleep(3 * time.Minute); len(c.Log()) > 0 {

@@ -1,0 +1,127 @@
+package client
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+// listInterval is how often the client lists the cluster's nodes. It is shorter than idleTimeout, so an idle client keeps
+// one connection to the leader, and its next call need not open and check another.
+const listInterval = 20 * time.Second
+
+// memberID identifies a member of a Raft cluster. Unlike the HTTP address, it is also listed while the member is down.
+type memberID struct{ nodeID, raftAddress string }
+
+// nodeList is a response from /nodes.
+type nodeList struct {
+	members   []memberID
+	addresses []string // the HTTP address of each member, or "" if the member is unreachable
+	leader    int      // the index of the leader, or -1 if no leader is reachable
+}
+
+func parseNodeList(body []byte) (nodeList, error) {
+	var byID map[string]struct {
+		Address     string `json:"api_addr"`
+		RaftAddress string `json:"addr"`
+		Reachable   bool   `json:"reachable"`
+		Leader      bool   `json:"leader"`
+	}
+	list := nodeList{leader: -1}
+	if err := json.Unmarshal(body, &byID); err != nil || len(byID) > maxNodes {
+		return list, errors.New("/nodes: not a list of the nodes of a cluster")
+	}
+	for id, listed := range byID {
+		if listed.Leader && listed.Reachable {
+			list.leader = len(list.members)
+		}
+		list.members = append(list.members, memberID{id, listed.RaftAddress})
+		list.addresses = append(list.addresses, listed.Address)
+	}
+	return list, nil
+}
+
+// list asks n for the nodes of its cluster, and starts to vet the new ones. It returns the leader if n can reach it.
+// It needs the permission "status".
+func (c *cluster) list(ctx context.Context, n *node) (leader *node, f *failure) {
+	r, f := c.probe(ctx, n, http.MethodGet, "/nodes", "timeout=300ms", nil)
+	if f != nil {
+		return nil, f
+	}
+	defer r.buf.release()
+	list, err := parseNodeList(r.buf.b)
+	if err != nil {
+		return nil, &failure{outcome: engine.NotApplied, reason: engine.ErrProtocol, err: c.explain(n, err)}
+	}
+	nodes := c.nodes.listed(n, list, c.lead.current())
+	for _, listed := range nodes {
+		if listed != nil && listed.isUndecided() {
+			c.reach(listed)
+			c.pursue(listed)
+		}
+	}
+	if list.leader >= 0 {
+		leader = nodes[list.leader]
+	}
+	return leader, nil
+}
+
+// refresh takes over the nodes that n lists.
+func (c *cluster) refresh(ctx context.Context, n *node) *failure {
+	_, f := c.list(ctx, n)
+	return f
+}
+
+// startDiscovery lists the nodes for the first time, and keeps doing so in the background if that can be of use.
+func (c *cluster) startDiscovery(ctx context.Context, leader *node) {
+	f := c.refresh(ctx, leader)
+	if f != nil && !c.nodes.fixed {
+		c.log.Warn("rqlite nodes cannot be listed, only the configured ones are used", "error", f.err)
+	}
+	isForbidden := f != nil && f.reason == engine.ErrUnauthorized
+	hasOneFixedNode := c.nodes.fixed && len(c.nodes.all()) == 1
+	if !isForbidden && !hasOneFixedNode {
+		c.busy.Go(c.keepListing)
+	}
+}
+
+// keepListing lists the nodes periodically until the engine is closed. Nothing else tells the client that a node has
+// joined, and once the known nodes are gone it is too late to ask.
+func (c *cluster) keepListing() {
+	for c.sleep(c.base, listInterval) {
+		// Nodes are often replaced around an election, and a list without a leader does not update the known members.
+		pause := listInterval / 8
+		for !c.listWithLeader() && c.sleep(c.base, pause) {
+			pause = min(2*pause, listInterval)
+		}
+	}
+}
+
+// listWithLeader asks one node after another for its list, and reports whether one of them named a leader.
+func (c *cluster) listWithLeader() bool {
+	for _, n := range c.listingOrder() {
+		if leader, _ := c.list(c.base, n); leader != nil {
+			return true
+		}
+	}
+	return false
+}
+
+// listingOrder returns the nodes in the order in which to ask them for the list. An idle leader comes first, which keeps
+// its connection open. A busy leader comes last, because calls need its connections.
+func (c *cluster) listingOrder() []*node {
+	leader := c.lead.current()
+	if leader == nil {
+		return c.nodes.next()
+	}
+	others := c.nodes.others(leader)
+	if isBusy := len(leader.slots) > 0; isBusy {
+		return append(others, leader)
+	}
+	return slices.Insert(others, 0, leader)
+}

@@ -1,0 +1,69 @@
+package client_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/store/engine"
+)
+
+func TestRetiredLeaderIsReusedForAnotherCluster(t *testing.T) {
+	for _, urls := range []int{1, 3} {
+		for _, downtime := range []time.Duration{0, time.Minute} {
+			t.Run(fmt.Sprint(urls, downtime), func(t *testing.T) {
+				faketime.Test(t, func(t *testing.T) {
+					s := newSite(t, 3)
+					e := s.open(t, urls)
+					s.ours.Elect(1)
+					s.restartAs(0, absent)
+					time.Sleep(downtime)
+					s.restartAs(0, reused)
+					s.wantWorking(t, e)
+
+					// The node stays refused even if no other is left.
+					time.Sleep(time.Minute)
+					s.restartAs(1, unreachable)
+					s.restartAs(2, unreachable)
+					_, err := e.Exec(within(t, 5*time.Second), count("a"))
+					wantKinds(t, err, engine.ErrNotApplied, engine.ErrUnavailable)
+
+					// It is used again once it has rejoined.
+					s.restartAs(0, healthy)
+					s.ours.Elect(0)
+					s.wantWorking(t, e)
+				})
+			})
+		}
+	}
+}
+
+// After the loss of a majority, an operator restarts one node as the only member.
+func TestClusterShrinksToOneNodeAtOnce(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		s := newSite(t, 3)
+		e := s.open(t, 3)
+		s.restartAs(1, removed)
+		s.restartAs(2, absent)
+		s.restartAs(0, healthy)
+		s.wantWorking(t, e)
+	})
+}
+
+// An application's tests may wipe their cluster under an open engine.
+func TestWholeClusterIsRebuilt(t *testing.T) {
+	for _, members := range []int{1, 3} {
+		faketime.Test(t, func(t *testing.T) {
+			s := newSite(t, members)
+			e := s.open(t, members)
+			for host := range members {
+				s.restartAs(host, reused)
+			}
+			_, err := e.Exec(within(t, time.Second), count("a"))
+			if err != nil || applied(t, s.theirs, "a") != 1 {
+				t.Errorf("the write did not reach the rebuilt cluster of %d: %v", members, err)
+			}
+		})
+	}
+}

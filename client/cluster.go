@@ -522,7 +522,7 @@ func (c *cluster) attempt(ctx context.Context, n *node, cl *call) (reply, *failu
 		req.Body, req.ContentLength = timeout.extendedBy(body), int64(len(cl.body.b))
 		req.Header = n.post
 	}
-	resp, err := c.pool.http.RoundTrip(req.WithContext(httptrace.WithClientTrace(context.WithValue(actx, nodeKey{}, n), trace)))
+	resp, err := c.pool.http.RoundTrip(req.WithContext(httptrace.WithClientTrace(withNode(actx, n), trace)))
 	if err != nil {
 		// Only when no more of the request can follow is it certain how much was sent.
 		if own != nil {

@@ -16,6 +16,10 @@ import (
 // nodeKey is the context key under which a request tells the dial function its node.
 type nodeKey struct{}
 
+func withNode(ctx context.Context, n *node) context.Context {
+	return context.WithValue(ctx, nodeKey{}, n)
+}
+
 // dialChecked opens a connection for a request, and fails if it leads to another cluster.
 func (c *cluster) dialChecked(ctx context.Context, _, addr string) (net.Conn, error) {
 	conn := &newConn{pool: c.pool, node: ctx.Value(nodeKey{}).(*node), addr: addr}

@@ -27,7 +27,7 @@ type core struct {
 	commits  *writes[*store.Write]
 	loads    readLane[*store.Read]
 	scans    readLane[*scan]
-	updates  *updates
+	updates  *updater
 	watchers watchers
 
 	mailbox     chan *Request
@@ -94,7 +94,7 @@ func start(st *store.Store, o *options) (*Store, error) {
 	if c.scans, err = newScans(st, o); err != nil {
 		return nil, err
 	}
-	c.updates = newUpdates(c, o)
+	c.updates = newUpdater(c, o)
 	s := &Store{core: c}
 	*hidden.Of(&c.inside) = bridge{s: s, Receivers: &c.watchers.receivers}
 	go s.serveMailbox()

@@ -37,7 +37,7 @@ type UpdateFuture = Future[store.Committed]
 // [store.ErrSkip], which resolves the future with a zero Committed and no error. See [Store.Load] and [Store.Commit]
 // for the other errors.
 func (s *Store) Update(ctx context.Context, id string, fn func(*store.Commit) error) *UpdateFuture {
-	u := &update{all: s.updates, id: id, fn: fn, ctx: ctx, lifetime: overload.LifetimeOf(ctx)}
+	u := &update{updater: s.updates, id: id, fn: fn, ctx: ctx, lifetime: overload.LifetimeOf(ctx)}
 	u.op = u
 	if err := s.updates.admit(u, s.try); err != nil {
 		u.fail(err)
@@ -48,7 +48,7 @@ func (s *Store) Update(ctx context.Context, id string, fn func(*store.Commit) er
 // update is one call of Update.
 type update struct {
 	UpdateFuture
-	all      *updates
+	updater  *updater
 	id       string
 	fn       func(*store.Commit) error
 	ctx      context.Context   // After Update has returned, only the failure callback gets it.
@@ -57,39 +57,39 @@ type update struct {
 	timer    *time.Timer // for the time limit: see update_limit.go
 	conflict error       // the latest; written only while the update is not queued
 
-	// guarded by the lock of updates
+	// guarded by updater.mu
 	firstConflict time.Time // zero if there was none
 	number        int       // its position among the execution's updates
 	queued        bool      // it waits for its turn, and can still be cancelled
 }
 
-// leave takes u off the queue, and reports whether it was queued. If so, the caller must settle it.
-func (u *update) leave() bool {
-	u.all.mu.Lock()
-	defer u.all.mu.Unlock()
+// dequeue takes u off the queue, and reports whether it was queued. If so, the caller must settle it.
+func (u *update) dequeue() bool {
+	u.updater.mu.Lock()
+	defer u.updater.mu.Unlock()
 	was := u.queued
 	u.queued = false
 	return was
 }
 
 func (u *update) cancel() bool {
-	if !u.leave() {
+	if !u.dequeue() {
 		return false
 	}
 	u.settle(store.Committed{}, notApplied("update", ErrCancelled))
 	return true
 }
 
-// overdue is the error of an update whose time has passed. It has left the queue.
-func (u *update) overdue() error {
+// timeoutError is the error of an update whose time has passed. It has left the queue.
+func (u *update) timeoutError() error {
 	if u.conflict != nil {
 		return notApplied("update", fmt.Errorf("%w: %w", errUpdateOverdue, u.conflict))
 	}
-	return notApplied("update", u.all.c.commits.trouble.expired())
+	return notApplied("update", u.updater.core.commits.trouble.expired())
 }
 
 func (u *update) pending(why error) error {
-	return &engine.Error{Op: "update", Outcome: engine.Unknown, Err: u.all.c.commits.trouble.explain(why)}
+	return &engine.Error{Op: "update", Outcome: engine.Unknown, Err: u.updater.core.commits.trouble.explain(why)}
 }
 
 // settle resolves an update that was admitted. It is called once.
@@ -100,12 +100,12 @@ func (u *update) settle(done store.Committed, err error) {
 	} else {
 		u.resolve(done, nil, nil)
 	}
-	<-u.all.room
-	u.all.unsettled.Done()
+	<-u.updater.room
+	u.updater.unsettled.Done()
 }
 
 func (u *update) fail(err error) {
-	u.all.failures.report(u.ctx, Failure{Op: "update", ID: u.id, Err: err}, func(err error, unseen *round) bool {
+	u.updater.failures.report(u.ctx, Failure{Op: "update", ID: u.id, Err: err}, func(err error, unseen *round) bool {
 		return u.resolve(store.Committed{}, err, unseen)
 	})
 }

@@ -16,32 +16,32 @@ const (
 
 // group is a series of updates that are stored as one commit.
 type group struct {
-	turns   []turn
+	results []updateResult
 	changes int // how many of the updates neither skipped nor failed
 	commit  store.Commit
 	write   *store.Write // the last change alone, which is sent as it is if there is no other
 }
 
-// turn is the result of calling one update's function.
-type turn struct {
+// updateResult is the result of calling one update's function.
+type updateResult struct {
 	u             *update
 	err           error // set if the update skipped or failed, and so changes nothing
 	emits, spawns int
 }
 
-// gather forms the next group. It calls the queued functions in order, each on the state that the previous one left,
+// buildGroup forms the next group. It calls the queued functions in order, each on the state that the previous one left,
 // and merges their commits.
-func (o *owner) gather() {
+func (o *owner) buildGroup() {
 	g := &group{}
 	o.group = g
 	size, bytes := maxGroup, 0
-	if o.alone > 0 {
-		o.alone--
+	if o.unbatched > 0 {
+		o.unbatched--
 		size = 1
 	}
 	state := o.state
-	for len(g.turns) < size && bytes < maxGroupBytes {
-		u := o.next(o.latest())
+	for len(g.results) < size && bytes < maxGroupBytes {
+		u := o.next(o.lastAdmitted())
 		if u == nil {
 			return
 		}
@@ -52,19 +52,19 @@ func (o *owner) gather() {
 			w, err = o.prepare(c)
 		}
 		if err != nil {
-			g.turns = append(g.turns, turn{u: u, err: err})
+			g.results = append(g.results, updateResult{u: u, err: err})
 			continue
 		}
 		if len(c.Fires) > 0 && len(g.commit.Fires)+len(g.commit.Timers) > 0 {
 			// The group may have changed this timer. Only a separate commit can tell whether it still exists.
-			o.wait([]*update{u})
+			o.requeue([]*update{u})
 			return
 		}
-		g.turns = append(g.turns, turn{u: u, emits: len(c.Emits), spawns: len(c.Spawns)})
+		g.results = append(g.results, updateResult{u: u, emits: len(c.Emits), spawns: len(c.Spawns)})
 		g.changes++
 		g.write, state = w, c.Execution
 		g.commit.Join(c)
-		if c.ProcessedEvent != "" || c.Trace != nil || hidden.Of(o.all.c.st).HasEarlierJob(c) {
+		if c.ProcessedEvent != "" || c.Trace != nil || hidden.Of(o.updater.core.st).HasEarlierJob(c) {
 			return // A commit has room for only one of each.
 		}
 		if len(c.Emits)+len(c.Timers)+len(c.Spawns)+len(c.Sends)+len(c.Children)+len(c.Replies) > 0 {
@@ -87,21 +87,21 @@ func (o *owner) call(u *update, c *store.Commit) (err error) {
 	return err
 }
 
-// revive restarts the owner if a function has ended its goroutine with runtime.Goexit. Only that update fails.
-func (o *owner) revive() {
+// restartAfterGoexit restarts the owner if a function has ended its goroutine with runtime.Goexit. Only that update fails.
+func (o *owner) restartAfterGoexit() {
 	u := o.calling
 	if u == nil {
 		return
 	}
 	o.calling = nil
 	u.settle(store.Committed{}, notApplied("update", &PanicError{}))
-	o.again(nil)
-	o.all.owners.Go(o.run)
+	o.retryGroup(nil)
+	o.updater.owners.Go(o.run)
 }
 
 // prepare validates one update's commit before it is merged, so that an invalid update does not fail its group.
 func (o *owner) prepare(c *store.Commit) (*store.Write, error) {
-	w, err := o.all.c.st.PrepareCommit(c)
+	w, err := o.updater.core.st.PrepareCommit(c)
 	if err != nil {
 		return nil, err
 	}
@@ -111,19 +111,19 @@ func (o *owner) prepare(c *store.Commit) (*store.Write, error) {
 	return w, nil
 }
 
-func (t turn) settle(done store.Committed) {
+func (r updateResult) settle(done store.Committed) {
 	switch {
-	case t.err == nil:
-		t.u.settle(done, nil)
-	case errors.Is(t.err, store.ErrSkip):
-		t.u.settle(store.Committed{}, nil)
+	case r.err == nil:
+		r.u.settle(done, nil)
+	case errors.Is(r.err, store.ErrSkip):
+		r.u.settle(store.Committed{}, nil)
 	default:
-		t.u.settle(store.Committed{}, t.err)
+		r.u.settle(store.Committed{}, r.err)
 	}
 }
 
-// cut removes the first n sequence numbers from r and returns them.
-func cut(r *store.SeqRange, n int) store.SeqRange {
+// takeSeqs removes the first n sequence numbers from r and returns them.
+func takeSeqs(r *store.SeqRange, n int) store.SeqRange {
 	if n == 0 || r.Len < n {
 		return store.SeqRange{}
 	}

@@ -12,8 +12,8 @@ import (
 // of them does not use up the default time limit while that queue moves.
 // After a conflict the limit always runs, because a long queue makes further conflicts likely.
 
-// updateClock tells when the time limit of an execution's updates last began. It is guarded by the
-// lock of updates.
+// updateClock tells when the time limit of an execution's updates last began. It is guarded by
+// updater.mu.
 type updateClock struct {
 	began time.Time // apart from the current request
 
@@ -41,15 +41,15 @@ func (c *updateClock) advanceTo(at time.Time) {
 
 // beginRequest is called before the owner submits a load or a commit. endRequest must follow.
 func (o *owner) beginRequest(movedAt func() time.Time) {
-	o.all.mu.Lock()
-	defer o.all.mu.Unlock()
+	o.updater.mu.Lock()
+	defer o.updater.mu.Unlock()
 	o.clock.submitted = time.Now()
 	o.clock.movedAt = movedAt
 }
 
 func (o *owner) endRequest(hasCommitted bool) {
-	o.all.mu.Lock()
-	defer o.all.mu.Unlock()
+	o.updater.mu.Lock()
+	defer o.updater.mu.Unlock()
 	if hasCommitted {
 		o.clock.advanceTo(time.Now())
 	} else {
@@ -58,11 +58,11 @@ func (o *owner) endRequest(hasCommitted bool) {
 	o.clock.movedAt = nil
 }
 
-// keepIfInTime reports whether u has time left, and if so sets its timer. It is called with the lock
-// of updates held.
+// keepIfInTime reports whether u has time left, and if so sets its timer. It is called with
+// updater.mu held.
 func (o *owner) keepIfInTime(u *update) bool {
 	began := u.admitted
-	if !o.all.db.isStrict && u.lifetime.Caller().Waits {
+	if !o.updater.db.isStrict && u.lifetime.Caller().Waits {
 		if later := o.clock.read(); later.After(began) {
 			began = later
 		}
@@ -70,26 +70,26 @@ func (o *owner) keepIfInTime(u *update) bool {
 	if u.conflict != nil && u.firstConflict.Before(began) {
 		began = u.firstConflict
 	}
-	left := o.all.db.limit - time.Since(began)
+	left := o.updater.db.limit - time.Since(began)
 	if left <= 0 {
 		return false
 	}
-	u.timer.Reset(left + o.all.grace())
+	u.timer.Reset(left + o.updater.grace())
 	return true
 }
 
 // grace delays an update's timer, so that a load which fails at the same limit can report the cause first.
-func (all *updates) grace() time.Duration { return min(all.db.limit/10, 250*time.Millisecond) }
+func (up *updater) grace() time.Duration { return min(up.db.limit/10, 250*time.Millisecond) }
 
 // expire is called by u's timer. It fails u if u is queued and has no time left.
 func (o *owner) expire(u *update) {
-	o.all.mu.Lock()
+	o.updater.mu.Lock()
 	hasExpired := u.queued && !o.keepIfInTime(u)
 	if hasExpired {
 		u.queued = false
 	}
-	o.all.mu.Unlock()
+	o.updater.mu.Unlock()
 	if hasExpired {
-		u.settle(store.Committed{}, u.overdue())
+		u.settle(store.Committed{}, u.timeoutError())
 	}
 }

@@ -21,105 +21,105 @@ import (
 
 // owner runs the updates of one execution. Its goroutine ends when the queue is empty.
 type owner struct {
-	all   *updates
-	id    string
-	pause *backoff.ExponentialBackOff // the delay after a conflict
+	updater *updater
+	id      string
+	backoff *backoff.ExponentialBackOff // the delay after a conflict
 
-	// guarded by the lock of updates
+	// guarded by updater.mu
 	clock      updateClock
 	queue      []*update
 	admitted   int
 	pauseEnds  time.Time // of the latest pause for rivals
 	pauseTimer *time.Timer
 
-	state   *store.Execution // what the next group builds on, or nil if it must be loaded
-	asOf    int              // the number of the last update admitted before state was read or committed
-	group   *group
-	calling *update // the update whose function is running
-	alone   int     // how many of the next updates get a commit of their own
+	state     *store.Execution // what the next group builds on, or nil if it must be loaded
+	asOf      int              // the number of the last update admitted before state was read or committed
+	group     *group
+	calling   *update // the update whose function is running
+	unbatched int     // how many of the next updates get a commit of their own
 
-	streak  streak
-	backlog int // the number of the last update admitted before the latest conflict
+	streak     streak
+	backlogEnd int // the number of the last update admitted before the latest conflict
 }
 
-func newOwner(all *updates, id string) *owner {
-	o := &owner{all: all, id: id, pause: retry.Pauses()}
-	o.pause.MaxInterval = rivals.RetryDelay
+func newOwner(up *updater, id string) *owner {
+	o := &owner{updater: up, id: id, backoff: retry.Pauses()}
+	o.backoff.MaxInterval = rivals.RetryDelay
 	return o
 }
 
 func (o *owner) run() {
-	defer o.revive()
-	for o.hasWork() {
-		o.streak = o.all.streaks.resume(o.id, time.Now())
+	defer o.restartAfterGoexit()
+	for o.continueOrRetire() {
+		o.streak = o.updater.streaks.resume(o.id, time.Now())
 		if o.state == nil && !o.load() {
 			continue
 		}
-		o.gather()
+		o.buildGroup()
 		if o.group.changes > 0 {
 			o.commit()
 			now := time.Now()
-			o.all.streaks.suspend(o.id, o.streak, now)
+			o.updater.streaks.suspend(o.id, o.streak, now)
 			if o.streak.isBusy(now) {
-				o.all.pollRivals(now)
+				o.updater.pollRivals(now)
 			}
 		} else {
-			o.decide()
+			o.settleUnchanged()
 		}
 	}
 }
 
-// decide settles a group in which every function skipped or failed. Updates that were admitted after the state was
+// settleUnchanged settles a group in which every function skipped or failed. Updates that were admitted after the state was
 // read may have missed another writer's commit, so they run again.
-func (o *owner) decide() {
-	late := o.group.turns[:0]
-	for _, t := range o.group.turns {
-		if t.u.number > o.asOf {
-			late = append(late, t)
+func (o *owner) settleUnchanged() {
+	stale := o.group.results[:0]
+	for _, r := range o.group.results {
+		if r.u.number > o.asOf {
+			stale = append(stale, r)
 		} else {
-			t.settle(store.Committed{})
+			r.settle(store.Committed{})
 		}
 	}
-	o.group.turns = late
-	if len(late) > 0 {
-		o.again(nil)
+	o.group.results = stale
+	if len(stale) > 0 {
+		o.retryGroup(nil)
 	}
 }
 
 // commit sends the group's commit, and then settles each of its updates or queues it again.
 func (o *owner) commit() {
-	g, asOf := o.group, o.latest()
+	g, asOf := o.group, o.lastAdmitted()
 	done, err := o.send(g)
 	switch {
 	case err == nil:
 		o.state, o.asOf = done.Execution(), asOf
-		o.pause.Reset()
+		o.backoff.Reset()
 		outbox, spawns := done.Outbox, done.Spawns
-		for _, t := range g.turns { // Skipped and failed updates count too, because they saw the current state.
-			done.Outbox, done.Spawns = cut(&outbox, t.emits), cut(&spawns, t.spawns)
-			t.settle(done)
+		for _, r := range g.results { // Skipped and failed updates count too, because they saw the current state.
+			done.Outbox, done.Spawns = takeSeqs(&outbox, r.emits), takeSeqs(&spawns, r.spawns)
+			r.settle(done)
 		}
-		o.giveWay()
+		o.pauseForRivals()
 	case errors.Is(err, store.ErrConflict) && !errors.Is(err, store.ErrGone):
 		o.streak.lost(time.Now())
-		o.backlog = o.latest()
-		o.again(err)
-		retry.Sleep(o.all.ctx, o.pause.NextBackOff())
+		o.backlogEnd = o.lastAdmitted()
+		o.retryGroup(err)
+		retry.Sleep(o.updater.ctx, o.backoff.NextBackOff())
 	case g.changes > 1 && mayBeCausedByChange(err):
-		o.alone = len(g.turns) // Either one update is at fault, or the group is too large.
-		o.again(nil)
+		o.unbatched = len(g.results) // Either one update is at fault, or the group is too large.
+		o.retryGroup(nil)
 	default:
 		// Skipped and failed updates run again, because they may have seen changes that were not stored.
-		unchanged := g.turns[:0]
-		for _, t := range g.turns {
-			if t.err != nil {
-				unchanged = append(unchanged, t)
+		unchanged := g.results[:0]
+		for _, r := range g.results {
+			if r.err != nil {
+				unchanged = append(unchanged, r)
 			} else {
-				t.u.settle(store.Committed{}, err)
+				r.u.settle(store.Committed{}, err)
 			}
 		}
-		g.turns = unchanged
-		o.again(nil)
+		g.results = unchanged
+		o.retryGroup(nil)
 	}
 }
 

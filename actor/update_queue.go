@@ -11,15 +11,15 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// updates holds the owner of each execution that is being updated.
-type updates struct {
-	c         *core
+// updater holds the owner of each execution that is being updated.
+type updater struct {
+	core      *core
 	db        database
 	room      chan struct{}  // holds one for each update that is not settled
 	unsettled sync.WaitGroup // counts the admitted updates that are not settled
 	owners    sync.WaitGroup // their goroutines
 	ctx       context.Context
-	giveUp    context.CancelCauseFunc
+	cancel    context.CancelCauseFunc
 	failures  *failures
 	streaks   streaks
 
@@ -32,16 +32,16 @@ type updates struct {
 	closed bool
 }
 
-func newUpdates(c *core, o *options) *updates {
-	all := &updates{c: c, db: c.commits.db, room: make(chan struct{}, o.maxPending), failures: c.commits.failures, byID: make(map[string]*owner)}
-	all.ctx, all.giveUp = context.WithCancelCause(context.Background())
-	all.requester = rivals.NewRequester(c.st.Engine())
-	return all
+func newUpdater(c *core, o *options) *updater {
+	up := &updater{core: c, db: c.commits.db, room: make(chan struct{}, o.maxPending), failures: c.commits.failures, byID: make(map[string]*owner)}
+	up.ctx, up.cancel = context.WithCancelCause(context.Background())
+	up.requester = rivals.NewRequester(c.st.Engine())
+	return up
 }
 
 // admit queues u, after waiting for room.
-func (all *updates) admit(u *update, try bool) error {
-	if _, err := all.c.st.PrepareLoad(u.id); err != nil {
+func (up *updater) admit(u *update, try bool) error {
+	if _, err := up.core.st.PrepareLoad(u.id); err != nil {
 		return err
 	}
 	if u.fn == nil {
@@ -51,37 +51,37 @@ func (all *updates) admit(u *update, try bool) error {
 		return notApplied("update", retry.Ended(u.ctx))
 	}
 	select {
-	case all.room <- struct{}{}:
+	case up.room <- struct{}{}:
 	default:
 		if try {
 			return notApplied("update", batcher.ErrFull)
 		}
 		select {
-		case all.room <- struct{}{}:
+		case up.room <- struct{}{}:
 		case <-u.ctx.Done():
-			return notApplied("update", all.c.commits.trouble.explain(retry.Ended(u.ctx)))
-		case <-all.c.closing:
+			return notApplied("update", up.core.commits.trouble.explain(retry.Ended(u.ctx)))
+		case <-up.core.closing:
 			return notApplied("update", batcher.ErrClosed)
 		}
 	}
-	all.mu.Lock()
-	defer all.mu.Unlock()
-	if all.closed {
-		<-all.room
+	up.mu.Lock()
+	defer up.mu.Unlock()
+	if up.closed {
+		<-up.room
 		return notApplied("update", batcher.ErrClosed)
 	}
-	o := all.byID[u.id]
+	o := up.byID[u.id]
 	if o == nil {
-		o = newOwner(all, u.id)
-		all.byID[u.id] = o
-		all.owners.Go(o.run)
+		o = newOwner(up, u.id)
+		up.byID[u.id] = o
+		up.owners.Go(o.run)
 	}
-	all.unsettled.Add(1)
+	up.unsettled.Add(1)
 	o.admitted++
 	u.number = o.admitted
 	u.queued = true
 	u.admitted = time.Now()
-	u.timer = time.AfterFunc(all.db.limit+all.grace(), func() { o.expire(u) })
+	u.timer = time.AfterFunc(up.db.limit+up.grace(), func() { o.expire(u) })
 	o.queue = append(o.queue, u)
 	o.shortenPauseFor(u)
 	return nil
@@ -89,49 +89,49 @@ func (all *updates) admit(u *update, try bool) error {
 
 // drain stops accepting updates, and waits until all are settled. If ctx ends first, it fails the
 // queued updates and returns their number. The others end as soon as the lanes are closed.
-func (all *updates) drain(ctx context.Context) (unsent int) {
-	all.mu.Lock()
-	all.closed = true
-	all.mu.Unlock()
+func (up *updater) drain(ctx context.Context) (unsent int) {
+	up.mu.Lock()
+	up.closed = true
+	up.mu.Unlock()
 	settled := make(chan struct{})
 	go func() {
-		all.unsettled.Wait()
+		up.unsettled.Wait()
 		close(settled)
 	}()
 	select {
 	case <-settled:
-		all.giveUp(nil) // An owner may still be loading for updates that have expired or were cancelled.
+		up.cancel(nil) // An owner may still be loading for updates that have expired or were cancelled.
 		return 0
 	case <-ctx.Done():
 	}
-	var left []*update
-	all.mu.Lock()
-	for _, o := range all.byID {
+	var abandoned []*update
+	up.mu.Lock()
+	for _, o := range up.byID {
 		for _, u := range o.queue {
 			if u.queued {
 				u.queued = false
-				left = append(left, u)
+				abandoned = append(abandoned, u)
 			}
 		}
 	}
-	all.mu.Unlock()
-	all.giveUp(batcher.ErrClosed) // Any earlier, the owners would settle updates before they are counted.
-	for _, u := range left {
+	up.mu.Unlock()
+	up.cancel(batcher.ErrClosed) // Any earlier, the owners would settle updates before they are counted.
+	for _, u := range abandoned {
 		u.settle(store.Committed{}, notApplied("update", batcher.ErrClosed))
 	}
-	return len(left)
+	return len(abandoned)
 }
 
 // finishClose waits for the owners, and withdraws their requests for a turn. The lanes must be closed first.
-func (all *updates) finishClose(ctx context.Context) {
-	all.owners.Wait()
-	all.requester.Close(ctx)
+func (up *updater) finishClose(ctx context.Context) {
+	up.owners.Wait()
+	up.requester.Close(ctx)
 }
 
-// hasWork reports whether an update waits. If none does the owner is released.
-func (o *owner) hasWork() bool {
-	o.all.mu.Lock()
-	defer o.all.mu.Unlock()
+// continueOrRetire reports whether an update waits. If none does the owner is released.
+func (o *owner) continueOrRetire() bool {
+	o.updater.mu.Lock()
+	defer o.updater.mu.Unlock()
 	for len(o.queue) > 0 {
 		if o.queue[0].queued {
 			o.clock.advanceTo(o.queue[0].admitted)
@@ -139,14 +139,14 @@ func (o *owner) hasWork() bool {
 		}
 		o.queue = o.queue[1:]
 	}
-	delete(o.all.byID, o.id)
+	delete(o.updater.byID, o.id)
 	return false
 }
 
 // next takes the oldest queued update whose number is at most upTo. It returns nil if there is none.
 func (o *owner) next(upTo int) *update {
-	o.all.mu.Lock()
-	defer o.all.mu.Unlock()
+	o.updater.mu.Lock()
+	defer o.updater.mu.Unlock()
 	for len(o.queue) > 0 && o.queue[0].number <= upTo {
 		u := o.queue[0]
 		o.queue = o.queue[1:]
@@ -158,47 +158,47 @@ func (o *owner) next(upTo int) *update {
 	return nil
 }
 
-func (o *owner) latest() int {
-	o.all.mu.Lock()
-	defer o.all.mu.Unlock()
+func (o *owner) lastAdmitted() int {
+	o.updater.mu.Lock()
+	defer o.updater.mu.Unlock()
 	return o.admitted
 }
 
-// again puts the updates of the group back at the head of the queue, to run on a
+// retryGroup puts the updates of the group back at the head of the queue, to run on a
 // new state. Those whose time has passed fail.
-func (o *owner) again(conflict error) {
+func (o *owner) retryGroup(conflict error) {
 	o.state = nil
-	closed := o.all.ctx.Err() != nil
-	var back, late []*update
-	o.all.mu.Lock()
-	for _, t := range o.group.turns {
-		t.u.conflict = conflict
-		if conflict != nil && t.u.firstConflict.IsZero() {
-			t.u.firstConflict = time.Now()
+	closed := o.updater.ctx.Err() != nil
+	var retries, failed []*update
+	o.updater.mu.Lock()
+	for _, r := range o.group.results {
+		r.u.conflict = conflict
+		if conflict != nil && r.u.firstConflict.IsZero() {
+			r.u.firstConflict = time.Now()
 		}
-		if closed || !o.keepIfInTime(t.u) {
-			late = append(late, t.u)
+		if closed || !o.keepIfInTime(r.u) {
+			failed = append(failed, r.u)
 		} else {
-			back = append(back, t.u)
+			retries = append(retries, r.u)
 		}
 	}
-	o.all.mu.Unlock()
-	o.wait(back)
-	for _, u := range late {
+	o.updater.mu.Unlock()
+	o.requeue(retries)
+	for _, u := range failed {
 		if closed {
 			u.settle(store.Committed{}, notApplied("update", batcher.ErrClosed))
 		} else {
-			u.settle(store.Committed{}, u.overdue())
+			u.settle(store.Committed{}, u.timeoutError())
 		}
 	}
 }
 
-// wait puts updates at the head of the queue.
-func (o *owner) wait(back []*update) {
-	o.all.mu.Lock()
-	defer o.all.mu.Unlock()
-	for _, u := range back {
+// requeue puts updates at the head of the queue.
+func (o *owner) requeue(retries []*update) {
+	o.updater.mu.Lock()
+	defer o.updater.mu.Unlock()
+	for _, u := range retries {
 		u.queued = true
 	}
-	o.queue = append(back, o.queue...)
+	o.queue = append(retries, o.queue...)
 }

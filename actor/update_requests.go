@@ -11,12 +11,12 @@ import (
 
 // load reads the state. If that fails, so do the updates that waited for it.
 func (o *owner) load() bool {
-	asOf, c := o.latest(), o.all.c
+	asOf, c := o.lastAdmitted(), o.updater.core
 	value, err := c.st.PrepareLoad(o.id)
 	if err == nil {
-		r := newRead(o.all.ctx, c.loads.delays(), takeExecution)
+		r := newRead(o.updater.ctx, c.loads.delays(), takeExecution)
 		o.beginRequest(c.loads.movedAt)
-		c.loads.submit(o.all.ctx, readKey{load, o.id, ""}, false, r, value)
+		c.loads.submit(o.updater.ctx, readKey{load, o.id, ""}, false, r, value)
 		o.state, err = r.Await(context.Background())
 		o.endRequest(false)
 	}
@@ -32,21 +32,21 @@ func (o *owner) load() bool {
 
 // send commits a group's changes, and waits for the verdict.
 func (o *owner) send(g *group) (store.Committed, error) {
-	c, w := o.all.c, g.write
+	c, w := o.updater.core, g.write
 	if g.changes > 1 {
 		var err error
 		if w, err = c.st.PrepareCommit(&g.commit); err != nil {
 			return store.Committed{}, err
 		}
 	}
-	*hidden.Of(w) = o.all.requester
-	f := &groupCommit{CommitFuture: c.newCommit(o.all.ctx, w)}
-	for _, t := range g.turns {
-		f.callers = append(f.callers, &t.u.lifetime)
+	*hidden.Of(w) = o.updater.requester
+	f := &groupCommit{CommitFuture: c.newCommit(o.updater.ctx, w)}
+	for _, r := range g.results {
+		f.callers = append(f.callers, &r.u.lifetime)
 	}
 	f.sent.ctx, f.sent.future = nil, f
 	o.beginRequest(func() time.Time { return c.commits.inside.MovedAt(&f.sent.ticket) })
-	f.sent.submit(o.all.ctx, false)
+	f.sent.submit(o.updater.ctx, false)
 	done, err := f.Await(context.Background())
 	o.endRequest(err == nil)
 	return done, err

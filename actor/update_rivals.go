@@ -26,21 +26,21 @@ func (r *turnRequests) has(id string, since time.Time) bool {
 }
 
 // pollRivals reads the requests in the background if that is due. Only an owner may call it.
-func (all *updates) pollRivals(now time.Time) {
+func (up *updater) pollRivals(now time.Time) {
 	select {
-	case <-all.c.closing: // A closing store does not pause.
+	case <-up.core.closing: // A closing store does not pause.
 		return
 	default:
 	}
-	r := &all.turnRequests
+	r := &up.turnRequests
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.isPolling || now.Sub(r.asOf) < pollInterval {
 		return
 	}
 	r.isPolling = true
-	all.owners.Go(func() {
-		requests := all.requester.ReadOthers(all.ctx)
+	up.owners.Go(func() {
+		requests := up.requester.ReadOthers(up.ctx)
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		r.latest = requests

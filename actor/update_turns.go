@@ -37,8 +37,8 @@ type streak struct {
 	began        time.Time
 	commits      int
 	lastConflict time.Time
-	gotThrough   time.Time // the first successful commit after a conflict
-	lastTurn     time.Time // No further pause is due in the period that contains this time.
+	recoveredAt  time.Time // the first successful commit after a conflict
+	lastPause    time.Time // No further pause is due in the period that contains this time.
 	runningSince time.Time // the start of the streak, or the end of its last pause
 	idleSince    time.Time
 }
@@ -52,8 +52,8 @@ func (s *streak) lost(now time.Time) {
 // won records a successful commit.
 func (s *streak) won(now time.Time) {
 	s.commits++
-	if s.gotThrough.Before(s.lastConflict) {
-		s.gotThrough = now
+	if s.recoveredAt.Before(s.lastConflict) {
+		s.recoveredAt = now
 	}
 }
 
@@ -64,8 +64,8 @@ func (s *streak) isBusy(now time.Time) bool {
 // mayPause reports whether a rival's request would be granted now. hasBacklog says that some of the updates that were
 // waiting at the last conflict are still queued. They may use the rest of the period.
 func (s *streak) mayPause(now time.Time, hasBacklog bool) bool {
-	isCatchingUp := hasBacklog && inSamePeriod(s.gotThrough, now)
-	return !isCatchingUp && !inSamePeriod(s.lastTurn, now)
+	isCatchingUp := hasBacklog && inSamePeriod(s.recoveredAt, now)
+	return !isCatchingUp && !inSamePeriod(s.lastPause, now)
 }
 
 func inSamePeriod(a, b time.Time) bool {
@@ -108,35 +108,35 @@ func (all *streaks) suspend(id string, s streak, now time.Time) {
 	all.newer[id] = s
 }
 
-// giveWay pauses after a successful commit if it is the rivals' turn. A store that is closing does not pause.
-func (o *owner) giveWay() {
-	newest := o.group.turns[len(o.group.turns)-1].u
-	hasBacklog := newest.number < o.backlog
+// pauseForRivals pauses after a successful commit if it is the rivals' turn. A store that is closing does not pause.
+func (o *owner) pauseForRivals() {
+	newest := o.group.results[len(o.group.results)-1].u
+	hasBacklog := newest.number < o.backlogEnd
 	now := time.Now()
 	o.streak.won(now)
 	// A request that was read before the last pause has probably been served by that pause.
-	isRequested := o.all.turnRequests.has(o.id, o.streak.runningSince)
+	isRequested := o.updater.turnRequests.has(o.id, o.streak.runningSince)
 	if !isRequested || !o.streak.mayPause(now, hasBacklog) {
 		return
 	}
-	o.streak.lastTurn = now
-	pause := min(turnPause, o.all.db.limit/2)
-	o.all.mu.Lock()
+	o.streak.lastPause = now
+	pause := min(turnPause, o.updater.db.limit/2)
+	o.updater.mu.Lock()
 	o.pauseEnds = time.Now().Add(pause)
 	o.pauseTimer = time.NewTimer(pause)
 	for _, u := range o.queue {
 		o.shortenPauseFor(u)
 	}
-	o.all.mu.Unlock()
+	o.updater.mu.Unlock()
 	select {
 	case <-o.pauseTimer.C:
-	case <-o.all.c.closing:
+	case <-o.updater.core.closing:
 	}
 	o.streak.runningSince = time.Now()
 }
 
-// shortenPauseFor keeps a pause from taking more than half of the time that u's caller has left. It is called with the
-// lock of updates held.
+// shortenPauseFor keeps a pause from taking more than half of the time that u's caller has left. It is called with
+// updater.mu held.
 func (o *owner) shortenPauseFor(u *update) {
 	deadline := u.lifetime.Caller().Deadline
 	if deadline.IsZero() {

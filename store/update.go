@@ -36,19 +36,19 @@ func (s *Store) Update(ctx context.Context, id string, fn func(*Commit) error) (
 	if s.updateAttempts > 0 {
 		return Update(ctx, s, id, fn)
 	}
-	pause := retry.Pauses()
+	backoff := retry.Pauses()
 	deadline := time.Now().Add(s.timeLimit)
 	var conflict error
 	for {
-		done, lost, err := s.tryUpdate(ctx, deadline, id, fn)
-		if !lost {
-			if conflict != nil && errors.Is(err, errUpdateLate) {
+		done, hasConflict, err := s.tryUpdate(ctx, deadline, id, fn)
+		if !hasConflict {
+			if conflict != nil && errors.Is(err, errUpdateNotStarted) {
 				err = fmt.Errorf("%w: %w", err, conflict)
 			}
 			return done, err
 		}
 		conflict = err
-		wait := pause.NextBackOff()
+		wait := backoff.NextBackOff()
 		if s.requester.IsStarving(id) {
 			wait = min(wait, rivals.RetryDelay)
 		}
@@ -61,42 +61,42 @@ func (s *Store) Update(ctx context.Context, id string, fn func(*Commit) error) (
 	}
 }
 
-// maxTurn is how long the function of an update may keep the next one waiting. It may be waiting
+// maxUpdateLockTime is how long the function of an update may keep the next one waiting. It may be waiting
 // for that very update. Turns only save work: the version decides.
-const maxTurn = 250 * time.Millisecond
+const maxUpdateLockTime = 250 * time.Millisecond
 
-var errUpdateLate = errors.New("the update did not get to the execution in time")
+var errUpdateNotStarted = errors.New("the update did not get to the execution in time")
 
 // tryUpdate makes one attempt, which must have its turn and the execution by the deadline. It
 // reports whether it lost to another commit.
-func (s *Store) tryUpdate(ctx context.Context, deadline time.Time, id string, fn func(*Commit) error) (done Committed, lost bool, err error) {
+func (s *Store) tryUpdate(ctx context.Context, deadline time.Time, id string, fn func(*Commit) error) (done Committed, hasConflict bool, err error) {
 	limited, cancel := context.WithDeadlineCause(ctx, deadline, failure.ErrTimeout)
 	defer cancel()
-	late := func(err error) error {
-		fail := &engine.Error{Op: "update", Outcome: engine.NotApplied, Err: fmt.Errorf("%w: %w", errUpdateLate, err)}
+	notStarted := func(err error) error {
+		fail := &engine.Error{Op: "update", Outcome: engine.NotApplied, Err: fmt.Errorf("%w: %w", errUpdateNotStarted, err)}
 		if ctx.Err() == nil {
 			fail.Reason = ErrUnavailable
 		}
 		return fail
 	}
-	endTurn, err := s.updating.Enter(limited, id)
+	unlock, err := s.updating.Enter(limited, id)
 	if err != nil {
-		return Committed{}, false, late(failure.WithTrouble(s.eng, err))
+		return Committed{}, false, notStarted(failure.WithTrouble(s.eng, err))
 	}
-	endTurn = sync.OnceFunc(endTurn)
-	defer endTurn()
+	unlock = sync.OnceFunc(unlock)
+	defer unlock()
 
 	e, err := s.Load(limited, id)
 	if err != nil {
 		if limited.Err() != nil {
-			err = late(failure.WithEnd(limited, err))
+			err = notStarted(failure.WithEnd(limited, err))
 		}
 		return Committed{}, false, err
 	}
 	c := &Commit{Execution: e}
-	slow := time.AfterFunc(maxTurn, endTurn)
+	unlockTimer := time.AfterFunc(maxUpdateLockTime, unlock)
 	err = fn(c)
-	slow.Stop()
+	unlockTimer.Stop()
 	if errors.Is(err, ErrSkip) {
 		return Committed{}, false, nil
 	} else if err != nil {

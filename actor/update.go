@@ -55,12 +55,12 @@ type update struct {
 	lifetime overload.Lifetime // of ctx
 	admitted time.Time
 	timer    *time.Timer // for the time limit: see update_limit.go
-	conflict error       // the latest; written only while the update is not queued
+	conflict error       // the latest conflict; written only while the update is not queued
 
 	// guarded by updater.mu
 	firstConflict time.Time // zero if there was none
 	number        int       // its position among the execution's updates
-	queued        bool      // it waits for its turn, and can still be cancelled
+	queued        bool      // A queued update can still be cancelled.
 }
 
 // dequeue takes u off the queue, and reports whether it was queued. If so, the caller must settle it.
@@ -80,7 +80,7 @@ func (u *update) cancel() bool {
 	return true
 }
 
-// timeoutError is the error of an update whose time has passed. It has left the queue.
+// timeoutError returns the error for an update that has reached its time limit. The update must not be queued.
 func (u *update) timeoutError() error {
 	if u.conflict != nil {
 		return notApplied("update", fmt.Errorf("%w: %w", errUpdateOverdue, u.conflict))
@@ -88,11 +88,12 @@ func (u *update) timeoutError() error {
 	return notApplied("update", u.updater.core.commits.trouble.expired())
 }
 
+// pending returns the error for a caller that stops waiting. The update continues, so its outcome is unknown.
 func (u *update) pending(why error) error {
 	return &engine.Error{Op: "update", Outcome: engine.Unknown, Err: u.updater.core.commits.trouble.explain(why)}
 }
 
-// settle resolves an update that was admitted. It is called once.
+// settle resolves an admitted update and frees its place in the queue. It must be called exactly once.
 func (u *update) settle(done store.Committed, err error) {
 	u.timer.Stop()
 	if err != nil {

@@ -19,14 +19,14 @@ type group struct {
 	results []updateResult
 	changes int // how many of the updates neither skipped nor failed
 	commit  store.Commit
-	write   *store.Write // the last change alone, which is sent as it is if there is no other
+	write   *store.Write // the last change, already encoded; it is sent if it is the only change
 }
 
 // updateResult is the result of calling one update's function.
 type updateResult struct {
 	u             *update
 	err           error // set if the update skipped or failed, and so changes nothing
-	emits, spawns int
+	emits, spawns int   // how many outbox entries and spawns the update has added
 }
 
 // buildGroup forms the next group. It calls the queued functions in order, each on the state that the previous one left,
@@ -106,11 +106,12 @@ func (o *owner) prepare(c *store.Commit) (*store.Write, error) {
 		return nil, err
 	}
 	if c.Execution.ID != o.id || c.Execution.Version != o.state.Version {
-		return nil, &store.InvalidError{Field: "Execution", Reason: "has another id or version than the one to update"}
+		return nil, &store.InvalidError{Field: "Execution", Reason: "must keep its ID and Version in the function passed to Update"}
 	}
 	return w, nil
 }
 
+// settle resolves the update with the group's commit, or with its own error.
 func (r updateResult) settle(done store.Committed) {
 	switch {
 	case r.err == nil:

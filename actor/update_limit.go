@@ -12,16 +12,16 @@ import (
 // of them does not use up the default time limit while that queue moves.
 // After a conflict the limit always runs, because a long queue makes further conflicts likely.
 
-// updateClock tells when the time limit of an execution's updates last began. It is guarded by
-// updater.mu.
+// updateClock holds the time from which the limit of an execution's updates is measured. Progress moves that time
+// forward. It is guarded by updater.mu.
 type updateClock struct {
-	began time.Time // apart from the current request
+	began time.Time // excludes the current request's wait
 
-	submitted time.Time        // the current load or commit
+	submitted time.Time        // when the current load or commit was submitted
 	movedAt   func() time.Time // when that request's queue last moved; nil between requests
 }
 
-// read returns when the limit last began, including the wait of the current request.
+// read returns the start of the time limit, postponed by the time that the current request has spent in a moving queue.
 func (c *updateClock) read() time.Time {
 	if c.movedAt == nil {
 		return c.began
@@ -47,6 +47,7 @@ func (o *owner) beginRequest(movedAt func() time.Time) {
 	o.clock.movedAt = movedAt
 }
 
+// endRequest restarts the time limit after a successful commit. Otherwise it only credits the request's wait.
 func (o *owner) endRequest(hasCommitted bool) {
 	o.updater.mu.Lock()
 	defer o.updater.mu.Unlock()

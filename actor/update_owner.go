@@ -28,8 +28,8 @@ type owner struct {
 	// guarded by updater.mu
 	clock      updateClock
 	queue      []*update
-	admitted   int
-	pauseEnds  time.Time // of the latest pause for rivals
+	admitted   int       // how many updates have been admitted, which is also the number of the last one
+	pauseEnds  time.Time // when the latest pause for rivals ends
 	pauseTimer *time.Timer
 
 	state     *store.Execution // what the next group builds on, or nil if it must be loaded

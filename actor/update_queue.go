@@ -15,10 +15,10 @@ import (
 type updater struct {
 	core      *core
 	db        database
-	room      chan struct{}  // holds one for each update that is not settled
-	unsettled sync.WaitGroup // counts the admitted updates that are not settled
-	owners    sync.WaitGroup // their goroutines
-	ctx       context.Context
+	room      chan struct{}   // a semaphore with one token for each unsettled update
+	unsettled sync.WaitGroup  // counts the admitted updates that are not settled
+	owners    sync.WaitGroup  // the owners' goroutines, and their poll for rivals
+	ctx       context.Context // used for the owners' requests; drain cancels it
 	cancel    context.CancelCauseFunc
 	failures  *failures
 	streaks   streaks
@@ -88,7 +88,7 @@ func (up *updater) admit(u *update, try bool) error {
 }
 
 // drain stops accepting updates, and waits until all are settled. If ctx ends first, it fails the
-// queued updates and returns their number. The others end as soon as the lanes are closed.
+// queued updates and returns their number. Updates that are being committed end when the write queue closes.
 func (up *updater) drain(ctx context.Context) (unsent int) {
 	up.mu.Lock()
 	up.closed = true
@@ -122,13 +122,13 @@ func (up *updater) drain(ctx context.Context) (unsent int) {
 	return len(abandoned)
 }
 
-// finishClose waits for the owners, and withdraws their requests for a turn. The lanes must be closed first.
+// finishClose waits for the owners, and withdraws their requests for a turn. The read and write queues must be closed first.
 func (up *updater) finishClose(ctx context.Context) {
 	up.owners.Wait()
 	up.requester.Close(ctx)
 }
 
-// continueOrRetire reports whether an update waits. If none does the owner is released.
+// continueOrRetire reports whether an update is queued. If none is, it unregisters the owner, whose goroutine must end.
 func (o *owner) continueOrRetire() bool {
 	o.updater.mu.Lock()
 	defer o.updater.mu.Unlock()
@@ -158,6 +158,7 @@ func (o *owner) next(upTo int) *update {
 	return nil
 }
 
+// lastAdmitted returns the number of the newest update.
 func (o *owner) lastAdmitted() int {
 	o.updater.mu.Lock()
 	defer o.updater.mu.Unlock()
@@ -165,7 +166,8 @@ func (o *owner) lastAdmitted() int {
 }
 
 // retryGroup puts the updates of the group back at the head of the queue, to run on a
-// new state. Those whose time has passed fail.
+// freshly loaded state. An update fails instead if its time limit has passed, or if Close has given up.
+// conflict is nil if the retry has another cause.
 func (o *owner) retryGroup(conflict error) {
 	o.state = nil
 	closed := o.updater.ctx.Err() != nil

@@ -9,7 +9,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// load reads the state. If that fails, so do the updates that waited for it.
+// load reads the execution into o.state, and reports whether it succeeded. An error fails only the updates that
+// were admitted before the load began.
 func (o *owner) load() bool {
 	asOf, c := o.lastAdmitted(), o.updater.core
 	value, err := c.st.PrepareLoad(o.id)

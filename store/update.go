@@ -61,14 +61,15 @@ func (s *Store) Update(ctx context.Context, id string, fn func(*Commit) error) (
 	}
 }
 
-// maxUpdateLockTime is how long the function of an update may keep the next one waiting. It may be waiting
-// for that very update. Turns only save work: the version decides.
+// maxUpdateLockTime is how long an update's function may block the next update of its execution.
+// Without a limit, a function that waits for that update would deadlock. Unlocking early is safe,
+// because the lock only avoids conflicts, which the version check still detects.
 const maxUpdateLockTime = 250 * time.Millisecond
 
-var errUpdateNotStarted = errors.New("the update did not get to the execution in time")
+var errUpdateNotStarted = errors.New("the update was still waiting for earlier updates or for its load")
 
-// tryUpdate makes one attempt, which must have its turn and the execution by the deadline. It
-// reports whether it lost to another commit.
+// tryUpdate locks the execution within this store, loads it, calls fn and commits. The deadline
+// applies only to locking and loading. hasConflict reports that another commit came first.
 func (s *Store) tryUpdate(ctx context.Context, deadline time.Time, id string, fn func(*Commit) error) (done Committed, hasConflict bool, err error) {
 	limited, cancel := context.WithDeadlineCause(ctx, deadline, failure.ErrTimeout)
 	defer cancel()

@@ -250,6 +250,28 @@ func TestDistantRivalGetsItsTurnWithinFourSeconds(t *testing.T) {
 	}
 }
 
+// With its usual backoff of up to a second, it could sleep through its turn.
+func TestStarvingSynchronousUpdateRetriesQuickly(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		f := newFake(t)
+		s, rival := storeAt(t, f, 0), storeAt(t, f, 0)
+		defer mustClose(t, s)
+		defer mustClose(t, rival)
+		create(t, s, "a")
+		turnBegins := time.Now().Add(3 * time.Second)
+		_, err := s.Sync().Update(t.Context(), "a", func(*store.Commit) error {
+			if time.Now().After(turnBegins) {
+				return nil
+			}
+			_, err := rival.Sync().Update(t.Context(), "a", count)
+			return err
+		})
+		if delay := time.Since(turnBegins); err != nil || delay > rivals.RetryDelay {
+			t.Errorf("it ended %v after its turn began, with error %v", delay, err)
+		}
+	})
+}
+
 func TestUpdatesPauseForOtherCommitsOfTheirOwnStore(t *testing.T) {
 	for name, call := range rivalCalls {
 		t.Run(name, func(t *testing.T) {
@@ -288,8 +310,9 @@ func TestUpdatesPauseOnlyForAStarvingRival(t *testing.T) {
 				}
 
 				stop := starve(t, f, tc.starvingOn)
+				defer stop()
 				if longest := longestIn(3 * time.Second); longest < tc.least || longest > tc.most {
-					t.Errorf("the longest latency is %v, want %v to %v", longest, tc.least, tc.most)
+					t.Fatalf("the longest latency is %v, want %v to %v", longest, tc.least, tc.most)
 				}
 				stop()
 				if longest := longestIn(turnPeriod); longest != 8*ms {

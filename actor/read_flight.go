@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"time"
 
 	"golang.org/x/sync/singleflight"
 
@@ -19,7 +20,9 @@ func (l *reads[V]) flush(ctx context.Context, batch []*batcher.Ticket[*readOp[V]
 	if len(ops) == 0 {
 		return
 	}
-	request, cancel := context.WithTimeoutCause(ctx, l.limit, errReadOverdue)
+	// A request that outlived all of its reads would delay Close by up to a second time limit.
+	_, last := l.inside.Deadlines(batch)
+	request, cancel := context.WithTimeoutCause(ctx, min(l.limit, time.Until(last)), errReadOverdue)
 	defer cancel()
 	if callers != nil {
 		a := &audience{callers: callers, leave: cancel}

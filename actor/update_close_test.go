@@ -13,10 +13,12 @@ func TestCloseDuringAnOutageTakesOneTimeLimit(t *testing.T) {
 		name          string
 		executions    int
 		beginsInFirst bool // The outage begins between the first update's load and its commit.
+		hasOtherCalls bool
 	}{
 		{name: "behind a load", executions: 1},
 		{name: "behind a commit", executions: 1, beginsInFirst: true},
 		{name: "many executions", executions: 20},
+		{name: "beside other calls", executions: 20, hasOtherCalls: true},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			faketime.Test(t, func(t *testing.T) {
@@ -36,6 +38,11 @@ func TestCloseDuringAnOutageTakesOneTimeLimit(t *testing.T) {
 					for _, id := range all {
 						pass(100 * time.Millisecond)
 						queued = append(queued, s.Update(t.Context(), id, count))
+						if tc.hasOtherCalls {
+							s.Load(t.Context(), id)
+							s.List(t.Context(), store.ListQuery{DefinitionID: id})
+							s.Save(t.Context(), execution(store.NewID()))
+						}
 					}
 				}
 

@@ -75,7 +75,7 @@ func isAnswer(err error) bool {
 		return true
 	}
 	wasInterrupted := errors.Is(err, context.DeadlineExceeded) || errors.Is(err, context.Canceled)
-	return !wasInterrupted && !isOpen(err) && !engine.HeldUp(err)
+	return !wasInterrupted && !isRetryable(err) && !engine.HeldUp(err)
 }
 
 // backlogWarning logs that a queue is long, at most once a minute for all queues of a store.

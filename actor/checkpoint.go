@@ -17,7 +17,7 @@ import (
 // SaveCheckpoint exists for package fleet. Applications call fleet.Memo or fleet.Progress instead.
 func (s *Store) SaveCheckpoint(ctx context.Context, e store.InboxEntry, c store.Checkpoint) (store.Checkpoint, error) {
 	w, err := s.st.PrepareCheckpoint(e, c)
-	if _, err := s.done(ctx, "checkpoint", w, err).Await(ctx); err != nil {
+	if _, err := s.submitWrite(ctx, "checkpoint", w, err).Await(ctx); err != nil {
 		return store.Checkpoint{}, err
 	}
 	if w.Checkpointed() {

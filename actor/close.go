@@ -20,9 +20,9 @@ type CloseError = batcher.CloseError
 // sends to [Store.Mailbox].
 func (s *Store) Done() <-chan struct{} { return s.closing }
 
-// refusal returns the error of a call that comes after Close, or nil. The lanes
+// errIfClosing returns the error of a call that comes after Close, or nil. The lanes
 // still take what belongs to updates.
-func (s *Store) refusal(op string) error {
+func (s *Store) errIfClosing(op string) error {
 	select {
 	case <-s.closing:
 		return notApplied(op, batcher.ErrClosed)
@@ -43,7 +43,7 @@ func (s *Store) refusal(op string) error {
 func (s *Store) Close(ctx context.Context) error {
 	s.closeOnce.Do(func() { close(s.closing) })
 	unsent := s.updates.drain(ctx)
-	lanes := []func(context.Context) error{s.commits.b.Close, s.loads.close, s.scans.close}
+	lanes := []func(context.Context) error{s.commits.batcher.Close, s.loads.close, s.scans.close}
 	errs := make([]error, len(lanes))
 	var wg sync.WaitGroup
 	for i, closeLane := range lanes {
@@ -55,7 +55,7 @@ func (s *Store) Close(ctx context.Context) error {
 	s.isClosed.Store(true)
 	s.commits.failures.flush()
 	err := closeError(ctx, unsent, errs...)
-	if s.owned {
+	if s.ownsStore {
 		err = errors.Join(err, s.st.Close())
 	}
 	return err

@@ -9,15 +9,15 @@ import (
 
 type receiptFuture struct {
 	Future[store.Receipt]
-	sent sending[*store.Write]
-	st   *store.Store
+	write pendingWrite[*store.Write]
+	st    *store.Store
 }
 
-func (f *receiptFuture) settle(err error, unseen *round) bool {
+func (f *receiptFuture) settle(err error, unseen *failurePeriod) bool {
 	if err != nil {
 		return f.resolve(store.Receipt{}, err, unseen)
 	}
-	return f.resolve(hidden.Of(f.st).Receipt(f.sent.w), nil, nil)
+	return f.resolve(hidden.Of(f.st).Receipt(f.write.prepared), nil, nil)
 }
 
 // Enqueue is [Store.Send] for an event to a new id, with a key that counts within its definition, or "". If err is
@@ -28,18 +28,18 @@ func (b bridge) Enqueue(ctx context.Context, try bool, key string, e store.Send,
 		w, err = hidden.Of(b.s.st).PrepareEnqueue(key, e)
 	}
 	f := &receiptFuture{st: b.s.st}
-	f.op = &f.sent
-	f.sent = sending[*store.Write]{lane: b.s.commits, op: "send", ctx: ctx, w: w, future: f}
-	f.sent.ticket.Item = &f.sent
+	f.op = &f.write
+	f.write = pendingWrite[*store.Write]{queue: b.s.commits, op: "send", ctx: ctx, prepared: w, future: f}
+	f.write.ticket.Item = &f.write
 	if w != nil {
 		// Those with one key take turns. A new id has no order to keep.
-		f.sent.ticket.Key, f.sent.ticket.Size = w.Key(), w.Size()
+		f.write.ticket.Key, f.write.ticket.Size = w.Key(), w.Size()
 		if isClaim := key == "" && w.Key() != ""; isClaim {
 			// The caller knows this id, and may send to it without waiting for the receipt.
-			f.sent.ticket.Key = sendKey(e.ExecutionID)
+			f.write.ticket.Key = sendKey(e.ExecutionID)
 		}
 	}
 	to := Store{core: b.s.core, try: try}
-	to.send(ctx, &f.sent, err)
+	to.submitPrepared(ctx, &f.write, err)
 	return &f.Future
 }

@@ -20,45 +20,45 @@ type Failure struct {
 	Err error
 }
 
-// failures reports writes that failed: each one to the hook, and to the log how
+// failureReporter reports writes that failed: each one to the hook, and to the log how
 // many of them no caller has seen. It costs a write that succeeds nothing.
-type failures struct {
+type failureReporter struct {
 	hook func(context.Context, Failure)
 	log  *slog.Logger
 
 	mu      sync.Mutex
-	current *round      // It takes new failures.
-	earlier *round      // It takes no more failures, but its callers still have time to look.
-	timer   *time.Timer // It runs while there is a round.
+	current *failurePeriod // It takes new failures.
+	earlier *failurePeriod // It takes no more failures, but its callers still have time to look.
+	timer   *time.Timer    // It runs while there is a round.
 }
 
-// round collects the failures of one roundTime. Those that no caller has looked at are logged after another
-// roundTime, so that the caller of the last one has time to look too.
-type round struct {
-	count atomic.Int64 // failures that no caller has seen
-	last  Failure      // guarded by the lock of failures
+// failurePeriod collects the failures of one failurePeriodLength. Those that no caller has looked at are logged after another
+// failurePeriodLength, so that the caller of the last one has time to look too.
+type failurePeriod struct {
+	count   atomic.Int64 // failures that no caller has seen
+	example Failure      // guarded by the lock of failures
 }
 
-const roundTime = 10 * time.Second
+const failurePeriodLength = 10 * time.Second
 
 // report resolves a future with a failure, by calling resolve, and reports it if
 // the future was pending.
-func (f *failures) report(ctx context.Context, failure Failure, resolve func(error, *round) bool) {
+func (f *failureReporter) report(ctx context.Context, failure Failure, resolve func(error, *failurePeriod) bool) {
 	if errors.Is(failure.Err, ErrCancelled) {
 		resolve(failure.Err, nil) // the caller's own doing
 		return
 	}
 	f.mu.Lock()
 	if f.current == nil {
-		f.current = new(round)
+		f.current = new(failurePeriod)
 		if f.earlier == nil {
-			f.timer = time.AfterFunc(roundTime, f.advance)
+			f.timer = time.AfterFunc(failurePeriodLength, f.advance)
 		}
 	}
 	r := f.current
 	r.count.Add(1)
-	if r.last.Err == nil || r.count.Load() == 1 {
-		r.last = failure
+	if r.example.Err == nil || r.count.Load() == 1 {
+		r.example = failure
 	}
 	f.mu.Unlock()
 	if !resolve(failure.Err, r) {
@@ -77,19 +77,19 @@ func (f *failures) report(ctx context.Context, failure Failure, resolve func(err
 }
 
 // advance ends the earlier round, and puts the current one in its place.
-func (f *failures) advance() {
+func (f *failureReporter) advance() {
 	f.mu.Lock()
 	ended := f.earlier
 	f.earlier, f.current = f.current, nil
 	if f.earlier != nil {
-		f.timer.Reset(roundTime)
+		f.timer.Reset(failurePeriodLength)
 	}
 	f.mu.Unlock()
 	f.logUnseen(ended)
 }
 
 // flush ends both rounds.
-func (f *failures) flush() {
+func (f *failureReporter) flush() {
 	f.mu.Lock()
 	earlier, current := f.earlier, f.current
 	f.earlier, f.current = nil, nil
@@ -102,12 +102,12 @@ func (f *failures) flush() {
 }
 
 // logUnseen logs the failures of an ended round that no caller has seen. The round may be nil.
-func (f *failures) logUnseen(r *round) {
+func (f *failureReporter) logUnseen(r *failurePeriod) {
 	if r == nil {
 		return
 	}
 	if n := r.count.Load(); n > 0 {
 		f.log.Error("writes failed, and no caller looked at their futures", "count", n,
-			"operation", r.last.Op, "id", r.last.ID, "error", r.last.Err)
+			"operation", r.example.Op, "id", r.example.ID, "error", r.example.Err)
 	}
 }

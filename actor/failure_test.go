@@ -118,7 +118,7 @@ func TestFailuresAreReported(t *testing.T) {
 		for range 10 {
 			wantErr(t, s.Save(ctx, execution("a")), store.ErrConflict)
 		}
-		pass(2 * roundTime)
+		pass(2 * failurePeriodLength)
 		synctest.Wait()
 		if out.Len() > 0 {
 			t.Errorf("logged what was seen:\n%s", &out)
@@ -131,7 +131,7 @@ func TestFailuresAreReported(t *testing.T) {
 		synctest.Wait()
 		cancel()
 		wantErr(t, seen, store.ErrConflict)
-		pass(2 * roundTime)
+		pass(2 * failurePeriodLength)
 		synctest.Wait()
 		if log := out.String(); strings.Count(log, "\n") != 1 || !strings.Contains(log, "count=6") {
 			t.Errorf("logged:\n%s", log)
@@ -244,7 +244,7 @@ func TestFailuresThatAreAwaitedALittleLaterAreNotLogged(t *testing.T) {
 		var out bytes.Buffer
 		ctx, s := t.Context(), newStore(t, newFake(t), WithLogger(slog.New(slog.NewTextHandler(&out, nil))))
 		await(t, s.Save(ctx, execution("a")))
-		for began := time.Now(); time.Since(began) < 3*roundTime; {
+		for began := time.Now(); time.Since(began) < 3*failurePeriodLength; {
 			future := s.Save(ctx, execution("a"))
 			pass(230 * time.Millisecond)
 			wantErr(t, future, store.ErrConflict)

@@ -24,74 +24,74 @@ var errNoVerdict = errors.New("no verdict yet")
 
 // flight sends one batch, which can take several requests.
 type flight[W any] struct {
-	lane   *writes[W]
-	batch  []*batcher.Ticket[*sending[W]]
-	ctx    context.Context // ends when Close gives up
-	stage  heldup.Stage
-	asides map[*batcher.Ticket[*sending[W]]]aside // the writes that it has taken over from another flight
+	queue    *writeQueue[W]
+	batch    []*batcher.Ticket[*pendingWrite[W]]
+	ctx      context.Context // ends when Close gives up
+	stage    heldup.Stage
+	detached map[*batcher.Ticket[*pendingWrite[W]]]detachedWrite // the writes that it has taken over from another flight
 
-	left    []*batcher.Ticket[*sending[W]] // the writes of the current request
-	again   []*batcher.Ticket[*sending[W]] // the writes of the next request
-	request context.Context                // of the current request
-	end     time.Time                      // when the current request runs out of time
+	current         []*batcher.Ticket[*pendingWrite[W]] // the writes of the current request
+	toResend        []*batcher.Ticket[*pendingWrite[W]] // the writes of the next request
+	requestCtx      context.Context                     // of the current request
+	requestDeadline time.Time                           // when the current request runs out of time
 
-	told        uint64 // the value of lane.told after the first result, or 0 before
+	verdictAt   uint64 // the value of lane.told after the first result, or 0 before
 	wasAnswered bool
-	isInParts   bool // see noteRefusal
+	isSplit     bool // see noteRefusal
 	isUncertain bool // an interrupted request may have been applied
 }
 
-func (l *writes[W]) flush(ctx context.Context, batch []*batcher.Ticket[*sending[W]]) {
-	if l.aging != nil && l.inside.Depth().Age > l.db.limit {
+func (q *writeQueue[W]) flush(ctx context.Context, batch []*batcher.Ticket[*pendingWrite[W]]) {
+	if q.aging != nil && q.internals.Depth().Age > q.db.limit {
 		for _, t := range batch {
-			l.aging.Refresh(t.Item.w)
+			q.aging.Refresh(t.Item.prepared)
 		}
 	}
-	f := &flight[W]{lane: l, batch: batch, ctx: ctx, left: batch, stage: heldup.Stage{State: heldup.First, Batch: true}}
-	if l.inside.HasChains(batch) {
-		f.flyChains()
+	f := &flight[W]{queue: q, batch: batch, ctx: ctx, current: batch, stage: heldup.Stage{State: heldup.First, Batch: true}}
+	if q.internals.HasChains(batch) {
+		f.sendChains()
 	}
-	f.fly()
+	f.run()
 }
 
-// fly sends the batch until each write has a verdict, is taken aside, or runs out of time.
-func (f *flight[W]) fly() {
-	for len(f.left) > 0 {
+// run sends the batch until each write has a verdict, is taken aside, or runs out of time.
+func (f *flight[W]) run() {
+	for len(f.current) > 0 {
 		cancel := f.beginRequest()
-		f.lane.apply(heldup.With(f.request, f.stage, f.take), f.unsettled(), f.report)
+		f.queue.apply(heldup.With(f.requestCtx, f.stage, f.handOff), f.resetVerdicts(), f.report)
 		cancel()
-		f.left, f.again = f.again, nil
+		f.current, f.toResend = f.toResend, nil
 	}
 }
 
-// unsettled returns the writes of the current request, and marks them as having no verdict.
-func (f *flight[W]) unsettled() []W {
-	ws := make([]W, len(f.left))
-	for i, t := range f.left {
-		ws[i], t.Item.verdict = t.Item.w, errNoVerdict
+// resetVerdicts returns the writes of the current request, and marks them as having no verdict.
+func (f *flight[W]) resetVerdicts() []W {
+	ws := make([]W, len(f.current))
+	for i, t := range f.current {
+		ws[i], t.Item.verdict = t.Item.prepared, errNoVerdict
 	}
 	return ws
 }
 
 // beginRequest sets f.request and f.end. Call the result when the request is over.
 func (f *flight[W]) beginRequest() context.CancelFunc {
-	db := &f.lane.db
-	first, last := f.lane.inside.Deadlines(f.left)
+	db := &f.queue.db
+	first, last := f.queue.internals.Deadlines(f.current)
 	// The grace is half of the batcher's, so the engine's verdict comes before the write is overdue.
 	grace := min(db.limit/20, 125*time.Millisecond)
 	first, last = first.Add(grace), last.Add(grace)
 
-	f.request, f.end = f.ctx, time.Now().Add(db.limit)
+	f.requestCtx, f.requestDeadline = f.ctx, time.Now().Add(db.limit)
 	goesStraightToCluster := db.isCluster && f.stage.State == heldup.First
 	switch {
-	case !first.Before(f.end):
+	case !first.Before(f.requestDeadline):
 		return func() {} // The synchronous store enforces its limit itself.
 	case f.isUncertain:
-		return f.endBy(last)
+		return f.setDeadline(last)
 	case !goesStraightToCluster || db.trouble() != nil:
-		return f.endBy(first)
+		return f.setDeadline(first)
 	}
-	cancel := f.endBy(last)
+	cancel := f.setDeadline(last)
 	timer := time.AfterFunc(time.Until(first), func() {
 		if isOutage := db.trouble() != nil; isOutage {
 			cancel()
@@ -103,56 +103,56 @@ func (f *flight[W]) beginRequest() context.CancelFunc {
 	}
 }
 
-// endBy gives the current request a deadline.
-func (f *flight[W]) endBy(deadline time.Time) (cancel context.CancelFunc) {
-	if deadline.Before(f.end) {
-		f.end = deadline
+// setDeadline gives the current request a deadline.
+func (f *flight[W]) setDeadline(deadline time.Time) (cancel context.CancelFunc) {
+	if deadline.Before(f.requestDeadline) {
+		f.requestDeadline = deadline
 	}
-	f.request, cancel = context.WithDeadlineCause(f.ctx, f.end, errWriteOverdue)
+	f.requestCtx, cancel = context.WithDeadlineCause(f.ctx, f.requestDeadline, errWriteOverdue)
 	return cancel
 }
 
 // report takes the verdict on a write of the current request.
 func (f *flight[W]) report(i int, err error) {
-	l, t := f.lane, f.left[i]
+	q, t := f.queue, f.current[i]
 	switch {
 	case isAnswer(err):
 		f.noteAnswer()
-		if err != nil && l.isSerial {
+		if err != nil && q.isSerial {
 			f.noteRefusal()
 		}
 	case f.ctx.Err() != nil:
 		if engine.OutcomeOf(err) == engine.NotApplied {
 			err = notApplied(t.Item.op, batcher.ErrClosed)
 		}
-	case f.request.Err() != nil || !time.Now().Before(f.end):
-		l.inside.Missed()
-		if l.inside.HasTime(t) {
-			f.again = append(f.again, t)
+	case f.requestCtx.Err() != nil || !time.Now().Before(f.requestDeadline):
+		q.internals.Missed()
+		if q.internals.HasTime(t) {
+			f.toResend = append(f.toResend, t)
 			f.isUncertain = f.isUncertain || errors.Is(err, engine.ErrOutcomeUnknown)
 			return
 		}
-		err = t.Item.timedOut(err)
+		err = t.Item.timeoutError(err)
 	}
 	if err != nil && engine.HeldUp(err) {
-		l.inside.HeldUp(t)
+		q.internals.HeldUp(t)
 	}
-	if f.told == 0 {
-		f.told = l.told.Add(1)
-		l.b.ResultsComing(f.batch)
+	if f.verdictAt == 0 {
+		f.verdictAt = q.verdictClock.Add(1)
+		q.batcher.ResultsComing(f.batch)
 	}
-	t.Item.verdict, t.Item.told = err, f.told
+	t.Item.verdict, t.Item.verdictAt = err, f.verdictAt
 	t.Item.settle(err)
 }
 
-// timedOut returns the error of a write whose request was interrupted. If the flight has cancelled
+// timeoutError returns the error of a write whose request was interrupted. If the flight has cancelled
 // the request, the engine's error does not say that the time limit was the reason.
-func (s *sending[W]) timedOut(err error) error {
+func (s *pendingWrite[W]) timeoutError(err error) error {
 	switch {
 	case !errors.Is(err, context.Canceled):
 		return err
 	case errors.Is(err, engine.ErrNotApplied):
-		return notApplied(s.op, s.lane.trouble.expired())
+		return notApplied(s.op, s.queue.trouble.expired())
 	}
 	return s.pending(errWriteOverdue)
 }
@@ -163,24 +163,24 @@ func (f *flight[W]) noteAnswer() {
 		return
 	}
 	f.wasAnswered = true
-	l := f.lane
-	if isBackedUp := l.inside.Answered(f.batch); isBackedUp {
-		l.warning.warn("writes", l.inside.Backlog())
+	q := f.queue
+	if isBackedUp := q.internals.Answered(f.batch); isBackedUp {
+		q.warning.warn("writes", q.internals.Backlog())
 	}
 }
 
 // noteRefusal is for a lane that sends the parts of a refused batch one after the other. With many refusals that takes
 // longer than the time limit, so the remaining commits count as queued, and each refusal as progress.
 func (f *flight[W]) noteRefusal() {
-	if !f.isInParts {
-		f.isInParts = true
-		isNoCommit := func(t *batcher.Ticket[*sending[W]]) bool { return f.lane.id(t.Item.w) == "" }
-		f.lane.inside.CountAsQueued(slices.DeleteFunc(slices.Clone(f.left), isNoCommit), true)
+	if !f.isSplit {
+		f.isSplit = true
+		isNoCommit := func(t *batcher.Ticket[*pendingWrite[W]]) bool { return f.queue.id(t.Item.prepared) == "" }
+		f.queue.internals.CountAsQueued(slices.DeleteFunc(slices.Clone(f.current), isNoCommit), true)
 	}
-	f.lane.inside.Answered(f.batch)
+	f.queue.internals.Answered(f.batch)
 }
 
-// isOpen reports whether sending a write again may give it a verdict.
-func isOpen(err error) bool {
+// isRetryable reports whether sending a write again may give it a verdict.
+func isRetryable(err error) bool {
 	return errors.Is(err, engine.ErrOutcomeUnknown) || errors.Is(err, engine.ErrUnavailable)
 }

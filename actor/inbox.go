@@ -39,9 +39,9 @@ func (s *Store) SendOnce(ctx context.Context, key string, e store.Send) *DoneFut
 }
 
 func (s *Store) sendTo(ctx context.Context, id string, joins bool, w *store.Write, err error) *DoneFuture {
-	f := s.prepare(ctx, "send", w)
-	f.sent.ticket.Key, f.sent.ticket.Joins = sendKey(id), joins
-	s.send(ctx, &f.sent, err)
+	f := s.newDoneFuture(ctx, "send", w)
+	f.write.ticket.Key, f.write.ticket.Joins = sendKey(id), joins
+	s.submitPrepared(ctx, &f.write, err)
 	return &f.DoneFuture
 }
 
@@ -73,7 +73,7 @@ func (s *Store) DropEntries(ctx context.Context, entries ...*store.InboxEntry) *
 // Reply exists for package fleet. Applications return their reply from a handler registered with fleet.OnCall.
 func (s *Store) Reply(ctx context.Context, e *store.InboxEntry, r store.Reply) *DoneFuture {
 	w, err := s.st.PrepareReply(e, r)
-	return s.done(ctx, "reply", w, err)
+	return s.submitWrite(ctx, "reply", w, err)
 }
 
 // Defer records a failed attempt to handle an event in the inbox (see [store.Store.PrepareDefer]). It changes
@@ -83,7 +83,7 @@ func (s *Store) Reply(ctx context.Context, e *store.InboxEntry, r store.Reply) *
 // Defer exists for package fleet. Applications return an error or fleet.Again from their handler instead.
 func (s *Store) Defer(ctx context.Context, e store.InboxEntry) *DoneFuture {
 	w, err := s.st.PrepareDefer(e)
-	return s.done(ctx, "defer", w, err)
+	return s.submitWrite(ctx, "defer", w, err)
 }
 
 // WatchSends registers f to be called with the events that this Store adds to the inbox, whether by a send or
@@ -106,7 +106,7 @@ func (s *Store) WatchSends(f func([]store.InboxEntry)) (stop func()) {
 	}
 }
 
-type sendWatcher struct{ tell func([]store.InboxEntry) }
+type sendWatcher struct{ callback func([]store.InboxEntry) }
 
 // watchers are told of events that were sent. Their list is never changed in place.
 type watchers struct {
@@ -116,7 +116,7 @@ type watchers struct {
 	receivers local.Receivers // the watchers that handle events
 }
 
-func (ws *watchers) sent(w *store.Write) {
+func (ws *watchers) notify(w *store.Write) {
 	ws.mu.Lock()
 	all := ws.all
 	ws.mu.Unlock()
@@ -125,7 +125,7 @@ func (ws *watchers) sent(w *store.Write) {
 	}
 	if sent := w.Sent(); len(sent) > 0 {
 		for _, w := range all {
-			w.tell(sent)
+			w.callback(sent)
 		}
 	}
 }

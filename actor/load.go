@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-func newLoads(st *store.Store, o *options) (*reads[*store.Read], error) {
+func newLoads(st *store.Store, o *options) (*readQueue[*store.Read], error) {
 	inFlight := cmp.Or(o.readInFlight, smallReadSlots(st.Traits()))
 	embedded := nature.IsEmbedded(st.Traits())
 	fetch := func(ctx context.Context, ops []*readOp[*store.Read], report func(int, error)) {
@@ -24,13 +24,13 @@ func newLoads(st *store.Store, o *options) (*reads[*store.Read], error) {
 		}
 		st.FetchEach(ctx, reads, report)
 	}
-	return newReads(o, databaseOf(st), readConfig[*store.Read]{maxBatch: o.maxBatch, inFlight: inFlight, fetch: fetch})
+	return newReadQueue(o, databaseOf(st), readConfig[*store.Read]{maxBatch: o.maxBatch, inFlight: inFlight, fetch: fetch})
 }
 
 // submitLoad queues a load for r; err is the error of its preparation.
-func submitLoad[T any](ctx context.Context, s *Store, key readKey, r *read[*store.Read, T], value *store.Read, err error) *Future[T] {
+func submitLoad[T any](ctx context.Context, s *Store, key readKey, r *readFuture[*store.Read, T], value *store.Read, err error) *Future[T] {
 	if err == nil {
-		err = s.refusal("load")
+		err = s.errIfClosing("load")
 	}
 	if err != nil {
 		r.resolve(*new(T), err, nil)
@@ -54,19 +54,19 @@ func takeProcessed(r *store.Read) bool             { return r.Loaded().Processed
 // The future fails with the same errors as [store.Store.Load], or with [store.ErrOverloaded].
 func (s *Store) Load(ctx context.Context, id string) *Future[*store.Execution] {
 	value, err := s.st.PrepareLoad(id)
-	return submitLoad(ctx, s, readKey{load, id, ""}, newRead(ctx, s.loads.delays(), takeExecution), value, err)
+	return submitLoad(ctx, s, readKey{load, id, ""}, newReadFuture(ctx, s.loads.delayReason(), takeExecution), value, err)
 }
 
 // LoadForEvent is like [Store.Load], but also reports whether the execution has processed the given event.
 // Both results come from the same snapshot. See [store.Store.LoadForEvent].
 func (s *Store) LoadForEvent(ctx context.Context, id, event string) *Future[store.Loaded] {
 	value, err := s.st.PrepareLoadForEvent(id, event)
-	return submitLoad(ctx, s, readKey{loadForEvent, id, event}, newRead(ctx, s.loads.delays(), takeLoaded), value, err)
+	return submitLoad(ctx, s, readKey{loadForEvent, id, event}, newReadFuture(ctx, s.loads.delayReason(), takeLoaded), value, err)
 }
 
 // IsProcessed returns a future that reports whether an execution has processed the given event (see
 // [store.Store.IsProcessed]). It is batched in the same way as [Store.Load].
 func (s *Store) IsProcessed(ctx context.Context, id, event string) *Future[bool] {
 	value, err := s.st.PrepareIsProcessed(id, event)
-	return submitLoad(ctx, s, readKey{isProcessed, id, event}, newRead(ctx, s.loads.delays(), takeProcessed), value, err)
+	return submitLoad(ctx, s, readKey{isProcessed, id, event}, newReadFuture(ctx, s.loads.delayReason(), takeProcessed), value, err)
 }

@@ -14,7 +14,7 @@ import (
 // Log with [NewLog]. Its methods are safe for concurrent use.
 type Log struct {
 	ws      *workspace.Store
-	appends *writes[*workspace.Append]
+	appends *writeQueue[*workspace.Append]
 	try     bool
 }
 
@@ -32,7 +32,7 @@ func NewLog(ws *workspace.Store, opts ...Option) (*Log, error) {
 		return nil, err
 	}
 	db := newDatabase(ws.Engine(), ws.TimeLimit(), *hidden.Of(ws))
-	appends, err := newWrites(o, db, cmp.Or(o.writeInFlight, 1), writer[*workspace.Append]{
+	appends, err := newWriteQueue(o, db, cmp.Or(o.writeInFlight, 1), writeBackend[*workspace.Append]{
 		apply: ws.Apply,
 		id: func(a *workspace.Append) string {
 			if a == nil {
@@ -40,7 +40,7 @@ func NewLog(ws *workspace.Store, opts ...Option) (*Log, error) {
 			}
 			return a.Ref().Workspace
 		},
-		unknown: func(a *workspace.Append, why error) error {
+		unknownError: func(a *workspace.Append, why error) error {
 			return &workspace.UnknownError{Ref: a.Ref(), Err: why}
 		},
 	})
@@ -52,14 +52,14 @@ type AppendFuture = Future[[]workspace.Envelope]
 
 type appendFuture struct {
 	AppendFuture
-	sent sending[*workspace.Append]
+	write pendingWrite[*workspace.Append]
 }
 
-func (f *appendFuture) settle(err error, unseen *round) bool {
+func (f *appendFuture) settle(err error, unseen *failurePeriod) bool {
 	if err != nil {
 		return f.resolve(nil, err, unseen)
 	}
-	return f.resolve(f.sent.w.Envelopes(), nil, nil)
+	return f.resolve(f.write.prepared.Envelopes(), nil, nil)
 }
 
 // Try returns a view of the log whose methods never block. If the queue is full, their futures fail
@@ -81,18 +81,18 @@ func (l *Log) Append(ctx context.Context, ref workspace.Ref, entries ...workspac
 		err = l.ws.Outside(ctx)
 	}
 	f := &appendFuture{}
-	f.op = &f.sent
-	f.sent = sending[*workspace.Append]{lane: l.appends, op: "append", ctx: ctx, w: a, future: f}
-	f.sent.ticket.Item = &f.sent
+	f.op = &f.write
+	f.write = pendingWrite[*workspace.Append]{queue: l.appends, op: "append", ctx: ctx, prepared: a, future: f}
+	f.write.ticket.Item = &f.write
 	switch {
 	case err != nil:
-		f.sent.settle(err)
+		f.write.settle(err)
 	case len(entries) == 0:
 		f.resolve(nil, nil, nil)
 	default:
 		// The key keeps the appends to a workspace in order, also when an earlier append is held up.
-		f.sent.ticket.Key, f.sent.ticket.Joins, f.sent.ticket.Size = ref.Tenant+"\x00"+ref.Workspace, true, a.Size()
-		f.sent.submit(ctx, l.try)
+		f.write.ticket.Key, f.write.ticket.Joins, f.write.ticket.Size = ref.Tenant+"\x00"+ref.Workspace, true, a.Size()
+		f.write.submit(ctx, l.try)
 	}
 	return &f.AppendFuture
 }
@@ -101,8 +101,8 @@ func (l *Log) Append(ctx context.Context, ref workspace.Ref, entries ...workspac
 // synchronous store stays open.
 func (l *Log) Close(ctx context.Context) error {
 	defer l.appends.failures.flush()
-	return closeError(ctx, 0, l.appends.b.Close(ctx))
+	return closeError(ctx, 0, l.appends.batcher.Close(ctx))
 }
 
 // Stats returns a snapshot of the queue.
-func (l *Log) Stats() LaneStats { return l.appends.b.Stats() }
+func (l *Log) Stats() LaneStats { return l.appends.batcher.Stats() }

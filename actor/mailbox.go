@@ -55,7 +55,7 @@ func (s *Store) PrepareCommit(ctx context.Context, c *store.Commit) (*Request, *
 		return nil, nil, err
 	}
 	f := s.newCommit(ctx, w)
-	return &Request{submit: func(s *Store) { f.sent.submit(ctx, false) }}, f, nil
+	return &Request{submit: func(s *Store) { f.write.submit(ctx, false) }}, f, nil
 }
 
 // PrepareLoad is like [Store.PrepareCommit], but prepares a [Store.Load].
@@ -74,6 +74,6 @@ func prepareRead[T any](ctx context.Context, s *Store, key readKey, take func(*s
 	if err != nil {
 		return nil, nil, err
 	}
-	r := newRead(ctx, s.loads.delays(), take)
+	r := newReadFuture(ctx, s.loads.delayReason(), take)
 	return &Request{submit: func(s *Store) { submitLoad(ctx, s, key, r, value, nil) }}, &r.Future, nil
 }

@@ -91,4 +91,6 @@ func newOptions(opts []Option) (*options, error) {
 	)
 }
 
-func (o *options) failures() *failures { return &failures{hook: o.onFailure, log: o.log} }
+func (o *options) newFailureReporter() *failureReporter {
+	return &failureReporter{hook: o.onFailure, log: o.log}
+}

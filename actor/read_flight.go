@@ -15,47 +15,47 @@ import (
 
 // flush sends the reads of a batch for which a caller still waits. It interrupts the request if all
 // of those callers leave.
-func (l *reads[V]) flush(ctx context.Context, batch []*batcher.Ticket[*readOp[V]]) {
-	ops, callers := l.wanted(batch)
+func (q *readQueue[V]) flush(ctx context.Context, batch []*batcher.Ticket[*readOp[V]]) {
+	ops, callers := q.sealBatch(batch)
 	if len(ops) == 0 {
 		return
 	}
 	// A request that outlived all of its reads would delay Close by up to a second time limit.
-	_, last := l.inside.Deadlines(batch)
-	request, cancel := context.WithTimeoutCause(ctx, min(l.limit, time.Until(last)), errReadOverdue)
+	_, last := q.internals.Deadlines(batch)
+	request, cancel := context.WithTimeoutCause(ctx, min(q.limit, time.Until(last)), errReadOverdue)
 	defer cancel()
 	if callers != nil {
-		a := &audience{callers: callers, leave: cancel}
-		a.follow()
-		defer a.dismiss()
+		a := &callerWatch{callers: callers, cancelRequest: cancel}
+		a.watchNext()
+		defer a.stopWatching()
 	}
 	hasResults, wasAnswered := false, false
-	l.fetch(request, ops, func(i int, err error) {
+	q.fetch(request, ops, func(i int, err error) {
 		if !hasResults {
 			hasResults = true
-			l.b.ResultsComing(batch)
+			q.batcher.ResultsComing(batch)
 		}
 		if !wasAnswered && isAnswer(err) {
 			wasAnswered = true
-			if isBackedUp := l.inside.Answered(batch); isBackedUp {
-				l.warning.warn("reads", l.inside.Backlog())
+			if isBackedUp := q.internals.Answered(batch); isBackedUp {
+				q.warning.warn("reads", q.internals.Backlog())
 			}
 		}
-		if cause := cutShort(request, err); cause != nil {
-			l.fail(ops[i], cause)
+		if cause := interruptionError(request, err); cause != nil {
+			q.fail(ops[i], cause)
 			return
 		}
-		l.finish(ops[i], singleflight.Result{Val: ops[i].value, Err: err})
+		q.finish(ops[i], singleflight.Result{Val: ops[i].value, Err: err})
 	})
 	if slices.ContainsFunc(callers, hasTimedOut) {
-		l.inside.Missed()
+		q.internals.Missed()
 	}
 }
 
 func hasTimedOut(ctx context.Context) bool { return ctx.Err() == context.DeadlineExceeded }
 
-// cutShort returns err with its cause if it is due to the end of the request's context, and otherwise nil.
-func cutShort(request context.Context, err error) error {
+// interruptionError returns err with its cause if it is due to the end of the request's context, and otherwise nil.
+func interruptionError(request context.Context, err error) error {
 	if err == nil || request.Err() == nil || !errors.Is(err, request.Err()) {
 		return nil
 	}
@@ -65,17 +65,17 @@ func cutShort(request context.Context, err error) error {
 	return err
 }
 
-// wanted seals the reads of a batch and returns those that have a caller waiting. It
+// sealBatch seals the reads of a batch and returns those that have a caller waiting. It
 // also returns the contexts of all waiting callers, if each of them can end.
-func (l *reads[V]) wanted(batch []*batcher.Ticket[*readOp[V]]) (ops []*readOp[V], callers []context.Context) {
+func (q *readQueue[V]) sealBatch(batch []*batcher.Ticket[*readOp[V]]) (ops []*readOp[V], callers []context.Context) {
 	ops = make([]*readOp[V], 0, len(batch))
 	var deserted []*readOp[V]
 	forever := false // a caller waits as long as it takes
 	hasMissed := false
-	l.mu.Lock()
+	q.mu.Lock()
 	for _, t := range batch {
 		op := t.Item
-		l.seal(op)
+		q.seal(op)
 		wanted := false
 		for _, r := range op.readers {
 			ctx := r.caller()
@@ -98,12 +98,12 @@ func (l *reads[V]) wanted(batch []*batcher.Ticket[*readOp[V]]) (ops []*readOp[V]
 			deserted = append(deserted, op)
 		}
 	}
-	l.mu.Unlock()
+	q.mu.Unlock()
 	if hasMissed {
-		l.inside.Missed()
+		q.internals.Missed()
 	}
 	for _, op := range deserted {
-		l.fail(op, context.Canceled)
+		q.fail(op, context.Canceled)
 	}
 	if forever {
 		callers = nil
@@ -111,31 +111,31 @@ func (l *reads[V]) wanted(batch []*batcher.Ticket[*readOp[V]]) (ops []*readOp[V]
 	return ops, callers
 }
 
-// audience interrupts a request when all its callers have left. It watches one
+// callerWatch interrupts a request when all its callers have left. It watches one
 // context at a time.
-type audience struct {
-	mu      sync.Mutex
-	callers []context.Context // that were not watched yet
-	stop    func() bool       // ends the watch
-	leave   func()
+type callerWatch struct {
+	mu            sync.Mutex
+	callers       []context.Context // that were not watched yet
+	stop          func() bool       // ends the watch
+	cancelRequest func()
 }
 
-func (a *audience) follow() {
+func (a *callerWatch) watchNext() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	for len(a.callers) > 0 {
 		ctx := a.callers[0]
 		a.callers = a.callers[1:]
 		if ctx.Err() == nil {
-			a.stop = context.AfterFunc(ctx, a.follow)
+			a.stop = context.AfterFunc(ctx, a.watchNext)
 			return
 		}
 	}
-	a.leave()
+	a.cancelRequest()
 }
 
-// dismiss ends the watch when the request is over.
-func (a *audience) dismiss() {
+// stopWatching ends the watch when the request is over.
+func (a *callerWatch) stopWatching() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.callers = nil

@@ -227,7 +227,7 @@ func TestJoiningIsBounded(t *testing.T) {
 				t.Error("a load is pending")
 			}
 		}
-		lane := s.loads.(*reads[*store.Read])
+		lane := s.loads.(*readQueue[*store.Read])
 		lane.mu.Lock()
 		if lane.joined != 0 {
 			t.Errorf("%d joined on the books", lane.joined)
@@ -536,7 +536,7 @@ func TestLeaveAfterTheEnd(t *testing.T) {
 		wantErr(t, b, context.DeadlineExceeded)
 		wantErr(t, c, context.DeadlineExceeded)
 		mustClose(t, s)
-		if lane := s.loads.(*reads[*store.Read]); lane.joined != 0 {
+		if lane := s.loads.(*readQueue[*store.Read]); lane.joined != 0 {
 			t.Errorf("%d joined on the books", lane.joined)
 		}
 	})

@@ -17,11 +17,11 @@ type scan struct {
 }
 
 // newScans returns the queue of scans. It is separate from that of loads, so a slow scan delays no load.
-func newScans(st *store.Store, o *options) (*reads[*scan], error) {
+func newScans(st *store.Store, o *options) (*readQueue[*scan], error) {
 	readers := max(1, st.Traits().Readers)
 	// By default, slow scans always leave a slot to small queries.
 	slots := max(smallReadSlots(st.Traits()), readers+1)
-	return newReads(o, databaseOf(st), readConfig[*scan]{
+	return newReadQueue(o, databaseOf(st), readConfig[*scan]{
 		maxBatch:     min(o.maxBatch, maxSmallQueries),
 		inFlight:     cmp.Or(o.readInFlight, slots),
 		groupOf:      groupOfScan,
@@ -55,9 +55,9 @@ func runScans(ctx context.Context, st *store.Store, ops []*readOp[*scan], report
 
 // submitScan queues a scan. Scans with the same key share a result, of which each caller gets a clone.
 func submitScan[T any](ctx context.Context, s *Store, key string, small *smallQuery, clone func(T) T, run func(context.Context) (T, error)) *Future[T] {
-	r := newRead(ctx, s.scans.delays(), func(done *scan) T { return clone(done.result.(T)) })
+	r := newReadFuture(ctx, s.scans.delayReason(), func(done *scan) T { return clone(done.result.(T)) })
 	var none T
-	if err := s.refusal("scan"); err != nil {
+	if err := s.errIfClosing("scan"); err != nil {
 		r.resolve(none, err, nil)
 		return &r.Future
 	}

@@ -103,8 +103,8 @@ func TestJoinedScansAreBoundedAndResolvedByClose(t *testing.T) {
 					t.Errorf("scan %d: done %v, error %v, want %v", i, done, err, want)
 				}
 			}
-			if scans := s.scans.(*reads[*scan]); scans.joined != 0 || len(scans.open) != 0 {
-				t.Errorf("%d joined and %d queued are left", scans.joined, len(scans.open))
+			if scans := s.scans.(*readQueue[*scan]); scans.joined != 0 || len(scans.joinable) != 0 {
+				t.Errorf("%d joined and %d queued are left", scans.joined, len(scans.joinable))
 			}
 		})
 	}

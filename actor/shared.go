@@ -17,15 +17,15 @@ import (
 type sharedRead struct {
 	group   *singleflight.Group
 	key     string
-	end     chan singleflight.Result     // takes the result of the read, once
+	outcome chan singleflight.Result     // takes the result of the read, once
 	results []<-chan singleflight.Result // one for each caller, in the order of the lane's list
 }
 
 func newSharedRead(group *singleflight.Group, key readKey) *sharedRead {
 	return &sharedRead{
-		group: group,
-		key:   fmt.Sprintf("%d %q %q", key.kind, key.what, key.event),
-		end:   make(chan singleflight.Result, 1),
+		group:   group,
+		key:     fmt.Sprintf("%d %q %q", key.kind, key.subject, key.event),
+		outcome: make(chan singleflight.Result, 1),
 	}
 }
 
@@ -36,7 +36,7 @@ func (s *sharedRead) addCaller() {
 // await is what singleflight runs. The request itself is left to the batcher, which merges it with others and
 // survives its panic.
 func (s *sharedRead) await() (any, error) {
-	result := <-s.end
+	result := <-s.outcome
 	return result.Val, result.Err
 }
 

@@ -22,13 +22,13 @@ type Store struct {
 // core is what a Store and its Try view share.
 type core struct {
 	inside
-	st       *store.Store
-	owned    bool // Open opened st
-	commits  *writes[*store.Write]
-	loads    readLane[*store.Read]
-	scans    readLane[*scan]
-	updates  *updater
-	watchers watchers
+	st        *store.Store
+	ownsStore bool // Open opened st
+	commits   *writeQueue[*store.Write]
+	loads     readQueueAPI[*store.Read]
+	scans     readQueueAPI[*scan]
+	updates   *updater
+	watchers  watchers
 
 	mailbox     chan *Request
 	mailboxDone chan struct{}
@@ -62,7 +62,7 @@ func Open(ctx context.Context, source engine.Source, opts ...Option) (*Store, er
 	if err != nil {
 		return nil, errors.Join(err, st.Close())
 	}
-	s.owned = true
+	s.ownsStore = true
 	return s, nil
 }
 
@@ -126,9 +126,9 @@ type Stats struct {
 // Stats returns a snapshot of the queues and counters.
 func (s *Store) Stats() Stats {
 	outcomes := s.st.Stats()
-	outcomes.Conflicts += s.commits.overtook.Load()
+	outcomes.Conflicts += s.commits.skippedConflicts.Load()
 	return Stats{
-		Writes:   s.commits.b.Stats(),
+		Writes:   s.commits.batcher.Stats(),
 		Reads:    s.loads.stats(),
 		Scans:    s.scans.stats(),
 		Updates:  len(s.updates.room),

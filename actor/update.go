@@ -106,7 +106,7 @@ func (u *update) settle(done store.Committed, err error) {
 }
 
 func (u *update) fail(err error) {
-	u.updater.failures.report(u.ctx, Failure{Op: "update", ID: u.id, Err: err}, func(err error, unseen *round) bool {
+	u.updater.failures.report(u.ctx, Failure{Op: "update", ID: u.id, Err: err}, func(err error, unseen *failurePeriod) bool {
 		return u.resolve(store.Committed{}, err, unseen)
 	})
 }

@@ -125,5 +125,5 @@ func (o *owner) commit() {
 
 // mayBeCausedByChange reports whether a commit was certainly not applied, and its content may be the reason.
 func mayBeCausedByChange(err error) bool {
-	return !isOpen(err) && !errors.Is(err, store.ErrClosed) && !errors.Is(err, store.ErrRolledBack)
+	return !isRetryable(err) && !errors.Is(err, store.ErrClosed) && !errors.Is(err, store.ErrRolledBack)
 }

@@ -20,7 +20,7 @@ type updater struct {
 	owners    sync.WaitGroup  // the owners' goroutines, and their poll for rivals
 	ctx       context.Context // used for the owners' requests; drain cancels it
 	cancel    context.CancelCauseFunc
-	failures  *failures
+	failures  *failureReporter
 	streaks   streaks
 
 	// Updates do not share the synchronous store's requester, because they can starve that store's other commits too.

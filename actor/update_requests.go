@@ -15,7 +15,7 @@ func (o *owner) load() bool {
 	asOf, c := o.lastAdmitted(), o.updater.core
 	value, err := c.st.PrepareLoad(o.id)
 	if err == nil {
-		r := newRead(o.updater.ctx, c.loads.delays(), takeExecution)
+		r := newReadFuture(o.updater.ctx, c.loads.delayReason(), takeExecution)
 		o.beginRequest(c.loads.movedAt)
 		c.loads.submit(o.updater.ctx, readKey{load, o.id, ""}, false, r, value)
 		o.state, err = r.Await(context.Background())
@@ -45,9 +45,9 @@ func (o *owner) send(g *group) (store.Committed, error) {
 	for _, r := range g.results {
 		f.callers = append(f.callers, &r.u.lifetime)
 	}
-	f.sent.ctx, f.sent.future = nil, f
-	o.beginRequest(func() time.Time { return c.commits.inside.MovedAt(&f.sent.ticket) })
-	f.sent.submit(o.updater.ctx, false)
+	f.write.ctx, f.write.future = nil, f
+	o.beginRequest(func() time.Time { return c.commits.internals.MovedAt(&f.write.ticket) })
+	f.write.submit(o.updater.ctx, false)
 	done, err := f.Await(context.Background())
 	o.endRequest(err == nil)
 	return done, err

@@ -15,7 +15,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// database is what a lane knows about the synchronous store that carries its requests.
+// database is what a queue knows about the synchronous store that carries its requests.
 type database struct {
 	traits   engine.Traits
 	limit    time.Duration

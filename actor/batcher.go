@@ -20,7 +20,7 @@ type batcherAPI[T any] interface {
 	Close(context.Context) error
 }
 
-// batcherInternals has the methods of a batcher that only this module can call. It is an interface for the same reason as queue.
+// batcherInternals has the methods of a batcher that only this module can call. It is an interface for the same reason as batcherAPI.
 type batcherInternals[T any] interface {
 	Chain(func(next, earlier T) bool)
 	HasChains([]*batcher.Ticket[T]) bool

@@ -20,8 +20,9 @@ type CloseError = batcher.CloseError
 // sends to [Store.Mailbox].
 func (s *Store) Done() <-chan struct{} { return s.closing }
 
-// errIfClosing returns the error of a call that comes after Close, or nil. The lanes
-// still take what belongs to updates.
+// errIfClosing returns the error for a call that comes after Close has begun, or nil. The queues
+// cannot refuse such calls themselves, because they stay open until the accepted updates have
+// finished.
 func (s *Store) errIfClosing(op string) error {
 	select {
 	case <-s.closing:
@@ -43,11 +44,11 @@ func (s *Store) errIfClosing(op string) error {
 func (s *Store) Close(ctx context.Context) error {
 	s.closeOnce.Do(func() { close(s.closing) })
 	unsent := s.updates.drain(ctx)
-	lanes := []func(context.Context) error{s.commits.batcher.Close, s.loads.close, s.scans.close}
-	errs := make([]error, len(lanes))
+	queues := []func(context.Context) error{s.commits.batcher.Close, s.loads.close, s.scans.close}
+	errs := make([]error, len(queues))
 	var wg sync.WaitGroup
-	for i, closeLane := range lanes {
-		wg.Go(func() { errs[i] = closeLane(ctx) })
+	for i, closeQueue := range queues {
+		wg.Go(func() { errs[i] = closeQueue(ctx) })
 	}
 	wg.Wait()
 	s.updates.finishClose(ctx)
@@ -61,8 +62,8 @@ func (s *Store) Close(ctx context.Context) error {
 	return err
 }
 
-// closeError adds up what lanes found when they gave up, and what never came into
-// one. It returns nil if nothing was left.
+// closeError adds up the operations that the queues have abandoned, and unsent further ones that never
+// reached a queue. It returns nil if there are none.
 func closeError(ctx context.Context, unsent int, errs ...error) error {
 	sum := &CloseError{Unsent: unsent}
 	for _, err := range errs {

@@ -20,8 +20,9 @@ func (f *receiptFuture) settle(err error, unseen *failurePeriod) bool {
 	return f.resolve(hidden.Of(f.st).Receipt(f.write.prepared), nil, nil)
 }
 
-// Enqueue is [Store.Send] for an event to a new id, with a key that counts within its definition, or "". If err is
-// not nil, the event could not be made, and the future fails as that of [Store.RejectSend] does. try is for [Store.Try].
+// Enqueue is like [Store.Send] for the first event of a new execution. A non-empty key deduplicates it
+// within its definition. If err is not nil, the future fails with it, as with [Store.RejectSend]. try
+// has the effect of [Store.Try].
 func (b bridge) Enqueue(ctx context.Context, try bool, key string, e store.Send, err error) *Future[store.Receipt] {
 	var w *store.Write
 	if err == nil {
@@ -32,7 +33,7 @@ func (b bridge) Enqueue(ctx context.Context, try bool, key string, e store.Send,
 	f.write = pendingWrite[*store.Write]{queue: b.s.commits, op: "send", ctx: ctx, prepared: w, future: f}
 	f.write.ticket.Item = &f.write
 	if w != nil {
-		// Those with one key take turns. A new id has no order to keep.
+		// Enqueues with the same key are sent in order. Those without a key need no order.
 		f.write.ticket.Key, f.write.ticket.Size = w.Key(), w.Size()
 		if isClaim := key == "" && w.Key() != ""; isClaim {
 			// The caller knows this id, and may send to it without waiting for the receipt.

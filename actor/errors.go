@@ -38,7 +38,7 @@ func (e *PanicError) Error() string {
 	return fmt.Sprintf("panic: %v", e.Value)
 }
 
-// Limits that passed match both the reason and the context's error of that kind.
+// All errors for an expired time limit match context.DeadlineExceeded.
 var (
 	errQueuedTooLong = fmt.Errorf("%w: the store's time limit passed while it was queued: %w", store.ErrUnavailable, context.DeadlineExceeded)
 	errReadOverdue   = fmt.Errorf("%w: the store's time limit for a read passed: %w", store.ErrUnavailable, context.DeadlineExceeded)
@@ -74,7 +74,7 @@ func troubleOf(eng engine.Engine) trouble {
 
 func noTrouble() error { return nil }
 
-// explain adds to err what the trouble is.
+// explain appends the reason for the delay to err, if one is known.
 func (t trouble) explain(err error) error {
 	if why := t(); why != nil {
 		return fmt.Errorf("%w; %w", err, why)

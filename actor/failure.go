@@ -20,8 +20,8 @@ type Failure struct {
 	Err error
 }
 
-// failureReporter reports writes that failed: each one to the hook, and to the log how
-// many of them no caller has seen. It costs a write that succeeds nothing.
+// failureReporter passes each failed write to the failure callback, and logs the number of failures
+// that no caller has seen. Successful writes do not touch it.
 type failureReporter struct {
 	hook func(context.Context, Failure)
 	log  *slog.Logger
@@ -29,23 +29,23 @@ type failureReporter struct {
 	mu      sync.Mutex
 	current *failurePeriod // It takes new failures.
 	earlier *failurePeriod // It takes no more failures, but its callers still have time to look.
-	timer   *time.Timer    // It runs while there is a round.
+	timer   *time.Timer    // It runs while there is a period.
 }
 
-// failurePeriod collects the failures of one failurePeriodLength. Those that no caller has looked at are logged after another
-// failurePeriodLength, so that the caller of the last one has time to look too.
+// failurePeriod counts the failures of one period. The unseen ones are logged one period after its
+// end, so that every caller has had time to read its error.
 type failurePeriod struct {
 	count   atomic.Int64 // failures that no caller has seen
-	example Failure      // guarded by the lock of failures
+	example Failure      // guarded by the failureReporter's lock
 }
 
 const failurePeriodLength = 10 * time.Second
 
-// report resolves a future with a failure, by calling resolve, and reports it if
-// the future was pending.
+// report calls resolve to fail a future. Unless the future was already resolved, it also counts the
+// failure and calls the failure callback.
 func (f *failureReporter) report(ctx context.Context, failure Failure, resolve func(error, *failurePeriod) bool) {
 	if errors.Is(failure.Err, ErrCancelled) {
-		resolve(failure.Err, nil) // the caller's own doing
+		resolve(failure.Err, nil) // The caller has cancelled the write, and needs no report.
 		return
 	}
 	f.mu.Lock()
@@ -76,7 +76,7 @@ func (f *failureReporter) report(ctx context.Context, failure Failure, resolve f
 	f.hook(context.WithoutCancel(ctx), failure)
 }
 
-// advance ends the earlier round, and puts the current one in its place.
+// advance logs the earlier period, and replaces it with the current one.
 func (f *failureReporter) advance() {
 	f.mu.Lock()
 	ended := f.earlier
@@ -88,7 +88,7 @@ func (f *failureReporter) advance() {
 	f.logUnseen(ended)
 }
 
-// flush ends both rounds.
+// flush logs both periods without waiting for their end.
 func (f *failureReporter) flush() {
 	f.mu.Lock()
 	earlier, current := f.earlier, f.current
@@ -101,7 +101,7 @@ func (f *failureReporter) flush() {
 	f.logUnseen(current)
 }
 
-// logUnseen logs the failures of an ended round that no caller has seen. The round may be nil.
+// logUnseen logs the failures of an ended period that no caller has seen. The period may be nil.
 func (f *failureReporter) logUnseen(r *failurePeriod) {
 	if r == nil {
 		return

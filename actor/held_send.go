@@ -11,38 +11,40 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A direct call is a send that is held back. If the execution's mailbox has a cached state and nothing due, a task
-// handles the call at once (direct.go in package sched). Its commit writes neither event nor reply, and loses if an
-// event waits beyond what the feed has delivered (plan.Ahead).
+// A direct call (direct.go in package sched) tries to handle an event without storing it first.
+// Meanwhile the send of that event is held in the write queue as a fallback. The handler's commit
+// writes neither the event nor a reply, and fails if another event is waiting for the execution
+// (plan.Ahead).
 //
-// The send is released only if no commit was tried, or the commit has surely left nothing. An unknown outcome goes to
-// the caller. So failures, operators' actions and lost leases need no second path. A direct call never creates its
-// execution, since no version would fence that commit.
+// The held send is released only if no commit was tried, or if the commit was certainly not applied.
+// The event then takes the ordinary path. An unknown outcome is reported to the caller. A direct call
+// never creates its execution, because no version would fence that commit.
 
-// heldSend is an event that has its place among the sends to its execution, but is not sent while a commit
-// may still stand in for it. Later sends wait behind it. At most one of the two is ever applied.
+// heldSend is a send that keeps its place in the queue, but is not sent while a commit may still
+// replace it. Later sends to its execution wait behind it. Either the send or the commit is applied,
+// never both.
 type heldSend struct {
-	doneFuture // succeeds if either was applied
+	doneFuture // succeeds if the send or the commit was applied
 	store      *Store
 	ctx        context.Context // kept only for the failure callback
 
 	mu      sync.Mutex
 	stage   holdStage
-	verdict error // of the commit, once it has replaced the send
-	dropped error // why the send has lost its place, while it is committing
+	verdict error // the commit's outcome, once it has replaced the send
+	dropped error // why the queue dropped the send during the commit
 }
 
 type holdStage uint8
 
 const (
 	holding    holdStage = iota
-	committing           // only the commit's verdict can tell what follows
+	committing           // the commit is in flight
 	replaced             // the commit was applied, or may have been
 	released
 )
 
-// Hold takes a place for an event. It returns nil unless the event is valid, there is room, and no earlier send to
-// its execution is under way. Release has to follow.
+// Hold reserves an event's place in the queue. It returns nil if the event is invalid, the queue is
+// full, or an earlier send to its execution is pending. Otherwise the caller must call Release.
 func (b bridge) Hold(ctx context.Context, e store.Send) *heldSend {
 	s := b.s
 	w, err := s.st.PrepareSend(e)
@@ -62,11 +64,12 @@ func (b bridge) Hold(ctx context.Context, e store.Send) *heldSend {
 
 func (h *heldSend) caller() overload.Caller { return h.write.lifetime.Caller() }
 
-// Future returns that of the send.
+// Future returns the send's future.
 func (h *heldSend) Future() *DoneFuture { return &h.DoneFuture }
 
-// Commit stores c, which is built on base, in place of the event, unless that was released. It does not wait for room,
-// which the sends behind the event may have taken.
+// Commit stores c, which is built on base, instead of the event. It fails if the send has been
+// released. It does not wait for room, because the sends that wait behind this one may have filled the
+// queue.
 func (h *heldSend) Commit(ctx context.Context, base *store.Execution, c *store.Commit) (store.Committed, error) {
 	h.mu.Lock()
 	held := h.stage == holding
@@ -88,13 +91,16 @@ func (h *heldSend) Commit(ctx context.Context, base *store.Execution, c *store.C
 	return done, err
 }
 
-// commitOrFence waits for the verdict on a commit. One that has lost to a waiting event may have an earlier request
-// on its way, which would win if that event went. Storing base again as it is takes that chance away.
+// commitOrFence commits c and waits for the outcome.
+//
+// A resent commit can fail because of a waiting event while its first request is still under way. That
+// request would succeed if the event were removed, so the outcome is unknown. Saving base unchanged
+// raises the version, which fences the first request and makes the outcome definite.
 func (s *Store) commitOrFence(ctx context.Context, base *store.Execution, c *store.Commit) (store.Committed, error) {
-	wait := context.Background() // the store's time limit ends it
+	wait := context.Background() // The store's time limit bounds the wait.
 	done, err := s.Commit(ctx, c).Await(wait)
 	if open, ok := errors.AsType[*store.UnknownError](err); ok && open.Seen && open.Found == base.Version {
-		_, _ = s.Save(ctx, base).Await(wait) // if it loses, that has settled it too
+		_, _ = s.Save(ctx, base).Await(wait) // A conflict also means that the version has changed.
 		if done, settled := s.Settle(ctx, open).Await(wait); settled == nil || errors.Is(settled, store.ErrConflict) {
 			return done, settled
 		}
@@ -133,8 +139,9 @@ func (h *heldSend) Release() {
 	}
 }
 
-// settle takes the verdict on the send. Before its release that can only be that it was dropped, which says
-// nothing about the commit.
+// settle receives the send's outcome. While a commit is running or has replaced the send, that outcome
+// can only be that the queue has dropped the send. It is then kept for Release, because the commit may
+// still succeed.
 func (h *heldSend) settle(err error, _ *failurePeriod) bool {
 	h.mu.Lock()
 	early := h.stage == committing || h.stage == replaced

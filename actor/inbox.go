@@ -26,7 +26,7 @@ func (s *Store) Send(ctx context.Context, sends ...store.Send) *DoneFuture {
 	w, err := s.st.PrepareSend(sends...)
 	to := ""
 	if len(sends) > 0 {
-		to = sends[0].ExecutionID // all go by the first one, since calls for several are rare
+		to = sends[0].ExecutionID // Only the first execution orders the call, because calls for several are rare.
 	}
 	return s.sendTo(ctx, to, true, w, err)
 }
@@ -108,7 +108,8 @@ func (s *Store) WatchSends(f func([]store.InboxEntry)) (stop func()) {
 
 type sendWatcher struct{ callback func([]store.InboxEntry) }
 
-// watchers are told of events that were sent. Their list is never changed in place.
+// watchers holds the callbacks of WatchSends. The slice is copied on each change, so it can be
+// iterated without the lock.
 type watchers struct {
 	mu  sync.Mutex
 	all []*sendWatcher

@@ -14,8 +14,8 @@ func newLoads(st *store.Store, o *options) (*readQueue[*store.Read], error) {
 	embedded := nature.IsEmbedded(st.Traits())
 	fetch := func(ctx context.Context, ops []*readOp[*store.Read], report func(int, error)) {
 		if embedded && len(ops) == 1 {
-			// This goroutine runs ahead of other callers that are ready, and the read never blocks. So
-			// on busy processors each of them would find the lane idle, and get a request of its own.
+			// An embedded read never blocks, so it would finish before other runnable callers submit theirs.
+			// Yielding lets those callers form a batch.
 			runtime.Gosched()
 		}
 		reads := make([]*store.Read, len(ops))

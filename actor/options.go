@@ -21,7 +21,7 @@ type options struct {
 	log                         *slog.Logger
 	store                       []store.Option
 
-	warning backlogWarning // shared by the lanes
+	warning backlogWarning // shared by the queues
 }
 
 // WithMaxBatch sets the maximum number of operations in one database request. Zero means the default of

@@ -25,9 +25,9 @@ func (q *readQueue[V]) flush(ctx context.Context, batch []*batcher.Ticket[*readO
 	request, cancel := context.WithTimeoutCause(ctx, min(q.limit, time.Until(last)), errReadOverdue)
 	defer cancel()
 	if callers != nil {
-		a := &callerWatch{callers: callers, cancelRequest: cancel}
-		a.watchNext()
-		defer a.stopWatching()
+		w := &callerWatch{callers: callers, cancelRequest: cancel}
+		w.watchNext()
+		defer w.stopWatching()
 	}
 	hasResults, wasAnswered := false, false
 	q.fetch(request, ops, func(i int, err error) {
@@ -65,12 +65,12 @@ func interruptionError(request context.Context, err error) error {
 	return err
 }
 
-// sealBatch seals the reads of a batch and returns those that have a caller waiting. It
-// also returns the contexts of all waiting callers, if each of them can end.
+// sealBatch seals the reads of a batch, fails those whose callers have all left, and returns the
+// others. It also returns the contexts of the waiting callers, or nil if one of them can never end.
 func (q *readQueue[V]) sealBatch(batch []*batcher.Ticket[*readOp[V]]) (ops []*readOp[V], callers []context.Context) {
 	ops = make([]*readOp[V], 0, len(batch))
-	var deserted []*readOp[V]
-	forever := false // a caller waits as long as it takes
+	var abandoned []*readOp[V]
+	hasEndlessCaller := false
 	hasMissed := false
 	q.mu.Lock()
 	for _, t := range batch {
@@ -85,9 +85,9 @@ func (q *readQueue[V]) sealBatch(batch []*batcher.Ticket[*readOp[V]]) (ops []*re
 			}
 			wanted = true
 			if ctx.Done() == nil {
-				forever = true
+				hasEndlessCaller = true
 			}
-			if forever {
+			if hasEndlessCaller {
 				break
 			}
 			callers = append(callers, ctx)
@@ -95,51 +95,52 @@ func (q *readQueue[V]) sealBatch(batch []*batcher.Ticket[*readOp[V]]) (ops []*re
 		if wanted {
 			ops = append(ops, op)
 		} else {
-			deserted = append(deserted, op)
+			abandoned = append(abandoned, op)
 		}
 	}
 	q.mu.Unlock()
 	if hasMissed {
 		q.internals.Missed()
 	}
-	for _, op := range deserted {
+	for _, op := range abandoned {
 		q.fail(op, context.Canceled)
 	}
-	if forever {
+	if hasEndlessCaller {
 		callers = nil
 	}
 	return ops, callers
 }
 
-// callerWatch interrupts a request when all its callers have left. It watches one
-// context at a time.
+// callerWatch cancels a request once the contexts of all its callers have ended. Watching one context
+// at a time is enough for that, and cheaper than watching all.
 type callerWatch struct {
 	mu            sync.Mutex
-	callers       []context.Context // that were not watched yet
+	callers       []context.Context // the contexts that have not been watched yet
 	stop          func() bool       // ends the watch
 	cancelRequest func()
 }
 
-func (a *callerWatch) watchNext() {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	for len(a.callers) > 0 {
-		ctx := a.callers[0]
-		a.callers = a.callers[1:]
+// watchNext watches the next context that has not ended, or cancels the request if none is left.
+func (w *callerWatch) watchNext() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for len(w.callers) > 0 {
+		ctx := w.callers[0]
+		w.callers = w.callers[1:]
 		if ctx.Err() == nil {
-			a.stop = context.AfterFunc(ctx, a.watchNext)
+			w.stop = context.AfterFunc(ctx, w.watchNext)
 			return
 		}
 	}
-	a.cancelRequest()
+	w.cancelRequest()
 }
 
 // stopWatching ends the watch when the request is over.
-func (a *callerWatch) stopWatching() {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	a.callers = nil
-	if a.stop != nil {
-		a.stop()
+func (w *callerWatch) stopWatching() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.callers = nil
+	if w.stop != nil {
+		w.stop()
 	}
 }

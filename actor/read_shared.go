@@ -6,19 +6,20 @@ import (
 	"golang.org/x/sync/singleflight"
 )
 
-// sharedRead is the call of singleflight that gives the result of one read to several callers.
+// sharedRead gives the result of one read to several callers, through a singleflight call.
 //
-// singleflight alone would let a caller join a request that is under way, and miss a commit. So the call begins
-// while the read is queued, and its key is forgotten before the read is sent. singleflight also tells nobody who has
-// joined, so the lane keeps a list of the callers: it bounds their number, and watches their contexts.
+// On its own, singleflight would let a caller join a request that is already running, and so miss a
+// commit. The call therefore begins while the read is queued, and its key is forgotten before the read
+// is sent. The queue keeps its own list of the callers, to bound their number and watch their
+// contexts.
 //
-// A read gets a sharedRead with its second caller. A call costs a goroutine, and most loads, such as those of the
-// fleet, have no equal.
+// A call costs a goroutine, and most loads have no duplicate. So a read gets a sharedRead only with
+// its second caller.
 type sharedRead struct {
 	group   *singleflight.Group
 	key     string
 	outcome chan singleflight.Result     // takes the result of the read, once
-	results []<-chan singleflight.Result // one for each caller, in the order of the lane's list
+	results []<-chan singleflight.Result // one for each caller, in the order of the queue's list
 }
 
 func newSharedRead(group *singleflight.Group, key readKey) *sharedRead {

@@ -9,14 +9,15 @@ import (
 	"github.com/quorate/quorate/internal/base/retry"
 )
 
-// Writes that are held up leave their flight, so that it can end: see package heldup. They stay on the batcher's
-// books, which keeps the order of their keys.
+// Writes that wait for a lock, or are parts of a split batch, are detached from their flight, so that
+// the flight can end and free its slot: see package heldup. They remain pending in the batcher, so
+// later writes of their keys still wait for them.
 
-// maxBlocked bounds the writes of a lane that wait for a lock or are slow. It is half of the commits
-// that a fleet has under way.
+// maxBlocked bounds the writes of a queue that wait for a lock or are slow. It is half of the commits
+// that a fleet may have pending.
 const maxBlocked = 1024
 
-// blockedLimit keeps writes that are held up from taking more than half of a lane's room.
+// blockedLimit keeps blocked writes from taking more than half of a queue's room.
 type blockedLimit struct {
 	maxItems, maxBytes int
 
@@ -24,7 +25,8 @@ type blockedLimit struct {
 	items, bytes int
 }
 
-// tryAcquire reports whether there is room. There always is for the first.
+// tryAcquire reserves room for blocked writes, and reports whether there was enough. The first ones
+// always fit.
 func (r *blockedLimit) tryAcquire(items, bytes int) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -42,13 +44,14 @@ func (r *blockedLimit) release(bytes int) {
 	r.items, r.bytes = r.items-1, r.bytes-bytes
 }
 
-// detachedWrite is a write that has left its flight. What is queued behind it still waits.
+// detachedWrite is the state of a write that has left its original flight.
 type detachedWrite struct {
-	done      func() // takes it off the batcher's books
-	isBlocked bool   // it is in the waiting room
+	done      func() // tells the batcher that the write has finished
+	isBlocked bool   // it counts towards the blockedLimit
 }
 
-// handOff is the flight's [heldup.Taker]. The writes go on in a flight of their own, which has no slot.
+// handOff is the flight's [heldup.Handoff]. It continues the writes at the given indexes in a new
+// flight, which needs no slot. It returns false if too many writes are blocked already.
 func (f *flight[W]) handOff(at []int, next heldup.Stage) bool {
 	q := f.queue
 	part := make([]*batcher.Ticket[*pendingWrite[W]], len(at))
@@ -64,24 +67,25 @@ func (f *flight[W]) handOff(at []int, next heldup.Stage) bool {
 	if needsRoom && !q.blocked.tryAcquire(items, bytes) {
 		return false
 	}
-	asides := make(map[*batcher.Ticket[*pendingWrite[W]]]detachedWrite, len(part))
+	detached := make(map[*batcher.Ticket[*pendingWrite[W]]]detachedWrite, len(part))
 	for _, t := range part {
-		a, left := f.detached[t]
-		if !left {
+		a, isDetached := f.detached[t]
+		if !isDetached {
 			a.done = q.batcher.Detach(t)
 		}
 		a.isBlocked = a.isBlocked || needsRoom
-		asides[t] = a
+		detached[t] = a
 		delete(f.detached, t)
 	}
-	// A part that is not itself held up only waits for its turn. Sends keep their deadline anyway, because the token
-	// that makes it safe to repeat them does not last.
+	// A part that is not itself blocked only waits for its turn, so its time limit may be extended. Sends
+	// (MustWait) are excluded, because the token that makes it safe to repeat them expires.
 	q.internals.CountAsQueued(part, !next.IsBlocked() && !next.MustWait)
-	go (&flight[W]{queue: q, batch: part, ctx: f.ctx, current: part, stage: next, detached: asides}).runDetached()
+	go (&flight[W]{queue: q, batch: part, ctx: f.ctx, current: part, stage: next, detached: detached}).runDetached()
 	return true
 }
 
-// runDetached does for a flight without a slot what the batcher does for the others.
+// runDetached runs a flight that handOff has created. The batcher does not know this flight, so
+// runDetached itself recovers from a panic and releases the writes.
 func (f *flight[W]) runDetached() {
 	returned := false
 	defer func() {
@@ -89,7 +93,7 @@ func (f *flight[W]) runDetached() {
 		for _, t := range f.batch {
 			a, ours := f.detached[t]
 			if !ours {
-				continue
+				continue // The write was handed off again.
 			}
 			if !returned {
 				t.Item.settle(f.queue.unknownError(t.Item.prepared, &PanicError{Value: v}))

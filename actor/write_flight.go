@@ -32,15 +32,17 @@ type flight[W any] struct {
 
 	current         []*batcher.Ticket[*pendingWrite[W]] // the writes of the current request
 	toResend        []*batcher.Ticket[*pendingWrite[W]] // the writes of the next request
-	requestCtx      context.Context                     // of the current request
+	requestCtx      context.Context                     // the context of the current request
 	requestDeadline time.Time                           // when the current request runs out of time
 
-	verdictAt   uint64 // the value of lane.told after the first result, or 0 before
+	verdictAt   uint64 // the queue's verdictClock after the first result, or 0 before
 	wasAnswered bool
 	isSplit     bool // see noteRefusal
 	isUncertain bool // an interrupted request may have been applied
 }
 
+// flush is called by the batcher to send a batch. Writes that have waited for longer than the time
+// limit are first refreshed: see aging.go in package store.
 func (q *writeQueue[W]) flush(ctx context.Context, batch []*batcher.Ticket[*pendingWrite[W]]) {
 	if q.aging != nil && q.internals.Depth().Age > q.db.limit {
 		for _, t := range batch {
@@ -54,7 +56,7 @@ func (q *writeQueue[W]) flush(ctx context.Context, batch []*batcher.Ticket[*pend
 	f.run()
 }
 
-// run sends the batch until each write has a verdict, is taken aside, or runs out of time.
+// run sends the batch until each write has a verdict, has been handed off, or has run out of time.
 func (f *flight[W]) run() {
 	for len(f.current) > 0 {
 		cancel := f.beginRequest()
@@ -73,7 +75,8 @@ func (f *flight[W]) resetVerdicts() []W {
 	return ws
 }
 
-// beginRequest sets f.request and f.end. Call the result when the request is over.
+// beginRequest sets the context and the deadline of the next request, as explained at the top of this
+// file. Call the returned function when the request has ended.
 func (f *flight[W]) beginRequest() context.CancelFunc {
 	db := &f.queue.db
 	first, last := f.queue.internals.Deadlines(f.current)
@@ -87,10 +90,12 @@ func (f *flight[W]) beginRequest() context.CancelFunc {
 	case !first.Before(f.requestDeadline):
 		return func() {} // The synchronous store enforces its limit itself.
 	case f.isUncertain:
+		// An earlier request may have been applied, so interrupting this one gives no definite outcome.
 		return f.setDeadline(last)
 	case !goesStraightToCluster || db.trouble() != nil:
 		return f.setDeadline(first)
 	}
+	// The request continues past the first deadline, unless the cluster is unreachable by then.
 	cancel := f.setDeadline(last)
 	timer := time.AfterFunc(time.Until(first), func() {
 		if isOutage := db.trouble() != nil; isOutage {
@@ -112,7 +117,8 @@ func (f *flight[W]) setDeadline(deadline time.Time) (cancel context.CancelFunc) 
 	return cancel
 }
 
-// report takes the verdict on a write of the current request.
+// report receives the outcome of one write of the current request, and resolves the write's future. If
+// the request ran out of time but this write has time left, it is sent again instead.
 func (f *flight[W]) report(i int, err error) {
 	q, t := f.queue, f.current[i]
 	switch {
@@ -157,7 +163,7 @@ func (s *pendingWrite[W]) timeoutError(err error) error {
 	return s.pending(errWriteOverdue)
 }
 
-// noteAnswer tells the lane that its queue moves.
+// noteAnswer tells the batcher, once per flight, that the database has answered.
 func (f *flight[W]) noteAnswer() {
 	if f.wasAnswered {
 		return
@@ -169,7 +175,7 @@ func (f *flight[W]) noteAnswer() {
 	}
 }
 
-// noteRefusal is for a lane that sends the parts of a refused batch one after the other. With many refusals that takes
+// noteRefusal is for a queue that sends the parts of a refused batch one after the other. With many refusals that takes
 // longer than the time limit, so the remaining commits count as queued, and each refusal as progress.
 func (f *flight[W]) noteRefusal() {
 	if !f.isSplit {

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/singleflight"
 
 	"github.com/quorate/quorate/batcher"
+	"github.com/quorate/quorate/internal/base/overload"
 )
 
 // flush sends the reads of a batch for which a caller still waits. It interrupts the request if all
@@ -22,7 +23,7 @@ func (q *readQueue[V]) flush(ctx context.Context, batch []*batcher.Ticket[*readO
 	}
 	// A request that outlived all of its reads would delay Close by up to a second time limit.
 	_, last := q.internals.Deadlines(batch)
-	request, cancel := context.WithTimeoutCause(ctx, min(q.limit, time.Until(last)), errReadOverdue)
+	request, cancel := context.WithTimeoutCause(ctx, min(q.limit, time.Until(last)+overload.Grace(q.limit)), errReadOverdue)
 	defer cancel()
 	if callers != nil {
 		w := &callerWatch{callers: callers, cancelRequest: cancel}

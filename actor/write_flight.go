@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/batcher"
 	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/base/overload"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -81,7 +82,7 @@ func (f *flight[W]) beginRequest() context.CancelFunc {
 	db := &f.queue.db
 	first, last := f.queue.internals.Deadlines(f.current)
 	// The grace is half of the batcher's, so the engine's verdict comes before the write is overdue.
-	grace := min(db.limit/20, 125*time.Millisecond)
+	grace := overload.Grace(db.limit) / 2
 	first, last = first.Add(grace), last.Add(grace)
 
 	f.requestCtx, f.requestDeadline = f.ctx, time.Now().Add(db.limit)

@@ -28,10 +28,6 @@ func (b *Batcher[T]) armExpiry(deadline time.Time) {
 	}
 }
 
-// grace is how long an item in flight may exceed its limit. A request that ends at the same limit
-// may have a definite outcome, and gets the chance to report it first.
-func (b *Batcher[T]) grace() time.Duration { return min(b.cfg.Limit/10, 250*time.Millisecond) }
-
 // hasExpired reports whether t's time limit has passed, after any extension that t is due.
 func (b *Batcher[T]) hasExpired(t *Ticket[T], now time.Time) bool {
 	if b.cfg.Limit == 0 {
@@ -67,7 +63,7 @@ func (b *Batcher[T]) expire() {
 			if isStuck := t.detached || b.lastAnswer.Sub(t.Deadline()) > overload.LongWait; isStuck {
 				b.holdUpSuccessors(t)
 			}
-			if end := t.Deadline().Add(b.grace()); end.After(now) {
+			if end := t.Deadline().Add(overload.Grace(b.cfg.Limit)); end.After(now) {
 				next = earlier(next, end)
 			} else if !t.overdue {
 				t.overdue = true

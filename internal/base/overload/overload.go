@@ -35,6 +35,10 @@ type Policy[T any] struct {
 	Trouble func() error
 }
 
+// Grace returns how long an operation in flight may exceed its time limit. A request that ends at
+// the same limit may have a definite outcome, and gets the chance to report it first.
+func Grace(limit time.Duration) time.Duration { return min(limit/10, 250*time.Millisecond) }
+
 // LongWait is the time in a queue from which operators should hear of it.
 const LongWait = 5 * time.Second
 

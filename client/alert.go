@@ -21,29 +21,29 @@ const alertWait = time.Second
 type tlsConn struct {
 	*tls.Conn
 
-	// heard says that a read has given data: the server accepted the client.
-	heard atomic.Bool
+	// hasReadData says that a read has given data: the server accepted the client.
+	hasReadData atomic.Bool
 
-	once  sync.Once
-	ended chan struct{} // closed when a read has failed
-	alert error         // the alert that it gave, or nil; valid when ended is closed
+	once       sync.Once
+	readFailed chan struct{} // closed when a read has failed
+	alert      error         // the alert that it gave, or nil; valid when ended is closed
 }
 
 func newTLSConn(c *tls.Conn) *tlsConn {
-	return &tlsConn{Conn: c, ended: make(chan struct{})}
+	return &tlsConn{Conn: c, readFailed: make(chan struct{})}
 }
 
 func (c *tlsConn) Read(b []byte) (int, error) {
 	n, err := c.Conn.Read(b)
-	if n > 0 && !c.heard.Load() {
-		c.heard.Store(true)
+	if n > 0 && !c.hasReadData.Load() {
+		c.hasReadData.Store(true)
 	}
 	if err != nil {
 		c.once.Do(func() {
 			if isTLSAlert(err) {
 				c.alert = err
 			}
-			close(c.ended)
+			close(c.readFailed)
 		})
 	}
 	return n, err
@@ -52,13 +52,13 @@ func (c *tlsConn) Read(b []byte) (int, error) {
 // Write writes b. It relies on the reader that http.Transport starts for every connection.
 func (c *tlsConn) Write(b []byte) (int, error) {
 	n, err := c.Conn.Write(b)
-	if err == nil || c.heard.Load() {
+	if err == nil || c.hasReadData.Load() {
 		return n, err
 	}
 	timer := time.NewTimer(alertWait)
 	defer timer.Stop()
 	select {
-	case <-c.ended:
+	case <-c.readFailed:
 		if c.alert != nil {
 			err = c.alert
 		}

@@ -28,8 +28,8 @@ func searchPauses() backoff.BackOff { return pauses(25*time.Millisecond, 140*tim
 // watchPauses are for the questions to the other nodes while one does not answer.
 func watchPauses() backoff.BackOff { return pauses(200*time.Millisecond, time.Second) }
 
-// reachPauses are for the questions to an address that the client does without meanwhile.
-func reachPauses() backoff.BackOff { return pauses(time.Second, 10*time.Second) }
+// contactPauses are for the questions to an address that the client does without meanwhile.
+func contactPauses() backoff.BackOff { return pauses(time.Second, 10*time.Second) }
 
 // downTime is how long a node that could not be reached is left alone. It doubles with each
 // failure in a row, from 100 ms to 5 s.

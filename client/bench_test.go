@@ -105,7 +105,7 @@ func BenchmarkDecode(b *testing.B) {
 	b.SetBytes(int64(len(answer)))
 	b.ReportAllocs()
 	for b.Loop() {
-		d, err := decodeAnswer(answer, 1, 1<<30, format{})
+		d, err := decodeBody(answer, 1, 1<<30, format{})
 		if err != nil || d.results[0].Len() != benchRows {
 			b.Fatal(err)
 		}

@@ -73,10 +73,10 @@ func (b *buffer) readFrom(r io.Reader, hint, limit int64) error {
 // requestBody is the body of one attempt. It says whether the transport has
 // taken all of it.
 type requestBody struct {
-	mu    sync.Mutex // the transport may close while it reads
-	r     bytes.Reader
-	buf   *buffer // nil once closed
-	taken bool
+	mu         sync.Mutex // the transport may close while it reads
+	r          bytes.Reader
+	buf        *buffer // nil once closed
+	isConsumed bool
 }
 
 func newRequestBody(buf *buffer) *requestBody {
@@ -94,7 +94,7 @@ func (rb *requestBody) Read(p []byte) (int, error) {
 	}
 	n, err := rb.r.Read(p)
 	if rb.r.Len() == 0 {
-		rb.taken = true
+		rb.isConsumed = true
 	}
 	return n, err
 }
@@ -110,9 +110,9 @@ func (rb *requestBody) Close() error {
 	return nil
 }
 
-// complete reports whether the transport has taken the whole body.
-func (rb *requestBody) complete() bool {
+// wasFullyRead reports whether the transport has taken the whole body.
+func (rb *requestBody) wasFullyRead() bool {
 	rb.mu.Lock()
 	defer rb.mu.Unlock()
-	return rb.taken
+	return rb.isConsumed
 }

@@ -21,26 +21,26 @@ type failure struct {
 	reason error
 	// err is the cause. It quotes servers literally until explain has cleaned it.
 	err error
-	// transient says that the same request may well succeed later, perhaps at
+	// isTransient says that the same request may well succeed later, perhaps at
 	// another node. A write is sent again only if it was surely not applied.
-	transient bool
-	// noAnswer says that the node was not reached or did not answer, as opposed
+	isTransient bool
+	// noResponse says that the node was not reached or did not answer, as opposed
 	// to having answered with an error.
-	noAnswer bool
+	noResponse bool
 	// redirect is the address of the leader, if the node named one.
 	redirect string
 }
 
-// retryable reports whether the client itself may send the request again.
-func (f *failure) retryable(write bool) bool {
-	return f.transient && (!write || f.outcome == engine.NotApplied)
+// isRetryable reports whether the client itself may send the request again.
+func (f *failure) isRetryable(write bool) bool {
+	return f.isTransient && (!write || f.outcome == engine.NotApplied)
 }
 
-// behind reports whether a linearizable read waited in vain for the leader to apply its log.
+// isApplyTimeout reports whether a linearizable read waited in vain for the leader to apply its log.
 // That happens in an idle cluster whose members have changed: the server waits until the log is
 // applied up to that change, which only the next entry brings about. A read at the level strong
 // is one.
-func (f *failure) behind() bool {
+func (f *failure) isApplyTimeout() bool {
 	var e *ServerError
 	return errors.As(f.err, &e) && strings.HasSuffix(e.Message, fsmTimeout)
 }
@@ -88,93 +88,93 @@ func (e *ServerError) Error() string {
 	return fmt.Sprintf("server: status %d: %s", e.Status, e.Message)
 }
 
-// rule is one line of the tables below.
-type rule struct {
-	match     func(text, pattern string) bool
-	pattern   string
-	outcome   engine.Outcome
-	reason    error
-	transient bool
+// errorRule is one line of the tables below.
+type errorRule struct {
+	match       func(text, pattern string) bool
+	pattern     string
+	outcome     engine.Outcome
+	reason      error
+	isTransient bool
 }
 
-func is(text, pattern string) bool     { return text == pattern }
-func begins(text, pattern string) bool { return strings.HasPrefix(text, pattern) }
-func ends(text, pattern string) bool   { return strings.HasSuffix(text, pattern) }
+func equals(text, pattern string) bool    { return text == pattern }
+func hasPrefix(text, pattern string) bool { return strings.HasPrefix(text, pattern) }
+func hasSuffix(text, pattern string) bool { return strings.HasSuffix(text, pattern) }
 
-// full matches the error of a leader that cannot store a log entry because its disk is full. It
+// hasPrefixAndNoSpace matches the error of a leader that cannot store a log entry because its disk is full. It
 // steps down, and has sent nothing to the other nodes.
-func full(text, pattern string) bool {
+func hasPrefixAndNoSpace(text, pattern string) bool {
 	return strings.HasPrefix(text, pattern) && strings.Contains(text, "no space left on device")
 }
 
-func find(rules []rule, text string) (rule, bool) {
+func findRule(rules []errorRule, text string) (errorRule, bool) {
 	for _, r := range rules {
 		if r.match(text, r.pattern) {
 			return r, true
 		}
 	}
-	return rule{}, false
+	return errorRule{}, false
 }
 
-// topRules classify the top-level error of an answer with status 200, given by
+// requestErrorRules classify the top-level error of an answer with status 200, given by
 // the node that was asked: see [failure.forwarded] for one that a follower passes on.
 // They were observed on rqlite 10 under faults. A text that is not listed leaves
 // a write's outcome unknown.
-var topRules = []rule{
-	{is, "not leader", engine.NotApplied, engine.ErrNoLeader, true},
-	{is, "leader not found", engine.NotApplied, engine.ErrNoLeader, true},
-	{is, "leadership transfer in progress", engine.NotApplied, engine.ErrNoLeader, true},
-	{is, "store not open", engine.NotApplied, engine.ErrUnavailable, true},
-	{is, "store not ready", engine.NotApplied, engine.ErrUnavailable, true},
-	{is, "timed out enqueuing operation", engine.NotApplied, engine.ErrUnavailable, true},
-	{is, "stale read", engine.NotApplied, engine.ErrUnavailable, true},
-	{is, "unauthorized", engine.NotApplied, engine.ErrUnauthorized, false},
-	{is, "cannot start a transaction within a transaction", engine.NotApplied, engine.ErrUnavailable, false},
+var requestErrorRules = []errorRule{
+	{equals, "not leader", engine.NotApplied, engine.ErrNoLeader, true},
+	{equals, "leader not found", engine.NotApplied, engine.ErrNoLeader, true},
+	{equals, "leadership transfer in progress", engine.NotApplied, engine.ErrNoLeader, true},
+	{equals, "store not open", engine.NotApplied, engine.ErrUnavailable, true},
+	{equals, "store not ready", engine.NotApplied, engine.ErrUnavailable, true},
+	{equals, "timed out enqueuing operation", engine.NotApplied, engine.ErrUnavailable, true},
+	{equals, "stale read", engine.NotApplied, engine.ErrUnavailable, true},
+	{equals, "unauthorized", engine.NotApplied, engine.ErrUnauthorized, false},
+	{equals, "cannot start a transaction within a transaction", engine.NotApplied, engine.ErrUnavailable, false},
 	// A deferred foreign key fails when the transaction ends, so no statement
 	// is to blame.
-	{is, "FOREIGN KEY constraint failed", engine.NotApplied, nil, false},
-	{begins, "disallowed pragma", engine.NotApplied, nil, false},
-	{full, "unable to store logs within log store", engine.NotApplied, engine.ErrFull, true},
-	{begins, "unable to store logs within log store", engine.NotApplied, engine.ErrUnavailable, true},
+	{equals, "FOREIGN KEY constraint failed", engine.NotApplied, nil, false},
+	{hasPrefix, "disallowed pragma", engine.NotApplied, nil, false},
+	{hasPrefixAndNoSpace, "unable to store logs within log store", engine.NotApplied, engine.ErrFull, true},
+	{hasPrefix, "unable to store logs within log store", engine.NotApplied, engine.ErrUnavailable, true},
 
-	{is, "leadership lost while committing log", engine.Unknown, engine.ErrUnavailable, true},
-	{is, "raft is already shutdown", engine.Unknown, engine.ErrUnavailable, true},
-	{is, "snapshot restored while committing log", engine.Unknown, engine.ErrUnavailable, true},
-	{ends, fsmTimeout, engine.Unknown, engine.ErrUnavailable, true},
-	{begins, "read protobuf length: ", engine.Unknown, engine.ErrUnavailable, true},
-	{begins, "read tcp ", engine.Unknown, engine.ErrUnavailable, true},
-	{begins, "write tcp ", engine.Unknown, engine.ErrUnavailable, true},
-	{begins, "dial tcp ", engine.Unknown, engine.ErrUnavailable, true},
+	{equals, "leadership lost while committing log", engine.Unknown, engine.ErrUnavailable, true},
+	{equals, "raft is already shutdown", engine.Unknown, engine.ErrUnavailable, true},
+	{equals, "snapshot restored while committing log", engine.Unknown, engine.ErrUnavailable, true},
+	{hasSuffix, fsmTimeout, engine.Unknown, engine.ErrUnavailable, true},
+	{hasPrefix, "read protobuf length: ", engine.Unknown, engine.ErrUnavailable, true},
+	{hasPrefix, "read tcp ", engine.Unknown, engine.ErrUnavailable, true},
+	{hasPrefix, "write tcp ", engine.Unknown, engine.ErrUnavailable, true},
+	{hasPrefix, "dial tcp ", engine.Unknown, engine.ErrUnavailable, true},
 	// A read of several statements has run out of time. The failure of its commit hides the statement's "query timeout".
-	{is, "sql: transaction has already been committed or rolled back", engine.Unknown, engine.ErrUnavailable, false},
-	{is, "context deadline exceeded", engine.Unknown, engine.ErrUnavailable, false},
+	{equals, "sql: transaction has already been committed or rolled back", engine.Unknown, engine.ErrUnavailable, false},
+	{equals, "context deadline exceeded", engine.Unknown, engine.ErrUnavailable, false},
 	// A statement of the list ended the transaction; what came after was applied.
-	{is, "cannot commit - no transaction is active", engine.Unknown, engine.ErrProtocol, false},
+	{equals, "cannot commit - no transaction is active", engine.Unknown, engine.ErrProtocol, false},
 }
 
-// classifyTop classifies the top-level error of an answer with status 200.
-func classifyTop(text string) *failure {
+// classifyRequestError classifies the top-level error of an answer with status 200.
+func classifyRequestError(text string) *failure {
 	f := &failure{err: &ServerError{Status: http.StatusOK, Message: text}}
-	if r, ok := find(topRules, text); ok {
-		f.outcome, f.reason, f.transient = r.outcome, r.reason, r.transient
+	if r, ok := findRule(requestErrorRules, text); ok {
+		f.outcome, f.reason, f.isTransient = r.outcome, r.reason, r.isTransient
 	}
 	return f
 }
 
-// nodeRules are statement errors that are the node's fault, not the statement's. By then the
+// nodeErrorRules are statement errors that are the node's fault, not the statement's. By then the
 // statements are in the Raft log and the other nodes may apply them, so the outcome of a write is
 // unknown.
-var nodeRules = []rule{
-	{is, "database or disk is full", engine.Unknown, engine.ErrFull, false},
-	{begins, "disk I/O error", engine.Unknown, engine.ErrUnavailable, false},
-	{is, "attempt to write a readonly database", engine.Unknown, engine.ErrReadOnly, false},
-	{begins, "database is locked", engine.Unknown, engine.ErrUnavailable, true},
-	{begins, "database table is locked", engine.Unknown, engine.ErrUnavailable, true},
-	{is, "database disk image is malformed", engine.Unknown, engine.ErrUnavailable, false},
-	{is, "out of memory", engine.Unknown, engine.ErrUnavailable, false},
-	{is, "interrupted", engine.Unknown, engine.ErrUnavailable, true},
-	{is, "query timeout", engine.Unknown, engine.ErrUnavailable, false},
-	{is, "execute timeout", engine.Unknown, engine.ErrUnavailable, false},
+var nodeErrorRules = []errorRule{
+	{equals, "database or disk is full", engine.Unknown, engine.ErrFull, false},
+	{hasPrefix, "disk I/O error", engine.Unknown, engine.ErrUnavailable, false},
+	{equals, "attempt to write a readonly database", engine.Unknown, engine.ErrReadOnly, false},
+	{hasPrefix, "database is locked", engine.Unknown, engine.ErrUnavailable, true},
+	{hasPrefix, "database table is locked", engine.Unknown, engine.ErrUnavailable, true},
+	{equals, "database disk image is malformed", engine.Unknown, engine.ErrUnavailable, false},
+	{equals, "out of memory", engine.Unknown, engine.ErrUnavailable, false},
+	{equals, "interrupted", engine.Unknown, engine.ErrUnavailable, true},
+	{equals, "query timeout", engine.Unknown, engine.ErrUnavailable, false},
+	{equals, "execute timeout", engine.Unknown, engine.ErrUnavailable, false},
 }
 
 // classifyStatement classifies the error of one statement. With undone, the
@@ -182,8 +182,8 @@ var nodeRules = []rule{
 // outcome of a write is unknown.
 func classifyStatement(index int, text string, undone bool) *failure {
 	f := &failure{outcome: engine.NotApplied, err: &engine.StatementError{Index: index, Message: text}}
-	if r, ok := find(nodeRules, text); ok {
-		f.outcome, f.reason, f.transient = r.outcome, r.reason, r.transient
+	if r, ok := findRule(nodeErrorRules, text); ok {
+		f.outcome, f.reason, f.isTransient = r.outcome, r.reason, r.isTransient
 		f.err = fmt.Errorf("statement %d: %w", index, &ServerError{Status: http.StatusOK, Message: text})
 		return f
 	}
@@ -216,7 +216,7 @@ func classifyStatus(status int, location string, body []byte, whole bool) *failu
 	case status == http.StatusMovedPermanently, status == http.StatusFound,
 		status == http.StatusTemporaryRedirect, status == http.StatusPermanentRedirect:
 		f.outcome, f.reason, f.redirect = engine.NotApplied, engine.ErrNoLeader, location
-		f.transient = location != ""
+		f.isTransient = location != ""
 		if location == "" {
 			f.reason = engine.ErrProtocol
 		}
@@ -226,9 +226,9 @@ func classifyStatus(status int, location string, body []byte, whole bool) *failu
 		f.outcome, f.reason = engine.NotApplied, engine.ErrInsecure
 	case status == http.StatusRequestTimeout, status == 499:
 		// A server or proxy stopped waiting, perhaps for the answer.
-		f.reason, f.transient = engine.ErrUnavailable, true
+		f.reason, f.isTransient = engine.ErrUnavailable, true
 	case status == http.StatusTooManyRequests:
-		f.outcome, f.reason, f.transient = engine.NotApplied, engine.ErrUnavailable, true
+		f.outcome, f.reason, f.isTransient = engine.NotApplied, engine.ErrUnavailable, true
 	case status == http.StatusRequestEntityTooLarge, status == http.StatusRequestHeaderFieldsTooLarge,
 		status == http.StatusRequestURITooLong:
 		f.outcome, f.reason = engine.NotApplied, engine.ErrTooLarge
@@ -236,7 +236,7 @@ func classifyStatus(status int, location string, body []byte, whole bool) *failu
 		f.outcome, f.reason = engine.NotApplied, engine.ErrProtocol
 	case text == "leader not found", text == "leader address: leader not found":
 		// 503, or 500 when the request asks for a redirect.
-		f.outcome, f.reason, f.transient = engine.NotApplied, engine.ErrNoLeader, true
+		f.outcome, f.reason, f.isTransient = engine.NotApplied, engine.ErrNoLeader, true
 	case status == http.StatusInternalServerError && strings.HasPrefix(text, "SQL rewrite"):
 		f.outcome, f.reason = engine.NotApplied, engine.ErrProtocol
 	case status == http.StatusInternalServerError && strings.HasPrefix(text, lostResults):
@@ -247,9 +247,9 @@ func classifyStatus(status int, location string, body []byte, whole bool) *failu
 	case status == http.StatusInternalServerError:
 		// Followers whose leader has just gone say this too: they cannot ask it for its
 		// address. A read may go on.
-		f.reason, f.transient = engine.ErrUnavailable, true
+		f.reason, f.isTransient = engine.ErrUnavailable, true
 	case status == http.StatusBadGateway, status == http.StatusServiceUnavailable, status == http.StatusGatewayTimeout:
-		f.reason, f.transient = engine.ErrUnavailable, true
+		f.reason, f.isTransient = engine.ErrUnavailable, true
 	default:
 		f.reason = engine.ErrProtocol
 	}
@@ -260,7 +260,7 @@ func classifyStatus(status int, location string, body []byte, whole bool) *failu
 // says that the server may have got the whole request; fresh that the connection
 // was new.
 func classifyTransport(err error, sent, fresh bool) *failure {
-	f := &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, err: err, transient: true, noAnswer: true}
+	f := &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, err: err, isTransient: true, noResponse: true}
 	if sent {
 		f.outcome = engine.Unknown
 	}
@@ -269,16 +269,16 @@ func classifyTransport(err error, sent, fresh bool) *failure {
 	case errors.As(err, &dial):
 		f.outcome = engine.NotApplied
 		if dial.insecure {
-			f.reason, f.transient = engine.ErrInsecure, false
+			f.reason, f.isTransient = engine.ErrInsecure, false
 		}
 	case isTLSAlert(err) && fresh:
 		// With TLS 1.3 a server's refusal of the client's certificate arrives
 		// after the client has finished its handshake and sent the request.
-		f.outcome, f.reason, f.transient = engine.NotApplied, engine.ErrInsecure, false
+		f.outcome, f.reason, f.isTransient = engine.NotApplied, engine.ErrInsecure, false
 	case errors.Is(err, engine.ErrTooLarge):
-		f.reason, f.transient, f.noAnswer = engine.ErrTooLarge, false, false
+		f.reason, f.isTransient, f.noResponse = engine.ErrTooLarge, false, false
 	case errors.Is(err, engine.ErrClosed):
-		f.reason, f.transient = engine.ErrClosed, false
+		f.reason, f.isTransient = engine.ErrClosed, false
 	}
 	return f
 }

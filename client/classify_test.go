@@ -21,7 +21,7 @@ type verdict struct {
 }
 
 func verdictOf(f *failure) verdict {
-	return verdict{f.outcome, f.reason, f.retryable(true), f.retryable(false)}
+	return verdict{f.outcome, f.reason, f.isRetryable(true), f.isRetryable(false)}
 }
 
 const (
@@ -61,7 +61,7 @@ func TestTopLevelErrorsAreClassified(t *testing.T) {
 		"not leader but with something behind": {unknown, nil, false, false},
 		"write x: no space left on device":     {unknown, nil, false, false},
 	} {
-		if got := verdictOf(classifyTop(text)); got != want {
+		if got := verdictOf(classifyRequestError(text)); got != want {
 			t.Errorf("%q: %+v, want %+v", text, got, want)
 		}
 	}

@@ -58,7 +58,7 @@ func (c *newConn) open(ctx context.Context) (err error) {
 		return nil
 	}
 	dial := c.pool.dialPlain
-	if c.node.base.Scheme == "https" {
+	if c.node.url.Scheme == "https" {
 		dial = c.pool.dialTLS
 	}
 	c.conn, err = dial(ctx, "tcp", c.addr)
@@ -78,7 +78,7 @@ func (c *newConn) send(ctx context.Context, method, target string, body []byte) 
 	if err != nil {
 		return 0, nil, err
 	}
-	req.Header = c.node.post
+	req.Header = c.node.postHeader
 	if err := c.open(ctx); err != nil {
 		return 0, nil, err
 	}
@@ -107,6 +107,6 @@ func roundTripOn(conn net.Conn, req *http.Request) (*http.Response, []byte, erro
 		return nil, nil, err
 	}
 	defer resp.Body.Close() // This reads the rest of a body that is too long.
-	body, err := io.ReadAll(io.LimitReader(resp.Body, maxProbe))
+	body, err := io.ReadAll(io.LimitReader(resp.Body, maxProbeResponse))
 	return resp, body, err
 }

@@ -9,12 +9,12 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// minAttempt is the least time that one attempt to connect gets.
-const minAttempt = time.Second
+// minConnectTimeout is the least time that one attempt to connect gets.
+const minConnectTimeout = time.Second
 
-// minStep is the least time for each further step of an attempt, once a node has named a leader. Reaching that leader
-// can take a dozen round trips, which do not fit into minAttempt if the cluster is far away.
-const minStep = 5 * time.Second
+// minConnectStepTimeout is the least time for each further step of an attempt, once a node has named a leader. Reaching that leader
+// can take a dozen round trips, which do not fit into minConnectTimeout if the cluster is far away.
+const minConnectStepTimeout = 5 * time.Second
 
 // Open connects to an rqlite cluster, and waits until the cluster has a leader. A program can therefore start at the same
 // time as its cluster. By default Open makes 30 attempts, 1 s apart (see [WithConnectAttempts] and [WithConnectInterval]),
@@ -36,12 +36,12 @@ func Open(ctx context.Context, urls []string, opts ...Option) (*Engine, error) {
 	if err != nil {
 		return nil, err
 	}
-	nodes, err := newEndpoints(urls, o)
+	nodes, err := newNodeSet(urls, o)
 	if err != nil {
 		return nil, err
 	}
 	c := newCluster(nodes, o)
-	e := &Engine{c: c, rows: defaultRows, schema: &schemaNotes{refreshing: make(chan struct{}, 1)}}
+	e := &Engine{c: c, rowsPerStatement: defaultRows, schema: &schemaCache{refreshing: make(chan struct{}, 1)}}
 	if err = c.connect(ctx, o.connectAttempts, o.connectInterval); err == nil && o.tuneNodes {
 		err = e.keepTuned(ctx)
 	}
@@ -49,10 +49,10 @@ func Open(ctx context.Context, urls []string, opts ...Option) (*Engine, error) {
 		e.Close()
 		return nil, err
 	}
-	c.awaitListed(ctx)
+	c.awaitVetting(ctx)
 	for _, n := range nodes.ours() {
 		if n.version().before(rollbackSince) {
-			e.rows = 1
+			e.rowsPerStatement = 1
 		}
 	}
 	e.readSchema(ctx)
@@ -65,7 +65,7 @@ func (c *cluster) connect(ctx context.Context, attempts int, interval time.Durat
 	var last error
 	for attempt := 1; ; attempt++ {
 		began := time.Now()
-		err := c.connectOnce(ctx, max(interval, minAttempt))
+		err := c.connectOnce(ctx, max(interval, minConnectTimeout))
 		if err == nil {
 			return nil
 		}
@@ -103,16 +103,16 @@ func causeOf(err error) error {
 // connectOnce asks all nodes at once, and then the leader whether it really
 // leads.
 func (c *cluster) connectOnce(ctx context.Context, limit time.Duration) error {
-	if !c.begin() {
+	if !c.beginWork() {
 		return closedFailure().toError("connect", false)
 	}
-	defer c.end()
+	defer c.endWork()
 	f := c.findFirstLeader(ctx, limit)
 	if f.leader == nil {
-		return f.why.toError("connect", false)
+		return f.failure.toError("connect", false)
 	}
-	c.lead.replace(nil, f.leader)
-	if err := c.ping(ctx, "connect", max(limit, minStep)); err != nil {
+	c.leader.replace(nil, f.leader)
+	if err := c.ping(ctx, "connect", max(limit, minConnectStepTimeout)); err != nil {
 		return err
 	}
 	c.startDiscovery(ctx, f.leader)
@@ -120,16 +120,16 @@ func (c *cluster) connectOnce(ctx context.Context, limit time.Duration) error {
 }
 
 // findFirstLeader asks all nodes for the leader. It gives up if none has named one within limit.
-func (c *cluster) findFirstLeader(ctx context.Context, limit time.Duration) finding {
+func (c *cluster) findFirstLeader(ctx context.Context, limit time.Duration) lookupResult {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	timeout := time.AfterFunc(limit, func() { cancel(context.DeadlineExceeded) })
 	defer timeout.Stop()
-	return c.askAll(ctx, c.nodes.ours(), func(ctx context.Context, n *node) finding {
+	return c.lookUpAtAll(ctx, c.nodes.ours(), func(ctx context.Context, n *node) lookupResult {
 		f := c.probeLeader(ctx, n)
 		isRedirect := f != nil && f.redirect != ""
 		if isRedirect && timeout.Stop() {
-			timeout.Reset(max(limit, minStep))
+			timeout.Reset(max(limit, minConnectStepTimeout))
 		}
 		return c.followProbe(ctx, n, f)
 	})

@@ -39,47 +39,47 @@ func readResults(body []byte, statements int, memory int64, undone bool) ([]engi
 
 // readResults is the function of the same name for an answer in this format.
 func (f format) readResults(body []byte, statements int, memory int64, undone bool) ([]engine.Result, *failure) {
-	d, err := decodeAnswer(body, statements, memory, f)
+	d, err := decodeBody(body, statements, memory, f)
 	switch {
 	case errors.Is(err, engine.ErrTooLarge):
 		return nil, &failure{reason: engine.ErrTooLarge, err: err}
 	case err != nil:
 		return nil, &failure{reason: engine.ErrProtocol, err: err}
-	case d.hasTop:
-		return nil, classifyTop(d.top)
-	case d.failed >= 0:
-		return nil, classifyStatement(d.failed, d.message, undone)
+	case d.hasRequestError:
+		return nil, classifyRequestError(d.requestError)
+	case d.failedIndex >= 0:
+		return nil, classifyStatement(d.failedIndex, d.statementError, undone)
 	case len(d.results) != statements:
 		return nil, &failure{reason: engine.ErrProtocol, err: fmt.Errorf("%d results for %d statements", len(d.results), statements)}
-	case d.value != nil:
-		return nil, &failure{outcome: engine.Applied, reason: engine.ErrProtocol, err: d.value}
+	case d.valueError != nil:
+		return nil, &failure{outcome: engine.Applied, reason: engine.ErrProtocol, err: d.valueError}
 	}
 	return d.results, nil
 }
 
-// decoded is the content of an answer of /db/execute or /db/query.
-type decoded struct {
+// decodedBody is the content of an answer of /db/execute or /db/query.
+type decodedBody struct {
 	results []engine.Result
 
-	failed  int    // position of the first result that holds an error, or -1
-	message string // its text
+	failedIndex    int    // position of the first result that holds an error, or -1
+	statementError string // its text
 
-	top    string // top-level error
-	hasTop bool
+	requestError    string // top-level error
+	hasRequestError bool
 
-	// value is the first value that could not be represented. The rest of the
+	// valueError is the first value that could not be represented. The rest of the
 	// answer is decoded nevertheless, since it says whether a write was applied.
-	value *DecodeError
+	valueError *DecodeError
 }
 
-// decodeAnswer decodes an answer. All numbers are read from their digits, never through a
+// decodeBody decodes an answer. All numbers are read from their digits, never through a
 // float64, unless they are reals. Strings are copied, so data may be reused. The error is about
 // the syntax of the answer; errors that the answer reports are in the result. What is decoded
 // takes at most memory bytes; if it needs more the error is [engine.ErrTooLarge].
-func decodeAnswer(data []byte, want int, memory int64, f format) (decoded, error) {
-	p := parser{memory: memory, format: f}
+func decodeBody(data []byte, want int, memory int64, f format) (decodedBody, error) {
+	p := parser{memoryLeft: memory, format: f}
 	p.Text = unsafe.String(unsafe.SliceData(data), len(data)) // nothing keeps a part of it
-	out := decoded{failed: -1}
+	out := decodedBody{failedIndex: -1}
 	sawResults := false
 	err := p.object(func(key string) error {
 		switch key {
@@ -98,30 +98,30 @@ func decodeAnswer(data []byte, want int, memory int64, f format) (decoded, error
 		case "error":
 			s, null, err := p.stringOrNull()
 			if err == nil && !null {
-				out.top, out.hasTop = s, true
+				out.requestError, out.hasRequestError = s, true
 			}
 			return err
 		}
 		return p.skip()
 	})
 	if err != nil {
-		return decoded{}, err
+		return decodedBody{}, err
 	}
 	if err := p.Finish(); err != nil {
-		return decoded{}, err
+		return decodedBody{}, err
 	}
-	if !sawResults && !out.hasTop {
-		return decoded{}, p.Fail("neither results nor an error")
+	if !sawResults && !out.hasRequestError {
+		return decodedBody{}, p.Fail("neither results nor an error")
 	}
 	return out, nil
 }
 
 // result reads one element of "results".
-func (p *parser) result(out *decoded) error {
+func (p *parser) result(out *decodedBody) error {
 	index := len(out.results)
 	var (
 		res     engine.Result
-		classes []class
+		classes []affinity
 		sawCols bool
 		late    = -1 // where "values" is, if it came before "columns" or "types"
 		sawType bool
@@ -144,7 +144,7 @@ func (p *parser) result(out *decoded) error {
 				s, err := p.string()
 				if err == nil {
 					res.Columns = append(res.Columns, s)
-					err = p.take(columnSize)
+					err = p.reserve(columnSize)
 				}
 				return err
 			})
@@ -158,7 +158,7 @@ func (p *parser) result(out *decoded) error {
 					return p.Fail("more types than SQLite allows columns")
 				}
 				s, err := p.string()
-				classes = append(classes, classOf(s))
+				classes = append(classes, affinityOf(s))
 				return err
 			})
 		case "values":
@@ -180,8 +180,8 @@ func (p *parser) result(out *decoded) error {
 			return err
 		case "error":
 			s, null, err := p.stringOrNull()
-			if err == nil && !null && out.failed < 0 {
-				out.failed, out.message = index, s
+			if err == nil && !null && out.failedIndex < 0 {
+				out.failedIndex, out.statementError = index, s
 			}
 			return err
 		}
@@ -212,7 +212,7 @@ const (
 )
 
 // rows reads the rows of a result.
-func (p *parser) rows(out *decoded, index int, res *engine.Result, classes []class) error {
+func (p *parser) rows(out *decodedBody, index int, res *engine.Result, classes []affinity) error {
 	width := len(res.Columns)
 	if len(classes) != 0 && len(classes) != width {
 		return p.Fail("columns and types differ in number")
@@ -221,7 +221,7 @@ func (p *parser) rows(out *decoded, index int, res *engine.Result, classes []cla
 		return p.Fail("two lists of values")
 	}
 	n := p.countValues(width)
-	if err := p.take(n * valueSize); err != nil {
+	if err := p.reserve(n * valueSize); err != nil {
 		return err
 	}
 	res.Values = make([]engine.Value, 0, n)
@@ -231,7 +231,7 @@ func (p *parser) rows(out *decoded, index int, res *engine.Result, classes []cla
 			if col >= width {
 				return p.Fail("more values than columns")
 			}
-			cl := classOther
+			cl := affinityOther
 			if len(classes) != 0 {
 				cl = classes[col]
 			}
@@ -239,8 +239,8 @@ func (p *parser) rows(out *decoded, index int, res *engine.Result, classes []cla
 			if err != nil {
 				return err
 			}
-			if problem != "" && out.value == nil {
-				out.value = &DecodeError{Statement: index, Column: res.Columns[col], Problem: problem}
+			if problem != "" && out.valueError == nil {
+				out.valueError = &DecodeError{Statement: index, Column: res.Columns[col], Problem: problem}
 			}
 			res.Values = append(res.Values, v)
 			col++
@@ -253,37 +253,37 @@ func (p *parser) rows(out *decoded, index int, res *engine.Result, classes []cla
 	})
 }
 
-// class is what a column's declared type says about its values.
-type class uint8
+// affinity is what a column's declared type says about its values.
+type affinity uint8
 
 const (
-	classOther class = iota
-	classInt
-	classReal
-	classBlob
+	affinityOther affinity = iota
+	affinityInt
+	affinityReal
+	affinityBlob
 )
 
-// classOf follows SQLite's rules of column affinity, whose order matters
+// affinityOf follows SQLite's rules of column affinity, whose order matters
 // (sqlite.org/datatype3.html, section 3.1). A type of an expression is one of
 // "integer", "real", "text", "blob".
-func classOf(decl string) class {
+func affinityOf(decl string) affinity {
 	s := strings.ToLower(decl)
 	switch {
 	case strings.Contains(s, "int"):
-		return classInt
+		return affinityInt
 	case strings.Contains(s, "char"), strings.Contains(s, "clob"), strings.Contains(s, "text"):
-		return classOther
+		return affinityOther
 	case strings.Contains(s, "blob"):
-		return classBlob
+		return affinityBlob
 	case strings.Contains(s, "real"), strings.Contains(s, "floa"), strings.Contains(s, "doub"):
-		return classReal
+		return affinityReal
 	}
-	return classOther
+	return affinityOther
 }
 
 // value reads a value of a row. A problem, if not empty, says why the value
 // cannot be represented.
-func (p *parser) value(cl class) (v engine.Value, problem string, err error) {
+func (p *parser) value(cl affinity) (v engine.Value, problem string, err error) {
 	switch p.Next() {
 	case '"':
 		from := p.Pos
@@ -294,7 +294,7 @@ func (p *parser) value(cl class) (v engine.Value, problem string, err error) {
 		if p.format.refusesReplaced && hasReplacedBytes(p.Text[from:p.Pos]) {
 			return v, "rqlite has replaced bytes that are not UTF-8: select hex() of the value instead", nil
 		}
-		if cl == classBlob && !p.format.blobArrays {
+		if cl == affinityBlob && !p.format.blobArrays {
 			// Blobs arrive in base64. A text in a blob column does not, and is
 			// rarely valid base64.
 			if b, err := base64.StdEncoding.Strict().DecodeString(s); err == nil {
@@ -325,16 +325,16 @@ func (p *parser) value(cl class) (v engine.Value, problem string, err error) {
 // reals like integers, so the column's class decides. But the class of an expression is its
 // first row's, so a large integer may stand where reals are expected. As an integer nothing is
 // lost in either case.
-func numberValue(text string, cl class) (engine.Value, string) {
+func numberValue(text string, cl affinity) (engine.Value, string) {
 	n, isInt := jsontext.Integer(text)
 	whole := !strings.ContainsAny(text, ".eE")
 	tooLargeForReal := n > 1<<53 || n < -1<<53
-	looksInteger := whole && (cl != classReal || tooLargeForReal)
-	if isInt && (cl == classInt || looksInteger) {
+	looksInteger := whole && (cl != affinityReal || tooLargeForReal)
+	if isInt && (cl == affinityInt || looksInteger) {
 		return engine.Int(n), ""
 	}
 	f, ok := jsontext.Float(text)
-	if !ok || cl == classInt && f == math.Trunc(f) {
+	if !ok || cl == affinityInt && f == math.Trunc(f) {
 		return engine.Null(), "a number is out of range"
 	}
 	return engine.Float(f), ""

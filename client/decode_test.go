@@ -21,7 +21,7 @@ func TestMissingCountsAreZero(t *testing.T) {
 		`{"results":[{"rows_affected":1,"last_insert_id":2}]}`: {1, 2},
 		`{"results":[{"rows_affected":null}]}`:                 {0, 0},
 	} {
-		d, err := decodeAnswer([]byte(body), 1, 1<<20, format{})
+		d, err := decodeBody([]byte(body), 1, 1<<20, format{})
 		if err != nil {
 			t.Errorf("%s: %v", body, err)
 			continue
@@ -30,7 +30,7 @@ func TestMissingCountsAreZero(t *testing.T) {
 			t.Errorf("%s: %v, want %v", body, got, want)
 		}
 	}
-	d, err := decodeAnswer([]byte(`{"results":[{},{"rows_affected":1}]}`), 2, 1<<20, format{})
+	d, err := decodeBody([]byte(`{"results":[{},{"rows_affected":1}]}`), 2, 1<<20, format{})
 	if err != nil || d.results[0].RowsAffected != 0 || d.results[1].RowsAffected != 1 {
 		t.Errorf("a count went to another statement: %+v, %v", d.results, err)
 	}
@@ -81,7 +81,7 @@ func TestNumbersAreExact(t *testing.T) {
 		{"varchar(10)", `"x"`, engine.Text("x"), ""},
 	} {
 		body := `{"results":[{"columns":["id","v"],"types":["text",` + strconv.Quote(c.typ) + `],"values":[["a",` + c.token + `]]}]}`
-		d, err := decodeAnswer([]byte(body), 1, 1<<20, format{})
+		d, err := decodeBody([]byte(body), 1, 1<<20, format{})
 		if err != nil {
 			t.Errorf("%s %s: %v", c.typ, c.token, err)
 			continue
@@ -91,10 +91,10 @@ func TestNumbersAreExact(t *testing.T) {
 			t.Errorf("%s %s: %v %v, want %v %v", c.typ, c.token, got.Kind(), got, c.want.Kind(), c.want)
 		}
 		switch {
-		case c.problem == "" && d.value != nil:
-			t.Errorf("%s %s: %v", c.typ, c.token, d.value)
-		case c.problem != "" && (d.value == nil || d.value.Column != "v" || !strings.Contains(d.value.Problem, c.problem) || strings.ContainsAny(d.value.Problem, "0123456789")):
-			t.Errorf("%s %s: problem %v, want %q in column v", c.typ, c.token, d.value, c.problem)
+		case c.problem == "" && d.valueError != nil:
+			t.Errorf("%s %s: %v", c.typ, c.token, d.valueError)
+		case c.problem != "" && (d.valueError == nil || d.valueError.Column != "v" || !strings.Contains(d.valueError.Problem, c.problem) || strings.ContainsAny(d.valueError.Problem, "0123456789")):
+			t.Errorf("%s %s: problem %v, want %q in column v", c.typ, c.token, d.valueError, c.problem)
 		}
 	}
 }
@@ -107,7 +107,7 @@ func TestColumnsAreFoundByName(t *testing.T) {
 		`{"results":[{"values":[["a",3]],"types":["text","integer"],"columns":["id","v"],"time":0.1}]}`,
 		`{"time":1e-3, "results" : [ { "columns":["id","v"], "extra":{"a":[1,{"b":null}]}, "types":["text","integer"], "values":[ ["a", 3] ] } ] } ` + "\n",
 	} {
-		d, err := decodeAnswer([]byte(body), 1, 1<<20, format{})
+		d, err := decodeBody([]byte(body), 1, 1<<20, format{})
 		if err != nil {
 			t.Errorf("%s: %v", body, err)
 			continue
@@ -124,7 +124,7 @@ func TestColumnsAreFoundByName(t *testing.T) {
 }
 
 func TestMissingRowsAreNoRows(t *testing.T) {
-	d, err := decodeAnswer([]byte(`{"results":[{"columns":["id"],"types":["integer"]},{"columns":["id"],"types":["integer"],"values":[]}]}`), 2, 1<<20, format{})
+	d, err := decodeBody([]byte(`{"results":[{"columns":["id"],"types":["integer"]},{"columns":["id"],"types":["integer"],"values":[]}]}`), 2, 1<<20, format{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -153,19 +153,19 @@ func TestMalformedAnswersAreRefused(t *testing.T) {
 		"{\"results\":[{\"columns\":[\"a\nb\"]}]}", `{"results":[{"columns":["\x"]}]}`, `{"results":[{"columns":["\u12"]}]}`,
 		`{"results":[{"x":` + strings.Repeat("[", 100_000) + `]}]}`,
 	} {
-		if _, err := decodeAnswer([]byte(body), 1, 1<<20, format{}); err == nil {
+		if _, err := decodeBody([]byte(body), 1, 1<<20, format{}); err == nil {
 			t.Errorf("%.80s: accepted", body)
 		}
 	}
 }
 
 func TestErrorsInAnswersAreFound(t *testing.T) {
-	d, err := decodeAnswer([]byte(`{"results":[],"error":"leadership \u003cl\u003e"}`), 1, 1<<20, format{})
-	if err != nil || !d.hasTop || d.top != "leadership <l>" {
+	d, err := decodeBody([]byte(`{"results":[],"error":"leadership \u003cl\u003e"}`), 1, 1<<20, format{})
+	if err != nil || !d.hasRequestError || d.requestError != "leadership <l>" {
 		t.Errorf("%+v, %v", d, err)
 	}
-	d, err = decodeAnswer([]byte(`{"results":[{"rows_affected":1},{"error":"UNIQUE constraint failed: t.id"}]}`), 3, 1<<20, format{})
-	if err != nil || d.failed != 1 || d.message != "UNIQUE constraint failed: t.id" || d.hasTop {
+	d, err = decodeBody([]byte(`{"results":[{"rows_affected":1},{"error":"UNIQUE constraint failed: t.id"}]}`), 3, 1<<20, format{})
+	if err != nil || d.failedIndex != 1 || d.statementError != "UNIQUE constraint failed: t.id" || d.hasRequestError {
 		t.Errorf("%+v, %v", d, err)
 	}
 }
@@ -180,7 +180,7 @@ func TestStringsAreUnescaped(t *testing.T) {
 		`"a\u0000b"`:                     "a\x00b",
 		`"é漢字😀"`:                         "é漢字😀",
 	} {
-		p := parser{Scanner: jsontext.Scanner{Text: quoted}, memory: 100}
+		p := parser{Scanner: jsontext.Scanner{Text: quoted}, memoryLeft: 100}
 		if got, err := p.string(); err != nil || got != want {
 			t.Errorf("%s: %q, %v, want %q", quoted, got, err, want)
 		}
@@ -205,10 +205,10 @@ func FuzzDecode(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
 		before := string(data)
-		if _, err := decodeAnswer(data, 4, 1<<20, format{blobArrays: true, refusesReplaced: true}); err == nil && !json.Valid(data) {
+		if _, err := decodeBody(data, 4, 1<<20, format{blobArrays: true, refusesReplaced: true}); err == nil && !json.Valid(data) {
 			t.Fatalf("accepted invalid JSON for the application: %q", data)
 		}
-		d, err := decodeAnswer(data, 4, 1<<20, format{})
+		d, err := decodeBody(data, 4, 1<<20, format{})
 		if string(data) != before {
 			t.Fatal("the answer was changed")
 		}
@@ -229,8 +229,8 @@ func FuzzDecode(f *testing.F) {
 		if size > len(data) {
 			t.Fatalf("%d values from %d bytes", size, len(data))
 		}
-		if d.failed >= len(d.results) {
-			t.Fatalf("failed statement %d of %d", d.failed, len(d.results))
+		if d.failedIndex >= len(d.results) {
+			t.Fatalf("failed statement %d of %d", d.failedIndex, len(d.results))
 		}
 	})
 }
@@ -250,7 +250,7 @@ func FuzzNumber(f *testing.F) {
 			return
 		}
 		want, ok := exactByBig(tok)
-		v, problem := numberValue(tok, classInt)
+		v, problem := numberValue(tok, affinityInt)
 		switch {
 		case problem != "":
 			if ok && want.IsInt64() {
@@ -272,7 +272,7 @@ func FuzzNumber(f *testing.F) {
 // An empty name takes three bytes in an answer and sixteen in memory.
 func TestEndlessColumnsAreRefusedEarly(t *testing.T) {
 	widest := strings.Repeat(`"",`, 32766) + `""`
-	if _, err := decodeAnswer([]byte(`{"results":[{"columns":[`+widest+`],"types":[`+widest+`]}]}`), 1, 256<<20, format{}); err != nil {
+	if _, err := decodeBody([]byte(`{"results":[{"columns":[`+widest+`],"types":[`+widest+`]}]}`), 1, 256<<20, format{}); err != nil {
 		t.Errorf("the widest result that SQLite can have: %v", err)
 	}
 	for name, shape := range map[string][3]string{

@@ -23,7 +23,7 @@ import (
 // values, because each node would compute a different value.
 func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	if len(ddl) == 0 {
-		return e.usable("define")
+		return e.checkOpen("define")
 	}
 	if i := slices.Index(ddl, ""); i >= 0 {
 		return &engine.Error{Op: "define", Outcome: engine.NotApplied, Err: &engine.InvalidError{Field: fmt.Sprintf("statement %d", i), Reason: "is empty"}}
@@ -65,7 +65,7 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 // define sends schema statements by way of gorqlite. Its own cluster discovery, which repeats
 // writes on each node, stays off.
 func (c *cluster) define(ctx context.Context, ddl []string) error {
-	d := &definition{c: c, statements: len(ddl)}
+	d := &defineTransport{c: c, statements: len(ddl)}
 	conn, err := gorqlite.OpenWithClient("http://rqlite/?disableClusterDiscovery=true", &http.Client{Transport: d})
 	if err == nil {
 		_, err = conn.WriteContext(ctx, ddl)
@@ -73,27 +73,27 @@ func (c *cluster) define(ctx context.Context, ddl []string) error {
 	switch {
 	case err == nil || d.err != nil:
 		return d.err
-	case d.answered: // and gorqlite found fault with an answer that looked like success
+	case d.hasResponse: // and gorqlite found fault with an answer that looked like success
 		return &engine.Error{Op: "define", Outcome: engine.Unknown, Reason: engine.ErrProtocol, Err: errors.New(c.nodes.scrubber.Text(err.Error()))}
 	}
 	return &engine.Error{Op: "define", Outcome: engine.NotApplied, Err: cmp.Or(context.Cause(ctx), err)}
 }
 
-// definition is the transport of schema statements. Gorqlite turns errors into texts; this keeps
+// defineTransport is the transport of schema statements. Gorqlite turns errors into texts; this keeps
 // the last one as it was.
-type definition struct {
-	c          *cluster
-	statements int
-	answered   bool
-	err        error
+type defineTransport struct {
+	c           *cluster
+	statements  int
+	hasResponse bool
+	err         error
 }
 
 // RoundTrip sends the request to the leader, and returns the answer once it is validated.
-func (d *definition) RoundTrip(req *http.Request) (*http.Response, error) {
-	cl := &call{op: "define", method: req.Method, path: req.URL.Path, query: "transaction&redirect&" + asWritten, write: true, maxAnswer: maxProbe, body: newBuffer()}
+func (d *defineTransport) RoundTrip(req *http.Request) (*http.Response, error) {
+	cl := &call{op: "define", method: req.Method, path: req.URL.Path, query: "transaction&redirect&" + asWritten, isWrite: true, maxResponse: maxProbeResponse, body: newBuffer()}
 	defer cl.body.release()
-	cl.accept = func(body []byte, _ version) *failure {
-		_, f := readResults(body, d.statements, maxProbe, true)
+	cl.decode = func(body []byte, _ version) *failure {
+		_, f := readResults(body, d.statements, maxProbeResponse, true)
 		return f
 	}
 	body, err := io.ReadAll(req.Body)
@@ -106,7 +106,7 @@ func (d *definition) RoundTrip(req *http.Request) (*http.Response, error) {
 		d.err = fail
 		return nil, fail
 	}
-	defer r.buf.release()
-	d.answered = true
-	return &http.Response{StatusCode: http.StatusOK, Body: io.NopCloser(strings.NewReader(string(r.buf.b))), Request: req}, nil
+	defer r.body.release()
+	d.hasResponse = true
+	return &http.Response{StatusCode: http.StatusOK, Body: io.NopCloser(strings.NewReader(string(r.body.b))), Request: req}, nil
 }

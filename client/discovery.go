@@ -46,23 +46,23 @@ func parseNodeList(body []byte) (nodeList, error) {
 	return list, nil
 }
 
-// list asks n for the nodes of its cluster, and starts to vet the new ones. It returns the leader if n can reach it.
+// listNodes asks n for the nodes of its cluster, and starts to vet the new ones. It returns the leader if n can reach it.
 // It needs the permission "status".
-func (c *cluster) list(ctx context.Context, n *node) (leader *node, f *failure) {
+func (c *cluster) listNodes(ctx context.Context, n *node) (leader *node, f *failure) {
 	r, f := c.probe(ctx, n, http.MethodGet, "/nodes", "timeout=300ms", nil)
 	if f != nil {
 		return nil, f
 	}
-	defer r.buf.release()
-	list, err := parseNodeList(r.buf.b)
+	defer r.body.release()
+	list, err := parseNodeList(r.body.b)
 	if err != nil {
-		return nil, &failure{outcome: engine.NotApplied, reason: engine.ErrProtocol, err: c.explain(n, err)}
+		return nil, &failure{outcome: engine.NotApplied, reason: engine.ErrProtocol, err: c.nodeError(n, err)}
 	}
-	nodes := c.nodes.listed(n, list, c.lead.current())
+	nodes := c.nodes.update(n, list, c.leader.current())
 	for _, listed := range nodes {
-		if listed != nil && listed.isUndecided() {
-			c.reach(listed)
-			c.pursue(listed)
+		if listed != nil && listed.needsVetting() {
+			c.contact(listed)
+			c.keepContacting(listed)
 		}
 	}
 	if list.leader >= 0 {
@@ -71,32 +71,32 @@ func (c *cluster) list(ctx context.Context, n *node) (leader *node, f *failure) 
 	return leader, nil
 }
 
-// refresh takes over the nodes that n lists.
-func (c *cluster) refresh(ctx context.Context, n *node) *failure {
-	_, f := c.list(ctx, n)
+// refreshNodes takes over the nodes that n lists.
+func (c *cluster) refreshNodes(ctx context.Context, n *node) *failure {
+	_, f := c.listNodes(ctx, n)
 	return f
 }
 
 // startDiscovery lists the nodes for the first time, and keeps doing so in the background if that can be of use.
 func (c *cluster) startDiscovery(ctx context.Context, leader *node) {
-	f := c.refresh(ctx, leader)
-	if f != nil && !c.nodes.fixed {
+	f := c.refreshNodes(ctx, leader)
+	if f != nil && !c.nodes.configuredOnly {
 		c.log.Warn("rqlite nodes cannot be listed, only the configured ones are used", "error", f.err)
 	}
 	isForbidden := f != nil && f.reason == engine.ErrUnauthorized
-	hasOneFixedNode := c.nodes.fixed && len(c.nodes.all()) == 1
+	hasOneFixedNode := c.nodes.configuredOnly && len(c.nodes.all()) == 1
 	if !isForbidden && !hasOneFixedNode {
-		c.busy.Go(c.keepListing)
+		c.running.Go(c.keepListing)
 	}
 }
 
 // keepListing lists the nodes periodically until the engine is closed. Nothing else tells the client that a node has
 // joined, and once the known nodes are gone it is too late to ask.
 func (c *cluster) keepListing() {
-	for c.sleep(c.base, listInterval) {
+	for c.sleep(c.lifetime, listInterval) {
 		// Nodes are often replaced around an election, and a list without a leader does not update the known members.
 		pause := listInterval / 8
-		for !c.listWithLeader() && c.sleep(c.base, pause) {
+		for !c.listWithLeader() && c.sleep(c.lifetime, pause) {
 			pause = min(2*pause, listInterval)
 		}
 	}
@@ -105,7 +105,7 @@ func (c *cluster) keepListing() {
 // listWithLeader asks one node after another for its list, and reports whether one of them named a leader.
 func (c *cluster) listWithLeader() bool {
 	for _, n := range c.listingOrder() {
-		if leader, _ := c.list(c.base, n); leader != nil {
+		if leader, _ := c.listNodes(c.lifetime, n); leader != nil {
 			return true
 		}
 	}
@@ -115,9 +115,9 @@ func (c *cluster) listWithLeader() bool {
 // listingOrder returns the nodes in the order in which to ask them for the list. An idle leader comes first, which keeps
 // its connection open. A busy leader comes last, because calls need its connections.
 func (c *cluster) listingOrder() []*node {
-	leader := c.lead.current()
+	leader := c.leader.current()
 	if leader == nil {
-		return c.nodes.next()
+		return c.nodes.byPreference()
 	}
 	others := c.nodes.others(leader)
 	if isBusy := len(leader.slots) > 0; isBusy {

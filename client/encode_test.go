@@ -31,7 +31,7 @@ func TestRealsLookLikeReals(t *testing.T) {
 		if !strings.ContainsAny(s, ".e") || !json.Valid([]byte(s)) {
 			t.Errorf("%v: %s", f, s)
 		}
-		if v, problem := numberValue(s, classReal); problem != "" || v != engine.Float(f) {
+		if v, problem := numberValue(s, affinityReal); problem != "" || v != engine.Float(f) {
 			t.Errorf("%v: %s reads back as %v", f, s, v)
 		}
 	}
@@ -79,7 +79,7 @@ func FuzzEncode(f *testing.F) {
 		if m, err := row[2].(json.Number).Int64(); err != nil || m != n {
 			t.Fatalf("integer %d became %v", n, row[2])
 		}
-		if v, problem := numberValue(string(row[3].(json.Number)), classReal); problem != "" || v != engine.Float(r) {
+		if v, problem := numberValue(string(row[3].(json.Number)), affinityReal); problem != "" || v != engine.Float(r) {
 			t.Fatalf("real %v became %v", r, row[3])
 		}
 		if len(row[4].([]any)) != len(text) {

@@ -21,44 +21,44 @@ import (
 
 // node is one HTTP address of the cluster.
 type node struct {
-	base   url.URL     // scheme, host, and path prefix without a slash at the end
-	header http.Header // sent with each request; never changed
-	post   http.Header // the same for requests with a body
-	slots  slots       // one for each connection that there may be
+	url        url.URL     // scheme, host, and path prefix without a slash at the end
+	header     http.Header // sent with each request; never changed
+	postHeader http.Header // the same for requests with a body
+	slots      semaphore   // one for each connection that there may be
 
-	configured bool  // its URL was given to Open
-	mayBalance bool  // it may stand for nodes that the client does not know
-	gateway    *node // the same address as a gateway
-	forwards   bool  // it is a gateway
+	isConfigured  bool  // its URL was given to Open
+	mayBeBalancer bool  // it may stand for nodes that the client does not know
+	gateway       *node // the same address as a gateway
+	isGateway     bool  // it is a gateway
 
-	member        atomic.Bool // it was listed, and has shown that it is of this cluster
-	stranger      atomic.Bool // it was listed, and has shown that it is not
-	hasOtherStore atomic.Bool // when it was last asked: see identity.go
-	hasLeft       atomic.Bool // when it was last asked: see identity_members.go
-	answered      atomic.Bool // at least once
-	isPursued     atomic.Bool // see [cluster.pursue]
-	selfRedirects atomic.Int64
+	isMember         atomic.Bool // it was listed, and has shown that it is of this cluster
+	isForeign        atomic.Bool // it was listed, and has shown that it is not
+	hasOtherStore    atomic.Bool // when it was last asked: see identity.go
+	hasLeft          atomic.Bool // when it was last asked: see identity_members.go
+	hasResponded     atomic.Bool // at least once
+	isBeingContacted atomic.Bool // see [cluster.pursue]
+	selfRedirects    atomic.Int64
 
 	listedAs memberID // the member that last advertised this address; guarded by endpoints.mu
 
-	seen atomic.Pointer[version] // what the node said last
+	lastVersion atomic.Pointer[version] // what the node said last
 
-	mu       sync.Mutex
-	failures int       // in a row, to reach it
-	downTill time.Time // leave it alone until then
-	fullTill time.Time // its disk was full; prefer others until then
-	flights  map[*flight]struct{}
+	mu        sync.Mutex
+	failures  int       // in a row, to reach it
+	downUntil time.Time // leave it alone until then
+	fullUntil time.Time // its disk was full; prefer others until then
+	pending   map[*pendingAttempt]struct{}
 
 	lastRecheck  recheck // see rejection.go
-	lastAnswer   time.Time
+	lastResponse time.Time
 	silenceEnded time.Time // when it last answered after a long silence: see stale.go
 }
 
-// slots is a counting semaphore: a send takes one.
-type slots chan struct{}
+// semaphore is a counting semaphore: a send takes one.
+type semaphore chan struct{}
 
 // acquire waits for a free slot. It fails if ctx ends or the engine is closed first.
-func (s slots) acquire(ctx context.Context, closed <-chan struct{}) error {
+func (s semaphore) acquire(ctx context.Context, closed <-chan struct{}) error {
 	select {
 	case s <- struct{}{}:
 		return nil
@@ -69,19 +69,19 @@ func (s slots) acquire(ctx context.Context, closed <-chan struct{}) error {
 	}
 }
 
-func (s slots) release() { <-s }
+func (s semaphore) release() { <-s }
 
-// flight is one attempt that is under way at a node.
-type flight struct {
-	since  time.Time
-	cancel context.CancelCauseFunc
+// pendingAttempt is one attempt that is under way at a node.
+type pendingAttempt struct {
+	started time.Time
+	cancel  context.CancelCauseFunc
 }
 
 // String returns the address, which holds no credentials.
-func (n *node) String() string { return n.base.String() }
+func (n *node) String() string { return n.url.String() }
 
 // isOurs reports whether the address is known to lead to this cluster from here: see member.go.
-func (n *node) isOurs() bool { return n.configured || n.member.Load() }
+func (n *node) isOurs() bool { return n.isConfigured || n.isMember.Load() }
 
 // isSilent reports whether the last request got no answer.
 func (n *node) isSilent() bool {
@@ -91,7 +91,7 @@ func (n *node) isSilent() bool {
 }
 
 func (n *node) version() version {
-	if v := n.seen.Load(); v != nil {
+	if v := n.lastVersion.Load(); v != nil {
 		return *v
 	}
 	return version{}
@@ -103,62 +103,62 @@ func (n *node) noteVersion(s string) {
 		return
 	}
 	if v := parseVersion(s); v != n.version() {
-		n.seen.Store(&v)
+		n.lastVersion.Store(&v)
 	}
 }
 
-// noteAnswer and noteSilence note whether the node can be reached.
-func (n *node) noteAnswer() {
-	n.answered.Store(true)
+// noteResponse and noteSilence note whether the node can be reached.
+func (n *node) noteResponse() {
+	n.hasResponded.Store(true)
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.failures, n.downTill = 0, time.Time{}
+	n.failures, n.downUntil = 0, time.Time{}
 	now := time.Now()
-	if now.Sub(n.lastAnswer) >= longSilence {
+	if now.Sub(n.lastResponse) >= longSilence {
 		n.silenceEnded = now
 	}
-	n.lastAnswer = now
+	n.lastResponse = now
 }
 
 func (n *node) noteSilence() {
 	n.mu.Lock()
 	n.failures++
-	n.downTill = time.Now().Add(downTime(n.failures))
+	n.downUntil = time.Now().Add(downTime(n.failures))
 	n.mu.Unlock()
 }
 
-// avoidTill returns until when others are better asked.
-func (n *node) avoidTill() time.Time {
+// avoidUntil returns until when others are better asked.
+func (n *node) avoidUntil() time.Time {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if n.fullTill.After(n.downTill) {
-		return n.fullTill
+	if n.fullUntil.After(n.downUntil) {
+		return n.fullUntil
 	}
-	return n.downTill
+	return n.downUntil
 }
 
-func (n *node) enter(f *flight) {
+func (n *node) addPending(f *pendingAttempt) {
 	n.mu.Lock()
-	if n.flights == nil {
-		n.flights = make(map[*flight]struct{})
+	if n.pending == nil {
+		n.pending = make(map[*pendingAttempt]struct{})
 	}
-	n.flights[f] = struct{}{}
+	n.pending[f] = struct{}{}
 	n.mu.Unlock()
 }
 
-func (n *node) leave(f *flight) {
+func (n *node) removePending(f *pendingAttempt) {
 	n.mu.Lock()
-	delete(n.flights, f)
+	delete(n.pending, f)
 	n.mu.Unlock()
 }
 
-// stuck returns the flights that began before t.
-func (n *node) stuck(t time.Time) []*flight {
+// hungAttempts returns the flights that began before t.
+func (n *node) hungAttempts(t time.Time) []*pendingAttempt {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	var list []*flight
-	for f := range n.flights {
-		if !f.since.After(t) {
+	var list []*pendingAttempt
+	for f := range n.pending {
+		if !f.started.After(t) {
 			list = append(list, f)
 		}
 	}
@@ -169,25 +169,25 @@ func (n *node) stuck(t time.Time) []*flight {
 // contact thousands of addresses.
 const maxNodes = 128
 
-// endpoints is the set of nodes that may get requests, and with them the credentials:
+// nodeSet is the set of nodes that may get requests, and with them the credentials:
 // those configured and, unless an option forbids it, those that a node of the set lists as
 // nodes of its cluster. Nothing that a server says changes where a configured node is.
-type endpoints struct {
-	header   http.Header // for all nodes
-	post     http.Header // the same for requests with a body
-	conns    int         // connections to a node there may be
-	fixed    bool        // no node is taken from lists
-	scrubber *scrub.Scrubber
+type nodeSet struct {
+	header         http.Header // for all nodes
+	postHeader     http.Header // the same for requests with a body
+	maxConns       int         // connections to a node there may be
+	configuredOnly bool        // no node is taken from lists
+	scrubber       *scrub.Scrubber
 
-	mu      sync.Mutex
-	nodes   []*node
-	turn    int
-	members []memberID // from the latest list that named a leader
+	mu       sync.Mutex
+	nodes    []*node
+	rotation int
+	members  []memberID // from the latest list that named a leader
 }
 
-// newEndpoints builds the set from the configured URLs.
-func newEndpoints(urls []string, o *options) (*endpoints, error) {
-	e := &endpoints{conns: o.maxConns, fixed: o.configuredOnly}
+// newNodeSet builds the set from the configured URLs.
+func newNodeSet(urls []string, o *options) (*nodeSet, error) {
+	e := &nodeSet{maxConns: o.maxConns, configuredOnly: o.configuredOnly}
 	parsed, err := parseNodeURLs(urls)
 	if err != nil {
 		return nil, err
@@ -220,8 +220,8 @@ func newEndpoints(urls []string, o *options) (*endpoints, error) {
 	if hasAuth {
 		e.header.Set("Authorization", "Basic "+base64.StdEncoding.EncodeToString([]byte(user+":"+pass)))
 	}
-	e.post = e.header.Clone()
-	e.post.Set("Content-Type", "application/json")
+	e.postHeader = e.header.Clone()
+	e.postHeader.Set("Content-Type", "application/json")
 	for _, u := range parsed {
 		u.User = nil
 		if !slices.ContainsFunc(e.nodes, func(n *node) bool { return n.String() == u.String() }) {
@@ -229,7 +229,7 @@ func newEndpoints(urls []string, o *options) (*endpoints, error) {
 		}
 	}
 	for _, n := range e.nodes {
-		n.mayBalance = !e.fixed || len(e.nodes) == 1 // see WithConfiguredNodesOnly
+		n.mayBeBalancer = !e.configuredOnly || len(e.nodes) == 1 // see WithConfiguredNodesOnly
 	}
 	return e, nil
 }
@@ -242,9 +242,9 @@ func secretsOf(user, password string) []string {
 	return []string{password, user + ":" + password}
 }
 
-func (e *endpoints) newNode(base url.URL, configured bool) *node {
-	n := &node{base: base, configured: configured, header: e.header, post: e.post, slots: make(slots, e.conns)}
-	n.gateway = &node{base: base, forwards: true, header: e.header, post: e.post, slots: n.slots}
+func (e *nodeSet) newNode(base url.URL, configured bool) *node {
+	n := &node{url: base, isConfigured: configured, header: e.header, postHeader: e.postHeader, slots: make(semaphore, e.maxConns)}
+	n.gateway = &node{url: base, isGateway: true, header: e.header, postHeader: e.postHeader, slots: n.slots}
 	n.gateway.gateway = n.gateway
 	return n
 }
@@ -310,15 +310,15 @@ func parseNodeURL(raw string) (*url.URL, error) {
 	}, nil
 }
 
-// parseNamed parses an address that a server named.
-func (e *endpoints) parseNamed(by *node, raw string) (*url.URL, error) {
+// parseAdvertised parses an address that a server named.
+func (e *nodeSet) parseAdvertised(by *node, raw string) (*url.URL, error) {
 	u, err := parseNodeURL(raw)
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("the address %w", err)
 	case u.User != nil:
 		return nil, errors.New("the address has credentials")
-	case by.base.Scheme == "https" && u.Scheme != "https":
+	case by.url.Scheme == "https" && u.Scheme != "https":
 		return nil, errors.New("the address leaves TLS")
 	case e.scrubber.Text(raw) != raw:
 		return nil, errors.New("the address cannot be shown")
@@ -328,11 +328,11 @@ func (e *endpoints) parseNamed(by *node, raw string) (*url.URL, error) {
 
 // find returns the node at an address, or nil. Of several configured nodes on one host it
 // prefers the one with the path. The caller holds the lock.
-func (e *endpoints) find(u *url.URL, path string) *node {
+func (e *nodeSet) find(u *url.URL, path string) *node {
 	var found *node
 	for _, n := range e.nodes {
-		sameHost := n.base.Scheme == u.Scheme && n.base.Host == u.Host
-		if sameHost && (found == nil || n.base.Path == path) {
+		sameHost := n.url.Scheme == u.Scheme && n.url.Host == u.Host
+		if sameHost && (found == nil || n.url.Path == path) {
 			found = n
 		}
 	}
@@ -340,41 +340,41 @@ func (e *endpoints) find(u *url.URL, path string) *node {
 }
 
 // all returns the nodes.
-func (e *endpoints) all() []*node {
+func (e *nodeSet) all() []*node {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return slices.Clone(e.nodes)
 }
 
 // ours returns the nodes that may get the application's requests, and be asked about the cluster.
-func (e *endpoints) ours() []*node {
+func (e *nodeSet) ours() []*node {
 	return slices.DeleteFunc(e.all(), func(n *node) bool { return !n.isOurs() })
 }
 
 // others returns our nodes at other addresses than n, in the order in which to try them.
-func (e *endpoints) others(n *node) []*node {
-	return slices.DeleteFunc(e.next(), func(other *node) bool { return other.base == n.base })
+func (e *nodeSet) others(n *node) []*node {
+	return slices.DeleteFunc(e.byPreference(), func(other *node) bool { return other.url == n.url })
 }
 
 // lastMembers returns the last known members of the cluster.
-func (e *endpoints) lastMembers() []memberID {
+func (e *nodeSet) lastMembers() []memberID {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return e.members
 }
 
 // memberAt returns the member that last advertised the address of n, if any did.
-func (e *endpoints) memberAt(n *node) (_ memberID, wasListed bool) {
+func (e *nodeSet) memberAt(n *node) (_ memberID, wasListed bool) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	direct := cmp.Or(e.find(&n.base, n.base.Path), n) // n may be a gateway
+	direct := cmp.Or(e.find(&n.url, n.url.Path), n) // n may be a gateway
 	return direct.listedAs, direct.listedAs != memberID{}
 }
 
-// listed takes over the addresses that a node of the set lists, and returns the nodes that
+// update takes over the addresses that a node of the set lists, and returns the nodes that
 // they are; nil for those that are not usable. If the list is complete, nodes that were
 // listed earlier and no longer are go, except keep.
-func (e *endpoints) listed(by *node, list nodeList, keep *node) []*node {
+func (e *nodeSet) update(by *node, list nodeList, keep *node) []*node {
 	nodes := make([]*node, len(list.addresses))
 	// A node without a leader may have been removed long ago, so its list says nothing about who has left.
 	isCurrent := list.leader >= 0
@@ -385,12 +385,12 @@ func (e *endpoints) listed(by *node, list nodeList, keep *node) []*node {
 		e.members = list.members
 	}
 	for i, address := range list.addresses {
-		u, err := e.parseNamed(by, address)
+		u, err := e.parseAdvertised(by, address)
 		if err != nil || u.Path != "" {
 			complete = false // an unreachable node has no address
 			continue
 		}
-		if nodes[i] = e.find(u, ""); nodes[i] == nil && !e.fixed {
+		if nodes[i] = e.find(u, ""); nodes[i] == nil && !e.configuredOnly {
 			nodes[i] = e.newNode(*u, false)
 			e.nodes = append(e.nodes, nodes[i])
 		}
@@ -400,12 +400,12 @@ func (e *endpoints) listed(by *node, list nodeList, keep *node) []*node {
 	}
 	extra := -maxNodes
 	for _, n := range e.nodes {
-		if !n.configured {
+		if !n.isConfigured {
 			extra++
 		}
 	}
 	e.nodes = slices.DeleteFunc(e.nodes, func(n *node) bool {
-		if n.configured || n == keep || slices.Contains(nodes, n) {
+		if n.isConfigured || n == keep || slices.Contains(nodes, n) {
 			return false
 		}
 		extra-- // the oldest come first
@@ -414,14 +414,14 @@ func (e *endpoints) listed(by *node, list nodeList, keep *node) []*node {
 	return nodes
 }
 
-// redirected finds the node that a redirect names; path is the request's. Only the host counts:
+// redirectTarget finds the node that a redirect names; path is the request's. Only the host counts:
 // where a node's API begins is known already.
-func (e *endpoints) redirected(by *node, location, path string) (*node, error) {
+func (e *nodeSet) redirectTarget(by *node, location, path string) (*node, error) {
 	// The client keeps its own parameters.
 	if i := strings.IndexAny(location, "?#"); i >= 0 {
 		location = location[:i]
 	}
-	u, err := e.parseNamed(by, location)
+	u, err := e.parseAdvertised(by, location)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", errBadRedirect, err)
 	}
@@ -442,19 +442,19 @@ var (
 	errUnlisted    = errors.New("the node is neither configured nor listed by a known node")
 )
 
-// next returns our nodes in the order in which to try them. Each call begins with another one, and
+// byPreference returns our nodes in the order in which to try them. Each call begins with another one, and
 // nodes that cannot be reached or are full come last.
-func (e *endpoints) next() []*node {
+func (e *nodeSet) byPreference() []*node {
 	nodes := e.ours() // at least one is configured
 	e.mu.Lock()
-	first := e.turn % len(nodes)
-	e.turn++
+	first := e.rotation % len(nodes)
+	e.rotation++
 	e.mu.Unlock()
 	order := slices.Concat(nodes[first:], nodes[:first])
 	now := time.Now()
 	until := make(map[*node]time.Time, len(order))
 	for _, n := range order {
-		if t := n.avoidTill(); t.After(now) {
+		if t := n.avoidUntil(); t.After(now) {
 			until[n] = t
 		}
 	}

@@ -13,18 +13,18 @@ func TestTLSNodeNeverNamesAPlainOne(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	e, err := newEndpoints([]string{"http://plain:4001", "https://secure:4001"}, o)
+	e, err := newNodeSet([]string{"http://plain:4001", "https://secure:4001"}, o)
 	if err != nil {
 		t.Fatal(err)
 	}
 	plain, secure := e.nodes[0], e.nodes[1]
-	if n := e.listed(secure, listOf("http://new:4001", "http://plain:4001"), nil); n[0] != nil || n[1] != nil {
+	if n := e.update(secure, listOf("http://new:4001", "http://plain:4001"), nil); n[0] != nil || n[1] != nil {
 		t.Errorf("listed by a node with TLS: %v", n)
 	}
-	if _, err := e.redirected(secure, "http://plain:4001/db/execute", "/db/execute"); !errors.Is(err, errBadRedirect) {
+	if _, err := e.redirectTarget(secure, "http://plain:4001/db/execute", "/db/execute"); !errors.Is(err, errBadRedirect) {
 		t.Errorf("redirected by a node with TLS: %v", err)
 	}
-	if n := e.listed(plain, listOf("http://new:4001", "https://secure:4001"), nil); n[0] == nil || n[1] != secure {
+	if n := e.update(plain, listOf("http://new:4001", "https://secure:4001"), nil); n[0] == nil || n[1] != secure {
 		t.Errorf("listed by a node without TLS: %v", n)
 	}
 }
@@ -36,7 +36,7 @@ func TestConfiguredNodesStayWhereTheyAre(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	e, err := newEndpoints([]string{"http://one:4001/a", "http://one:4001/b", "http://two:4001"}, o)
+	e, err := newNodeSet([]string{"http://one:4001/a", "http://one:4001/b", "http://two:4001"}, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -48,16 +48,16 @@ func TestConfiguredNodesStayWhereTheyAre(t *testing.T) {
 		"http://two:4001/evil/db/execute": "http://two:4001",
 		"http://TWO:4001/db/execute?x":    "http://two:4001",
 	} {
-		if n, err := e.redirected(by, location, "/db/execute"); err != nil || n.String() != want {
+		if n, err := e.redirectTarget(by, location, "/db/execute"); err != nil || n.String() != want {
 			t.Errorf("%s: %v, %v", location, n, err)
 		}
 	}
 	for _, location := range []string{"http://two:4001/login", "http://u:p@two:4001/db/execute", "http://three:4001/db/execute", "//two:4001/db/execute"} {
-		if n, err := e.redirected(by, location, "/db/execute"); err == nil {
+		if n, err := e.redirectTarget(by, location, "/db/execute"); err == nil {
 			t.Errorf("%s: followed to %v", location, n)
 		}
 	}
-	e.listed(by, listOf("http://one:4001", "http://two:4001/evil", "http://three:4001/evil"), nil)
+	e.update(by, listOf("http://one:4001", "http://two:4001/evil", "http://three:4001/evil"), nil)
 	if after := fmt.Sprint(e.all()); after != before {
 		t.Errorf("%s became %s", before, after)
 	}
@@ -69,7 +69,7 @@ func TestListedNodesAreBounded(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	e, err := newEndpoints([]string{"http://one:4001"}, o)
+	e, err := newNodeSet([]string{"http://one:4001"}, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -79,10 +79,10 @@ func TestListedNodesAreBounded(t *testing.T) {
 		for j := range 20 {
 			addresses = append(addresses, fmt.Sprintf("http://n%d-%d:4001", i, j))
 		}
-		last = e.listed(e.nodes[0], listOf(addresses...), nil)[1:]
+		last = e.update(e.nodes[0], listOf(addresses...), nil)[1:]
 	}
 	all := e.all()
-	if len(all) != 1+maxNodes || !all[0].configured {
+	if len(all) != 1+maxNodes || !all[0].isConfigured {
 		t.Errorf("%d nodes, beginning with %v", len(all), all[0])
 	}
 	for _, n := range last {
@@ -91,7 +91,7 @@ func TestListedNodesAreBounded(t *testing.T) {
 		}
 	}
 	// A complete list ends them.
-	e.listed(e.nodes[0], listOf("http://one:4001", "http://two:4001"), nil)
+	e.update(e.nodes[0], listOf("http://one:4001", "http://two:4001"), nil)
 	if got := fmt.Sprint(e.all()); got != "[http://one:4001 http://two:4001]" {
 		t.Error(got)
 	}

@@ -27,10 +27,10 @@ import (
 
 // Engine implements [engine.Engine] for an rqlite cluster. Create one with [Open]. It is safe for concurrent use.
 type Engine struct {
-	c      *cluster
-	rows   int // per statement
-	closed atomic.Bool
-	schema *schemaNotes // by pointer, so that an Engine stays comparable
+	c                *cluster
+	rowsPerStatement int // per statement
+	closed           atomic.Bool
+	schema           *schemaCache // by pointer, so that an Engine stays comparable
 }
 
 // defaultRows is how many rows a statement carries. The server parses its text each time.
@@ -51,19 +51,19 @@ var _ engine.Engine = (*Engine)(nil)
 // [*engine.StatementError]. The package documentation lists all errors.
 func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	if len(stmts) == 0 {
-		return nil, e.usable("exec")
+		return nil, e.checkOpen("exec")
 	}
 	if stage, _ := heldup.Of(ctx); stage.State == heldup.Refused {
-		if err := e.c.refused.Enter(ctx, stage.Group); err != nil {
+		if err := e.c.refusalLimit.Enter(ctx, stage.Group); err != nil {
 			return nil, err
 		}
-		defer e.c.refused.Leave()
+		defer e.c.refusalLimit.Leave()
 	}
 	w, err := e.replicate(ctx, stmts)
 	if err != nil {
 		return nil, err
 	}
-	results, err := w.restate(e.write(ctx, w.stmts))
+	results, err := w.restoreResults(e.write(ctx, w.stmts))
 	if err == nil {
 		e.establishIdentity(ctx)
 	}
@@ -74,7 +74,7 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 func (e *Engine) write(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	// A gateway may forward a write twice, so a write through a gateway needs a receipt: see receipt.go. Try without a
 	// receipt unless the way to the leader is already known to be a gateway.
-	if n := e.c.lead.proven.Load(); n == nil || !n.forwards {
+	if n := e.c.leader.confirmed.Load(); n == nil || !n.isGateway {
 		if results, err := e.exec(ctx, stmts, 0); !errors.Is(err, errNeedsReceipt) {
 			return results, err
 		}
@@ -85,13 +85,13 @@ func (e *Engine) write(ctx context.Context, stmts []engine.Statement) ([]engine.
 // exec sends a write, of whose statements the first receiptLen are a receipt.
 func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen int) ([]engine.Result, error) {
 	cl := call{
-		op:     "exec",
-		method: http.MethodPost,
-		path:   "/db/execute",
-		query:  "transaction&redirect&" + asWritten,
-		write:  true,
-		direct: receiptLen == 0,
-		whole:  true,
+		op:                     "exec",
+		method:                 http.MethodPost,
+		path:                   "/db/execute",
+		query:                  "transaction&redirect&" + asWritten,
+		isWrite:                true,
+		forbidsForwarding:      receiptLen == 0,
+		lostResultsMeanApplied: true,
 	}
 	returning := false
 	for i := range stmts {
@@ -99,19 +99,19 @@ func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen 
 		if stmts[i].Returning && i < len(stmts)-1 {
 			// The server may fail to encode the rows of this statement. The lost results then do not prove that the
 			// write was applied, since a later statement may have rolled the transaction back.
-			cl.whole = false
+			cl.lostResultsMeanApplied = false
 		}
 	}
 	if returning && isFromApplication(ctx) {
 		cl.askForExactValues(e.c.maxResponse)
 	}
 	var results []engine.Result
-	cl.accept = func(body []byte, v version) (f *failure) {
+	cl.decode = func(body []byte, v version) (f *failure) {
 		// Before a certain version a failing list with RETURNING in it was not always
 		// undone.
 		results, f = cl.format(v).readResults(body, len(stmts), e.c.maxResponse, !returning || !v.before(rollbackSince))
 		if f != nil {
-			return f.afterReceipt(receiptLen)
+			return f.adjustForReceipt(receiptLen)
 		}
 		for i := range results {
 			if stmts[i].Returning && results[i].Columns == nil {
@@ -147,19 +147,19 @@ func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen 
 //   - A whole number can change between integer and real if its column mixes the two, or if it is a real above 2^53.
 func (e *Engine) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
 	if len(stmts) == 0 {
-		return nil, e.usable("query")
+		return nil, e.checkOpen("query")
 	}
-	if e.c.limit != nil && enginectx.Dispensable.In(ctx) {
+	if e.c.rateLimit != nil && enginectx.Dispensable.In(ctx) {
 		return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Err: enginectx.ErrRationed}
 	}
-	cl := call{op: "query", method: http.MethodPost, path: "/db/query", query: "redirect", deadline: true}
+	cl := call{op: "query", method: http.MethodPost, path: "/db/query", query: "redirect", sendsDeadline: true}
 	switch level {
 	case engine.Linearizable:
-		cl.linear = true
+		cl.isLinearizable = true
 	case engine.Weak:
 		cl.query = "level=weak&redirect"
 	case engine.Stale:
-		cl.query, cl.spread = "level=none", true
+		cl.query, cl.allowsAnyNode = "level=none", true
 	default:
 		return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Err: fmt.Errorf("invalid consistency level %d", level)}
 	}
@@ -175,7 +175,7 @@ func (e *Engine) Query(ctx context.Context, level engine.Consistency, stmts []en
 		cl.query += "&transaction"
 	}
 	var results []engine.Result
-	cl.accept = func(body []byte, v version) (f *failure) {
+	cl.decode = func(body []byte, v version) (f *failure) {
 		results, f = cl.format(v).readResults(body, len(stmts), e.c.maxResponse, true)
 		return f
 	}
@@ -198,11 +198,11 @@ func (e *Engine) send(ctx context.Context, cl *call, stmts []engine.Statement) e
 	if fail != nil {
 		return fail
 	}
-	r.buf.release()
+	r.body.release()
 	return nil
 }
 
-func (e *Engine) usable(op string) error {
+func (e *Engine) checkOpen(op string) error {
 	if e.closed.Load() {
 		return closedFailure().toError(op, true)
 	}
@@ -218,7 +218,7 @@ func (e *Engine) Traits() engine.Traits {
 	return engine.Traits{
 		Name:             "rqlite",
 		MaxParams:        32766,
-		RowsPerStatement: e.rows,
+		RowsPerStatement: e.rowsPerStatement,
 		MaxBatchBytes:    1 << 20, // On three nodes, throughput grows up to this size and falls beyond 2 MiB.
 		Writers:          4,
 		Readers:          4,

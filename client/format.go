@@ -30,14 +30,14 @@ func isFromApplication(ctx context.Context) bool { return !enginectx.ByIndex.In(
 // askForExactValues makes the call ask for blobs as arrays, and refuse replaced bytes.
 func (cl *call) askForExactValues(maxResponse int64) {
 	// An array is up to three times as long as base64. The decoded rows are still held to the limit itself.
-	cl.maxAnswer = max(maxResponse, 3*min(maxResponse, math.MaxInt64/4))
-	cl.exact = true
+	cl.maxResponse = max(maxResponse, 3*min(maxResponse, math.MaxInt64/4))
+	cl.wantsExactValues = true
 	cl.query = "blob_array&" + cl.query
 }
 
 // format returns the format in which a server of the given version answers the call.
 func (cl *call) format(v version) format {
-	return format{blobArrays: cl.exact && !v.before(blobArraysSince), refusesReplaced: cl.exact}
+	return format{blobArrays: cl.wantsExactValues && !v.before(blobArraysSince), refusesReplaced: cl.wantsExactValues}
 }
 
 // hasReplacedBytes reports whether the server has replaced bytes in a valid JSON string. Its encoder writes the escape
@@ -70,7 +70,7 @@ func (p *parser) blob() (v engine.Value, problem string, err error) {
 			problem = "not a scalar"
 		}
 		bytes.WriteByte(byte(b))
-		return p.take(1)
+		return p.reserve(1)
 	})
 	return engine.Blob(bytes.String()), problem, err
 }

@@ -22,19 +22,19 @@ import (
 
 var errOtherStore = errors.New("the cluster has the tables of another store than the one that this process has used; if that is meant, start the process again")
 
-var identityQuestion = []byte(`["SELECT component FROM quorate_migrations WHERE version=0 AND component GLOB '` + migration.IdentityPrefix + `*'"]`)
+var identityQuery = []byte(`["SELECT component FROM quorate_migrations WHERE version=0 AND component GLOB '` + migration.IdentityPrefix + `*'"]`)
 
 // identity is the names of the store, and when they were last seen.
 type identity struct {
-	names []string
-	seen  time.Time
+	names    []string
+	lastSeen time.Time
 }
 
-func nameMadeAt(t time.Time) string { return migration.IdentityPrefix + ids.OrderedAt(t) }
+func identityNameAt(t time.Time) string { return migration.IdentityPrefix + ids.OrderedAt(t) }
 
-// namesIn reads the answer to the question. A refusal, as where the table is missing, shows none.
-func namesIn(body []byte) (names []string) {
-	results, f := readResults(body, 1, maxProbe, true)
+// parseIdentityNames reads the answer to the question. A refusal, as where the table is missing, shows none.
+func parseIdentityNames(body []byte) (names []string) {
+	results, f := readResults(body, 1, maxProbeResponse, true)
 	if f != nil {
 		return nil
 	}
@@ -53,16 +53,16 @@ func (c *cluster) noteIdentity(names []string) {
 
 // learnIdentity reads that of the store which the engine finds when it opens. The engine works without one.
 func (c *cluster) learnIdentity(ctx context.Context) {
-	leader := c.lead.current()
+	leader := c.leader.current()
 	if leader == nil {
 		return
 	}
-	r, f := c.probe(ctx, leader, http.MethodPost, "/db/query", "level=weak", identityQuestion)
+	r, f := c.probe(ctx, leader, http.MethodPost, "/db/query", "level=weak", identityQuery)
 	if f != nil {
 		return
 	}
-	defer r.buf.release()
-	c.noteIdentity(namesIn(r.buf.b))
+	defer r.body.release()
+	c.noteIdentity(parseIdentityNames(r.body.b))
 }
 
 // establishIdentity gives the store one if it has none, and the context of a call asks for that. The read is linearizable,
@@ -72,21 +72,21 @@ func (e *Engine) establishIdentity(ctx context.Context) {
 		return
 	}
 	var names []string
-	cl := &call{op: "query", method: http.MethodPost, path: "/db/query", query: "redirect", linear: true, deadline: true, maxAnswer: maxProbe, body: newBuffer()}
+	cl := &call{op: "query", method: http.MethodPost, path: "/db/query", query: "redirect", isLinearizable: true, sendsDeadline: true, maxResponse: maxProbeResponse, body: newBuffer()}
 	defer cl.body.release()
-	cl.body.b = append(cl.body.b, identityQuestion...)
-	cl.accept = func(body []byte, _ version) *failure {
-		_, f := readResults(body, 1, maxProbe, true)
-		names = namesIn(body)
+	cl.body.b = append(cl.body.b, identityQuery...)
+	cl.decode = func(body []byte, _ version) *failure {
+		_, f := readResults(body, 1, maxProbeResponse, true)
+		names = parseIdentityNames(body)
 		return f
 	}
 	r, failed := e.c.do(ctx, cl)
 	if failed != nil { // the table may be yet to come
 		return
 	}
-	r.buf.release()
+	r.body.release()
 	if names == nil {
-		name := nameMadeAt(time.Now())
+		name := identityNameAt(time.Now())
 		if _, err := e.write(ctx, []engine.Statement{migration.RecordIdentity(name)}); err != nil {
 			return
 		}
@@ -95,14 +95,14 @@ func (e *Engine) establishIdentity(ctx context.Context) {
 	e.c.noteIdentity(names)
 }
 
-// judgeIdentity fails if a node has shown the names of another store.
-func (c *cluster) judgeIdentity(n *node, shown []string) error {
+// compareIdentity fails if a node has shown the names of another store.
+func (c *cluster) compareIdentity(n *node, shown []string) error {
 	if shown == nil {
 		return nil
 	}
 	known := c.identity.Load()
 	isOurs := slices.ContainsFunc(shown, func(name string) bool { return slices.Contains(known.names, name) })
-	isRenamed := !isOurs && slices.Min(shown) > nameMadeAt(known.seen)
+	isRenamed := !isOurs && slices.Min(shown) > identityNameAt(known.lastSeen)
 	isStranger := !isOurs && !isRenamed
 	wasRefused := n.hasOtherStore.Swap(isStranger)
 	if isStranger {
@@ -126,9 +126,9 @@ func (c *cluster) checkStore(ctx context.Context, conn *newConn) error {
 	if c.identity.Load() == nil {
 		return nil
 	}
-	_, body, err := conn.send(ctx, http.MethodPost, "/db/query?level=none", identityQuestion)
+	_, body, err := conn.send(ctx, http.MethodPost, "/db/query?level=none", identityQuery)
 	if err != nil {
 		return err
 	}
-	return c.judgeIdentity(conn.node, namesIn(body))
+	return c.compareIdentity(conn.node, parseIdentityNames(body))
 }

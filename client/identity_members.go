@@ -34,7 +34,7 @@ func (c *cluster) checkMembers(ctx context.Context, conn *newConn) error {
 	switch {
 	case len(known) == 0, len(c.nodes.ours()) == 1:
 		return nil // There is nothing to compare the node with.
-	case !n.isOurs() && !n.forwards:
+	case !n.isOurs() && !n.isGateway:
 		return nil // The node gets no calls before it has been vetted.
 	case c.pool.hasChecked(conn.addr):
 		return nil // A restart of the node would have closed the other connection.
@@ -119,8 +119,8 @@ func countCommon(a, b []memberID) int {
 // hostPort returns the address to dial.
 func (n *node) hostPort() string {
 	defaultPort := "80"
-	if n.base.Scheme == "https" {
+	if n.url.Scheme == "https" {
 		defaultPort = "443"
 	}
-	return net.JoinHostPort(n.base.Hostname(), cmp.Or(n.base.Port(), defaultPort))
+	return net.JoinHostPort(n.url.Hostname(), cmp.Or(n.url.Port(), defaultPort))
 }

@@ -13,15 +13,15 @@ const maxDepth = 64
 // parser walks over an answer.
 type parser struct {
 	jsontext.Scanner
-	format  format
-	memory  int64 // what may still be kept, in bytes
-	scratch []byte
+	format     format
+	memoryLeft int64 // what may still be kept, in bytes
+	scratch    []byte
 }
 
-// take notes that so many bytes are kept.
-func (p *parser) take(bytes int) error {
-	p.memory -= int64(bytes)
-	if p.memory < 0 {
+// reserve notes that so many bytes are kept.
+func (p *parser) reserve(bytes int) error {
+	p.memoryLeft -= int64(bytes)
+	if p.memoryLeft < 0 {
 		return fmt.Errorf("what the answer holds takes too much memory: %w", engine.ErrTooLarge)
 	}
 	return nil
@@ -104,7 +104,7 @@ func (p *parser) string() (string, error) {
 		return "", err
 	}
 	p.scratch = jsontext.AppendUnquoted(p.scratch[:0], p.Text[from:p.Pos])
-	if err := p.take(len(p.scratch)); err != nil {
+	if err := p.reserve(len(p.scratch)); err != nil {
 		return "", err
 	}
 	return string(p.scratch), nil

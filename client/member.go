@@ -13,23 +13,23 @@ import (
 // reads in turns. With one log, the indexes rise. With two, they could do so only if both had nearly the same length, and both
 // were written to at that moment. That is why the client vets one node at a time.
 
-// isUndecided reports whether a listed node has yet to be vetted.
-func (n *node) isUndecided() bool { return !n.isOurs() && !n.stranger.Load() }
+// needsVetting reports whether a listed node has yet to be vetted.
+func (n *node) needsVetting() bool { return !n.isOurs() && !n.isForeign.Load() }
 
 // vet reports whether a listed node is of this cluster, and notes that if it is certain.
 func (c *cluster) vet(n *node) bool {
 	select {
 	case c.vetting <- struct{}{}:
 		defer c.vetting.release()
-	case <-c.base.Done():
+	case <-c.lifetime.Done():
 		return false
 	}
-	witness, last := c.witness()
+	witness, last := c.referenceNode()
 	if witness == nil {
 		return false
 	}
 	if last == 0 { // servers before 8.38.1 name no index, and have to be believed
-		n.member.Store(true)
+		n.isMember.Store(true)
 		return true
 	}
 	for _, asked := range []*node{n, witness, n} {
@@ -38,20 +38,20 @@ func (c *cluster) vet(n *node) bool {
 			return false
 		}
 		if index <= last {
-			if !n.stranger.Swap(true) {
+			if !n.isForeign.Swap(true) {
 				c.log.Warn("rqlite node advertises an address at which another cluster listens, so it is not used", "address", n.String())
 			}
 			return false
 		}
 		last = index
 	}
-	n.member.Store(true)
+	n.isMember.Store(true)
 	return true
 }
 
-// witness returns the first of our nodes that answers a strong read, and the read's index.
-func (c *cluster) witness() (*node, uint64) {
-	for _, n := range c.nodes.next() {
+// referenceNode returns the first of our nodes that answers a strong read, and the read's index.
+func (c *cluster) referenceNode() (*node, uint64) {
+	for _, n := range c.nodes.byPreference() {
 		if index, f := c.logIndex(n); f == nil {
 			return n, index
 		}
@@ -61,36 +61,36 @@ func (c *cluster) witness() (*node, uint64) {
 
 // logIndex adds a read to the log of a node's cluster, and returns its index. A follower forwards it.
 func (c *cluster) logIndex(n *node) (uint64, *failure) {
-	r, f := c.probe(c.base, n, http.MethodPost, "/db/query", "level=strong&raft_index", leaderQuestion)
+	r, f := c.probe(c.lifetime, n, http.MethodPost, "/db/query", "level=strong&raft_index", trivialQuery)
 	if f != nil {
 		return 0, f
 	}
-	defer r.buf.release()
-	if _, f = readResults(r.buf.b, 1, maxProbe, true); f != nil {
+	defer r.body.release()
+	if _, f = readResults(r.body.b, 1, maxProbeResponse, true); f != nil {
 		return 0, f
 	}
 	var answer struct {
 		Index uint64 `json:"raft_index"`
 	}
-	if err := json.Unmarshal(r.buf.b, &answer); err != nil {
+	if err := json.Unmarshal(r.body.b, &answer); err != nil {
 		return 0, &failure{err: err}
 	}
 	return answer.Index, nil
 }
 
-// awaitListed waits until the listed nodes that answer are vetted. Later, no configured node may be left to do that.
-func (c *cluster) awaitListed(ctx context.Context) {
+// awaitVetting waits until the listed nodes that answer are vetted. Later, no configured node may be left to do that.
+func (c *cluster) awaitVetting(ctx context.Context) {
 	var all sync.WaitGroup
 	for _, n := range c.nodes.all() {
 		all.Go(func() {
-			if n.isUndecided() {
-				c.awaitReach(ctx, n)
+			if n.needsVetting() {
+				c.awaitContact(ctx, n)
 			}
-			if !n.isUndecided() || !n.answered.Load() {
+			if !n.needsVetting() || !n.hasResponded.Load() {
 				return
 			}
 			select {
-			case <-c.reach(n):
+			case <-c.contact(n):
 			case <-ctx.Done():
 			}
 		})

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// pingLimit bounds a Ping, so that a health check gets an answer in time.
-const pingLimit = 1500 * time.Millisecond
+// pingTimeout bounds a Ping, so that a health check gets an answer in time.
+const pingTimeout = 1500 * time.Millisecond
 
 // Ping checks that the cluster has a leader with a quorum, by running a trivial linearizable query.
 // It takes at most 1.5 s. Its error matches [engine.ErrUnavailable], [engine.ErrUnauthorized],
@@ -16,7 +16,7 @@ const pingLimit = 1500 * time.Millisecond
 //
 // With [WithStrongReads], each Ping adds an entry to the Raft log, and can fail with [engine.ErrFull].
 func (e *Engine) Ping(ctx context.Context) error {
-	return e.c.ping(ctx, "ping", pingLimit)
+	return e.c.ping(ctx, "ping", pingTimeout)
 }
 
 func (c *cluster) ping(ctx context.Context, op string, limit time.Duration) error {
@@ -28,7 +28,7 @@ func (c *cluster) ping(ctx context.Context, op string, limit time.Duration) erro
 	if err != nil {
 		return err
 	}
-	r.buf.release()
+	r.body.release()
 	return nil
 }
 
@@ -36,11 +36,11 @@ func (c *cluster) ping(ctx context.Context, op string, limit time.Duration) erro
 func newEmptyRead(op string) *call {
 	cl := &call{
 		op: op, method: http.MethodPost, path: "/db/query", query: "redirect",
-		linear: true, deadline: true, urgent: true, empty: true, body: newBuffer(),
+		isLinearizable: true, sendsDeadline: true, skipsRateLimit: true, readsNoData: true, body: newBuffer(),
 	}
-	cl.body.b = append(cl.body.b, leaderQuestion...)
-	cl.accept = func(body []byte, _ version) *failure {
-		_, f := readResults(body, 1, maxProbe, true)
+	cl.body.b = append(cl.body.b, trivialQuery...)
+	cl.decode = func(body []byte, _ version) *failure {
+		_, f := readResults(body, 1, maxProbeResponse, true)
 		return f
 	}
 	return cl

@@ -13,25 +13,25 @@ import (
 // rateLimit lets calls through at a bounded rate. The limiter says when the next call may
 // go; waiting for that moment is done here, where it can be given up.
 type rateLimit struct {
-	limiter  ratelimit.Limiter
-	interval time.Duration
-	turn     slots     // held by the caller that waits for the next moment
-	next     time.Time // a moment that a caller gave up; zero if there is none
+	limiter    ratelimit.Limiter
+	interval   time.Duration
+	turn       semaphore // held by the caller that waits for the next moment
+	nextPermit time.Time // a moment that a caller gave up; zero if there is none
 
 	// Lease renewals and other calls wait in separate queues, and only the head of each queue waits for the turn.
 	// So the two kinds alternate, and a backlog of one kind does not delay the other.
-	renewals, others slots
+	renewals, others semaphore
 }
 
 func newRateLimit(perSecond float64, burst int) *rateLimit {
 	interval := max(time.Duration(float64(time.Second)/perSecond), 1)
 	return &rateLimit{
 		// After a pause the limiter lets slack+1 through at once.
-		limiter:  ratelimit.New(1, ratelimit.Per(interval), ratelimit.WithSlack(burst-1), ratelimit.WithClock(planner{})),
+		limiter:  ratelimit.New(1, ratelimit.Per(interval), ratelimit.WithSlack(burst-1), ratelimit.WithClock(nonSleepingClock{})),
 		interval: interval,
-		turn:     make(slots, 1),
-		renewals: make(slots, 1),
-		others:   make(slots, 1),
+		turn:     make(semaphore, 1),
+		renewals: make(semaphore, 1),
+		others:   make(semaphore, 1),
 	}
 }
 
@@ -54,14 +54,14 @@ func (l *rateLimit) wait(ctx context.Context, closed <-chan struct{}) error {
 		return err
 	}
 	// The limiter has in store by now what was given up an interval ago.
-	if l.next.IsZero() || time.Since(l.next) >= l.interval {
-		l.next = l.limiter.Take()
+	if l.nextPermit.IsZero() || time.Since(l.nextPermit) >= l.interval {
+		l.nextPermit = l.limiter.Take()
 	}
-	timer := time.NewTimer(time.Until(l.next))
+	timer := time.NewTimer(time.Until(l.nextPermit))
 	defer timer.Stop()
 	select {
 	case <-timer.C:
-		l.next = time.Time{}
+		l.nextPermit = time.Time{}
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()
@@ -70,9 +70,9 @@ func (l *rateLimit) wait(ctx context.Context, closed <-chan struct{}) error {
 	}
 }
 
-// planner is a clock whose Sleep returns at once: so Take returns the moment of a permit
+// nonSleepingClock is a clock whose Sleep returns at once: so Take returns the moment of a permit
 // before it has come.
-type planner struct{}
+type nonSleepingClock struct{}
 
-func (planner) Now() time.Time      { return time.Now() }
-func (planner) Sleep(time.Duration) {}
+func (nonSleepingClock) Now() time.Time      { return time.Now() }
+func (nonSleepingClock) Sleep(time.Duration) {}

@@ -46,8 +46,8 @@ func refusedByDatabase(err error) bool {
 	return errors.As(err, &statement) || errors.As(err, &request)
 }
 
-// afterReceipt restates the failure of a request whose first n statements were a receipt.
-func (f *failure) afterReceipt(n int) *failure {
+// adjustForReceipt restates the failure of a request whose first n statements were a receipt.
+func (f *failure) adjustForReceipt(n int) *failure {
 	switch err := f.err.(type) {
 	case *DecodeError:
 		err.Statement -= n

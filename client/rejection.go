@@ -40,13 +40,13 @@ func (f *failure) isRejection() bool {
 
 // handleRejection looks for another leader after n has rejected a call. It marks f as transient if the call may succeed there.
 func (c *cluster) handleRejection(ctx context.Context, cl *call, n *node, f *failure) {
-	c.lead.release(n)
+	c.leader.endTrial(n)
 	if slices.Contains(cl.rejectedBy, n) {
 		return
 	}
 	cl.rejectedBy = append(cl.rejectedBy, n)
-	cl.spread = false // The leader can also serve a call that any node may serve.
-	if c.lead.current() == n {
+	cl.allowsAnyNode = false // The leader can also serve a call that any node may serve.
+	if c.leader.current() == n {
 		r := c.startRecheck(n)
 		select {
 		case <-r.done:
@@ -54,7 +54,7 @@ func (c *cluster) handleRejection(ctx context.Context, cl *call, n *node, f *fai
 		case <-ctx.Done():
 		}
 	}
-	f.transient = !slices.Contains(cl.rejectedBy, c.lead.current())
+	f.isTransient = !slices.Contains(cl.rejectedBy, c.leader.current())
 }
 
 // startRecheck starts a recheck of n in the background, or returns a recent one. It must be called during a call.
@@ -64,7 +64,7 @@ func (c *cluster) startRecheck(n *node) recheck {
 	if time.Since(n.lastRecheck.started) >= recheckInterval {
 		done := make(chan struct{})
 		n.lastRecheck = recheck{started: time.Now(), done: done}
-		c.busy.Go(func() {
+		c.running.Go(func() {
 			defer close(done)
 			c.recheckLeader(n)
 		})
@@ -74,14 +74,14 @@ func (c *cluster) startRecheck(n *node) recheck {
 
 // recheckLeader gives up n as the leader if the other nodes have elected another, or are doing so.
 func (c *cluster) recheckLeader(n *node) {
-	if n.forwards {
+	if n.isGateway {
 		c.pool.dropIdle() // Behind a load balancer, a new connection may lead to another node.
 	}
-	found := c.askAll(c.base, c.nodes.others(n), c.askWhoLeads)
+	found := c.lookUpAtAll(c.lifetime, c.nodes.others(n), c.lookUpByQuery)
 	switch {
 	case found.leader != nil:
-		c.lead.replace(n, found.leader)
-	case found.why.transient && !found.why.noAnswer:
-		c.lead.drop(n)
+		c.leader.replace(n, found.leader)
+	case found.failure.isTransient && !found.failure.noResponse:
+		c.leader.drop(n)
 	}
 }

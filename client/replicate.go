@@ -20,39 +20,39 @@ import (
 // rewritten, and those get noparse.
 const asWritten = "norwtime&norwrandom"
 
-// replicated is a write that has the same result on all nodes.
-type replicated struct {
-	stmts   []engine.Statement
-	guards  []int // the indexes of the statements that were added, in order
-	drawing []int // the indexes of the caller's statements that draw a value for each row
+// deterministicWrite is a write that has the same result on all nodes.
+type deterministicWrite struct {
+	stmts        []engine.Statement
+	guards       []int // the indexes of the statements that were added, in order
+	randomPerRow []int // the indexes of the caller's statements that draw a value for each row
 	// names has [appsql.Replicated.Names] by the indexes of the caller's statements.
 	names map[int]map[string]string
 }
 
 // replicate returns what to send for stmts.
-func (e *Engine) replicate(ctx context.Context, stmts []engine.Statement) (replicated, error) {
-	w := replicated{stmts: make([]engine.Statement, 0, len(stmts))}
-	nodes := e.nodes(time.Now())
+func (e *Engine) replicate(ctx context.Context, stmts []engine.Statement) (deterministicWrite, error) {
+	w := deterministicWrite{stmts: make([]engine.Statement, 0, len(stmts))}
+	nodes := e.replicationFacts(time.Now())
 	hasLooked := false
 	for i, st := range stmts {
 		r, err := appsql.Replicate(st.SQL, st.Args, nodes)
 		if r.DependsOnSchema && !hasLooked {
 			hasLooked = true
 			e.refreshSchema(ctx)
-			nodes = e.nodes(nodes.Now)
+			nodes = e.replicationFacts(nodes.Now)
 			r, err = appsql.Replicate(st.SQL, st.Args, nodes)
 		}
 		if err != nil {
 			return w, refuseStatement("exec", i, err.Error())
 		}
-		e.note(r)
+		e.noteReplicated(r)
 		st.SQL = trimSQL(r.SQL)
 		if st.Returning {
 			st.SQL = appsql.SpaceAfterReturning(st.SQL)
 		}
 		w.stmts = append(w.stmts, st)
 		if r.DrawsByRow {
-			w.drawing = append(w.drawing, i)
+			w.randomPerRow = append(w.randomPerRow, i)
 		}
 		if r.Names != nil {
 			if w.names == nil {
@@ -68,9 +68,9 @@ func (e *Engine) replicate(ctx context.Context, stmts []engine.Statement) (repli
 	return w, nil
 }
 
-// restate takes the guards out of the answer, and gives its columns their names as written.
-func (w replicated) restate(results []engine.Result, err error) ([]engine.Result, error) {
-	if len(w.guards)+len(w.drawing)+len(w.names) == 0 {
+// restoreResults takes the guards out of the answer, and gives its columns their names as written.
+func (w deterministicWrite) restoreResults(results []engine.Result, err error) ([]engine.Result, error) {
+	if len(w.guards)+len(w.randomPerRow)+len(w.names) == 0 {
 		return results, err
 	}
 	if err == nil {
@@ -89,7 +89,7 @@ func (w replicated) restate(results []engine.Result, err error) ([]engine.Result
 		refused.Index -= earlier
 		if isGuard {
 			refused.Index, refused.Message = refused.Index-1, appsql.GuardFailure
-		} else if slices.Contains(w.drawing, refused.Index) {
+		} else if slices.Contains(w.randomPerRow, refused.Index) {
 			refused.Message = appsql.ExplainKey(refused.Message)
 		}
 	}
@@ -105,7 +105,7 @@ func (e *Engine) replicateSchema(ddl []string) ([]string, error) {
 	texts := make([]string, len(ddl))
 	for i, sql := range ddl {
 		// The statements before this one may put a view in the place of a table.
-		nodes := e.nodes(time.Now())
+		nodes := e.replicationFacts(time.Now())
 		nodes.WithRowids = nil
 		r, err := appsql.Replicate(sql, nil, nodes)
 		if err != nil {
@@ -114,7 +114,7 @@ func (e *Engine) replicateSchema(ddl []string) ([]string, error) {
 		if r.Guard != "" {
 			return nil, refuseStatement("define", i, appsql.GuardFailure)
 		}
-		e.note(r)
+		e.noteReplicated(r)
 		texts[i] = r.SQL
 	}
 	return texts, nil
@@ -125,8 +125,8 @@ func refuseStatement(op string, index int, why string) error {
 	return &engine.Error{Op: op, Outcome: engine.NotApplied, Err: &engine.StatementError{Index: index, Message: why}}
 }
 
-// schemaNotes is what an engine has seen of the application's schema.
-type schemaNotes struct {
+// schemaCache is what an engine has seen of the application's schema.
+type schemaCache struct {
 	// refreshing admits one refresh at a time. Unlike a mutex, it lets a caller stop waiting.
 	refreshing chan struct{}
 
@@ -137,7 +137,7 @@ type schemaNotes struct {
 	warned     map[string]bool
 }
 
-func (e *Engine) nodes(now time.Time) appsql.Nodes {
+func (e *Engine) replicationFacts(now time.Time) appsql.Nodes {
 	e.schema.mu.Lock()
 	defer e.schema.mu.Unlock()
 	return appsql.Nodes{Now: now, Indexed: e.schema.indexed, WithRowids: e.schema.withRowids}
@@ -156,10 +156,10 @@ func (e *Engine) refreshSchema(ctx context.Context) {
 	case <-ctx.Done():
 		return
 	}
-	if s.wasRefreshedAfter(oldestUsable) || !e.c.begin() {
+	if s.wasRefreshedAfter(oldestUsable) || !e.c.beginWork() {
 		return
 	}
-	defer e.c.end()
+	defer e.c.endWork()
 	// The time is set first, so that a Define during the read invalidates the result.
 	s.setRefreshed(time.Now())
 	e.readSchema(ctx)
@@ -168,20 +168,20 @@ func (e *Engine) refreshSchema(ctx context.Context) {
 	}
 }
 
-func (s *schemaNotes) wasRefreshedAfter(t time.Time) bool {
+func (s *schemaCache) wasRefreshedAfter(t time.Time) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.refreshed.After(t)
 }
 
-func (s *schemaNotes) setRefreshed(at time.Time) {
+func (s *schemaCache) setRefreshed(at time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.refreshed = at
 }
 
-// note logs each warning once, and remembers the indexes.
-func (e *Engine) note(r appsql.Replicated) {
+// noteReplicated logs each warning once, and remembers the indexes.
+func (e *Engine) noteReplicated(r appsql.Replicated) {
 	if len(r.Warnings)+len(r.Indexed) == 0 {
 		return
 	}
@@ -206,23 +206,23 @@ func (e *Engine) note(r appsql.Replicated) {
 	}
 }
 
-// schemaQuestion asks for the definitions that may have times or random values, and for the tables with rowids. A virtual
+// schemaQuery asks for the definitions that may have times or random values, and for the tables with rowids. A virtual
 // table has no root page, and to index_info a table without rowids is an index.
-var schemaQuestion = []byte(`["SELECT sql FROM sqlite_master WHERE name NOT GLOB 'quorate_*' AND (sql LIKE '%time%' OR sql LIKE '%date%'` +
+var schemaQuery = []byte(`["SELECT sql FROM sqlite_master WHERE name NOT GLOB 'quorate_*' AND (sql LIKE '%time%' OR sql LIKE '%date%'` +
 	` OR sql LIKE '%julianday%' OR sql LIKE '%unixepoch%' OR sql LIKE '%random%')",` +
 	`"SELECT m.name FROM sqlite_master m WHERE m.type='table' AND m.rootpage>0 AND NOT EXISTS(SELECT 1 FROM pragma_index_info(m.name))"]`)
 
 // readSchema looks at the tables, indexes, triggers and views that others have defined. The engine works without that.
 func (e *Engine) readSchema(ctx context.Context) {
-	leader := e.c.lead.current()
+	leader := e.c.leader.current()
 	if leader == nil {
 		return
 	}
-	r, f := e.c.probe(ctx, leader, http.MethodPost, "/db/query", "level=none", schemaQuestion)
+	r, f := e.c.probe(ctx, leader, http.MethodPost, "/db/query", "level=none", schemaQuery)
 	var results []engine.Result
 	if f == nil {
-		defer r.buf.release()
-		results, f = readResults(r.buf.b, 2, maxProbe, true)
+		defer r.body.release()
+		results, f = readResults(r.body.b, 2, maxProbeResponse, true)
 	}
 	if f != nil {
 		e.c.log.Debug("rqlite's schema cannot be read", "error", e.c.nodes.scrubber.Error(f.err))
@@ -231,7 +231,7 @@ func (e *Engine) readSchema(ctx context.Context) {
 	for _, v := range results[0].Values {
 		sql, _ := v.Text()
 		if r, err := appsql.Replicate(sql, nil, appsql.Nodes{}); err == nil {
-			e.note(r)
+			e.noteReplicated(r)
 		}
 	}
 	withRowids := make(map[string]bool)

@@ -24,7 +24,7 @@ const longSilence = 500 * time.Millisecond
 // mayBeStale reports whether the node's answer to a linearizable read needs a confirmation. The read was sent at the given
 // time, and f is its failure, if any.
 func (n *node) mayBeStale(sent time.Time, f *failure) bool {
-	if n.forwards {
+	if n.isGateway {
 		return false // The confirmation could be served by a different node than the read.
 	}
 	if f != nil {
@@ -42,10 +42,10 @@ func (n *node) mayBeStale(sent time.Time, f *failure) bool {
 func (c *cluster) verifyLeader(ctx context.Context, n *node) *failure {
 	cl := newEmptyRead("query")
 	defer cl.body.release()
-	r, f := c.attempt(ctx, n, cl)
+	r, f := c.roundTrip(ctx, n, cl)
 	if f != nil {
 		return f
 	}
-	defer r.buf.release()
-	return c.judge(n, cl, r)
+	defer r.body.release()
+	return c.decodeResponse(n, cl, r)
 }

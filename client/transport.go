@@ -52,7 +52,7 @@ type pool struct {
 	tls   *tls.Config
 	stats *counters
 
-	base context.Context // ends with the pool
+	lifetime context.Context // ends with the pool
 
 	mu     sync.Mutex
 	closed bool
@@ -61,11 +61,11 @@ type pool struct {
 
 func newPool(base context.Context, o *options, stats *counters, dialChecked dialFunc) *pool {
 	p := &pool{
-		dial:  o.dial,
-		tls:   o.tls.Clone(),
-		stats: stats,
-		base:  base,
-		open:  make(map[*conn]struct{}),
+		dial:     o.dial,
+		tls:      o.tls.Clone(),
+		stats:    stats,
+		lifetime: base,
+		open:     make(map[*conn]struct{}),
 	}
 	if p.dial == nil {
 		d := &net.Dialer{
@@ -140,7 +140,7 @@ func (p *pool) dialTLS(ctx context.Context, network, addr string) (net.Conn, err
 // dialContext returns a context for dialing that ends with the pool, too.
 func (p *pool) dialContext(ctx context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithTimeout(ctx, connectTimeout)
-	stop := context.AfterFunc(p.base, cancel)
+	stop := context.AfterFunc(p.lifetime, cancel)
 	return ctx, func() { stop(); cancel() }
 }
 
@@ -208,20 +208,20 @@ type conn struct {
 
 	checkedAddr string // set by markChecked; guarded by pool.mu
 
-	// offered counts the bytes given to the operating system, or about to be. If
+	// bytesOffered counts the bytes given to the operating system, or about to be. If
 	// it did not change since a request got the connection, nothing was sent.
-	offered atomic.Int64
+	bytesOffered atomic.Int64
 
-	// cut says that a write failed. Then the end of the request that was being
+	// hasShortWrite says that a write failed. Then the end of the request that was being
 	// written did not leave, and without its last byte its body is no JSON.
-	cut atomic.Bool
+	hasShortWrite atomic.Bool
 }
 
 func (c *conn) Write(b []byte) (int, error) {
-	c.offered.Add(int64(len(b)))
+	c.bytesOffered.Add(int64(len(b)))
 	n, err := c.Conn.Write(b)
 	if n < len(b) {
-		c.cut.Store(true)
+		c.hasShortWrite.Store(true)
 	}
 	c.pool.stats.bytesSent.Add(uint64(n))
 	return n, err

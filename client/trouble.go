@@ -19,8 +19,8 @@ func (e *Engine) Trouble() error {
 	if full := e.c.fullness.Trouble(); full != nil {
 		return full
 	}
-	f := e.c.latest.Load()
-	if f == nil || e.c.lead.current() != nil {
+	f := e.c.leaderFailure.Load()
+	if f == nil || e.c.leader.current() != nil {
 		return nil
 	}
 	why := f.err

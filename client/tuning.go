@@ -20,9 +20,9 @@ const tuningInterval = time.Minute
 func (e *Engine) tune(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, e.c.attemptTimeout)
 	defer cancel()
-	cl := call{op: "tune", method: http.MethodPost, path: "/db/execute", query: "redirect", write: true, urgent: true, maxAnswer: maxProbe}
-	cl.accept = func(body []byte, _ version) *failure {
-		_, f := readResults(body, len(tuning), maxProbe, true)
+	cl := call{op: "tune", method: http.MethodPost, path: "/db/execute", query: "redirect", isWrite: true, skipsRateLimit: true, maxResponse: maxProbeResponse}
+	cl.decode = func(body []byte, _ version) *failure {
+		_, f := readResults(body, len(tuning), maxProbeResponse, true)
 		return f
 	}
 	return e.send(ctx, &cl, tuning)
@@ -31,12 +31,12 @@ func (e *Engine) tune(ctx context.Context) error {
 // keepTuned tunes the nodes now, and again until the engine is closed. It returns a refusal, but no failure
 // that the next time may mend.
 func (e *Engine) keepTuned(ctx context.Context) error {
-	if err := e.tune(ctx); err != nil && !mayPass(err) {
+	if err := e.tune(ctx); err != nil && !isTemporary(err) {
 		return err
 	}
-	e.c.busy.Go(func() {
-		for e.c.sleep(e.c.base, tuningInterval) {
-			if err := e.tune(e.c.base); err != nil && !mayPass(err) && e.c.base.Err() == nil {
+	e.c.running.Go(func() {
+		for e.c.sleep(e.c.lifetime, tuningInterval) {
+			if err := e.tune(e.c.lifetime); err != nil && !isTemporary(err) && e.c.lifetime.Err() == nil {
 				e.c.log.Warn("rqlite nodes cannot be tuned", "error", err)
 			}
 		}
@@ -44,6 +44,6 @@ func (e *Engine) keepTuned(ctx context.Context) error {
 	return nil
 }
 
-func mayPass(err error) bool {
+func isTemporary(err error) bool {
 	return errors.Is(err, engine.ErrUnavailable) || errors.Is(err, engine.ErrOutcomeUnknown)
 }

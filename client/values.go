@@ -25,15 +25,15 @@ func pack(s *engine.Statement) (sql string, args []engine.Value) {
 	if s.Rows < minPackedRows {
 		return s.SQL, s.Args
 	}
-	before, cells, after, ok := cutList(s)
+	before, cells, after, ok := cutValuesList(s)
 	if !ok {
 		return s.SQL, s.Args
 	}
-	p := packer{all: s.Args, width: len(s.Args) / s.Rows, args: make([]engine.Value, 1)}
+	p := packer{rowArgs: s.Args, width: len(s.Args) / s.Rows, args: make([]engine.Value, 1)}
 	column := 0
 	for i, c := range cells {
 		if c == "?" {
-			if c, ok = p.add(column); !ok {
+			if c, ok = p.addColumn(column); !ok {
 				return s.SQL, s.Args
 			}
 			column++
@@ -45,8 +45,8 @@ func pack(s *engine.Statement) (sql string, args []engine.Value) {
 	return before + "SELECT * FROM (SELECT " + strings.Join(cells, ",") + " FROM json_each(?1) LIMIT -1 OFFSET 0) WHERE true" + after, p.args
 }
 
-// cutList finds VALUES followed by s.Rows equal rows, whose cells are parameters or digits.
-func cutList(s *engine.Statement) (before string, cells []string, after string, ok bool) {
+// cutValuesList finds VALUES followed by s.Rows equal rows, whose cells are parameters or digits.
+func cutValuesList(s *engine.Statement) (before string, cells []string, after string, ok bool) {
 	const keyword = "VALUES "
 	first := firstParameter(s.SQL)
 	open := strings.LastIndexByte(s.SQL[:max(first, 0)], '(')
@@ -81,14 +81,14 @@ func firstParameter(sql string) int {
 
 // packer turns the arguments of all rows into a few.
 type packer struct {
-	all   []engine.Value
-	width int
+	rowArgs []engine.Value
+	width   int
 
-	args    []engine.Value // the array comes first
-	columns []packedColumn // of the array
-	cells   int            // in a row of the array
-	texts   int            // the number of the parameter with the long texts, or 0
-	size    int            // of those
+	args       []engine.Value // the array comes first
+	columns    []packedColumn // of the array
+	cells      int            // in a row of the array
+	textsParam int            // the number of the parameter with the long texts, or 0
+	textsSize  int            // of those
 }
 
 type packedColumn struct {
@@ -97,11 +97,11 @@ type packedColumn struct {
 	isLong bool
 }
 
-// add decides how a column travels, and returns the expression for it.
-func (p *packer) add(column int) (sql string, ok bool) {
+// addColumn decides how a column travels, and returns the expression for it.
+func (p *packer) addColumn(column int) (sql string, ok bool) {
 	same, isLong, hasNumbers, size := true, false, false, 0
-	for i := column; i < len(p.all); i += p.width {
-		v := p.all[i]
+	for i := column; i < len(p.rowArgs); i += p.width {
+		v := p.rowArgs[i]
 		switch text, isText := v.Text(); {
 		case v.Kind() == engine.KindInt:
 			hasNumbers = true
@@ -111,10 +111,10 @@ func (p *packer) add(column int) (sql string, ok bool) {
 		case !v.IsNull():
 			return "", false
 		}
-		same = same && v == p.all[column]
+		same = same && v == p.rowArgs[column]
 	}
 	if same {
-		p.args = append(p.args, p.all[column])
+		p.args = append(p.args, p.rowArgs[column])
 		return fmt.Sprint("?", len(p.args)), true
 	}
 	p.columns = append(p.columns, packedColumn{column, isLong})
@@ -122,13 +122,13 @@ func (p *packer) add(column int) (sql string, ok bool) {
 	if !isLong {
 		return cell(p.cells - 1), true
 	}
-	if p.texts == 0 {
+	if p.textsParam == 0 {
 		p.args = append(p.args, engine.Null())
-		p.texts = len(p.args)
+		p.textsParam = len(p.args)
 	}
-	p.cells, p.size = p.cells+1, p.size+size
+	p.cells, p.textsSize = p.cells+1, p.textsSize+size
 	// In a blob, substr counts bytes and need not search. A cast back would give the column an affinity.
-	return fmt.Sprintf("substr(CAST(?%d AS BLOB),%s,%s)||''", p.texts, cell(p.cells-2), cell(p.cells-1)), !hasNumbers
+	return fmt.Sprintf("substr(CAST(?%d AS BLOB),%s,%s)||''", p.textsParam, cell(p.cells-2), cell(p.cells-1)), !hasNumbers
 }
 
 func cell(i int) string { return fmt.Sprintf("json_extract(value,'$[%d]')", i) }
@@ -136,10 +136,10 @@ func cell(i int) string { return fmt.Sprintf("json_extract(value,'$[%d]')", i) }
 // fill writes the array and the long texts.
 func (p *packer) fill() {
 	var texts strings.Builder
-	texts.Grow(p.size + 1)
+	texts.Grow(p.textsSize + 1)
 	texts.WriteByte('|') // so that it does not look like a blob
-	array := append(make([]byte, 0, 16*len(p.all)), '[')
-	for row := 0; row < len(p.all); row += p.width {
+	array := append(make([]byte, 0, 16*len(p.rowArgs)), '[')
+	for row := 0; row < len(p.rowArgs); row += p.width {
 		if row > 0 {
 			array = append(array, ',')
 		}
@@ -148,9 +148,9 @@ func (p *packer) fill() {
 			if i > 0 {
 				array = append(array, ',')
 			}
-			switch text, isText := p.all[row+c.index].Text(); {
+			switch text, isText := p.rowArgs[row+c.index].Text(); {
 			case !c.isLong:
-				array, _ = appendValue(array, p.all[row+c.index]) // add has checked it
+				array, _ = appendValue(array, p.rowArgs[row+c.index]) // add has checked it
 			case isText:
 				array = append(strconv.AppendInt(array, int64(texts.Len()+1), 10), ',')
 				array = strconv.AppendInt(array, int64(len(text)), 10)
@@ -162,7 +162,7 @@ func (p *packer) fill() {
 		array = append(array, ']')
 	}
 	p.args[0] = engine.Text(string(append(array, ']')))
-	if p.texts > 0 {
-		p.args[p.texts-1] = engine.Text(texts.String())
+	if p.textsParam > 0 {
+		p.args[p.textsParam-1] = engine.Text(texts.String())
 	}
 }

@@ -17,38 +17,38 @@ var (
 	errCutOff         = errors.New("the leader answers only through another node")
 )
 
-// suspect starts to watch a node at which a request hangs, unless that is done already.
-func (c *cluster) suspect(n *node) {
-	if n.forwards {
+// startHangWatch starts to watch a node at which a request hangs, unless that is done already.
+func (c *cluster) startHangWatch(n *node) {
+	if n.isGateway {
 		return // nothing tells which node has the request
 	}
 	// The watch ends by itself.
-	c.search.DoChan("watch "+n.String(), func() (any, error) {
-		c.watch(n)
+	c.background.DoChan("watch "+n.String(), func() (any, error) {
+		c.watchHungNode(n)
 		return nil, nil
 	})
 }
 
-// watch asks the other nodes for the leader while requests hang at n. If another node leads, the
+// watchHungNode asks the other nodes for the leader while requests hang at n. If another node leads, the
 // requests at n are given up and new ones go to that node. If n leads but is cut off from this client, they go
 // through a follower.
-func (c *cluster) watch(n *node) {
-	if !c.begin() {
+func (c *cluster) watchHungNode(n *node) {
+	if !c.beginWork() {
 		return
 	}
-	defer c.end()
+	defer c.endWork()
 	pause := watchPauses()
 	for {
 		others := slices.DeleteFunc(c.nodes.ours(), func(o *node) bool { return o == n })
-		if len(others) == 0 || len(n.stuck(time.Now().Add(-hangAfter))) == 0 {
+		if len(others) == 0 || len(n.hungAttempts(time.Now().Add(-hangAfter))) == 0 {
 			return
 		}
-		ctx, cancel := context.WithTimeout(c.base, time.Second)
-		f := c.askAll(ctx, others, c.askWhoLeadsNow)
+		ctx, cancel := context.WithTimeout(c.lifetime, time.Second)
+		f := c.lookUpAtAll(ctx, others, c.lookUpByList)
 		cancel()
-		leaderUsable := f.leader != nil && f.leader.isOurs() && !f.leader.forwards
+		leaderUsable := f.leader != nil && f.leader.isOurs() && !f.leader.isGateway
 		switch {
-		case leaderUsable && f.leader.base.Host != n.base.Host:
+		case leaderUsable && f.leader.url.Host != n.url.Host:
 			n.noteSilence()
 			requests := c.abandon(n, f.leader, errDeposed)
 			c.log.Warn("rqlite node hangs, another one leads", "node", n.String(), "leader", f.leader.String(), "requests", requests)
@@ -56,10 +56,10 @@ func (c *cluster) watch(n *node) {
 		case f.leader == n && c.isCutOff(n, f.from.gateway):
 			requests := c.abandon(n, f.from.gateway, errCutOff)
 			c.log.Warn("rqlite leader answers only through another node", "node", n.String(), "through", f.from.String(), "requests", requests)
-			c.pursue(n)
+			c.keepContacting(n)
 			return
 		}
-		if !c.sleep(c.base, pause.NextBackOff()) {
+		if !c.sleep(c.lifetime, pause.NextBackOff()) {
 			return
 		}
 	}
@@ -67,8 +67,8 @@ func (c *cluster) watch(n *node) {
 
 // abandon sends new requests to next in place of n, and gives up those that hang at n. It returns their number.
 func (c *cluster) abandon(n, next *node, why error) int {
-	c.lead.replace(n, next)
-	stuck := n.stuck(time.Now().Add(-hangAfter))
+	c.leader.replace(n, next)
+	stuck := n.hungAttempts(time.Now().Add(-hangAfter))
 	for _, s := range stuck {
 		s.cancel(why)
 	}
@@ -80,6 +80,6 @@ func (c *cluster) isCutOff(leader, gateway *node) bool {
 	if len(leader.slots) == cap(leader.slots) {
 		return false // the question would only wait for a connection
 	}
-	f := c.probeLeader(c.base, leader)
-	return f != nil && f.noAnswer && c.tryGateway(c.base, gateway) == nil && leader.isSilent()
+	f := c.probeLeader(c.lifetime, leader)
+	return f != nil && f.noResponse && c.probeGateway(c.lifetime, gateway) == nil && leader.isSilent()
 }

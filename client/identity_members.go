@@ -1,10 +1,8 @@
 package client
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"net"
 	"net/http"
 	"slices"
 	"sync"
@@ -114,13 +112,4 @@ func countCommon(a, b []memberID) int {
 		}
 	}
 	return count
-}
-
-// hostPort returns the address to dial.
-func (n *node) hostPort() string {
-	defaultPort := "80"
-	if n.url.Scheme == "https" {
-		defaultPort = "443"
-	}
-	return net.JoinHostPort(n.url.Hostname(), cmp.Or(n.url.Port(), defaultPort))
 }

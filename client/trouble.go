@@ -33,3 +33,20 @@ func (e *Engine) Trouble() error {
 	}
 	return fmt.Errorf("%w: %w", engine.ErrUnavailable, why)
 }
+
+// noLeaderError joins why a caller gave up with the latest reason for the missing leader.
+func (c *cluster) noLeaderError(why error) error {
+	f := c.leaderFailure.Load()
+	if f == nil {
+		return fmt.Errorf("waiting for a leader: %w", why)
+	}
+	return fmt.Errorf("waiting for a leader: %w; %w", why, f.cause())
+}
+
+// setLeaderFailure notes why there is no leader, or that there is one. The first trouble since a
+// request succeeded is logged.
+func (c *cluster) setLeaderFailure(f *failure) {
+	if c.leaderFailure.Swap(f) == nil && f != nil && c.leader.losses() <= 1 {
+		c.log.Warn("rqlite leader lost, looking for one", "error", f.err)
+	}
+}

@@ -2,168 +2,19 @@ package client
 
 import (
 	"cmp"
-	"context"
 	"encoding/base64"
 	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/scrub"
 	"github.com/quorate/quorate/store/engine"
 )
-
-// node is one HTTP address of the cluster.
-type node struct {
-	url        url.URL     // scheme, host, and path prefix without a slash at the end
-	header     http.Header // sent with each request; never changed
-	postHeader http.Header // the same for requests with a body
-	slots      semaphore   // one for each connection that there may be
-
-	isConfigured  bool  // its URL was given to Open
-	mayBeBalancer bool  // it may stand for nodes that the client does not know
-	gateway       *node // the same address as a gateway
-	isGateway     bool  // it is a gateway
-
-	isMember         atomic.Bool // it was listed, and has shown that it is of this cluster
-	isForeign        atomic.Bool // it was listed, and has shown that it is not
-	hasOtherStore    atomic.Bool // when it was last asked: see identity.go
-	hasLeft          atomic.Bool // when it was last asked: see identity_members.go
-	hasResponded     atomic.Bool // at least once
-	isBeingContacted atomic.Bool // see [cluster.pursue]
-	selfRedirects    atomic.Int64
-
-	listedAs memberID // the member that last advertised this address; guarded by endpoints.mu
-
-	lastVersion atomic.Pointer[version] // what the node said last
-
-	mu        sync.Mutex
-	failures  int       // in a row, to reach it
-	downUntil time.Time // leave it alone until then
-	fullUntil time.Time // its disk was full; prefer others until then
-	pending   map[*pendingAttempt]struct{}
-
-	lastRecheck  recheck // see rejection.go
-	lastResponse time.Time
-	silenceEnded time.Time // when it last answered after a long silence: see stale.go
-}
-
-// semaphore is a counting semaphore: a send takes one.
-type semaphore chan struct{}
-
-// acquire waits for a free slot. It fails if ctx ends or the engine is closed first.
-func (s semaphore) acquire(ctx context.Context, closed <-chan struct{}) error {
-	select {
-	case s <- struct{}{}:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-closed:
-		return engine.ErrClosed
-	}
-}
-
-func (s semaphore) release() { <-s }
-
-// pendingAttempt is one attempt that is under way at a node.
-type pendingAttempt struct {
-	started time.Time
-	cancel  context.CancelCauseFunc
-}
-
-// String returns the address, which holds no credentials.
-func (n *node) String() string { return n.url.String() }
-
-// isOurs reports whether the address is known to lead to this cluster from here: see member.go.
-func (n *node) isOurs() bool { return n.isConfigured || n.isMember.Load() }
-
-// isSilent reports whether the last request got no answer.
-func (n *node) isSilent() bool {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return n.failures > 0
-}
-
-func (n *node) version() version {
-	if v := n.lastVersion.Load(); v != nil {
-		return *v
-	}
-	return version{}
-}
-
-// noteVersion stores the version that an answer names.
-func (n *node) noteVersion(s string) {
-	if s == "" {
-		return
-	}
-	if v := parseVersion(s); v != n.version() {
-		n.lastVersion.Store(&v)
-	}
-}
-
-// noteResponse and noteSilence note whether the node can be reached.
-func (n *node) noteResponse() {
-	n.hasResponded.Store(true)
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	n.failures, n.downUntil = 0, time.Time{}
-	now := time.Now()
-	if now.Sub(n.lastResponse) >= longSilence {
-		n.silenceEnded = now
-	}
-	n.lastResponse = now
-}
-
-func (n *node) noteSilence() {
-	n.mu.Lock()
-	n.failures++
-	n.downUntil = time.Now().Add(downTime(n.failures))
-	n.mu.Unlock()
-}
-
-// avoidUntil returns until when others are better asked.
-func (n *node) avoidUntil() time.Time {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	if n.fullUntil.After(n.downUntil) {
-		return n.fullUntil
-	}
-	return n.downUntil
-}
-
-func (n *node) addPending(f *pendingAttempt) {
-	n.mu.Lock()
-	if n.pending == nil {
-		n.pending = make(map[*pendingAttempt]struct{})
-	}
-	n.pending[f] = struct{}{}
-	n.mu.Unlock()
-}
-
-func (n *node) removePending(f *pendingAttempt) {
-	n.mu.Lock()
-	delete(n.pending, f)
-	n.mu.Unlock()
-}
-
-// hungAttempts returns the flights that began before t.
-func (n *node) hungAttempts(t time.Time) []*pendingAttempt {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	var list []*pendingAttempt
-	for f := range n.pending {
-		if !f.started.After(t) {
-			list = append(list, f)
-		}
-	}
-	return list
-}
 
 // maxNodes bounds the nodes that are taken from lists, so that a server cannot make the client
 // contact thousands of addresses.
@@ -247,83 +98,6 @@ func (e *nodeSet) newNode(base url.URL, configured bool) *node {
 	n.gateway = &node{url: base, isGateway: true, header: e.header, postHeader: e.postHeader, slots: n.slots}
 	n.gateway.gateway = n.gateway
 	return n
-}
-
-// parseNodeURLs reads lists like "http://user:pw@host1:4001,host2:4001". An element without
-// a scheme takes the one before it. Errors do not repeat the addresses, which may hold a password.
-func parseNodeURLs(urls []string) ([]*url.URL, error) {
-	var parsed []*url.URL
-	scheme := "http://"
-	for _, list := range urls {
-		for i, s := range strings.Split(list, ",") {
-			if s = strings.TrimSpace(s); s == "" {
-				continue
-			}
-			invalid := func(reason string) error {
-				return &engine.InvalidError{Field: fmt.Sprintf("node URL %d", len(parsed)+1), Reason: reason}
-			}
-			if end := strings.Index(s, "://"); end >= 0 {
-				scheme = s[:end+3]
-			} else if i > 0 && strings.Contains(s, "@") {
-				return nil, invalid("has an @ behind a comma: only the first of a list has credentials, and their commas are written %2C")
-			} else {
-				s = scheme + s
-			}
-			u, err := parseNodeURL(s)
-			if err != nil {
-				return nil, invalid(err.Error())
-			}
-			parsed = append(parsed, u)
-		}
-	}
-	if len(parsed) == 0 {
-		return nil, &engine.InvalidError{Field: "node URL", Reason: "is missing"}
-	}
-	return parsed, nil
-}
-
-// parseNodeURL parses the address of a node. Its errors do not repeat it.
-func parseNodeURL(raw string) (*url.URL, error) {
-	_, rest, _ := strings.Cut(raw, "://")
-	if i := strings.IndexAny(rest, "/?#"); i >= 0 && strings.Contains(rest[i:], "@") {
-		// Otherwise "http://user:12/34@host" would be a node "user" with port 12.
-		return nil, errors.New("has an @ behind its host: in credentials, / is written %2F, ? is %3F, # is %23")
-	}
-	u, err := url.Parse(raw)
-	if err != nil {
-		return nil, errors.New("cannot be parsed") // the text of err holds the address
-	}
-	port, err := strconv.Atoi(cmp.Or(u.Port(), "1"))
-	switch {
-	case u.Scheme != "http" && u.Scheme != "https":
-		return nil, errors.New("begins with neither http:// nor https://")
-	case u.Hostname() == "":
-		return nil, errors.New("has no host")
-	case err != nil || port < 1 || port > 65535:
-		return nil, errors.New("has a port that does not exist")
-	case u.RawQuery != "" || u.ForceQuery || u.Fragment != "":
-		return nil, errors.New("has a query or a fragment")
-	}
-	return &url.URL{
-		Scheme: u.Scheme, User: u.User, Host: strings.ToLower(u.Host),
-		Path: strings.TrimRight(u.Path, "/"), RawPath: strings.TrimRight(u.RawPath, "/"),
-	}, nil
-}
-
-// parseAdvertised parses an address that a server named.
-func (e *nodeSet) parseAdvertised(by *node, raw string) (*url.URL, error) {
-	u, err := parseNodeURL(raw)
-	switch {
-	case err != nil:
-		return nil, fmt.Errorf("the address %w", err)
-	case u.User != nil:
-		return nil, errors.New("the address has credentials")
-	case by.url.Scheme == "https" && u.Scheme != "https":
-		return nil, errors.New("the address leaves TLS")
-	case e.scrubber.Text(raw) != raw:
-		return nil, errors.New("the address cannot be shown")
-	}
-	return u, nil
 }
 
 // find returns the node at an address, or nil. Of several configured nodes on one host it

@@ -1,0 +1,89 @@
+package client
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+// parseNodeURLs reads lists like "http://user:pw@host1:4001,host2:4001". An element without
+// a scheme takes the one before it. Errors do not repeat the addresses, which may hold a password.
+func parseNodeURLs(urls []string) ([]*url.URL, error) {
+	var parsed []*url.URL
+	scheme := "http://"
+	for _, list := range urls {
+		for i, s := range strings.Split(list, ",") {
+			if s = strings.TrimSpace(s); s == "" {
+				continue
+			}
+			invalid := func(reason string) error {
+				return &engine.InvalidError{Field: fmt.Sprintf("node URL %d", len(parsed)+1), Reason: reason}
+			}
+			if end := strings.Index(s, "://"); end >= 0 {
+				scheme = s[:end+3]
+			} else if i > 0 && strings.Contains(s, "@") {
+				return nil, invalid("has an @ behind a comma: only the first of a list has credentials, and their commas are written %2C")
+			} else {
+				s = scheme + s
+			}
+			u, err := parseNodeURL(s)
+			if err != nil {
+				return nil, invalid(err.Error())
+			}
+			parsed = append(parsed, u)
+		}
+	}
+	if len(parsed) == 0 {
+		return nil, &engine.InvalidError{Field: "node URL", Reason: "is missing"}
+	}
+	return parsed, nil
+}
+
+// parseNodeURL parses the address of a node. Its errors do not repeat it.
+func parseNodeURL(raw string) (*url.URL, error) {
+	_, rest, _ := strings.Cut(raw, "://")
+	if i := strings.IndexAny(rest, "/?#"); i >= 0 && strings.Contains(rest[i:], "@") {
+		// Otherwise "http://user:12/34@host" would be a node "user" with port 12.
+		return nil, errors.New("has an @ behind its host: in credentials, / is written %2F, ? is %3F, # is %23")
+	}
+	u, err := url.Parse(raw)
+	if err != nil {
+		return nil, errors.New("cannot be parsed") // the text of err holds the address
+	}
+	port, err := strconv.Atoi(cmp.Or(u.Port(), "1"))
+	switch {
+	case u.Scheme != "http" && u.Scheme != "https":
+		return nil, errors.New("begins with neither http:// nor https://")
+	case u.Hostname() == "":
+		return nil, errors.New("has no host")
+	case err != nil || port < 1 || port > 65535:
+		return nil, errors.New("has a port that does not exist")
+	case u.RawQuery != "" || u.ForceQuery || u.Fragment != "":
+		return nil, errors.New("has a query or a fragment")
+	}
+	return &url.URL{
+		Scheme: u.Scheme, User: u.User, Host: strings.ToLower(u.Host),
+		Path: strings.TrimRight(u.Path, "/"), RawPath: strings.TrimRight(u.RawPath, "/"),
+	}, nil
+}
+
+// parseAdvertised parses an address that a server named.
+func (e *nodeSet) parseAdvertised(by *node, raw string) (*url.URL, error) {
+	u, err := parseNodeURL(raw)
+	switch {
+	case err != nil:
+		return nil, fmt.Errorf("the address %w", err)
+	case u.User != nil:
+		return nil, errors.New("the address has credentials")
+	case by.url.Scheme == "https" && u.Scheme != "https":
+		return nil, errors.New("the address leaves TLS")
+	case e.scrubber.Text(raw) != raw:
+		return nil, errors.New("the address cannot be shown")
+	}
+	return u, nil
+}

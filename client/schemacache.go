@@ -1,0 +1,133 @@
+package client
+
+import (
+	"context"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/internal/sql/appsql"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// schemaCache is what an engine has seen of the application's schema.
+type schemaCache struct {
+	// refreshing admits one refresh at a time. Unlike a mutex, it lets a caller stop waiting.
+	refreshing chan struct{}
+
+	mu         sync.Mutex
+	indexed    map[string]bool // replaced, never changed
+	withRowids map[string]bool // likewise
+	refreshed  time.Time
+	warned     map[string]bool
+}
+
+func (e *Engine) replicationFacts(now time.Time) appsql.Nodes {
+	e.schema.mu.Lock()
+	defer e.schema.mu.Unlock()
+	return appsql.Nodes{Now: now, Indexed: e.schema.indexed, WithRowids: e.schema.withRowids}
+}
+
+// schemaLifetime is for how long a write may miss a change of the schema.
+const schemaLifetime = time.Second
+
+// refreshSchema reads the schema again, unless it has just done so. Concurrent callers wait for one read.
+func (e *Engine) refreshSchema(ctx context.Context) {
+	s := e.schema
+	oldestUsable := time.Now().Add(-schemaLifetime)
+	select {
+	case s.refreshing <- struct{}{}:
+		defer func() { <-s.refreshing }()
+	case <-ctx.Done():
+		return
+	}
+	if s.wasRefreshedAfter(oldestUsable) || !e.c.beginWork() {
+		return
+	}
+	defer e.c.endWork()
+	// The time is set first, so that a Define during the read invalidates the result.
+	s.setRefreshed(time.Now())
+	e.readSchema(ctx)
+	if ctx.Err() != nil {
+		s.setRefreshed(time.Time{}) // The read may have been cut short, so the next caller repeats it.
+	}
+}
+
+func (s *schemaCache) wasRefreshedAfter(t time.Time) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.refreshed.After(t)
+}
+
+func (s *schemaCache) setRefreshed(at time.Time) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.refreshed = at
+}
+
+// noteReplicated logs each warning once, and remembers the indexes.
+func (e *Engine) noteReplicated(r appsql.Replicated) {
+	if len(r.Warnings)+len(r.Indexed) == 0 {
+		return
+	}
+	s := e.schema
+	s.mu.Lock()
+	indexed := make(map[string]bool)
+	maps.Copy(indexed, s.indexed)
+	for _, expression := range r.Indexed {
+		indexed[expression] = true
+	}
+	s.indexed = indexed
+	if s.warned == nil {
+		s.warned = make(map[string]bool)
+	}
+	fresh := slices.DeleteFunc(r.Warnings, func(text string) bool { return s.warned[text] })
+	for _, text := range fresh {
+		s.warned[text] = true
+	}
+	s.mu.Unlock()
+	for _, text := range fresh {
+		e.c.log.Warn("rqlite's nodes may come to differ, and one may then drop commits", "cause", e.c.nodes.scrubber.Text(text))
+	}
+}
+
+// schemaQuery asks for the definitions that may have times or random values, and for the tables with rowids. A virtual
+// table has no root page, and to index_info a table without rowids is an index.
+var schemaQuery = []byte(`["SELECT sql FROM sqlite_master WHERE name NOT GLOB 'quorate_*' AND (sql LIKE '%time%' OR sql LIKE '%date%'` +
+	` OR sql LIKE '%julianday%' OR sql LIKE '%unixepoch%' OR sql LIKE '%random%')",` +
+	`"SELECT m.name FROM sqlite_master m WHERE m.type='table' AND m.rootpage>0 AND NOT EXISTS(SELECT 1 FROM pragma_index_info(m.name))"]`)
+
+// readSchema looks at the tables, indexes, triggers and views that others have defined. The engine works without that.
+func (e *Engine) readSchema(ctx context.Context) {
+	leader := e.c.leader.current()
+	if leader == nil {
+		return
+	}
+	r, f := e.c.probe(ctx, leader, http.MethodPost, "/db/query", "level=none", schemaQuery)
+	var results []engine.Result
+	if f == nil {
+		defer r.body.release()
+		results, f = readResults(r.body.b, 2, maxProbeResponse, true)
+	}
+	if f != nil {
+		e.c.log.Debug("rqlite's schema cannot be read", "error", e.c.nodes.scrubber.Error(f.err))
+		return
+	}
+	for _, v := range results[0].Values {
+		sql, _ := v.Text()
+		if r, err := appsql.Replicate(sql, nil, appsql.Nodes{}); err == nil {
+			e.noteReplicated(r)
+		}
+	}
+	withRowids := make(map[string]bool)
+	for _, v := range results[1].Values {
+		name, _ := v.Text()
+		withRowids[strings.ToLower(name)] = true
+	}
+	e.schema.mu.Lock()
+	defer e.schema.mu.Unlock()
+	e.schema.withRowids = withRowids
+}

@@ -69,16 +69,7 @@ func (c *cluster) handleFailure(ctx context.Context, cl *call, n *node, f *failu
 	case cl.allowsAnyNode:
 		// The call was not sent to n as the leader.
 	case f.redirect != "":
-		leader, why := c.pathToLeader(ctx, n, f.redirect, cl.path)
-		switch {
-		case why != nil:
-			c.leader.drop(n)
-			*f = *why
-		case leader == n:
-			c.leader.drop(n)
-		default:
-			c.leader.replace(n, leader)
-		}
+		c.handleRedirect(ctx, cl, n, f)
 	case ctx.Err() != nil && f.noResponse:
 		// The caller left, which says nothing about the node.
 		c.leader.endTrial(n)
@@ -111,12 +102,6 @@ func (c *cluster) confirmLeader(n *node) {
 		return // Open is about to list the nodes
 	}
 	c.log.Info("rqlite has a new leader", "node", n.String())
-	// Over the years all nodes of a cluster may be replaced.
-	c.background.DoChan("refresh", func() (any, error) {
-		if c.beginWork() {
-			defer c.endWork()
-			c.refreshNodes(c.lifetime, n)
-		}
-		return nil, nil
-	})
+	// A new leader often means that nodes were added or removed.
+	c.startOnce("refresh", func() { c.refreshNodes(c.lifetime, n) })
 }

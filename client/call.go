@@ -12,9 +12,14 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// maxRedirects is how many redirects one call follows. From the third on it pauses
-// between them, since nodes may disagree for a moment.
-const maxRedirects = 8
+const (
+	// maxRedirects is how many redirects one call follows.
+	maxRedirects = 8
+
+	// immediateRedirects is how many of them are followed without a pause. More occur only while the nodes disagree
+	// about the leader, and they need time to settle that.
+	immediateRedirects = 2
+)
 
 // call is one request. The cluster may send it many times.
 type call struct {
@@ -57,91 +62,130 @@ type response struct {
 	wasStrong bool    // the level strong was asked for in place of linearizable
 }
 
-// do sends a request until there is a definite answer or ctx ends.
+// do runs a call: it waits for the rate limit, and makes attempts until one succeeds or none may follow.
 func (c *cluster) do(ctx context.Context, cl *call) (response, *engine.Error) {
 	if !c.beginWork() {
 		return response{}, closedFailure().toError(cl.op, cl.isWrite)
 	}
 	defer c.endWork()
-	if c.rateLimit != nil && !cl.skipsRateLimit {
-		if err := c.rateLimit.wait(ctx, c.lifetime.Done()); err != nil {
-			if err == engine.ErrClosed {
-				return response{}, closedFailure().toError(cl.op, cl.isWrite)
-			}
-			return response{}, &engine.Error{Op: cl.op, Outcome: engine.NotApplied, Reason: engine.ErrUnavailable, Err: fmt.Errorf("waiting for the rate limit: %w", err)}
-		}
+	if f := c.awaitRateLimit(ctx, cl); f != nil {
+		return response{}, f.toError(cl.op, cl.isWrite)
 	}
-	var (
-		last     *failure
-		pause    backoff.BackOff
-		attempts int
-		hops     int
-	)
+	r, f := c.attemptWithRetries(ctx, cl)
+	if f != nil {
+		return response{}, f.toError(cl.op, cl.isWrite)
+	}
+	return r, nil
+}
+
+func (c *cluster) awaitRateLimit(ctx context.Context, cl *call) *failure {
+	if c.rateLimit == nil || cl.skipsRateLimit {
+		return nil
+	}
+	switch err := c.rateLimit.wait(ctx, c.lifetime.Done()); err {
+	case nil:
+		return nil
+	case engine.ErrClosed:
+		return closedFailure()
+	default:
+		return unavailable(fmt.Errorf("waiting for the rate limit: %w", err))
+	}
+}
+
+// retryState is the history of one call's attempts.
+type retryState struct {
+	attempts    int
+	redirects   int
+	lastFailure *failure
+	pauses      backoff.BackOff // created for the first pause, which most calls never need
+}
+
+func (c *cluster) attemptWithRetries(ctx context.Context, cl *call) (response, *failure) {
+	var retries retryState
 	for {
-		n, f := c.chooseNode(ctx, cl)
+		n, f := c.acquireNode(ctx, cl, retries.lastFailure)
 		if f != nil {
-			if last != nil && ctx.Err() != nil && !errors.Is(f.err, engine.ErrNoLeader) {
-				f = &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, err: withLastFailure(ctx, last)}
-			}
-			return response{}, f.toError(cl.op, cl.isWrite)
+			return response{}, f
 		}
-		if n.isGateway && cl.forbidsForwarding {
-			c.leader.endTrial(n)
-			return response{}, &engine.Error{Op: cl.op, Outcome: engine.NotApplied, Err: errNeedsReceipt}
-		}
-		if f, again := c.acquireSlot(ctx, n, cl); f != nil {
-			if last != nil && ctx.Err() != nil {
-				f.err = withLastFailure(ctx, last)
-			}
-			return response{}, f.toError(cl.op, cl.isWrite)
-		} else if again {
-			continue
-		}
-		if attempts > 0 {
+		if retries.attempts > 0 {
 			c.stats.retries.Add(1)
 		}
-		attempts++
+		retries.attempts++
 		r, f, needsStrong := c.attempt(ctx, n, cl)
-		if needsStrong {
-			last = cmp.Or(f, last)
-			continue
-		}
-		if f == nil {
+		switch {
+		case needsStrong:
+			retries.lastFailure = cmp.Or(f, retries.lastFailure)
+		case f == nil:
 			return r, nil
-		}
-		if !f.isRetryable(cl.isWrite) {
-			if ctx.Err() != nil && last != nil && f.outcome == engine.NotApplied {
-				f.err = withLastFailure(ctx, last)
+		case f.isRetryable(cl.isWrite):
+			retries.lastFailure = f
+			if f := c.awaitRetry(ctx, n, &retries); f != nil {
+				return response{}, f
+			}
+		default:
+			if ctx.Err() != nil && retries.lastFailure != nil && f.outcome == engine.NotApplied {
+				f.err = withLastFailure(ctx, retries.lastFailure)
 			}
 			if cl.isWrite && f.outcome == engine.Unknown {
 				c.stats.unknown.Add(1)
 			}
-			return response{}, f.toError(cl.op, cl.isWrite)
+			return response{}, f
 		}
-		last = f
-		if f.redirect != "" {
-			hops++
-			if hops > maxRedirects {
-				err := fmt.Errorf("%d redirects in a row, the last from node %s", hops, n)
-				return response{}, &engine.Error{Op: cl.op, Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: err}
+	}
+}
+
+// awaitRetry waits until the next attempt is due, after an attempt on n has failed. It returns a failure if the call must end.
+func (c *cluster) awaitRetry(ctx context.Context, n *node, retries *retryState) *failure {
+	// The first retry needs no pause, because it has to wait for the search for a leader anyway.
+	isImmediate := retries.attempts == 1
+	if retries.lastFailure.redirect != "" {
+		retries.redirects++
+		isImmediate = retries.redirects <= immediateRedirects
+	}
+	if retries.redirects > maxRedirects {
+		err := fmt.Errorf("%d redirects in a row, the last from node %s", retries.redirects, n)
+		return &failure{outcome: engine.NotApplied, reason: engine.ErrProtocol, err: err}
+	}
+	if isImmediate {
+		return nil
+	}
+	if retries.pauses == nil {
+		retries.pauses = retryPauses()
+	}
+	if c.sleep(ctx, retries.pauses.NextBackOff()) {
+		return nil
+	}
+	if c.lifetime.Err() != nil {
+		return closedFailure()
+	}
+	return unavailable(withLastFailure(ctx, retries.lastFailure))
+}
+
+// acquireNode returns the node for the call's next attempt, and takes one of its connection slots. If ctx ends
+// meanwhile, the error quotes last, the failure of the previous attempt.
+func (c *cluster) acquireNode(ctx context.Context, cl *call, last *failure) (*node, *failure) {
+	for {
+		n, f := c.chooseNode(ctx, cl)
+		if f != nil {
+			// That the cluster has no leader explains more than the previous attempt does.
+			if last != nil && ctx.Err() != nil && !errors.Is(f.err, engine.ErrNoLeader) {
+				f = unavailable(withLastFailure(ctx, last))
 			}
-			if hops <= 2 {
-				continue
+			return nil, f
+		}
+		if n.isGateway && cl.forbidsForwarding {
+			c.leader.endTrial(n)
+			return nil, &failure{outcome: engine.NotApplied, err: errNeedsReceipt}
+		}
+		hasSlot, f := c.acquireSlot(ctx, n, cl)
+		if f != nil {
+			if last != nil && ctx.Err() != nil {
+				f.err = withLastFailure(ctx, last)
 			}
+			return nil, f
 		}
-		// The first retry goes at once: the search for a leader paces the calls that wait
-		// for one.
-		if attempts == 1 && f.redirect == "" {
-			continue
-		}
-		if pause == nil {
-			pause = retryPauses()
-		}
-		if !c.sleep(ctx, pause.NextBackOff()) {
-			if c.lifetime.Err() != nil {
-				return response{}, closedFailure().toError(cl.op, cl.isWrite)
-			}
-			return response{}, &engine.Error{Op: cl.op, Outcome: engine.NotApplied, Reason: engine.ErrUnavailable, Err: withLastFailure(ctx, last)}
+		if hasSlot {
+			return n, nil
 		}
 	}
 }
@@ -157,7 +201,7 @@ func (c *cluster) chooseNode(ctx context.Context, cl *call) (*node, *failure) {
 		return nil, closedFailure()
 	}
 	if err := ctx.Err(); err != nil {
-		return nil, &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, err: err}
+		return nil, unavailable(err)
 	}
 	if cl.allowsAnyNode {
 		return c.nodes.byPreference()[0], nil
@@ -165,48 +209,41 @@ func (c *cluster) chooseNode(ctx context.Context, cl *call) (*node, *failure) {
 	return c.awaitLeader(ctx)
 }
 
-// acquireSlot waits for a free connection to the node. It reports again if the node stops being the
-// leader meanwhile, so that a node which has just refused one call does not get all those that wait
-// here.
-func (c *cluster) acquireSlot(ctx context.Context, n *node, cl *call) (f *failure, again bool) {
+// acquireSlot waits for a free connection slot of n. It gives up without a failure if n stops being the leader, so
+// that the waiting calls go to the new leader instead.
+func (c *cluster) acquireSlot(ctx context.Context, n *node, cl *call) (hasSlot bool, _ *failure) {
 	select {
 	case n.slots <- struct{}{}:
-		return nil, c.yieldIfDeposed(n, cl)
+		return c.keepSlotIfLeader(n, cl), nil
 	default:
 	}
-	var changed <-chan struct{}
-	if !cl.allowsAnyNode {
-		leads, ch := c.leader.watch(n)
-		if !leads {
-			return nil, true
-		}
-		changed = ch
-	}
 	for {
+		var leaderChanged <-chan struct{}
+		if !cl.allowsAnyNode {
+			var isLeader bool
+			if isLeader, leaderChanged = c.leader.watch(n); !isLeader {
+				return false, nil
+			}
+		}
 		select {
 		case n.slots <- struct{}{}:
-			return nil, c.yieldIfDeposed(n, cl)
-		case <-changed:
-			leads, ch := c.leader.watch(n)
-			if !leads {
-				return nil, true
-			}
-			changed = ch
+			return c.keepSlotIfLeader(n, cl), nil
+		case <-leaderChanged:
 		case <-ctx.Done():
 			c.leader.endTrial(n)
-			return &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, err: fmt.Errorf("waiting for a connection to node %s: %w", n, ctx.Err())}, false
+			return false, unavailable(fmt.Errorf("waiting for a connection to node %s: %w", n, ctx.Err()))
 		case <-c.lifetime.Done():
-			return closedFailure(), false
+			return false, closedFailure()
 		}
 	}
 }
 
-// yieldIfDeposed gives back the slot that a call has just taken if n is no longer believed to lead,
-// and reports whether it did.
-func (c *cluster) yieldIfDeposed(n *node, cl *call) bool {
+// keepSlotIfLeader reports whether a call may use the slot that it has just taken. If the call needs the leader and n
+// no longer leads, it releases the slot.
+func (c *cluster) keepSlotIfLeader(n *node, cl *call) bool {
 	if cl.allowsAnyNode || c.leader.confirmed.Load() == n || c.leader.current() == n {
-		return false
+		return true
 	}
 	n.slots.release()
-	return true
+	return false
 }

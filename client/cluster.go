@@ -84,6 +84,18 @@ func (c *cluster) beginWork() bool {
 
 func (c *cluster) endWork() { c.running.Done() }
 
+// startOnce runs task in the background, unless a task with this key is running or the cluster is closed. The channel
+// receives a value when the running task has ended.
+func (c *cluster) startOnce(key string, task func()) <-chan singleflight.Result {
+	return c.background.DoChan(key, func() (any, error) {
+		if c.beginWork() {
+			defer c.endWork()
+			task()
+		}
+		return nil, nil
+	})
+}
+
 // close ends all calls and waits for them. No connection and no goroutine is
 // left.
 func (c *cluster) close() {

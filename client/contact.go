@@ -11,34 +11,36 @@ import (
 // contactWait is how long an advertised address has to respond before the client uses a gateway.
 const contactWait = 400 * time.Millisecond
 
-// contact contacts a node in the background, and vets it if it is only listed. If it leads, it takes over from a gateway.
+// contact probes a node in the background, and vets it if necessary. If calls are going through a gateway, a response
+// from the node may end that.
 func (c *cluster) contact(n *node) <-chan singleflight.Result {
-	return c.background.DoChan("reach "+n.String(), func() (any, error) {
-		if !c.beginWork() {
-			return nil, nil
-		}
-		defer c.endWork()
-		isKnown := n.isOurs()
+	return c.startOnce("contact "+n.String(), func() {
+		wasOurs := n.isOurs()
 		f := c.probeLeader(c.lifetime, n)
-		if f != nil && f.noResponse || !isKnown && !c.vet(n) {
-			return nil, nil
+		if f != nil && f.noResponse {
+			return
 		}
-		switch current := c.leader.current(); {
-		case current == nil || !current.isGateway:
-		case f == nil:
+		if !wasOurs && !c.vet(n) {
+			return
+		}
+		current := c.leader.current()
+		if current == nil || !current.isGateway {
+			return
+		}
+		if isLeader := f == nil; isLeader {
 			c.leader.replace(current, n)
-		case isKnown:
-			c.leader.drop(current) // the leader that was out of reach has been replaced
+		} else if wasOurs {
+			// The gateway stood in for n, which no longer leads. Its successor may be reachable directly.
+			c.leader.drop(current)
 		}
-		return nil, nil
 	})
 }
 
 // awaitContact reports whether a node answers and is ours. It does not wait for a listed address that has only failed so far.
 func (c *cluster) awaitContact(ctx context.Context, n *node) bool {
-	hasHope := n.isOurs() || !n.isSilent()
+	mayRespond := n.isOurs() || !n.isSilent()
 	tried := c.contact(n)
-	if hasHope {
+	if mayRespond {
 		select {
 		case <-tried:
 		case <-time.After(contactWait):
@@ -59,7 +61,9 @@ func (c *cluster) keepContacting(n *node) {
 		for pause := contactPauses(); c.sleep(c.lifetime, pause.NextBackOff()); {
 			current := c.leader.current()
 			isBypassed := n.isOurs() && current != nil && current.isGateway
-			if !isBypassed && !n.needsVetting() || !slices.Contains(c.nodes.all(), n) {
+			isNeeded := isBypassed || n.needsVetting()
+			isListed := slices.Contains(c.nodes.all(), n)
+			if !isNeeded || !isListed {
 				break
 			}
 			<-c.contact(n)

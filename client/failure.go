@@ -28,6 +28,11 @@ type failure struct {
 	redirect string
 }
 
+// unavailable returns the failure of a call that gives up before its next attempt.
+func unavailable(err error) *failure {
+	return &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, err: err}
+}
+
 func closedFailure() *failure {
 	return &failure{outcome: engine.NotApplied, reason: engine.ErrClosed}
 }

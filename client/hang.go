@@ -22,40 +22,32 @@ func (c *cluster) startHangWatch(n *node) {
 	if n.isGateway {
 		return // nothing tells which node has the request
 	}
-	// The watch ends by itself.
-	c.background.DoChan("watch "+n.String(), func() (any, error) {
-		c.watchHungNode(n)
-		return nil, nil
-	})
+	c.startOnce("watch "+n.String(), func() { c.watchHungNode(n) })
 }
 
 // watchHungNode asks the other nodes for the leader while requests hang at n. If another node leads, the
 // requests at n are given up and new ones go to that node. If n leads but is cut off from this client, they go
 // through a follower.
 func (c *cluster) watchHungNode(n *node) {
-	if !c.beginWork() {
-		return
-	}
-	defer c.endWork()
 	pause := watchPauses()
 	for {
 		others := slices.DeleteFunc(c.nodes.ours(), func(o *node) bool { return o == n })
-		if len(others) == 0 || len(n.hungAttempts(time.Now().Add(-hangAfter))) == 0 {
+		if len(others) == 0 || len(n.hungAttempts()) == 0 {
 			return
 		}
 		ctx, cancel := context.WithTimeout(c.lifetime, time.Second)
-		f := c.lookUpAtAll(ctx, others, c.lookUpByList)
+		found := c.lookUpAtAll(ctx, others, c.lookUpByList)
 		cancel()
-		leaderUsable := f.leader != nil && f.leader.isOurs() && !f.leader.isGateway
+		leaderUsable := found.leader != nil && found.leader.isOurs() && !found.leader.isGateway
 		switch {
-		case leaderUsable && f.leader.url.Host != n.url.Host:
+		case leaderUsable && found.leader.url.Host != n.url.Host:
 			n.noteSilence()
-			requests := c.abandon(n, f.leader, errDeposed)
-			c.log.Warn("rqlite node hangs, another one leads", "node", n.String(), "leader", f.leader.String(), "requests", requests)
+			requests := c.abandon(n, found.leader, errDeposed)
+			c.log.Warn("rqlite node hangs, another one leads", "node", n.String(), "leader", found.leader.String(), "requests", requests)
 			return
-		case f.leader == n && c.isCutOff(n, f.from.gateway):
-			requests := c.abandon(n, f.from.gateway, errCutOff)
-			c.log.Warn("rqlite leader answers only through another node", "node", n.String(), "through", f.from.String(), "requests", requests)
+		case found.leader == n && c.isCutOff(n, found.from.gateway):
+			requests := c.abandon(n, found.from.gateway, errCutOff)
+			c.log.Warn("rqlite leader answers only through another node", "node", n.String(), "through", found.from.String(), "requests", requests)
 			c.keepContacting(n)
 			return
 		}
@@ -68,11 +60,11 @@ func (c *cluster) watchHungNode(n *node) {
 // abandon sends new requests to next in place of n, and gives up those that hang at n. It returns their number.
 func (c *cluster) abandon(n, next *node, why error) int {
 	c.leader.replace(n, next)
-	stuck := n.hungAttempts(time.Now().Add(-hangAfter))
-	for _, s := range stuck {
-		s.cancel(why)
+	hung := n.hungAttempts()
+	for _, attempt := range hung {
+		attempt.cancel(why)
 	}
-	return len(stuck)
+	return len(hung)
 }
 
 // isCutOff reports whether the leader answers through a gateway, but not directly. One that is merely slow does both or neither.

@@ -30,26 +30,33 @@ func (l *leaderState) broadcast() {
 	l.changed = make(chan struct{})
 }
 
-// acquire returns the leader, or nil and what to wait for: a change, for at most the given time if
-// it is positive. Unknown says that no leader is known.
-func (l *leaderState) acquire() (n *node, changed <-chan struct{}, atMost time.Duration, unknown bool) {
+// leaderWait says what a call has to wait for before it can be sent to the leader.
+type leaderWait struct {
+	changed     <-chan struct{} // closed when the state changes
+	trialLeft   time.Duration   // how much longer another call's trial may take, or 0 if there is no trial
+	needsSearch bool            // No leader is known.
+}
+
+// acquire returns the node to which a call may be sent now, or nil and what the call has to wait for. If the node is
+// unconfirmed, the call becomes its trial.
+func (l *leaderState) acquire() (*node, leaderWait) {
 	if n := l.confirmed.Load(); n != nil {
-		return n, nil, 0, false
+		return n, leaderWait{}
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.node == nil {
-		return nil, l.changed, 0, true
+		return nil, leaderWait{changed: l.changed, needsSearch: true}
 	}
 	if l.confirmed.Load() == l.node {
-		return l.node, nil, 0, false
+		return l.node, leaderWait{}
 	}
 	now := time.Now()
-	if wait := l.trialStarted.Add(trialWait).Sub(now); !l.trialStarted.IsZero() && wait > 0 {
-		return nil, l.changed, wait, false
+	if left := l.trialStarted.Add(trialWait).Sub(now); !l.trialStarted.IsZero() && left > 0 {
+		return nil, leaderWait{changed: l.changed, trialLeft: left}
 	}
 	l.trialStarted = now
-	return l.node, nil, 0, false
+	return l.node, leaderWait{}
 }
 
 // current returns the node that is believed to lead, or nil.

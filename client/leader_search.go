@@ -5,60 +5,55 @@ import (
 	"time"
 
 	"golang.org/x/sync/singleflight"
-
-	"github.com/quorate/quorate/store/engine"
 )
 
 // awaitLeader returns the leader. If none is known it waits until one is found
 // or ctx ends. However many callers wait, one search is under way.
 func (c *cluster) awaitLeader(ctx context.Context) (*node, *failure) {
 	for {
-		n, changed, atMost, unknown := c.leader.acquire()
+		n, wait := c.leader.acquire()
 		if n != nil {
 			return n, nil
 		}
-		n, f := c.awaitChange(ctx, changed, atMost, unknown)
-		if f != nil {
-			return n, f
+		if f := c.awaitChange(ctx, wait); f != nil {
+			return nil, f
 		}
 	}
 }
 
-func (c *cluster) awaitChange(ctx context.Context, changed <-chan struct{}, atMost time.Duration, search bool) (*node, *failure) {
+// awaitChange waits until it is worth asking for the leader again. It starts or joins a search if one is needed.
+func (c *cluster) awaitChange(ctx context.Context, wait leaderWait) *failure {
 	c.leaderWaiters.Add(1)
 	defer c.leaderWaiters.Add(-1)
-	var found <-chan singleflight.Result
-	if search {
-		found = c.background.DoChan("leader", c.searchLeader)
+	var searchEnded <-chan singleflight.Result
+	if wait.needsSearch {
+		searchEnded = c.background.DoChan("leader", func() (any, error) { return c.searchLeader(), nil })
 	}
-	var limit <-chan time.Time
-	if atMost > 0 {
-		timer := time.NewTimer(atMost)
+	var trialExpired <-chan time.Time
+	if wait.trialLeft > 0 {
+		timer := time.NewTimer(wait.trialLeft)
 		defer timer.Stop()
-		limit = timer.C
+		trialExpired = timer.C
 	}
 	select {
-	case r := <-found:
-		var f *failure
-		if r.Val != nil {
-			f = r.Val.(*failure)
-		}
-		return nil, f
-	case <-changed:
-	case <-limit:
+	case result := <-searchEnded:
+		return result.Val.(*failure)
+	case <-wait.changed:
+		return nil
+	case <-trialExpired:
+		return nil
 	case <-ctx.Done():
-		return nil, &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, err: c.noLeaderError(ctx.Err())}
+		return unavailable(c.noLeaderError(ctx.Err()))
 	case <-c.lifetime.Done():
-		return nil, closedFailure()
+		return closedFailure()
 	}
-	return nil, nil
 }
 
 // searchLeader asks the nodes, one after the other, until one knows the leader. It ends early when no
 // call waits any more. Its value is a *failure if going on is useless. Only one runs at a time.
-func (c *cluster) searchLeader() (any, error) {
+func (c *cluster) searchLeader() *failure {
 	if !c.beginWork() {
-		return closedFailure(), nil
+		return closedFailure()
 	}
 	defer c.endWork()
 	done := make(chan struct{})
@@ -79,27 +74,27 @@ func (c *cluster) searchLeader() (any, error) {
 		select {
 		case <-tick.C:
 			if c.leaderWaiters.Load() == 0 {
-				return nil, nil
+				return nil
 			}
 			s.askNext(false)
 			tick.Reset(c.searchBackoff.NextBackOff())
-		case f := <-s.results:
-			delete(s.pending, f.from)
-			if f.leader != nil {
+		case result := <-s.results:
+			delete(s.pending, result.from)
+			if result.leader != nil {
 				c.setLeaderFailure(nil)
-				c.leader.replace(nil, f.leader)
-				return nil, nil
+				c.leader.replace(nil, result.leader)
+				return nil
 			}
-			s.failures[f.from] = f.failure
-			c.setLeaderFailure(s.mostInformative(f.failure))
+			s.failures[result.from] = result.failure
+			c.setLeaderFailure(s.mostInformative(result.failure))
 			if fatal := s.permanentFailure(); fatal != nil {
-				return fatal, nil
+				return fatal
 			}
-			if f.failure.noResponse && len(s.failures) < len(c.nodes.ours()) {
+			if result.failure.noResponse && len(s.failures) < len(c.nodes.ours()) {
 				s.askNext(true) // the failure was quick, and others were not asked yet
 			}
 		case <-c.lifetime.Done():
-			return closedFailure(), nil
+			return closedFailure()
 		}
 	}
 }
@@ -115,9 +110,9 @@ type leaderSearch struct {
 
 // askNext asks the next node that has no question to answer. With fresh it must be one that has not
 // answered in this search, if there is one.
-func (s *leaderSearch) askNext(fresh bool) {
+func (s *leaderSearch) askNext(skipFailed bool) {
 	for _, n := range s.c.nodes.byPreference() {
-		if _, answered := s.failures[n]; s.pending[n] || fresh && answered {
+		if _, hasFailed := s.failures[n]; s.pending[n] || skipFailed && hasFailed {
 			continue
 		}
 		s.pending[n] = true

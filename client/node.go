@@ -121,30 +121,30 @@ func (n *node) avoidUntil() time.Time {
 	return n.downUntil
 }
 
-func (n *node) addPending(f *pendingAttempt) {
+func (n *node) addPending(attempt *pendingAttempt) {
 	n.mu.Lock()
 	if n.pending == nil {
 		n.pending = make(map[*pendingAttempt]struct{})
 	}
-	n.pending[f] = struct{}{}
+	n.pending[attempt] = struct{}{}
 	n.mu.Unlock()
 }
 
-func (n *node) removePending(f *pendingAttempt) {
+func (n *node) removePending(attempt *pendingAttempt) {
 	n.mu.Lock()
-	delete(n.pending, f)
+	delete(n.pending, attempt)
 	n.mu.Unlock()
 }
 
-// hungAttempts returns the flights that began before t.
-func (n *node) hungAttempts(t time.Time) []*pendingAttempt {
+// hungAttempts returns the attempts that have been waiting for at least hangAfter.
+func (n *node) hungAttempts() []*pendingAttempt {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	var list []*pendingAttempt
-	for f := range n.pending {
-		if !f.started.After(t) {
-			list = append(list, f)
+	var hung []*pendingAttempt
+	for attempt := range n.pending {
+		if time.Since(attempt.started) >= hangAfter {
+			hung = append(hung, attempt)
 		}
 	}
-	return list
+	return hung
 }

@@ -172,20 +172,27 @@ func (e *nodeSet) update(by *node, list nodeList, keep *node) []*node {
 			nodes[i].listedAs = list.members[i]
 		}
 	}
-	extra := -maxNodes
+	e.prune(nodes, keep, complete)
+	return nodes
+}
+
+// prune removes discovered nodes that are missing from the latest list, except keep. If the list is incomplete, they may
+// still be members, so it removes only the oldest ones that exceed maxNodes. The caller holds the lock.
+func (e *nodeSet) prune(listed []*node, keep *node, isListComplete bool) {
+	discovered := 0
 	for _, n := range e.nodes {
 		if !n.isConfigured {
-			extra++
+			discovered++
 		}
 	}
 	e.nodes = slices.DeleteFunc(e.nodes, func(n *node) bool {
-		if n.isConfigured || n == keep || slices.Contains(nodes, n) {
+		if n.isConfigured || n == keep || slices.Contains(listed, n) {
 			return false
 		}
-		extra-- // the oldest come first
-		return complete || extra >= 0
+		isExcess := discovered > maxNodes
+		discovered--
+		return isListComplete || isExcess
 	})
-	return nodes
 }
 
 // redirectTarget finds the node that a redirect names; path is the request's. Only the host counts:

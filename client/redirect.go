@@ -12,50 +12,75 @@ import (
 // that, the client assumes that the nodes advertise the address of a load balancer.
 const maxSelfRedirects = 2
 
-// pathToLeader returns where to send requests after a redirect: to the leader that it names, or
-// through the gateway of the node that sent it.
+// handleRedirect replaces n as the leader by the target of its redirect. If there is no way to that target, it
+// overwrites f with the reason.
+func (c *cluster) handleRedirect(ctx context.Context, cl *call, n *node, f *failure) {
+	leader, pathFailure := c.pathToLeader(ctx, n, f.redirect, cl.path)
+	switch {
+	case pathFailure != nil:
+		c.leader.drop(n)
+		*f = *pathFailure
+	case leader == n:
+		c.leader.drop(n) // A node can redirect to itself while it is being elected.
+	default:
+		c.leader.replace(n, leader)
+	}
+}
+
+// pathToLeader returns where to send calls after a redirect. That is the leader if the client can reach it, and
+// otherwise the gateway of the node that sent the redirect.
 func (c *cluster) pathToLeader(ctx context.Context, from *node, location, path string) (*node, *failure) {
 	leader, err := c.resolveRedirect(ctx, from, location, path)
 	if err != nil {
-		refusal := &failure{outcome: engine.NotApplied, reason: engine.ErrProtocol, err: c.nodeError(from, err)}
-		if !from.mayBeBalancer || !errors.Is(err, errUnlisted) {
-			return nil, refusal
-		}
-		f := c.probeGateway(ctx, from.gateway)
-		switch {
-		case f == nil:
-			return from.gateway, nil
-		case f.redirect == "" && (f.isTransient || ctx.Err() != nil):
-			return nil, f
-		}
-		return nil, refusal
+		return c.pathWithoutTarget(ctx, from, err)
 	}
-	balancer := leader == from && from.mayBeBalancer && from.selfRedirects.Add(1) > maxSelfRedirects
-	isKnown := leader.isOurs()
-	if isKnown && leader.isSilent() {
-		c.pool.dropIdle() // perhaps only the old connections are broken
+	isBalancer := leader == from && from.mayBeBalancer && from.selfRedirects.Add(1) > maxSelfRedirects
+	isVetted := leader.isOurs()
+	if isVetted && leader.isSilent() {
+		c.pool.dropIdle() // Perhaps only the old connections are broken.
 		c.awaitContact(ctx, leader)
 	}
-	if isKnown && !balancer && !leader.isSilent() {
+	if isVetted && !isBalancer && !leader.isSilent() {
 		return leader, nil
 	}
-	// The gateway tells a leader out of reach from one that has just died.
+
+	// A forwarded probe distinguishes a leader that only this client cannot reach from one that has just died.
 	f := c.probeGateway(ctx, from.gateway)
+	canForward := f == nil
+	onlyRedirects := f != nil && f.redirect != ""
 	switch {
-	case f != nil && f.redirect == "":
+	case !canForward && !onlyRedirects:
 		return nil, f
-	case !isKnown && c.awaitContact(ctx, leader):
+	case !isVetted && c.awaitContact(ctx, leader):
 		return leader, nil
-	case f == nil:
-		if !balancer {
+	case canForward:
+		if !isBalancer {
 			c.keepContacting(leader)
 		}
 		return from.gateway, nil
-	case isKnown: // and nobody forwards
-		return leader, nil
+	case isVetted:
+		return leader, nil // No node forwards, so the direct path is the only one.
 	}
-	f.redirect = ""
+	f.redirect = "" // The call must not follow a redirect to a node that has not been vetted.
 	return nil, f
+}
+
+// pathWithoutTarget handles a redirect that cannot be followed because of err. If the redirect only names an unknown
+// node, its sender may be a load balancer, and can serve as a gateway.
+func (c *cluster) pathWithoutTarget(ctx context.Context, from *node, err error) (*node, *failure) {
+	badRedirect := &failure{outcome: engine.NotApplied, reason: engine.ErrProtocol, err: c.nodeError(from, err)}
+	if !from.mayBeBalancer || !errors.Is(err, errUnlisted) {
+		return nil, badRedirect
+	}
+	f := c.probeGateway(ctx, from.gateway)
+	if f == nil {
+		return from.gateway, nil
+	}
+	mayForwardLater := f.redirect == "" && (f.isTransient || ctx.Err() != nil)
+	if mayForwardLater {
+		return nil, f
+	}
+	return nil, badRedirect
 }
 
 // resolveRedirect returns the node that a redirect names. If the node is not known, the one that sent

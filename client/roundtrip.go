@@ -15,97 +15,132 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// roundTrip sends a request to a node once and reads the whole answer.
+// roundTrip sends one HTTP request to n, and reads the whole response. Any status other than 200 is a failure.
 func (c *cluster) roundTrip(ctx context.Context, n *node, cl *call) (response, *failure) {
-	limit := cl.attemptTimeout
-	limit = cmp.Or(limit, c.attemptTimeout)
-	actx, cancel := context.WithCancelCause(ctx)
+	// Besides the caller, three things can cancel the request: Close, the timeout, and the watch for hung nodes.
+	attemptCtx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	defer context.AfterFunc(c.lifetime, func() { cancel(engine.ErrClosed) })()
-	fl := &pendingAttempt{started: time.Now(), cancel: cancel}
+	stopOnClose := context.AfterFunc(c.lifetime, func() { cancel(engine.ErrClosed) })
+	defer stopOnClose()
+	pending := &pendingAttempt{started: time.Now(), cancel: cancel}
+	limit := cmp.Or(cl.attemptTimeout, c.attemptTimeout)
 	timeout := attemptTimer{limit: limit, isStrict: c.isTimeoutStrict || cl.isProbe}
 	timeout.Timer = time.AfterFunc(limit, func() { cancel(errAttemptTimeout) })
 	defer timeout.Stop()
 	if !cl.isProbe {
 		c.stats.requests.Add(1)
-		n.addPending(fl)
-		defer n.removePending(fl)
-		defer time.AfterFunc(hangAfter, func() { c.startHangWatch(n) }).Stop()
+		n.addPending(pending)
+		defer n.removePending(pending)
+		hangTimer := time.AfterFunc(hangAfter, func() { c.startHangWatch(n) })
+		defer hangTimer.Stop()
 	}
 
-	var (
-		own    *conn
-		before int64
-		fresh  bool
-		got    bool
-	)
-	trace := &httptrace.ClientTrace{GotConn: func(info httptrace.GotConnInfo) {
-		got, fresh = true, !info.Reused
-		if own = connOf(info.Conn); own != nil {
-			before = own.bytesOffered.Load()
-		}
-	}}
-	strong := cl.isLinearizable && (c.strongReads || cl.needsStrong || n.version().before(linearizableSince))
-	req := &http.Request{
-		Method: cl.method,
-		URL: &url.URL{
-			Scheme: n.url.Scheme, Host: n.url.Host,
-			Path: n.url.Path + cl.path, RawQuery: cl.rawQuery(ctx, strong, limit),
-		},
-		Proto: "HTTP/1.1", ProtoMajor: 1, ProtoMinor: 1,
-		Header: n.header,
-		Host:   n.url.Host,
-	}
-	if cl.isLinearizable && c.strongReads {
-		// Every node runs the query to its end even if the caller has left, and applies no write meanwhile. With this
-		// limit, a slow query fails instead of being sent again, and the writes behind it do not time out.
-		req.URL.RawQuery += "&db_timeout=" + inMillis(limit/2)
-	}
-	if n.isGateway && strings.HasPrefix(cl.path, "/db/") {
-		req.URL.RawQuery = withoutRedirect(req.URL.RawQuery)
-	}
-	var body *requestBody
+	isStrong := cl.isLinearizable && (c.strongReads || cl.needsStrong || n.version().before(linearizableSince))
+	req := c.newRequest(ctx, n, cl, isStrong, limit)
+	var tracker sendTracker
 	if cl.body != nil {
-		// Without GetBody, and POST being no method to repeat, net/http never
-		// sends the request again by itself.
-		body = newRequestBody(cl.body)
-		req.Body, req.ContentLength = timeout.extendedBy(body), int64(len(cl.body.b))
+		// net/http never resends a POST that has no GetBody, so it cannot apply a write twice.
+		tracker.body = newRequestBody(cl.body)
+		req.Body = timeout.extendedBy(tracker.body)
+		req.ContentLength = int64(len(cl.body.b))
 		req.Header = n.postHeader
 	}
-	resp, err := c.pool.http.RoundTrip(req.WithContext(httptrace.WithClientTrace(withNode(actx, n), trace)))
+	trace := &httptrace.ClientTrace{GotConn: tracker.gotConn}
+	resp, err := c.pool.http.RoundTrip(req.WithContext(httptrace.WithClientTrace(withNode(attemptCtx, n), trace)))
 	if err != nil {
-		// Only when no more of the request can follow is it certain how much was sent.
-		if own != nil {
-			own.Close()
-		}
-		bodyRead := got && (body == nil || body.wasFullyRead())
-		written := own == nil || own.bytesOffered.Load() != before && !own.hasShortWrite.Load()
-		sent := bodyRead && written
-		return response{}, c.transportFailure(ctx, actx, n, cl, err, sent, fresh, time.Since(fl.started))
+		tracker.closeConn()
+		return response{}, c.transportFailure(ctx, n, cl, brokenRoundTrip{
+			err:         err,
+			cancelCause: context.Cause(attemptCtx),
+			started:     pending.started,
+			wasSent:     tracker.mayHaveSentAll(),
+			isNewConn:   tracker.isNewConn,
+		})
 	}
 	defer resp.Body.Close()
 	n.noteVersion(resp.Header.Get("X-Rqlite-Version"))
-	buf := newBuffer()
-	if err := buf.readFrom(timeout.extendedBy(resp.Body), resp.ContentLength, cmp.Or(cl.maxResponse, c.maxResponse)); err != nil {
-		if own != nil {
-			own.Close()
-		}
-		f := classifyStatus(resp.StatusCode, resp.Header.Get("Location"), buf.b, false)
-		buf.release()
-		if f != nil && f.outcome == engine.NotApplied && resp.StatusCode < 500 {
-			// The status alone says enough.
+
+	body := newBuffer()
+	if err := body.readFrom(timeout.extendedBy(resp.Body), resp.ContentLength, cmp.Or(cl.maxResponse, c.maxResponse)); err != nil {
+		tracker.closeConn()
+		f := classifyStatus(resp.StatusCode, resp.Header.Get("Location"), body.b, false)
+		body.release()
+		isStatusConclusive := f != nil && f.outcome == engine.NotApplied && resp.StatusCode < 500
+		if isStatusConclusive {
 			f.err = c.nodeError(n, f.err)
 			return response{}, f
 		}
-		return response{}, c.transportFailure(ctx, actx, n, cl, fmt.Errorf("reading the answer: %w", err), true, false, time.Since(fl.started))
+		return response{}, c.transportFailure(ctx, n, cl, brokenRoundTrip{
+			err:         fmt.Errorf("reading the answer: %w", err),
+			cancelCause: context.Cause(attemptCtx),
+			started:     pending.started,
+			wasSent:     true,
+		})
 	}
 	n.noteResponse()
-	if f := classifyStatus(resp.StatusCode, resp.Header.Get("Location"), buf.b, cl.lostResultsMeanApplied); f != nil {
-		buf.release()
+	if f := classifyStatus(resp.StatusCode, resp.Header.Get("Location"), body.b, cl.lostResultsMeanApplied); f != nil {
+		body.release()
 		f.err = c.nodeError(n, f.err)
 		return response{}, f
 	}
-	return response{body: buf, wasStrong: strong}, nil
+	return response{body: body, wasStrong: isStrong}, nil
+}
+
+// sendTracker finds out whether a node can have received a whole request. If it cannot, a write was not applied.
+type sendTracker struct {
+	body        *requestBody // nil if the request has none
+	hasConn     bool
+	isNewConn   bool
+	conn        *conn
+	bytesBefore int64 // conn.bytesOffered when the request got the connection
+}
+
+func (t *sendTracker) gotConn(info httptrace.GotConnInfo) {
+	t.hasConn = true
+	t.isNewConn = !info.Reused
+	if t.conn = connOf(info.Conn); t.conn != nil {
+		t.bytesBefore = t.conn.bytesOffered.Load()
+	}
+}
+
+func (t *sendTracker) closeConn() {
+	if t.conn != nil {
+		t.conn.Close()
+	}
+}
+
+// mayHaveSentAll must be called after closeConn, because net/http could otherwise still send the rest.
+func (t *sendTracker) mayHaveSentAll() bool {
+	isBodyLeft := t.body != nil && !t.body.wasFullyRead()
+	if !t.hasConn || isBodyLeft {
+		return false
+	}
+	if t.conn == nil {
+		return true // Without a count of bytes, nothing can be ruled out.
+	}
+	return t.conn.bytesOffered.Load() != t.bytesBefore && !t.conn.hasShortWrite.Load()
+}
+
+// newRequest returns the HTTP request of an attempt, without its body. limit is the attempt's timeout.
+func (c *cluster) newRequest(ctx context.Context, n *node, cl *call, isStrong bool, limit time.Duration) http.Request {
+	query := cl.rawQuery(ctx, isStrong, limit)
+	if cl.isLinearizable && c.strongReads {
+		// Every node runs the query to its end even if the caller has left, and applies no write meanwhile. With this
+		// limit, a slow query fails instead of being sent again, and the writes behind it do not time out.
+		query += "&db_timeout=" + inMillis(limit/2)
+	}
+	if n.isGateway && strings.HasPrefix(cl.path, "/db/") {
+		query = withoutRedirect(query)
+	}
+	return http.Request{
+		Method:     cl.method,
+		URL:        &url.URL{Scheme: n.url.Scheme, Host: n.url.Host, Path: n.url.Path + cl.path, RawQuery: query},
+		Proto:      "HTTP/1.1",
+		ProtoMajor: 1,
+		ProtoMinor: 1,
+		Header:     n.header,
+		Host:       n.url.Host,
+	}
 }
 
 // rawQuery returns the query string of an attempt.
@@ -144,33 +179,40 @@ func inMillis(d time.Duration) string {
 	return strconv.FormatInt(max(1, d.Milliseconds()), 10) + "ms"
 }
 
-// noResponse classifies an exchange that failed, and says why it was cut off if it
-// was.
-func (c *cluster) transportFailure(ctx, actx context.Context, n *node, cl *call, err error, sent, fresh bool, took time.Duration) *failure {
-	hung := took >= hangAfter
-	cause := context.Cause(actx)
+// brokenRoundTrip describes a request that got no complete response.
+type brokenRoundTrip struct {
+	err         error
+	cancelCause error // why the request was cancelled, or nil
+	started     time.Time
+	wasSent     bool // The node may have received the whole request.
+	isNewConn   bool
+}
+
+// transportFailure classifies a request that got no complete response, and records whether the node is to blame. If the
+// request hung, it also closes the idle connections, which probably share the broken network path.
+func (c *cluster) transportFailure(ctx context.Context, n *node, cl *call, trip brokenRoundTrip) *failure {
 	switch {
 	case ctx.Err() != nil:
-		// The caller's context has ended.
-		f := classifyTransport(fmt.Errorf("node %s: %w", n, ctx.Err()), sent, false)
+		f := classifyTransport(fmt.Errorf("node %s: %w", n, ctx.Err()), trip.wasSent, false)
 		f.isTransient = false
 		if errors.Is(ctx.Err(), context.Canceled) {
-			f.reason = nil
+			f.reason = nil // A caller that cancels has not found the database unavailable.
 		}
-		if hung && !cl.isProbe {
+		hasHung := time.Since(trip.started) >= hangAfter
+		if hasHung && !cl.isProbe {
 			c.pool.dropIdle()
 		}
 		return f
-	case cause != nil:
-		if cause == errAttemptTimeout {
+	case trip.cancelCause != nil:
+		if trip.cancelCause == errAttemptTimeout {
 			n.noteSilence()
 			if !cl.isProbe {
 				c.pool.dropIdle()
 			}
 		}
-		return classifyTransport(fmt.Errorf("node %s: %w", n, cause), sent, false)
+		return classifyTransport(fmt.Errorf("node %s: %w", n, trip.cancelCause), trip.wasSent, false)
 	}
-	f := classifyTransport(err, sent, fresh)
+	f := classifyTransport(trip.err, trip.wasSent, trip.isNewConn)
 	f.err = c.nodeError(n, f.err)
 	if f.noResponse {
 		n.noteSilence()

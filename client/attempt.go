@@ -15,16 +15,16 @@ func (c *cluster) attempt(ctx context.Context, n *node, cl *call) (r response, f
 	defer n.slots.release()
 	sent := time.Now()
 	r, f = c.roundTrip(ctx, n, cl)
-	isAnswered := f == nil
-	askedLinear := isAnswered && cl.isLinearizable && !r.wasStrong
-	if askedLinear && n.version().before(linearizableSince) {
+	hasResponse := f == nil
+	wasLinearizable := hasResponse && cl.isLinearizable && !r.wasStrong
+	if wasLinearizable && n.version().before(linearizableSince) {
 		// Only now is the node known to be too old.
 		r.body.release()
 		return response{}, nil, true
 	}
-	if isAnswered {
+	if hasResponse {
 		f = c.decodeResponse(n, cl, r)
-		if askedLinear && !cl.readsNoData && n.mayBeStale(sent, f) {
+		if wasLinearizable && !cl.readsNoData && n.mayBeStale(sent, f) {
 			f = cmp.Or(c.verifyLeader(ctx, n), f)
 		}
 		if f != nil {

@@ -104,14 +104,14 @@ var nodeErrorRules = []errorRule{
 // classifyStatement classifies the error of one statement. With undone, the
 // server takes back the whole list when one statement fails; otherwise the
 // outcome of a write is unknown.
-func classifyStatement(index int, text string, undone bool) *failure {
+func classifyStatement(index int, text string, rollsBack bool) *failure {
 	f := &failure{outcome: engine.NotApplied, err: &engine.StatementError{Index: index, Message: text}}
 	if r, ok := findRule(nodeErrorRules, text); ok {
 		f.outcome, f.reason, f.isTransient = r.outcome, r.reason, r.isTransient
 		f.err = fmt.Errorf("statement %d: %w", index, &ServerError{Status: http.StatusOK, Message: text})
 		return f
 	}
-	if !undone {
+	if !rollsBack {
 		f.outcome = engine.Unknown
 	}
 	return f
@@ -128,7 +128,7 @@ const lostResults = "json: error calling MarshalJSON"
 // classifyStatus classifies an answer by its status. It returns nil if the
 // status is 200. Whole says that results can be lost only after the whole list
 // was applied.
-func classifyStatus(status int, location string, body []byte, whole bool) *failure {
+func classifyStatus(status int, location string, body []byte, lostResultsMeanApplied bool) *failure {
 	if status == http.StatusOK {
 		return nil
 	}
@@ -165,7 +165,7 @@ func classifyStatus(status int, location string, body []byte, whole bool) *failu
 		f.outcome, f.reason = engine.NotApplied, engine.ErrProtocol
 	case status == http.StatusInternalServerError && strings.HasPrefix(text, lostResults):
 		f.reason = engine.ErrProtocol
-		if whole {
+		if lostResultsMeanApplied {
 			f.outcome = engine.Applied
 		}
 	case status == http.StatusInternalServerError:
@@ -183,9 +183,9 @@ func classifyStatus(status int, location string, body []byte, whole bool) *failu
 // classifyTransport classifies an exchange that gave no complete answer. Sent
 // says that the server may have got the whole request; fresh that the connection
 // was new.
-func classifyTransport(err error, sent, fresh bool) *failure {
+func classifyTransport(err error, wasSent, isNewConn bool) *failure {
 	f := &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, err: err, isTransient: true, noResponse: true}
-	if sent {
+	if wasSent {
 		f.outcome = engine.Unknown
 	}
 	var dial *dialError
@@ -195,7 +195,7 @@ func classifyTransport(err error, sent, fresh bool) *failure {
 		if dial.insecure {
 			f.reason, f.isTransient = engine.ErrInsecure, false
 		}
-	case isTLSAlert(err) && fresh:
+	case isTLSAlert(err) && isNewConn:
 		// With TLS 1.3 a server's refusal of the client's certificate arrives
 		// after the client has finished its handshake and sent the request.
 		f.outcome, f.reason, f.isTransient = engine.NotApplied, engine.ErrInsecure, false

@@ -33,12 +33,12 @@ func (e *DecodeError) Error() string {
 // readResults returns the results of an answer with status 200, one for each statement, or
 // what went wrong. They take at most memory bytes. Undone says that one statement that fails
 // undoes the others.
-func readResults(body []byte, statements int, memory int64, undone bool) ([]engine.Result, *failure) {
-	return format{}.readResults(body, statements, memory, undone)
+func readResults(body []byte, statements int, memory int64, rollsBack bool) ([]engine.Result, *failure) {
+	return format{}.readResults(body, statements, memory, rollsBack)
 }
 
 // readResults is the function of the same name for an answer in this format.
-func (f format) readResults(body []byte, statements int, memory int64, undone bool) ([]engine.Result, *failure) {
+func (f format) readResults(body []byte, statements int, memory int64, rollsBack bool) ([]engine.Result, *failure) {
 	d, err := decodeBody(body, statements, memory, f)
 	switch {
 	case errors.Is(err, engine.ErrTooLarge):
@@ -48,7 +48,7 @@ func (f format) readResults(body []byte, statements int, memory int64, undone bo
 	case d.hasRequestError:
 		return nil, classifyRequestError(d.requestError)
 	case d.failedIndex >= 0:
-		return nil, classifyStatement(d.failedIndex, d.statementError, undone)
+		return nil, classifyStatement(d.failedIndex, d.statementError, rollsBack)
 	case len(d.results) != statements:
 		return nil, &failure{reason: engine.ErrProtocol, err: fmt.Errorf("%d results for %d statements", len(d.results), statements)}
 	case d.valueError != nil:
@@ -120,11 +120,11 @@ func decodeBody(data []byte, want int, memory int64, f format) (decodedBody, err
 func (p *parser) result(out *decodedBody) error {
 	index := len(out.results)
 	var (
-		res     engine.Result
-		classes []affinity
-		sawCols bool
-		late    = -1 // where "values" is, if it came before "columns" or "types"
-		sawType bool
+		res              engine.Result
+		affinities       []affinity
+		sawCols          bool
+		deferredValuesAt = -1 // where "values" is, if it came before "columns" or "types"
+		sawType          bool
 	)
 	err := p.object(func(key string) error {
 		switch key {
@@ -154,11 +154,11 @@ func (p *parser) result(out *decodedBody) error {
 				return nil
 			}
 			return p.array(func() error {
-				if len(classes) == maxColumns {
+				if len(affinities) == maxColumns {
 					return p.Fail("more types than SQLite allows columns")
 				}
 				s, err := p.string()
-				classes = append(classes, affinityOf(s))
+				affinities = append(affinities, affinityOf(s))
 				return err
 			})
 		case "values":
@@ -166,10 +166,10 @@ func (p *parser) result(out *decodedBody) error {
 				return nil
 			}
 			if !sawCols || !sawType {
-				late = p.Pos
+				deferredValuesAt = p.Pos
 				return p.skip()
 			}
-			return p.rows(out, index, &res, classes)
+			return p.rows(out, index, &res, affinities)
 		case "last_insert_id":
 			n, err := p.integer()
 			res.LastInsertID = n
@@ -190,10 +190,10 @@ func (p *parser) result(out *decodedBody) error {
 	if err != nil {
 		return err
 	}
-	if late >= 0 {
+	if deferredValuesAt >= 0 {
 		end := p.Pos
-		p.Pos = late
-		if err := p.rows(out, index, &res, classes); err != nil {
+		p.Pos = deferredValuesAt
+		if err := p.rows(out, index, &res, affinities); err != nil {
 			return err
 		}
 		p.Pos = end
@@ -212,9 +212,9 @@ const (
 )
 
 // rows reads the rows of a result.
-func (p *parser) rows(out *decodedBody, index int, res *engine.Result, classes []affinity) error {
+func (p *parser) rows(out *decodedBody, index int, res *engine.Result, affinities []affinity) error {
 	width := len(res.Columns)
-	if len(classes) != 0 && len(classes) != width {
+	if len(affinities) != 0 && len(affinities) != width {
 		return p.Fail("columns and types differ in number")
 	}
 	if res.Values != nil {
@@ -231,11 +231,11 @@ func (p *parser) rows(out *decodedBody, index int, res *engine.Result, classes [
 			if col >= width {
 				return p.Fail("more values than columns")
 			}
-			cl := affinityOther
-			if len(classes) != 0 {
-				cl = classes[col]
+			columnAffinity := affinityOther
+			if len(affinities) != 0 {
+				columnAffinity = affinities[col]
 			}
-			v, problem, err := p.value(cl)
+			v, problem, err := p.value(columnAffinity)
 			if err != nil {
 				return err
 			}
@@ -283,7 +283,7 @@ func affinityOf(decl string) affinity {
 
 // value reads a value of a row. A problem, if not empty, says why the value
 // cannot be represented.
-func (p *parser) value(cl affinity) (v engine.Value, problem string, err error) {
+func (p *parser) value(columnAffinity affinity) (v engine.Value, problem string, err error) {
 	switch p.Next() {
 	case '"':
 		from := p.Pos
@@ -294,7 +294,7 @@ func (p *parser) value(cl affinity) (v engine.Value, problem string, err error) 
 		if p.format.refusesReplaced && hasReplacedBytes(p.Text[from:p.Pos]) {
 			return v, "rqlite has replaced bytes that are not UTF-8: select hex() of the value instead", nil
 		}
-		if cl == affinityBlob && !p.format.blobArrays {
+		if columnAffinity == affinityBlob && !p.format.blobArrays {
 			// Blobs arrive in base64. A text in a blob column does not, and is
 			// rarely valid base64.
 			if b, err := base64.StdEncoding.Strict().DecodeString(s); err == nil {
@@ -317,7 +317,7 @@ func (p *parser) value(cl affinity) (v engine.Value, problem string, err error) 
 	if err != nil {
 		return v, "", err
 	}
-	v, problem = numberValue(text, cl)
+	v, problem = numberValue(text, columnAffinity)
 	return v, problem, nil
 }
 
@@ -325,16 +325,16 @@ func (p *parser) value(cl affinity) (v engine.Value, problem string, err error) 
 // reals like integers, so the column's class decides. But the class of an expression is its
 // first row's, so a large integer may stand where reals are expected. As an integer nothing is
 // lost in either case.
-func numberValue(text string, cl affinity) (engine.Value, string) {
+func numberValue(text string, columnAffinity affinity) (engine.Value, string) {
 	n, isInt := jsontext.Integer(text)
 	whole := !strings.ContainsAny(text, ".eE")
 	tooLargeForReal := n > 1<<53 || n < -1<<53
-	looksInteger := whole && (cl != affinityReal || tooLargeForReal)
-	if isInt && (cl == affinityInt || looksInteger) {
+	looksInteger := whole && (columnAffinity != affinityReal || tooLargeForReal)
+	if isInt && (columnAffinity == affinityInt || looksInteger) {
 		return engine.Int(n), ""
 	}
 	f, ok := jsontext.Float(text)
-	if !ok || cl == affinityInt && f == math.Trunc(f) {
+	if !ok || columnAffinity == affinityInt && f == math.Trunc(f) {
 		return engine.Null(), "a number is out of range"
 	}
 	return engine.Float(f), ""

@@ -33,9 +33,9 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 		return err
 	}
 	defer e.schema.setRefreshed(time.Time{})
-	done := 0
-	var unsure error // an earlier attempt ended with this, and may have been applied
-	for pause := retryPauses(); done < len(ddl); {
+	skipped := 0
+	var unknownErr error // an earlier attempt ended with this, and may have been applied
+	for pause := retryPauses(); skipped < len(ddl); {
 		left := slices.DeleteFunc(slices.Clone(ddl), func(sql string) bool { return sql == "" })
 		err := e.c.define(ctx, left)
 		var refused *engine.StatementError
@@ -49,13 +49,13 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 				return err
 			}
 			ddl[at] = ""
-			done++
+			skipped++
 		case !errors.Is(err, engine.ErrOutcomeUnknown) || errors.Is(err, engine.ErrClosed):
-			return cmp.Or(unsure, err)
+			return cmp.Or(unknownErr, err)
 		default:
-			unsure = err
+			unknownErr = err
 			if !e.c.sleep(ctx, pause.NextBackOff()) {
-				return unsure
+				return unknownErr
 			}
 		}
 	}

@@ -35,11 +35,11 @@ func withoutRedirect(query string) string {
 // repeats a request when its connection to the leader fails, and reports only the last attempt,
 // or a network error of its own.
 func (f *failure) adjustForForwarding() {
-	top, ok := errors.AsType[*ServerError](f.err)
-	if !ok || top.Status != http.StatusOK {
+	serverErr, ok := errors.AsType[*ServerError](f.err)
+	if !ok || serverErr.Status != http.StatusOK {
 		return
 	}
-	if top.Message == "read protobuf length: EOF" {
+	if serverErr.Message == "read protobuf length: EOF" {
 		f.err = fmt.Errorf("%w (the leader went away, or the answer holds text that is not UTF-8, which rqlite cannot forward)", f.err)
 	}
 	if f.reason == nil && f.outcome == engine.Unknown {

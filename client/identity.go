@@ -103,9 +103,9 @@ func (c *cluster) compareIdentity(n *node, shown []string) error {
 	known := c.identity.Load()
 	isOurs := slices.ContainsFunc(shown, func(name string) bool { return slices.Contains(known.names, name) })
 	isRenamed := !isOurs && slices.Min(shown) > identityNameAt(known.lastSeen)
-	isStranger := !isOurs && !isRenamed
-	wasRefused := n.hasOtherStore.Swap(isStranger)
-	if isStranger {
+	isOtherStore := !isOurs && !isRenamed
+	wasRefused := n.hasOtherStore.Swap(isOtherStore)
+	if isOtherStore {
 		if !wasRefused {
 			c.log.Warn("rqlite node is not used", "node", n.String(), "reason", errOtherStore)
 		}

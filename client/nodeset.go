@@ -38,7 +38,7 @@ type nodeSet struct {
 
 // newNodeSet builds the set from the configured URLs.
 func newNodeSet(urls []string, o *options) (*nodeSet, error) {
-	e := &nodeSet{maxConns: o.maxConns, configuredOnly: o.configuredOnly}
+	s := &nodeSet{maxConns: o.maxConns, configuredOnly: o.configuredOnly}
 	parsed, err := parseNodeURLs(urls)
 	if err != nil {
 		return nil, err
@@ -66,23 +66,23 @@ func newNodeSet(urls []string, o *options) (*nodeSet, error) {
 			return nil, &engine.InvalidError{Field: field, Reason: "has other credentials than the one before"}
 		}
 	}
-	e.scrubber = scrub.New(secrets...)
-	e.header = http.Header{"User-Agent": {"quorate"}}
+	s.scrubber = scrub.New(secrets...)
+	s.header = http.Header{"User-Agent": {"quorate"}}
 	if hasAuth {
-		e.header.Set("Authorization", "Basic "+base64.StdEncoding.EncodeToString([]byte(user+":"+pass)))
+		s.header.Set("Authorization", "Basic "+base64.StdEncoding.EncodeToString([]byte(user+":"+pass)))
 	}
-	e.postHeader = e.header.Clone()
-	e.postHeader.Set("Content-Type", "application/json")
+	s.postHeader = s.header.Clone()
+	s.postHeader.Set("Content-Type", "application/json")
 	for _, u := range parsed {
 		u.User = nil
-		if !slices.ContainsFunc(e.nodes, func(n *node) bool { return n.String() == u.String() }) {
-			e.nodes = append(e.nodes, e.newNode(*u, true))
+		if !slices.ContainsFunc(s.nodes, func(n *node) bool { return n.String() == u.String() }) {
+			s.nodes = append(s.nodes, s.newNode(*u, true))
 		}
 	}
-	for _, n := range e.nodes {
-		n.mayBeBalancer = !e.configuredOnly || len(e.nodes) == 1 // see WithConfiguredNodesOnly
+	for _, n := range s.nodes {
+		n.mayBeBalancer = !s.configuredOnly || len(s.nodes) == 1 // see WithConfiguredNodesOnly
 	}
-	return e, nil
+	return s, nil
 }
 
 // secretsOf returns the texts that errors and logs must hide for these credentials.
@@ -93,18 +93,18 @@ func secretsOf(user, password string) []string {
 	return []string{password, user + ":" + password}
 }
 
-func (e *nodeSet) newNode(base url.URL, configured bool) *node {
-	n := &node{url: base, isConfigured: configured, header: e.header, postHeader: e.postHeader, slots: make(semaphore, e.maxConns)}
-	n.gateway = &node{url: base, isGateway: true, header: e.header, postHeader: e.postHeader, slots: n.slots}
+func (s *nodeSet) newNode(base url.URL, configured bool) *node {
+	n := &node{url: base, isConfigured: configured, header: s.header, postHeader: s.postHeader, slots: make(semaphore, s.maxConns)}
+	n.gateway = &node{url: base, isGateway: true, header: s.header, postHeader: s.postHeader, slots: n.slots}
 	n.gateway.gateway = n.gateway
 	return n
 }
 
 // find returns the node at an address, or nil. Of several configured nodes on one host it
 // prefers the one with the path. The caller holds the lock.
-func (e *nodeSet) find(u *url.URL, path string) *node {
+func (s *nodeSet) find(u *url.URL, path string) *node {
 	var found *node
-	for _, n := range e.nodes {
+	for _, n := range s.nodes {
 		sameHost := n.url.Scheme == u.Scheme && n.url.Host == u.Host
 		if sameHost && (found == nil || n.url.Path == path) {
 			found = n
@@ -114,78 +114,78 @@ func (e *nodeSet) find(u *url.URL, path string) *node {
 }
 
 // all returns the nodes.
-func (e *nodeSet) all() []*node {
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	return slices.Clone(e.nodes)
+func (s *nodeSet) all() []*node {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.Clone(s.nodes)
 }
 
 // ours returns the nodes that may get the application's requests, and be asked about the cluster.
-func (e *nodeSet) ours() []*node {
-	return slices.DeleteFunc(e.all(), func(n *node) bool { return !n.isOurs() })
+func (s *nodeSet) ours() []*node {
+	return slices.DeleteFunc(s.all(), func(n *node) bool { return !n.isOurs() })
 }
 
 // others returns our nodes at other addresses than n, in the order in which to try them.
-func (e *nodeSet) others(n *node) []*node {
-	return slices.DeleteFunc(e.byPreference(), func(other *node) bool { return other.url == n.url })
+func (s *nodeSet) others(n *node) []*node {
+	return slices.DeleteFunc(s.byPreference(), func(other *node) bool { return other.url == n.url })
 }
 
 // lastMembers returns the last known members of the cluster.
-func (e *nodeSet) lastMembers() []memberID {
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	return e.members
+func (s *nodeSet) lastMembers() []memberID {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.members
 }
 
 // memberAt returns the member that last advertised the address of n, if any did.
-func (e *nodeSet) memberAt(n *node) (_ memberID, wasListed bool) {
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	direct := cmp.Or(e.find(&n.url, n.url.Path), n) // n may be a gateway
+func (s *nodeSet) memberAt(n *node) (_ memberID, wasListed bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	direct := cmp.Or(s.find(&n.url, n.url.Path), n) // n may be a gateway
 	return direct.listedAs, direct.listedAs != memberID{}
 }
 
 // update takes over the addresses that a node of the set lists, and returns the nodes that
 // they are; nil for those that are not usable. If the list is complete, nodes that were
 // listed earlier and no longer are go, except keep.
-func (e *nodeSet) update(by *node, list nodeList, keep *node) []*node {
+func (s *nodeSet) update(from *node, list nodeList, keep *node) []*node {
 	nodes := make([]*node, len(list.addresses))
 	// A node without a leader may have been removed long ago, so its list says nothing about who has left.
 	isCurrent := list.leader >= 0
-	complete := isCurrent
-	e.mu.Lock()
-	defer e.mu.Unlock()
+	isComplete := isCurrent
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if isCurrent {
-		e.members = list.members
+		s.members = list.members
 	}
 	for i, address := range list.addresses {
-		u, err := e.parseAdvertised(by, address)
+		u, err := s.parseAdvertised(from, address)
 		if err != nil || u.Path != "" {
-			complete = false // an unreachable node has no address
+			isComplete = false // an unreachable node has no address
 			continue
 		}
-		if nodes[i] = e.find(u, ""); nodes[i] == nil && !e.configuredOnly {
-			nodes[i] = e.newNode(*u, false)
-			e.nodes = append(e.nodes, nodes[i])
+		if nodes[i] = s.find(u, ""); nodes[i] == nil && !s.configuredOnly {
+			nodes[i] = s.newNode(*u, false)
+			s.nodes = append(s.nodes, nodes[i])
 		}
 		if nodes[i] != nil && isCurrent {
 			nodes[i].listedAs = list.members[i]
 		}
 	}
-	e.prune(nodes, keep, complete)
+	s.prune(nodes, keep, isComplete)
 	return nodes
 }
 
 // prune removes discovered nodes that are missing from the latest list, except keep. If the list is incomplete, they may
 // still be members, so it removes only the oldest ones that exceed maxNodes. The caller holds the lock.
-func (e *nodeSet) prune(listed []*node, keep *node, isListComplete bool) {
+func (s *nodeSet) prune(listed []*node, keep *node, isListComplete bool) {
 	discovered := 0
-	for _, n := range e.nodes {
+	for _, n := range s.nodes {
 		if !n.isConfigured {
 			discovered++
 		}
 	}
-	e.nodes = slices.DeleteFunc(e.nodes, func(n *node) bool {
+	s.nodes = slices.DeleteFunc(s.nodes, func(n *node) bool {
 		if n.isConfigured || n == keep || slices.Contains(listed, n) {
 			return false
 		}
@@ -197,12 +197,12 @@ func (e *nodeSet) prune(listed []*node, keep *node, isListComplete bool) {
 
 // redirectTarget finds the node that a redirect names; path is the request's. Only the host counts:
 // where a node's API begins is known already.
-func (e *nodeSet) redirectTarget(by *node, location, path string) (*node, error) {
+func (s *nodeSet) redirectTarget(from *node, location, path string) (*node, error) {
 	// The client keeps its own parameters.
 	if i := strings.IndexAny(location, "?#"); i >= 0 {
 		location = location[:i]
 	}
-	u, err := e.parseAdvertised(by, location)
+	u, err := s.parseAdvertised(from, location)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", errBadRedirect, err)
 	}
@@ -210,9 +210,9 @@ func (e *nodeSet) redirectTarget(by *node, location, path string) (*node, error)
 	if !ok {
 		return nil, fmt.Errorf("%w: the address has another path than the request", errBadRedirect)
 	}
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	if n := e.find(u, prefix); n != nil {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if n := s.find(u, prefix); n != nil {
 		return n, nil
 	}
 	return nil, errUnlisted
@@ -225,12 +225,12 @@ var (
 
 // byPreference returns our nodes in the order in which to try them. Each call begins with another one, and
 // nodes that cannot be reached or are full come last.
-func (e *nodeSet) byPreference() []*node {
-	nodes := e.ours() // at least one is configured
-	e.mu.Lock()
-	first := e.rotation % len(nodes)
-	e.rotation++
-	e.mu.Unlock()
+func (s *nodeSet) byPreference() []*node {
+	nodes := s.ours() // at least one is configured
+	s.mu.Lock()
+	first := s.rotation % len(nodes)
+	s.rotation++
+	s.mu.Unlock()
 	order := slices.Concat(nodes[first:], nodes[:first])
 	now := time.Now()
 	until := make(map[*node]time.Time, len(order))

@@ -73,16 +73,16 @@ func parseNodeURL(raw string) (*url.URL, error) {
 }
 
 // parseAdvertised parses an address that a server named.
-func (e *nodeSet) parseAdvertised(by *node, raw string) (*url.URL, error) {
+func (s *nodeSet) parseAdvertised(from *node, raw string) (*url.URL, error) {
 	u, err := parseNodeURL(raw)
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("the address %w", err)
 	case u.User != nil:
 		return nil, errors.New("the address has credentials")
-	case by.url.Scheme == "https" && u.Scheme != "https":
+	case from.url.Scheme == "https" && u.Scheme != "https":
 		return nil, errors.New("the address leaves TLS")
-	case e.scrubber.Text(raw) != raw:
+	case s.scrubber.Text(raw) != raw:
 		return nil, errors.New("the address cannot be shown")
 	}
 	return u, nil

@@ -32,9 +32,9 @@ func (e *Engine) execWithReceipt(ctx context.Context, stmts []engine.Statement) 
 		_, fail.Err = appendStatements(nil, stmts) // with the caller's positions
 	case fail.Outcome == engine.NotApplied && fail.Reason == nil && refusedByDatabase(err):
 		// Another copy may still be on its way and fare better. Using up the receipt stops it.
-		if _, why := e.exec(ctx, receipt, len(receipt)); why != nil {
+		if _, receiptErr := e.exec(ctx, receipt, len(receipt)); receiptErr != nil {
 			return nil, &engine.Error{Op: "exec", Outcome: engine.Unknown, Reason: engine.ErrUnavailable,
-				Err: errors.Join(ctx.Err(), fmt.Errorf("a forwarded write was refused (%v), but another copy of it cannot be ruled out: %v", fail.Err, causeOf(why)))}
+				Err: errors.Join(ctx.Err(), fmt.Errorf("a forwarded write was refused (%v), but another copy of it cannot be ruled out: %v", fail.Err, causeOf(receiptErr)))}
 		}
 	}
 	return nil, err

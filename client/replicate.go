@@ -28,15 +28,15 @@ type deterministicWrite struct {
 // replicate returns what to send for stmts.
 func (e *Engine) replicate(ctx context.Context, stmts []engine.Statement) (deterministicWrite, error) {
 	w := deterministicWrite{stmts: make([]engine.Statement, 0, len(stmts))}
-	nodes := e.replicationFacts(time.Now())
-	hasLooked := false
+	facts := e.replicationFacts(time.Now())
+	hasRefreshed := false
 	for i, st := range stmts {
-		r, err := appsql.Replicate(st.SQL, st.Args, nodes)
-		if r.DependsOnSchema && !hasLooked {
-			hasLooked = true
+		r, err := appsql.Replicate(st.SQL, st.Args, facts)
+		if r.DependsOnSchema && !hasRefreshed {
+			hasRefreshed = true
 			e.refreshSchema(ctx)
-			nodes = e.replicationFacts(nodes.Now)
-			r, err = appsql.Replicate(st.SQL, st.Args, nodes)
+			facts = e.replicationFacts(facts.Now)
+			r, err = appsql.Replicate(st.SQL, st.Args, facts)
 		}
 		if err != nil {
 			return w, refuseStatement("exec", i, err.Error())
@@ -101,9 +101,9 @@ func (e *Engine) replicateSchema(ddl []string) ([]string, error) {
 	texts := make([]string, len(ddl))
 	for i, sql := range ddl {
 		// The statements before this one may put a view in the place of a table.
-		nodes := e.replicationFacts(time.Now())
-		nodes.WithRowids = nil
-		r, err := appsql.Replicate(sql, nil, nodes)
+		facts := e.replicationFacts(time.Now())
+		facts.WithRowids = nil
+		r, err := appsql.Replicate(sql, nil, facts)
 		if err != nil {
 			return nil, refuseStatement("define", i, err.Error())
 		}

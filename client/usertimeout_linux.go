@@ -11,12 +11,12 @@ import (
 // long, since the path to it is gone. A peer that is slow to answer still confirms. Keep-alive probes
 // do not help here: the kernel sends them on idle connections only.
 func setUserTimeout(raw syscall.RawConn, d time.Duration) error {
-	var set error
+	var setErr error
 	err := raw.Control(func(fd uintptr) {
-		set = unix.SetsockoptInt(int(fd), unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, int(d.Milliseconds()))
+		setErr = unix.SetsockoptInt(int(fd), unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, int(d.Milliseconds()))
 	})
 	if err != nil {
 		return err
 	}
-	return set
+	return setErr
 }

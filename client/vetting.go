@@ -24,15 +24,15 @@ func (c *cluster) vet(n *node) bool {
 	case <-c.lifetime.Done():
 		return false
 	}
-	witness, last := c.referenceNode()
-	if witness == nil {
+	reference, last := c.referenceNode()
+	if reference == nil {
 		return false
 	}
 	if last == 0 { // servers before 8.38.1 name no index, and have to be believed
 		n.isMember.Store(true)
 		return true
 	}
-	for _, asked := range []*node{n, witness, n} {
+	for _, asked := range []*node{n, reference, n} {
 		index, f := c.logIndex(asked)
 		if f != nil {
 			return false
@@ -69,13 +69,13 @@ func (c *cluster) logIndex(n *node) (uint64, *failure) {
 	if _, f = readResults(r.body.b, 1, maxProbeResponse, true); f != nil {
 		return 0, f
 	}
-	var answer struct {
+	var parsed struct {
 		Index uint64 `json:"raft_index"`
 	}
-	if err := json.Unmarshal(r.body.b, &answer); err != nil {
+	if err := json.Unmarshal(r.body.b, &parsed); err != nil {
 		return 0, &failure{err: err}
 	}
-	return answer.Index, nil
+	return parsed.Index, nil
 }
 
 // awaitVetting waits until the listed nodes that answer are vetted. Later, no configured node may be left to do that.

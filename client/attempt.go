@@ -8,9 +8,11 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// attempt makes one attempt in the slot that admit has taken, and notes what the answer says about
-// the leader. Only then does it free the slot, so that no waiting call follows this one to a node
-// that has refused it. It reports needsStrong if a linearizable read has to be repeated as a strong one.
+// attempt tries a call once on n, and updates the leader's state from the result. It reports needsStrong if a
+// linearizable read has to be repeated at the level strong.
+//
+// The caller has taken a connection slot of n. attempt releases the slot only after the update, so that no waiting call
+// is sent to a node that has just turned out not to lead.
 func (c *cluster) attempt(ctx context.Context, n *node, cl *call) (r response, f *failure, needsStrong bool) {
 	defer n.slots.release()
 	sent := time.Now()
@@ -18,7 +20,7 @@ func (c *cluster) attempt(ctx context.Context, n *node, cl *call) (r response, f
 	hasResponse := f == nil
 	wasLinearizable := hasResponse && cl.isLinearizable && !r.wasStrong
 	if wasLinearizable && n.version().before(linearizableSince) {
-		// Only now is the node known to be too old.
+		// The response has revealed an old server, which treats the level linearizable as weak.
 		r.body.release()
 		return response{}, nil, true
 	}
@@ -45,7 +47,7 @@ func (c *cluster) attempt(ctx context.Context, n *node, cl *call) (r response, f
 	return response{}, f, false
 }
 
-// decodeResponse returns the failure that the call finds in an answer with status 200, if any.
+// decodeResponse passes the response's body to the call's decoder, and returns the failure that it reports, if any.
 func (c *cluster) decodeResponse(n *node, cl *call, r response) *failure {
 	if cl.decode == nil {
 		return nil
@@ -61,7 +63,8 @@ func (c *cluster) decodeResponse(n *node, cl *call, r response) *failure {
 	return f
 }
 
-// handleFailure updates what the client knows of the leader after a failure.
+// handleFailure updates the leader's state after an attempt on n has failed. It may also change f, and so decide
+// whether the call is retried.
 func (c *cluster) handleFailure(ctx context.Context, cl *call, n *node, f *failure) {
 	switch {
 	case f.isRejection():
@@ -77,19 +80,19 @@ func (c *cluster) handleFailure(ctx context.Context, cl *call, n *node, f *failu
 		c.handleFullDisk(n, cl, f)
 	case f.isTransient:
 		if n.isGateway {
-			c.pool.dropIdle() // a new connection may lead to another node
+			c.pool.dropIdle() // Behind a load balancer, a new connection may lead to another node.
 		}
 		c.leader.drop(n)
 		c.setLeaderFailure(f)
 	case f.reason == nil && !f.noResponse:
-		// It refused a statement, as only a leader does.
+		// The node has run a statement and refused it, so it is the leader.
 		c.confirmLeader(n)
 	default:
 		c.leader.endTrial(n)
 	}
 }
 
-// confirmLeader notes that n has answered as a leader does.
+// confirmLeader records that n has served a call that only the leader can serve. It logs a change of leader.
 func (c *cluster) confirmLeader(n *node) {
 	if !c.leader.confirm(n) {
 		return

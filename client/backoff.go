@@ -6,8 +6,7 @@ import (
 	"github.com/cenkalti/backoff/v4"
 )
 
-// pauses returns pauses that grow from first to longest and never come to an end. Each
-// user has its own.
+// pauses returns an endless exponential backoff from first to longest. It is not safe for concurrent use.
 func pauses(first, longest time.Duration) backoff.BackOff {
 	return backoff.NewExponentialBackOff(
 		backoff.WithInitialInterval(first),
@@ -21,18 +20,17 @@ func pauses(first, longest time.Duration) backoff.BackOff {
 // retryPauses are for the attempts of one call.
 func retryPauses() backoff.BackOff { return pauses(50*time.Millisecond, 250*time.Millisecond) }
 
-// searchPauses are for the questions that find a leader: short enough to see the end of an
-// election within about 150 ms, long enough for a few requests per second in all.
+// searchPauses are for the search for a leader. They notice the end of an election within about 150 ms, at a few
+// requests per second.
 func searchPauses() backoff.BackOff { return pauses(25*time.Millisecond, 140*time.Millisecond) }
 
-// watchPauses are for the questions to the other nodes while one does not answer.
+// watchPauses are for the lookups at other nodes while the leader hangs.
 func watchPauses() backoff.BackOff { return pauses(200*time.Millisecond, time.Second) }
 
-// contactPauses are for the questions to an address that the client does without meanwhile.
+// contactPauses are for the probes of an unreachable node. They are long, because no call waits for them.
 func contactPauses() backoff.BackOff { return pauses(time.Second, 10*time.Second) }
 
-// downTime is how long a node that could not be reached is left alone. It doubles with each
-// failure in a row, from 100 ms to 5 s.
+// downTime is how long an unreachable node is avoided. It doubles with each consecutive failure, from 100 ms to 5 s.
 func downTime(failures int) time.Duration {
 	return min(100*time.Millisecond<<min(failures-1, 10), 5*time.Second)
 }

@@ -70,8 +70,7 @@ func (b *buffer) readFrom(r io.Reader, hint, limit int64) error {
 	}
 }
 
-// requestBody is the body of one attempt. It says whether the transport has
-// taken all of it.
+// requestBody is the body of one attempt. It records whether net/http has read all of it.
 type requestBody struct {
 	mu         sync.Mutex // the transport may close while it reads
 	r          bytes.Reader
@@ -110,7 +109,6 @@ func (rb *requestBody) Close() error {
 	return nil
 }
 
-// wasFullyRead reports whether the transport has taken the whole body.
 func (rb *requestBody) wasFullyRead() bool {
 	rb.mu.Lock()
 	defer rb.mu.Unlock()

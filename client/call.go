@@ -21,45 +21,41 @@ const (
 	immediateRedirects = 2
 )
 
-// call is one request. The cluster may send it many times.
+// call describes one operation of the engine. It may take several attempts.
 type call struct {
-	op     string
+	op     string // the operation's name in errors
 	method string
 	path   string
-	query  string // raw
+	query  string // the URL's raw query string
 	body   *buffer
 
-	isWrite                bool // has effects, so it is sent again only if surely not applied
-	forbidsForwarding      bool // a second copy would do harm, so it never goes through a gateway
-	allowsAnyNode          bool // any node may serve it
-	isProbe                bool // one attempt, and not counted as a request
-	skipsRateLimit         bool // exempt from the rate limit
-	readsNoData            bool // reads no data, so its answer cannot be stale
-	wantsExactValues       bool // returns rows to the application: see format.go
-	lostResultsMeanApplied bool // results can be lost only after the whole list was applied
+	isWrite                bool // The call is resent only if it was certainly not applied.
+	forbidsForwarding      bool // The write has no receipt, so it must not go through a gateway.
+	allowsAnyNode          bool // A follower may serve the call.
+	isProbe                bool // The request is neither counted in Stats.Requests nor watched for hanging.
+	skipsRateLimit         bool
+	readsNoData            bool // The response cannot be stale, so the check in stale.go is skipped.
+	wantsExactValues       bool // The rows go to the application. See format.go.
+	lostResultsMeanApplied bool // If the server fails to encode the results, it has applied all statements.
 
-	// isLinearizable says that the query asks for the level linearizable, which servers
-	// that are too old for it take for weak.
-	isLinearizable bool
-	// needsStrong asks for the level strong in its place: see [failure.behind].
-	needsStrong bool
-	// sendsDeadline makes the request say how long the caller waits.
-	sendsDeadline bool
+	isLinearizable bool // The query needs the level linearizable or strong.
+	needsStrong    bool // The level linearizable has failed. See [failure.isApplyTimeout].
+	sendsDeadline  bool // The request tells the server how long the caller will wait.
 
-	attemptTimeout time.Duration // of one attempt; 0 means the default
+	attemptTimeout time.Duration // 0 means the default
 	maxResponse    int64         // in bytes; 0 means the default
 
-	// decode judges an answer with status 200. Nil accepts all.
+	// decode reads the body of a response with status 200, and returns the failure in it, if any. It may be nil.
 	decode func(body []byte, v version) *failure
 
-	fullNodes  []*node // that refused it because their disk was full
-	rejectedBy []*node // see rejection.go
+	fullNodes  []*node // the nodes that have failed this call with a full disk
+	rejectedBy []*node // the nodes that have rejected this call, as described in rejection.go
 }
 
-// response is a complete answer.
+// response is a complete HTTP response with status 200.
 type response struct {
-	body      *buffer // the body; the caller releases it
-	wasStrong bool    // the level strong was asked for in place of linearizable
+	body      *buffer // The caller must release it.
+	wasStrong bool    // A linearizable read was sent at the level strong.
 }
 
 // do runs a call: it waits for the rate limit, and makes attempts until one succeeds or none may follow.
@@ -190,12 +186,12 @@ func (c *cluster) acquireNode(ctx context.Context, cl *call, last *failure) (*no
 	}
 }
 
-// withLastFailure says that the context ended, and what the last failure was.
+// withLastFailure adds the previous attempt's failure to the context's error, which alone would not explain the delay.
 func withLastFailure(ctx context.Context, last *failure) error {
 	return fmt.Errorf("%w; last failure: %w", ctx.Err(), last.cause())
 }
 
-// chooseNode chooses the node for an attempt.
+// chooseNode returns the node for the call's next attempt. It waits if the call needs the leader and none is known.
 func (c *cluster) chooseNode(ctx context.Context, cl *call) (*node, *failure) {
 	if c.lifetime.Err() != nil {
 		return nil, closedFailure()

@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// errorRule is one line of the tables below.
+// errorRule classifies the error messages of rqlite that match a pattern.
 type errorRule struct {
 	match       func(text, pattern string) bool
 	pattern     string
@@ -40,10 +40,9 @@ func findRule(rules []errorRule, text string) (errorRule, bool) {
 	return errorRule{}, false
 }
 
-// requestErrorRules classify the top-level error of an answer with status 200, given by
-// the node that was asked: see [failure.forwarded] for one that a follower passes on.
-// They were observed on rqlite 10 under faults. A text that is not listed leaves
-// a write's outcome unknown.
+// requestErrorRules classify the top-level error in a response with status 200. They were observed on rqlite 10 under
+// faults. A message that is not listed leaves a write's outcome unknown. For forwarded requests, see
+// [failure.adjustForForwarding].
 var requestErrorRules = []errorRule{
 	{equals, "not leader", engine.NotApplied, engine.ErrNoLeader, true},
 	{equals, "leader not found", engine.NotApplied, engine.ErrNoLeader, true},
@@ -76,7 +75,7 @@ var requestErrorRules = []errorRule{
 	{equals, "cannot commit - no transaction is active", engine.Unknown, engine.ErrProtocol, false},
 }
 
-// classifyRequestError classifies the top-level error of an answer with status 200.
+// classifyRequestError classifies the top-level error of a response with status 200.
 func classifyRequestError(text string) *failure {
 	f := &failure{err: &ServerError{Status: http.StatusOK, Message: text}}
 	if r, ok := findRule(requestErrorRules, text); ok {
@@ -101,9 +100,8 @@ var nodeErrorRules = []errorRule{
 	{equals, "execute timeout", engine.Unknown, engine.ErrUnavailable, false},
 }
 
-// classifyStatement classifies the error of one statement. With undone, the
-// server takes back the whole list when one statement fails; otherwise the
-// outcome of a write is unknown.
+// classifyStatement classifies the error of one statement. rollsBack says that the server rolls back the whole request
+// when a statement fails. Otherwise the outcome of a write is unknown.
 func classifyStatement(index int, text string, rollsBack bool) *failure {
 	f := &failure{outcome: engine.NotApplied, err: &engine.StatementError{Index: index, Message: text}}
 	if r, ok := findRule(nodeErrorRules, text); ok {
@@ -125,9 +123,8 @@ const maxErrorBody = 16 << 10
 // real, for example. By then the statements have been applied.
 const lostResults = "json: error calling MarshalJSON"
 
-// classifyStatus classifies an answer by its status. It returns nil if the
-// status is 200. Whole says that results can be lost only after the whole list
-// was applied.
+// classifyStatus classifies a response by its HTTP status, and returns nil for 200. For lostResultsMeanApplied, see
+// [call].
 func classifyStatus(status int, location string, body []byte, lostResultsMeanApplied bool) *failure {
 	if status == http.StatusOK {
 		return nil
@@ -149,7 +146,7 @@ func classifyStatus(status int, location string, body []byte, lostResultsMeanApp
 	case status == http.StatusBadRequest && strings.Contains(text, "HTTP request to an HTTPS server"):
 		f.outcome, f.reason = engine.NotApplied, engine.ErrInsecure
 	case status == http.StatusRequestTimeout, status == 499:
-		// A server or proxy stopped waiting, perhaps for the answer.
+		// A server or proxy stopped waiting, perhaps for the response.
 		f.reason, f.isTransient = engine.ErrUnavailable, true
 	case status == http.StatusTooManyRequests:
 		f.outcome, f.reason, f.isTransient = engine.NotApplied, engine.ErrUnavailable, true
@@ -169,8 +166,8 @@ func classifyStatus(status int, location string, body []byte, lostResultsMeanApp
 			f.outcome = engine.Applied
 		}
 	case status == http.StatusInternalServerError:
-		// Followers whose leader has just gone say this too: they cannot ask it for its
-		// address. A read may go on.
+		// A follower also returns this status if its leader has just died, because it cannot ask the leader for the
+		// address to redirect to. So a read is worth retrying.
 		f.reason, f.isTransient = engine.ErrUnavailable, true
 	case status == http.StatusBadGateway, status == http.StatusServiceUnavailable, status == http.StatusGatewayTimeout:
 		f.reason, f.isTransient = engine.ErrUnavailable, true
@@ -180,9 +177,8 @@ func classifyStatus(status int, location string, body []byte, lostResultsMeanApp
 	return f
 }
 
-// classifyTransport classifies an exchange that gave no complete answer. Sent
-// says that the server may have got the whole request; fresh that the connection
-// was new.
+// classifyTransport classifies a request that got no complete response. wasSent says that the server may have received
+// the whole request.
 func classifyTransport(err error, wasSent, isNewConn bool) *failure {
 	f := &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, err: err, isTransient: true, noResponse: true}
 	if wasSent {

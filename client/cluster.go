@@ -14,37 +14,39 @@ import (
 	"github.com/quorate/quorate/internal/base/heldup"
 )
 
-// cluster sends requests to the node that leads. It tracks the leader, follows
-// redirects, and sends again what was surely not applied.
+// cluster sends calls to the leader of an rqlite cluster. A call is one operation of the engine, an attempt is one try
+// of a call on one node, and a probe is a request that the client makes for its own information.
+//
+// A call starts in [cluster.do]. leader.go explains what follows a change of leader.
 type cluster struct {
 	nodes     *nodeSet
 	pool      *pool
 	leader    *leaderState
 	stats     *counters
 	log       *slog.Logger
-	rateLimit *rateLimit // nil: none
+	rateLimit *rateLimit // nil without WithRateLimit
 
-	refusalLimit *heldup.RefusalLimit
-	fullness     failures.Fullness
-	identity     atomic.Pointer[identity] // nil while the store has shown none
+	refusalLimit *heldup.RefusalLimit     // limits the concurrent parts of batches that the database has refused
+	fullness     failures.Fullness        // remembers a full disk for Engine.Trouble
+	identity     atomic.Pointer[identity] // nil until the store is known to have an identity
 
 	attemptTimeout  time.Duration
 	isTimeoutStrict bool
 	maxResponse     int64
 	strongReads     bool
 
-	background    singleflight.Group
-	vetting       semaphore       // one listed node at a time: see vetting.go
-	searchBackoff backoff.BackOff // belongs to the search for a leader
-	leaderWaiters atomic.Int64    // callers that wait for a leader
-	leaderFailure atomic.Pointer[failure]
+	background    singleflight.Group      // runs at most one task per key
+	vetting       semaphore               // admits one node at a time to vet
+	searchBackoff backoff.BackOff         // used only by searchLeader
+	leaderWaiters atomic.Int64            // the number of calls that wait for a leader
+	leaderFailure atomic.Pointer[failure] // why no leader is known
 
 	lifetime context.Context // ends when the cluster is closed
 	cancel   context.CancelFunc
 
 	mu      sync.Mutex
 	closed  bool
-	running sync.WaitGroup // calls and goroutines under way
+	running sync.WaitGroup // calls and goroutines in progress
 }
 
 func newCluster(nodes *nodeSet, o *options) *cluster {
@@ -71,7 +73,7 @@ func newCluster(nodes *nodeSet, o *options) *cluster {
 	return c
 }
 
-// beginWork registers a call or goroutine. It reports false if the cluster is closed.
+// beginWork registers a call or goroutine that close has to wait for. It reports false if the cluster is closed.
 func (c *cluster) beginWork() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -96,8 +98,7 @@ func (c *cluster) startOnce(key string, task func()) <-chan singleflight.Result 
 	})
 }
 
-// close ends all calls and waits for them. No connection and no goroutine is
-// left.
+// close cancels all calls and goroutines, waits for them, and closes all connections.
 func (c *cluster) close() {
 	c.mu.Lock()
 	c.closed = true
@@ -107,7 +108,7 @@ func (c *cluster) close() {
 	c.pool.close()
 }
 
-// sleep waits for d. It reports false if ctx or the cluster ended before.
+// sleep waits for d. It reports false if ctx ends or the cluster is closed first.
 func (c *cluster) sleep(ctx context.Context, d time.Duration) bool {
 	timer := time.NewTimer(d)
 	defer timer.Stop()

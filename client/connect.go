@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// minConnectTimeout is the least time that one attempt to connect gets.
+// minConnectTimeout is the shortest timeout for one round of Open's search for a leader.
 const minConnectTimeout = time.Second
 
 // minConnectStepTimeout is the least time for each further step of an attempt, once a node has named a leader. Reaching that leader
@@ -91,8 +91,7 @@ func connectError(err error) error {
 	return &engine.Error{Op: "connect", Outcome: engine.NotApplied, Reason: engine.ErrUnavailable, Err: err}
 }
 
-// causeOf takes the cause out of an error of connectOnce, which would repeat the operation and
-// the reason.
+// causeOf unwraps an [*engine.Error], so that wrapping it in another does not repeat the operation and the reason.
 func causeOf(err error) error {
 	if e, ok := errors.AsType[*engine.Error](err); ok && e.Err != nil {
 		return e.Err
@@ -100,8 +99,7 @@ func causeOf(err error) error {
 	return err
 }
 
-// connectOnce asks all nodes at once, and then the leader whether it really
-// leads.
+// connectOnce asks all nodes for the leader, confirms the leader with a ping, and starts the discovery of other nodes.
 func (c *cluster) connectOnce(ctx context.Context, limit time.Duration) error {
 	if !c.beginWork() {
 		return closedFailure().toError("connect", false)

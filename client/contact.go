@@ -36,7 +36,8 @@ func (c *cluster) contact(n *node) <-chan singleflight.Result {
 	})
 }
 
-// awaitContact reports whether a node answers and is ours. It does not wait for a listed address that has only failed so far.
+// awaitContact contacts n, and reports whether it responds and belongs to our cluster. It does not wait for an unvetted
+// address that failed last time, because behind a load balancer such addresses never work.
 func (c *cluster) awaitContact(ctx context.Context, n *node) bool {
 	mayRespond := n.isOurs() || !n.isSilent()
 	tried := c.contact(n)
@@ -50,7 +51,7 @@ func (c *cluster) awaitContact(ctx context.Context, n *node) bool {
 	return n.isOurs() && !n.isSilent()
 }
 
-// keepContacting goes on trying to reach a node for as long as that may help: to vet it, or to leave a gateway.
+// keepContacting contacts n repeatedly in the background, while n has yet to be vetted or a gateway stands in for it.
 func (c *cluster) keepContacting(n *node) {
 	if n.isBeingContacted.Swap(true) || !c.beginWork() {
 		return

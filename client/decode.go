@@ -12,7 +12,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A server is trusted with its data only. So memory for an answer is taken after its rows have been counted.
+// A faulty server must not be able to exhaust the client's memory. So the decoder counts a result's values, and checks
+// them against the limit, before it allocates them.
 
 // DecodeError reports a value that could not be read exactly from rqlite's response, such as bytes that rqlite has corrupted.
 // It is wrapped in an [*engine.Error] that matches [engine.ErrProtocol].
@@ -30,14 +31,13 @@ func (e *DecodeError) Error() string {
 	return fmt.Sprintf("statement %d, column %q: %s", e.Statement, e.Column, e.Problem)
 }
 
-// readResults returns the results of an answer with status 200, one for each statement, or
-// what went wrong. They take at most memory bytes. Undone says that one statement that fails
-// undoes the others.
+// readResults decodes a response with status 200 into one result per statement, or returns the failure that it reports.
+// The results may take up to memory bytes. rollsBack says that the server rolls back all statements if one fails.
 func readResults(body []byte, statements int, memory int64, rollsBack bool) ([]engine.Result, *failure) {
 	return format{}.readResults(body, statements, memory, rollsBack)
 }
 
-// readResults is the function of the same name for an answer in this format.
+// readResults is the function of the same name for a response in this format.
 func (f format) readResults(body []byte, statements int, memory int64, rollsBack bool) ([]engine.Result, *failure) {
 	d, err := decodeBody(body, statements, memory, f)
 	switch {
@@ -57,28 +57,28 @@ func (f format) readResults(body []byte, statements int, memory int64, rollsBack
 	return d.results, nil
 }
 
-// decodedBody is the content of an answer of /db/execute or /db/query.
+// decodedBody is the content of a response of /db/execute or /db/query.
 type decodedBody struct {
 	results []engine.Result
 
 	failedIndex    int    // position of the first result that holds an error, or -1
-	statementError string // its text
+	statementError string // that result's error message
 
-	requestError    string // top-level error
+	requestError    string // the top-level error message
 	hasRequestError bool
 
 	// valueError is the first value that could not be represented. The rest of the
-	// answer is decoded nevertheless, since it says whether a write was applied.
+	// response is decoded nevertheless, since it says whether a write was applied.
 	valueError *DecodeError
 }
 
-// decodeBody decodes an answer. All numbers are read from their digits, never through a
-// float64, unless they are reals. Strings are copied, so data may be reused. The error is about
-// the syntax of the answer; errors that the answer reports are in the result. What is decoded
-// takes at most memory bytes; if it needs more the error is [engine.ErrTooLarge].
+// decodeBody parses a response to want statements. It fails if the JSON is malformed, or with [engine.ErrTooLarge] if
+// the results need more than memory bytes. Errors that the server reports are part of the result.
+//
+// Integers never pass through a float64, so they stay exact. Strings are copied, so data may be reused.
 func decodeBody(data []byte, want int, memory int64, f format) (decodedBody, error) {
 	p := parser{memoryLeft: memory, format: f}
-	p.Text = unsafe.String(unsafe.SliceData(data), len(data)) // nothing keeps a part of it
+	p.Text = unsafe.String(unsafe.SliceData(data), len(data)) // This is safe, because the results hold only copies.
 	out := decodedBody{failedIndex: -1}
 	sawResults := false
 	err := p.object(func(key string) error {
@@ -205,7 +205,7 @@ func (p *parser) result(out *decodedBody) error {
 // maxColumns is the most that SQLite can be built to allow (sqlite.org/limits.html).
 const maxColumns = 32767
 
-// What the parts of a result take in memory, beside their texts.
+// These are the sizes of a value and a column in memory, without their texts.
 const (
 	valueSize  = int(unsafe.Sizeof(engine.Value{}))
 	columnSize = 2 * int(unsafe.Sizeof("")) // the list of columns grows by doubling
@@ -321,10 +321,11 @@ func (p *parser) value(columnAffinity affinity) (v engine.Value, problem string,
 	return v, problem, nil
 }
 
-// numberValue turns the text of a number into a value. The wire prints whole
-// reals like integers, so the column's class decides. But the class of an expression is its
-// first row's, so a large integer may stand where reals are expected. As an integer nothing is
-// lost in either case.
+// numberValue converts a JSON number to a value, or returns why it cannot.
+//
+// rqlite prints whole reals like integers, so the column's affinity decides between the two. But rqlite takes the type
+// of an expression from its first row, so a column of reals may also hold integers. A number that is too large to be an
+// exact real therefore stays an integer.
 func numberValue(text string, columnAffinity affinity) (engine.Value, string) {
 	n, isInt := jsontext.Integer(text)
 	whole := !strings.ContainsAny(text, ".eE")

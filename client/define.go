@@ -34,7 +34,7 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	}
 	defer e.schema.setRefreshed(time.Time{})
 	skipped := 0
-	var unknownErr error // an earlier attempt ended with this, and may have been applied
+	var unknownErr error // the error of an earlier try that may have been applied
 	for pause := retryPauses(); skipped < len(ddl); {
 		left := slices.DeleteFunc(slices.Clone(ddl), func(sql string) bool { return sql == "" })
 		err := e.c.define(ctx, left)
@@ -62,8 +62,8 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	return nil
 }
 
-// define sends schema statements by way of gorqlite. Its own cluster discovery, which repeats
-// writes on each node, stays off.
+// define sends schema statements through gorqlite. gorqlite's cluster discovery is disabled, because it would repeat a
+// failed write on each node.
 func (c *cluster) define(ctx context.Context, ddl []string) error {
 	d := &defineTransport{c: c, statements: len(ddl)}
 	conn, err := gorqlite.OpenWithClient("http://rqlite/?disableClusterDiscovery=true", &http.Client{Transport: d})
@@ -73,14 +73,14 @@ func (c *cluster) define(ctx context.Context, ddl []string) error {
 	switch {
 	case err == nil || d.err != nil:
 		return d.err
-	case d.hasResponse: // and gorqlite found fault with an answer that looked like success
+	case d.hasResponse: // gorqlite has rejected a response that our decoder accepted.
 		return &engine.Error{Op: "define", Outcome: engine.Unknown, Reason: engine.ErrProtocol, Err: errors.New(c.nodes.scrubber.Text(err.Error()))}
 	}
 	return &engine.Error{Op: "define", Outcome: engine.NotApplied, Err: cmp.Or(context.Cause(ctx), err)}
 }
 
-// defineTransport is the transport of schema statements. Gorqlite turns errors into texts; this keeps
-// the last one as it was.
+// defineTransport passes gorqlite's requests to the cluster. It keeps the last error, which gorqlite would reduce to a
+// string.
 type defineTransport struct {
 	c           *cluster
 	statements  int
@@ -88,7 +88,7 @@ type defineTransport struct {
 	err         error
 }
 
-// RoundTrip sends the request to the leader, and returns the answer once it is validated.
+// RoundTrip sends the request to the leader, and returns the response once it is validated.
 func (d *defineTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 	cl := &call{op: "define", method: req.Method, path: req.URL.Path, query: "transaction&redirect&" + asWritten, isWrite: true, maxResponse: maxProbeResponse, body: newBuffer()}
 	defer cl.body.release()

@@ -71,7 +71,7 @@ func (c *cluster) listNodes(ctx context.Context, n *node) (leader *node, f *fail
 	return leader, nil
 }
 
-// refreshNodes takes over the nodes that n lists.
+// refreshNodes updates the set of nodes from the list that n returns.
 func (c *cluster) refreshNodes(ctx context.Context, n *node) *failure {
 	_, f := c.listNodes(ctx, n)
 	return f

@@ -28,12 +28,12 @@ import (
 // Engine implements [engine.Engine] for an rqlite cluster. Create one with [Open]. It is safe for concurrent use.
 type Engine struct {
 	c                *cluster
-	rowsPerStatement int // per statement
+	rowsPerStatement int
 	closed           atomic.Bool
 	schema           *schemaCache // by pointer, so that an Engine stays comparable
 }
 
-// defaultRows is how many rows a statement carries. The server parses its text each time.
+// defaultRows is the most rows that one statement carries.
 const defaultRows = 1024
 
 var _ engine.Engine = (*Engine)(nil)
@@ -70,7 +70,7 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	return results, err
 }
 
-// write sends statements as they are.
+// write sends statements that are already deterministic.
 func (e *Engine) write(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	// A gateway may forward a write twice, so a write through a gateway needs a receipt: see receipt.go. Try without a
 	// receipt unless the way to the leader is already known to be a gateway.
@@ -82,7 +82,7 @@ func (e *Engine) write(ctx context.Context, stmts []engine.Statement) ([]engine.
 	return e.execWithReceipt(ctx, stmts)
 }
 
-// exec sends a write, of whose statements the first receiptLen are a receipt.
+// exec sends a write. Its first receiptLen statements are a receipt.
 func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen int) ([]engine.Result, error) {
 	cl := call{
 		op:                     "exec",
@@ -107,8 +107,7 @@ func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen 
 	}
 	var results []engine.Result
 	cl.decode = func(body []byte, v version) (f *failure) {
-		// Before a certain version a failing list with RETURNING in it was not always
-		// undone.
+		// Old servers do not always roll back a failed transaction that uses RETURNING.
 		results, f = cl.format(v).readResults(body, len(stmts), e.c.maxResponse, !returning || !v.before(rollbackSince))
 		if f != nil {
 			return f.adjustForReceipt(receiptLen)
@@ -186,7 +185,7 @@ func (e *Engine) Query(ctx context.Context, level engine.Consistency, stmts []en
 	return results, nil
 }
 
-// send encodes stmts and sends the call. A nil error stays a nil interface.
+// send encodes stmts as the call's body, and runs the call.
 func (e *Engine) send(ctx context.Context, cl *call, stmts []engine.Statement) error {
 	cl.body = newBuffer()
 	defer cl.body.release()

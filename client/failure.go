@@ -9,14 +9,14 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// failure says why one attempt at a request failed and what follows from it.
+// failure describes why an attempt failed, and whether the call can be retried.
 type failure struct {
 	// outcome is what became of a write. A read changes nothing, so toError ignores it
 	// there.
 	outcome engine.Outcome
 	// reason is one of package engine's reasons, or nil.
 	reason error
-	// err is the cause. It quotes servers literally until explain has cleaned it.
+	// err is the cause. It may contain credentials until [cluster.nodeError] has removed them.
 	err error
 	// isTransient says that the same request may well succeed later, perhaps at
 	// another node. A write is sent again only if it was surely not applied.
@@ -42,10 +42,10 @@ func (f *failure) isRetryable(write bool) bool {
 	return f.isTransient && (!write || f.outcome == engine.NotApplied)
 }
 
-// isApplyTimeout reports whether a linearizable read waited in vain for the leader to apply its log.
-// That happens in an idle cluster whose members have changed: the server waits until the log is
-// applied up to that change, which only the next entry brings about. A read at the level strong
-// is one.
+// isApplyTimeout reports whether a linearizable read timed out while it waited for the leader to apply its log.
+//
+// That happens in an idle cluster after a change of members, because the server counts that log entry as applied only
+// once another follows. A read at the level strong adds such an entry.
 func (f *failure) isApplyTimeout() bool {
 	var e *ServerError
 	return errors.As(f.err, &e) && strings.HasSuffix(e.Message, fsmTimeout)
@@ -53,7 +53,8 @@ func (f *failure) isApplyTimeout() bool {
 
 const fsmTimeout = "timeout waiting for fsm"
 
-// cause returns the cause with its reason, for an error that is ErrUnavailable itself.
+// cause returns the failure as an error to wrap in an ErrUnavailable. It includes the reason, unless that would repeat
+// ErrUnavailable.
 func (f *failure) cause() error {
 	if f.reason == nil || f.reason == engine.ErrUnavailable {
 		return f.err

@@ -18,7 +18,7 @@ import (
 // Quorate's own statements need neither. They read no blobs, and one row that another program has damaged must not fail
 // a whole batch of loads.
 
-// format says how to decode the values of an answer.
+// format says how to decode the values of a response.
 type format struct {
 	blobArrays      bool // Blobs are arrays of numbers, so every string is a text.
 	refusesReplaced bool // A text with replaced bytes is an error.

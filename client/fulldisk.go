@@ -9,14 +9,13 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A leader that cannot store the rows of a write has them in its log already. So the other nodes apply them, and it
-// does not. Clients that have not met the full disk may still read an old state there; those that know a newer one
-// notice.
+// When a leader has no room for the rows of a write, the write is already in the Raft log. The followers apply it, but
+// the leader does not, and serves outdated rows from then on. A store notices that only if it has seen a newer version.
 
 // fullDiskAvoidance is how long a node whose disk was full is avoided.
 const fullDiskAvoidance = 30 * time.Second
 
-// noteFull notes that the disk of the node is full. It reports whether that is news.
+// noteFull records that the node's disk is full. It reports whether the node was not already being avoided for that.
 func (n *node) noteFull() bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -25,17 +24,20 @@ func (n *node) noteFull() bool {
 	return !known
 }
 
-// wasFull reports whether the node is avoided for that.
+// wasFull reports whether the node's disk was full recently.
 func (n *node) wasFull() bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return time.Now().Before(n.fullUntil)
 }
 
-// handleFullDisk handles a leader whose disk is full. If it cannot store a log entry it steps down by
-// itself, and the request may succeed at the next leader; if the same node leads again, no other has
-// more room. If it cannot store the rows it goes on leading without them, so it is asked to step
-// down.
+// handleFullDisk handles a leader whose disk is full. There are two cases.
+//
+// If the leader cannot store the log entry, it steps down by itself, and the call is retried at the next leader. The
+// call fails if it meets the same full node twice.
+//
+// If the leader has stored the log entry but cannot store the rows, it would keep leading without them. The client then
+// asks it to step down.
 func (c *cluster) handleFullDisk(n *node, cl *call, f *failure) {
 	c.leader.drop(n)
 	c.setLeaderFailure(f)
@@ -52,7 +54,7 @@ func (c *cluster) handleFullDisk(n *node, cl *call, f *failure) {
 		defer c.endWork()
 		ctx, cancel := context.WithTimeout(c.lifetime, 5*time.Second)
 		defer cancel()
-		// With redirect a node that leads no more does not pass the request on to the next.
+		// Without "redirect", a node that has already stepped down would forward this request to its successor.
 		r, f := c.probe(ctx, n, http.MethodPost, "/leader", "wait&redirect", []byte("{}"))
 		if f != nil {
 			c.log.Warn("rqlite leader with a full disk did not step down", "error", f.err)

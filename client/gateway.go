@@ -11,11 +11,11 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Behind a load balancer, or while the network is broken, the address that the leader advertises may be out
-// of reach. A gateway then takes the leader's place: another address, whose requests ask for no redirect, so that
-// the node which gets them forwards them. See receipt.go for what that means for writes.
+// Behind a load balancer, or during a network fault, the client may be unable to reach the leader's advertised address.
+// It then uses another address as a gateway: it omits the parameter "redirect", so that the receiving node forwards
+// each request to the leader. receipt.go explains what that means for writes.
 
-// probeGateway sends a query through a gateway that only a leader answers.
+// probeGateway returns nil if the gateway can forward a query to the leader.
 func (c *cluster) probeGateway(ctx context.Context, gateway *node) *failure {
 	f := c.probeLeader(ctx, gateway)
 	if f != nil {
@@ -31,9 +31,9 @@ func withoutRedirect(query string) string {
 	return strings.Join(slices.DeleteFunc(strings.Split(query, "&"), func(p string) bool { return p == "redirect" }), "&")
 }
 
-// adjustForForwarding corrects the failure of a request that a follower may have forwarded. The follower
-// repeats a request when its connection to the leader fails, and reports only the last attempt,
-// or a network error of its own.
+// adjustForForwarding corrects the failure of a request that a follower may have forwarded. The follower resends a
+// request when its connection to the leader fails, and reports only the last error. So a transient error does not prove
+// that the request was not applied.
 func (f *failure) adjustForForwarding() {
 	serverErr, ok := errors.AsType[*ServerError](f.err)
 	if !ok || serverErr.Status != http.StatusOK {

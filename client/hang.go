@@ -7,8 +7,7 @@ import (
 	"time"
 )
 
-// hangAfter is how long a request may be under way before the other nodes are
-// asked whether they have another leader.
+// hangAfter is how long an attempt may wait before the client asks the other nodes whether they have a new leader.
 const hangAfter = 500 * time.Millisecond
 
 var (
@@ -17,17 +16,17 @@ var (
 	errCutOff         = errors.New("the leader answers only through another node")
 )
 
-// startHangWatch starts to watch a node at which a request hangs, unless that is done already.
+// startHangWatch runs watchHungNode for n in the background, unless it is already running.
 func (c *cluster) startHangWatch(n *node) {
 	if n.isGateway {
-		return // nothing tells which node has the request
+		return // The client cannot tell which node behind a gateway has the request.
 	}
 	c.startOnce("watch "+n.String(), func() { c.watchHungNode(n) })
 }
 
-// watchHungNode asks the other nodes for the leader while requests hang at n. If another node leads, the
-// requests at n are given up and new ones go to that node. If n leads but is cut off from this client, they go
-// through a follower.
+// watchHungNode asks the other nodes for the leader for as long as attempts hang at n. If another node leads, it
+// cancels those attempts and switches to that node. If n still leads but this client cannot reach it, it switches to a
+// gateway.
 func (c *cluster) watchHungNode(n *node) {
 	pause := watchPauses()
 	for {
@@ -57,7 +56,7 @@ func (c *cluster) watchHungNode(n *node) {
 	}
 }
 
-// abandon sends new requests to next in place of n, and gives up those that hang at n. It returns their number.
+// abandon replaces n as the leader by next, and cancels the attempts that hang at n. It returns their number.
 func (c *cluster) abandon(n, next *node, why error) int {
 	c.leader.replace(n, next)
 	hung := n.hungAttempts()
@@ -67,10 +66,11 @@ func (c *cluster) abandon(n, next *node, why error) int {
 	return len(hung)
 }
 
-// isCutOff reports whether the leader answers through a gateway, but not directly. One that is merely slow does both or neither.
+// isCutOff reports whether the leader responds through a gateway, but not directly. A leader that is only slow responds
+// on both paths or on neither.
 func (c *cluster) isCutOff(leader, gateway *node) bool {
 	if len(leader.slots) == cap(leader.slots) {
-		return false // the question would only wait for a connection
+		return false // The probe would time out waiting for a connection, which proves nothing.
 	}
 	f := c.probeLeader(c.lifetime, leader)
 	return f != nil && f.noResponse && c.probeGateway(c.lifetime, gateway) == nil && leader.isSilent()

@@ -13,18 +13,19 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// An address that was ours may come to lead to another cluster, as when a tunnel drops and a local rqlite takes its port.
-// So each new connection has to show the store's identity before it gets a request.
+// A store's identity is a random name in quorate_migrations. Each new connection has to show that name before it gets a
+// call, because an address can come to lead to another cluster, as when a tunnel drops and a local rqlite takes its
+// port.
 //
-// One that shows none has to be believed: its restore may be under way, or its backup from an earlier release. The next
-// worker then gives that store a new name. So names begin with their time, and one is a stranger's only if it was
-// already there when the engine last saw its own.
+// A node that shows no name is accepted, because a restore may be in progress, or the backup may predate identities.
+// The next worker then gives the store a new name. To recognise that case, each name begins with its creation time. An
+// unknown name means another store only if it already existed when the client last saw its own.
 
 var errOtherStore = errors.New("the cluster has the tables of another store than the one that this process has used; if that is meant, start the process again")
 
 var identityQuery = []byte(`["SELECT component FROM quorate_migrations WHERE version=0 AND component GLOB '` + migration.IdentityPrefix + `*'"]`)
 
-// identity is the names of the store, and when they were last seen.
+// identity holds the names of our store, and when a node last showed one of them.
 type identity struct {
 	names    []string
 	lastSeen time.Time
@@ -32,7 +33,8 @@ type identity struct {
 
 func identityNameAt(t time.Time) string { return migration.IdentityPrefix + ids.OrderedAt(t) }
 
-// parseIdentityNames reads the answer to the question. A refusal, as where the table is missing, shows none.
+// parseIdentityNames returns the store's names from a response to identityQuery. It returns none if the query failed,
+// as when the table is missing.
 func parseIdentityNames(body []byte) (names []string) {
 	results, f := readResults(body, 1, maxProbeResponse, true)
 	if f != nil {
@@ -51,7 +53,8 @@ func (c *cluster) noteIdentity(names []string) {
 	}
 }
 
-// learnIdentity reads that of the store which the engine finds when it opens. The engine works without one.
+// learnIdentity reads the store's identity when the engine opens. It ignores failures, because the engine also works
+// without an identity.
 func (c *cluster) learnIdentity(ctx context.Context) {
 	leader := c.leader.current()
 	if leader == nil {
@@ -65,8 +68,8 @@ func (c *cluster) learnIdentity(ctx context.Context) {
 	c.noteIdentity(parseIdentityNames(r.body.b))
 }
 
-// establishIdentity gives the store one if it has none, and the context of a call asks for that. The read is linearizable,
-// since a node that has just started may lead before it has applied its log.
+// establishIdentity reads the store's identity, and creates one if there is none. It does nothing unless ctx asks for
+// that. The read is linearizable, because a node that has just started may lead before it has applied its log.
 func (e *Engine) establishIdentity(ctx context.Context) {
 	if enginectx.IdentityWishOf(ctx) != enginectx.EstablishIdentity {
 		return
@@ -81,7 +84,7 @@ func (e *Engine) establishIdentity(ctx context.Context) {
 		return f
 	}
 	r, failed := e.c.do(ctx, cl)
-	if failed != nil { // the table may be yet to come
+	if failed != nil { // The table may not have been created yet.
 		return
 	}
 	r.body.release()
@@ -95,7 +98,8 @@ func (e *Engine) establishIdentity(ctx context.Context) {
 	e.c.noteIdentity(names)
 }
 
-// compareIdentity fails if a node has shown the names of another store.
+// compareIdentity fails if the names that n has shown are those of another store. It adopts a name that is newer than
+// the last check.
 func (c *cluster) compareIdentity(n *node, shown []string) error {
 	if shown == nil {
 		return nil

@@ -6,25 +6,40 @@ import (
 	"time"
 )
 
-// leaderState is what the client believes about the leader. A new leader is on trial: one request,
-// the pilot, goes first, and the others follow when it has succeeded. So a node that wrongly thinks
-// that it leads costs one request, not all that wait.
+// This is what follows a change of leader:
+//
+//  1. The client notices. Either an attempt fails ([cluster.handleFailure]), or it hangs and the other nodes name a new
+//     leader ([cluster.watchHungNode]).
+//  2. If a redirect or another node has named the new leader, it replaces the old one in leaderState. Otherwise the old
+//     leader is dropped, and all calls wait for one shared search ([cluster.searchLeader]).
+//  3. The failed call is retried if it is a read, or a write that was certainly not applied ([failure.isRetryable]). Any
+//     other write ends with an unknown outcome, which the store resolves.
+//  4. One call tries the new leader. Its success confirms the leader, releases the waiting calls, and refreshes the list
+//     of nodes ([cluster.confirmLeader]).
+//
+// If the client cannot reach the new leader directly, a gateway takes the leader's place. See gateway.go.
+
+// leaderState tracks which node the client believes to be the leader. The leader is unknown, unconfirmed or confirmed.
+//
+// An unconfirmed leader gets one call first, the trial, and the other calls follow once that has succeeded. So a node
+// that wrongly claims to lead fails one call instead of all that are waiting.
 type leaderState struct {
-	confirmed atomic.Pointer[node] // node, if it is proven; read without the lock
+	confirmed atomic.Pointer[node] // equals node once that is confirmed; lets calls skip the lock
 
 	mu            sync.Mutex
-	node          *node // nil: unknown
-	trialStarted  time.Time
-	changed       chan struct{} // closed and replaced when the above changes
-	lastConfirmed *node         // the last one that was proven
-	lossCount     int           // leaders lost since a request last succeeded
+	node          *node         // nil if the leader is unknown
+	trialStarted  time.Time     // zero if no trial is in progress
+	changed       chan struct{} // closed and replaced by broadcast
+	lastConfirmed *node         // kept during an outage, to recognise a change of leader
+	lossCount     int           // how many leaders were dropped since one was last confirmed
 }
 
-// trialWait is how long the others wait for a pilot at most. Then another goes.
+// trialWait is how long other calls wait for a trial. After that, the next call becomes a trial too.
 const trialWait = 100 * time.Millisecond
 
 func newLeaderState() *leaderState { return &leaderState{changed: make(chan struct{})} }
 
+// broadcast wakes all calls that wait for a change. The caller holds the lock.
 func (l *leaderState) broadcast() {
 	close(l.changed)
 	l.changed = make(chan struct{})
@@ -66,16 +81,15 @@ func (l *leaderState) current() *node {
 	return l.node
 }
 
-// watch reports whether n is believed to lead, and returns a channel that is closed when that
-// changes.
+// watch reports whether n is believed to lead, and returns a channel that is closed at the next change of state.
 func (l *leaderState) watch(n *node) (leads bool, changed <-chan struct{}) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.node == n, l.changed
 }
 
-// confirm notes that n has answered as a leader does. It reports whether n is a
-// new leader.
+// confirm records that n has served a call as the leader, unless n has been replaced since. It reports whether n
+// differs from the previous confirmed leader.
 func (l *leaderState) confirm(n *node) bool {
 	if l.confirmed.Load() == n {
 		return false
@@ -93,7 +107,7 @@ func (l *leaderState) confirm(n *node) bool {
 	return isNew
 }
 
-// drop notes that n does not lead or does not answer.
+// drop makes the leader unknown, unless n has already been replaced. The next call then starts a search.
 func (l *leaderState) drop(n *node) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -105,8 +119,8 @@ func (l *leaderState) drop(n *node) {
 	}
 }
 
-// replace puts a new leader on trial in place of old, unless old was replaced already. Old may be
-// nil.
+// replace makes n the unconfirmed leader, unless old has already been replaced. A nil old means that no leader was
+// known.
 func (l *leaderState) replace(old, n *node) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -118,7 +132,7 @@ func (l *leaderState) replace(old, n *node) {
 	l.broadcast()
 }
 
-// endTrial notes that a request at n ended without showing whether n leads.
+// endTrial lets the next call try n, after a call has ended without showing whether n leads.
 func (l *leaderState) endTrial(n *node) {
 	if l.confirmed.Load() == n {
 		return

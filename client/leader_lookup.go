@@ -7,23 +7,23 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// leaderLookup is what a client asks a node to find the leader.
+// leaderLookup asks one node which node leads.
 type leaderLookup func(ctx context.Context, n *node) lookupResult
 
-// lookupResult is the answer to a question.
+// lookupResult is the result of a [leaderLookup].
 type lookupResult struct {
-	from    *node
-	leader  *node    // nil if the node knows none
-	failure *failure // if leader is nil
+	from    *node    // the node that was asked
+	leader  *node    // nil if the lookup failed
+	failure *failure // why leader is nil
 }
 
-// lookUpByQuery sends a node a query that only a leader answers; others name the leader in a
-// redirect. It needs the permission for queries only.
+// lookUpByQuery sends n a query that only the leader serves. A follower names the leader in a redirect. This needs only
+// the permission "query".
 func (c *cluster) lookUpByQuery(ctx context.Context, n *node) lookupResult {
 	return c.followProbe(ctx, n, c.probeLeader(ctx, n))
 }
 
-// followProbe finds the way to the leader from f, the result of probeLeader at n.
+// followProbe turns f, the result of probeLeader at n, into a lookup's result. It follows a redirect.
 func (c *cluster) followProbe(ctx context.Context, n *node, f *failure) lookupResult {
 	switch {
 	case f == nil:
@@ -35,8 +35,8 @@ func (c *cluster) followProbe(ctx context.Context, n *node, f *failure) lookupRe
 	return lookupResult{from: n, failure: f}
 }
 
-// lookUpByList asks a node for the state of all nodes, and returns the leader if it can be
-// reached. Unlike a redirect this does not wait for a hung leader.
+// lookUpByList finds the leader in the list of nodes that n returns. Unlike a redirect, the list does not wait for a
+// hung leader. Without the permission for the list, it falls back to lookUpByQuery.
 func (c *cluster) lookUpByList(ctx context.Context, n *node) lookupResult {
 	leader, f := c.listNodes(ctx, n)
 	switch {
@@ -48,8 +48,8 @@ func (c *cluster) lookUpByList(ctx context.Context, n *node) lookupResult {
 	return lookupResult{from: n, leader: leader, failure: f}
 }
 
-// startLookup asks a node on a new goroutine. The question is not cancelled when the answer is no longer
-// needed, which would cost the connection: it ends by its own time limit or with the cluster.
+// startLookup runs a lookup in the background, and delivers its result unless done is closed. A lookup that is no
+// longer needed runs to its end, because cancelling it would close its connection.
 func (c *cluster) startLookup(n *node, ask leaderLookup, answers chan<- lookupResult, done <-chan struct{}) {
 	if !c.beginWork() {
 		return
@@ -65,8 +65,8 @@ func (c *cluster) startLookup(n *node, ask leaderLookup, answers chan<- lookupRe
 	}()
 }
 
-// lookUpAtAll asks all given nodes at once. It returns the first leader that one of them names, or else
-// the failure that says most.
+// lookUpAtAll asks all given nodes concurrently. It returns the first leader that one of them names, or else the most
+// informative failure.
 func (c *cluster) lookUpAtAll(ctx context.Context, nodes []*node, ask leaderLookup) lookupResult {
 	answers, done := make(chan lookupResult), make(chan struct{})
 	defer close(done)
@@ -80,8 +80,6 @@ func (c *cluster) lookUpAtAll(ctx context.Context, nodes []*node, ask leaderLook
 			if f.leader != nil {
 				return f
 			}
-			// A permanent failure says more than silence, and an answer without a
-			// leader says most.
 			if i == 0 || informationRank(f.failure) > informationRank(best.failure) {
 				best = f
 			}
@@ -99,6 +97,8 @@ func (c *cluster) lookUpAtAll(ctx context.Context, nodes []*node, ask leaderLook
 	return best
 }
 
+// informationRank orders failures by how much they say about the cluster. An unreachable node says least, and a
+// permanent failure says more. A transient error from a node, such as "no leader", says most.
 func informationRank(f *failure) int {
 	switch {
 	case f.noResponse && f.isTransient:

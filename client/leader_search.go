@@ -7,8 +7,8 @@ import (
 	"golang.org/x/sync/singleflight"
 )
 
-// awaitLeader returns the leader. If none is known it waits until one is found
-// or ctx ends. However many callers wait, one search is under way.
+// awaitLeader returns the leader. If none is known, it waits until one is found or ctx ends. All waiting calls share
+// one search.
 func (c *cluster) awaitLeader(ctx context.Context) (*node, *failure) {
 	for {
 		n, wait := c.leader.acquire()
@@ -49,8 +49,8 @@ func (c *cluster) awaitChange(ctx context.Context, wait leaderWait) *failure {
 	}
 }
 
-// searchLeader asks the nodes, one after the other, until one knows the leader. It ends early when no
-// call waits any more. Its value is a *failure if going on is useless. Only one runs at a time.
+// searchLeader asks one node after another until one names the leader, and stores that in c.leader. It also stops when
+// no call is waiting any more. It returns a failure only if further searching is useless. One search runs at a time.
 func (c *cluster) searchLeader() *failure {
 	if !c.beginWork() {
 		return closedFailure()
@@ -59,7 +59,8 @@ func (c *cluster) searchLeader() *failure {
 	done := make(chan struct{})
 	defer close(done)
 
-	// The pauses go on growing over the searches until a request succeeds.
+	// The backoff is reset only after a confirmed leader. Otherwise a node that claims to lead but fails every call
+	// would cause a tight loop of searches.
 	first := time.Duration(0)
 	if c.leader.losses() <= 1 || c.searchBackoff == nil {
 		c.searchBackoff = searchPauses()
@@ -91,7 +92,7 @@ func (c *cluster) searchLeader() *failure {
 				return fatal
 			}
 			if result.failure.noResponse && len(s.failures) < len(c.nodes.ours()) {
-				s.askNext(true) // the failure was quick, and others were not asked yet
+				s.askNext(true) // This node is unreachable, so ask an untried one without a pause.
 			}
 		case <-c.lifetime.Done():
 			return closedFailure()
@@ -99,17 +100,17 @@ func (c *cluster) searchLeader() *failure {
 	}
 }
 
-// leaderSearch is the state of one discovery.
+// leaderSearch is the state of one run of [cluster.searchLeader].
 type leaderSearch struct {
 	c        *cluster
 	done     <-chan struct{} // closed when the search is over
 	results  chan lookupResult
-	pending  map[*node]bool     // whose answer is outstanding
-	failures map[*node]*failure // latest answers
+	pending  map[*node]bool     // the nodes with a lookup in progress
+	failures map[*node]*failure // the latest failure of each node
 }
 
-// askNext asks the next node that has no question to answer. With fresh it must be one that has not
-// answered in this search, if there is one.
+// askNext starts a lookup at the next node that has none pending. With skipFailed, it also skips the nodes that have
+// already failed in this search.
 func (s *leaderSearch) askNext(skipFailed bool) {
 	for _, n := range s.c.nodes.byPreference() {
 		if _, hasFailed := s.failures[n]; s.pending[n] || skipFailed && hasFailed {
@@ -121,8 +122,8 @@ func (s *leaderSearch) askNext(skipFailed bool) {
 	}
 }
 
-// mostInformative returns latest, unless another node's answer says more: a node that is down must not
-// hide that the others have no leader.
+// mostInformative returns the failure that best explains why there is no leader, and prefers latest in a tie. A node
+// that is down must not hide that the others have no leader.
 func (s *leaderSearch) mostInformative(latest *failure) *failure {
 	for _, f := range s.failures {
 		if informationRank(f) > informationRank(latest) {
@@ -132,7 +133,8 @@ func (s *leaderSearch) mostInformative(latest *failure) *failure {
 	return latest
 }
 
-// permanentFailure returns a permanent failure if all nodes have answered and none of them gives hope.
+// permanentFailure returns a failure that waiting cannot cure, such as a wrong password. It returns nil until every
+// node has either failed in such a way or is unreachable.
 func (s *leaderSearch) permanentFailure() *failure {
 	var fatal *failure
 	for _, n := range s.c.nodes.ours() {

@@ -15,38 +15,38 @@ import (
 type node struct {
 	url        url.URL     // scheme, host, and path prefix without a slash at the end
 	header     http.Header // sent with each request; never changed
-	postHeader http.Header // the same for requests with a body
-	slots      semaphore   // one for each connection that there may be
+	postHeader http.Header // replaces header in requests with a body
+	slots      semaphore   // has a slot for each allowed connection; shared with the gateway
 
-	isConfigured  bool  // its URL was given to Open
-	mayBeBalancer bool  // it may stand for nodes that the client does not know
-	gateway       *node // the same address as a gateway
-	isGateway     bool  // it is a gateway
+	isConfigured  bool  // The URL was passed to Open.
+	mayBeBalancer bool  // The address may be a load balancer in front of unknown nodes.
+	gateway       *node // the same address in the role of a gateway: see gateway.go
+	isGateway     bool
 
-	isMember         atomic.Bool // it was listed, and has shown that it is of this cluster
-	isForeign        atomic.Bool // it was listed, and has shown that it is not
-	hasOtherStore    atomic.Bool // when it was last asked: see identity.go
-	hasLeft          atomic.Bool // when it was last asked: see identity_members.go
-	hasResponded     atomic.Bool // at least once
-	isBeingContacted atomic.Bool // see [cluster.pursue]
-	selfRedirects    atomic.Int64
+	isMember         atomic.Bool  // Vetting has shown that the node belongs to our cluster.
+	isForeign        atomic.Bool  // Vetting has shown that it belongs to another cluster.
+	hasOtherStore    atomic.Bool  // The last checkStore failed, and that was logged.
+	hasLeft          atomic.Bool  // The last checkMembers failed, and that was logged.
+	hasResponded     atomic.Bool  // The node has responded at least once.
+	isBeingContacted atomic.Bool  // keepContacting is running.
+	selfRedirects    atomic.Int64 // how often the address has redirected to itself
 
-	listedAs memberID // the member that last advertised this address; guarded by endpoints.mu
+	listedAs memberID // the member that last advertised this address; guarded by nodeSet.mu
 
-	lastVersion atomic.Pointer[version] // what the node said last
+	lastVersion atomic.Pointer[version] // from the latest response
 
 	mu        sync.Mutex
-	failures  int       // in a row, to reach it
-	downUntil time.Time // leave it alone until then
-	fullUntil time.Time // its disk was full; prefer others until then
+	failures  int       // consecutive requests without a response
+	downUntil time.Time // The node was unreachable, and is avoided until then.
+	fullUntil time.Time // Its disk was full, and it is avoided until then.
 	pending   map[*pendingAttempt]struct{}
 
 	lastRecheck  recheck // see rejection.go
 	lastResponse time.Time
-	silenceEnded time.Time // when it last answered after a long silence: see stale.go
+	silenceEnded time.Time // when the node last responded after a long silence: see stale.go
 }
 
-// pendingAttempt is one attempt that is under way at a node.
+// pendingAttempt is an attempt that is waiting for its response. hang.go cancels it if another node takes over.
 type pendingAttempt struct {
 	started time.Time
 	cancel  context.CancelCauseFunc
@@ -64,10 +64,10 @@ func (n *node) hostPort() string {
 	return net.JoinHostPort(n.url.Hostname(), cmp.Or(n.url.Port(), defaultPort))
 }
 
-// isOurs reports whether the address is known to lead to this cluster from here: see vetting.go.
+// isOurs reports whether the address was configured, or has been vetted as a node of our cluster. See vetting.go.
 func (n *node) isOurs() bool { return n.isConfigured || n.isMember.Load() }
 
-// isSilent reports whether the last request got no answer.
+// isSilent reports whether the last request got no response.
 func (n *node) isSilent() bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -81,7 +81,7 @@ func (n *node) version() version {
 	return version{}
 }
 
-// noteVersion stores the version that an answer names.
+// noteVersion records the rqlite version from a response's header.
 func (n *node) noteVersion(s string) {
 	if s == "" {
 		return
@@ -91,7 +91,7 @@ func (n *node) noteVersion(s string) {
 	}
 }
 
-// noteResponse and noteSilence note whether the node can be reached.
+// noteResponse records that the node is reachable.
 func (n *node) noteResponse() {
 	n.hasResponded.Store(true)
 	n.mu.Lock()
@@ -104,6 +104,7 @@ func (n *node) noteResponse() {
 	n.lastResponse = now
 }
 
+// noteSilence records that a request got no response, so that other nodes are preferred for a while.
 func (n *node) noteSilence() {
 	n.mu.Lock()
 	n.failures++
@@ -111,7 +112,7 @@ func (n *node) noteSilence() {
 	n.mu.Unlock()
 }
 
-// avoidUntil returns until when others are better asked.
+// avoidUntil returns the time until which other nodes are preferred, because this one was unreachable or full.
 func (n *node) avoidUntil() time.Time {
 	n.mu.Lock()
 	defer n.mu.Unlock()

@@ -20,19 +20,18 @@ import (
 // contact thousands of addresses.
 const maxNodes = 128
 
-// nodeSet is the set of nodes that may get requests, and with them the credentials:
-// those configured and, unless an option forbids it, those that a node of the set lists as
-// nodes of its cluster. Nothing that a server says changes where a configured node is.
+// nodeSet holds the nodes that may receive requests, and therefore the credentials. These are the configured nodes, and
+// the nodes that were discovered through them. No response from a server changes the address of a configured node.
 type nodeSet struct {
-	header         http.Header // for all nodes
-	postHeader     http.Header // the same for requests with a body
-	maxConns       int         // connections to a node there may be
-	configuredOnly bool        // no node is taken from lists
+	header         http.Header // shared by all nodes
+	postHeader     http.Header // replaces header in requests with a body
+	maxConns       int         // per node
+	configuredOnly bool        // Discovered nodes are not added.
 	scrubber       *scrub.Scrubber
 
 	mu       sync.Mutex
 	nodes    []*node
-	rotation int
+	rotation int        // counts the calls of byPreference
 	members  []memberID // from the latest list that named a leader
 }
 
@@ -113,7 +112,7 @@ func (s *nodeSet) find(u *url.URL, path string) *node {
 	return found
 }
 
-// all returns the nodes.
+// all returns all nodes, including those that have not been vetted.
 func (s *nodeSet) all() []*node {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -145,9 +144,8 @@ func (s *nodeSet) memberAt(n *node) (_ memberID, wasListed bool) {
 	return direct.listedAs, direct.listedAs != memberID{}
 }
 
-// update takes over the addresses that a node of the set lists, and returns the nodes that
-// they are; nil for those that are not usable. If the list is complete, nodes that were
-// listed earlier and no longer are go, except keep.
+// update applies the list that a node has returned: it adds the new nodes, and removes those that have left, except
+// keep. It returns the node for each entry of the list, or nil if the entry has no usable address.
 func (s *nodeSet) update(from *node, list nodeList, keep *node) []*node {
 	nodes := make([]*node, len(list.addresses))
 	// A node without a leader may have been removed long ago, so its list says nothing about who has left.
@@ -195,8 +193,8 @@ func (s *nodeSet) prune(listed []*node, keep *node, isListComplete bool) {
 	})
 }
 
-// redirectTarget finds the node that a redirect names; path is the request's. Only the host counts:
-// where a node's API begins is known already.
+// redirectTarget returns the known node that a redirect names. path is the path of the redirected request. A redirect
+// only selects a node, and cannot change that node's path prefix.
 func (s *nodeSet) redirectTarget(from *node, location, path string) (*node, error) {
 	// The client keeps its own parameters.
 	if i := strings.IndexAny(location, "?#"); i >= 0 {
@@ -223,8 +221,8 @@ var (
 	errUnlisted    = errors.New("the node is neither configured nor listed by a known node")
 )
 
-// byPreference returns our nodes in the order in which to try them. Each call begins with another one, and
-// nodes that cannot be reached or are full come last.
+// byPreference returns our nodes in the order in which to try them. The order rotates to spread the load, and nodes
+// that were unreachable or full come last.
 func (s *nodeSet) byPreference() []*node {
 	nodes := s.ours() // at least one is configured
 	s.mu.Lock()

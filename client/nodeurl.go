@@ -72,7 +72,8 @@ func parseNodeURL(raw string) (*url.URL, error) {
 	}, nil
 }
 
-// parseAdvertised parses an address that a server named.
+// parseAdvertised parses an address from a redirect or a list of nodes, and refuses one that could expose the
+// credentials.
 func (s *nodeSet) parseAdvertised(from *node, raw string) (*url.URL, error) {
 	u, err := parseNodeURL(raw)
 	switch {

@@ -19,8 +19,8 @@ const (
 	maxShortText  = 64
 )
 
-// pack returns an equivalent statement that is short. It changes only one whose parameters are all
-// anonymous and in one list of VALUES, and are integers, nulls or texts that rqlite takes.
+// pack returns a shorter, equivalent form of a statement with many rows. All parameters must be anonymous, stand in one
+// VALUES list, and be integers, nulls or texts that rqlite accepts. Any other statement is returned unchanged.
 func pack(s *engine.Statement) (sql string, args []engine.Value) {
 	if s.Rows < minPackedRows {
 		return s.SQL, s.Args
@@ -81,23 +81,24 @@ func firstParameter(sql string) int {
 
 // packer turns the arguments of all rows into a few.
 type packer struct {
-	rowArgs []engine.Value
-	width   int
+	rowArgs []engine.Value // the original arguments, row after row
+	width   int            // the number of arguments per row
 
-	args       []engine.Value // the array comes first
-	columns    []packedColumn // of the array
-	cells      int            // in a row of the array
+	args       []engine.Value // the new arguments, of which the first is the JSON array
+	columns    []packedColumn // the columns that are stored in the array
+	cells      int            // the number of elements in one row of the array
 	textsParam int            // the number of the parameter with the long texts, or 0
-	textsSize  int            // of those
+	textsSize  int            // the total length of the long texts
 }
 
 type packedColumn struct {
 	index int
-	// isLong: the array has where the text begins, and its length.
+	// isLong says that the array holds the offset and length of each text, instead of the text itself.
 	isLong bool
 }
 
-// addColumn decides how a column travels, and returns the expression for it.
+// addColumn chooses the encoding of a column, and returns the SQL expression that reads it. A column with the same
+// value in all rows becomes one parameter. It reports false if the column cannot be packed.
 func (p *packer) addColumn(column int) (sql string, ok bool) {
 	same, isLong, hasNumbers, size := true, false, false, 0
 	for i := column; i < len(p.rowArgs); i += p.width {
@@ -107,7 +108,7 @@ func (p *packer) addColumn(column int) (sql string, ok bool) {
 			hasNumbers = true
 		case isText && utf8.ValidString(text) && !looksLikeBlob(text):
 			size += len(text)
-			isLong = isLong || len(text) > maxShortText || strings.IndexByte(text, 0) >= 0 // which ends a text in SQLite's JSON
+			isLong = isLong || len(text) > maxShortText || strings.IndexByte(text, 0) >= 0 // NUL would end a text in SQLite's JSON.
 		case !v.IsNull():
 			return "", false
 		}
@@ -137,7 +138,7 @@ func cell(i int) string { return fmt.Sprintf("json_extract(value,'$[%d]')", i) }
 func (p *packer) fill() {
 	var texts strings.Builder
 	texts.Grow(p.textsSize + 1)
-	texts.WriteByte('|') // so that it does not look like a blob
+	texts.WriteByte('|') // This keeps rqlite from taking the text for a blob literal.
 	array := append(make([]byte, 0, 16*len(p.rowArgs)), '[')
 	for row := 0; row < len(p.rowArgs); row += p.width {
 		if row > 0 {
@@ -150,7 +151,7 @@ func (p *packer) fill() {
 			}
 			switch text, isText := p.rowArgs[row+c.index].Text(); {
 			case !c.isLong:
-				array, _ = appendValue(array, p.rowArgs[row+c.index]) // add has checked it
+				array, _ = appendValue(array, p.rowArgs[row+c.index]) // addColumn has validated the value.
 			case isText:
 				array = append(strconv.AppendInt(array, int64(texts.Len()+1), 10), ',')
 				array = strconv.AppendInt(array, int64(len(text)), 10)

@@ -10,15 +10,15 @@ import (
 // maxDepth bounds the nesting of JSON that is skipped.
 const maxDepth = 64
 
-// parser walks over an answer.
+// parser walks over a response.
 type parser struct {
 	jsontext.Scanner
 	format     format
-	memoryLeft int64 // what may still be kept, in bytes
+	memoryLeft int64 // how many more bytes the results may take
 	scratch    []byte
 }
 
-// reserve notes that so many bytes are kept.
+// reserve counts bytes against the memory limit of the results.
 func (p *parser) reserve(bytes int) error {
 	p.memoryLeft -= int64(bytes)
 	if p.memoryLeft < 0 {
@@ -66,8 +66,8 @@ func (p *parser) list(open, end byte, element func() error) error {
 	}
 }
 
-// countValues returns how many values the list of rows holds that begins here. If it is malformed,
-// reading it says so.
+// countValues counts the values in the list of rows at the current position, without advancing. It ignores syntax
+// errors, which the actual parsing reports.
 func (p *parser) countValues(width int) (n int) {
 	ahead := parser{Scanner: p.Scanner}
 	_ = ahead.array(func() error {

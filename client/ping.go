@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// pingTimeout bounds a Ping, so that a health check gets an answer in time.
+// pingTimeout bounds a Ping, so that a health check gets a response in time.
 const pingTimeout = 1500 * time.Millisecond
 
 // Ping checks that the cluster has a leader with a quorum, by running a trivial linearizable query.

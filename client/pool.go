@@ -23,7 +23,7 @@ const (
 	idleTimeout = 25 * time.Second
 )
 
-// userTimeout is how long sent data may stay unconfirmed by the peer's kernel.
+// userTimeout is how long sent data may remain unacknowledged before the kernel closes the connection.
 const userTimeout = 4 * time.Second
 
 // dialFunc opens a network connection.
@@ -84,8 +84,7 @@ func newPool(base context.Context, o *options, stats *counters, dialChecked dial
 	if p.tls == nil {
 		p.tls = &tls.Config{MinVersion: tls.VersionTLS12}
 	}
-	// One request at a time per connection: what one connection does says
-	// something about one request only.
+	// HTTP/1.1 carries one request at a time, so the bytes written to a connection show whether that request was sent.
 	p.tls.NextProtos = []string{"http/1.1"}
 	protocols := new(http.Protocols)
 	protocols.SetHTTP1(true)
@@ -181,8 +180,7 @@ func (p *pool) hasChecked(addr string) bool {
 	return false
 }
 
-// dropIdle closes the connections that no request uses. It is called when a node
-// did not answer: the path to it may be gone for all of them.
+// dropIdle closes the idle connections to all nodes. After one connection has hung, the others may be broken too.
 func (p *pool) dropIdle() { p.http.CloseIdleConnections() }
 
 // close closes all connections, used or not.
@@ -200,8 +198,7 @@ func (p *pool) close() {
 	}
 }
 
-// conn is a network connection that knows what became of the bytes written to
-// it.
+// conn is a network connection that tracks its writes, so that [sendTracker] can tell whether a request was sent.
 type conn struct {
 	net.Conn
 	pool *pool
@@ -212,8 +209,8 @@ type conn struct {
 	// it did not change since a request got the connection, nothing was sent.
 	bytesOffered atomic.Int64
 
-	// hasShortWrite says that a write failed. Then the end of the request that was being
-	// written did not leave, and without its last byte its body is no JSON.
+	// hasShortWrite says that a write failed part way. The server then lacks the end of the JSON body, and cannot apply the
+	// request.
 	hasShortWrite atomic.Bool
 }
 

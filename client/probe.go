@@ -6,13 +6,13 @@ import (
 	"time"
 )
 
-// maxProbeResponse bounds the answer to a question, in bytes.
+// maxProbeResponse limits the size of the response to a probe, in bytes.
 const maxProbeResponse = 1 << 20
 
 var trivialQuery = []byte(`["SELECT 1"]`)
 
-// probeTimeout bounds a question to a node. It grows while a node is silent, for
-// the sake of slow networks.
+// probeTimeout returns the timeout of a probe. It grows with the node's consecutive failures, in case the network is
+// only slow.
 func probeTimeout(failures int) time.Duration {
 	return time.Second << min(failures, 2)
 }
@@ -32,7 +32,7 @@ func (c *cluster) probe(ctx context.Context, n *node, method, path, query string
 	return c.roundTrip(ctx, n, cl)
 }
 
-// probeLeader returns nil if n answers as a leader does.
+// probeLeader returns nil if n serves a query that only the leader serves. A gateway does so by forwarding it.
 func (c *cluster) probeLeader(ctx context.Context, n *node) *failure {
 	r, f := c.probe(ctx, n, http.MethodPost, "/db/query", "level=weak&redirect", trivialQuery)
 	if f != nil {

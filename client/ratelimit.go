@@ -10,13 +10,13 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// rateLimit lets calls through at a bounded rate. The limiter says when the next call may
-// go; waiting for that moment is done here, where it can be given up.
+// rateLimit limits the rate of calls. The library only computes when the next call is permitted. The waiting is done
+// here, because the library's wait cannot be cancelled.
 type rateLimit struct {
 	limiter    ratelimit.Limiter
 	interval   time.Duration
-	turn       semaphore // held by the caller that waits for the next moment
-	nextPermit time.Time // a moment that a caller gave up; zero if there is none
+	turn       semaphore // held by the call that waits for the next permit
+	nextPermit time.Time // the time of a permit that a cancelled call has left unused, or zero
 
 	// Lease renewals and other calls wait in separate queues, and only the head of each queue waits for the turn.
 	// So the two kinds alternate, and a backlog of one kind does not delay the other.
@@ -35,8 +35,7 @@ func newRateLimit(perSecond float64, burst int) *rateLimit {
 	}
 }
 
-// wait blocks until a call may go. If ctx ends before, it returns the context's error, and
-// engine.ErrClosed if closed is.
+// wait blocks until a call is permitted. It fails if ctx ends or the engine is closed first.
 func (l *rateLimit) wait(ctx context.Context, closed <-chan struct{}) error {
 	queue := l.others
 	if enginectx.Renewal.In(ctx) {
@@ -53,7 +52,7 @@ func (l *rateLimit) wait(ctx context.Context, closed <-chan struct{}) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	// The limiter has in store by now what was given up an interval ago.
+	// Reuse the permit of a cancelled call, unless it is so old that using it would exceed the burst.
 	if l.nextPermit.IsZero() || time.Since(l.nextPermit) >= l.interval {
 		l.nextPermit = l.limiter.Take()
 	}
@@ -70,8 +69,7 @@ func (l *rateLimit) wait(ctx context.Context, closed <-chan struct{}) error {
 	}
 }
 
-// nonSleepingClock is a clock whose Sleep returns at once: so Take returns the moment of a permit
-// before it has come.
+// nonSleepingClock makes the limiter's Take return the time of the next permit, instead of sleeping until then.
 type nonSleepingClock struct{}
 
 func (nonSleepingClock) Now() time.Time      { return time.Now() }

@@ -29,9 +29,9 @@ func (e *Engine) execWithReceipt(ctx context.Context, stmts []engine.Statement) 
 		return results[len(receipt):], nil
 	case !ok:
 	case errors.Is(err, engine.ErrInvalid):
-		_, fail.Err = appendStatements(nil, stmts) // with the caller's positions
+		_, fail.Err = appendStatements(nil, stmts) // Encode again without the receipt, to get the caller's statement index.
 	case fail.Outcome == engine.NotApplied && fail.Reason == nil && refusedByDatabase(err):
-		// Another copy may still be on its way and fare better. Using up the receipt stops it.
+		// Another copy of the write may still arrive and succeed. Using up the receipt stops it.
 		if _, receiptErr := e.exec(ctx, receipt, len(receipt)); receiptErr != nil {
 			return nil, &engine.Error{Op: "exec", Outcome: engine.Unknown, Reason: engine.ErrUnavailable,
 				Err: errors.Join(ctx.Err(), fmt.Errorf("a forwarded write was refused (%v), but another copy of it cannot be ruled out: %v", fail.Err, causeOf(receiptErr)))}
@@ -46,7 +46,8 @@ func refusedByDatabase(err error) bool {
 	return errors.As(err, &statement) || errors.As(err, &request)
 }
 
-// adjustForReceipt restates the failure of a request whose first n statements were a receipt.
+// adjustForReceipt translates the failure of a request whose first n statements were a receipt, so that it refers to
+// the caller's statements. A duplicate receipt means that another copy of the write was applied.
 func (f *failure) adjustForReceipt(n int) *failure {
 	switch err := f.err.(type) {
 	case *DecodeError:

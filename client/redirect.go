@@ -83,8 +83,8 @@ func (c *cluster) pathWithoutTarget(ctx context.Context, from *node, err error) 
 	return nil, badRedirect
 }
 
-// resolveRedirect returns the node that a redirect names. If the node is not known, the one that sent
-// the redirect is asked which nodes its cluster has.
+// resolveRedirect returns the node that a redirect names. If that node is unknown, it first refreshes the list of nodes
+// from the sender of the redirect.
 func (c *cluster) resolveRedirect(ctx context.Context, from *node, location, path string) (*node, error) {
 	c.stats.redirects.Add(1)
 	n, err := c.nodes.redirectTarget(from, location, path)

@@ -11,9 +11,11 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// asWritten keeps a node from rewriting statements. The client does that itself: see [appsql.Replicate].
-// Reads never get norwrandom, which before 10.2.7 turns their rewriting on. Since then only strong ones are
-// rewritten, and those get noparse.
+// asWritten holds the parameters that keep a node from rewriting times and random values in a write. The client does
+// that itself: see [appsql.Replicate].
+//
+// Reads must not get norwrandom, which turns their rewriting on before rqlite 10.2.7. Later versions rewrite only
+// strong reads, which get noparse to prevent that.
 const asWritten = "norwtime&norwrandom"
 
 // deterministicWrite is a write that has the same result on all nodes.
@@ -25,7 +27,8 @@ type deterministicWrite struct {
 	names map[int]map[string]string
 }
 
-// replicate returns what to send for stmts.
+// replicate rewrites stmts so that every node computes the same times and random values. After some statements it adds
+// a guard, a statement that fails the transaction if the rewrite was not valid.
 func (e *Engine) replicate(ctx context.Context, stmts []engine.Statement) (deterministicWrite, error) {
 	w := deterministicWrite{stmts: make([]engine.Statement, 0, len(stmts))}
 	facts := e.replicationFacts(time.Now())
@@ -64,7 +67,8 @@ func (e *Engine) replicate(ctx context.Context, stmts []engine.Statement) (deter
 	return w, nil
 }
 
-// restoreResults takes the guards out of the answer, and gives its columns their names as written.
+// restoreResults translates the results or the error back to the caller's statements. It removes the results of guards,
+// and restores the original column names.
 func (w deterministicWrite) restoreResults(results []engine.Result, err error) ([]engine.Result, error) {
 	if len(w.guards)+len(w.randomPerRow)+len(w.names) == 0 {
 		return results, err
@@ -96,7 +100,7 @@ func (w deterministicWrite) restoreResults(results []engine.Result, err error) (
 	return nil, err
 }
 
-// replicateSchema returns what Define sends for ddl. It has no place for guards.
+// replicateSchema is replicate for schema statements. It refuses a statement that would need a guard.
 func (e *Engine) replicateSchema(ddl []string) ([]string, error) {
 	texts := make([]string, len(ddl))
 	for i, sql := range ddl {
@@ -116,7 +120,8 @@ func (e *Engine) replicateSchema(ddl []string) ([]string, error) {
 	return texts, nil
 }
 
-// refuseStatement names its statement, so that the store can send the other commits of a batch without it.
+// refuseStatement returns an error with the statement's index, so that the store can resend the other commits of a
+// batch.
 func refuseStatement(op string, index int, why string) error {
 	return &engine.Error{Op: op, Outcome: engine.NotApplied, Err: &engine.StatementError{Index: index, Message: why}}
 }

@@ -143,7 +143,7 @@ func (c *cluster) newRequest(ctx context.Context, n *node, cl *call, isStrong bo
 	}
 }
 
-// rawQuery returns the query string of an attempt.
+// rawQuery returns the call's query string with the consistency level and the server's timeouts for one attempt.
 func (cl *call) rawQuery(ctx context.Context, strong bool, limit time.Duration) string {
 	q := cl.query
 	if cl.isLinearizable {
@@ -160,16 +160,15 @@ func (cl *call) rawQuery(ctx context.Context, strong bool, limit time.Duration) 
 	if !ok {
 		return q
 	}
-	// A server should not go on after the caller has left. No such parameter is safe for a
-	// write.
+	// The server should stop a read once the caller has left. None of these parameters is safe for a write.
 	left := min(limit, time.Until(end))
 	q += "&timeout=" + inMillis(left)
 	if !strong {
-		// In a log entry, each node would time it by itself.
+		// A strong read is a log entry, to which each node would apply this timeout separately.
 		q += "&db_timeout=" + inMillis(left)
 	}
 	if cl.isLinearizable && !strong {
-		// If it waits in vain, there must be time for another read: see behind.
+		// This leaves time to repeat the read at the level strong. See [failure.isApplyTimeout].
 		q += "&linearizable_timeout=" + inMillis(min(left/2, time.Second))
 	}
 	return q
@@ -220,7 +219,7 @@ func (c *cluster) transportFailure(ctx context.Context, n *node, cl *call, trip 
 	return f
 }
 
-// nodeError names the node and scrubs what err quotes of a server or of the network.
+// nodeError adds the node's address to err, and removes credentials from any text that err quotes.
 func (c *cluster) nodeError(n *node, err error) error {
 	var (
 		server  *ServerError

@@ -13,16 +13,16 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// schemaCache is what an engine has seen of the application's schema.
+// schemaCache holds the facts about the application's schema that [Engine.replicate] needs.
 type schemaCache struct {
 	// refreshing admits one refresh at a time. Unlike a mutex, it lets a caller stop waiting.
 	refreshing chan struct{}
 
 	mu         sync.Mutex
-	indexed    map[string]bool // replaced, never changed
-	withRowids map[string]bool // likewise
+	indexed    map[string]bool // the indexed expressions; copied on write
+	withRowids map[string]bool // the tables that have rowids; copied on write
 	refreshed  time.Time
-	warned     map[string]bool
+	warned     map[string]bool // the warnings that have been logged
 }
 
 func (e *Engine) replicationFacts(now time.Time) appsql.Nodes {
@@ -31,7 +31,7 @@ func (e *Engine) replicationFacts(now time.Time) appsql.Nodes {
 	return appsql.Nodes{Now: now, Indexed: e.schema.indexed, WithRowids: e.schema.withRowids}
 }
 
-// schemaLifetime is for how long a write may miss a change of the schema.
+// schemaLifetime is how long the cached schema is used before it is read again.
 const schemaLifetime = time.Second
 
 // refreshSchema reads the schema again, unless it has just done so. Concurrent callers wait for one read.
@@ -68,7 +68,7 @@ func (s *schemaCache) setRefreshed(at time.Time) {
 	s.refreshed = at
 }
 
-// noteReplicated logs each warning once, and remembers the indexes.
+// noteReplicated adds a statement's indexed expressions to the cache, and logs those of its warnings that are new.
 func (e *Engine) noteReplicated(r appsql.Replicated) {
 	if len(r.Warnings)+len(r.Indexed) == 0 {
 		return
@@ -100,7 +100,8 @@ var schemaQuery = []byte(`["SELECT sql FROM sqlite_master WHERE name NOT GLOB 'q
 	` OR sql LIKE '%julianday%' OR sql LIKE '%unixepoch%' OR sql LIKE '%random%')",` +
 	`"SELECT m.name FROM sqlite_master m WHERE m.type='table' AND m.rootpage>0 AND NOT EXISTS(SELECT 1 FROM pragma_index_info(m.name))"]`)
 
-// readSchema looks at the tables, indexes, triggers and views that others have defined. The engine works without that.
+// readSchema fills the cache from the database's tables, indexes, triggers and views. It only logs a failure, because
+// the engine also works without the cache.
 func (e *Engine) readSchema(ctx context.Context) {
 	leader := e.c.leader.current()
 	if leader == nil {

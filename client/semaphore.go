@@ -6,7 +6,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// semaphore is a counting semaphore: a send takes one.
+// semaphore is a counting semaphore. A send takes a slot.
 type semaphore chan struct{}
 
 // acquire waits for a free slot. It fails if ctx ends or the engine is closed first.

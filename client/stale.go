@@ -21,7 +21,7 @@ import (
 // twice as long before they start an election.
 const longSilence = 500 * time.Millisecond
 
-// mayBeStale reports whether the node's answer to a linearizable read needs a confirmation. The read was sent at the given
+// mayBeStale reports whether the node's response to a linearizable read needs a confirmation. The read was sent at the given
 // time, and f is its failure, if any.
 func (n *node) mayBeStale(sent time.Time, f *failure) bool {
 	if n.isGateway {

@@ -11,7 +11,7 @@ type Stats struct {
 	Probes uint64
 	// Retries is the number of requests sent again.
 	Retries uint64
-	// Redirects is the number of answers that named another node as leader.
+	// Redirects is the number of responses that named another node as leader.
 	Redirects uint64
 	// LeaderChanges is the number of times that a new leader was found, including
 	// the first leader.

@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// alertWait bounds the wait for the reason of a failed write. It is rarely used up: a reader
-// notices at once that the peer has closed.
+// alertWait limits how long a failed write waits for the server's TLS alert. Normally the reader sees the alert, or the
+// closed connection, at once.
 const alertWait = time.Second
 
 // tlsConn is a TLS connection whose failed writes return the server's reason for closing it.
@@ -21,12 +21,12 @@ const alertWait = time.Second
 type tlsConn struct {
 	*tls.Conn
 
-	// hasReadData says that a read has given data: the server accepted the client.
+	// hasReadData says that the server has sent data, and so has accepted the client.
 	hasReadData atomic.Bool
 
 	once       sync.Once
 	readFailed chan struct{} // closed when a read has failed
-	alert      error         // the alert that it gave, or nil; valid when ended is closed
+	alert      error         // the TLS alert that failed the read, or nil; valid once readFailed is closed
 }
 
 func newTLSConn(c *tls.Conn) *tlsConn {

@@ -34,7 +34,7 @@ func (e *Engine) Trouble() error {
 	return fmt.Errorf("%w: %w", engine.ErrUnavailable, why)
 }
 
-// noLeaderError joins why a caller gave up with the latest reason for the missing leader.
+// noLeaderError returns the error of a call that has stopped waiting for a leader. It includes why none was found.
 func (c *cluster) noLeaderError(why error) error {
 	f := c.leaderFailure.Load()
 	if f == nil {
@@ -43,8 +43,8 @@ func (c *cluster) noLeaderError(why error) error {
 	return fmt.Errorf("waiting for a leader: %w; %w", why, f.cause())
 }
 
-// setLeaderFailure notes why there is no leader, or that there is one. The first trouble since a
-// request succeeded is logged.
+// setLeaderFailure records why no leader is known, or nil once one is found. It logs only the first failure of an
+// outage.
 func (c *cluster) setLeaderFailure(f *failure) {
 	if c.leaderFailure.Swap(f) == nil && f != nil && c.leader.losses() <= 1 {
 		c.log.Warn("rqlite leader lost, looking for one", "error", f.err)

@@ -9,8 +9,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A write goes through the Raft log to the one connection on which each node applies it, and so do these.
-// A node opens that connection anew when it restarts or gets a snapshot, so they are repeated.
+// tuning holds the settings of [WithNodeTuning]. They are sent as a write, so that they reach the SQLite connection on
+// which each node applies writes. They are sent repeatedly, because a node reopens that connection when it restarts or
+// receives a snapshot.
 var tuning = []engine.Statement{{SQL: "PRAGMA temp_store=2"}, {SQL: "PRAGMA cache_size=-65536"}}
 
 const tuningInterval = time.Minute
@@ -28,8 +29,8 @@ func (e *Engine) tune(ctx context.Context) error {
 	return e.send(ctx, &cl, tuning)
 }
 
-// keepTuned tunes the nodes now, and again until the engine is closed. It returns a refusal, but no failure
-// that the next time may mend.
+// keepTuned tunes the nodes now, and periodically until the engine is closed. It fails only if the first try fails
+// permanently.
 func (e *Engine) keepTuned(ctx context.Context) error {
 	if err := e.tune(ctx); err != nil && !isTemporary(err) {
 		return err

@@ -5,20 +5,19 @@ import (
 	"strings"
 )
 
-// version is a server's version. The zero value means unknown, which is taken
-// for new: every server since version 7 says its version in each answer.
+// version is the version of an rqlite server. The zero value means unknown, and is treated as the newest version,
+// because every server since version 7 sends its version in each response.
 type version struct{ major, minor, patch int }
 
 var (
-	// linearizableSince: the level came with 8.32.0 and was right from here on.
-	// Older servers take a level they do not know for weak.
+	// linearizableSince is the first version in which the level linearizable works correctly.
+	// Older servers treat an unknown level as weak.
 	linearizableSince = version{8, 32, 4}
 
-	// blobArraysSince: older servers ignore the parameter blob_array.
+	// blobArraysSince is the first version that supports the parameter blob_array.
 	blobArraysSince = version{8, 22, 0}
 
-	// rollbackSince: before it a failing statement with RETURNING did not always
-	// undo the statements before it.
+	// rollbackSince is the first version that always rolls back the transaction when a statement with RETURNING fails.
 	rollbackSince = version{9, 4, 2}
 )
 

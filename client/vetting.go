@@ -7,16 +7,21 @@ import (
 	"sync"
 )
 
-// A node advertises the address that it knows for itself. From here, that may be where another cluster listens.
-// rqlite has no id for a cluster, and two that were started alike have the same names and addresses. But a strong
-// read is an entry of the Raft log, and its answer has the entry's index. So a listed node and one of ours get such
-// reads in turns. With one log, the indexes rise. With two, they could do so only if both had nearly the same length, and both
-// were written to at that moment. That is why the client vets one node at a time.
+// A node advertises its own view of its address. For the client, that address may lead to another cluster, as localhost
+// does behind a tunnel. So a discovered node is vetted before it gets any calls.
+//
+// rqlite has no cluster id, and two clusters that were started alike have the same node ids and addresses. But a strong
+// read is an entry in the Raft log, and its response has the entry's index. The client therefore sends such reads
+// alternately to one of our nodes and to the discovered node. If they share a log, the indexes rise.
+//
+// With separate logs, the indexes could rise only if both logs had nearly the same length and were being written to at
+// that moment. Vetting itself writes to the logs, so the client vets one node at a time.
 
 // needsVetting reports whether a listed node has yet to be vetted.
 func (n *node) needsVetting() bool { return !n.isOurs() && !n.isForeign.Load() }
 
-// vet reports whether a listed node is of this cluster, and notes that if it is certain.
+// vet reports whether a discovered node shares the Raft log of our cluster. It records the result in the node, unless a
+// probe failed.
 func (c *cluster) vet(n *node) bool {
 	select {
 	case c.vetting <- struct{}{}:
@@ -28,7 +33,7 @@ func (c *cluster) vet(n *node) bool {
 	if reference == nil {
 		return false
 	}
-	if last == 0 { // servers before 8.38.1 name no index, and have to be believed
+	if last == 0 { // Servers before 8.38.1 return no index, so their nodes cannot be vetted.
 		n.isMember.Store(true)
 		return true
 	}
@@ -78,7 +83,8 @@ func (c *cluster) logIndex(n *node) (uint64, *failure) {
 	return parsed.Index, nil
 }
 
-// awaitVetting waits until the listed nodes that answer are vetted. Later, no configured node may be left to do that.
+// awaitVetting waits until the discovered nodes that respond have been vetted. Open waits for that, because vetting
+// needs one of our nodes, and the configured ones could fail right after Open.
 func (c *cluster) awaitVetting(ctx context.Context) {
 	var all sync.WaitGroup
 	for _, n := range c.nodes.all() {

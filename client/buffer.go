@@ -44,7 +44,7 @@ func (b *buffer) release() {
 // bytes. The hint is the expected size, or negative.
 func (b *buffer) readFrom(r io.Reader, hint, limit int64) error {
 	if hint > limit {
-		return fmt.Errorf("answer of %d bytes: %w", hint, engine.ErrTooLarge)
+		return fmt.Errorf("response of %d bytes: %w", hint, engine.ErrTooLarge)
 	}
 	for {
 		if len(b.b) == cap(b.b) {
@@ -59,7 +59,7 @@ func (b *buffer) readFrom(r io.Reader, hint, limit int64) error {
 		n, err := r.Read(b.b[len(b.b):cap(b.b)])
 		b.b = b.b[:len(b.b)+n]
 		if int64(len(b.b)) > limit {
-			return fmt.Errorf("answer of more than %d bytes: %w", limit, engine.ErrTooLarge)
+			return fmt.Errorf("response of more than %d bytes: %w", limit, engine.ErrTooLarge)
 		}
 		if err == io.EOF {
 			return nil

@@ -34,7 +34,7 @@ func parseNodeList(body []byte) (nodeList, error) {
 	}
 	list := nodeList{leader: -1}
 	if err := json.Unmarshal(body, &byID); err != nil || len(byID) > maxNodes {
-		return list, errors.New("/nodes: not a list of the nodes of a cluster")
+		return list, errors.New("the response from /nodes is not a valid list of nodes")
 	}
 	for id, listed := range byID {
 		if listed.Leader && listed.Reachable {
@@ -81,7 +81,7 @@ func (c *cluster) refreshNodes(ctx context.Context, n *node) *failure {
 func (c *cluster) startDiscovery(ctx context.Context, leader *node) {
 	f := c.refreshNodes(ctx, leader)
 	if f != nil && !c.nodes.configuredOnly {
-		c.log.Warn("rqlite nodes cannot be listed, only the configured ones are used", "error", f.err)
+		c.log.Warn("rqlite nodes cannot be listed, only the configured ones are used; check that the user has the permission 'status'", "error", f.err)
 	}
 	isForbidden := f != nil && f.reason == engine.ErrUnauthorized
 	hasOneFixedNode := c.nodes.configuredOnly && len(c.nodes.all()) == 1

@@ -72,7 +72,7 @@ func appendValue(buf []byte, v engine.Value) (out []byte, problem string) {
 			return buf, "is not UTF-8"
 		}
 		if looksLikeBlob(s) {
-			return buf, "would be taken for a blob literal"
+			return buf, "has the form x'…', which rqlite would store as a blob; pass bytes and cast them to text"
 		}
 		return jsontext.AppendValid(buf, s), ""
 	case engine.KindBlob:

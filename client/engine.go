@@ -114,7 +114,7 @@ func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen 
 		}
 		for i := range results {
 			if stmts[i].Returning && results[i].Columns == nil {
-				return &failure{outcome: engine.Applied, reason: engine.ErrProtocol, err: fmt.Errorf("statement %d: no columns in answer to RETURNING", i-receiptLen)}
+				return &failure{outcome: engine.Applied, reason: engine.ErrProtocol, err: fmt.Errorf("statement %d: rqlite returned no columns for RETURNING, perhaps because its parser does not understand the statement", i-receiptLen)}
 			}
 		}
 		return nil

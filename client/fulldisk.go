@@ -57,7 +57,7 @@ func (c *cluster) handleFullDisk(n *node, cl *call, f *failure) {
 		// Without "redirect", a node that has already stepped down would forward this request to its successor.
 		r, f := c.probe(ctx, n, http.MethodPost, "/leader", "wait&redirect", []byte("{}"))
 		if f != nil {
-			c.log.Warn("rqlite leader with a full disk did not step down", "error", f.err)
+			c.log.Warn("rqlite leader with a full disk did not step down; stop that node, and check that the user has the permission 'leader-ops'", "error", f.err)
 			return
 		}
 		r.body.release()

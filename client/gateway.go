@@ -40,7 +40,7 @@ func (f *failure) adjustForForwarding() {
 		return
 	}
 	if serverErr.Message == "read protobuf length: EOF" {
-		f.err = fmt.Errorf("%w (the leader went away, or the answer holds text that is not UTF-8, which rqlite cannot forward)", f.err)
+		f.err = fmt.Errorf("%w (the leader went away, or the response holds text that is not UTF-8, which rqlite cannot forward)", f.err)
 	}
 	if f.reason == nil && f.outcome == engine.Unknown {
 		f.reason, f.isTransient = engine.ErrUnavailable, true

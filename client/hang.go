@@ -11,9 +11,9 @@ import (
 const hangAfter = 500 * time.Millisecond
 
 var (
-	errAttemptTimeout = errors.New("no answer within the time limit of an attempt")
-	errDeposed        = errors.New("node hangs and another one leads now")
-	errCutOff         = errors.New("the leader answers only through another node")
+	errAttemptTimeout = errors.New("the node did not respond within the attempt timeout")
+	errDeposed        = errors.New("the node stopped responding, and another node has become the leader")
+	errCutOff         = errors.New("the leader stopped responding to this client, so later requests go through another node")
 )
 
 // startHangWatch runs watchHungNode for n in the background, unless it is already running.
@@ -42,11 +42,11 @@ func (c *cluster) watchHungNode(n *node) {
 		case leaderUsable && found.leader.url.Host != n.url.Host:
 			n.noteSilence()
 			requests := c.abandon(n, found.leader, errDeposed)
-			c.log.Warn("rqlite node hangs, another one leads", "node", n.String(), "leader", found.leader.String(), "requests", requests)
+			c.log.Warn("rqlite node stopped responding; switching to the new leader", "node", n.String(), "leader", found.leader.String(), "requests", requests)
 			return
 		case found.leader == n && c.isCutOff(n, found.from.gateway):
 			requests := c.abandon(n, found.from.gateway, errCutOff)
-			c.log.Warn("rqlite leader answers only through another node", "node", n.String(), "through", found.from.String(), "requests", requests)
+			c.log.Warn("rqlite leader does not respond to this client; sending requests through another node", "node", n.String(), "through", found.from.String(), "requests", requests)
 			c.keepContacting(n)
 			return
 		}

@@ -21,7 +21,7 @@ import (
 // The next worker then gives the store a new name. To recognise that case, each name begins with its creation time. An
 // unknown name means another store only if it already existed when the client last saw its own.
 
-var errOtherStore = errors.New("the cluster has the tables of another store than the one that this process has used; if that is meant, start the process again")
+var errOtherStore = errors.New("the address now leads to another store; if you meant to switch stores, restart the process")
 
 var identityQuery = []byte(`["SELECT component FROM quorate_migrations WHERE version=0 AND component GLOB '` + migration.IdentityPrefix + `*'"]`)
 
@@ -116,7 +116,7 @@ func (c *cluster) compareIdentity(n *node, shown []string) error {
 		return errOtherStore
 	}
 	if isRenamed {
-		c.log.Warn("rqlite has a store with a new identity, as after a restore of an older backup; this process goes on with it", "node", n.String())
+		c.log.Warn("rqlite store has a new identity; assuming that an older backup was restored, and continuing", "node", n.String())
 		shown = slices.Concat(shown, known.names) // a node that lags still shows the old one
 	} else {
 		shown = known.names

@@ -47,7 +47,7 @@ func newNodeSet(urls []string, o *options) (*nodeSet, error) {
 	for i, u := range parsed {
 		field := fmt.Sprintf("node URL %d", i+1)
 		if o.tls != nil && u.Scheme != "https" {
-			return nil, &engine.InvalidError{Field: field, Reason: "begins with http, while WithTLS asks for https"}
+			return nil, &engine.InvalidError{Field: field, Reason: "begins with http, but WithTLS requires https"}
 		}
 		if u.User == nil {
 			continue
@@ -62,7 +62,7 @@ func newNodeSet(urls []string, o *options) (*nodeSet, error) {
 		case !hasAuth:
 			user, pass, hasAuth = name, p, true
 		case user != name || pass != p:
-			return nil, &engine.InvalidError{Field: field, Reason: "has other credentials than the one before"}
+			return nil, &engine.InvalidError{Field: field, Reason: "has different credentials from an earlier URL; all nodes must use the same ones"}
 		}
 	}
 	s.scrubber = scrub.New(secrets...)

@@ -27,7 +27,7 @@ func parseNodeURLs(urls []string) ([]*url.URL, error) {
 			if end := strings.Index(s, "://"); end >= 0 {
 				scheme = s[:end+3]
 			} else if i > 0 && strings.Contains(s, "@") {
-				return nil, invalid("has an @ behind a comma: only the first of a list has credentials, and their commas are written %2C")
+				return nil, invalid("has an @ after a comma; put credentials only in the first URL of a list, and write a comma in them as %2C")
 			} else {
 				s = scheme + s
 			}
@@ -49,7 +49,7 @@ func parseNodeURL(raw string) (*url.URL, error) {
 	_, rest, _ := strings.Cut(raw, "://")
 	if i := strings.IndexAny(rest, "/?#"); i >= 0 && strings.Contains(rest[i:], "@") {
 		// Otherwise "http://user:12/34@host" would be a node "user" with port 12.
-		return nil, errors.New("has an @ behind its host: in credentials, / is written %2F, ? is %3F, # is %23")
+		return nil, errors.New("has an @ after its host; in credentials, write / as %2F, ? as %3F and # as %23")
 	}
 	u, err := url.Parse(raw)
 	if err != nil {
@@ -62,7 +62,7 @@ func parseNodeURL(raw string) (*url.URL, error) {
 	case u.Hostname() == "":
 		return nil, errors.New("has no host")
 	case err != nil || port < 1 || port > 65535:
-		return nil, errors.New("has a port that does not exist")
+		return nil, errors.New("has a port outside the range 1 to 65535")
 	case u.RawQuery != "" || u.ForceQuery || u.Fragment != "":
 		return nil, errors.New("has a query or a fragment")
 	}
@@ -82,9 +82,9 @@ func (s *nodeSet) parseAdvertised(from *node, raw string) (*url.URL, error) {
 	case u.User != nil:
 		return nil, errors.New("the address has credentials")
 	case from.url.Scheme == "https" && u.Scheme != "https":
-		return nil, errors.New("the address leaves TLS")
+		return nil, errors.New("the address uses http, but the node that named it uses https")
 	case s.scrubber.Text(raw) != raw:
-		return nil, errors.New("the address cannot be shown")
+		return nil, errors.New("the address contains a secret or unprintable characters, or is too long")
 	}
 	return u, nil
 }

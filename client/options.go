@@ -47,7 +47,7 @@ func newOptions(opts []Option) (*options, error) {
 	case strings.ContainsFunc(o.username+o.password, isControl):
 		return nil, &engine.InvalidError{Field: "WithBasicAuth", Reason: "holds a control character"}
 	case !(o.perSecond >= 0 && o.perSecond <= 1e6) || o.burst < 0:
-		return nil, &engine.InvalidError{Field: "WithRateLimit", Reason: "is out of range"}
+		return nil, &engine.InvalidError{Field: "WithRateLimit", Reason: "needs a rate from 0 to 1,000,000, and a burst that is not negative"}
 	}
 	o.burst = cmp.Or(o.burst, 1)
 	o.isTimeoutStrict = o.attemptTimeout != 0

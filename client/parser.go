@@ -22,7 +22,7 @@ type parser struct {
 func (p *parser) reserve(bytes int) error {
 	p.memoryLeft -= int64(bytes)
 	if p.memoryLeft < 0 {
-		return fmt.Errorf("what the answer holds takes too much memory: %w", engine.ErrTooLarge)
+		return fmt.Errorf("the decoded response exceeds the memory limit: %w", engine.ErrTooLarge)
 	}
 	return nil
 }
@@ -44,7 +44,7 @@ func (p *parser) array(element func() error) error { return p.list('[', ']', ele
 
 func (p *parser) list(open, end byte, element func() error) error {
 	if p.Next() != open {
-		return p.Fail("neither an object nor an array where one should be")
+		return p.Fail("expected an object or an array")
 	}
 	p.Pos++
 	if p.Next() == end {
@@ -97,7 +97,7 @@ func (p *parser) stringOrNull() (s string, null bool, err error) {
 // string reads a string and returns a copy.
 func (p *parser) string() (string, error) {
 	if p.Next() != '"' {
-		return "", p.Fail("no string where one should be")
+		return "", p.Fail("expected a string")
 	}
 	from := p.Pos
 	if err := p.Quoted(); err != nil {
@@ -113,7 +113,7 @@ func (p *parser) string() (string, error) {
 // number reads a number and returns its text.
 func (p *parser) number() (string, error) {
 	if c := p.Next(); c != '-' && (c < '0' || c > '9') {
-		return "", p.Fail("no number where one should be")
+		return "", p.Fail("expected a number")
 	}
 	from := p.Pos
 	err := p.Number()

@@ -71,7 +71,7 @@ func (c *cluster) roundTrip(ctx context.Context, n *node, cl *call) (response, *
 			return response{}, f
 		}
 		return response{}, c.transportFailure(ctx, n, cl, brokenRoundTrip{
-			err:         fmt.Errorf("reading the answer: %w", err),
+			err:         fmt.Errorf("reading the response: %w", err),
 			cancelCause: context.Cause(attemptCtx),
 			started:     pending.started,
 			wasSent:     true,

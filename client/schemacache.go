@@ -90,7 +90,7 @@ func (e *Engine) noteReplicated(r appsql.Replicated) {
 	}
 	s.mu.Unlock()
 	for _, text := range fresh {
-		e.c.log.Warn("rqlite's nodes may come to differ, and one may then drop commits", "cause", e.c.nodes.scrubber.Text(text))
+		e.c.log.Warn("SQL may give different results on each rqlite node, which can make a node drop commits", "cause", e.c.nodes.scrubber.Text(text))
 	}
 }
 

@@ -7,5 +7,5 @@ import (
 	"time"
 )
 
-// setUserTimeout does nothing here: the time limit of an attempt has to do.
+// setUserTimeout does nothing on this platform, so only the attempt timeout detects a broken network path.
 func setUserTimeout(syscall.RawConn, time.Duration) error { return nil }

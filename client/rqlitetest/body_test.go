@@ -12,7 +12,7 @@ import (
 )
 
 // reference decodes a body with encoding/json the way the server's rules are
-// stated, as an independent check of the hand-written decoder.
+// stated, as a check of parseStatements.
 func reference(body []byte) ([]statement, error) {
 	d := json.NewDecoder(bytes.NewReader(body))
 	d.UseNumber()
@@ -149,7 +149,7 @@ func FuzzParseStatements(f *testing.F) {
 }
 
 func TestParseStatementsDepth(t *testing.T) {
-	deep := `[["a",` + strings.Repeat("[", maxDepth+1)
+	deep := `[["a",` + strings.Repeat("[", 10_001)
 	if _, err := parseStatements([]byte(deep)); !errors.Is(err, errInvalidJSON) {
 		t.Errorf("nesting too deep: error %v, want %v", err, errInvalidJSON)
 	}
@@ -172,19 +172,21 @@ func FuzzAppendString(f *testing.F) {
 	})
 }
 
-func FuzzAppendReal(f *testing.F) {
-	for _, v := range []float64{0, 1, -1.5, 1e20, 1e21, 1e-6, 1e-7, 1e300, 1e-300, math.MaxFloat64, math.SmallestNonzeroFloat64, math.Copysign(0, -1)} {
+func FuzzEncodeReal(f *testing.F) {
+	for _, v := range []float64{0, 1, -1.5, 1e20, 1e21, 1e-6, 1e-7, 1e300, 1e-300, math.MaxFloat64, math.SmallestNonzeroFloat64, math.Copysign(0, -1), math.Inf(-1)} {
 		f.Add(v)
 	}
 	f.Fuzz(func(t *testing.T, v float64) {
+		e := envelope{results: []result{{shape: shapeRows, columns: []string{"r"}, values: []value{{kind: kindReal, f: v}}}}}
+		got, encodeErr := e.encode(encoding{})
 		want, err := json.Marshal(v)
 		if err != nil {
-			if _, err := (value{kind: kindReal, f: v}).append(nil, false); err == nil {
-				t.Errorf("%v has no JSON form, but was encoded", v)
+			if encodeErr != (errUnencodable{fmt.Sprint(v)}) {
+				t.Errorf("%v has no JSON form, but the error is %v", v, encodeErr)
 			}
 			return
 		}
-		if got := appendReal(nil, v); string(got) != string(want) {
+		if string(got) != `{"results":[{"columns":["r"],"values":[[`+string(want)+`]]}]}` {
 			t.Errorf("%v: got %s, want %s", v, got, want)
 		}
 	})

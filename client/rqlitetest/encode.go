@@ -2,11 +2,10 @@ package rqlitetest
 
 import (
 	"bytes"
-	"encoding/base64"
 	"encoding/json"
+	"errors"
 	"fmt"
-	"math"
-	"sort"
+	"slices"
 	"strconv"
 	"unicode/utf8"
 )
@@ -34,47 +33,52 @@ func (e errUnencodable) Error() string {
 	return "json: error calling MarshalJSON for type *http.DBResults: json: unsupported value: " + e.value
 }
 
-// encode renders the answer with the server's key order and its rule that zero,
-// empty and false are left out.
+// These types have the server's keys, in the server's order.
+type (
+	envelopeJSON struct {
+		Results  []any   `json:"results"`
+		Error    quoted  `json:"error,omitempty"`
+		Time     float64 `json:"time,omitempty"`
+		Sequence int64   `json:"sequence_number,omitempty"`
+		Index    uint64  `json:"raft_index,omitempty"`
+	}
+	statusJSON struct {
+		Error quoted  `json:"error,omitempty"`
+		Time  float64 `json:"time,omitempty"`
+	}
+	countersJSON struct {
+		LastID   int64 `json:"last_insert_id,omitempty"`
+		Affected int64 `json:"rows_affected,omitempty"`
+		statusJSON
+		Rows json.RawMessage `json:"rows,omitempty"` // null in the associative form, and otherwise absent
+	}
+	rowsJSON struct {
+		Columns []string `json:"columns,omitempty"`
+		Types   []string `json:"types,omitempty"`
+		Values  [][]any  `json:"values,omitempty"`
+		statusJSON
+	}
+	associativeRowsJSON struct {
+		Types map[string]string `json:"types,omitempty"`
+		Rows  []map[string]any  `json:"rows"`
+		statusJSON
+	}
+)
+
+// encode returns the body of the response.
 func (e *envelope) encode(how encoding) ([]byte, error) {
-	out := make([]byte, 0, 64+48*len(e.results))
-	out = append(out, `{"results":[`...)
+	results := make([]any, len(e.results))
 	for i := range e.results {
-		if i > 0 {
-			out = append(out, ',')
-		}
-		var err error
-		if how.associative {
-			out, err = e.results[i].appendAssociative(out, how)
-		} else {
-			out, err = e.results[i].appendArray(out, how)
-		}
-		if err != nil {
-			return nil, err
-		}
+		results[i] = e.results[i].toJSON(how)
 	}
-	out = append(out, ']')
-	if e.err != "" {
-		out = append(out, `,"error":`...)
-		out = appendString(out, e.err)
+	body, err := json.Marshal(envelopeJSON{Results: results, Error: quoted(e.err), Time: e.seconds, Sequence: e.sequence, Index: e.index})
+	if unsupported, ok := errors.AsType[*json.UnsupportedValueError](err); ok {
+		return nil, errUnencodable{unsupported.Str}
 	}
-	if e.seconds != 0 {
-		out = append(out, `,"time":`...)
-		out = appendReal(out, e.seconds)
+	if err == nil && how.pretty {
+		body = indent(body)
 	}
-	if e.sequence != 0 {
-		out = append(out, `,"sequence_number":`...)
-		out = strconv.AppendInt(out, e.sequence, 10)
-	}
-	if e.index != 0 {
-		out = append(out, `,"raft_index":`...)
-		out = strconv.AppendUint(out, e.index, 10)
-	}
-	out = append(out, '}')
-	if how.pretty {
-		out = indent(out)
-	}
-	return out, nil
+	return body, err
 }
 
 func indent(in []byte) []byte {
@@ -85,201 +89,77 @@ func indent(in []byte) []byte {
 	return b.Bytes()
 }
 
-// members appends the members of a JSON object, with commas between them.
-type members struct {
-	out   []byte
-	first bool
-}
-
-func (m *members) key(k string) {
-	if m.first {
-		m.first = false
-	} else {
-		m.out = append(m.out, ',')
-	}
-	m.out = append(m.out, '"')
-	m.out = append(m.out, k...)
-	m.out = append(m.out, '"', ':')
-}
-
-func (r *result) appendArray(out []byte, how encoding) ([]byte, error) {
-	m := members{out: append(out, '{'), first: true}
-	switch r.shape {
-	case shapeCounters:
-		r.counters(&m)
-	case shapeRows:
-		if len(r.columns) > 0 {
-			m.key("columns")
-			m.out = appendStrings(m.out, r.columns)
-			m.key("types")
-			m.out = appendStrings(m.out, r.types)
-		}
-		if n := r.rows(); n > 0 {
-			m.key("values")
-			m.out = append(m.out, '[')
-			width := len(r.columns)
-			for i := range n {
-				if i > 0 {
-					m.out = append(m.out, ',')
-				}
-				m.out = append(m.out, '[')
-				for j := range width {
-					if j > 0 {
-						m.out = append(m.out, ',')
-					}
-					var err error
-					if m.out, err = r.values[i*width+j].append(m.out, how.blobArray); err != nil {
-						return nil, err
-					}
-				}
-				m.out = append(m.out, ']')
-			}
-			m.out = append(m.out, ']')
-		}
-	}
-	r.tail(&m)
-	return append(m.out, '}'), nil
-}
-
-func (r *result) appendAssociative(out []byte, how encoding) ([]byte, error) {
-	m := members{out: append(out, '{'), first: true}
+func (r *result) toJSON(how encoding) any {
+	status := statusJSON{Error: quoted(r.err), Time: r.seconds}
 	switch {
 	case r.shape == shapeCounters:
-		r.counters(&m)
-		r.tail(&m)
-		m.key("rows")
-		m.out = append(m.out, "null"...)
-		return append(m.out, '}'), nil
-	case r.shape == shapeError && !r.queryErr:
-		r.tail(&m)
-		return append(m.out, '}'), nil
-	}
-	// Of columns with one name the last counts; names come sorted.
-	last := make(map[string]int, len(r.columns))
-	names := make([]string, 0, len(r.columns))
-	for i, c := range r.columns {
-		if _, dup := last[c]; !dup {
-			names = append(names, c)
+		counters := countersJSON{LastID: r.lastID, Affected: r.affected, statusJSON: status}
+		if how.associative {
+			counters.Rows = json.RawMessage("null")
 		}
-		last[c] = i
-	}
-	sort.Strings(names)
-	if len(names) > 0 {
-		m.key("types")
-		m.out = append(m.out, '{')
-		for i, c := range names {
-			if i > 0 {
-				m.out = append(m.out, ',')
-			}
-			m.out = appendString(m.out, c)
-			m.out = append(m.out, ':')
-			m.out = appendString(m.out, r.types[last[c]])
+		return counters
+	case how.associative && (r.shape == shapeRows || r.queryErr):
+		rows := make([]map[string]any, r.rows())
+		for i, row := range r.rowsToJSON(how) {
+			rows[i] = byColumn(r.columns, row)
 		}
-		m.out = append(m.out, '}')
+		return associativeRowsJSON{Types: byColumn(r.columns, r.types), Rows: rows, statusJSON: status}
+	case r.shape == shapeRows:
+		return rowsJSON{Columns: r.columns, Types: r.types, Values: r.rowsToJSON(how), statusJSON: status}
 	}
-	m.key("rows")
-	m.out = append(m.out, '[')
-	width := len(r.columns)
-	for i := range r.rows() {
-		if i > 0 {
-			m.out = append(m.out, ',')
-		}
-		m.out = append(m.out, '{')
-		for j, c := range names {
-			if j > 0 {
-				m.out = append(m.out, ',')
-			}
-			m.out = appendString(m.out, c)
-			m.out = append(m.out, ':')
-			var err error
-			if m.out, err = r.values[i*width+last[c]].append(m.out, how.blobArray); err != nil {
-				return nil, err
-			}
-		}
-		m.out = append(m.out, '}')
-	}
-	m.out = append(m.out, ']')
-	r.tail(&m)
-	return append(m.out, '}'), nil
+	return status
 }
 
-func (r *result) counters(m *members) {
-	if r.lastID != 0 {
-		m.key("last_insert_id")
-		m.out = strconv.AppendInt(m.out, r.lastID, 10)
+// byColumn pairs column names with values. Of several columns with one name, the last wins.
+func byColumn[T any](columns []string, values []T) map[string]T {
+	object := make(map[string]T, len(columns))
+	for i, name := range columns {
+		object[name] = values[i]
 	}
-	if r.affected != 0 {
-		m.key("rows_affected")
-		m.out = strconv.AppendInt(m.out, r.affected, 10)
-	}
+	return object
 }
 
-func (r *result) tail(m *members) {
-	if r.err != "" {
-		m.key("error")
-		m.out = appendString(m.out, r.err)
+func (r *result) rowsToJSON(how encoding) [][]any {
+	if r.rows() == 0 {
+		return nil
 	}
-	if r.seconds != 0 {
-		m.key("time")
-		m.out = appendReal(m.out, r.seconds)
+	values := make([]any, len(r.values))
+	for i, v := range r.values {
+		values[i] = v.toJSON(how)
 	}
+	return slices.Collect(slices.Chunk(values, len(r.columns)))
 }
 
-func (v value) append(out []byte, blobArray bool) ([]byte, error) {
+func (v value) toJSON(how encoding) any {
 	switch v.kind {
 	case kindInt:
-		return strconv.AppendInt(out, v.i, 10), nil
+		return v.i
 	case kindBool:
-		return strconv.AppendBool(out, v.i != 0), nil
+		return v.i != 0
 	case kindReal:
-		if math.IsInf(v.f, 0) || math.IsNaN(v.f) {
-			return nil, errUnencodable{strconv.FormatFloat(v.f, 'g', -1, 64)}
-		}
-		return appendReal(out, v.f), nil
+		return v.f
 	case kindText:
-		return appendString(out, v.s), nil
+		return quoted(v.s)
 	case kindBlob:
-		if blobArray {
-			out = append(out, '[')
-			for i := range len(v.s) {
-				if i > 0 {
-					out = append(out, ',')
-				}
-				out = strconv.AppendUint(out, uint64(v.s[i]), 10)
-			}
-			return append(out, ']'), nil
+		if !how.blobArray {
+			return []byte(v.s)
 		}
-		out = append(out, '"')
-		out = base64.StdEncoding.AppendEncode(out, []byte(v.s))
-		return append(out, '"'), nil
+		numbers := make([]uint16, len(v.s)) // A slice of bytes would be encoded in base64.
+		for i := range numbers {
+			numbers[i] = uint16(v.s[i])
+		}
+		return numbers
 	}
-	return append(out, "null"...), nil
+	return nil
 }
 
-// appendReal prints a float64 as ECMAScript does, so whole numbers have no point
-// and read back as integers.
-func appendReal(out []byte, f float64) []byte {
-	format := byte('f')
-	if abs := math.Abs(f); abs != 0 && (abs < 1e-6 || abs >= 1e21) {
-		format = 'e'
-	}
-	out = strconv.AppendFloat(out, f, format, -1, 64)
-	if n := len(out); format == 'e' && n >= 4 && string(out[n-4:n-1]) == "e-0" {
-		out[n-2] = out[n-1] // e-09 is written e-9
-		out = out[:n-1]
-	}
-	return out
-}
+// quoted is a text whose invalid bytes are written as the escape \ufffd. Clients detect corrupted texts by that
+// escape, which encoding/json writes only up to Go 1.26.
+type quoted string
 
-func appendStrings(out []byte, list []string) []byte {
-	out = append(out, '[')
-	for i, s := range list {
-		if i > 0 {
-			out = append(out, ',')
-		}
-		out = appendString(out, s)
-	}
-	return append(out, ']')
+// MarshalJSON implements [json.Marshaler].
+func (q quoted) MarshalJSON() ([]byte, error) {
+	return appendString(make([]byte, 0, len(q)+2), string(q)), nil
 }
 
 const hexDigits = "0123456789abcdef"

@@ -202,6 +202,7 @@ func TestPermanentErrorsAreNotRepeated(t *testing.T) {
 		if k := len(w.c.LogOf(rqlitetest.KindExecute)); k != 1 {
 			t.Errorf("a conflict took %d writes", k)
 		}
+		synctest.Wait() // The client lists the nodes periodically, and a list is due at this moment.
 		w.c.ResetLog()
 		large := execution("large")
 		if err := large.Context.Set("text", strings.Repeat("x", 17<<20)); err != nil {

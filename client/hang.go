@@ -73,5 +73,9 @@ func (c *cluster) isCutOff(leader, gateway *node) bool {
 		return false // The probe would time out waiting for a connection, which proves nothing.
 	}
 	f := c.probeLeader(c.lifetime, leader)
-	return f != nil && f.noResponse && c.probeGateway(c.lifetime, gateway) == nil && leader.isSilent()
+	if f == nil || !f.noResponse {
+		return false
+	}
+	// A slow leader may have responded to another request during the second probe, so its silence is checked last.
+	return c.probeGateway(c.lifetime, gateway) == nil && leader.isSilent()
 }

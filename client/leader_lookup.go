@@ -50,15 +50,15 @@ func (c *cluster) lookUpByList(ctx context.Context, n *node) lookupResult {
 
 // startLookup runs a lookup in the background, and delivers its result unless done is closed. A lookup that is no
 // longer needed runs to its end, because cancelling it would close its connection.
-func (c *cluster) startLookup(n *node, ask leaderLookup, answers chan<- lookupResult, done <-chan struct{}) {
+func (c *cluster) startLookup(n *node, lookUp leaderLookup, results chan<- lookupResult, done <-chan struct{}) {
 	if !c.beginWork() {
 		return
 	}
 	go func() {
 		defer c.endWork()
-		f := ask(c.lifetime, n)
+		result := lookUp(c.lifetime, n)
 		select {
-		case answers <- f:
+		case results <- result:
 		case <-done:
 		case <-c.lifetime.Done():
 		}
@@ -67,21 +67,21 @@ func (c *cluster) startLookup(n *node, ask leaderLookup, answers chan<- lookupRe
 
 // lookUpAtAll asks all given nodes concurrently. It returns the first leader that one of them names, or else the most
 // informative failure.
-func (c *cluster) lookUpAtAll(ctx context.Context, nodes []*node, ask leaderLookup) lookupResult {
-	answers, done := make(chan lookupResult), make(chan struct{})
+func (c *cluster) lookUpAtAll(ctx context.Context, nodes []*node, lookUp leaderLookup) lookupResult {
+	results, done := make(chan lookupResult), make(chan struct{})
 	defer close(done)
 	for _, n := range nodes {
-		c.startLookup(n, ask, answers, done)
+		c.startLookup(n, lookUp, results, done)
 	}
 	best := lookupResult{failure: &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, err: errors.New("no node to ask"), isTransient: true, noResponse: true}}
 	for i := range nodes {
 		select {
-		case f := <-answers:
-			if f.leader != nil {
-				return f
+		case result := <-results:
+			if result.leader != nil {
+				return result
 			}
-			if i == 0 || informationRank(f.failure) > informationRank(best.failure) {
-				best = f
+			if i == 0 || informationRank(result.failure) > informationRank(best.failure) {
+				best = result
 			}
 		case <-c.lifetime.Done():
 			best.failure = closedFailure()

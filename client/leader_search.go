@@ -113,7 +113,8 @@ type leaderSearch struct {
 // already failed in this search.
 func (s *leaderSearch) askNext(skipFailed bool) {
 	for _, n := range s.c.nodes.byPreference() {
-		if _, hasFailed := s.failures[n]; s.pending[n] || skipFailed && hasFailed {
+		isSkipped := skipFailed && s.failures[n] != nil
+		if s.pending[n] || isSkipped {
 			continue
 		}
 		s.pending[n] = true

@@ -49,7 +49,8 @@ func (c *tlsConn) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// Write writes b. It relies on the reader that http.Transport starts for every connection.
+// Write writes b. If the write fails before the server has sent any data, it waits for the server's alert and returns
+// that instead. The alert is read by the goroutine that http.Transport starts for every connection.
 func (c *tlsConn) Write(b []byte) (int, error) {
 	n, err := c.Conn.Write(b)
 	if err == nil || c.hasReadData.Load() {

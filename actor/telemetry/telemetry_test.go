@@ -170,7 +170,7 @@ func TestMetrics(t *testing.T) {
 // From the caller's span to each handler's, each is linked to the one that sent its event.
 func TestSpansAreLinked(t *testing.T) {
 	w := watch()
-	ctx, caller := w.tracer.Tracer("test").Start(context.Background(), "caller")
+	ctx, caller := w.tracer.Tracer("test").Start(t.Context(), "caller")
 	defer caller.End()
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		orders := fleet.Define[struct{}](f.Fleet, "order")

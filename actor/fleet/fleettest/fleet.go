@@ -102,6 +102,9 @@ func RunOn(t *testing.T, source engine.Source, test func(t *testing.T, f *Fleet)
 			t.FailNow()
 		}
 	}()
+	// A context creates its Done channel on first use. If a send with the outer test's context did that inside the
+	// bubble, the runtime would crash when the outer test ends.
+	_ = t.Context().Done()
 	faketime.Test(t, func(t *testing.T) {
 		goroutine, bubble := here()
 		w.bubble.Store(bubble)

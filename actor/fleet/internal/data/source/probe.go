@@ -20,7 +20,7 @@ type Prober struct {
 
 	survey     tables.Survey
 	nextSurvey time.Time
-	// pageRows bounds a page after one has timed out, or is 0.
+	// pageRows bounds a page after one has timed out or was filled by large events, or is 0.
 	pageRows int
 }
 
@@ -101,6 +101,10 @@ func (s *Prober) readPage(asked *tables.Probe, q store.InboxQuery) (tables.Polle
 	switch {
 	case err != nil && took >= limit:
 		s.pageRows = 1
+	case polled.More && len(polled.Entries) < q.Limit:
+		// Large events have filled the page, and its other rows were read in vain. SQLite even reads through their
+		// events, to reach the later columns.
+		s.pageRows = len(polled.Entries) + 1
 	case wasCutShort && took < limit/3:
 		s.pageRows *= 2
 	}

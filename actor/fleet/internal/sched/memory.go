@@ -131,7 +131,10 @@ func (d *definition) mailboxes() (n int) {
 func (c *Core) room(d *definition) feed.Room {
 	// Other definitions take turns between ids or groups, so an event far behind may be the next to run.
 	startsInOrder := d.Job && !d.Grouped
-	hasReadEnough := startsInOrder && d.eventBytes >= c.cfg.StageBytes && d.runnable() >= c.places(d)
+	// Each priority gets a share of the starts, but the feed can only search for jobs that were sent with one above 0.
+	// So all other unread jobs must have the priority of a job that is already waiting.
+	hidesNoPriority := d.Priority == 0 && (d.ready[0].len() > 0 || d.count[ready] == 0)
+	hasReadEnough := startsInOrder && hidesNoPriority && d.eventBytes >= c.cfg.StageBytes && d.runnable() >= c.places(d)
 	busy := d.runnable() >= c.cfg.Ahead || hasReadEnough
 	switch {
 	case d.active() >= c.cfg.Active, d.mailboxes() >= c.cfg.Mailboxes, busy && c.bytes >= c.cfg.Bytes:

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/store"
 )
@@ -171,6 +172,22 @@ func TestOnlyJobsInOrderAreReadLessFarAhead(t *testing.T) {
 			if got := w.room(w.definitions[d.Name]); got != want {
 				t.Errorf("%s: the room is %v, want %v", d.Name, got, want)
 			}
+		}
+	}
+}
+
+func TestLargeBacklogHidesNoJobOfAnotherPriority(t *testing.T) {
+	input := objectOf(t, 1<<20)
+	for _, priority := range []struct{ definition, backlog int }{{2, 0}, {2, 2}, {0, 4}} {
+		r := newRig(t, 4, Definition{Name: "job", Job: true, Priority: priority.definition})
+		for seq := range int64(20) {
+			e := event(seq+1, "job", fmt.Sprint(seq))
+			e.Event.Data = input
+			record.SetPriority(&e.Event, record.NewPriority(priority.backlog))
+			sink{r.Core}.Put(&e, false)
+		}
+		if r.room(r.definitions["job"]) != feed.Plenty {
+			t.Errorf("with the priorities %+v, the backlog is read no further", priority)
 		}
 	}
 }

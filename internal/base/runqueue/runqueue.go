@@ -19,47 +19,32 @@ func Length() int {
 
 // Sample is the result of [Measure].
 type Sample struct {
-	// Length is the length of the queue at the end of the measurement.
-	Length int
-	// Lag is how long a goroutine waits for a core. It is zero unless the queue has stayed both long and slow, or a
-	// pass was very slow. So it is always zero in fake time.
+	// Runnable is about how many other goroutines had a core or waited for one at the end of the measurement.
+	Runnable int
+	// Lag is how long a goroutine waits for a core. It is always zero in fake time.
 	Lag time.Duration
 }
 
+// The runtime sometimes lets a goroutine overtake the queue, so a pass that is quicker than slowPass is repeated.
 const (
-	// slowPass is how long a pass through the queue must take to count as slow.
-	slowPass = 50 * time.Millisecond
-	// One pass proves little. A CPU quota can pause the process during it, and the runtime sometimes lets a goroutine
-	// overtake the queue. So it takes this many slow or quick passes to decide.
-	slowPasses, quickPasses = 2, 3
-	// certainLag is the duration of a pass that is too slow to wait for another.
-	certainLag = time.Second
+	slowPass  = 50 * time.Millisecond
+	maxPasses = 3
 )
 
-// Measure passes through the run queue until it knows whether more than the tolerated number of goroutines keep the
-// cores busy. In an idle process, that takes microseconds. It makes no pass if the queue's length is negligible, because
-// the runtime may run dozens of new goroutines before one that has yielded.
-func Measure(negligible, tolerated int) Sample {
-	if length := Length(); length <= negligible {
-		return Sample{Length: length}
-	}
-	for slow, quick := 0, 0; ; {
+// Measure times a pass through the run queue. In an idle process, that takes microseconds. It makes no pass if the
+// queue's length is negligible, because the runtime may run dozens of new goroutines before one that has yielded.
+func Measure(negligible int) Sample {
+	var lag time.Duration
+	length := Length()
+	for pass := 0; pass < maxPasses && length > negligible && lag < slowPass; pass++ {
 		began := time.Now()
 		runtime.Gosched()
-		lag, length := time.Since(began), Length()
-		if lag >= slowPass {
-			slow++
-		} else {
-			quick++
-		}
-		if lag >= certainLag {
-			return Sample{Length: length, Lag: lag}
-		}
-		if length <= tolerated || quick == quickPasses {
-			return Sample{Length: length}
-		}
-		if slow == slowPasses {
-			return Sample{Length: length, Lag: lag}
-		}
+		lag = max(lag, time.Since(began))
+		length = Length()
 	}
+	if length == 0 {
+		return Sample{Lag: lag}
+	}
+	otherCores := runtime.GOMAXPROCS(0) - 1
+	return Sample{Runnable: length + otherCores, Lag: lag}
 }

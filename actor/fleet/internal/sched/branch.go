@@ -1,7 +1,7 @@
 package sched
 
 // One run of a workflow can execute a hundred steps in parallel, so counting tasks would not protect the cores. Each such
-// step therefore counts as a handler in the rules of cpu.go, in place of its task.
+// step therefore counts as a handler in the rules of window.go, in place of its task.
 
 // Branch is a goroutine that runs the application's code beside others of the same task.
 type Branch struct {
@@ -22,7 +22,7 @@ func (c *Core) Fork(t *Task, b *Branch) (waits bool) {
 	b.def = t.Slot.def
 	b.def.branches++
 	a := applicant{branch: b}
-	if u.floor == 0 || len(u.waiting) == 0 && u.hasRoom(a) {
+	if u.floor == 0 || len(u.waiting) == 0 && c.hasCPU(a) {
 		u.countBranch(b, 1)
 		return false
 	}

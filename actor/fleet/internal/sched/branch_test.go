@@ -27,8 +27,8 @@ func TestRunsPassTheHeldBackStepsOfAnother(t *testing.T) {
 	m.steps = 0
 	m.enqueue("order", 3, computing)
 	m.run(5 * time.Second)
-	if len(m.order) != 4 || m.cpu.kept == 0 || m.longestQueue > 24 {
-		t.Errorf("%d of 4 runs have begun, %d steps are held back, and %d computed at once", len(m.order), m.cpu.kept, m.longestQueue)
+	if len(m.order) != 4 || len(m.cpu.kept) == 0 || m.longestQueue > 24 {
+		t.Errorf("%d of 4 runs have begun, %d steps are held back, and %d computed at once", len(m.order), len(m.cpu.kept), m.longestQueue)
 	}
 }
 
@@ -37,8 +37,8 @@ func TestParallelStepsThatWaitAllStartAtOnce(t *testing.T) {
 	m.steps = 100
 	m.enqueue("order", 20, endless)
 	m.run(0)
-	if len(m.running) != 2000 {
-		t.Errorf("%d of 2000 steps run", len(m.running))
+	if m.running != 2000 {
+		t.Errorf("%d of 2000 steps run", m.running)
 	}
 }
 
@@ -48,9 +48,9 @@ func TestParallelStepsOutgrowTheWorkersAfterComputing(t *testing.T) {
 	m.enqueue("order", 1, computing)
 	m.run(15 * time.Second)
 	m.enqueue("order", 60, endless)
-	m.run(3 * time.Minute)
-	if len(m.running) != 3000 || m.warnings != 1 {
-		t.Errorf("%d of 3000 steps run; %d warnings", len(m.running), m.warnings)
+	m.run(0)
+	if m.running != 3000 || m.warnings != 1 {
+		t.Errorf("%d of 3000 steps run; %d warnings", m.running, m.warnings)
 	}
 }
 
@@ -72,7 +72,7 @@ func TestBranchesThatStopWaitingAreForgotten(t *testing.T) {
 	if cancelled == 0 || m.finished["order"] != 100-cancelled {
 		t.Errorf("%d steps were cancelled, and %d finished", cancelled, m.finished["order"])
 	}
-	if d.branches != 0 || m.cpu.handlers != 0 || m.cpu.kept != 0 {
-		t.Errorf("%d branches, %d handlers and %d kept applicants are left", d.branches, m.cpu.handlers, m.cpu.kept)
+	if d.branches != 0 || m.cpu.handlers != 0 || len(m.cpu.kept) != 0 {
+		t.Errorf("%d branches, %d handlers and %d kept applicants are left", d.branches, m.cpu.handlers, len(m.cpu.kept))
 	}
 }

@@ -5,32 +5,31 @@ import (
 	"time"
 )
 
-// The default concurrency suits handlers that wait. If that many handlers compute, every goroutine waits seconds for a
-// core, the lease is not renewed in time, and all handlers are cancelled. Nobody knows beforehand what a handler will
-// do, so the scheduler has the driver measure Go's run queue.
-//
-// As in TCP's slow start, each measurement lets the number of running handlers grow by half, and further tasks wait for
-// the next one. While handlers only wait, a measurement takes microseconds. If the queue becomes slow, definitions get
-// ceilings: see ceiling.go. Tasks above a ceiling end before their handlers start, so they use up no attempt, timeout or
-// permit. A task that has taken a start of a quota waits instead, since that start cannot be returned. So does a
-// parallel step of a workflow: see branch.go.
-const (
-	// HandlersPerCore is a fleet's Config.MinHandlers for each core.
-	HandlersPerCore = 4
-	measureInterval = 500 * time.Millisecond
-)
+// This file enforces the windows of window.go. A task that finds the process's window full waits for a measurement, which
+// takes microseconds while handlers only wait. A task above its definition's window ends before its handler starts, so
+// it uses up no attempt, timeout or permit. A task that has taken a start of a quota waits instead, since that start
+// cannot be returned. So does a parallel step of a workflow: see branch.go.
 
-// cpu is the state of that congestion control. Its counts include publishers.
+// The run queue is measured at the short interval while handlers start or are held back.
+const shortInterval, longInterval = 20 * time.Millisecond, 500 * time.Millisecond
+
+// cpu is the state of the CPU control. Its counts include publishers.
 type cpu struct {
-	floor    int         // the lowest window, or 0 if the control is off
-	handlers int         // tasks and branches that run the application's code
-	window   int         // the most handlers until the next measurement
-	waiting  []applicant // for room in the window
-	kept     int         // applicants that wait for room below the ceilings of their definitions
+	floor     int           // the lowest window, or 0 if the control is off
+	handlers  int           // tasks and branches that run the application's code
+	peak      int           // of the handlers since the last measurement
+	window    int           // the most handlers until the next measurement
+	waiting   []applicant   // for room in the window
+	kept      []applicant   // that found no room in the windows of their definitions, and apply again after a measurement
+	held      []*definition // that have windows
+	computing int           // goroutines at the last measurement
+	lag       time.Duration // at the last measurement
 
 	measuring  bool
-	measuredAt time.Time
-	shortage
+	hasChanged bool      // handlers have started or ended since the last measurement began
+	measuredAt time.Time // when the last measurement ended, or the current one began
+	shortAt    time.Time // when the process was last short of CPU
+	bonusAt    time.Time
 }
 
 // applicant is a task or a branch that has asked to run code.
@@ -59,28 +58,38 @@ func (a applicant) mayTurnBack() bool {
 	return a.branch == nil && !slices.ContainsFunc(a.task.loans, loan.isQuota)
 }
 
-func (u *cpu) cores() int { return max(1, u.floor/HandlersPerCore) }
-
-// meetsCeiling reports whether the ceiling of the applicant's definition leaves no room for it. Branches do not count
+// isHeldBack reports whether the window of the applicant's definition leaves no room for it. Branches do not count
 // against a task, or one run with hundreds of steps would keep all other runs of its workflow from their turns.
-func (a applicant) meetsCeiling() bool {
+func (a applicant) isHeldBack() bool {
 	d := a.def()
 	rivals := d.handlers
 	if a.branch == nil {
 		rivals -= d.runningBranches
 	}
-	return d.ceiling.workers > 0 && rivals >= d.ceiling.workers
+	return d.window > 0 && rivals >= d.window
 }
 
 // isQuota reports whether a loan is of a rate that needs over a second to make up for lost starts.
 func (l loan) isQuota() bool { return l.interval > time.Second/time.Duration(max(1, l.Burst)) }
 
-// hasRoom reports whether an applicant may start.
-func (u *cpu) hasRoom(a applicant) bool { return u.handlers < u.window && !a.meetsCeiling() }
+// isOverdue reports whether the current measurement takes much longer than the last one. Each handler that has begun to
+// compute has delayed it by a time slice, so that happens after about a dozen for each core, however wide the windows are.
+func (c *Core) isOverdue() bool {
+	u := &c.cpu
+	return u.measuring && u.handlers >= u.floor && c.now.Sub(u.measuredAt) > u.lag+slowLag
+}
+
+// hasCPU reports whether an applicant may start.
+func (c *Core) hasCPU(a applicant) bool {
+	return c.cpu.handlers < c.cpu.window && !c.isOverdue() && !a.isHeldBack()
+}
 
 func (u *cpu) count(d *definition, handlers int) {
 	d.handlers += handlers
+	d.ended += max(0, -handlers)
 	u.handlers += handlers
+	u.peak = max(u.peak, u.handlers)
+	u.hasChanged = true
 }
 
 // enter notes that a mailbox's task runs the application's code.
@@ -98,15 +107,18 @@ func (u *cpu) leave(m *mailbox) {
 }
 
 // AwaitCPU is called before [Core.Begin]. It reports whether the task has to wait. If so, Proceed or Refuse follows.
+// After Proceed, a new task asks again, because those that were admitted with it may have filled the run queue meanwhile.
 func (c *Core) AwaitCPU(t *Task) (waits bool) {
 	u := &c.cpu
 	runsNoCode := t.mailbox.state == errand // That includes offers and recalls.
 	isExempt := u.floor == 0 || runsNoCode || t.right == revoked || t.mailbox.state == stuck
-	if isExempt {
+	staysAdmitted := t.mailbox.runsCode && !c.isOverdue()
+	if isExempt || staysAdmitted {
 		return false
 	}
+	u.leave(t.mailbox)
 	a := applicant{task: t}
-	if len(u.waiting) == 0 && u.hasRoom(a) {
+	if len(u.waiting) == 0 && c.hasCPU(a) {
 		u.enter(t.mailbox)
 		return false
 	}
@@ -138,74 +150,51 @@ func (c *Core) letRun(a applicant) {
 // admitWaiting answers the applicants in order, until one has to wait for a measurement.
 func (c *Core) admitWaiting() {
 	u := &c.cpu
-	if u.kept > 0 {
-		for _, d := range c.ordered {
-			c.admitKept(d)
-		}
-	}
 	for len(u.waiting) > 0 {
 		a := u.waiting[0]
 		switch {
 		case a.hasLeft():
-		case u.hasRoom(a):
+		case c.hasCPU(a):
 			c.letRun(a)
-		case !a.meetsCeiling():
+		case !a.isHeldBack():
 			return
 		case a.mayTurnBack():
 			c.endWait(a.task, Refuse)
 		default:
-			d := a.def()
-			d.kept = append(d.kept, a)
-			u.kept++
+			u.kept = append(u.kept, a)
 		}
-		u.waiting = withoutFirst(u.waiting)
+		u.waiting[0] = applicant{}
+		u.waiting = u.waiting[1:]
 	}
-}
-
-// admitKept lets the kept applicants of a definition run while there is room.
-func (c *Core) admitKept(d *definition) {
-	for len(d.kept) > 0 {
-		switch a := d.kept[0]; {
-		case a.hasLeft():
-		case c.cpu.hasRoom(a):
-			c.letRun(a)
-		default:
-			return
-		}
-		d.kept = withoutFirst(d.kept)
-		c.cpu.kept--
-	}
-}
-
-func withoutFirst(queue []applicant) []applicant {
-	queue[0] = applicant{}
-	return queue[1:]
 }
 
 // planMeasurement asks for a measurement if one is due. It returns the time of the next one, or wake if that is earlier.
+// A quiet process does not wake to measure. But it measures when it is awake, so that other code's load is known beforehand.
 func (c *Core) planMeasurement(wake time.Time) time.Time {
 	u := &c.cpu
-	isNeeded := len(u.waiting)+u.kept > 0 || u.window > u.floor || slices.ContainsFunc(u.limited, (*definition).isAtCeiling)
-	if !isNeeded || u.measuring {
+	isNeeded := len(u.waiting)+len(u.held) > 0 || u.peak > u.floor
+	if u.floor == 0 || u.measuring {
 		return wake
 	}
-	due := u.measuredAt.Add(measureInterval)
+	due := u.measuredAt.Add(longInterval)
+	if isNeeded && u.hasChanged || slices.ContainsFunc(u.held, (*definition).fillsWindow) {
+		due = u.measuredAt.Add(shortInterval)
+	}
 	if len(u.waiting) > 0 || !due.After(c.now) {
-		u.measuring = true
+		u.measuring, u.hasChanged, u.measuredAt = true, false, c.now
 		c.emit(Effect{Action: Measure})
-	} else if due.Before(wake) {
+	} else if isNeeded && due.Before(wake) {
 		return due
 	}
 	return wake
 }
 
-// Measured takes the result of a Measure: how many goroutines wait for a core, and for how long. The lag is zero if it
-// does not matter. Measured reports whether a shortage of CPU has begun.
-func (c *Core) Measured(queued int, lag time.Duration) (began bool) {
-	u := &c.cpu
-	u.measuring, u.measuredAt = false, c.now
-	u.window = max(u.floor, u.handlers+(u.handlers+1)/2)
-	return c.adjustCeilings(queued, lag)
+// Negligible returns the length up to which the run queue's lag does not matter.
+func (c *Core) Negligible() int {
+	if len(c.cpu.held) > 0 {
+		return 0
+	}
+	return 2 * c.cpu.floor
 }
 
 // keepPlace moves a mailbox whose task was turned back to its old place near the front of its queue.

@@ -1,166 +1,9 @@
 package sched
 
 import (
-	"slices"
 	"testing"
 	"time"
-
-	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 )
-
-// machine runs the tasks of a rig on a model of one core, which all computing goroutines share equally.
-type machine struct {
-	*rig
-	t       *testing.T
-	work    map[string]work // by definition
-	foreign int             // goroutines of other code that compute
-	steps   int             // that each task executes in parallel, or 0 if it does the work itself
-	running []*handler
-	forked  map[*Branch]*Task
-	open    map[*Task]int // steps that have not ended
-	// isRestless lets waiting handlers appear in the run queue, although they need no time there.
-	isRestless bool
-
-	quota        int       // starts that the ledger still has
-	measuredAt   time.Time // of the measurement in progress, or zero
-	finished     map[string]int
-	order        []int64 // of the events whose handlers have begun
-	longestQueue int
-	warnings     int
-}
-
-// work is what a handler does, in this order.
-type work struct{ waits, computes time.Duration }
-
-type handler struct {
-	*Task
-	work
-	branch *Branch // or nil
-}
-
-func newMachine(t *testing.T, definitions ...Definition) *machine {
-	m := &machine{rig: newRig(t, 256, definitions...), t: t, work: make(map[string]work), finished: make(map[string]int)}
-	m.cpu = cpu{floor: HandlersPerCore, window: HandlersPerCore}
-	m.forked, m.open = make(map[*Branch]*Task), make(map[*Task]int)
-	return m
-}
-
-func (m *machine) enqueue(definition string, n int, w work) {
-	m.work[definition] = w
-	for range n {
-		m.seq++
-		e := event(m.seq, definition, "")
-		e.ExecutionID = e.Event.ID
-		sink{m.Core}.Put(&e, false)
-	}
-}
-
-func (m *machine) queue() (length int, lag time.Duration) {
-	length = m.foreign
-	for _, h := range m.running {
-		if h.waits <= 0 {
-			length++
-		}
-	}
-	return length, time.Duration(length) * timeSlice
-}
-
-// react carries out effects until there are no more at this time.
-func (m *machine) react() {
-	for {
-		if !m.measuredAt.IsZero() && !m.measuredAt.After(m.now) {
-			m.measuredAt = time.Time{}
-			length, lag := m.queue()
-			if m.isRestless {
-				length = m.foreign + len(m.running)
-			}
-			if m.Measured(length, lag) {
-				m.warnings++
-			}
-		}
-		effects, _ := m.Flush()
-		if len(effects) == 0 {
-			return
-		}
-		for _, e := range slices.Clone(effects) {
-			switch {
-			case e.Action == Proceed, e.Action == Start && !m.AwaitCPU(e.Task):
-				m.begin(e.Task)
-			case e.Action == Admit:
-				m.execute(m.forked[e.Branch], e.Branch)
-			case e.Action == Refuse:
-				m.Finish(e.Task, &Result{Hold: Locked})
-			case e.Action == Exchange:
-				granted := min(m.quota, e.Asks[0].Need)
-				m.quota -= granted
-				g := permit.Grant{Status: permit.Granted, Permits: granted, Interval: time.Hour, Wait: time.Hour}
-				if granted > 0 {
-					g.Wait = -time.Duration(granted+m.quota) * time.Hour
-				}
-				m.Exchanged([]permit.Grant{g})
-			case e.Action == Measure:
-				_, lag := m.queue()
-				m.measuredAt = m.now.Add(lag)
-			}
-		}
-	}
-}
-
-func (m *machine) begin(t *Task) {
-	m.Begin(t)
-	m.order = append(m.order, t.Events[0].Seq)
-	if m.steps == 0 {
-		m.execute(t, nil)
-	}
-	m.open[t] = m.steps
-	for range m.steps {
-		b := new(Branch)
-		m.forked[b] = t
-		if !m.Fork(t, b) {
-			m.execute(t, b)
-		}
-	}
-}
-
-func (m *machine) execute(t *Task, b *Branch) {
-	m.running = append(m.running, &handler{t, m.work[t.Definition], b})
-}
-
-func (m *machine) end(h *handler) {
-	m.finished[h.Definition]++
-	if h.branch != nil {
-		m.Join(h.branch)
-		m.open[h.Task]--
-	}
-	if m.open[h.Task] == 0 {
-		m.Returned(h.Task, 1)
-		m.Finish(h.Task, &Result{Gone: []int64{h.Events[0].Seq}})
-	}
-}
-
-func (m *machine) run(d time.Duration) {
-	for m.react(); d > 0; d -= timeSlice {
-		length, _ := m.queue()
-		m.longestQueue = max(m.longestQueue, length)
-		m.Tick(m.now.Add(timeSlice))
-		m.running = slices.DeleteFunc(m.running, func(h *handler) bool {
-			if h.waits > 0 {
-				h.waits -= timeSlice
-			} else {
-				h.computes -= timeSlice / time.Duration(length)
-			}
-			if h.waits > 0 || h.computes > 0 {
-				return false
-			}
-			m.end(h)
-			return true
-		})
-		m.react()
-	}
-	if err := m.Verify(); err != nil {
-		m.t.Fatal(err)
-	}
-}
 
 var (
 	computing = work{computes: 200 * time.Millisecond}
@@ -187,11 +30,10 @@ func TestHandlersThatWaitFirstCrowdTheCoreOnlyOnce(t *testing.T) {
 	m := newMachine(t, order)
 	m.enqueue("order", 4000, work{waits: time.Second, computes: computing.computes})
 	m.run(time.Minute)
-	m.longestQueue = 0
+	m.longestQueue, m.longestLag = 0, 0
 	m.run(11 * time.Minute)
 	withEightWorkers := 8 * int(12*time.Minute/(time.Second+8*computing.computes))
-	longestLag := time.Duration(m.longestQueue) * timeSlice
-	if longestLag > dangerousLag+slowLag || m.finished["order"] < withEightWorkers || m.warnings != 1 {
+	if m.longestLag > time.Second+slowLag || m.finished["order"] < withEightWorkers || m.warnings != 1 {
 		t.Errorf("%d computed at once, %d finished, %d warnings", m.longestQueue, m.finished["order"], m.warnings)
 	}
 }
@@ -200,10 +42,11 @@ func TestWaitingHandlersGetAllWorkers(t *testing.T) {
 	for foreign, within := range map[int]time.Duration{0: 0, 50: 15 * time.Second} {
 		m := newMachine(t, order)
 		m.foreign = foreign
+		m.run(2 * time.Second)
 		m.enqueue("order", 300, endless)
 		m.run(within)
-		if len(m.running) != 256 || m.warnings > 0 {
-			t.Errorf("with %d other goroutines, %d handlers run after %s; %d warnings", foreign, len(m.running), within, m.warnings)
+		if m.running != 256 || m.warnings > 0 {
+			t.Errorf("with %d other goroutines, %d handlers run after %s; %d warnings", foreign, m.running, within, m.warnings)
 		}
 	}
 }
@@ -216,8 +59,8 @@ func TestOtherCodeDoesNotStopStarts(t *testing.T) {
 	m.run(5 * time.Second)
 	m.enqueue("order", 200, endless)
 	m.run(time.Minute)
-	if len(m.running) != 256 {
-		t.Errorf("%d handlers run", len(m.running))
+	if m.running != 256 {
+		t.Errorf("%d handlers run", m.running)
 	}
 }
 
@@ -225,7 +68,7 @@ func TestWokenHandlersAreNotBlamedForOtherCode(t *testing.T) {
 	m := newMachine(t, order)
 	m.enqueue("order", 10, endless)
 	m.run(time.Second)
-	m.foreign, m.isRestless = 16, true
+	m.foreign = 16
 	m.enqueue("order", 200, work{waits: time.Second})
 	m.run(25 * time.Second)
 	if m.finished["order"] != 200 {
@@ -233,7 +76,7 @@ func TestWokenHandlersAreNotBlamedForOtherCode(t *testing.T) {
 	}
 }
 
-func TestDefinitionThatStartsLaterHasNoCeiling(t *testing.T) {
+func TestDefinitionThatStartsLaterIsNotHeldBack(t *testing.T) {
 	for name, keepCoreBusy := range map[string]func(*machine){
 		"other code": func(m *machine) {
 			m.enqueue("order", 10, endless)
@@ -253,7 +96,7 @@ func TestDefinitionThatStartsLaterHasNoCeiling(t *testing.T) {
 	}
 }
 
-func TestProbeFindsTheDefinitionThatWaits(t *testing.T) {
+func TestDefinitionThatWaitsIsToldFromOneThatComputes(t *testing.T) {
 	for _, names := range [][2]string{{"order", "other"}, {"other", "order"}} {
 		computes, waits := names[0], names[1]
 		m := newMachine(t, order, other)
@@ -266,14 +109,14 @@ func TestProbeFindsTheDefinitionThatWaits(t *testing.T) {
 	}
 }
 
-// Each failed probe leaves a few more of these handlers running.
+// Each bonus leaves a few more of these handlers running.
 func TestLongComputationsDoNotPileUp(t *testing.T) {
 	m := newMachine(t, order, other)
 	m.enqueue("order", 200, work{computes: time.Hour})
 	m.enqueue("other", 200, work{computes: time.Hour})
 	m.run(30 * time.Minute)
-	if _, lag := m.queue(); lag < slowLag || lag > dangerousLag+slowLag {
-		t.Errorf("%d handlers compute, and the lag is %s", len(m.running), lag)
+	if lag := m.longestLag; lag < slowLag || lag > time.Second {
+		t.Errorf("%d handlers compute, and the lag is %s", m.running, lag)
 	}
 }
 
@@ -289,14 +132,14 @@ func TestQuickHandlersPassThoseThatCompute(t *testing.T) {
 }
 
 func TestAllWorkersReturnAfterComputing(t *testing.T) {
-	for pause, within := range map[time.Duration]time.Duration{0: time.Minute, ceilingLife: 0} {
+	for pause, within := range map[time.Duration]time.Duration{0: 0, time.Minute: 0} {
 		m := newMachine(t, order)
 		m.enqueue("order", 50, computing)
 		m.run(15*time.Second + pause)
 		m.enqueue("order", 300, endless)
 		m.run(within)
-		if len(m.running) != 256 || m.warnings != 1 {
-			t.Errorf("after a pause of %s, %d handlers run within %s; %d warnings", pause, len(m.running), within, m.warnings)
+		if m.running != 256 || m.warnings != 1 {
+			t.Errorf("after a pause of %s, %d handlers run within %s; %d warnings", pause, m.running, within, m.warnings)
 		}
 	}
 }
@@ -314,7 +157,7 @@ func TestHeldBackJobsLoseNoStartsOfAQuota(t *testing.T) {
 	}
 }
 
-func TestBurstsOfOtherCodeDoNotWearACeilingDown(t *testing.T) {
+func TestBurstsOfOtherCodeDoNotWearAWindowDown(t *testing.T) {
 	m := newMachine(t, order)
 	for second := range 60 {
 		m.foreign = 0

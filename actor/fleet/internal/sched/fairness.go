@@ -178,8 +178,8 @@ func (d *definition) concurrency() int {
 	if d.Workers > 0 {
 		most = d.Workers
 	}
-	if d.ceiling.workers > 0 {
-		most = min(most, d.ceiling.workers)
+	if d.window > 0 {
+		most = min(most, d.window)
 	}
 	return most
 }

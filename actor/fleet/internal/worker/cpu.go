@@ -9,13 +9,13 @@ import (
 )
 
 // measureCPU tells the scheduler how long goroutines wait for a core.
-func (w *worker) measureCPU(negligible, tolerated int) {
-	sample := runqueue.Measure(negligible, tolerated)
+func (w *worker) measureCPU(negligible int) {
+	sample := runqueue.Measure(negligible)
 	var becameShort bool
-	w.input(func(c *sched.Core) { becameShort = c.Measured(sample.Length, sample.Lag) })
+	w.input(func(c *sched.Core) { becameShort = c.Measured(sample.Runnable, sample.Lag) })
 	if becameShort {
 		w.process.Log.Warn("fleet: the process is short of CPU, so it runs fewer jobs at once; set WithConcurrency for jobs that compute",
-			"lag", sample.Lag, "runnable", sample.Length, "cores", runtime.GOMAXPROCS(0))
+			"lag", sample.Lag, "runnable", sample.Runnable, "cores", runtime.GOMAXPROCS(0))
 	}
 }
 

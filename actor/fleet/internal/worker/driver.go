@@ -156,8 +156,8 @@ func (w *worker) perform(e sched.Effect) {
 		ids := e.Executions
 		w.tasks.Go(func() { w.readPriorities(w.env.Stopping, ids) })
 	case sched.Measure:
-		negligible, tolerated := w.core.Negligible(), w.core.Tolerated()
-		w.tasks.Go(func() { w.measureCPU(negligible, tolerated) })
+		negligible := w.core.Negligible()
+		w.tasks.Go(func() { w.measureCPU(negligible) })
 	case sched.Start:
 		t := newTask(w, e.Task, w.tenures[e.Task.Slot].lease)
 		t.permits, w.active[e.Task] = w.permits, t

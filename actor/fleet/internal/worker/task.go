@@ -147,19 +147,18 @@ func (*task) Now() time.Time  { return time.Now() }
 func (*task) Random() float64 { return rand.Float64() }
 
 func (t *task) Begin() (ok bool) {
-	if !t.Owned() {
-		return false
-	}
-	var waits bool
-	t.w.input(func(c *sched.Core) {
-		if waits = c.AwaitCPU(t.invoker.Scheduled); waits {
-			t.resumed = make(chan bool, 1)
-		} else {
-			ok = c.Begin(t.invoker.Scheduled)
+	for t.Owned() {
+		var waits bool
+		t.w.input(func(c *sched.Core) {
+			if waits = c.AwaitCPU(t.invoker.Scheduled); waits {
+				t.resumed = make(chan bool, 1)
+			} else {
+				ok = c.Begin(t.invoker.Scheduled)
+			}
+		})
+		if !waits || !<-t.resumed {
+			break
 		}
-	})
-	if waits && <-t.resumed && t.Owned() {
-		t.w.input(func(c *sched.Core) { ok = c.Begin(t.invoker.Scheduled) })
 	}
 	return ok
 }

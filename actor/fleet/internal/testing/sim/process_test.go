@@ -139,8 +139,8 @@ func (p *process) perform(e sched.Effect) {
 // measureCPU finds a run queue of any length during a storm, and an empty one after it.
 func (p *process) measureCPU() {
 	w, queued := p.w, 0
-	if w.stormy {
-		queued = w.rand.IntN(10)
+	if w.stormy && w.oneIn(2) {
+		queued = w.rand.IntN(20)
 	}
 	lag := time.Duration(queued) * 50 * time.Millisecond
 	w.after(lag, p, func() { p.input(func() { p.core.Measured(queued, lag) }) })

@@ -169,13 +169,12 @@ func (t *task) awaitAnswer() bool {
 }
 
 func (t *task) Begin() (ok bool) {
-	var waits bool
-	if t.owned() && t.w.config.MinHandlers > 0 {
+	for waits := t.w.config.MinHandlers > 0; waits && t.owned(); {
 		t.p.input(func() { waits = t.p.core.AwaitCPU(t.Task) })
-	}
-	if waits && !t.awaitAnswer() {
-		t.w.seen["turned back"]++
-		return false
+		if waits && !t.awaitAnswer() {
+			t.w.seen["turned back"]++
+			return false
+		}
 	}
 	if t.owned() {
 		t.p.input(func() { ok = t.p.core.Begin(t.Task) })

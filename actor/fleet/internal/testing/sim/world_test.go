@@ -110,7 +110,7 @@ func simulate(seed uint64, seen map[string]int, trace *strings.Builder) string {
 	if w.hasLargeEvents = seed%11 == 2 || seed%11 == 4; w.hasLargeEvents {
 		w.config.StageBytes, w.config.CachedBytes = 2000, 2500
 	}
-	if seed%11 == 0 || seed%11 == 4 {
+	if seed%11 == 0 || seed%11 == 4 || w.config.Workers == 8 { // Few workers never cause a shortage.
 		w.config.MinHandlers = 1
 	}
 	w.notifies, w.lossy, w.skew = !w.oneIn(3), w.oneIn(2), pick(l, 0, 0, 300*time.Millisecond)

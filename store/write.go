@@ -89,7 +89,7 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	}{state: *e}
 	w, r := &all.w, &all.r
 	w.state = &all.state
-	*hidden.Of(w) = s.requester
+	*hidden.Of(&w.requester) = s.requester
 	w.rows = plan.Write{Kind: plan.KindCommit, ID: e.ID, Token: ids.OrderedAt(now), Commit: r}
 	r.Base, r.Definition, r.List, r.Summary = e.Version, e.DefinitionID, listKey(e.Status, e.ParentID), summaryOf(e)
 	r.Moved = now.UnixMicro()

@@ -20,7 +20,7 @@ type database struct {
 	traits   engine.Traits
 	limit    time.Duration
 	isStrict bool // the user has chosen the limit
-	trouble  trouble
+	trouble  troubleFunc
 	// isCluster is set if the database is replicated, and trouble tells when requests do not reach it.
 	isCluster bool
 }
@@ -36,8 +36,8 @@ func databaseOf(st *store.Store) database {
 	return newDatabase(st.Engine(), st.TimeLimit(), hidden.Of(st).HasStrictLimit())
 }
 
-// orBacklog returns a trouble that names a long queue while the engine knows of no other cause.
-func (t trouble) orBacklog(backlog func() *overload.Backlog) trouble {
+// orBacklog returns a troubleFunc that names a long queue while the engine knows of no other cause.
+func (t troubleFunc) orBacklog(backlog func() *overload.Backlog) troubleFunc {
 	return func() error {
 		if why := t(); why != nil {
 			return why
@@ -49,8 +49,8 @@ func (t trouble) orBacklog(backlog func() *overload.Backlog) trouble {
 	}
 }
 
-// expired returns the error of an operation that has run out of time in its queue.
-func (t trouble) expired() error {
+// expiryError returns the error of an operation that has run out of time in its queue.
+func (t troubleFunc) expiryError() error {
 	err := t.explain(errQueuedTooLong)
 	if backlog, ok := errors.AsType[*overload.Backlog](err); ok {
 		return backlogError{backlog}

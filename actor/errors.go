@@ -62,10 +62,10 @@ func inStoreTerms(err error) error {
 	return err
 }
 
-// trouble returns the reason why operations are delayed, or nil if none is known.
-type trouble func() error
+// troubleFunc returns the reason why operations are delayed, or nil if none is known.
+type troubleFunc func() error
 
-func troubleOf(eng engine.Engine) trouble {
+func troubleOf(eng engine.Engine) troubleFunc {
 	if t, ok := eng.(engine.Troubled); ok {
 		return t.Trouble
 	}
@@ -75,7 +75,7 @@ func troubleOf(eng engine.Engine) trouble {
 func noTrouble() error { return nil }
 
 // explain appends the reason for the delay to err, if one is known.
-func (t trouble) explain(err error) error {
+func (t troubleFunc) explain(err error) error {
 	if why := t(); why != nil {
 		return fmt.Errorf("%w; %w", err, why)
 	}

@@ -30,7 +30,7 @@ type heldSend struct {
 
 	mu      sync.Mutex
 	stage   holdStage
-	verdict error // the commit's outcome, once it has replaced the send
+	result  error // the commit's outcome, once it has replaced the send
 	dropped error // why the queue dropped the send during the commit
 }
 
@@ -86,7 +86,7 @@ func (h *heldSend) Commit(ctx context.Context, base *store.Execution, c *store.C
 	if isCertainlyNotApplied(err) {
 		h.stage = holding
 	} else {
-		h.stage, h.verdict = replaced, err
+		h.stage, h.result = replaced, err
 	}
 	return done, err
 }
@@ -99,10 +99,10 @@ func (h *heldSend) Commit(ctx context.Context, base *store.Execution, c *store.C
 func (s *Store) commitOrFence(ctx context.Context, base *store.Execution, c *store.Commit) (store.Committed, error) {
 	wait := context.Background() // The store's time limit bounds the wait.
 	done, err := s.Commit(ctx, c).Await(wait)
-	if open, ok := errors.AsType[*store.UnknownError](err); ok && open.Seen && open.Found == base.Version {
+	if unknown, ok := errors.AsType[*store.UnknownError](err); ok && unknown.Seen && unknown.Found == base.Version {
 		_, _ = s.Save(ctx, base).Await(wait) // A conflict also means that the version has changed.
-		if done, settled := s.Settle(ctx, open).Await(wait); settled == nil || errors.Is(settled, store.ErrConflict) {
-			return done, settled
+		if done, settleErr := s.Settle(ctx, unknown).Await(wait); settleErr == nil || errors.Is(settleErr, store.ErrConflict) {
+			return done, settleErr
 		}
 	}
 	return done, err
@@ -122,7 +122,7 @@ func isCertainlyNotApplied(err error) bool {
 // and so does a second call.
 func (h *heldSend) Release() {
 	h.mu.Lock()
-	was, verdict, dropped := h.stage, h.verdict, h.dropped
+	was, result, dropped := h.stage, h.result, h.dropped
 	if was == holding {
 		h.stage = released
 	}
@@ -131,7 +131,7 @@ func (h *heldSend) Release() {
 	switch {
 	case was == replaced:
 		queue.Remove(&h.write.ticket)
-		h.resolve(struct{}{}, verdict, nil)
+		h.resolve(struct{}{}, result, nil)
 	case was == holding && dropped != nil:
 		h.settle(dropped, nil)
 	case was == holding:
@@ -144,19 +144,19 @@ func (h *heldSend) Release() {
 // still succeed.
 func (h *heldSend) settle(err error, _ *failurePeriod) bool {
 	h.mu.Lock()
-	early := h.stage == committing || h.stage == replaced
-	if early {
+	awaitsRelease := h.stage == committing || h.stage == replaced
+	if awaitsRelease {
 		h.dropped = err
 	} else {
 		h.stage = released
 	}
 	h.mu.Unlock()
 	switch {
-	case early:
+	case awaitsRelease:
 	case err == nil:
 		h.doneFuture.settle(nil, nil)
 	default:
 		h.write.queue.failures.report(h.ctx, Failure{Op: "send", Err: err}, h.doneFuture.settle)
 	}
-	return !early
+	return !awaitsRelease
 }

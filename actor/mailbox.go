@@ -70,10 +70,10 @@ func (s *Store) PrepareLoadForEvent(ctx context.Context, id, event string) (*Req
 	return prepareRead(ctx, s, readKey{loadForEvent, id, event}, takeLoaded, value, err)
 }
 
-func prepareRead[T any](ctx context.Context, s *Store, key readKey, take func(*store.Read) T, value *store.Read, err error) (*Request, *Future[T], error) {
+func prepareRead[T any](ctx context.Context, s *Store, key readKey, extract func(*store.Read) T, value *store.Read, err error) (*Request, *Future[T], error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	r := newReadFuture(ctx, s.loads.delayReason(), take)
+	r := newReadFuture(ctx, s.loads.delayReason(), extract)
 	return &Request{submit: func(s *Store) { submitLoad(ctx, s, key, r, value, nil) }}, &r.Future, nil
 }

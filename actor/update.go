@@ -85,7 +85,7 @@ func (u *update) timeoutError() error {
 	if u.conflict != nil {
 		return notApplied("update", fmt.Errorf("%w: %w", errUpdateOverdue, u.conflict))
 	}
-	return notApplied("update", u.updater.core.commits.trouble.expired())
+	return notApplied("update", u.updater.core.commits.trouble.expiryError())
 }
 
 // pending returns the error for a caller that stops waiting. The update continues, so its outcome is unknown.

@@ -31,7 +31,7 @@ func (o *owner) load() bool {
 	return true
 }
 
-// send commits a group's changes, and waits for the verdict.
+// send commits a group's changes, and waits for the result.
 func (o *owner) send(g *group) (store.Committed, error) {
 	c, w := o.updater.core, g.write
 	if g.changes > 1 {

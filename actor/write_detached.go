@@ -27,21 +27,21 @@ type blockedLimit struct {
 
 // tryAcquire reserves room for blocked writes, and reports whether there was enough. The first ones
 // always fit.
-func (r *blockedLimit) tryAcquire(items, bytes int) bool {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	overflows := r.items+items > r.maxItems || r.bytes+bytes > r.maxBytes
-	if r.items > 0 && items > 0 && overflows {
+func (l *blockedLimit) tryAcquire(items, bytes int) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	overflows := l.items+items > l.maxItems || l.bytes+bytes > l.maxBytes
+	if l.items > 0 && items > 0 && overflows {
 		return false
 	}
-	r.items, r.bytes = r.items+items, r.bytes+bytes
+	l.items, l.bytes = l.items+items, l.bytes+bytes
 	return true
 }
 
-func (r *blockedLimit) release(bytes int) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.items, r.bytes = r.items-1, r.bytes-bytes
+func (l *blockedLimit) release(bytes int) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.items, l.bytes = l.items-1, l.bytes-bytes
 }
 
 // detachedWrite is the state of a write that has left its original flight.
@@ -52,11 +52,11 @@ type detachedWrite struct {
 
 // handOff is the flight's [heldup.Handoff]. It continues the writes at the given indexes in a new
 // flight, which needs no slot. It returns false if too many writes are blocked already.
-func (f *flight[W]) handOff(at []int, next heldup.Stage) bool {
+func (f *flight[W]) handOff(indexes []int, next heldup.Stage) bool {
 	q := f.queue
-	part := make([]*batcher.Ticket[*pendingWrite[W]], len(at))
+	part := make([]*batcher.Ticket[*pendingWrite[W]], len(indexes))
 	items, bytes := 0, 0
-	for i, k := range at {
+	for i, k := range indexes {
 		t := f.current[k]
 		part[i] = t
 		if !f.detached[t].isBlocked {
@@ -69,12 +69,12 @@ func (f *flight[W]) handOff(at []int, next heldup.Stage) bool {
 	}
 	detached := make(map[*batcher.Ticket[*pendingWrite[W]]]detachedWrite, len(part))
 	for _, t := range part {
-		a, isDetached := f.detached[t]
+		state, isDetached := f.detached[t]
 		if !isDetached {
-			a.done = q.batcher.Detach(t)
+			state.done = q.batcher.Detach(t)
 		}
-		a.isBlocked = a.isBlocked || needsRoom
-		detached[t] = a
+		state.isBlocked = state.isBlocked || needsRoom
+		detached[t] = state
 		delete(f.detached, t)
 	}
 	// A part that is not itself blocked only waits for its turn, so its time limit may be extended. Sends
@@ -91,17 +91,17 @@ func (f *flight[W]) runDetached() {
 	defer func() {
 		v := recover()
 		for _, t := range f.batch {
-			a, ours := f.detached[t]
+			state, ours := f.detached[t]
 			if !ours {
 				continue // The write was handed off again.
 			}
 			if !returned {
 				t.Item.settle(f.queue.unknownError(t.Item.prepared, &PanicError{Value: v}))
 			}
-			if a.isBlocked {
+			if state.isBlocked {
 				f.queue.blocked.release(t.Size)
 			}
-			a.done()
+			state.done()
 		}
 	}()
 	deadline, _ := f.queue.internals.Deadlines(f.batch)

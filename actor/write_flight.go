@@ -21,7 +21,7 @@ import (
 // Repeating it would add load, and the outcome would be unknown anyway. Such a request continues,
 // and the batcher reports each of its writes as unknown when that write's deadline passes.
 
-var errNoVerdict = errors.New("no verdict yet")
+var errNoResult = errors.New("no result yet")
 
 // flight sends one batch, which can take several requests.
 type flight[W any] struct {
@@ -36,7 +36,7 @@ type flight[W any] struct {
 	requestCtx      context.Context                     // the context of the current request
 	requestDeadline time.Time                           // when the current request runs out of time
 
-	verdictAt   uint64 // the queue's verdictClock after the first result, or 0 before
+	resultAt    uint64 // the queue's resultClock after the first result, or 0 before
 	wasAnswered bool
 	isSplit     bool // see noteRefusal
 	isUncertain bool // an interrupted request may have been applied
@@ -57,21 +57,21 @@ func (q *writeQueue[W]) flush(ctx context.Context, batch []*batcher.Ticket[*pend
 	f.run()
 }
 
-// run sends the batch until each write has a verdict, has been handed off, or has run out of time.
+// run sends the batch until each write has a result, has been handed off, or has run out of time.
 func (f *flight[W]) run() {
 	for len(f.current) > 0 {
 		cancel := f.beginRequest()
-		f.queue.apply(heldup.With(f.requestCtx, f.stage, f.handOff), f.resetVerdicts(), f.report)
+		f.queue.apply(heldup.With(f.requestCtx, f.stage, f.handOff), f.resetResults(), f.report)
 		cancel()
 		f.current, f.toResend = f.toResend, nil
 	}
 }
 
-// resetVerdicts returns the writes of the current request, and marks them as having no verdict.
-func (f *flight[W]) resetVerdicts() []W {
+// resetResults returns the writes of the current request, and marks them as having no result.
+func (f *flight[W]) resetResults() []W {
 	ws := make([]W, len(f.current))
 	for i, t := range f.current {
-		ws[i], t.Item.verdict = t.Item.prepared, errNoVerdict
+		ws[i], t.Item.result = t.Item.prepared, errNoResult
 	}
 	return ws
 }
@@ -81,7 +81,7 @@ func (f *flight[W]) resetVerdicts() []W {
 func (f *flight[W]) beginRequest() context.CancelFunc {
 	db := &f.queue.db
 	first, last := f.queue.internals.Deadlines(f.current)
-	// The grace is half of the batcher's, so the engine's verdict comes before the write is overdue.
+	// The grace is half of the batcher's, so the engine's result comes before the write is overdue.
 	grace := overload.Grace(db.limit) / 2
 	first, last = first.Add(grace), last.Add(grace)
 
@@ -144,11 +144,11 @@ func (f *flight[W]) report(i int, err error) {
 	if err != nil && engine.HeldUp(err) {
 		q.internals.HeldUp(t)
 	}
-	if f.verdictAt == 0 {
-		f.verdictAt = q.verdictClock.Add(1)
+	if f.resultAt == 0 {
+		f.resultAt = q.resultClock.Add(1)
 		q.batcher.ResultsComing(f.batch)
 	}
-	t.Item.verdict, t.Item.verdictAt = err, f.verdictAt
+	t.Item.result, t.Item.resultAt = err, f.resultAt
 	t.Item.settle(err)
 }
 
@@ -159,7 +159,7 @@ func (s *pendingWrite[W]) timeoutError(err error) error {
 	case !errors.Is(err, context.Canceled):
 		return err
 	case errors.Is(err, engine.ErrNotApplied):
-		return notApplied(s.op, s.queue.trouble.expired())
+		return notApplied(s.op, s.queue.trouble.expiryError())
 	}
 	return s.pending(errWriteOverdue)
 }
@@ -187,7 +187,7 @@ func (f *flight[W]) noteRefusal() {
 	f.queue.internals.Answered(f.batch)
 }
 
-// isRetryable reports whether sending a write again may give it a verdict.
+// isRetryable reports whether sending a write again may give it a result.
 func isRetryable(err error) bool {
 	return errors.Is(err, engine.ErrOutcomeUnknown) || errors.Is(err, engine.ErrUnavailable)
 }

@@ -137,11 +137,11 @@ func (a *applier) sendRounds(plans []*plan.Plan) error {
 		return err
 	}
 	if len(results) != len(stmts) {
-		return errNoVerdicts()
+		return mismatchedResultsError()
 	}
 	for _, p := range plans {
 		if !p.Read(results[:len(p.Statements)]) {
-			return errNoVerdicts()
+			return mismatchedResultsError()
 		}
 		results = results[len(p.Statements):]
 	}

@@ -46,7 +46,7 @@ func TestNextStepAfterResponse(t *testing.T) {
 
 		{"lost response", response{err: fakeUnknown()}, resendUnchanged},
 		{"unclassified error", response{err: errFake}, resendUnchanged},
-		{"unreadable results", response{err: errNoVerdicts()}, resendUnchanged},
+		{"unreadable results", response{err: mismatchedResultsError()}, resendUnchanged},
 		{"refused, perhaps without a rollback", response{err: refusedStatement(engine.Unknown)}, giveUpAsUnknown},
 	} {
 		if got := afterResponse(c.response); got != c.want {

@@ -49,7 +49,8 @@ func (t troubleFunc) orBacklog(backlog func() *overload.Backlog) troubleFunc {
 	}
 }
 
-// expiryError returns the error of an operation that has run out of time in its queue.
+// expiryError returns the error of an operation that has run out of time in its queue. If the only known cause is a
+// long queue, the error says so instead of calling the database unavailable.
 func (t troubleFunc) expiryError() error {
 	err := t.explain(errQueuedTooLong)
 	if backlog, ok := errors.AsType[*overload.Backlog](err); ok {
@@ -94,6 +95,7 @@ func (w *backlogWarning) warn(queue string, b *overload.Backlog) {
 		"queue", queue, "length", b.Length, "delay", b.Delay.Round(time.Millisecond))
 }
 
+// isDue reports whether a warning may be logged now. If so, it suppresses further warnings for a minute.
 func (w *backlogWarning) isDue() bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()

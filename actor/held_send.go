@@ -99,7 +99,9 @@ func (h *heldSend) Commit(ctx context.Context, base *store.Execution, c *store.C
 func (s *Store) commitOrFence(ctx context.Context, base *store.Execution, c *store.Commit) (store.Committed, error) {
 	wait := context.Background() // The store's time limit bounds the wait.
 	done, err := s.Commit(ctx, c).Await(wait)
-	if unknown, ok := errors.AsType[*store.UnknownError](err); ok && unknown.Seen && unknown.Found == base.Version {
+	unknown, isUnknown := errors.AsType[*store.UnknownError](err)
+	mayStillApply := isUnknown && unknown.Seen && unknown.Found == base.Version
+	if mayStillApply {
 		_, _ = s.Save(ctx, base).Await(wait) // A conflict also means that the version has changed.
 		if done, settleErr := s.Settle(ctx, unknown).Await(wait); settleErr == nil || errors.Is(settleErr, store.ErrConflict) {
 			return done, settleErr
@@ -152,7 +154,7 @@ func (h *heldSend) settle(err error, _ *failurePeriod) bool {
 	}
 	h.mu.Unlock()
 	switch {
-	case awaitsRelease:
+	case awaitsRelease: // Release resolves the future.
 	case err == nil:
 		h.doneFuture.settle(nil, nil)
 	default:

@@ -38,6 +38,8 @@ func (s *Store) SendOnce(ctx context.Context, key string, e store.Send) *DoneFut
 	return s.sendTo(ctx, e.ExecutionID, false, w, err)
 }
 
+// sendTo queues the send w behind earlier sends to the same execution. err is the error from preparing w, and joins
+// sets [batcher.Ticket.Joins].
 func (s *Store) sendTo(ctx context.Context, id string, joins bool, w *store.Write, err error) *DoneFuture {
 	f := s.newDoneFuture(ctx, "send", w)
 	f.write.ticket.Key, f.write.ticket.Joins = sendKey(id), joins

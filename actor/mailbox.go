@@ -70,6 +70,8 @@ func (s *Store) PrepareLoadForEvent(ctx context.Context, id, event string) (*Req
 	return prepareRead(ctx, s, readKey{loadForEvent, id, event}, takeLoaded, value, err)
 }
 
+// prepareRead wraps a read in a request for the mailbox. value and err are the results of preparing the read, and
+// extract takes the future's result from the finished read.
 func prepareRead[T any](ctx context.Context, s *Store, key readKey, extract func(*store.Read) T, value *store.Read, err error) (*Request, *Future[T], error) {
 	if err != nil {
 		return nil, nil, err

@@ -55,7 +55,8 @@ func (o *owner) buildGroup() {
 			g.results = append(g.results, updateResult{u: u, err: err})
 			continue
 		}
-		if len(c.Fires) > 0 && len(g.commit.Fires)+len(g.commit.Timers) > 0 {
+		groupTouchesTimers := len(g.commit.Fires)+len(g.commit.Timers) > 0
+		if len(c.Fires) > 0 && groupTouchesTimers {
 			// The group may have changed this timer. Only a separate commit can tell whether it still exists.
 			o.requeue([]*update{u})
 			return
@@ -67,7 +68,9 @@ func (o *owner) buildGroup() {
 		if c.ProcessedEvent != "" || c.Trace != nil || hidden.Of(o.updater.core.st).HasEarlierJob(c) {
 			return // A commit has room for only one of each.
 		}
-		if len(c.Emits)+len(c.Timers)+len(c.Spawns)+len(c.Sends)+len(c.Children)+len(c.Replies) > 0 {
+		// Only the last state is stored, so an update without side effects does not make the commit larger.
+		hasSideEffects := len(c.Emits)+len(c.Timers)+len(c.Spawns)+len(c.Sends)+len(c.Children)+len(c.Replies) > 0
+		if hasSideEffects {
 			bytes += w.Size()
 		}
 	}

@@ -48,6 +48,7 @@ func newOwner(up *updater, id string) *owner {
 	return o
 }
 
+// run commits the execution's queued updates, one group at a time, until the owner retires.
 func (o *owner) run() {
 	defer o.restartAfterGoexit()
 	for o.continueOrRetire() {

@@ -59,6 +59,7 @@ type groupCommit struct {
 	callers []*overload.Lifetime
 }
 
+// caller combines the group's callers into one that waits for as long as any of them does.
 func (f *groupCommit) caller() overload.Caller {
 	var last overload.Caller
 	for _, lifetime := range f.callers {

@@ -40,6 +40,7 @@ type costModel struct {
 
 const costWeight = 1.0 / 16
 
+// observe adds a flight to the averages, and fits the line again. The fixed cost is its value at size 0.
 func (c *costModel) observe(size int, took time.Duration) {
 	n, t := float64(size), float64(took)
 	if c.meanSize == 0 {
@@ -51,7 +52,9 @@ func (c *costModel) observe(size int, took time.Duration) {
 	c.meanSizeSquared += (n*n - c.meanSizeSquared) * costWeight
 	c.meanSizeTime += (n*t - c.meanSizeTime) * costWeight
 	variance := c.meanSizeSquared - c.meanSize*c.meanSize
-	if variance < c.meanSize*c.meanSize/64 {
+	// The slope is unreliable if the standard deviation is below an eighth of the mean.
+	sizesHardlyVary := variance < c.meanSize*c.meanSize/64
+	if sizesHardlyVary {
 		return
 	}
 	perItem := max(0, (c.meanSizeTime-c.meanSize*c.meanTime)/variance)
@@ -73,14 +76,16 @@ func (b *Batcher[T]) gatherTarget(f *flight[T]) (baseline, target int, maxWait t
 	}
 	c := &b.classes[f.class].gathering.cost
 	overlaps := b.cfg.InFlight > 1 && !b.isSentSerially(f.class, n)
-	if overlaps || c.known && 2*c.fixed < f.took {
+	isMostlyPerItemCost := c.known && 2*c.fixed < f.took
+	if overlaps || isMostlyPerItemCost {
 		target = min((n+1)/2, b.cfg.MaxItems)
 		return min(baseline, target), target, maxWait
 	}
 	if c.known {
 		maxWait = min(maxWait, c.fixed)
 	}
-	return baseline, min(baseline+n-n/16, b.cfg.MaxItems), maxWait
+	nearlyAll := n - n/16
+	return baseline, min(baseline+nearlyAll, b.cfg.MaxItems), maxWait
 }
 
 // ResultsComing is an optional hint that can shorten the pause between batches. Call it from

@@ -206,5 +206,6 @@ func (b *Batcher[T]) holdsBurst() bool {
 	for _, f := range b.flights {
 		bytes -= f.bytes
 	}
-	return b.pending.len-b.flushingItems-b.detachedItems > b.cfg.MaxItems || bytes > b.cfg.MaxBytes
+	items := b.pending.len - b.flushingItems - b.detachedItems
+	return items > b.cfg.MaxItems || bytes > b.cfg.MaxBytes
 }

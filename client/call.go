@@ -96,6 +96,7 @@ type retryState struct {
 	pauses      backoff.BackOff // created for the first pause, which most calls never need
 }
 
+// attemptWithRetries makes attempts until one succeeds, a failure is not retryable, or the call has to end.
 func (c *cluster) attemptWithRetries(ctx context.Context, cl *call) (response, *failure) {
 	var retries retryState
 	for {

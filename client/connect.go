@@ -127,6 +127,7 @@ func (c *cluster) findFirstLeader(ctx context.Context, limit time.Duration) look
 		f := c.probeLeader(ctx, n)
 		isRedirect := f != nil && f.redirect != ""
 		if isRedirect && timeout.Stop() {
+			// A node has named the leader in time. Reaching that leader takes more round trips, so it gets a new timeout.
 			timeout.Reset(max(limit, minConnectStepTimeout))
 		}
 		return c.followProbe(ctx, n, f)

@@ -335,7 +335,8 @@ func numberValue(text string, columnAffinity affinity) (engine.Value, string) {
 		return engine.Int(n), ""
 	}
 	f, ok := jsontext.Float(text)
-	if !ok || columnAffinity == affinityInt && f == math.Trunc(f) {
+	overflowsInteger := columnAffinity == affinityInt && f == math.Trunc(f)
+	if !ok || overflowsInteger {
 		return engine.Null(), "a number is out of range"
 	}
 	return engine.Float(f), ""

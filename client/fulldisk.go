@@ -47,7 +47,8 @@ func (c *cluster) handleFullDisk(n *node, cl *call, f *failure) {
 		return
 	}
 	c.log.Warn("rqlite node has a full disk", "node", n.String())
-	if !cl.isWrite || f.outcome == engine.NotApplied || !c.beginWork() {
+	storedNoLogEntry := !cl.isWrite || f.outcome == engine.NotApplied
+	if storedNoLogEntry || !c.beginWork() {
 		return
 	}
 	go func() {

@@ -56,7 +56,7 @@ func newNodeSet(urls []string, o *options) (*nodeSet, error) {
 		p, _ := u.User.Password()
 		secrets = append(secrets, secretsOf(name, p)...)
 		switch {
-		case o.hasAuth:
+		case o.hasAuth: // WithBasicAuth overrides the credentials in URLs.
 		case strings.ContainsFunc(name+p, isControl):
 			return nil, &engine.InvalidError{Field: field, Reason: "has a control character in its credentials"}
 		case !hasAuth:
@@ -92,6 +92,8 @@ func secretsOf(user, password string) []string {
 	return []string{password, user + ":" + password}
 }
 
+// newNode returns a node together with its gateway, which has the same address and shares the node's connection
+// slots.
 func (s *nodeSet) newNode(base url.URL, configured bool) *node {
 	n := &node{url: base, isConfigured: configured, header: s.header, postHeader: s.postHeader, slots: make(semaphore, s.maxConns)}
 	n.gateway = &node{url: base, isGateway: true, header: s.header, postHeader: s.postHeader, slots: n.slots}

@@ -51,7 +51,8 @@ func cutValuesList(s *engine.Statement) (before string, cells []string, after st
 	first := firstParameter(s.SQL)
 	open := strings.LastIndexByte(s.SQL[:max(first, 0)], '(')
 	before, ok = strings.CutSuffix(s.SQL[:max(open, 0)], keyword)
-	if !ok || before != "" && sqllex.Joins(before[len(before)-1]) {
+	isPartOfLongerWord := before != "" && sqllex.Joins(before[len(before)-1])
+	if !ok || isPartOfLongerWord {
 		return "", nil, "", false
 	}
 	row, after, _ := strings.Cut(s.SQL[open+1:], ")")

@@ -42,6 +42,7 @@ func (p *parser) object(field func(key string) error) error {
 // array reads an array and calls element for each element; element reads it.
 func (p *parser) array(element func() error) error { return p.list('[', ']', element) }
 
+// list reads the comma-separated elements between the brackets open and end, and calls element to read each.
 func (p *parser) list(open, end byte, element func() error) error {
 	if p.Next() != open {
 		return p.Fail("expected an object or an array")

@@ -95,6 +95,8 @@ type sendTracker struct {
 	bytesBefore int64 // conn.bytesOffered when the request got the connection
 }
 
+// gotConn records the connection's byte count before the request, so that a higher count later shows that sending
+// began.
 func (t *sendTracker) gotConn(info httptrace.GotConnInfo) {
 	t.hasConn = true
 	t.isNewConn = !info.Reused

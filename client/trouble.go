@@ -46,7 +46,9 @@ func (c *cluster) noLeaderError(why error) error {
 // setLeaderFailure records why no leader is known, or nil once one is found. It logs only the first failure of an
 // outage.
 func (c *cluster) setLeaderFailure(f *failure) {
-	if c.leaderFailure.Swap(f) == nil && f != nil && c.leader.losses() <= 1 {
+	previous := c.leaderFailure.Swap(f)
+	beginsOutage := previous == nil && f != nil && c.leader.losses() <= 1
+	if beginsOutage {
 		c.log.Warn("rqlite leader lost, looking for one", "error", f.err)
 	}
 }

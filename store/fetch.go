@@ -111,7 +111,8 @@ func (s *Store) largeRowsQuery(ctx context.Context, deadline time.Time, size int
 		limited, cancel := context.WithDeadlineCause(ctx, deadline, failure.ErrTimeout)
 		defer cancel()
 		results, err := s.queryLarge(limited, size, stmts)
-		if err != nil && limited.Err() != nil && ctx.Err() == nil {
+		hitStoreLimit := limited.Err() != nil && ctx.Err() == nil
+		if err != nil && hitStoreLimit {
 			err = &engine.Error{Op: "read", Outcome: engine.NotApplied, Reason: ErrUnavailable, Err: failure.WithEnd(limited, err)}
 		}
 		return results, err

@@ -103,7 +103,8 @@ func (s *Store) countErrorsByGroup(ctx context.Context, q ListQuery) (map[string
 			groups[text] = Count{N: min(int(n), 1000), More: n > 1000}
 			continue
 		}
-		if q.Error != "" && ErrorGroup(q.Error) != text && q.Error != text {
+		isFilteredOut := q.Error != "" && ErrorGroup(q.Error) != text && q.Error != text
+		if isFilteredOut {
 			continue
 		}
 		one := q

@@ -202,7 +202,9 @@ func (l *listBuilder) addLabelCondition(table string, label Label) {
 // valuesOf returns the one or two values that match a label. For an error that another service
 // wrote, the trigger has stored the first characters of the text, not its group.
 func (l *listBuilder) valuesOf(label Label) []engine.Value {
-	if text := fmt.Sprintf("%.*s", maxError, l.query.Error); label.Name == labelError && text != label.Value && isPortable(text) {
+	text := fmt.Sprintf("%.*s", maxError, l.query.Error)
+	differsFromGroup := label.Name == labelError && text != label.Value
+	if differsFromGroup && isPortable(text) {
 		return query.Args(engine.Text, label.Value, text)
 	}
 	return query.Args(engine.Text, label.Value)
@@ -229,7 +231,7 @@ func (l *listBuilder) addRangeConditions(table string) {
 	l.addPrefixConditions(table)
 	id := l.indexedID(table)
 	switch {
-	case l.query.Cursor == "":
+	case l.query.Cursor == "": // The first page starts at the beginning.
 	case l.isOrderedByTime():
 		beyond := ">"
 		if l.query.NewestFirst {
@@ -254,7 +256,8 @@ func (l *listBuilder) addPrefixConditions(table string) {
 		// texts before any blob.
 		l.add(" AND " + id + "<x''")
 	}
-	if prefix != "" && (l.isOrderedByTime() || l.cursorID < prefix) {
+	cursorIsLowerBound := !l.isOrderedByTime() && l.cursorID >= prefix
+	if prefix != "" && !cursorIsLowerBound {
 		l.addID(" AND "+id+">=", prefix)
 	}
 }

@@ -129,6 +129,7 @@ func afterNotApplied(w *Write, reason error, isExpired bool) writeStep {
 func afterReadBack(w *Write, row versionRow, reason error, mayBeDuplicated bool) writeStep {
 	verdict := w.verdict(row)
 	lostSwap := reason == nil
+	isDirectCall := w.rows.IsAhead() // see plan.Ahead
 	isBadRow := row.hasInvalidVersion || row.rollback != nil
 	areTokensOverwritten := verdict == verdictUnclear && row.version > w.rows.Base
 	switch {
@@ -140,7 +141,7 @@ func afterReadBack(w *Write, row versionRow, reason error, mayBeDuplicated bool)
 		return reportBadRow
 	// An unnoticed first copy may have won. After a conflict the caller would run the step again, and a direct call has
 	// no inbox event whose removal would prevent that.
-	case areTokensOverwritten && w.rows.IsAhead() && mayBeDuplicated:
+	case areTokensOverwritten && isDirectCall && mayBeDuplicated:
 		return reportUnknown
 	case verdict == verdictLost, isInputGone(w, row, reason):
 		return reportConflict
@@ -149,7 +150,7 @@ func afterReadBack(w *Write, row versionRow, reason error, mayBeDuplicated bool)
 		return reportConflict
 	// The row is unchanged, so an earlier copy may still arrive. Resending forces a decision. That does not work for a
 	// direct call, which has lost to a waiting event and would lose again.
-	case verdict == verdictOpen && lostSwap && !w.rows.IsAhead():
+	case verdict == verdictOpen && lostSwap && !isDirectCall:
 		return resendWrite
 	case verdict == verdictOpen && !w.rows.Uncertain:
 		return reportNotApplied

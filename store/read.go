@@ -145,7 +145,7 @@ func (s *Store) LoadMany(ctx context.Context, ids ...string) ([]*Execution, erro
 		switch {
 		case err == nil:
 			out[i] = reads[i].exec
-		case errors.Is(err, ErrNotFound):
+		case errors.Is(err, ErrNotFound): // The execution stays nil.
 		case errors.Is(err, ErrInvalidData):
 			invalid = append(invalid, err)
 		default:

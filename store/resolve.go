@@ -26,6 +26,7 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 	if w.rows.Uncertain && !followsFailure {
 		return nil
 	}
+	// lost describes the row as the earlier commit left it. That is the commit's own version, unless it failed.
 	lost := &ConflictError{ID: w.rows.ID, Expected: w.rows.Base, Found: earlier.rows.Base + 1, token: earlier.rows.Token}
 	base, known := w.rows.BaseToken, w.rows.BaseKnown
 	if err != nil {
@@ -45,7 +46,7 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 			return lost // w is based on a state that was never stored.
 		}
 		if conflict == nil {
-			return nil
+			return nil // No competing commit is known to have won.
 		}
 	}
 	sameVersion := lost.Found == w.rows.Base && w.rows.Base > 0

@@ -25,6 +25,7 @@ type part struct {
 // this call must not wait for, and returns the others.
 func (a *applier) dispatchDeferred() (toSend []part) {
 	for _, p := range a.splitDeferred() {
+		// The stages from splitDeferred are for a request that was held up. A refused request needs only its parts.
 		if !engine.HeldUp(a.deferReason) {
 			p.stage = a.stage.AfterRefusal(refusalGroup(p.writes[0]))
 		}

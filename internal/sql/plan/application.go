@@ -80,7 +80,7 @@ func (p *Plan) AttributeError(err error) error {
 	if !ok || !slices.ContainsFunc(p.commits, (*Write).HasStatements) {
 		return err
 	}
-	// SQLite and rqlite report this for the COMMIT, not for a statement.
+	// SQLite and rqlite report a deferred constraint at the COMMIT, so that error names no statement.
 	const deferred = "FOREIGN KEY constraint failed"
 	last := len(p.Statements) - 1
 	refused, ok := errors.AsType[*engine.StatementError](err)
@@ -90,7 +90,7 @@ func (p *Plan) AttributeError(err error) error {
 		}
 		refused = &engine.StatementError{Index: last, Message: deferred}
 	}
-	at := min(refused.Index, last) // a notification may follow
+	at := min(refused.Index, last) // The sender may have appended a notification to the plan's statements.
 	first := p.firstApplicationIndex()
 	if at < first {
 		return err

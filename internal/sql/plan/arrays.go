@@ -22,6 +22,7 @@ func (t Text) withArrays() *Text {
 	return &t
 }
 
+// withArrays returns a copy of the form in which [Text.withArrays] has been applied to each statement.
 func (f form) withArrays() form {
 	for s, t := range f {
 		if t != nil {

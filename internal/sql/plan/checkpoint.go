@@ -26,6 +26,8 @@ func markEventWhere(condition string) *Text {
 		` UPDATE quorate_inbox SET checkpoints=coalesce(nullif(checkpoints,0),w.seq) FROM w WHERE `+condition)
 }
 
+// checkpointFrom returns the statement that stores checkpoints, or replaces their older revisions. event is the SQL
+// that finds the inbox row i, so nothing is stored once the event is gone.
 func checkpointFrom(event string) *Text {
 	return NewText("checkpoint", `WITH w(seq,id,fingerprint,name,revision,at,bytes,data) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
 		` INSERT INTO quorate_checkpoints(execution_id,scope,name,revision,stored_at,bytes,data)`+

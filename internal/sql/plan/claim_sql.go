@@ -52,8 +52,9 @@ func (c claimSQL) first(value, table, id, condition string) string {
 		LIMIT 1)`
 }
 
-// ofExecution is a value of the stored execution e, or null. Another definition's execution holds nothing: a worker parks
-// the start then, which tells an operator about the clash.
+// ofExecution returns a subquery for a value of the execution e that has the claimed id, or null. It ignores an
+// execution of another definition. The start event is then stored and a worker parks it, which shows the clash to an
+// operator.
 func (c claimSQL) ofExecution(value string) string {
 	return c.first(value, c.tables.Executions+` e`, `e.id`, `e.definition_id||''=w.definition`)
 }
@@ -123,7 +124,8 @@ func (c claimSQL) finishedHolds() string {
 		END`
 }
 
-// insertIfFree stores the events of the rows w whose ids are free.
+// insertIfFree returns a statement that stores the events of the rows w whose ids are free. Both arguments are SQL:
+// event is the value to store, and finishedHolds is the condition under which a finished execution keeps its id.
 func (c claimSQL) insertIfFree(event, finishedHolds string) string {
 	isHeldByExecution := c.ofExecution(`CASE
 		WHEN ` + facts.SQLIsFinished("e") + ` THEN ` + finishedHolds + `
@@ -136,7 +138,7 @@ func (c claimSQL) insertIfFree(event, finishedHolds string) string {
 		AND ` + isHeldByExecution + ` IS NOT TRUE`
 }
 
-// storedVerdict is the verdict that an earlier copy of the request has left, or null.
+// storedVerdict returns a subquery for the verdict that an earlier copy of the request has stored, or null.
 func (c claimSQL) storedVerdict() string {
 	return `(SELECT s.token
 		FROM ` + c.tables.Sent + ` s` + query.NoSortOn(c.d) + `
@@ -175,11 +177,11 @@ func (c claimSQL) verdict() string {
 		RETURNING token AS ` + verdictColumn
 }
 
-// ofCommit returns the statement for claims that are part of commits. If several are for one id, it takes the first
-// whose commit has won.
+// ofCommit returns the statement for claims that are part of commits. hasWon is an SQL condition that is true if the
+// commit of the row w has won. Of several such claims for one id, only the first stores its start event.
 //
-// No receipt can tell the sender that a finished run still holds the id. So the start is stored in that case, and the worker
-// that drops it reports the loss.
+// A commit returns no receipt, so its sender could not learn that a finished run still holds the id. The statement
+// therefore treats that id as free. The worker later drops the start event, and reports that it did.
 func (c claimSQL) ofCommit(hasWon string) string {
 	return `WITH w(n,id,token,` + claimColumns + `) AS (VALUES {(?,?,?,` + claimValues + `)})
 		` + c.insertIfFree(`w.event`, `false`) + `
@@ -187,7 +189,7 @@ func (c claimSQL) ofCommit(hasWon string) string {
 		ORDER BY w.n`
 }
 
-// lock waits for the other transactions that have claimed the same ids.
+// lock returns the statement that waits for other transactions that have claimed the same ids.
 func (c claimSQL) lock() string {
 	return `WITH w(token) AS (VALUES {(?)})
 		INSERT INTO ` + c.tables.Sent + `(token)
@@ -199,6 +201,7 @@ func (c claimSQL) lock() string {
 // claimTexts are the statements of claims in one form of a batch. Only PostgreSQL has lock, and only SQLite has single.
 type claimTexts struct{ lock, single, repeatable, verdict, ofCommit *Text }
 
+// newClaimTexts builds the statements for one form. hasWon is explained at [claimSQL.ofCommit].
 func newClaimTexts(d engine.Dialect, hasWon string) *claimTexts {
 	c := claimSQL{d, Unqualified}
 	text := func(name, sql string) *Text { return NewText(name, oneLine(sql)).withArrays() }

@@ -36,6 +36,7 @@ func (c *Claimer) lock(e *Send, mark string) engine.Statement {
 	return engine.Statement{Name: "lock subject", SQL: sql, Args: query.Args(engine.Text, e.lockTokens()...)}
 }
 
+// postgresText returns the statement for one claim, and caches it. event is the SQL expression for the start event.
 func (c *Claimer) postgresText(event string) string {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -38,6 +38,8 @@ var (
 	dropPostgres = NewText("drop", dropFrom+`seq=ANY(ARRAY(SELECT w.seq FROM w WHERE (SELECT `+isSameEventPostgres+` FROM quorate_inbox i WHERE i.seq=w.seq) AND `+mayDrop+`))`)
 )
 
+// addDrops adds the rows that remove w's events and store its reply, if it has one. A drop with both a basis and a
+// reply depends on that reply having been stored: see isAnswered.
 func (p *Plan) addDrops(w *Write) {
 	for _, row := range w.Drops {
 		seq, id, fingerprint := engine.Int(row.Seq), engine.Text(row.Execution), engine.Text(row.Fingerprint)

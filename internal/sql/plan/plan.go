@@ -214,8 +214,8 @@ func Build(writes []*Write, traits *engine.Traits, traceMax int, conditional boo
 	return p
 }
 
-// rowsOf returns the rows that have been collected for a statement. The result is shared and must not be changed if
-// p.otherRows is nil and s is not a compare-and-swap.
+// rowsOf returns the rows that have been collected for a statement. Callers must not change an empty result, which
+// may be the shared noRows.
 func (p *Plan) rowsOf(s statement) *Rows {
 	switch {
 	case s < numCAS:
@@ -226,6 +226,7 @@ func (p *Plan) rowsOf(s statement) *Rows {
 	return &p.otherRows[s-numCAS]
 }
 
+// noRows saves allocating Plan.otherRows for a batch that has only compare-and-swap statements.
 var noRows Rows
 
 // estimateStatements returns about how many statements there will be.
@@ -391,6 +392,8 @@ func (p *Plan) addSwaps(commits []*Write) {
 	}
 }
 
+// addSwap adds the row of the commit w to the compare-and-swap statement s. It also records which commit the row
+// belongs to, so that the statement's result can be traced back to w.
 func (p *Plan) addSwap(s statement, w *Write, values ...engine.Value) {
 	r := &p.casRows[s]
 	if r.Args == nil {

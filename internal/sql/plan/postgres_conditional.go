@@ -249,7 +249,8 @@ func (p *Plan) addLocks() {
 	if removesTimers || len(p.rowsOf(relistTaking).Args) > 0 || relistsAhead {
 		var ids []string
 		for _, w := range p.writes {
-			if w.Kind == KindDeleteTimer || w.Kind == KindCommit && w.Base > 0 {
+			updatesExecution := w.Kind == KindCommit && w.Base > 0
+			if w.Kind == KindDeleteTimer || updatesExecution {
 				ids = append(ids, w.ID)
 			}
 		}

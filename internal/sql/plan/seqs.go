@@ -37,6 +37,8 @@ func (p *Plan) assign(results []engine.Result, s statement, target func(*Write) 
 	p.assignRows(results, p.rowsOf(s), target)
 }
 
+// assignRows is like assign, but takes the statement's rows. It hands out the inserted sequence numbers in the order
+// of the writes, and none if their count is not the expected one.
 func (p *Plan) assignRows(results []engine.Result, r *Rows, target func(*Write) (int, *SeqRange)) {
 	if r.Count == 0 {
 		return

@@ -79,7 +79,9 @@ func (p *Plan) addAppend(w *Write) {
 	place, token := engine.Int(a.Place), engine.Text(a.Token)
 	p.add(appendStream, w, seq, id, fingerprint, place, engine.Int(a.Next), token, engine.Text(a.Behind), engine.Text(a.Entry), engine.Text(a.Parent))
 	// Each append trims a separate range, so that it does not scan the dead rows that earlier trims have left.
-	if low, high := a.Place/trimStep*trimStep-StreamKept, a.Next/trimStep*trimStep-StreamKept; high > max(low, 0) {
+	low := a.Place/trimStep*trimStep - StreamKept
+	high := a.Next/trimStep*trimStep - StreamKept
+	if high > max(low, 0) {
 		p.add(trimStream, w, id, place, token, engine.Int(low), engine.Int(high))
 	}
 }

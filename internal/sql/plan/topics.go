@@ -11,8 +11,10 @@ func (p *Plan) Topics() []topic.Topic {
 	var topics []topic.Topic
 	for _, w := range p.writes {
 		var sends []Send
+		onlyWakes := w.Kind == KindSend && len(w.Plain.Sends) == 0
+		delegatesToAll := w.Kind == KindDefer && w.Plain.Defer.Passed
 		switch {
-		case w.Kind == KindSend && len(w.Plain.Sends) == 0, w.Kind == KindDefer && w.Plain.Defer.Passed:
+		case onlyWakes, delegatesToAll:
 			return nil
 		case w.Kind == KindSend:
 			sends = w.Plain.Sends

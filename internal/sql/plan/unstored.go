@@ -29,7 +29,7 @@ func SingleEvent(batch []*Write) *Send {
 func (p *Plan) addUnstored() {
 	event := SingleEvent(p.writes)
 	switch {
-	case event == nil || !p.writes[0].IsLocal:
+	case event == nil || !p.writes[0].IsLocal: // Only a process that handles the event itself needs the answer.
 	case MayDuplicateRequests(p.traits):
 		p.addAs(unstoredByCount, unstored, nil, engine.Text(p.writes[0].Token), engine.Text(event.ID))
 	default:
@@ -40,6 +40,7 @@ func (p *Plan) addUnstored() {
 // FoundUnstored reports whether the batch was one event, whose execution was not stored when the event was inserted.
 func (p *Plan) FoundUnstored() bool { return p.foundUnstored }
 
+// readUnstored reads the result of the statement that addUnstored has added, if any.
 func (p *Plan) readUnstored(results []engine.Result) {
 	switch r := p.rowsOf(unstored); r.Text {
 	case unstoredByCount:

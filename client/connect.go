@@ -105,15 +105,15 @@ func (c *cluster) connectOnce(ctx context.Context, limit time.Duration) error {
 		return closedFailure().toError("connect", false)
 	}
 	defer c.endWork()
-	f := c.findFirstLeader(ctx, limit)
-	if f.leader == nil {
-		return f.failure.toError("connect", false)
+	lookup := c.findFirstLeader(ctx, limit)
+	if lookup.leader == nil {
+		return lookup.failure.toError("connect", false)
 	}
-	c.leader.replace(nil, f.leader)
+	c.leader.replace(nil, lookup.leader)
 	if err := c.ping(ctx, "connect", max(limit, minConnectStepTimeout)); err != nil {
 		return err
 	}
-	c.startDiscovery(ctx, f.leader)
+	c.startDiscovery(ctx, lookup.leader)
 	return nil
 }
 

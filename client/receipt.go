@@ -23,18 +23,18 @@ var errNeedsReceipt = errors.New("the write would be forwarded without a receipt
 func (e *Engine) execWithReceipt(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	receipt := forwarded.NewReceipt()
 	results, err := e.exec(ctx, slices.Concat(receipt, stmts), len(receipt))
-	fail, ok := errors.AsType[*engine.Error](err)
+	engineErr, ok := errors.AsType[*engine.Error](err)
 	switch {
 	case err == nil:
 		return results[len(receipt):], nil
 	case !ok:
 	case errors.Is(err, engine.ErrInvalid):
-		_, fail.Err = appendStatements(nil, stmts) // Encode again without the receipt, to get the caller's statement index.
-	case fail.Outcome == engine.NotApplied && fail.Reason == nil && refusedByDatabase(err):
+		_, engineErr.Err = appendStatements(nil, stmts) // Encode again without the receipt, to get the caller's statement index.
+	case engineErr.Outcome == engine.NotApplied && engineErr.Reason == nil && refusedByDatabase(err):
 		// Another copy of the write may still arrive and succeed. Using up the receipt stops it.
 		if _, receiptErr := e.exec(ctx, receipt, len(receipt)); receiptErr != nil {
 			return nil, &engine.Error{Op: "exec", Outcome: engine.Unknown, Reason: engine.ErrUnavailable,
-				Err: errors.Join(ctx.Err(), fmt.Errorf("a forwarded write was refused (%v), but another copy of it cannot be ruled out: %v", fail.Err, causeOf(receiptErr)))}
+				Err: errors.Join(ctx.Err(), fmt.Errorf("a forwarded write was refused (%v), but another copy of it cannot be ruled out: %v", engineErr.Err, causeOf(receiptErr)))}
 		}
 	}
 	return nil, err

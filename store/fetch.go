@@ -84,11 +84,11 @@ func (s *Store) fetchLarge(ctx context.Context, deadline time.Time, reads []*Rea
 	for len(large) > 0 {
 		part, size, rest := s.large.nextRequest(large)
 		large = rest
-		some := make([]*Read, len(part))
+		partReads := make([]*Read, len(part))
 		for i, v := range part {
-			some[i] = reads[v.key]
+			partReads[i] = reads[v.key]
 		}
-		s.fetchSplit(some, s.largeRowsQuery(ctx, deadline, size), func(i int, err error) { report(int(part[i].key), err) })
+		s.fetchSplit(partReads, s.largeRowsQuery(ctx, deadline, size), func(i int, err error) { report(int(part[i].key), err) })
 	}
 }
 

@@ -107,9 +107,9 @@ func (s *Store) countErrorsByGroup(ctx context.Context, q ListQuery) (map[string
 		if isFilteredOut {
 			continue
 		}
-		one := q
-		one.Error = text
-		if groups[text], err = s.Count(ctx, one); err != nil {
+		groupQuery := q
+		groupQuery.Error = text
+		if groups[text], err = s.Count(ctx, groupQuery); err != nil {
 			return nil, err
 		}
 	}

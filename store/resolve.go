@@ -28,7 +28,7 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 	}
 	// lost describes the row as the earlier commit left it. That is the commit's own version, unless it failed.
 	lost := &ConflictError{ID: w.rows.ID, Expected: w.rows.Base, Found: earlier.rows.Base + 1, token: earlier.rows.Token}
-	base, known := w.rows.BaseToken, w.rows.BaseKnown
+	baseToken, isBaseKnown := w.rows.BaseToken, w.rows.BaseKnown
 	if err != nil {
 		var conflict *ConflictError
 		var rollback *RolledBackError
@@ -42,7 +42,7 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 		default:
 			return nil // The earlier commit may have been applied.
 		}
-		if known && base == earlier.rows.Token {
+		if isBaseKnown && baseToken == earlier.rows.Token {
 			return lost // w is based on a state that was never stored.
 		}
 		if conflict == nil {
@@ -50,7 +50,7 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 		}
 	}
 	sameVersion := lost.Found == w.rows.Base && w.rows.Base > 0
-	otherToken := known && lost.token != "" && base != lost.token
+	otherToken := isBaseKnown && lost.token != "" && baseToken != lost.token
 	if lost.Found > w.rows.Base || sameVersion && otherToken {
 		w.noteConflict(lost.Found)
 		return lost

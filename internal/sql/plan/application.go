@@ -81,22 +81,22 @@ func (p *Plan) AttributeError(err error) error {
 		return err
 	}
 	// SQLite and rqlite report a deferred constraint at the COMMIT, so that error names no statement.
-	const deferred = "FOREIGN KEY constraint failed"
+	const deferredViolation = "FOREIGN KEY constraint failed"
 	last := len(p.Statements) - 1
 	refused, ok := errors.AsType[*engine.StatementError](err)
 	if !ok {
-		if cause.Reason != nil || !strings.Contains(err.Error(), deferred) {
+		if cause.Reason != nil || !strings.Contains(err.Error(), deferredViolation) {
 			return err
 		}
-		refused = &engine.StatementError{Index: last, Message: deferred}
+		refused = &engine.StatementError{Index: last, Message: deferredViolation}
 	}
-	at := min(refused.Index, last) // The sender may have appended a notification to the plan's statements.
-	first := p.firstApplicationIndex()
-	if at < first {
+	refusedIndex := min(refused.Index, last) // The sender may have appended a notification to the plan's statements.
+	firstOfApplication := p.firstApplicationIndex()
+	if refusedIndex < firstOfApplication {
 		return err
 	}
 	return &engine.Error{Op: cause.Op, Outcome: engine.NotApplied, Reason: cause.Reason,
-		Err: fmt.Errorf("%w, in %.60q", &engine.StatementError{Index: at - first, Message: refused.Message}, p.Statements[at].SQL)}
+		Err: fmt.Errorf("%w, in %.60q", &engine.StatementError{Index: refusedIndex - firstOfApplication, Message: refused.Message}, p.Statements[refusedIndex].SQL)}
 }
 
 // firstApplicationIndex returns the index of the application's first statement.

@@ -48,14 +48,14 @@ func (p *Plan) addDrops(w *Write) {
 			basis = *row.Basis
 		}
 		version, token := engine.Int(basis.Version), engine.Text(basis.Token)
-		var awaited Reply
+		var requiredReply Reply
 		if r := w.Reply; r != nil {
 			p.add(replyDropped, w, seq, id, fingerprint, version, token, engine.Text(r.Call), engine.Int(r.Expires), engine.Text(r.Data))
 			if row.Basis != nil {
-				awaited = *r
+				requiredReply = *r
 			}
 		}
-		p.add(dropEvents, w, seq, id, fingerprint, version, token, engine.Text(awaited.Call), engine.Int(awaited.Expires))
+		p.add(dropEvents, w, seq, id, fingerprint, version, token, engine.Text(requiredReply.Call), engine.Int(requiredReply.Expires))
 	}
 }
 

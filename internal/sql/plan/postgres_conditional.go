@@ -141,9 +141,9 @@ func (p *Plan) emitPostgres() {
 		id, token, summary, data := engine.Text(w.ID), engine.Text(w.Token), engine.Text(w.Summary), engine.Text(w.Data)
 		definition, list := engine.Text(w.Definition), engine.Text(w.List)
 		created, moved := engine.Int(w.Created), engine.Int(w.Moved)
-		at := w.expectedVersion(&expected, len(p.commits))
-		if n, ok := at.Int(); ok {
-			at = engine.Text(strconv.FormatInt(n, 10)) // All values of a column must have the same type.
+		version := w.expectedVersion(&expected, len(p.commits))
+		if n, ok := version.Int(); ok {
+			version = engine.Text(strconv.FormatInt(n, 10)) // All values of a column must have the same type.
 		}
 		switch {
 		case w.Base == 0 && w.Consumes() && p.IsPostgresOptimistic():
@@ -153,11 +153,11 @@ func (p *Plan) emitPostgres() {
 		case w.Base == 0:
 			p.addSwap(create, w, id, definition, token, created, moved, list, summary, data)
 		case w.IsAhead():
-			p.addSwap(relistAhead, w, id, at, token, summary, data, definition, list, moved, engine.Int(w.Ahead.Known), engine.Int(w.Ahead.Due))
+			p.addSwap(relistAhead, w, id, version, token, summary, data, definition, list, moved, engine.Int(w.Ahead.Known), engine.Int(w.Ahead.Due))
 		case w.Consumes() && !p.IsPostgresOptimistic():
-			p.addSwap(relistTaking, w, id, at, token, summary, data, definition, list, moved, w.firesJSON(), seqArray(w.Takes), fingerprintArray(w.Takes))
+			p.addSwap(relistTaking, w, id, version, token, summary, data, definition, list, moved, w.firesJSON(), seqArray(w.Takes), fingerprintArray(w.Takes))
 		default:
-			p.addSwap(relist, w, id, at, token, summary, data, definition, list, moved)
+			p.addSwap(relist, w, id, version, token, summary, data, definition, list, moved)
 		}
 	}
 	p.addLocks()
@@ -304,16 +304,16 @@ func (p *Plan) lockTraces() {
 // a single commit may return only its row count. The result is false if the results do not match the plan.
 func (p *Plan) readPostgresConditional(results []engine.Result) bool {
 	for i := range p.swaps {
-		d := &p.swaps[i]
-		res := &results[d.index]
-		if !p.Statements[d.index].Returning {
+		cas := &p.swaps[i]
+		res := &results[cas.index]
+		if !p.Statements[cas.index].Returning {
 			if res.RowsAffected != 0 && res.RowsAffected != 1 {
 				return false
 			}
-			d.commits[0].Won = res.RowsAffected == 1
+			cas.commits[0].Won = res.RowsAffected == 1
 			continue
 		}
-		for _, w := range d.commits {
+		for _, w := range cas.commits {
 			w.Won = false
 		}
 		col := res.Column("id")

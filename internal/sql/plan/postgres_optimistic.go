@@ -35,23 +35,23 @@ var postgresOptimistic = func() form {
 // suitsPostgresOptimistic reports whether a batch should try this form. The server logs each aborted transaction, so
 // the form is used only for batches that send or handle events. Their executions have one owner, and rarely conflict.
 func suitsPostgresOptimistic(writes []*Write, traits *engine.Traits) bool {
-	commits, takes := false, false
+	hasCommits, handlesEvents := false, false
 	for _, w := range writes {
 		if w.Kind != KindCommit {
 			continue
 		}
-		commits = true
+		hasCommits = true
 		if w.SideEffects != nil {
 			if len(w.Fires) > 0 {
 				return false
 			}
-			takes = takes || len(w.Takes)+len(w.Journal)+len(w.RequiredEvents) > 0
+			handlesEvents = handlesEvents || len(w.Takes)+len(w.Journal)+len(w.RequiredEvents) > 0
 		}
 	}
 	if traits.Dialect != engine.PostgreSQL || !traits.Counts {
 		return false
 	}
-	return takes || !commits && sendsAreNew(writes)
+	return handlesEvents || !hasCommits && sendsAreNew(writes)
 }
 
 // sendsAreNew reports whether there are sends, and none is expected to have arrived before.

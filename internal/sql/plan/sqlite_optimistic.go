@@ -131,16 +131,16 @@ func (p *Plan) emitSQLiteOptimistic() {
 	} else {
 		p.addSwaps(p.commits)
 	}
-	n := p.estimateStatements()
+	capacity := p.estimateStatements()
 	if !p.traits.Counts && (p.otherRows != nil || p.traits.RowsPerStatement > 1) {
-		n *= 2 // with the checks
+		capacity *= 2 // with the checks
 	}
-	p.Statements = make([]engine.Statement, 0, n+1) // the sender may add a notification
+	p.Statements = make([]engine.Statement, 0, capacity+1) // the sender may add a notification
 	for _, s := range casStatements {
-		p.emitSwaps(s, func(d *swap) {
-			if len(d.commits) > 1 || d.commits[0].countSideRows() > 0 {
-				d.checked = true
-				p.requireRowCount(len(d.commits))
+		p.emitSwaps(s, func(cas *swap) {
+			if len(cas.commits) > 1 || cas.commits[0].countSideRows() > 0 {
+				cas.checked = true
+				p.requireRowCount(len(cas.commits))
 			}
 		})
 	}
@@ -172,13 +172,13 @@ func (p *Plan) requireRowCount(rows int) {
 // check can have lost. It returns false if a row count contradicts that.
 func (p *Plan) readOptimistic(results []engine.Result) bool {
 	for i := range p.swaps {
-		d := &p.swaps[i]
-		n := results[d.index].RowsAffected
-		if n != int64(len(d.commits)) && (d.checked || n != 0) {
+		cas := &p.swaps[i]
+		changed := results[cas.index].RowsAffected
+		if changed != int64(len(cas.commits)) && (cas.checked || changed != 0) {
 			return false
 		}
-		for _, w := range d.commits {
-			w.Won = n > 0
+		for _, w := range cas.commits {
+			w.Won = changed > 0
 		}
 	}
 	return true

@@ -55,7 +55,10 @@ func (b bridge) Hold(ctx context.Context, e store.Send) *heldSend {
 	h.op = &h.write
 	h.write = pendingWrite[*store.Write]{queue: s.commits, op: "send", lifetime: overload.LifetimeOf(ctx), prepared: w, future: h}
 	t := &h.write.ticket
-	t.Item, t.Key, t.Size, t.Joins = &h.write, sendKey(e.ExecutionID), w.Size(), true
+	t.Item = &h.write
+	t.Key = sendKey(e.ExecutionID)
+	t.Size = w.Size()
+	t.Joins = true
 	if !s.commits.internals.Hold(t) {
 		return nil
 	}

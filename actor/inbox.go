@@ -28,14 +28,14 @@ func (s *Store) Send(ctx context.Context, sends ...store.Send) *DoneFuture {
 	if len(sends) > 0 {
 		to = sends[0].ExecutionID // Only the first execution orders the call, because calls for several are rare.
 	}
-	return s.sendTo(ctx, to, true, w, err)
+	return s.sendTo(ctx, to, true /* joins */, w, err)
 }
 
 // SendOnce is like [Store.Send], but ignores the event if its execution has recently accepted another event
 // with the same key. See [store.Store.PrepareSendOnce].
 func (s *Store) SendOnce(ctx context.Context, key string, e store.Send) *DoneFuture {
 	w, err := s.st.PrepareSendOnce(key, e)
-	return s.sendTo(ctx, e.ExecutionID, false, w, err)
+	return s.sendTo(ctx, e.ExecutionID, false /* joins */, w, err)
 }
 
 // sendTo queues the send w behind earlier sends to the same execution. err is the error from preparing w, and joins

@@ -91,7 +91,9 @@ func (l *Log) Append(ctx context.Context, ref workspace.Ref, entries ...workspac
 		f.resolve(nil, nil, nil)
 	default:
 		// The key keeps the appends to a workspace in order, also when an earlier append is held up.
-		f.write.ticket.Key, f.write.ticket.Joins, f.write.ticket.Size = ref.Tenant+"\x00"+ref.Workspace, true, a.Size()
+		f.write.ticket.Key = ref.Tenant + "\x00" + ref.Workspace
+		f.write.ticket.Joins = true
+		f.write.ticket.Size = a.Size()
 		f.write.submit(ctx, l.try)
 	}
 	return &f.AppendFuture

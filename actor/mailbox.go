@@ -55,7 +55,7 @@ func (s *Store) PrepareCommit(ctx context.Context, c *store.Commit) (*Request, *
 		return nil, nil, err
 	}
 	f := s.newCommit(ctx, w)
-	return &Request{submit: func(s *Store) { f.write.submit(ctx, false) }}, f, nil
+	return &Request{submit: func(s *Store) { f.write.submit(ctx, false /* try */) }}, f, nil
 }
 
 // PrepareLoad is like [Store.PrepareCommit], but prepares a [Store.Load].

@@ -13,5 +13,5 @@ import (
 //
 // RejectSend exists for package fleet, which encodes events before it calls the store.
 func (s *Store) RejectSend(ctx context.Context, err error) *DoneFuture {
-	return s.sendTo(ctx, "", false, nil, cmp.Or(err, store.ErrInvalid))
+	return s.sendTo(ctx, "", false /* joins */, nil, cmp.Or(err, store.ErrInvalid))
 }

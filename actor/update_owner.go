@@ -89,7 +89,8 @@ func (o *owner) settleUnchanged() {
 
 // commit sends the group's commit, and then settles each of its updates or queues it again.
 func (o *owner) commit() {
-	g, asOf := o.group, o.lastAdmitted()
+	g := o.group
+	asOf := o.lastAdmitted()
 	done, err := o.send(g)
 	switch {
 	case err == nil:
@@ -97,7 +98,8 @@ func (o *owner) commit() {
 		o.backoff.Reset()
 		outbox, spawns := done.Outbox, done.Spawns
 		for _, r := range g.results { // Skipped and failed updates count too, because they saw the current state.
-			done.Outbox, done.Spawns = takeSeqs(&outbox, r.emits), takeSeqs(&spawns, r.spawns)
+			done.Outbox = takeSeqs(&outbox, r.emits)
+			done.Spawns = takeSeqs(&spawns, r.spawns)
 			r.settle(done)
 		}
 		o.pauseForRivals()

@@ -12,14 +12,15 @@ import (
 // load reads the execution into o.state, and reports whether it succeeded. An error fails only the updates that
 // were admitted before the load began.
 func (o *owner) load() bool {
-	asOf, c := o.lastAdmitted(), o.updater.core
+	asOf := o.lastAdmitted()
+	c := o.updater.core
 	value, err := c.st.PrepareLoad(o.id)
 	if err == nil {
 		r := newReadFuture(o.updater.ctx, c.loads.delayReason(), takeExecution)
 		o.beginRequest(c.loads.movedAt)
-		c.loads.submit(o.updater.ctx, readKey{load, o.id, ""}, false, r, value)
+		c.loads.submit(o.updater.ctx, readKey{load, o.id, ""}, false /* try */, r, value)
 		o.state, err = r.Await(context.Background())
-		o.endRequest(false)
+		o.endRequest(false /* hasCommitted */)
 	}
 	if err != nil {
 		for u := o.next(asOf); u != nil; u = o.next(asOf) {
@@ -47,7 +48,7 @@ func (o *owner) send(g *group) (store.Committed, error) {
 	}
 	f.write.ctx, f.write.future = nil, f
 	o.beginRequest(func() time.Time { return c.commits.internals.MovedAt(&f.write.ticket) })
-	f.write.submit(o.updater.ctx, false)
+	f.write.submit(o.updater.ctx, false /* try */)
 	done, err := f.Await(context.Background())
 	o.endRequest(err == nil)
 	return done, err

@@ -38,7 +38,7 @@ func (b *Batcher[T]) Close(ctx context.Context) error {
 	b.closed = true
 	b.admission.refuseWaiters()
 	b.wakeGatherers()
-	b.startWorkers() // nothing is reserved any more
+	b.startWorkers() // Closing ends the reservation for small items, so a large batch may start now.
 	idle := b.whenIdle()
 	b.mu.Unlock()
 

@@ -68,7 +68,10 @@ func (b *Batcher[T]) formBatchOf(f *flight[T], kind int) bool {
 		return false
 	}
 
-	f.start, f.class, f.isLate, f.hasResults = d.now, kind, false, false
+	f.start = d.now
+	f.class = kind
+	f.isLate = false
+	f.hasResults = false
 	f.startedAlone = c.flights == 0
 	c.flights++
 	b.flights = append(b.flights, f)

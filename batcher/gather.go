@@ -44,7 +44,10 @@ const costWeight = 1.0 / 16
 func (c *costModel) observe(size int, took time.Duration) {
 	n, t := float64(size), float64(took)
 	if c.meanSize == 0 {
-		c.meanSize, c.meanTime, c.meanSizeSquared, c.meanSizeTime = n, t, n*n, n*t
+		c.meanSize = n
+		c.meanTime = t
+		c.meanSizeSquared = n * n
+		c.meanSizeTime = n * t
 		return
 	}
 	c.meanSize += (n - c.meanSize) * costWeight
@@ -58,7 +61,8 @@ func (c *costModel) observe(size int, took time.Duration) {
 		return
 	}
 	perItem := max(0, (c.meanSizeTime-c.meanSize*c.meanTime)/variance)
-	c.fixed, c.known = time.Duration(max(0, c.meanTime-perItem*c.meanSize)), true
+	c.fixed = time.Duration(max(0, c.meanTime-perItem*c.meanSize))
+	c.known = true
 }
 
 // gatherTarget returns the queue length to wait for after the flight f, and the longest wait. baseline
@@ -70,7 +74,8 @@ func (c *costModel) observe(size int, took time.Duration) {
 // first returning caller from occupying a slot alone.
 func (b *Batcher[T]) gatherTarget(f *flight[T]) (baseline, target int, maxWait time.Duration) {
 	n := len(f.batch)
-	baseline, maxWait = b.classes[f.class].queue.len, min(f.took/gatherDivisor, gatherMax)
+	baseline = b.classes[f.class].queue.len
+	maxWait = min(f.took/gatherDivisor, gatherMax)
 	if f.hasResults {
 		baseline = f.queuedBeforeResults
 	}

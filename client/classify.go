@@ -136,7 +136,9 @@ func classifyStatus(status int, location string, body []byte, lostResultsMeanApp
 		f.outcome, f.reason = engine.NotApplied, engine.ErrUnauthorized
 	case status == http.StatusMovedPermanently, status == http.StatusFound,
 		status == http.StatusTemporaryRedirect, status == http.StatusPermanentRedirect:
-		f.outcome, f.reason, f.redirect = engine.NotApplied, engine.ErrNoLeader, location
+		f.outcome = engine.NotApplied
+		f.reason = engine.ErrNoLeader
+		f.redirect = location
 		f.isTransient = location != ""
 		if location == "" {
 			f.reason = engine.ErrProtocol
@@ -149,7 +151,9 @@ func classifyStatus(status int, location string, body []byte, lostResultsMeanApp
 		// A server or proxy stopped waiting, perhaps for the response.
 		f.reason, f.isTransient = engine.ErrUnavailable, true
 	case status == http.StatusTooManyRequests:
-		f.outcome, f.reason, f.isTransient = engine.NotApplied, engine.ErrUnavailable, true
+		f.outcome = engine.NotApplied
+		f.reason = engine.ErrUnavailable
+		f.isTransient = true
 	case status == http.StatusRequestEntityTooLarge, status == http.StatusRequestHeaderFieldsTooLarge,
 		status == http.StatusRequestURITooLong:
 		f.outcome, f.reason = engine.NotApplied, engine.ErrTooLarge
@@ -157,7 +161,9 @@ func classifyStatus(status int, location string, body []byte, lostResultsMeanApp
 		f.outcome, f.reason = engine.NotApplied, engine.ErrProtocol
 	case text == "leader not found", text == "leader address: leader not found":
 		// 503, or 500 when the request asks for a redirect.
-		f.outcome, f.reason, f.isTransient = engine.NotApplied, engine.ErrNoLeader, true
+		f.outcome = engine.NotApplied
+		f.reason = engine.ErrNoLeader
+		f.isTransient = true
 	case status == http.StatusInternalServerError && strings.HasPrefix(text, "SQL rewrite"):
 		f.outcome, f.reason = engine.NotApplied, engine.ErrProtocol
 	case status == http.StatusInternalServerError && strings.HasPrefix(text, lostResults):
@@ -194,9 +200,13 @@ func classifyTransport(err error, wasSent, isNewConn bool) *failure {
 	case isTLSAlert(err) && isNewConn:
 		// With TLS 1.3 a server's refusal of the client's certificate arrives
 		// after the client has finished its handshake and sent the request.
-		f.outcome, f.reason, f.isTransient = engine.NotApplied, engine.ErrInsecure, false
+		f.outcome = engine.NotApplied
+		f.reason = engine.ErrInsecure
+		f.isTransient = false
 	case errors.Is(err, engine.ErrTooLarge):
-		f.reason, f.isTransient, f.noResponse = engine.ErrTooLarge, false, false
+		f.reason = engine.ErrTooLarge
+		f.isTransient = false
+		f.noResponse = false
 	case errors.Is(err, engine.ErrClosed):
 		f.reason, f.isTransient = engine.ErrClosed, false
 	}
@@ -216,12 +226,10 @@ func isHandshakeRefusal(err error) bool {
 		return true
 	}
 	var op *net.OpError
-	switch {
-	case errors.As(err, &op) && op.Op != "local error",
-		errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, io.ErrClosedPipe),
-		errors.Is(err, net.ErrClosed),
-		errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
-		return false
-	}
-	return true
+	// crypto/tls reports this side's own refusal as a net.OpError too, with the operation "local error".
+	isNetworkError := errors.As(err, &op) && op.Op != "local error"
+	endedEarly := errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF)
+	wasClosed := errors.Is(err, io.ErrClosedPipe) || errors.Is(err, net.ErrClosed)
+	wasInterrupted := errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded)
+	return !isNetworkError && !endedEarly && !wasClosed && !wasInterrupted
 }

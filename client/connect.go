@@ -102,12 +102,12 @@ func causeOf(err error) error {
 // connectOnce asks all nodes for the leader, confirms the leader with a ping, and starts the discovery of other nodes.
 func (c *cluster) connectOnce(ctx context.Context, limit time.Duration) error {
 	if !c.beginWork() {
-		return closedFailure().toError("connect", false)
+		return closedFailure().toError("connect", false /* write */)
 	}
 	defer c.endWork()
 	lookup := c.findFirstLeader(ctx, limit)
 	if lookup.leader == nil {
-		return lookup.failure.toError("connect", false)
+		return lookup.failure.toError("connect", false /* write */)
 	}
 	c.leader.replace(nil, lookup.leader)
 	if err := c.ping(ctx, "connect", max(limit, minConnectStepTimeout)); err != nil {

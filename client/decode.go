@@ -37,6 +37,12 @@ func readResults(body []byte, statements int, memory int64, rollsBack bool) ([]e
 	return format{}.readResults(body, statements, memory, rollsBack)
 }
 
+// readProbeResults is readResults for the client's own requests, whose responses are small.
+func readProbeResults(body []byte, statements int) ([]engine.Result, *failure) {
+	const rollsBack = true
+	return readResults(body, statements, maxProbeResponse, rollsBack)
+}
+
 // readResults is the function of the same name for a response in this format.
 func (f format) readResults(body []byte, statements int, memory int64, rollsBack bool) ([]engine.Result, *failure) {
 	d, err := decodeBody(body, statements, memory, f)

@@ -93,7 +93,7 @@ func (d *defineTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 	cl := &call{op: "define", method: req.Method, path: req.URL.Path, query: "transaction&redirect&" + asWritten, isWrite: true, maxResponse: maxProbeResponse, body: newBuffer()}
 	defer cl.body.release()
 	cl.decode = func(body []byte, _ version) *failure {
-		_, f := readResults(body, d.statements, maxProbeResponse, true)
+		_, f := readProbeResults(body, d.statements)
 		return f
 	}
 	body, err := io.ReadAll(req.Body)

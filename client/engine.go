@@ -175,7 +175,7 @@ func (e *Engine) Query(ctx context.Context, level engine.Consistency, stmts []en
 	}
 	var results []engine.Result
 	cl.decode = func(body []byte, v version) (f *failure) {
-		results, f = cl.format(v).readResults(body, len(stmts), e.c.maxResponse, true)
+		results, f = cl.format(v).readResults(body, len(stmts), e.c.maxResponse, true /* rollsBack */)
 		return f
 	}
 	if err := e.send(ctx, &cl, stmts); err != nil {
@@ -203,7 +203,7 @@ func (e *Engine) send(ctx context.Context, cl *call, stmts []engine.Statement) e
 
 func (e *Engine) checkOpen(op string) error {
 	if e.closed.Load() {
-		return closedFailure().toError(op, true)
+		return closedFailure().toError(op, true /* write */)
 	}
 	return nil
 }

@@ -36,7 +36,7 @@ func identityNameAt(t time.Time) string { return migration.IdentityPrefix + ids.
 // parseIdentityNames returns the store's names from a response to identityQuery. It returns none if the query failed,
 // as when the table is missing.
 func parseIdentityNames(body []byte) (names []string) {
-	results, f := readResults(body, 1, maxProbeResponse, true)
+	results, f := readProbeResults(body, 1)
 	if f != nil {
 		return nil
 	}
@@ -79,7 +79,7 @@ func (e *Engine) establishIdentity(ctx context.Context) {
 	defer cl.body.release()
 	cl.body.b = append(cl.body.b, identityQuery...)
 	cl.decode = func(body []byte, _ version) *failure {
-		_, f := readResults(body, 1, maxProbeResponse, true)
+		_, f := readProbeResults(body, 1)
 		names = parseIdentityNames(body)
 		return f
 	}

@@ -77,7 +77,7 @@ func (c *cluster) searchLeader() *failure {
 			if c.leaderWaiters.Load() == 0 {
 				return nil
 			}
-			s.askNext(false)
+			s.askNext(false /* skipFailed */)
 			tick.Reset(c.searchBackoff.NextBackOff())
 		case result := <-s.results:
 			delete(s.pending, result.from)
@@ -92,7 +92,7 @@ func (c *cluster) searchLeader() *failure {
 				return fatal
 			}
 			if result.failure.noResponse && len(s.failures) < len(c.nodes.ours()) {
-				s.askNext(true) // This node is unreachable, so ask an untried one without a pause.
+				s.askNext(true /* skipFailed */) // This node is unreachable, so ask an untried one without a pause.
 			}
 		case <-c.lifetime.Done():
 			return closedFailure()

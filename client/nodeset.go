@@ -75,7 +75,7 @@ func newNodeSet(urls []string, o *options) (*nodeSet, error) {
 	for _, u := range parsed {
 		u.User = nil
 		if !slices.ContainsFunc(s.nodes, func(n *node) bool { return n.String() == u.String() }) {
-			s.nodes = append(s.nodes, s.newNode(*u, true))
+			s.nodes = append(s.nodes, s.newNode(*u, true /* configured */))
 		}
 	}
 	for _, n := range s.nodes {
@@ -165,7 +165,7 @@ func (s *nodeSet) update(from *node, list nodeList, keep *node) []*node {
 			continue
 		}
 		if nodes[i] = s.find(u, ""); nodes[i] == nil && !s.configuredOnly {
-			nodes[i] = s.newNode(*u, false)
+			nodes[i] = s.newNode(*u, false /* configured */)
 			s.nodes = append(s.nodes, nodes[i])
 		}
 		if nodes[i] != nil && isCurrent {

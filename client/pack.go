@@ -101,7 +101,10 @@ type packedColumn struct {
 // addColumn chooses the encoding of a column, and returns the SQL expression that reads it. A column with the same
 // value in all rows becomes one parameter. It reports false if the column cannot be packed.
 func (p *packer) addColumn(column int) (sql string, ok bool) {
-	same, isLong, hasNumbers, size := true, false, false, 0
+	same := true
+	isLong := false
+	hasNumbers := false
+	size := 0
 	for i := column; i < len(p.rowArgs); i += p.width {
 		v := p.rowArgs[i]
 		switch text, isText := v.Text(); {

@@ -40,7 +40,7 @@ func newEmptyRead(op string) *call {
 	}
 	cl.body.b = append(cl.body.b, trivialQuery...)
 	cl.decode = func(body []byte, _ version) *failure {
-		_, f := readResults(body, 1, maxProbeResponse, true)
+		_, f := readProbeResults(body, 1)
 		return f
 	}
 	return cl

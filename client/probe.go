@@ -39,7 +39,7 @@ func (c *cluster) probeLeader(ctx context.Context, n *node) *failure {
 		return f
 	}
 	defer r.body.release()
-	if _, f = readResults(r.body.b, 1, maxProbeResponse, true); f != nil {
+	if _, f = readProbeResults(r.body.b, 1); f != nil {
 		f.err = c.nodeError(n, f.err)
 	}
 	return f

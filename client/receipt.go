@@ -23,14 +23,18 @@ var errNeedsReceipt = errors.New("the write would be forwarded without a receipt
 func (e *Engine) execWithReceipt(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	receipt := forwarded.NewReceipt()
 	results, err := e.exec(ctx, slices.Concat(receipt, stmts), len(receipt))
-	engineErr, ok := errors.AsType[*engine.Error](err)
-	switch {
-	case err == nil:
+	if err == nil {
 		return results[len(receipt):], nil
-	case !ok:
+	}
+	engineErr, ok := errors.AsType[*engine.Error](err)
+	if !ok {
+		return nil, err
+	}
+	isRefused := engineErr.Outcome == engine.NotApplied && engineErr.Reason == nil && refusedByDatabase(err)
+	switch {
 	case errors.Is(err, engine.ErrInvalid):
 		_, engineErr.Err = appendStatements(nil, stmts) // Encode again without the receipt, to get the caller's statement index.
-	case engineErr.Outcome == engine.NotApplied && engineErr.Reason == nil && refusedByDatabase(err):
+	case isRefused:
 		// Another copy of the write may still arrive and succeed. Using up the receipt stops it.
 		if _, receiptErr := e.exec(ctx, receipt, len(receipt)); receiptErr != nil {
 			return nil, &engine.Error{Op: "exec", Outcome: engine.Unknown, Reason: engine.ErrUnavailable,
@@ -59,7 +63,8 @@ func (f *failure) adjustForReceipt(n int) *failure {
 		case strings.Contains(err.Message, "UNIQUE constraint failed: quorate_forwarded.token"):
 			return &failure{outcome: engine.Applied, reason: engine.ErrUnavailable, err: errors.New("a follower forwarded the write twice, and the results of the first copy are lost")}
 		default:
-			f.reason, f.err = engine.ErrProtocol, fmt.Errorf("writes must be forwarded to the leader, which needs the table quorate_forwarded: %s", err.Message)
+			f.reason = engine.ErrProtocol
+			f.err = fmt.Errorf("writes must be forwarded to the leader, which needs the table quorate_forwarded: %s", err.Message)
 		}
 	}
 	return f

@@ -37,8 +37,8 @@ func (c *cluster) pathToLeader(ctx context.Context, from *node, location, path s
 	isBalancer := leader == from && from.mayBeBalancer && from.selfRedirects.Add(1) > maxSelfRedirects
 	isVetted := leader.isOurs()
 	if isVetted && leader.isSilent() {
-		c.pool.dropIdle() // Perhaps only the old connections are broken.
-		c.awaitContact(ctx, leader)
+		c.pool.dropIdle()           // Perhaps only the old connections are broken.
+		c.awaitContact(ctx, leader) // A response changes the result of isSilent below.
 	}
 	if isVetted && !isBalancer && !leader.isSilent() {
 		return leader, nil
@@ -49,13 +49,13 @@ func (c *cluster) pathToLeader(ctx context.Context, from *node, location, path s
 	canForward := f == nil
 	onlyRedirects := f != nil && f.redirect != ""
 	switch {
-	case !canForward && !onlyRedirects:
+	case !canForward && !onlyRedirects: // The sender of the redirect cannot serve calls either.
 		return nil, f
-	case !isVetted && c.awaitContact(ctx, leader):
+	case !isVetted && c.awaitContact(ctx, leader): // The leader has responded, and is now vetted.
 		return leader, nil
 	case canForward:
 		if !isBalancer {
-			c.keepContacting(leader)
+			c.keepContacting(leader) // Calls return to the direct path once the leader responds.
 		}
 		return from.gateway, nil
 	case isVetted:

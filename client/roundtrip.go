@@ -63,7 +63,7 @@ func (c *cluster) roundTrip(ctx context.Context, n *node, cl *call) (response, *
 	body := newBuffer()
 	if err := body.readFrom(timeout.extendedBy(resp.Body), resp.ContentLength, cmp.Or(cl.maxResponse, c.maxResponse)); err != nil {
 		tracker.closeConn()
-		f := classifyStatus(resp.StatusCode, resp.Header.Get("Location"), body.b, false)
+		f := classifyStatus(resp.StatusCode, resp.Header.Get("Location"), body.b, false /* lostResultsMeanApplied */)
 		body.release()
 		isStatusConclusive := f != nil && f.outcome == engine.NotApplied && resp.StatusCode < 500
 		if isStatusConclusive {
@@ -194,7 +194,7 @@ type brokenRoundTrip struct {
 func (c *cluster) transportFailure(ctx context.Context, n *node, cl *call, trip brokenRoundTrip) *failure {
 	switch {
 	case ctx.Err() != nil:
-		f := classifyTransport(fmt.Errorf("node %s: %w", n, ctx.Err()), trip.wasSent, false)
+		f := classifyTransport(fmt.Errorf("node %s: %w", n, ctx.Err()), trip.wasSent, false /* isNewConn */)
 		f.isTransient = false
 		if errors.Is(ctx.Err(), context.Canceled) {
 			f.reason = nil // A caller that cancels has not found the database unavailable.
@@ -211,7 +211,7 @@ func (c *cluster) transportFailure(ctx context.Context, n *node, cl *call, trip 
 				c.pool.dropIdle()
 			}
 		}
-		return classifyTransport(fmt.Errorf("node %s: %w", n, trip.cancelCause), trip.wasSent, false)
+		return classifyTransport(fmt.Errorf("node %s: %w", n, trip.cancelCause), trip.wasSent, false /* isNewConn */)
 	}
 	f := classifyTransport(trip.err, trip.wasSent, trip.isNewConn)
 	f.err = c.nodeError(n, f.err)

@@ -111,7 +111,7 @@ func (e *Engine) readSchema(ctx context.Context) {
 	var results []engine.Result
 	if f == nil {
 		defer r.body.release()
-		results, f = readResults(r.body.b, 2, maxProbeResponse, true)
+		results, f = readProbeResults(r.body.b, 2)
 	}
 	if f != nil {
 		e.c.log.Debug("rqlite's schema cannot be read", "error", e.c.nodes.scrubber.Error(f.err))

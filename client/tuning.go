@@ -23,7 +23,7 @@ func (e *Engine) tune(ctx context.Context) error {
 	defer cancel()
 	cl := call{op: "tune", method: http.MethodPost, path: "/db/execute", query: "redirect", isWrite: true, skipsRateLimit: true, maxResponse: maxProbeResponse}
 	cl.decode = func(body []byte, _ version) *failure {
-		_, f := readResults(body, len(tuning), maxProbeResponse, true)
+		_, f := readProbeResults(body, len(tuning))
 		return f
 	}
 	return e.send(ctx, &cl, tuning)

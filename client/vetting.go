@@ -71,7 +71,7 @@ func (c *cluster) logIndex(n *node) (uint64, *failure) {
 		return 0, f
 	}
 	defer r.body.release()
-	if _, f = readResults(r.body.b, 1, maxProbeResponse, true); f != nil {
+	if _, f = readProbeResults(r.body.b, 1); f != nil {
 		return 0, f
 	}
 	var parsed struct {

@@ -98,7 +98,9 @@ func (l *listBuilder) decodePage(result engine.Result) (listedPage, error) {
 		return listedPage{}, err
 	}
 	n := min(len(rows), l.limit)
-	page, tokens, moved := Page{Items: make([]Summary, n)}, make([]string, n), make([]int64, n)
+	page := Page{Items: make([]Summary, n)}
+	tokens := make([]string, n)
+	moved := make([]int64, n)
 	for i, row := range rows[:n] {
 		it := &page.Items[i]
 		it.ID, it.DefinitionID, it.Version = row.Text(0), row.Text(1), row.Int(2)

@@ -47,6 +47,7 @@ func parseCursor(cursor string, filter uint64, dialect engine.Dialect) (moved in
 		return 0, "", nil
 	}
 	b, _ := base64.RawURLEncoding.DecodeString(cursor)
+	// The id lies between 8 bytes of time and 8 bytes of checksum. Encoding the cursor again validates it.
 	if end := len(b) - 8; end >= 8 {
 		moved, last = int64(binary.BigEndian.Uint64(b)), string(b[8:end])
 	}

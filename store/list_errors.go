@@ -19,8 +19,11 @@ type ErrorCount struct {
 	Count
 }
 
+// maxErrorGroups is how many groups [Store.Errors] examines.
+const maxErrorGroups = 1000
+
 // errorCountsSQL counts the executions of each error group. It skips from one group to the next with a
-// single index lookup.
+// single index lookup. It counts up to maxCounted+1, which shows whether a group has more.
 func errorCountsSQL(d engine.Dialect) string {
 	labels := `quorate_labels l` + query.NoSortOn(d) + ` WHERE l.name='` + labelError + `' AND l.value`
 	nextAfter := func(value string) string {
@@ -36,7 +39,7 @@ func errorCountsSQL(d engine.Dialect) string {
 // examines only the first 1,000 groups, in order of their text, and stops counting a group at 1,000
 // executions. It fails in the same ways as [Store.List].
 func (s *Store) Errors(ctx context.Context, q ListQuery) ([]ErrorCount, error) {
-	q.Limit, q.Cursor = 1000, ""
+	q.Limit, q.Cursor = maxCounted, ""
 	count := s.countErrorsByGroup
 	if filterHash(&q) != filterHash(&ListQuery{}) { // With filters, reading a few rows is cheaper than a count per group.
 		n, err := s.Count(ctx, q)
@@ -88,10 +91,10 @@ func (s *Store) countErrorsByRow(ctx context.Context, q ListQuery) (map[string]C
 	return groups, nil
 }
 
-// countErrorsByGroup reads all error groups with their sizes. If q has filters, it then counts each
+// countErrorsByGroup reads the error groups with their sizes. If q has filters, it then counts each
 // group again with those filters.
 func (s *Store) countErrorsByGroup(ctx context.Context, q ListQuery) (map[string]Count, error) {
-	rows, err := s.scanRows(ctx, nil, "errors", 1000, errorCountsSQL(s.traits.Dialect), nil, "error", "n")
+	rows, err := s.scanRows(ctx, nil, "errors", maxErrorGroups, errorCountsSQL(s.traits.Dialect), nil, "error", "n")
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +103,7 @@ func (s *Store) countErrorsByGroup(ctx context.Context, q ListQuery) (map[string
 	for _, row := range rows {
 		text, n := row.Text(0), row.Int(1)
 		if isUnfiltered {
-			groups[text] = Count{N: min(int(n), 1000), More: n > 1000}
+			groups[text] = Count{N: min(int(n), maxCounted), More: n > maxCounted}
 			continue
 		}
 		isFilteredOut := q.Error != "" && ErrorGroup(q.Error) != text && q.Error != text

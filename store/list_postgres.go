@@ -8,13 +8,15 @@ import (
 )
 
 // On PostgreSQL, each subquery of a list has an ORDER BY that only the intended index satisfies. The
-// plan then does not depend on statistics: see [query.NoSort].
+// plan then does not depend on statistics: see [query.NoSort]. The documentation of package plan explains
+// the other SQL idioms, such as OFFSET 0.
 
 // labelOrder orders the rows of one label by id. Including the name keeps the planner from using the
 // primary key.
 const labelOrder = "l.name,l.execution_id"
 
-// fromLabelsOnPostgres is the PostgreSQL form of [listBuilder.fromLabels].
+// fromLabelsOnPostgres is the PostgreSQL form of [listBuilder.fromLabels]. It scans the index for the first label
+// (l), looks up the execution of each match (e), and then checks that execution's other labels (o).
 func (l *listBuilder) fromLabelsOnPostgres() {
 	first := l.labels[0]
 	l.add(" FROM (")

@@ -34,7 +34,8 @@ func (s *Store) acquireOwnTransaction(ctx context.Context) error {
 	}
 	failed := &engine.Error{Op: "exec", Outcome: engine.NotApplied, Err: retry.Ended(queueing)}
 	if errors.Is(queueing.Err(), context.DeadlineExceeded) {
-		failed.Reason, failed.Err = engine.ErrUnavailable, fmt.Errorf("%w: %w", heldup.ErrNoTurn, failed.Err)
+		failed.Reason = engine.ErrUnavailable
+		failed.Err = fmt.Errorf("%w: %w", heldup.ErrNoTurn, failed.Err)
 	}
 	return failed
 }

@@ -165,7 +165,8 @@ func (a *applier) splitSimilar(writes []*Write) [][]*Write {
 		return heldup.Split(writes)
 	}
 	others := slices.Concat(writes[:at], writes[at+1:])
-	smallest, largest := heldup.PartSize(len(others)), (len(others)+1)/2
+	smallest := heldup.PartSize(len(others))
+	largest := (len(others) + 1) / 2
 	size := max(smallest, min(a.culprit.Passed, largest))
 	return append(slices.Collect(slices.Chunk(others, size)), []*Write{writes[at]})
 }
@@ -239,7 +240,9 @@ func (a *applier) canSplitConcurrently(batch []*Write) bool {
 // deferRefused leaves a refused batch for [applier.dispatchDeferred] to split.
 func (a *applier) deferRefused(batch []*Write, refusal error, culprit plan.Culprit) {
 	a.s.counters.splits.Add(1)
-	a.deferred, a.deferReason, a.culprit = slices.Clone(batch), refusal, culprit
+	a.deferred = slices.Clone(batch)
+	a.deferReason = refusal
+	a.culprit = culprit
 }
 
 // applyWithoutLosers continues after a commit with statements of the application has lost and aborted its batch. One

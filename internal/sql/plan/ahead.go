@@ -34,14 +34,17 @@ var (
 // IsAhead reports whether the commit has an [Ahead] condition.
 func (c *Commit) IsAhead() bool { return c.SideEffects != nil && c.Ahead != nil }
 
-// addAhead adds the condition of a batch for SQLite.
+// addAhead merges the [Ahead] conditions of a batch into the widest one, and adds the row that checks it on SQLite.
 func (p *Plan) addAhead() {
 	if len(p.aheadCommits) == 0 {
 		return
 	}
-	widest, ids := *p.aheadCommits[0].Ahead, make([]string, len(p.aheadCommits))
+	widest := *p.aheadCommits[0].Ahead
+	ids := make([]string, len(p.aheadCommits))
 	for i, w := range p.aheadCommits {
-		widest.Known, widest.Due, ids[i] = min(widest.Known, w.Ahead.Known), max(widest.Due, w.Ahead.Due), w.ID
+		widest.Known = min(widest.Known, w.Ahead.Known)
+		widest.Due = max(widest.Due, w.Ahead.Due)
+		ids[i] = w.ID
 	}
 	p.add(ahead, nil, engine.Int(widest.Known), engine.Int(widest.Due), jsonOf(ids))
 }

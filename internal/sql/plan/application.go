@@ -85,7 +85,8 @@ func (p *Plan) AttributeError(err error) error {
 	last := len(p.Statements) - 1
 	refused, ok := errors.AsType[*engine.StatementError](err)
 	if !ok {
-		if cause.Reason != nil || !strings.Contains(err.Error(), deferredViolation) {
+		failedAtCommit := cause.Reason == nil && strings.Contains(err.Error(), deferredViolation)
+		if !failedAtCommit {
 			return err
 		}
 		refused = &engine.StatementError{Index: last, Message: deferredViolation}

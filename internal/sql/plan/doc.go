@@ -27,6 +27,14 @@
 // values, by =ANY(ARRAY[w.id]), by a subquery for each row, or by a LATERAL one with an OFFSET.
 // TestPostgresTakesGrownTablesForEmpty in store/conformance watches this.
 //
+// # SQL idioms
+//
+// Some expressions change no result, but must not be removed:
+//
+//	OFFSET 0          keeps the planner from merging a subquery into the surrounding join
+//	x||'', x+0, x-0   keep the planner from using an index on the column x
+//	WHERE true        lets SQLite parse ON CONFLICT after a SELECT, or lets code append conditions with AND
+//
 // # Adding a side effect
 //
 // To let commits write another kind of row, change these files:

@@ -24,7 +24,8 @@ func SendAllWithin(sends []Send, dialect engine.Dialect, tables SendTables) (stm
 				args = append(args, engine.Text(e.ID), engine.Int(Slot(e.Definition, e.ID)), engine.Text(e.Event))
 			}
 			sql := insert + `SELECT ?,column1,column2,?,column3 FROM (VALUES(?,?,?)` + strings.Repeat(`,(?,?,?)`, n-1) + `)`
-			stmts, sends = append(stmts, engine.Statement{Name: "send", SQL: sql, Args: args}), sends[n:]
+			stmts = append(stmts, engine.Statement{Name: "send", SQL: sql, Args: args})
+			sends = sends[n:]
 		}
 		return stmts
 	}

@@ -132,13 +132,16 @@ func (p *Plan) emitSQLiteOptimistic() {
 		p.addSwaps(p.commits)
 	}
 	capacity := p.estimateStatements()
-	if !p.traits.Counts && (p.otherRows != nil || p.traits.RowsPerStatement > 1) {
-		capacity *= 2 // with the checks
+	mayAddCheckStatements := !p.traits.Counts && (p.otherRows != nil || p.traits.RowsPerStatement > 1)
+	if mayAddCheckStatements {
+		capacity *= 2
 	}
 	p.Statements = make([]engine.Statement, 0, capacity+1) // the sender may add a notification
 	for _, s := range casStatements {
 		p.emitSwaps(s, func(cas *swap) {
-			if len(cas.commits) > 1 || cas.commits[0].countSideRows() > 0 {
+			// A single commit without side effects leaves nothing to undo, and the row count shows whether it won.
+			needsCheck := len(cas.commits) > 1 || cas.commits[0].countSideRows() > 0
+			if needsCheck {
 				cas.checked = true
 				p.requireRowCount(len(cas.commits))
 			}
@@ -174,7 +177,9 @@ func (p *Plan) readOptimistic(results []engine.Result) bool {
 	for i := range p.swaps {
 		cas := &p.swaps[i]
 		changed := results[cas.index].RowsAffected
-		if changed != int64(len(cas.commits)) && (cas.checked || changed != 0) {
+		allWon := changed == int64(len(cas.commits))
+		lostUnchecked := !cas.checked && changed == 0
+		if !allWon && !lostUnchecked {
 			return false
 		}
 		for _, w := range cas.commits {

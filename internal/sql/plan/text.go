@@ -39,13 +39,15 @@ func NewText(name, sql string) *Text {
 // withSingleRow sets simpler SQL for the case of one row, which the database parses and runs much faster. Its
 // parameters are numbered.
 func (t *Text) withSingleRow(sql string) *Text {
-	t.singleRow, t.singleRowReturning = sql, strings.Contains(sql, " RETURNING ")
+	t.singleRow = sql
+	t.singleRowReturning = strings.Contains(sql, " RETURNING ")
 	return t
 }
 
 // replacing returns a copy of the text in which one condition is replaced by another.
 func (t Text) replacing(condition, by string) *Text {
-	t.after, t.singleRow = strings.ReplaceAll(t.after, condition, by), strings.ReplaceAll(t.singleRow, condition, by)
+	t.after = strings.ReplaceAll(t.after, condition, by)
+	t.singleRow = strings.ReplaceAll(t.singleRow, condition, by)
 	return &t
 }
 

@@ -16,7 +16,7 @@ import (
 type stub struct{ f *Future[int] }
 
 func (s stub) cancel() bool            { return s.f.resolve(0, ErrCancelled, nil) }
-func (s stub) pending(why error) error { return why }
+func (s stub) pendingError(why error) error { return why }
 
 func newFuture() *Future[int] {
 	f := &Future[int]{}

@@ -72,7 +72,7 @@ func (q *readQueue[V]) sealBatch(batch []*batcher.Ticket[*readOp[V]]) (ops []*re
 	ops = make([]*readOp[V], 0, len(batch))
 	var abandoned []*readOp[V]
 	hasEndlessCaller := false
-	hasMissed := false
+	hasMissedDeadline := false
 	q.mu.Lock()
 	for _, t := range batch {
 		op := t.Item
@@ -81,7 +81,7 @@ func (q *readQueue[V]) sealBatch(batch []*batcher.Ticket[*readOp[V]]) (ops []*re
 		for _, r := range op.readers {
 			ctx := r.caller()
 			if ctx == nil || ctx.Err() != nil {
-				hasMissed = hasMissed || ctx != nil && hasTimedOut(ctx)
+				hasMissedDeadline = hasMissedDeadline || ctx != nil && hasTimedOut(ctx)
 				continue
 			}
 			wanted = true
@@ -100,7 +100,7 @@ func (q *readQueue[V]) sealBatch(batch []*batcher.Ticket[*readOp[V]]) (ops []*re
 		}
 	}
 	q.mu.Unlock()
-	if hasMissed {
+	if hasMissedDeadline {
 		q.internals.Missed()
 	}
 	for _, op := range abandoned {

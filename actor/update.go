@@ -88,8 +88,8 @@ func (u *update) timeoutError() error {
 	return notApplied("update", u.updater.core.commits.trouble.expiryError())
 }
 
-// pending returns the error for a caller that stops waiting. The update continues, so its outcome is unknown.
-func (u *update) pending(why error) error {
+// pendingError returns the error for a caller that stops waiting. The update continues, so its outcome is unknown.
+func (u *update) pendingError(why error) error {
 	return &engine.Error{Op: "update", Outcome: engine.Unknown, Err: u.updater.core.commits.trouble.explain(why)}
 }
 

@@ -161,7 +161,7 @@ func (s *pendingWrite[W]) timeoutError(err error) error {
 	case errors.Is(err, engine.ErrNotApplied):
 		return notApplied(s.op, s.queue.trouble.expiryError())
 	}
-	return s.pending(errWriteOverdue)
+	return s.pendingError(errWriteOverdue)
 }
 
 // noteAnswer tells the batcher, once per flight, that the database has answered.

@@ -61,7 +61,7 @@ func (s *Store) FetchEach(ctx context.Context, reads []*Read, report func(i int,
 // large.
 func (s *Store) fetchSplit(reads []*Read, q fetchQuery, report func(i int, err error)) []largeValue {
 	tooLarge := false
-	large := s.fetchOnce(reads, q, func(i int, err error) {
+	withheld := s.fetchOnce(reads, q, func(i int, err error) {
 		if len(reads) > 1 && errors.Is(err, ErrTooLarge) {
 			tooLarge = true
 			return
@@ -69,14 +69,14 @@ func (s *Store) fetchSplit(reads []*Read, q fetchQuery, report func(i int, err e
 		report(i, err)
 	})
 	if !tooLarge {
-		return large
+		return withheld
 	}
 	half := len(reads) / 2
-	large = s.fetchSplit(reads[:half], q, report)
+	withheld = s.fetchSplit(reads[:half], q, report)
 	for _, v := range s.fetchSplit(reads[half:], q, func(i int, err error) { report(half+i, err) }) {
-		large = append(large, largeValue{int64(half) + v.key, v.size})
+		withheld = append(withheld, largeValue{int64(half) + v.key, v.size})
 	}
-	return large
+	return withheld
 }
 
 // fetchLarge repeats the reads whose executions were withheld, a few at a time.

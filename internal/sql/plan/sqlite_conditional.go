@@ -117,14 +117,14 @@ func (p *Plan) readSQLiteConditional(results []engine.Result) bool {
 		}
 	}
 	for i := range p.swaps {
-		d := &p.swaps[i]
+		cas := &p.swaps[i]
 		var won int64
-		for _, w := range d.commits {
+		for _, w := range cas.commits {
 			if w.Won {
 				won++
 			}
 		}
-		if results[d.index].RowsAffected != won {
+		if results[cas.index].RowsAffected != won {
 			return false
 		}
 	}

@@ -15,7 +15,7 @@ import (
 // stub is an operation that can be cancelled once.
 type stub struct{ f *Future[int] }
 
-func (s stub) cancel() bool            { return s.f.resolve(0, ErrCancelled, nil) }
+func (s stub) cancel() bool                 { return s.f.resolve(0, ErrCancelled, nil) }
 func (s stub) pendingError(why error) error { return why }
 
 func newFuture() *Future[int] {

@@ -66,8 +66,9 @@ func interruptionError(request context.Context, err error) error {
 	return err
 }
 
-// sealBatch seals the reads of a batch, fails those whose callers have all left, and returns the
-// others. It also returns the contexts of the waiting callers, or nil if one of them can never end.
+// sealBatch stops further callers from joining the reads of a batch. It fails the reads whose callers have all left,
+// and returns the others. It also returns the contexts of the waiting callers, or nil if one of those contexts can
+// never end.
 func (q *readQueue[V]) sealBatch(batch []*batcher.Ticket[*readOp[V]]) (ops []*readOp[V], callers []context.Context) {
 	ops = make([]*readOp[V], 0, len(batch))
 	var abandoned []*readOp[V]
@@ -81,7 +82,9 @@ func (q *readQueue[V]) sealBatch(batch []*batcher.Ticket[*readOp[V]]) (ops []*re
 		for _, r := range op.readers {
 			ctx := r.caller()
 			if ctx == nil || ctx.Err() != nil {
-				hasMissedDeadline = hasMissedDeadline || ctx != nil && hasTimedOut(ctx)
+				// A caller whose future is already resolved has no context.
+				timedOut := ctx != nil && hasTimedOut(ctx)
+				hasMissedDeadline = hasMissedDeadline || timedOut
 				continue
 			}
 			wanted = true

@@ -57,8 +57,8 @@ func (s *Store) FetchEach(ctx context.Context, reads []*Read, report func(i int,
 	s.fetchLarge(ctx, deadline, reads, large, report)
 }
 
-// fetchSplit is like fetchOnce, but halves the batch for as long as the engine finds the response too
-// large.
+// fetchSplit is like fetchOnce, but halves the batch for as long as the engine finds the response too large. It
+// returns the executions that were withheld for their size. The key of each is an index in reads.
 func (s *Store) fetchSplit(reads []*Read, q fetchQuery, report func(i int, err error)) []largeValue {
 	tooLarge := false
 	withheld := s.fetchOnce(reads, q, func(i int, err error) {
@@ -79,7 +79,8 @@ func (s *Store) fetchSplit(reads []*Read, q fetchQuery, report func(i int, err e
 	return withheld
 }
 
-// fetchLarge repeats the reads whose executions were withheld, a few at a time.
+// fetchLarge repeats the reads whose executions were withheld, a few at a time. The keys in large are indexes in
+// reads.
 func (s *Store) fetchLarge(ctx context.Context, deadline time.Time, reads []*Read, large []largeValue, report func(i int, err error)) {
 	for len(large) > 0 {
 		part, size, rest := s.large.nextRequest(large)

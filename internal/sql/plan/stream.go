@@ -70,6 +70,8 @@ func requireEndText(column, parameter, won string) *Text {
 		` WHERE (SELECT 1 FROM quorate_streams s WHERE s.execution_id=w.id AND s.place=w.place LIMIT 1)=1 AND `+won)
 }
 
+// addAppend adds the row that appends w's entry to its stream. If the entry crosses a multiple of trimStep, it also
+// deletes the positions that the stream no longer keeps.
 func (p *Plan) addAppend(w *Write) {
 	a := w.Append
 	seq, id, fingerprint := engine.Int(a.Event.Seq), engine.Text(a.Event.Execution), engine.Text(a.Event.Fingerprint)

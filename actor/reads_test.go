@@ -227,12 +227,12 @@ func TestJoiningIsBounded(t *testing.T) {
 				t.Error("a load is pending")
 			}
 		}
-		lane := s.loads.(*readQueue[*store.Read])
-		lane.mu.Lock()
-		if lane.joined != 0 {
-			t.Errorf("%d joined on the books", lane.joined)
+		queue := s.loads.(*readQueue[*store.Read])
+		queue.mu.Lock()
+		if queue.joined != 0 {
+			t.Errorf("%d joined on the books", queue.joined)
 		}
-		lane.mu.Unlock()
+		queue.mu.Unlock()
 		mustClose(t, s)
 	})
 }
@@ -478,7 +478,7 @@ func TestPanicInScan(t *testing.T) {
 }
 
 // Reads on a dead engine fail at the time limit, and their requests end, so that
-// the lane works again as soon as the engine does.
+// the queue works again as soon as the engine does.
 func TestReadTimeLimit(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {
 		f, g := held(t)
@@ -503,7 +503,7 @@ func TestReadTimeLimit(t *testing.T) {
 		}
 		synctest.Wait()
 		if s := s.Stats(); s.Reads.InFlight+s.Scans.InFlight != 0 {
-			t.Errorf("dead requests still occupy the lanes: %+v", s)
+			t.Errorf("dead requests still occupy the queues: %+v", s)
 		}
 		g.open()
 		wantErr(t, s.Load(t.Context(), "a"), store.ErrNotFound)
@@ -536,8 +536,8 @@ func TestLeaveAfterTheEnd(t *testing.T) {
 		wantErr(t, b, context.DeadlineExceeded)
 		wantErr(t, c, context.DeadlineExceeded)
 		mustClose(t, s)
-		if lane := s.loads.(*readQueue[*store.Read]); lane.joined != 0 {
-			t.Errorf("%d joined on the books", lane.joined)
+		if queue := s.loads.(*readQueue[*store.Read]); queue.joined != 0 {
+			t.Errorf("%d joined on the books", queue.joined)
 		}
 	})
 }

@@ -187,7 +187,7 @@ func TestNormalEventsAreNotLogged(t *testing.T) {
 }
 
 // OP-12: Ping says "not ready" with the reason while commits would not work, and
-// "ready" again by itself; what is stuck in the lanes shows in Stats.
+// "ready" again by itself; what is stuck in the queues shows in Stats.
 func TestReadiness(t *testing.T) {
 	inBubble(t, func(t *testing.T, w *world) {
 		ping := func(want ...error) {
@@ -230,7 +230,7 @@ func TestReadiness(t *testing.T) {
 		w.run(t, "ALTER TABLE elsewhere RENAME TO spawns")
 		ping()
 
-		// Reads work and writes hang: the lane shows it.
+		// Reads work and writes hang: the queue shows it.
 		hang := w.c.Inject(rqlitetest.Match{Kind: rqlitetest.KindExecute}, rqlitetest.Hang())
 		var futures []*actor.CommitFuture
 		for _, id := range ids("a", 10) {

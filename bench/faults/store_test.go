@@ -49,7 +49,7 @@ func TestRefusedPartUndoesTheCommit(t *testing.T) {
 // commit the rest. They are sent none.
 func TestServerThatGoesOnAfterAFailure(t *testing.T) {
 	inBubble(t, func(t *testing.T, w *world) {
-		// Requests of one commit each keep the write lane busy, so that the next
+		// Requests of one commit each keep the write queue busy, so that the next
 		// two travel in one request.
 		hold := w.c.Inject(rqlitetest.Match{Kind: rqlitetest.KindExecute, Times: w.eng.Traits().Writers}, rqlitetest.Block())
 		var all []*actor.CommitFuture

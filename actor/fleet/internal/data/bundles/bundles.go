@@ -22,7 +22,7 @@ import (
 // A bundle is stored first, and means nothing until the checkpoint's row refers to it. So that one write decides for both.
 // A result refers to its bundle by the digest of its value, and a cursor by its revision.
 
-// bundle is a stored format.
+// Bundle is a stored format.
 type Bundle struct {
 	// Name is the checkpoint's, and Attempt is [asked.Item.Attempt] of the writer.
 	Name    string `json:"name"`
@@ -79,14 +79,14 @@ func (b *Bundle) Rows(partSize int) ([]store.Checkpoint, error) {
 	return rows, nil
 }
 
-// shelf is the bundles of an event.
+// Shelf is the bundles of an event.
 type Shelf struct {
 	ByName   map[string][]*Bundle
 	LastLink int64 // the highest
 	Bytes    int
 }
 
-// readShelf returns the complete bundles among rows, which all have [record.KeptPrefix].
+// ReadShelf returns the complete bundles among rows, which all have [record.KeptPrefix].
 func ReadShelf(rows []store.Checkpoint) (*Shelf, error) {
 	slices.SortFunc(rows, func(a, b store.Checkpoint) int { return strings.Compare(a.Name, b.Name) })
 	s := &Shelf{ByName: make(map[string][]*Bundle)}
@@ -139,7 +139,7 @@ func (s *Shelf) AllItems() (items []asked.Item) {
 	return items
 }
 
-// of returns the bundles that a checkpoint refers to, the oldest first.
+// Of returns the bundles that a checkpoint refers to, the oldest first.
 func (s *Shelf) Of(c store.Checkpoint) ([]*Bundle, error) {
 	if c.Revision == 0 {
 		return s.OfResult(c), nil
@@ -161,7 +161,7 @@ func (s *Shelf) Of(c store.Checkpoint) ([]*Bundle, error) {
 	return chain, nil
 }
 
-// ofResult returns the bundle of a result, if it has one. An earlier attempt may have left another, and died before its result.
+// OfResult returns the bundle of a result, if it has one. An earlier attempt may have left another, and died before its result.
 func (s *Shelf) OfResult(c store.Checkpoint) []*Bundle {
 	if len(s.ByName[c.Name]) == 0 {
 		return nil

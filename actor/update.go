@@ -25,7 +25,7 @@ type UpdateFuture = Future[store.Committed]
 //
 // Writers take turns on a busy execution. A store whose commits to an execution have met only conflicts for half a
 // second asks for a turn. Until it has succeeded, or has stopped trying for three seconds, Update pauses on that
-// execution for 560 ms every two seconds. The pause is at most half of the time limit, and half of the time until a
+// execution for 700 ms every two seconds. The pause is at most half of the time limit, and half of the time until a
 // waiting update's deadline. Without such a request, Update never pauses. While a store keeps any execution busy, it
 // polls for requests in the background, up to four times per second.
 //

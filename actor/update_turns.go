@@ -22,7 +22,8 @@ const (
 	turnPeriod = 2 * time.Second
 
 	// turnPause suffices for a rival 100 ms from the database to finish a failing attempt, load again and commit.
-	turnPause = 560 * time.Millisecond
+	// On PostgreSQL that can take six round trips.
+	turnPause = 700 * time.Millisecond
 
 	// A streak ends when the store leaves the execution alone for streakGap, since rivals can use such gaps.
 	streakGap = 250 * time.Millisecond

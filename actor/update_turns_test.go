@@ -295,7 +295,7 @@ func TestUpdatesPauseOnlyForAStarvingRival(t *testing.T) {
 		least, most      time.Duration // the bounds of the longest latency
 	}{
 		{"another execution", "b", time.Minute, time.Minute, 8 * ms, 8 * ms},
-		{"this execution", "a", time.Minute, time.Minute, 530 * ms, 570 * ms},
+		{"this execution", "a", time.Minute, time.Minute, 670 * ms, 710 * ms},
 		{"short time limit", "a", 100 * ms, time.Minute, 20 * ms, 60 * ms},
 		{"short deadline", "a", time.Minute, 100 * ms, 20 * ms, 60 * ms},
 	} {

@@ -30,6 +30,7 @@ type batcherInternals[T any] interface {
 	Remove(*batcher.Ticket[T])
 	BeThrifty()
 	BeEager()
+	SetGroupBatch(maxItems int)
 	SetGroups(groups int, groupOf func(T) (int, bool), maxUngrouped int)
 
 	SetPolicy(overload.Policy[T])

@@ -3,10 +3,11 @@ package actor
 import (
 	"context"
 	"fmt"
+	"math"
 	"slices"
+	"sync"
 
 	"github.com/quorate/quorate/internal/base/hidden"
-	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/store"
 )
 
@@ -20,7 +21,8 @@ import (
 //   - by nothing, by ParentID or by one label, with an optional IDPrefix;
 //   - by DefinitionID, with optional Status and RootsOnly, and with either IDPrefix or NewestFirst and FinishedBefore.
 //
-// Any other list may read many rows, so it gets a request of its own.
+// Any other list may read many rows, so it gets a request of its own. With client.WithStrongReads every list does,
+// because writes would wait for the whole batch.
 func (s *Store) List(ctx context.Context, q store.ListQuery) *Future[store.Page] {
 	q.Status, q.Labels = slices.Clone(q.Status), slices.Clone(q.Labels)
 	return submitScan(ctx, s, fmt.Sprintf("list\x00%#v", q), s.ifSmall(smallQuery{ListQuery: q}), clonePage,
@@ -47,15 +49,41 @@ type smallQuery struct {
 	isCount bool
 }
 
-// maxSmallQueries bounds the queries in one request, because the database runs them one after the other.
-const maxSmallQueries = 32
+// Batching saves only the fixed cost of requests, which is about that of reading a few hundred rows.
+// A larger batch would make its queries wait for each other in the database. They are better left
+// in the queue, where identical ones can share a read.
+const (
+	maxSmallQueries = 32
+	rowsPerBatch    = 256
+)
+
+// batchSizer estimates how many small queries read rowsPerBatch rows.
+type batchSizer struct {
+	mu       sync.Mutex
+	meanRows float64 // the moving average per query
+}
+
+// observe takes a successful small query, and returns the size for the next batches.
+func (s *batchSizer) observe(done *scan) int {
+	var rows int
+	switch result := done.result.(type) {
+	case store.Page:
+		rows = len(result.Items)
+	case store.Count:
+		rows = result.N
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.meanRows += (float64(rows) - s.meanRows) / maxSmallQueries
+	return int(math.Ceil(rowsPerBatch / max(1, s.meanRows)))
+}
 
 // consistencyLevels are the groups in which small queries are batched.
 var consistencyLevels = []store.Consistency{store.Linearizable, store.Weak, store.Stale}
 
-// ifSmall returns q if it should be batched, and otherwise nil. An embedded database has no round trip to save.
+// ifSmall returns q if it should be batched, and otherwise nil.
 func (s *Store) ifSmall(q smallQuery) *smallQuery {
-	if nature.IsEmbedded(s.st.Traits()) || !hidden.Of(s.st).IsSmall(q.ListQuery, q.isCount) {
+	if !s.batchesLists || !hidden.Of(s.st).IsSmall(q.ListQuery, q.isCount) {
 		return nil
 	}
 	return &q

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -19,6 +21,7 @@ const listRoundTrip = 20 * time.Millisecond
 // listCluster answers reads after a round trip. A statement's arguments can ask for a fault: see Query.
 type listCluster struct {
 	*fakeEngine
+	hidden.Field[nature.ReadCosts]
 	t *testing.T
 
 	mu             sync.Mutex
@@ -174,4 +177,59 @@ func TestListsOfAllKindsShareTheLimitOfRequests(t *testing.T) {
 			t.Errorf("%d requests were in flight at once", c.peak)
 		}
 	})
+}
+
+func TestListBatchesFollowTheSizeOfThePages(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		_, s := openListCluster(t)
+		perRequest := func(prefix string) uint64 {
+			before := s.Stats().Scans
+			var pages []*Future[store.Page]
+			for limit := 41; limit <= 100; limit++ {
+				pages = append(pages,
+					s.List(t.Context(), store.ListQuery{IDPrefix: prefix, Limit: limit}),
+					s.List(t.Context(), store.ListQuery{IDPrefix: prefix, Limit: limit, DefinitionID: "order"}))
+			}
+			for _, page := range pages {
+				await(t, page)
+			}
+			after := s.Stats().Scans
+			return (after.Items - before.Items) / (after.Batches - before.Batches)
+		}
+		perRequest("e")
+		if n := perRequest("e"); n > 7 {
+			t.Errorf("%d pages of 40 rows shared a request", n)
+		}
+		perRequest("e-9")
+		if n := perRequest("e-9"); n < 10 {
+			t.Errorf("afterwards, only %d pages of one row shared a request", n)
+		}
+	})
+}
+
+func TestListsLeaveRoomForWrites(t *testing.T) {
+	for name, tc := range map[string]struct {
+		costs                  nature.ReadCosts
+		isReplicated           bool
+		readers                int
+		wantPeak, wantPerBatch int
+	}{
+		"a cluster":    {isReplicated: true, readers: 4, wantPeak: 8, wantPerBatch: 2},
+		"strong reads": {costs: nature.ReadCosts{BlockWrites: true}, isReplicated: true, readers: 4, wantPeak: 4, wantPerBatch: 1},
+		"a rate limit": {costs: nature.ReadCosts{AreRateLimited: true}, isReplicated: true, readers: 4, wantPeak: 5, wantPerBatch: 2},
+		"a small pool": {readers: 1, wantPeak: 1, wantPerBatch: 2},
+	} {
+		t.Run(name, func(t *testing.T) {
+			faketime.Test(t, func(t *testing.T) {
+				c, _ := openListCluster(t)
+				c.traits.Replicated, c.traits.Readers = tc.isReplicated, tc.readers
+				*hidden.Of(c) = tc.costs
+				s := openWithLimit(t, c, 0, WithMaxBatch(2))
+				listEach(t, s)()
+				if largest := s.Stats().Scans.Largest; c.peak != tc.wantPeak || largest != tc.wantPerBatch {
+					t.Errorf("%d requests at once, with up to %d lists", c.peak, largest)
+				}
+			})
+		})
+	}
 }

@@ -10,7 +10,8 @@ import (
 )
 
 func newLoads(st *store.Store, o *options) (*readQueue[*store.Read], error) {
-	inFlight := cmp.Or(o.readInFlight, smallReadSlots(st.Traits()))
+	db := databaseOf(st)
+	inFlight := cmp.Or(o.readInFlight, db.smallReadSlots())
 	embedded := nature.IsEmbedded(st.Traits())
 	fetch := func(ctx context.Context, ops []*readOp[*store.Read], report func(int, error)) {
 		if embedded && len(ops) == 1 {
@@ -24,7 +25,7 @@ func newLoads(st *store.Store, o *options) (*readQueue[*store.Read], error) {
 		}
 		st.FetchEach(ctx, reads, report)
 	}
-	return newReadQueue(o, databaseOf(st), readConfig[*store.Read]{maxBatch: o.maxBatch, inFlight: inFlight, fetch: fetch})
+	return newReadQueue(o, db, readConfig[*store.Read]{maxBatch: o.maxBatch, inFlight: inFlight, fetch: fetch})
 }
 
 // submitLoad queues a load for r; err is the error of its preparation.

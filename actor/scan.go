@@ -17,20 +17,28 @@ type scan struct {
 }
 
 // newScans returns the queue of scans. It is separate from that of loads, so a slow scan delays no load.
-func newScans(st *store.Store, o *options) (*readQueue[*scan], error) {
-	readers := max(1, st.Traits().Readers)
-	// By default, slow scans always leave a slot to small queries.
-	slots := max(smallReadSlots(st.Traits()), readers+1)
-	return newReadQueue(o, databaseOf(st), readConfig[*scan]{
+func newScans(st *store.Store, o *options) (scans *readQueue[*scan], err error) {
+	db := databaseOf(st)
+	readers := max(1, db.traits.Readers)
+	// Small queries get slots that slow scans cannot take, unless there are too few connections to spare one.
+	slots := max(db.smallReadSlots(), readers+readers/4)
+	var sizer batchSizer
+	scans, err = newReadQueue(o, db, readConfig[*scan]{
 		maxBatch:     min(o.maxBatch, maxSmallQueries),
 		inFlight:     cmp.Or(o.readInFlight, slots),
 		groupOf:      groupOfScan,
 		groups:       len(consistencyLevels),
 		maxUngrouped: cmp.Or(o.readInFlight, readers),
 		fetch: func(ctx context.Context, ops []*readOp[*scan], report func(int, error)) {
-			runScans(ctx, st, ops, report)
+			runScans(ctx, st, ops, func(i int, err error) {
+				if done := ops[i].value; done.small != nil && err == nil {
+					scans.internals.SetGroupBatch(sizer.observe(done))
+				}
+				report(i, err)
+			})
 		},
 	})
+	return scans, err
 }
 
 // runScans sends a batch, which is one scan or several small queries. If the database refuses a

@@ -30,6 +30,8 @@ type core struct {
 	updates   *updater
 	watchers  watchers
 
+	batchesLists bool // see database
+
 	mailbox     chan *Request
 	mailboxDone chan struct{}
 	closing     chan struct{}
@@ -84,6 +86,7 @@ func New(st *store.Store, opts ...Option) (*Store, error) {
 
 func start(st *store.Store, o *options) (*Store, error) {
 	c := &core{st: st, mailbox: make(chan *Request), mailboxDone: make(chan struct{}), closing: make(chan struct{})}
+	c.batchesLists = databaseOf(st).batchesLists
 	var err error
 	if c.commits, err = newCommits(st, o, &c.watchers); err != nil {
 		return nil, err

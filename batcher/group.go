@@ -22,6 +22,16 @@ func (h bridge[T]) SetGroups(groups int, groupOf func(T) (int, bool), maxUngroup
 	}
 }
 
+// SetGroupBatch changes the size of the groups' batches, up to Config.MaxItems. Only Flush may call it.
+func (h bridge[T]) SetGroupBatch(maxItems int) {
+	b := h.b
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for kind := firstGroup; kind < len(b.classes); kind++ {
+		b.classes[kind].maxItems = min(maxItems, b.cfg.MaxItems)
+	}
+}
+
 // nextGroup returns the class that has the oldest item, among those that should send a batch now.
 func (b *Batcher[T]) nextGroup() (next int, ok bool) {
 	var oldest *Ticket[T]

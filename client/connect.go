@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -42,6 +44,7 @@ func Open(ctx context.Context, urls []string, opts ...Option) (*Engine, error) {
 	}
 	c := newCluster(nodes, o)
 	e := &Engine{c: c, rowsPerStatement: defaultRows, schema: &schemaCache{refreshing: make(chan struct{}, 1)}}
+	*hidden.Of(&e.readCosts) = nature.ReadCosts{BlockWrites: c.strongReads, AreRateLimited: c.rateLimit != nil}
 	if err = c.connect(ctx, o.connectAttempts, o.connectInterval); err == nil && o.tuneNodes {
 		err = e.keepTuned(ctx)
 	}

@@ -10,6 +10,8 @@ import (
 
 	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -27,11 +29,15 @@ import (
 
 // Engine implements [engine.Engine] for an rqlite cluster. Create one with [Open]. It is safe for concurrent use.
 type Engine struct {
+	readCosts
 	c                *cluster
 	rowsPerStatement int
 	closed           atomic.Bool
 	schema           *schemaCache // by pointer, so that an Engine stays comparable
 }
+
+// readCosts tells the asynchronous store about options that make reads expensive. It is not part of the API.
+type readCosts = hidden.Field[nature.ReadCosts]
 
 // defaultRows is the most rows that one statement carries.
 const defaultRows = 1024

@@ -2,7 +2,10 @@
 // their wrappers, tell it by their name.
 package nature
 
-import "github.com/quorate/quorate/store/engine"
+import (
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/store/engine"
+)
 
 // IsEmbedded is [engine.Traits.Embedded], or the name that implies it.
 func IsEmbedded(t engine.Traits) bool { return t.Embedded || t.Name == "sqlite" }
@@ -16,3 +19,19 @@ func Interleaves(t engine.Traits) bool { return t.Dialect == engine.PostgreSQL }
 
 // MayHaveStandby reports whether a read may see a commit that a failover to a synchronous standby would lose.
 func MayHaveStandby(t engine.Traits) bool { return t.Dialect == engine.PostgreSQL }
+
+// ReadCosts describes the ways in which an engine's reads compete with its writes.
+type ReadCosts struct {
+	// BlockWrites is set if writes wait while a query runs, as they do behind reads in a Raft log.
+	BlockWrites bool
+	// AreRateLimited is set if reads and writes share a limit on requests per second.
+	AreRateLimited bool
+}
+
+// ReadCostsOf returns the costs that an engine declares in a hidden field, or else the zero value.
+func ReadCostsOf(eng engine.Engine) ReadCosts {
+	if holder, ok := eng.(hidden.Holder[ReadCosts]); ok {
+		return *hidden.Of(holder)
+	}
+	return ReadCosts{}
+}

@@ -62,9 +62,9 @@ type groupCommit struct {
 
 // caller combines the group's callers into one that waits for as long as any of them does.
 func (f *groupCommit) caller() overload.Caller {
-	var last overload.Caller
+	var longest overload.Caller
 	for _, lifetime := range f.callers {
-		last = last.Or(lifetime.Caller())
+		longest = longest.Or(lifetime.Caller())
 	}
-	return last
+	return longest
 }

@@ -101,7 +101,7 @@ type Ticket[T any] struct {
 	isFollower     bool          // shares a batch with the previous item of its key: see chain.go
 	overdue        bool          // has been passed to Config.Overdue
 	detached       bool          // see Batcher.Detach
-	isHeldUp       bool          // an earlier item of its key is stuck: see holdUpSuccessors
+	isBehindStuck  bool          // an earlier item of its key is stuck: see holdUpSuccessors
 	countsAsQueued bool          // in flight, but only waiting for its turn: see CountAsQueued
 	deadline       time.Time     // the time of acceptance plus Config.Limit
 	extension      time.Duration // added to the deadline: see extendLimit

@@ -57,7 +57,7 @@ func (b *Batcher[T]) sizeClassOf(t *Ticket[T]) int {
 }
 
 // nextClass returns the class of which a batch should be sent now, if there is one.
-func (b *Batcher[T]) nextClass() (kind int, ok bool) {
+func (b *Batcher[T]) nextClass() (class int, ok bool) {
 	isReservedForSmall := b.reservedForSmall && !b.closed
 	switch {
 	case b.groupOf != nil:

@@ -35,29 +35,29 @@ func (d *draft[T]) add(t *Ticket[T]) {
 // formBatch forms the next batch in f, and reports whether one should be sent now.
 func (b *Batcher[T]) formBatch(f *flight[T]) bool {
 	for {
-		kind, ok := b.nextClass()
+		class, ok := b.nextClass()
 		if !ok {
 			return false
 		}
-		if b.formBatchOf(f, kind) {
+		if b.formBatchOf(f, class) {
 			return true
 		}
 	}
 }
 
 // formBatchOf forms a batch of one class in f. It returns false if all queued items had to be dropped.
-func (b *Batcher[T]) formBatchOf(f *flight[T], kind int) bool {
-	c := &b.classes[kind]
+func (b *Batcher[T]) formBatchOf(f *flight[T], class int) bool {
+	c := &b.classes[class]
 	oldest := c.queue.head
 	d := draft[T]{now: time.Now(), maxItems: c.maxItems, maxBytes: b.cfg.MaxBytes, items: f.batch[:0]}
 	f.isPaced = b.shouldPace(oldest, d.now)
 	if f.isPaced {
-		d.shrink(c.pace.Share(b.loadOf(kind)))
+		d.shrink(c.pace.Share(b.loadOf(class)))
 	}
 
 	b.addReady(&d, c)
 	if b.follows != nil {
-		b.addFollowers(&d, kind)
+		b.addFollowers(&d, class)
 	}
 	if len(d.dropped) > 0 {
 		go b.reportExpired(d.dropped, nil) // Drop must not run under the lock.
@@ -69,7 +69,7 @@ func (b *Batcher[T]) formBatchOf(f *flight[T], kind int) bool {
 	}
 
 	f.start = d.now
-	f.class = kind
+	f.class = class
 	f.isLate = false
 	f.hasResults = false
 	f.startedAlone = c.flights == 0

@@ -30,28 +30,28 @@ const (
 )
 
 // hasFullBatch reports whether a class has queued a full batch.
-func (b *Batcher[T]) hasFullBatch(kind int) bool {
-	c := &b.classes[kind]
+func (b *Batcher[T]) hasFullBatch(class int) bool {
+	c := &b.classes[class]
 	return c.queue.len >= c.maxItems || c.queue.bytes >= b.cfg.MaxBytes
 }
 
 // shouldSend reports whether a class should send a batch now. If only time has to pass for that, it sets a timer.
-func (b *Batcher[T]) shouldSend(kind int) bool {
-	c := &b.classes[kind]
+func (b *Batcher[T]) shouldSend(class int) bool {
+	c := &b.classes[class]
 	hasSlot := len(b.flights)+b.gatheringWorkers < b.cfg.InFlight && c.flights < c.maxFlights
 	switch {
 	case c.queue.len == 0 || !hasSlot:
 		return false
-	case b.hasFullBatch(kind):
+	case b.hasFullBatch(class):
 		return true
 	case b.gatheringWorkers > 0:
 		return false // The worker that is between two batches will take the items.
 	}
-	inFlight, earliest, latest := b.timelyFlights(kind)
+	inFlight, earliest, latest := b.timelyFlights(class)
 	if inFlight == 0 {
 		return true
 	}
-	spacing, mayFollow := b.spacing(kind, inFlight)
+	spacing, mayFollow := b.spacing(class, inFlight)
 	switch {
 	case !mayFollow:
 		b.recheckGateAt(b.lateAt(earliest))
@@ -65,9 +65,9 @@ func (b *Batcher[T]) shouldSend(kind int) bool {
 
 // timelyFlights describes the flights of a class that are not late: how many items they carry, and
 // which of them started first and last.
-func (b *Batcher[T]) timelyFlights(kind int) (items int, earliest, latest *flight[T]) {
+func (b *Batcher[T]) timelyFlights(class int) (items int, earliest, latest *flight[T]) {
 	for _, f := range b.flights {
-		if f.class != kind || f.isLate {
+		if f.class != class || f.isLate {
 			continue
 		}
 		if earliest == nil || f.start.Before(earliest.start) {
@@ -83,10 +83,10 @@ func (b *Batcher[T]) timelyFlights(kind int) (items int, earliest, latest *fligh
 
 // spacing returns how long after the latest flight the queued items of a class may follow. It
 // returns false if they are too few to be sent alongside the items in flight.
-func (b *Batcher[T]) spacing(kind, inFlight int) (time.Duration, bool) {
-	c := &b.classes[kind]
+func (b *Batcher[T]) spacing(class, inFlight int) (time.Duration, bool) {
+	c := &b.classes[class]
 	eagerSpacing, isEager := b.eagerSpacing(c, inFlight)
-	isWorthARequest := c.queue.len >= inFlight-inFlight/4 && !b.isSentSerially(kind, c.queue.len)
+	isWorthARequest := c.queue.len >= inFlight-inFlight/4 && !b.isSentSerially(class, c.queue.len)
 	if !isWorthARequest {
 		return eagerSpacing, isEager
 	}

@@ -27,21 +27,21 @@ func (h bridge[T]) SetGroupBatch(maxItems int) {
 	b := h.b
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for kind := firstGroup; kind < len(b.classes); kind++ {
-		b.classes[kind].maxItems = min(maxItems, b.cfg.MaxItems)
+	for class := firstGroup; class < len(b.classes); class++ {
+		b.classes[class].maxItems = min(maxItems, b.cfg.MaxItems)
 	}
 }
 
 // nextGroup returns the class that has the oldest item, among those that should send a batch now.
 func (b *Batcher[T]) nextGroup() (next int, ok bool) {
 	var oldest *Ticket[T]
-	for kind := ungrouped; kind < len(b.classes); kind++ {
-		if !b.shouldSend(kind) {
+	for class := ungrouped; class < len(b.classes); class++ {
+		if !b.shouldSend(class) {
 			continue
 		}
-		head := b.classes[kind].queue.head
+		head := b.classes[class].queue.head
 		if oldest == nil || b.acceptedAt(head).Before(b.acceptedAt(oldest)) {
-			next, oldest = kind, head
+			next, oldest = class, head
 		}
 	}
 	return next, oldest != nil

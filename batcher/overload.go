@@ -21,9 +21,9 @@ func (b *Batcher[T]) limitBegan(t *Ticket[T]) time.Time { return t.Deadline().Ad
 
 // waitsForTurn reports whether t is delayed by nothing but the items ahead of it.
 func (t *Ticket[T]) waitsForTurn() bool {
-	isHeld := t.state == blocked && t.links[byKey].prev == nil // see bridge.Hold
+	isOnHold := t.state == blocked && t.links[byKey].prev == nil // see bridge.Hold
 	isQueued := t.state == ready || t.state == blocked || t.state == inFlight && t.countsAsQueued
-	return isQueued && !isHeld && !t.isHeldUp && !t.overdue
+	return isQueued && !isOnHold && !t.isBehindStuck && !t.overdue
 }
 
 // extendLimit restarts t's time limit at the database's last answer, so that waiting in a moving queue
@@ -52,8 +52,8 @@ func (b *Batcher[T]) holdUpSuccessors(t *Ticket[T]) {
 	if b.policy == nil {
 		return
 	}
-	for s := b.newestByKey[t.Key]; s != nil && s.state == blocked && !s.isHeldUp; s = s.links[byKey].prev {
-		s.isHeldUp = true
+	for s := b.newestByKey[t.Key]; s != nil && s.state == blocked && !s.isBehindStuck; s = s.links[byKey].prev {
+		s.isBehindStuck = true
 		s.extension = 0
 	}
 }
@@ -146,9 +146,9 @@ func (b *Batcher[T]) fullness(f *flight[T]) float64 {
 }
 
 // loadOf returns the number of flights of a class, and how many full batches they amount to.
-func (b *Batcher[T]) loadOf(kind int) (flights int, load float64) {
+func (b *Batcher[T]) loadOf(class int) (flights int, load float64) {
 	for _, f := range b.flights {
-		if f.class == kind {
+		if f.class == class {
 			load += b.fullness(f)
 			flights++
 		}

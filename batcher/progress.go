@@ -20,7 +20,7 @@ type progress struct {
 
 // noteWait records how long an item that leaves the queue has waited.
 func (b *Batcher[T]) noteWait(t *Ticket[T], now time.Time) {
-	if t.isHeldUp {
+	if t.isBehindStuck {
 		return
 	}
 	delay := now.Sub(b.acceptedAt(t))

@@ -32,8 +32,8 @@ func (c *class[T]) noteQuickest(took time.Duration) {
 
 // isSentSerially reports whether a batch with that many items must wait until its class has no other
 // flight.
-func (b *Batcher[T]) isSentSerially(kind, items int) bool {
-	quickest := b.classes[kind].minDuration
+func (b *Batcher[T]) isSentSerially(class, items int) bool {
+	quickest := b.classes[class].minDuration
 	isNear := quickest > 0 && quickest < nearFlight
-	return b.thrifty && isNear && kind == small && items < worthARequest
+	return b.thrifty && isNear && class == small && items < worthARequest
 }

@@ -25,11 +25,11 @@ func Catalog(traits *engine.Traits) []engine.Statement {
 		if t == nil {
 			continue
 		}
-		several := t.sql(2)
+		multiRowSQL := t.sql(2)
 		if traits.Arrays && t.arrays != "" {
-			several = t.arrays
+			multiRowSQL = t.arrays
 		}
-		stmts = append(stmts, engine.Statement{Name: t.name, SQL: t.singleRow}, engine.Statement{Name: t.name, SQL: several})
+		stmts = append(stmts, engine.Statement{Name: t.name, SQL: t.singleRow}, engine.Statement{Name: t.name, SQL: multiRowSQL})
 	}
 	return stmts
 }

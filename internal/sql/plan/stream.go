@@ -94,12 +94,12 @@ func (p *Plan) readAppends(results []engine.Result) {
 	if r.Count == 0 {
 		return
 	}
-	const tokenAt = 5
+	const tokenArgIndex = 5
 	written := make(map[string]bool, r.Len())
 	for at := r.First; at < r.First+r.Count; at++ {
 		tokens := results[at].Values
 		if st := &p.Statements[at]; !st.Returning && results[at].RowsAffected == 1 {
-			tokens = st.Args[tokenAt : tokenAt+1]
+			tokens = st.Args[tokenArgIndex : tokenArgIndex+1]
 		}
 		for _, v := range tokens {
 			token, _ := v.Bytes()

@@ -62,8 +62,8 @@ func (s *Store) Close(ctx context.Context) error {
 	return err
 }
 
-// closeError adds up the operations that the queues have abandoned, and unsent further ones that never
-// reached a queue. It returns nil if there are none.
+// closeError returns the total of the operations that Close has abandoned, or nil if there are none. errs are the
+// results of closing the queues, and unsent counts the operations that never reached a queue.
 func closeError(ctx context.Context, unsent int, errs ...error) error {
 	sum := &CloseError{Unsent: unsent}
 	for _, err := range errs {

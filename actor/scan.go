@@ -61,7 +61,8 @@ func runScans(ctx context.Context, st *store.Store, ops []*readOp[*scan], report
 	}
 }
 
-// submitScan queues a scan. Scans with the same key share a result, of which each caller gets a clone.
+// submitScan queues a scan. Scans with the same key share a result, of which each caller gets a clone. small is nil
+// unless the scan may be batched with others, and run sends it in a request of its own.
 func submitScan[T any](ctx context.Context, s *Store, key string, small *smallQuery, clone func(T) T, run func(context.Context) (T, error)) *Future[T] {
 	r := newReadFuture(ctx, s.scans.delayReason(), func(done *scan) T { return clone(done.result.(T)) })
 	var none T

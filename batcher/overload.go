@@ -19,9 +19,10 @@ func (b *Batcher[T]) acceptedAt(t *Ticket[T]) time.Time { return t.deadline.Add(
 // limitBegan returns when t's time limit last began.
 func (b *Batcher[T]) limitBegan(t *Ticket[T]) time.Time { return t.Deadline().Add(-b.cfg.Limit) }
 
-// waitsForTurn reports whether t is delayed by nothing but the items ahead of it.
+// waitsForTurn reports whether t is delayed only by the normal progress of the queue. Only such an item may have its
+// time limit extended.
 func (t *Ticket[T]) waitsForTurn() bool {
-	isOnHold := t.state == blocked && t.links[byKey].prev == nil // see bridge.Hold
+	isOnHold := t.state == blocked && t.links[byKey].prev == nil // Only bridge.Hold blocks the first item of a key.
 	isQueued := t.state == ready || t.state == blocked || t.state == inFlight && t.countsAsQueued
 	return isQueued && !isOnHold && !t.isBehindStuck && !t.overdue
 }

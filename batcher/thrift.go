@@ -30,8 +30,7 @@ func (c *class[T]) noteQuickest(took time.Duration) {
 	c.minDuration = min(took, c.minDuration+(took-c.minDuration)/quickestMemory)
 }
 
-// isSentSerially reports whether a batch with that many items must wait until its class has no other
-// flight.
+// isSentSerially reports whether a batch with the given number of items must wait until its class has no other flight.
 func (b *Batcher[T]) isSentSerially(class, items int) bool {
 	quickest := b.classes[class].minDuration
 	isNear := quickest > 0 && quickest < nearFlight

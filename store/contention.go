@@ -6,18 +6,17 @@ import (
 	"github.com/quorate/quorate/internal/base/hidden"
 )
 
-// contention reports whether to expect that some commit of a batch loses: as long as
-// others commit to the same executions. Its methods may be called from several
-// goroutines.
+// contention predicts whether a commit of the next batch will lose, from how recently one has lost. It is safe for
+// concurrent use.
 type contention struct {
-	left atomic.Int32 // batches until one is expected to win as a whole again
+	left atomic.Int32 // how many more batches are expected to have a conflict
 }
 
-// calmBatches is the number of batches without a conflict after which the next one is
-// sent as if there were none. So at most one request in so many is undone.
+// calmBatches is how many batches use the conditional form after a conflict. Under constant contention, about one
+// request in calmBatches is therefore aborted.
 const calmBatches = 32
 
-// met notes that a commit lost.
+// met records that a commit has lost.
 func (c *contention) met() { c.left.Store(calmBatches) }
 
 // expected reports whether to expect a conflict, and counts the batch if so.

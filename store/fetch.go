@@ -99,14 +99,15 @@ type fetchQuery struct {
 	withholds bool // the response may leave out the data of large executions
 }
 
-// smallRowsQuery reads that many executions, and on rqlite leaves out the data of large ones.
+// smallRowsQuery returns a query for the given number of executions. On rqlite it leaves out the data of large ones.
 func (s *Store) smallRowsQuery(ctx context.Context, rows int) fetchQuery {
 	return fetchQuery{withholds: s.large != nil, run: func(stmts []engine.Statement) ([]engine.Result, error) {
 		return s.querySmall(ctx, executionData, rows, stmts)
 	}}
 }
 
-// largeRowsQuery reads executions of a known total size, until the store's deadline for the whole call.
+// largeRowsQuery returns a query for executions whose total size is known. deadline is the store's limit for the whole
+// call.
 func (s *Store) largeRowsQuery(ctx context.Context, deadline time.Time, size int64) fetchQuery {
 	return fetchQuery{run: func(stmts []engine.Statement) ([]engine.Result, error) {
 		limited, cancel := context.WithDeadlineCause(ctx, deadline, failure.ErrTimeout)

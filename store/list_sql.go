@@ -136,8 +136,8 @@ func (l *listBuilder) countStatement() engine.Statement {
 // status.
 func (l *listBuilder) usesStatusIndex() bool { return len(l.labels) == 0 && l.listKeys != nil }
 
-// addWith begins the statement with the tables of those pairs: d has the definitions, and k the list
-// keys.
+// addWith begins the statement with a WITH clause, if the query uses the status index. Its table d has the definitions
+// to search, and k has the list keys.
 func (l *listBuilder) addWith() {
 	if !l.usesStatusIndex() {
 		return
@@ -178,7 +178,8 @@ func (l *listBuilder) addFrom(limit engine.Value) {
 	}
 }
 
-// fromLabels appends the executions e that have all labels, and the row l of the first.
+// fromLabels appends a FROM clause for SQLite. It yields the executions that have all labels as e, and the row of the
+// first label as l.
 func (l *listBuilder) fromLabels() {
 	l.add(" FROM quorate_labels l CROSS JOIN executions e WHERE e.id=l.execution_id")
 	l.addLabelCondition("l", l.labels[0])
@@ -199,8 +200,9 @@ func (l *listBuilder) addLabelCondition(table string, label Label) {
 	}
 }
 
-// valuesOf returns the one or two values that match a label. For an error that another service
-// wrote, the trigger has stored the first characters of the text, not its group.
+// valuesOf returns the values of quorate_labels that match a label. An error label can have two. Quorate stores the
+// error's [ErrorGroup], but if another service wrote the execution, a trigger has stored the beginning of the error's
+// text instead.
 func (l *listBuilder) valuesOf(label Label) []engine.Value {
 	text := fmt.Sprintf("%.*s", maxError, l.query.Error)
 	differsFromGroup := label.Name == labelError && text != label.Value

@@ -77,7 +77,7 @@ type Request struct {
 	// IsPressed is set if the queue is overloaded, or holds a burst that can wait. Otherwise the
 	// database keeps up however slow its requests are, and smaller batches could only do harm.
 	IsPressed bool
-	// WasAnswered is set if the database answered it.
+	// WasAnswered is set if the database answered the request.
 	WasAnswered bool
 }
 
@@ -128,14 +128,14 @@ func (p *Pace) recordSpeed(r Request) {
 	}
 }
 
-// CanFinish reports whether the database completes so many operations in the given time, at its recent rate.
+// CanFinish reports whether the database, at its recent rate, completes the given number of operations in time.
 func (p *Pace) CanFinish(operations int, within time.Duration) bool {
 	return float64(operations)*p.meanTook < p.meanItems*float64(within)
 }
 
-// Needs returns how much time one of so many pending operations should have left when it is sent,
-// if it had budget in all. That is never the whole budget, so that some operations are sent however
-// slow requests are.
+// Needs returns how much time an operation should have left when it is sent. pending is the length of its queue, and
+// budget is the total time that it had. The result is less than budget, so that some operations are sent however slow
+// requests are.
 //
 // A safety margin costs nothing while some operations must fail anyway. But if the database can
 // finish all of them, the margin alone would cause failures, and the overload would never end.

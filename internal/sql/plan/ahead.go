@@ -25,7 +25,7 @@ const (
 		` WHERE i.seq>(SELECT min(known) FROM w) AND i.parked=0 AND i.due<=(SELECT max(due) FROM w))`
 )
 
-// Each of these has one row of parameters for the whole batch.
+// These statements check the [Ahead] conditions on SQLite. Each has one row of parameters for the whole batch.
 var (
 	aheadOptimistic  = NewText(aheadName, `{(?,?,?)}`).withSingleRow(`INSERT INTO quorate_lost(id) SELECT NULL` + waitingSQLite)
 	aheadConditional = NewText(aheadName, `{(?,?,?)}`).withSingleRow(`INSERT INTO quorate_lost(id) SELECT CAST(execution_id AS TEXT)` + waitingSQLite + ` ON CONFLICT(id) DO NOTHING RETURNING id`)

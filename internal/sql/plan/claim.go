@@ -72,7 +72,8 @@ func (e *Send) claimRow() []engine.Value {
 	}
 }
 
-// appendVerdict appends the row by which a claim finds out whether its start was stored.
+// appendVerdict appends the arguments of [claimSQL.verdict] for the claim of e. That statement recognises the start
+// event by the beginning of its JSON, which contains the event's id.
 func (e *Send) appendVerdict(args []engine.Value, token string) []engine.Value {
 	upToEventID, _, _ := strings.Cut(e.Event, `,"kind"`)
 	return append(args, engine.Text(token), engine.Text(e.ID), engine.Text(upToEventID))
@@ -91,7 +92,8 @@ type claims struct {
 	standalone, verdicts Rows
 }
 
-// claimsWith adds the lock for the claim of e, and returns p.claims, which it creates on first use.
+// claimsWith returns p.claims, which it creates on first use. On PostgreSQL it also adds the tokens that the claim of e
+// has to lock.
 func (p *Plan) claimsWith(e *Send) *claims {
 	if p.claims == nil {
 		texts := claimTextsOf(p.form)

@@ -18,7 +18,8 @@ type Claimer struct {
 	texts map[string]string // by the SQL of the event's value
 }
 
-// Within returns the statements for the application's driver. The last one changes a row if the start is stored.
+// Within returns the statements that send the start event e through the application's driver. The last one changes a
+// row if the event is stored.
 func (c *Claimer) Within(e Send) []engine.Statement {
 	if c.Dialect == engine.SQLite {
 		return []engine.Statement{{Name: "claim", SQL: claimTextsOf(&sqliteOptimistic).single.singleRow, Args: e.claimRow()}}
@@ -31,6 +32,7 @@ func (c *Claimer) Within(e Send) []engine.Statement {
 	}
 }
 
+// lock returns the PostgreSQL statement that locks the tokens of e's id. mark is the placeholder prefix, "?" or "$".
 func (c *Claimer) lock(e *Send, mark string) engine.Statement {
 	sql := `INSERT INTO ` + c.Tables.Sent + `(token) VALUES(` + mark + `1),(` + mark + `2) ` + touchToken
 	return engine.Statement{Name: "lock subject", SQL: sql, Args: query.Args(engine.Text, e.lockTokens()...)}

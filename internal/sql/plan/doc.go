@@ -41,7 +41,8 @@
 //
 //   - write.go: its rows in SideRows, and countSideRows
 //   - plan.go: its name among the statements, its place in sideStatements, and its values in addSideEffects
-//   - sqlite_optimistic.go, sqlite_conditional.go and postgres_conditional.go: its text in each form
+//   - sqlite_optimistic.go, sqlite_conditional.go and postgres_conditional.go: its text in each form, and its place
+//     in emitPostgres
 //   - store/commit.go and store/side_effects.go: its field in Commit, its line in Join, and how it is checked and encoded
 //   - store/schema.go: its table
 //   - store/storetest/case_commit.go: what it promises

@@ -240,7 +240,7 @@ func (p *Plan) estimateStatements() int {
 	return n
 }
 
-// add adds a row of the write w to the statement s.
+// add adds a row of the write w to the statement s. w may be nil if the statement needs neither its id nor its token.
 func (p *Plan) add(s statement, w *Write, values ...engine.Value) {
 	p.addAs(p.form[s], s, w, values...)
 }

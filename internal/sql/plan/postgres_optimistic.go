@@ -32,8 +32,9 @@ var postgresOptimistic = func() form {
 	return f.withArrays()
 }()
 
-// suitsPostgresOptimistic reports whether a batch should try this form. The server logs each aborted transaction, so
-// the form is used only for batches that send or handle events. Their executions have one owner, and rarely conflict.
+// suitsPostgresOptimistic reports whether a batch should try the form postgresOptimistic. The server logs each aborted
+// transaction, so the form is used only for batches that send or handle events. Their executions have one owner, and
+// rarely conflict.
 func suitsPostgresOptimistic(writes []*Write, traits *engine.Traits) bool {
 	hasCommits, handlesEvents := false, false
 	for _, w := range writes {

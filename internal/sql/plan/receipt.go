@@ -23,19 +23,19 @@ import (
 // link.
 
 const (
-	// definitionKeyMark begins a key that counts within a definition. It sorts before the digits, as links require.
+	// definitionKeyMark begins a key whose scope is a definition. It sorts before the digits, as links require.
 	definitionKeyMark = "+"
 	// receiptColumn is the name under which statements return receipts.
 	receiptColumn = "quorate_receipt"
 )
 
-// DefinitionKey returns what [OnceTokens] takes for a key that counts within a definition.
+// DefinitionKey returns the argument of [OnceTokens] for a deduplication key whose scope is a definition.
 func DefinitionKey(digest string) string { return definitionKeyMark + digest }
 
-// IsOfDefinition reports whether a token, receipt or link belongs to such a key.
+// IsOfDefinition reports whether a token, receipt or link belongs to a key from [DefinitionKey].
 func IsOfDefinition(token string) bool { return strings.Contains(token, definitionKeyMark) }
 
-// HasReceipt reports whether w sends one event whose key counts within its definition.
+// HasReceipt reports whether w sends one event with a key from [DefinitionKey].
 func (w *Write) HasReceipt() bool { return w.Kind == KindSend && IsOfDefinition(w.SecondToken) }
 
 // In these rows, token and next are the key's tokens for the current and next period, later is the later of the two
@@ -56,7 +56,8 @@ func storedHolder(sent string) string {
 	return `coalesce(` + under("w.next") + `,` + under("w.token") + `)`
 }
 
-// The receipt of the row h, and the links of its key and of that receipt.
+// These are SQL expressions for a row h that has the columns later and holder. They yield the row's receipt, the link
+// of its key, and the link of its receipt.
 var (
 	receiptOfRow = `h.later||h.holder`
 	keyLinkOfRow = `substr(h.later,1,` + strconv.Itoa(len(onceToken(0, ""))) + `)||substr(h.holder,1,` + strconv.Itoa(len(linkPrefix(""))) + `)` +
@@ -187,7 +188,7 @@ func EnqueueWithin(w *Write, dialect engine.Dialect, tables SendTables, mark str
 			{Name: "send", SQL: receiptSQLite.singleRow, Args: row[:4], Returning: true},
 		}
 	}
-	// The tables' names are left out of this, since a schema's name may have a question mark.
+	// Table names must not pass through marked, because a schema's name may contain a question mark.
 	marked := func(sql string) string { return strings.ReplaceAll(sql, "?", mark) }
 	event, argument := stampOneEvent("w.event", w.Plain.Sends[0].Event)
 	args[len(args)-1] = engine.Text(argument)

@@ -80,8 +80,8 @@ type Chore struct {
 	Forget []Tokens
 }
 
-// Token returns a new token, and once a minute a chore. now is the time of day, limit how long the
-// request may take.
+// Token returns a new token. Once a minute it also returns a chore, which the caller must carry out. now is the
+// wall-clock time, and limit is how long the request may take.
 func (s *Sender) Token(now time.Time, limit time.Duration) (token string, chore Chore) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

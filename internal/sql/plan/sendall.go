@@ -42,8 +42,9 @@ func SendAllWithin(sends []Send, dialect engine.Dialect, tables SendTables) (stm
 	return stmts
 }
 
-// These read the arguments of [sendArrays]. Arrays go as texts, which every driver can bind. The subquery keeps the planner
-// from parsing them too. Events are compact JSON, so they go as lines, without escapes.
+// These SQL expressions read the arguments of [sendArrays]. Arrays are sent as texts, which every driver can bind. The
+// subquery keeps the planner from parsing them too. Events are compact JSON, so they are sent as lines, without
+// escapes.
 var (
 	sendAllIDs    = `(SELECT $2::text)::text[]`
 	sendAllSlots  = `(SELECT $3::text)::bigint[]`

@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// sendAllOnceBytes keeps a statement far below the gigabyte that PostgreSQL accepts. Keys are sorted within a statement
-// only, so it is large.
+// sendAllOnceBytes keeps a statement far below the gigabyte that PostgreSQL accepts. The limit is high because keys are
+// sorted only within a statement, and that order prevents deadlocks.
 const sendAllOnceBytes = 64 << 20
 
 // SendAllOnceWithin is [SendWithin] on PostgreSQL for many writes with tokens, whose events are of one definition and
@@ -42,7 +42,8 @@ func SendAllOnceWithin(writes []*Write, tables SendTables) (stmts []engine.State
 	return stmts
 }
 
-// sortedTokens keeps the three tokens of a key in the order in which a single send writes them.
+// sortedTokens returns the tokens of the writes as an array, sorted by key. The three tokens of each key keep the order
+// in which a single send writes them.
 func sortedTokens(byToken map[string]*Write) engine.Value {
 	var tokens arrayText
 	for _, token := range slices.Sorted(maps.Keys(byToken)) {

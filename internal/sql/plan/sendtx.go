@@ -22,7 +22,7 @@ const FindSendTables = `SELECT i.relnamespace::regnamespace||'.quorate_inbox' AS
 // tokens, the event is deduplicated, even within that transaction. mark is the driver's placeholder prefix, "?" or
 // "$". The statements notify no worker: see package commitwatch.
 func SendWithin(w *Write, dialect engine.Dialect, tables SendTables, mark string) []engine.Statement {
-	// The tables' names are left out of this, since a schema's name may have a question mark.
+	// Table names must not pass through marked, because a schema's name may contain a question mark.
 	marked := func(sql string) string { return strings.ReplaceAll(sql, "?", mark) }
 	statement := func(sql string, args []engine.Value) engine.Statement {
 		return engine.Statement{Name: "send", SQL: sql, Args: args}

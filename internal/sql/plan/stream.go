@@ -8,13 +8,14 @@ const (
 	trimStep   = 64
 )
 
-// StreamRow is a row of quorate_streams. It takes the places from Place up to Next.
+// StreamRow is a row of quorate_streams. It covers the stream's positions from Place up to, but excluding, Next.
 //
 // The row is written only while its event is in the inbox, and only if the stream still ends with the row that the
 // writer saw last. So rows become visible in order, and the second copy of a request has no effect.
 type StreamRow struct {
 	Place, Next int64
-	// Token is random. Behind is the token of the stream's last row, or "" if the stream is empty.
+	// Token is a random id of this row. Behind is the token of the row that it must follow, or "" if the stream must be
+	// empty.
 	Token, Behind string
 	// Parent is the writer's parent, if the parent chose the writer's id. Erasing the parent empties Entry, but keeps
 	// the row.
@@ -25,7 +26,8 @@ type StreamRow struct {
 type Append struct {
 	StreamRow
 	Event InboxRow
-	// Marked is true if an earlier write has marked the event's row: see markEventWhere.
+	// Marked is true if an earlier write has marked the event's inbox row as having checkpoints: see markEventWhere.
+	// The stream's row copies that mark as its scope.
 	Marked bool
 }
 
@@ -75,7 +77,7 @@ func requireEndText(column, parameter, won string) *Text {
 func (p *Plan) addAppend(w *Write) {
 	a := w.Append
 	seq, id, fingerprint := engine.Int(a.Event.Seq), engine.Text(a.Event.Execution), engine.Text(a.Event.Fingerprint)
-	if !a.Marked {
+	if !a.Marked { // The new row takes its scope from the mark on the event's inbox row.
 		p.add(markEvent, w, seq, id, fingerprint)
 	}
 	place, token := engine.Int(a.Place), engine.Text(a.Token)
@@ -94,7 +96,7 @@ func (p *Plan) readAppends(results []engine.Result) {
 	if r.Count == 0 {
 		return
 	}
-	const tokenArgIndex = 5
+	const tokenArgIndex = 5 // the position of token in appendRows
 	written := make(map[string]bool, r.Len())
 	for at := r.First; at < r.First+r.Count; at++ {
 		tokens := results[at].Values

@@ -86,8 +86,9 @@ func roundsOf(writes []*Write) (rounds [][]*Write) {
 	return rounds
 }
 
-// applyRounds sends rounds in one request. If a round aborts the transaction, applyRounds returns the rounds before
-// it, which may succeed on their own.
+// applyRounds sends rounds in one request, and reports the commits that won. It leaves the others unreported for Apply,
+// unless the time is up. If a round aborts the transaction, applyRounds returns the rounds before it, which may succeed
+// on their own.
 func (a *applier) applyRounds(rounds [][]*Write) (toResend [][]*Write) {
 	s, all := a.s, slices.Concat(rounds...)
 	plans := make([]*plan.Plan, len(rounds))

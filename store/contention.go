@@ -12,8 +12,8 @@ type contention struct {
 	left atomic.Int32 // how many more batches are expected to have a conflict
 }
 
-// calmBatches is how many batches use the conditional form after a conflict. Under constant contention, about one
-// request in calmBatches is therefore aborted.
+// calmBatches is how many batches use the conditional form after a conflict. So at most one batch in calmBatches is
+// aborted and resent.
 const calmBatches = 32
 
 // met records that a commit has lost.

@@ -77,8 +77,8 @@ func (c claimSQL) hasCancelAfter(seq string) string {
 		AND `+facts.SQLIsOfKind(c.d, "c", inboxrow.CancelKind)) + ` IS NOT NULL`
 }
 
-// isHeldByStart returns a condition that is true if a start in the inbox holds the id, because a job is unfinished or
-// a run is about to begin.
+// isHeldByStart returns a condition that is true if a start in the inbox holds the id, because a job is unfinished or a
+// run is about to begin. A parked start does not hold it, nor does one that the claim names as Own or Merged.
 //
 // A request to cancel frees the id before a worker has handled it. Otherwise cancelling and then enqueuing would
 // report a duplicate of work that never runs.
@@ -95,8 +95,10 @@ func (c claimSQL) isHeldByStart() string {
 		END`)
 }
 
-// unfinishedHolds returns a condition that is true if the unfinished execution e holds the id. For a job, the start
-// event decides instead.
+// unfinishedHolds returns a condition that is true if the unfinished execution e holds the id. It always does if ids
+// are not reused. Otherwise only a run holds it, because the start event decides for a job. A cancellation frees the id
+// of a run, even while the request is still in the inbox. The exception is a run that has begun and lacks the mark of
+// reuse, if the sender does not know whether ids are reused.
 func (c claimSQL) unfinishedHolds() string {
 	inHistory := func(path ...string) string {
 		return facts.SQLHas(c.d, "e.data", append([]string{"history"}, path...)...)
@@ -112,7 +114,8 @@ func (c claimSQL) unfinishedHolds() string {
 		END`
 }
 
-// finishedHolds returns a condition that is true if the finished execution e holds the id.
+// finishedHolds returns a condition that is true if the finished execution e holds the id, which it does unless ids are
+// reused. If the sender does not know that, the execution's mark of reuse decides.
 //
 // Work that an operator has terminated before it began may lack the mark of reuse until a worker has removed its start.
 func (c claimSQL) finishedHolds() string {

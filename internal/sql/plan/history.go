@@ -69,6 +69,8 @@ func isTooOld(d engine.Dialect, id, places string) string {
 	return `o.execution_id=` + id + ` AND o.ending='` + EndedDone + `' AND o.place<=` + LastPlace(d, id) + `-` + places
 }
 
+// addEarlierJob adds the history row of the job that w replaces, if any. If the id keeps only its latest jobs, it also
+// deletes the older ones.
 func (p *Plan) addEarlierJob(w *Write) {
 	j := w.Earlier
 	if j == nil {

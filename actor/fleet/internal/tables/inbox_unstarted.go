@@ -58,7 +58,8 @@ func (q *Unstarted) Scan(ctx context.Context, visit func([]Ref)) error {
 	return q.scanLasting(ctx, visit)
 }
 
-// manyAside is how many events of that index a search for some ids goes through.
+// manyAside is the most delayed or parked events that a list of queued executions scans. If there are more, it reads
+// them only for the ids on the current page, along with the timers of those ids.
 const manyAside = 20_000
 
 // prefersAside reports whether the index without timers is the quicker way to the events that are not plain. It does

@@ -87,7 +87,9 @@ func goroutinesInBubble() (n int64) {
 
 var bubbleOfGoroutine = regexp.MustCompile(`synctest bubble \d+`)
 
-// docs/sizing.md has these costs.
+// docs/sizing.md quotes these costs. To print all of them except the memory, run:
+//
+//	go test ./actor/fleet/internal/worker/workertest -run CostOfAnIdleDefinition -v
 func TestCostOfAnIdleDefinition(t *testing.T) {
 	testkit.Slow(t)
 	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {

@@ -26,8 +26,9 @@ type UpdateFuture = Future[store.Committed]
 // Writers take turns on a busy execution. A store whose commits to an execution have met only conflicts for half a
 // second asks for a turn. Until it has succeeded, or has stopped trying for three seconds, Update pauses on that
 // execution for 700 ms every two seconds. The pause is at most half of the time limit, and half of the time until a
-// waiting update's deadline. Without such a request, Update never pauses. While a store keeps any execution busy, it
-// polls for requests in the background, up to four times per second.
+// waiting update's deadline. Such shorter pauses are more frequent, but a rival whose load and commit do not fit into one
+// can still starve. Without a request, Update never pauses. While a store keeps any execution busy, it polls for
+// requests in the background, up to four times per second.
 //
 // The function passed to Update runs on one of the store's goroutines. It may run several times, so it must not
 // keep state between calls. It must return quickly, and must not wait for another update of the same execution. If it

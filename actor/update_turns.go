@@ -120,7 +120,6 @@ func (o *owner) pauseForRivals() {
 	if !isRequested || !o.streak.mayPause(now, hasBacklog) {
 		return
 	}
-	o.streak.lastPause = now
 	pause := min(turnPause, o.updater.db.limit/2)
 	o.updater.mu.Lock()
 	o.pauseEnds = time.Now().Add(pause)
@@ -134,6 +133,10 @@ func (o *owner) pauseForRivals() {
 	case <-o.updater.core.closing:
 	}
 	o.streak.runningSince = time.Now()
+	// A shortened pause may not have sufficed, so another one follows if the rival still asks.
+	if wasComplete := time.Since(now) >= turnPause; wasComplete {
+		o.streak.lastPause = now
+	}
 }
 
 // shortenPauseFor keeps a pause from taking more than half of the time that u's caller has left. It is called with

@@ -250,6 +250,31 @@ func TestDistantRivalGetsItsTurnWithinFourSeconds(t *testing.T) {
 	}
 }
 
+// The deadlines shorten each pause to about one of the rival's attempts.
+func TestDistantRivalGetsItsTurnBesideUpdatesWithDeadlines(t *testing.T) {
+	testkit.Slow(t)
+	faketime.Test(t, func(t *testing.T) {
+		const ms = time.Millisecond
+		f := newFake(t)
+		rival, busy := storeAt(t, f, 100*ms), storeAt(t, f, 2*ms)
+		defer mustClose(t, rival)
+		defer mustClose(t, busy)
+		create(t, rival, "a")
+		var running sync.WaitGroup
+		defer running.Wait()
+		const length = 30 * time.Second
+		running.Go(func() { updateFor(t, busy, length, 500*ms, evenGaps(10*ms)) })
+		random := rand.New(rand.NewPCG(1, 1))
+		for began := time.Now(); time.Since(began) < length; {
+			pass(time.Duration(random.Int64N(int64(turnPeriod))))
+			wantTurn(t, rival, rivalCalls["Update"])
+		}
+		if rival.Stats().Outcomes.Conflicts == 0 {
+			t.Error("the rival met no conflict")
+		}
+	})
+}
+
 // With its usual backoff of up to a second, it could sleep through its turn.
 func TestStarvingSynchronousUpdateRetriesQuickly(t *testing.T) {
 	faketime.Test(t, func(t *testing.T) {

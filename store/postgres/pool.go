@@ -18,6 +18,8 @@ const (
 	maxIdle = 20 * time.Second
 	// fullPause is how long a pool makes do with its connections after a full server has refused one.
 	fullPause = time.Second
+	// refillTimeout limits a login in the background, which keeps a slot from the calls.
+	refillTimeout = 4 * time.Second
 )
 
 // pool holds the connections, all to one server: see primary.go. It has no lasting goroutine of its own: a connection
@@ -34,6 +36,7 @@ type pool struct {
 	closes sync.WaitGroup // connections that are being closed, and a survey
 
 	surveying atomic.Bool
+	refilling atomic.Bool
 
 	mu     sync.Mutex
 	closed bool
@@ -85,6 +88,9 @@ func (p *pool) get(ctx context.Context) (*conn, *failure) {
 	c, f := p.take(ctx)
 	if f != nil {
 		<-p.slots
+		if ctx.Err() != nil && !p.refilling.Swap(true) {
+			p.users.Go(p.refill)
+		}
 		return nil, f
 	}
 	p.mu.Lock()
@@ -120,6 +126,29 @@ func (p *pool) take(ctx context.Context) (*conn, *failure) {
 			p.discard(c)
 		}
 	}
+}
+
+// refill opens a connection after a call has run out of time for that. A login takes several round trips, so calls with
+// short deadlines could otherwise never replace the connections that a stall has cost them.
+func (p *pool) refill() {
+	defer p.refilling.Store(false)
+	select {
+	case p.slots <- struct{}{}:
+	default:
+		return
+	}
+	p.mu.Lock()
+	isNeeded := len(p.idle) == 0 && time.Since(p.refusedAt) >= fullPause
+	p.mu.Unlock()
+	if isNeeded {
+		ctx, cancel := context.WithTimeout(p.ending, refillTimeout)
+		defer cancel()
+		if c, f := p.connect(ctx); f == nil {
+			p.put(c)
+			return
+		}
+	}
+	<-p.slots
 }
 
 // makeDo notes that a full server has refused a connection, and reports whether the pool has others.

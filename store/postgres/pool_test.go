@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/jackc/pgx/v5/pgproto3"
+
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -37,4 +39,40 @@ func TestADeadlineDuringADialIsNoFaultOfTheServer(t *testing.T) {
 			t.Errorf("error %v, log %q; want the context's error alone", err, log.String())
 		}
 	})
+}
+
+func TestCallsRecoverAlthoughTheirDeadlinesAreShorterThanALogin(t *testing.T) {
+	const deadline, login = 250 * time.Millisecond, 400 * time.Millisecond
+	for _, maxConns := range []int{1, 4} {
+		faketime.Test(t, func(t *testing.T) {
+			s := newServer(t)
+			s.start = func(map[string]string) []pgproto3.BackendMessage {
+				time.Sleep(login)
+				return nil
+			}
+			e, err := s.open(WithMaxConns(maxConns))
+			must(t, err)
+			defer e.Close()
+			call := func() error {
+				ctx, cancel := context.WithTimeout(t.Context(), deadline)
+				defer cancel()
+				_, err := e.Exec(ctx, []engine.Statement{put("a", 1)})
+				return err
+			}
+
+			e.pool.forget() // A stall has the same effect, because it interrupts the calls.
+			if err := call(); !errors.Is(err, context.DeadlineExceeded) {
+				t.Fatalf("the first call returned %v, but had no time for a login", err)
+			}
+			time.Sleep(login / 4)
+			_ = call() // It overlaps with the login in the background.
+			time.Sleep(2 * login)
+			if err := call(); err != nil {
+				t.Errorf("with %d connections, calls still fail: %v", maxConns, err)
+			}
+			if open, slots := e.pool.open(), len(e.pool.slots); open != 1 || slots != 0 {
+				t.Errorf("the idle pool has %d connections, and %d slots in use", open, slots)
+			}
+		})
+	}
 }

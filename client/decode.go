@@ -43,7 +43,7 @@ func readProbeResults(body []byte, statements int) ([]engine.Result, *failure) {
 	return readResults(body, statements, maxProbeResponse, rollsBack)
 }
 
-// readResults is the function of the same name for a response in this format.
+// readResults decodes a response in this format into one result for each statement, or the failure that it reports.
 func (f format) readResults(body []byte, statements int, memory int64, rollsBack bool) ([]engine.Result, *failure) {
 	d, err := decodeBody(body, statements, memory, f)
 	switch {

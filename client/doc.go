@@ -114,9 +114,10 @@
 // another. Many concurrent reads are therefore expensive, so the asynchronous store limits how many it sends at once. If the
 // nodes are far apart, allow for more CPU on the leader: reads wait for the same heartbeat and then run together.
 //
-// rqlite's flag -db-max-ro-conns limits those connections. Slow queries can then block the client's checks of the leader,
-// so that sends fail, workers lose their leases, and a job can run twice. A node forgets the limit after /db/load, so
-// restart the nodes after a restore. Older versions lack the flag, and refuse to start if you pass it.
+// rqlite's flag -db-max-ro-conns limits those connections, which Quorate's own reads do not need. Slow queries can then
+// block the client's checks of the leader, so that sends fail, workers lose their leases, and a job can run twice. A node
+// forgets the limit after /db/load, so restart the nodes after a restore. Older versions lack the flag, and refuse to
+// start if you pass it.
 //
 // # What an error means
 //

@@ -84,9 +84,10 @@ func WithConfiguredNodesOnly() Option {
 // Without the option, a leader that resumes from a pause can take old responses from its followers as proof of leadership.
 // The client's check for that is unreliable if you lower rqlite's election timeouts to 500 ms or less.
 //
-// With the option, each read costs about as much as a write, and fails if the nodes' disks are full. Every node runs
-// the query, and applies no write until it has finished. The nodes therefore cancel a query after half of
-// [WithAttemptTimeout], which is 5 s by default. Run slow queries at the level [engine.Weak].
+// With the option, each read costs about as much as a write. If the nodes' disks are full, it also fails like a write,
+// and costs the cluster its leader. Every node runs the query, and applies no write until it has finished. The nodes
+// therefore cancel a query after half of [WithAttemptTimeout], which is 5 s by default. Run slow queries at the level
+// [engine.Weak].
 func WithStrongReads() Option {
 	return func(o *options) { o.strongReads = true }
 }

@@ -95,6 +95,7 @@ func (c *cluster) awaitVetting(ctx context.Context) {
 			if !n.needsVetting() || !n.hasResponded.Load() {
 				return
 			}
+			// awaitContact waits only briefly, but a node that has responded is worth the time that vetting takes.
 			select {
 			case <-c.contact(n):
 			case <-ctx.Done():

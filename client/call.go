@@ -209,9 +209,21 @@ func (c *cluster) chooseNode(ctx context.Context, cl *call) (*node, *failure) {
 // acquireSlot waits for a free connection slot of n. It gives up without a failure if n stops being the leader, so
 // that the waiting calls go to the new leader instead.
 func (c *cluster) acquireSlot(ctx context.Context, n *node, cl *call) (hasSlot bool, _ *failure) {
+	queue := n.queues.of(ctx)
+	if isHead, f := c.acquireWhileLeader(ctx, n, cl, queue); !isHead {
+		return false, f
+	}
+	defer queue.release()
+	hasSlot, f := c.acquireWhileLeader(ctx, n, cl, n.slots)
+	return hasSlot && c.keepSlotIfLeader(n, cl), f
+}
+
+// acquireWhileLeader waits for one of n's semaphores. It gives up without a failure if the call needs the leader and n
+// no longer leads.
+func (c *cluster) acquireWhileLeader(ctx context.Context, n *node, cl *call, s semaphore) (isAcquired bool, _ *failure) {
 	select {
-	case n.slots <- struct{}{}:
-		return c.keepSlotIfLeader(n, cl), nil
+	case s <- struct{}{}:
+		return true, nil
 	default:
 	}
 	for {
@@ -223,8 +235,8 @@ func (c *cluster) acquireSlot(ctx context.Context, n *node, cl *call) (hasSlot b
 			}
 		}
 		select {
-		case n.slots <- struct{}{}:
-			return c.keepSlotIfLeader(n, cl), nil
+		case s <- struct{}{}:
+			return true, nil
 		case <-leaderChanged:
 		case <-ctx.Done():
 			c.leader.endTrial(n)

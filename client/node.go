@@ -17,6 +17,7 @@ type node struct {
 	header     http.Header // sent with each request; never changed
 	postHeader http.Header // replaces header in requests with a body
 	slots      semaphore   // has a slot for each allowed connection; shared with the gateway
+	queues     callQueues  // the calls that wait for a slot
 
 	isConfigured  bool  // The URL was passed to Open.
 	mayBeBalancer bool  // The address may be a load balancer in front of unknown nodes.

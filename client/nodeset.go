@@ -95,8 +95,8 @@ func secretsOf(user, password string) []string {
 // newNode returns a node together with its gateway, which has the same address and shares the node's connection
 // slots.
 func (s *nodeSet) newNode(base url.URL, configured bool) *node {
-	n := &node{url: base, isConfigured: configured, header: s.header, postHeader: s.postHeader, slots: make(semaphore, s.maxConns)}
-	n.gateway = &node{url: base, isGateway: true, header: s.header, postHeader: s.postHeader, slots: n.slots}
+	n := &node{url: base, isConfigured: configured, header: s.header, postHeader: s.postHeader, slots: make(semaphore, s.maxConns), queues: newCallQueues()}
+	n.gateway = &node{url: base, isGateway: true, header: s.header, postHeader: s.postHeader, slots: n.slots, queues: newCallQueues()}
 	n.gateway.gateway = n.gateway
 	return n
 }

@@ -130,7 +130,7 @@ func WithLogger(l *slog.Logger) Option {
 
 // WithMaxConns limits the number of connections to each node. The default is 32. Connections are reused, and when all are
 // busy, a request waits for one until its context ends. The asynchronous store needs only a few. Raise the limit if many
-// goroutines use the engine or the synchronous store directly.
+// goroutines use the engine or the synchronous store directly. Lease renewals overtake the other calls that are waiting.
 func WithMaxConns(n int) Option {
 	return func(o *options) { o.maxConns = n }
 }

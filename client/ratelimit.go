@@ -6,7 +6,6 @@ import (
 
 	"go.uber.org/ratelimit"
 
-	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -15,12 +14,9 @@ import (
 type rateLimit struct {
 	limiter    ratelimit.Limiter
 	interval   time.Duration
-	turn       semaphore // held by the call that waits for the next permit
-	nextPermit time.Time // the time of a permit that a cancelled call has left unused, or zero
-
-	// Lease renewals and other calls wait in separate queues, and only the head of each queue waits for the turn.
-	// So the two kinds alternate, and a backlog of one kind does not delay the other.
-	renewals, others semaphore
+	turn       semaphore  // held by the call that waits for the next permit
+	nextPermit time.Time  // the time of a permit that a cancelled call has left unused, or zero
+	queues     callQueues // the calls that wait for the turn
 }
 
 func newRateLimit(perSecond float64, burst int) *rateLimit {
@@ -30,17 +26,13 @@ func newRateLimit(perSecond float64, burst int) *rateLimit {
 		limiter:  ratelimit.New(1, ratelimit.Per(interval), ratelimit.WithSlack(burst-1), ratelimit.WithClock(nonSleepingClock{})),
 		interval: interval,
 		turn:     make(semaphore, 1),
-		renewals: make(semaphore, 1),
-		others:   make(semaphore, 1),
+		queues:   newCallQueues(),
 	}
 }
 
 // wait blocks until a call is permitted. It fails if ctx ends or the engine is closed first.
 func (l *rateLimit) wait(ctx context.Context, closed <-chan struct{}) error {
-	queue := l.others
-	if enginectx.Renewal.In(ctx) {
-		queue = l.renewals
-	}
+	queue := l.queues.of(ctx)
 	if err := queue.acquire(ctx, closed); err != nil {
 		return err
 	}

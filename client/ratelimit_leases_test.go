@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/store/coordination"
 )
 
-// checkLeasesUnderBacklog holds a term and a lock while 200 callers share a limit of 50 calls per second.
+// checkLeasesUnderBacklog holds a term and a lock while 200 callers share an engine that serves 30 to 50 calls per second.
 func checkLeasesUnderBacklog(t *testing.T, e *client.Engine) {
 	p, err := coordination.New(t.Context(), e)
 	check(t, err)
@@ -55,6 +55,21 @@ func TestLeasesSurviveABacklogAtTheRateLimit(t *testing.T) {
 	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, _ *client.Engine) {
 		checkLeasesUnderBacklog(t, open(t, c, client.WithRateLimit(50, 1)))
 	})
+}
+
+// If the cluster is slower than the rate limit, or there is no limit, the calls wait for connections instead.
+func TestLeasesSurviveABacklogForConnections(t *testing.T) {
+	for name, opts := range map[string][]client.Option{
+		"no rate limit":   {client.WithMaxConns(8)},
+		"high rate limit": {client.WithMaxConns(8), client.WithRateLimit(50, 1)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, _ *client.Engine) {
+				c.SetLatency(250*time.Millisecond, 0)
+				checkLeasesUnderBacklog(t, open(t, c, opts...))
+			})
+		})
+	}
 }
 
 func TestRealLeasesSurviveABacklogAtTheRateLimit(t *testing.T) {

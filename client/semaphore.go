@@ -3,6 +3,7 @@ package client
 import (
 	"context"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -22,3 +23,19 @@ func (s semaphore) acquire(ctx context.Context, closed <-chan struct{}) error {
 }
 
 func (s semaphore) release() { <-s }
+
+// callQueues separates lease renewals from other calls in front of a scarce resource. Only the head of each queue waits
+// for the resource. So the two kinds alternate, and a backlog of one kind does not delay the other.
+type callQueues struct{ renewals, others semaphore }
+
+func newCallQueues() callQueues {
+	return callQueues{renewals: make(semaphore, 1), others: make(semaphore, 1)}
+}
+
+// of returns the queue for the call with this context. The call that holds the semaphore is the queue's head.
+func (q callQueues) of(ctx context.Context) semaphore {
+	if enginectx.Renewal.In(ctx) {
+		return q.renewals
+	}
+	return q.others
+}

@@ -63,7 +63,7 @@ func newSite(t *testing.T, members int) *site {
 		e := open(t, c)
 		check(t, errors.Join(e.Define(t.Context(), []string{schema}), e.Close()))
 	}
-	s.ours.Inject(rqlitetest.Match{}, rqlitetest.Func(s.respond))
+	s.ours.Inject(rqlitetest.Match{If: s.intercepts}, rqlitetest.Func(s.respond))
 	theirList := fmt.Sprintf(`{"theirs":{"api_addr":%q,"reachable":true,"leader":true}}`, s.ours.URL(0))
 	s.theirs.Inject(rqlitetest.Match{Kind: rqlitetest.KindNodes}, rqlitetest.Respond(http.StatusOK, "application/json", theirList))
 	return s
@@ -117,6 +117,11 @@ func (s *site) dial(ctx context.Context, network, addr string) (net.Conn, error)
 		return s.theirs.DialContext(ctx, network, s.theirs.Node(0).Addr())
 	}
 	return s.ours.DialContext(ctx, network, addr)
+}
+
+// intercepts reports whether r may need a response from the site. Other requests are left to the faults of a test.
+func (s *site) intercepts(r *rqlitetest.Request) bool {
+	return r.Kind == rqlitetest.KindNodes || s.state(slices.Index(s.ours.Nodes(), r.Node)) != healthy
 }
 
 func (s *site) respond(r *rqlitetest.Request) *rqlitetest.Response {
@@ -242,7 +247,9 @@ func TestClientsFollowRandomChangesOfTheCluster(t *testing.T) {
 				members := 1 + random.IntN(3)
 				s := newSite(t, members)
 				busy, idle := s.open(t, 1+random.IntN(members)), s.open(t, 1+random.IntN(members))
-				s.ours.SetLatency(200*time.Millisecond, 0) // Changes must also hit writes in progress.
+				// Changes must also hit writes in progress, both before and after they are applied.
+				s.ours.SetLatency(200*time.Millisecond, 0)
+				s.ours.Inject(rqlitetest.Match{Kind: rqlitetest.KindExecute}, rqlitetest.Slow(0, 200*time.Millisecond))
 
 				ctx, stop := context.WithCancel(t.Context())
 				var writers sync.WaitGroup

@@ -14,6 +14,7 @@ type Option func(*options)
 type options struct {
 	log           *slog.Logger
 	limit         time.Duration
+	isLimitStrict bool // WithTimeLimit was passed
 	sweepInterval time.Duration
 	noSharedClock bool
 	clock         func() int64 // microseconds, in place of the engine's clock; only in tests
@@ -23,6 +24,7 @@ func newOptions(opts []Option) (options, error) {
 	var o options
 	option.Apply(&o, opts)
 	o.log = cmp.Or(o.log, slog.Default())
+	o.isLimitStrict = o.limit != 0
 	return o, cmp.Or(
 		option.Default("WithTimeLimit", &o.limit, 5*time.Second),
 		option.Default("WithSweepInterval", &o.sweepInterval, time.Minute),
@@ -34,7 +36,8 @@ func newOptions(opts []Option) (options, error) {
 func WithLogger(l *slog.Logger) Option { return func(o *options) { o.log = l } }
 
 // WithTimeLimit sets the maximum time from submitting a database request to its response. A write
-// that times out may have an unknown outcome. The default is 5 s.
+// that times out may have an unknown outcome. The default is 5 s. Without this option, a process that is short of CPU
+// allows a renewal the whole length of its lease.
 func WithTimeLimit(d time.Duration) Option { return func(o *options) { o.limit = d } }
 
 // WithSweepInterval sets how often expired cache and limiter rows are deleted, in small

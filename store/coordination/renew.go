@@ -221,10 +221,14 @@ const crowdedCore = 25
 // But a process that is short of CPU is slow to notice a response, and would be slower still to open a connection.
 func (p *Provider) renewalTimeout(due []*hold) time.Duration {
 	shortest := slices.MinFunc(due, func(a, b *hold) int { return cmp.Compare(a.lease, b.lease) }).lease
-	if runqueue.Length() > crowdedCore*runtime.GOMAXPROCS(0) {
+	isShortOfCPU := runqueue.Length() > crowdedCore*runtime.GOMAXPROCS(0)
+	switch {
+	case !isShortOfCPU:
+		return min(p.limit, shortest/renewShare)
+	case p.isLimitStrict:
 		return min(p.limit, shortest)
 	}
-	return min(p.limit, shortest/renewShare)
+	return shortest
 }
 
 // renewalFailed plans the next attempt.

@@ -3,6 +3,9 @@ package coordination
 import (
 	"context"
 	"fmt"
+	"runtime"
+	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -88,6 +91,31 @@ func TestLateRenewalCountsWhileTheLeaseLasts(t *testing.T) {
 			t.Error("lost although each renewal succeeded in time")
 		}
 	})
+}
+
+func TestRenewalGetsItsWholeLeaseWhileTheProcessIsShortOfCPU(t *testing.T) {
+	var isOver atomic.Bool
+	var crowd sync.WaitGroup
+	defer crowd.Wait()
+	defer isOver.Store(true)
+	for range 4 * crowdedCore * runtime.GOMAXPROCS(0) {
+		crowd.Go(func() {
+			for !isOver.Load() {
+				runtime.Gosched()
+			}
+		})
+	}
+	const lease = 15 * time.Second
+	for limit, want := range map[time.Duration]time.Duration{0: lease, 5 * time.Second: 5 * time.Second} {
+		o, err := newOptions([]Option{WithTimeLimit(limit)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		p := &Provider{options: o}
+		if got := p.renewalTimeout([]*hold{{lease: lease}}); got != want {
+			t.Errorf("with WithTimeLimit(%v), a renewal gets %v, want %v", limit, got, want)
+		}
+	}
 }
 
 // 1,000 locks that were taken at different times are renewed by one request a tick.

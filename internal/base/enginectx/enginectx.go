@@ -43,8 +43,8 @@ const (
 	// The PostgreSQL engine still sends the paced broadcast for listeners without topics.
 	BroadcastOnly
 
-	// Renewal marks a request that may renew leases, or that a renewal has to wait for. At the rate limit of an rqlite
-	// engine, it overtakes the unmarked requests.
+	// Renewal marks a request that may renew leases, or that a renewal has to wait for. While it waits for an rqlite
+	// engine's rate limit or connections, it overtakes the unmarked requests.
 	Renewal
 )
 

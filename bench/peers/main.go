@@ -2,6 +2,23 @@
 // side. Run it with "make peers" in the root of the repository; see docs/benchmarks.md.
 //
 // It is a module of its own, so that Quorate's users do not depend on the others.
+//
+// # Workloads
+//
+//   - jobs and jobs-x4 enqueue empty jobs, in bulk and one at a time, for one or four separate worker processes. Each
+//     job must have run, and be stored as done. The same check applies to heavy and pickup.
+//   - heavy drains 4,000 jobs of 20 kB and 5 ms of CPU each, and reports peak memory.
+//   - pickup enqueues 200 empty jobs per second for 30 s, and reports the p50, p99 and maximum time until a job starts.
+//   - senders enqueues single jobs from ten processes. Each job must be stored.
+//   - steps runs five-step workflows whose steps return 1 KiB. It verifies every result, and the number of steps.
+//   - workflows is steps with tiny results and up to 1,000 concurrent runs.
+//   - calls makes calls that each replace a 512-byte state. It verifies every reply, and a sample of stored states.
+//   - events sends two events to each new record, which has a 512-byte state. All events must have been handled, and
+//     300 states are verified.
+//   - far-jobs, far-steps and far-calls are jobs, steps and calls with added database latency. Quorate has up to 2,000
+//     callers for steps and calls, and makes calls through a second store.
+//   - far-cold sends one event to each existing, uncached record, with added database latency. It has the same checks
+//     as events.
 package main
 
 import (

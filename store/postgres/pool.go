@@ -138,7 +138,8 @@ func (p *pool) refill() {
 		return
 	}
 	p.mu.Lock()
-	isNeeded := len(p.idle) == 0 && time.Since(p.refusedAt) >= fullPause
+	isServerFull := time.Since(p.refusedAt) < fullPause
+	isNeeded := p.known && len(p.idle) == 0 && !isServerFull // Without a first connection, Open is about to fail.
 	p.mu.Unlock()
 	if isNeeded {
 		ctx, cancel := context.WithTimeout(p.ending, refillTimeout)

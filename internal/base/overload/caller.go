@@ -26,13 +26,21 @@ func CallerOf(ctx context.Context) Caller {
 // keeps these, because some web frameworks reuse the context's object for another request.
 type Lifetime struct {
 	done     <-chan struct{}
-	deadline time.Time
+	deadline time.Duration // since epoch, or 0 for none
 }
+
+// Each pending write has a Lifetime. A time.Time in it would move the write into a larger size class of the allocator.
+var epoch = time.Now()
 
 // LifetimeOf returns the lifetime of ctx. Call it before the call that has received ctx returns.
 func LifetimeOf(ctx context.Context) Lifetime {
-	deadline, _ := ctx.Deadline()
-	return Lifetime{done: ctx.Done(), deadline: deadline}
+	l := Lifetime{done: ctx.Done()}
+	if deadline, ok := ctx.Deadline(); ok {
+		// The deadline may lack a monotonic reading, and the wall clock may have jumped since epoch.
+		now := time.Now()
+		l.deadline = now.Add(deadline.Sub(now)).Sub(epoch)
+	}
+	return l
 }
 
 // Caller describes the context's caller at this moment.
@@ -41,8 +49,11 @@ func (l Lifetime) Caller() Caller {
 	case <-l.done:
 		return Caller{}
 	default:
-		return Caller{Waits: true, Deadline: l.deadline}
 	}
+	if l.deadline == 0 {
+		return Caller{Waits: true}
+	}
+	return Caller{Waits: true, Deadline: epoch.Add(l.deadline)}
 }
 
 // WaitsUntil reports whether the caller is prepared to wait until the given time.

@@ -139,6 +139,7 @@ func (c *Core) endWait(t *Task, answer Action) {
 func (c *Core) letRun(a applicant) {
 	if b := a.branch; b != nil {
 		b.awaitsCPU = false
+		c.cpu.window -= 3 // Unlike a task, a branch does not ask again when it gets a core, so it takes four places.
 		c.cpu.countBranch(b, 1)
 		c.emit(Effect{Action: Admit, Branch: b})
 		return

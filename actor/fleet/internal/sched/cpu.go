@@ -19,8 +19,9 @@ type cpu struct {
 	handlers  int           // tasks and branches that run the application's code
 	peak      int           // of the handlers since the last measurement
 	window    int           // the most handlers until the next measurement
+	turns     int           // how many more handlers may start until then, of the definitions that take turns
 	waiting   []applicant   // for room in the window
-	kept      []applicant   // that found no room in the windows of their definitions, and apply again after a measurement
+	kept      []applicant   // for lack of a turn, or of room in their definitions' windows, until the next measurement
 	held      []*definition // that have windows
 	computing int           // goroutines at the last measurement
 	lag       time.Duration // at the last measurement
@@ -79,17 +80,25 @@ func (c *Core) isOverdue() bool {
 	return u.measuring && u.handlers >= u.floor && c.now.Sub(u.measuredAt) > u.lag+slowLag
 }
 
+// awaitsTurn reports whether the applicant has to wait for a measurement because too many definitions compute.
+func (u *cpu) awaitsTurn(a applicant) bool { return u.takesTurns(a.def()) && u.turns <= 0 }
+
 // hasCPU reports whether an applicant may start.
 func (c *Core) hasCPU(a applicant) bool {
-	return c.cpu.handlers < c.cpu.window && !c.isOverdue() && !a.isHeldBack()
+	return c.cpu.handlers < c.cpu.window && !c.isOverdue() && !a.isHeldBack() && !c.cpu.awaitsTurn(a)
 }
 
 func (u *cpu) count(d *definition, handlers int) {
 	d.handlers += handlers
-	d.ended += max(0, -handlers)
 	u.handlers += handlers
 	u.peak = max(u.peak, u.handlers)
 	u.hasChanged = true
+	if handlers < 0 {
+		d.ended++
+		d.passes /= 2
+	} else if u.takesTurns(d) {
+		u.turns--
+	}
 }
 
 // enter notes that a mailbox's task runs the application's code.
@@ -157,9 +166,9 @@ func (c *Core) admitWaiting() {
 		case a.hasLeft():
 		case c.hasCPU(a):
 			c.letRun(a)
-		case !a.isHeldBack():
+		case !a.isHeldBack() && !u.awaitsTurn(a):
 			return
-		case a.mayTurnBack():
+		case a.isHeldBack() && a.mayTurnBack():
 			c.endWait(a.task, Refuse)
 		default:
 			u.kept = append(u.kept, a)

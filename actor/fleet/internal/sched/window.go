@@ -9,6 +9,7 @@ import "time"
 // When the queue is slow, each definition that may have caused this gets a window. It has room for twice the handlers
 // that are known to wait, and for a few others. Once most handlers wait, the window doubles with each measurement until
 // it is not needed. The process has a window too, which bounds what all definitions add between two measurements.
+// Dozens of definitions may compute with one handler each, so those also take turns.
 //
 // Handlers that wait first and then compute together defeat this rule, because the queue shows them too late. After such
 // a flood, a definition's window grows with the handlers that end, instead of those that wait.
@@ -43,12 +44,19 @@ type congestion struct {
 	measured      int // its handlers at the last measurement
 	suspects      int // how many of those may have been computing
 	ended         int // handlers since then
+	passes        int // measurements at which it had suspects, halved whenever a handler ends
 	bonus         int // suspects that it may have after bonusAt
 	bonusAt       time.Time
 	cautiousUntil time.Time // after a flood
 }
 
 func (d *definition) fillsWindow() bool { return d.window > 0 && d.workers()+d.branches >= d.window }
+
+// takesTurns reports whether the definition is held to a few handlers, and those last long. A brief handler is often
+// blamed by mistake, and it would never be cleared if it always started together with those that compute.
+func (u *cpu) takesTurns(d *definition) bool {
+	return d.window > 0 && d.window <= u.floor && d.passes > 0
+}
 
 // Measured takes the result of a Measure: how many goroutines want a core, and how long they wait for it. It reports
 // whether a shortage of CPU has begun.
@@ -63,23 +71,29 @@ func (c *Core) Measured(runnable int, lag time.Duration) (began bool) {
 	stillNeeded := min(u.window, c.workers) // All tasks may be loading at the moment.
 	u.window = max(stillNeeded, u.peak+burst*u.floor)
 	if isShort {
-		u.window = u.handlers + max(harmless*u.floor, burst*u.floor-suspects)
+		u.window = u.handlers + max(u.floor, burst/2*u.floor-suspects)
 		began = c.now.Sub(u.shortAt) > floodMemory
 		u.shortAt = c.now
 	}
 	u.peak = u.handlers
 	u.waiting, u.kept = append(u.kept, u.waiting...), nil
 	u.held = u.held[:0]
+	turnsInUse := 0
 	for _, d := range c.ordered {
 		if d.suspects > 0 && (isFlooded || isShort && c.now.Before(d.cautiousUntil)) {
 			d.cautiousUntil = c.now.Add(floodMemory)
 		}
 		d.window = c.nextWindow(d, isShort, busyDefinitions)
 		d.measured, d.ended = d.handlers, 0
+		d.passes += min(1, d.suspects)
 		if d.window > 0 {
 			u.held = append(u.held, d)
 		}
+		if u.takesTurns(d) {
+			turnsInUse += d.handlers
+		}
 	}
+	u.turns = modest*u.floor - min(turnsInUse, u.computing)
 	if suspects < crowd*u.floor && c.now.Sub(u.bonusAt) >= bonusInterval {
 		c.grantBonus()
 	}
@@ -91,7 +105,6 @@ func (c *Core) Measured(runnable int, lag time.Duration) (began bool) {
 func (c *Core) blame(computing int) (suspects, busyDefinitions int) {
 	unexplained := computing - c.cpu.computing
 	c.cpu.computing = computing
-	excess := computing - crowd*c.cpu.floor // This part is too dangerous to be put down to other code.
 	for _, d := range c.ordered {
 		unexplained -= d.expectedGrowth()
 	}
@@ -100,7 +113,7 @@ func (c *Core) blame(computing int) (suspects, busyDefinitions int) {
 		if d.window > 0 && d.suspects >= d.measured-1 {
 			charge = max(0, charge) // Noise must not clear a definition whose handlers all compute.
 		}
-		d.suspects = min(d.handlers, computing, max(0, excess, d.suspects+charge))
+		d.suspects = min(d.handlers, computing, max(0, d.suspects+charge))
 		suspects += d.suspects
 		busyDefinitions += min(1, d.workers())
 	}

@@ -93,6 +93,34 @@ func TestManyDefinitionsShareTheCore(t *testing.T) {
 	}
 }
 
+func TestDozensOfComputingDefinitionsTakeTurns(t *testing.T) {
+	for seed := range uint64(testkit.Size(2, 50)) {
+		definitions := numberedDefinitions(50)
+		m := newMachine(t, append(definitions, other)...)
+		m.noise = rand.New(rand.NewPCG(seed, 7))
+		for range 30 {
+			for _, d := range definitions {
+				m.enqueue(d.Name, 1, work{computes: timeSlice * time.Duration(5+m.noise.IntN(11))})
+			}
+		}
+		for second := range 120 {
+			if second == 20 { // By now, each definition has had a chance to show what it does.
+				m.longestQueue = 0
+			}
+			m.enqueue("other", 5, work{})
+			m.run(time.Second)
+		}
+		if m.longestQueue >= len(definitions) || m.finished["other"] < 570 {
+			t.Errorf("seed %d: %d computed at once, and %d of 600 light jobs finished", seed, m.longestQueue, m.finished["other"])
+		}
+		for _, d := range definitions {
+			if m.finished[d.Name] < 5 {
+				t.Errorf("seed %d: %s has finished %d jobs, and its share is 12", seed, d.Name, m.finished[d.Name])
+			}
+		}
+	}
+}
+
 func TestAllWorkersReturnAfterAFlood(t *testing.T) {
 	for name, c := range map[string]struct {
 		pause, within time.Duration

@@ -110,6 +110,8 @@ type Feed struct {
 	ahead    sweep   // delayed events of live slots
 	urgent   sweep   // urgent events of the other slots, and delegated ones
 	express  express
+	// backlogsServed is the last read of any backlog.
+	backlogsServed int64
 	// covered is the due time up to which all delayed events of live slots were delivered.
 	covered time.Time
 	// cluttered is [Probe.Cluttered].

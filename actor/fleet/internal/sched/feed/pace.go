@@ -163,7 +163,8 @@ func (f *Feed) pollDue(now time.Time) time.Time {
 }
 
 // Next returns the read to perform now. If there is none, it returns when to ask again, at the
-// latest. Scans and sweeps that are due take turns.
+// latest. Scans and sweeps that are due take turns. All backlogs share one turn, or a new event
+// would wait for a read of each definition that is behind.
 func (f *Feed) Next(now time.Time) (*Read, time.Time) {
 	wake := now.Add(f.Horizon)
 	if f.reading != nil {
@@ -185,16 +186,20 @@ func (f *Feed) Next(now time.Time) (*Read, time.Time) {
 	if len(f.live.slots) > 0 {
 		consider(f.pollDue(now), f.live.served, &f.live, nil)
 	}
+	var backlog *scan // that has waited longest for a read
 	behind := false
 	for _, b := range f.backlogs {
 		// Live slots may keep a definition busy for ever, so its backlogs get up to half of its work.
 		room := f.sink.Room(b.definition)
 		hasTurn := b.eager || f.sink.Started(b.definition)-b.started >= int64(2*(f.Page-b.missing)*len(f.backlogs))
 		plenty := room == Plenty || room == Busy && hasTurn
-		if plenty {
-			consider(b.start, b.served, b, nil)
+		if plenty && (backlog == nil || b.served < backlog.served) {
+			backlog = b
 		}
 		behind = behind || !plenty || b.served > 0
+	}
+	if backlog != nil {
+		consider(backlog.start, f.backlogsServed, backlog, nil)
 	}
 	consider(f.ahead.due(now, f.Horizon/2), f.ahead.served, nil, &f.ahead)
 	if now.Before(f.expecting) {

@@ -81,7 +81,7 @@ func (f *Feed) sharersOf(now time.Time, s *scan) (others []*scan) {
 func (f *Feed) scanRead(now time.Time, s *scan) *Read {
 	live := s == &f.live
 	if !live {
-		s.started = f.sink.Started(s.definition)
+		s.started, f.backlogsServed = f.sink.Started(s.definition), f.reads
 	}
 	if !live && s.at <= f.stable {
 		s.at = s.done // a new pass settles what this one has read
@@ -116,6 +116,11 @@ func (f *Feed) scanned(now time.Time, r *Read, res *Result) {
 	f.unmarked += len(res.rows)
 	f.takePage(now, r.scan, r, res)
 	for _, s := range r.sharers {
+		hasRows := slices.ContainsFunc(res.rows, func(e store.InboxEntry) bool { return e.DefinitionID == s.definition })
+		if res.more && !hasRows {
+			s.served = 0 // It stays new, so it shares the next page, without the definitions that have filled this one.
+			continue
+		}
 		f.takePage(now, s, r, res)
 	}
 }

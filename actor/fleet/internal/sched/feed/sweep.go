@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// sweep reads rows by due time, from the earliest one on, again and again. In a cluttered inbox the
-// sweep ahead leaps over the timers that have fired.
+// sweep reads rows by due time, from the earliest one on, again and again. The sweep ahead leaps over those that fell
+// due earlier if they cost much to read: in a cluttered inbox, or if they fill pages, as scheduled jobs in backoff do.
 type sweep struct {
 	after  *store.InboxEntry // the last row of the page before; nil between passes
 	until  time.Time         // of this pass
@@ -28,6 +28,8 @@ type sweep struct {
 	began, settled time.Time
 	// leaps tells that this pass is still among the delegated rows, and will go on from settled.
 	leaps bool
+	// leapsLeft is how many passes will leap: one for each full page that a pass has read again.
+	leapsLeft int
 }
 
 func (w *sweep) due(now time.Time, interval time.Duration) time.Time {
@@ -53,7 +55,8 @@ func (f *Feed) sweepRead(now time.Time, w *sweep) *Read {
 	if w == &f.ahead {
 		if w.after == nil {
 			w.until, w.early, w.skipped = now.Add(f.Horizon), 0, time.Time{}
-			w.began, w.leaps = now, f.cluttered && !w.settled.IsZero()
+			w.began, w.leaps = now, w.leapsLeft > 0 || f.cluttered && !w.settled.IsZero()
+			w.leapsLeft = max(0, w.leapsLeft-1)
 			if w.leaps {
 				w.after = &store.InboxEntry{Passed: true}
 			}
@@ -130,6 +133,9 @@ func (f *Feed) sweptAhead(now time.Time, rows []store.InboxEntry) {
 		}
 		return mailbox
 	})
+	if w.after != nil && !w.leaps && w.after.At.Before(w.settled) {
+		w.leapsLeft++
+	}
 	switch {
 	case w.skipped.IsZero() && w.after == nil:
 		f.covered = w.until

@@ -98,7 +98,7 @@ func (r *Run) effectsGroup() runlog.Effects {
 func (r *Run) omit(o *operation, why error) {
 	r.lacksEffect = true
 	r.m.log.fail(o.Entry, runlog.NewError(why))
-	r.m.turn.Worker.Warn("a cancelled run leaves out an effect", fmt.Errorf("%s %q: %w", o.Kind, o.Name, why))
+	r.m.turn.Worker.Warn("an Exec or Publish of a cancelled run was refused, so the run continues without it", fmt.Errorf("%s %q: %w", o.Kind, o.Name, why))
 }
 
 // isOwed reports whether entries of a kind take effect also in a run that is cancelled or has failed.

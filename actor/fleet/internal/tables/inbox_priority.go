@@ -54,3 +54,14 @@ func (t Inbox) PlainStarts(ctx context.Context, executions []Ref, limit int) ([]
 	}
 	return seqs, err
 }
+
+// Tried returns the numbers of those events of some executions that have had a backoff. Without the store's indexes it
+// returns nil.
+func (t Inbox) Tried(ctx context.Context, executions []string) ([]int64, error) {
+	if !hidden.Of(t.Store).Searches().Jobs {
+		return nil, nil
+	}
+	sql := `SELECT seq AS seq FROM quorate_inbox WHERE execution_id IN (` + query.Marks(len(executions)) + `) AND ` + jobrows.Tried
+	rows, err := query.Rows(ctx, t.Store, "tried events", sql, query.Args(engine.Text, executions...)...)
+	return each(rows, func(row query.Row) int64 { return row.Int(0) }), err
+}

@@ -30,3 +30,10 @@ func (s *Prober) PlainStarts(executions []feed.Ref, limit int) ([][]int64, error
 	}
 	return s.table().PlainStarts(ctx, refs, limit)
 }
+
+// Tried is that of [feed.Source].
+func (s *Prober) Tried(executions []string) ([]int64, error) {
+	ctx, cancel := context.WithTimeout(s.ctx, s.store.Sync().TimeLimit())
+	defer cancel()
+	return s.table().Tried(ctx, executions)
+}

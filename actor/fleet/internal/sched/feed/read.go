@@ -21,6 +21,8 @@ type Source interface {
 	Prioritized(definitions []string, now time.Time, limit int) ([]Ref, error)
 	// PlainStarts returns, for the execution of each row, the numbers of up to limit plain starts.
 	PlainStarts(rows []Ref, limit int) ([][]int64, error)
+	// Tried returns the numbers of those rows of some executions that have had a backoff.
+	Tried(executions []string) ([]int64, error)
 }
 
 // Page is what a poll has found.
@@ -88,6 +90,7 @@ type Read struct {
 	audit        []Span
 	// siblingsUntil, if set, adds the rows of the page's executions that have a due time up to it.
 	siblingsUntil time.Time
+	withTried     bool    // adds the tried rows of the executions whose siblings have a wake event
 	fallen        fallen  // of a backlog
 	sharers       []*scan // other new backlogs that the page serves
 
@@ -121,6 +124,9 @@ func (r *Read) Perform(src Source) *Result {
 	vouched := r.readRows(src, res)
 	if res.Err == nil && len(res.rows) > 0 && !r.siblingsUntil.IsZero() {
 		res.siblings, res.Err = Timed(src.Inbox, executionsOf(res.rows), r.siblingsUntil, r.query.Limit)
+	}
+	if res.Err == nil && r.withTried {
+		res.siblings, res.Err = withTried(src, res.siblings)
 	}
 	if res.Err == nil {
 		res.overdue, res.Err = r.readOverdue(src, res.rows)

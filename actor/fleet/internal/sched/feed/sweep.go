@@ -73,8 +73,26 @@ func (f *Feed) sweepRead(now time.Time, w *sweep) *Read {
 	r.query.Slots, r.query.Until = slotsOf(f.backlogs...), inboxrow.DelegatedAt
 	if len(f.backlogs) > 0 {
 		r.siblingsUntil = inboxrow.DelegatedAt // an owner must know that an execution is delegated
+		r.withTried = true
 	}
 	return r
+}
+
+// withTried adds the rows whose backoff the wake events among some rows may end. A wake event that passes a backlog
+// would otherwise be consumed before the scan has found them, and an operator's retry would be lost.
+func withTried(src Source, rows []store.InboxEntry) ([]store.InboxEntry, error) {
+	wakes := slices.DeleteFunc(slices.Clone(rows), func(e store.InboxEntry) bool { return RowOf(&e).Class != inboxrow.Wake })
+	if len(wakes) == 0 {
+		return rows, nil
+	}
+	seqs, err := src.Tried(executionsOf(wakes))
+	if err != nil || len(seqs) == 0 {
+		return rows, err
+	}
+	tried, err := src.Inbox(store.InboxQuery{Seqs: seqs, Limit: len(seqs)})
+	// A row that yields must not pass the unread rows of its execution.
+	tried = slices.DeleteFunc(tried, func(e store.InboxEntry) bool { return RowOf(&e).Yields })
+	return append(rows, tried...), err
 }
 
 // swept takes a page of a sweep.

@@ -108,6 +108,7 @@ func (w *world) useTables() {
 	must(tables.AuditLog{Store: s}.Replace(w.ctx, "x", "y"))
 	must(tables.Inbox{Store: s}.Prioritized(w.ctx, []string{"mail"}, time.Now(), 1000))
 	must(tables.Inbox{Store: s}.PlainStarts(w.ctx, []tables.Ref{{Definition: "mail", ID: "x"}}, 100))
+	must(tables.Inbox{Store: s}.Tried(w.ctx, []string{"x", "y"}))
 	w.ok(tables.Waits{Store: s}.Note(w.ctx, "x", map[string]format.Waits{"mail": {}}, time.Minute))
 	must(tables.Waits{Store: s}.Of(w.ctx, []string{"mail"}))
 	w.ok(tables.Inbox{Store: s}.Recall(w.ctx, &store.InboxEntry{}))

@@ -87,6 +87,7 @@ func inbox() []bound {
 		is("prioritized events", 3000, 0, "the first 1,000 of one definition and priority").rare(),
 		is("recall", few, 1, "its key").rare(),
 		is("plain starts", 300, 0, "up to 100 of one execution").rare(),
+		is("tried events", few, 0, "those of the executions that a page of wake events names").rare(),
 		is("audit", 20_000, 0, "a span of 10,000 numbers"),
 		is("transactions", 0, 0, "those that are open, for a role that may not see locks").rare(),
 		is("find event", few, 0, "the timers and parked events of one execution").rare(),

@@ -47,3 +47,18 @@ func (c connection) PlainStarts(rows []feed.Ref, limit int) (seqs [][]int64, err
 	})
 	return seqs, err
 }
+
+func (c connection) Tried(executions []string) (seqs []int64, err error) {
+	c.p.w.seen["woken past a backlog"]++
+	err = c.request(nil, func(d *database) error {
+		seqs = nil
+		for i := range d.rows {
+			e := &d.rows[i].InboxEntry
+			if slices.Contains(executions, e.ExecutionID) && !e.Parked && !e.RetryAt.IsZero() {
+				seqs = append(seqs, e.Seq)
+			}
+		}
+		return nil
+	})
+	return seqs, err
+}

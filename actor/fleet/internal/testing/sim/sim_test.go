@@ -55,7 +55,7 @@ func TestSeeds(t *testing.T) {
 		}
 	}
 	t.Logf("%d seeds: %v", n, seen)
-	for _, what := range []string{"handled", "checked call", "guest", "handover", "stolen", "prefetch used", "new execution not loaded", "resumed", "turned back", "refused a worker", "replay", "stopped timer", "crash loop parked", "compensated", "declined", "crashing fallback parked", "rollback noticed", "limit reached", "rate checked", "checkpoint failed", "statement refused", "tick parked", "cleanup went first", "dropped without a worker", "judged in the line", "claimed in a storm", "fetched past a backlog", "recalled", "priority judged in the line", "ended in the line", "cleanup in the line", "idle beside a full machine", "local send", "local send without a response", "local send to a slot that has moved", "active glance"} {
+	for _, what := range []string{"handled", "checked call", "guest", "handover", "stolen", "prefetch used", "new execution not loaded", "resumed", "turned back", "refused a worker", "replay", "stopped timer", "crash loop parked", "compensated", "declined", "crashing fallback parked", "rollback noticed", "limit reached", "rate checked", "checkpoint failed", "statement refused", "tick parked", "cleanup went first", "dropped without a worker", "judged in the line", "claimed in a storm", "fetched past a backlog", "woken past a backlog", "recalled", "priority judged in the line", "ended in the line", "cleanup in the line", "idle beside a full machine", "local send", "local send without a response", "local send to a slot that has moved", "active glance"} {
 		if n >= 300 && seen[what] == 0 {
 			t.Errorf("no seed came to this: %s", what)
 		}

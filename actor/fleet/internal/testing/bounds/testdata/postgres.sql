@@ -14219,6 +14219,9 @@ FROM (
   SELECT generate_series(pg_snapshot_xmax(pg_current_snapshot())::text::bigint,pg_current_xact_id()::text::bigint-1)
 ) t;
 
+-- tried events
+SELECT seq AS seq FROM quorate_inbox WHERE execution_id IN (?) AND retry_at>0 AND parked=0;
+
 -- trim
 WITH w(id,keep) AS (SELECT unnest((SELECT ?)),unnest(?))
 DELETE

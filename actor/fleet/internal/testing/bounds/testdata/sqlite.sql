@@ -11664,6 +11664,9 @@ INSERT INTO trace(execution_id,idx,entry)
 SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry
 FROM w;
 
+-- tried events
+SELECT seq AS seq FROM quorate_inbox WHERE execution_id IN (?) AND retry_at>0 AND parked=0;
+
 -- trim
 WITH w(id,keep) AS (VALUES (?,?))
 DELETE

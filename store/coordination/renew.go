@@ -3,7 +3,6 @@ package coordination
 import (
 	"cmp"
 	"context"
-	"runtime"
 	"slices"
 	"sync"
 	"time"
@@ -214,16 +213,12 @@ func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 	}
 }
 
-// crowdedCore is how many busy goroutines for each core delay a response by about half a second.
-const crowdedCore = 25
-
 // renewalTimeout returns how long a renewal may take. Normally that leaves time for an attempt on another connection.
 // But a process that is short of CPU is slow to notice a response, and would be slower still to open a connection.
 func (p *Provider) renewalTimeout(due []*hold) time.Duration {
 	shortest := slices.MinFunc(due, func(a, b *hold) int { return cmp.Compare(a.lease, b.lease) }).lease
-	isShortOfCPU := runqueue.Length() > crowdedCore*runtime.GOMAXPROCS(0)
 	switch {
-	case !isShortOfCPU:
+	case !runqueue.IsCrowded():
 		return min(p.limit, shortest/renewShare)
 	case p.isLimitStrict:
 		return min(p.limit, shortest)

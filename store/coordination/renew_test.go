@@ -3,9 +3,6 @@ package coordination
 import (
 	"context"
 	"fmt"
-	"runtime"
-	"sync"
-	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -94,17 +91,7 @@ func TestLateRenewalCountsWhileTheLeaseLasts(t *testing.T) {
 }
 
 func TestRenewalGetsItsWholeLeaseWhileTheProcessIsShortOfCPU(t *testing.T) {
-	var isOver atomic.Bool
-	var crowd sync.WaitGroup
-	defer crowd.Wait()
-	defer isOver.Store(true)
-	for range 4 * crowdedCore * runtime.GOMAXPROCS(0) {
-		crowd.Go(func() {
-			for !isOver.Load() {
-				runtime.Gosched()
-			}
-		})
-	}
+	testkit.CrowdCores(t)
 	const lease = 15 * time.Second
 	for limit, want := range map[time.Duration]time.Duration{0: lease, 5 * time.Second: 5 * time.Second} {
 		o, err := newOptions([]Option{WithTimeLimit(limit)})

@@ -10,6 +10,9 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5/pgconn"
+
+	"github.com/quorate/quorate/internal/base/enginectx"
+	"github.com/quorate/quorate/internal/base/runqueue"
 )
 
 const (
@@ -18,6 +21,8 @@ const (
 	maxIdle = 20 * time.Second
 	// fullPause is how long a pool makes do with its connections after a full server has refused one.
 	fullPause = time.Second
+	// renewalPatience is how long a renewal waits for a busy connection while the process is short of CPU.
+	renewalPatience = 3 * time.Second
 	// refillTimeout limits a login in the background, which keeps a slot from the calls.
 	refillTimeout = 4 * time.Second
 )
@@ -51,7 +56,7 @@ type pool struct {
 	reaper    *time.Timer // set while idle connections may have to be closed
 	refusal   failure     // the last one by a full server
 	refusedAt time.Time
-	waiting   []chan *conn // calls that wait for a busy connection since then, oldest first
+	waiting   []chan *conn // calls that wait for a busy connection, oldest first
 }
 
 func newPool(e *Engine, servers []*server) *pool {
@@ -165,7 +170,8 @@ func (p *pool) makeDo(refusal *failure) bool {
 }
 
 // reuse returns a connection that the pool has, or nil if a new one should be opened. While the server
-// is full it waits for a busy one.
+// is full it waits for a busy one. So does a renewal in a process that is short of CPU, where the round trips of a login
+// can take half of the lease.
 func (p *pool) reuse(ctx context.Context) (*conn, *failure) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -175,16 +181,25 @@ func (p *pool) reuse(ctx context.Context) (*conn, *failure) {
 		p.busy[c] = struct{}{}
 		return c, nil
 	}
-	if len(p.busy) == 0 || time.Since(p.refusedAt) >= fullPause {
+	var patience time.Duration
+	var why *failure // if no connection comes free; with nil, the caller opens one
+	switch {
+	case len(p.busy) == 0:
+		return nil, nil
+	case time.Since(p.refusedAt) < fullPause:
+		patience, why = fullPause, new(p.refusal)
+	case enginectx.Renewal.In(ctx) && runqueue.IsCrowded():
+		patience = renewalPatience
+	default:
 		return nil, nil
 	}
-	next, why := make(chan *conn, 1), new(p.refusal)
+	next := make(chan *conn, 1)
 	p.waiting = append(p.waiting, next)
 	p.mu.Unlock()
 	var c *conn
 	select {
 	case c = <-next:
-	case <-time.After(fullPause):
+	case <-time.After(patience):
 	case <-ctx.Done():
 		why = ended(ctx)
 	case <-p.ending.Done():

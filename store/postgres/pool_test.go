@@ -12,7 +12,9 @@ import (
 
 	"github.com/jackc/pgx/v5/pgproto3"
 
+	"github.com/quorate/quorate/internal/base/enginectx"
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -73,6 +75,48 @@ func TestCallsRecoverAlthoughTheirDeadlinesAreShorterThanALogin(t *testing.T) {
 			if open, slots := e.pool.open(), len(e.pool.slots); open != 1 || slots != 0 {
 				t.Errorf("the idle pool has %d connections, and %d slots in use", open, slots)
 			}
+		})
+	}
+}
+
+func TestRenewalAvoidsALoginOnlyWhileTheProcessIsShortOfCPU(t *testing.T) {
+	for name, c := range map[string]struct {
+		isRenewal, isCrowded bool
+		busyFor, wantWait    time.Duration
+		wantOpen             int
+	}{
+		"a connection comes free": {true, true, time.Second, time.Second, 1},
+		"none comes free":         {true, true, time.Minute, renewalPatience, 2},
+		"another call":            {false, true, time.Second, 0, 2},
+		"enough CPU":              {true, false, time.Second, 0, 2},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if c.isCrowded {
+				testkit.CrowdCores(t)
+			}
+			faketime.Test(t, func(t *testing.T) {
+				e, err := newServer(t).open(WithMaxConns(4))
+				must(t, err)
+				defer e.Close()
+				get := func(ctx context.Context) *conn {
+					conn, f := e.pool.get(ctx)
+					if f != nil {
+						t.Fatal(f)
+					}
+					return conn
+				}
+				busy := get(t.Context())
+				time.AfterFunc(c.busyFor, func() { e.pool.put(busy) })
+				ctx, began := t.Context(), time.Now()
+				if c.isRenewal {
+					ctx = enginectx.Renewal.Mark(ctx)
+				}
+				defer e.pool.put(get(ctx))
+				if waited, open := time.Since(began), e.pool.open(); waited != c.wantWait || open != c.wantOpen {
+					t.Errorf("the call waited %s, and %d connections are open; want %s and %d", waited, open, c.wantWait, c.wantOpen)
+				}
+				time.Sleep(c.busyFor)
+			})
 		})
 	}
 }

@@ -44,7 +44,8 @@ const (
 	BroadcastOnly
 
 	// Renewal marks a request that may renew leases, or that a renewal has to wait for. While it waits for an rqlite
-	// engine's rate limit or connections, it overtakes the unmarked requests.
+	// engine's rate limit or connections, it overtakes the unmarked requests. On PostgreSQL, it avoids a login while
+	// the process is short of CPU.
 	Renewal
 )
 

@@ -17,6 +17,12 @@ func Length() int {
 	return int(samples[0].Value.Uint64())
 }
 
+// CrowdedCore is how many busy goroutines for each core delay a response by about half a second.
+const CrowdedCore = 25
+
+// IsCrowded reports whether each round trip takes that long.
+func IsCrowded() bool { return Length() > CrowdedCore*runtime.GOMAXPROCS(0) }
+
 // Sample is the result of [Measure].
 type Sample struct {
 	// Runnable is about how many other goroutines had a core or waited for one at the end of the measurement.

@@ -21,8 +21,8 @@ const (
 	maxIdle = 20 * time.Second
 	// fullPause is how long a pool makes do with its connections after a full server has refused one.
 	fullPause = time.Second
-	// renewalPatience is how long a renewal waits for a busy connection while the process is short of CPU.
-	renewalPatience = 3 * time.Second
+	// maxRenewalWait limits how long a renewal waits for a busy connection while the process is short of CPU.
+	maxRenewalWait = 3 * time.Second
 	// refillTimeout limits a login in the background, which keeps a slot from the calls.
 	refillTimeout = 4 * time.Second
 )
@@ -181,15 +181,15 @@ func (p *pool) reuse(ctx context.Context) (*conn, *failure) {
 		p.busy[c] = struct{}{}
 		return c, nil
 	}
-	var patience time.Duration
-	var why *failure // if no connection comes free; with nil, the caller opens one
+	var wait time.Duration
+	var why *failure // This is returned if no connection comes free. With nil, the caller opens one.
 	switch {
 	case len(p.busy) == 0:
 		return nil, nil
 	case time.Since(p.refusedAt) < fullPause:
-		patience, why = fullPause, new(p.refusal)
+		wait, why = fullPause, new(p.refusal)
 	case enginectx.Renewal.In(ctx) && runqueue.IsCrowded():
-		patience = renewalPatience
+		wait = renewalWait(ctx)
 	default:
 		return nil, nil
 	}
@@ -199,7 +199,7 @@ func (p *pool) reuse(ctx context.Context) (*conn, *failure) {
 	var c *conn
 	select {
 	case c = <-next:
-	case <-time.After(patience):
+	case <-time.After(wait):
 	case <-ctx.Done():
 		why = ended(ctx)
 	case <-p.ending.Done():
@@ -214,6 +214,16 @@ func (p *pool) reuse(ctx context.Context) (*conn, *failure) {
 		c = <-next
 	}
 	return c, nil
+}
+
+// renewalWait returns how long a renewal waits for a busy connection. Slow queries may hold them all, so most of the
+// renewal's time is left for a login.
+func renewalWait(ctx context.Context) time.Duration {
+	deadline, ok := ctx.Deadline()
+	if !ok {
+		return maxRenewalWait
+	}
+	return min(maxRenewalWait, time.Until(deadline)/3)
 }
 
 // connect opens a connection to the first server that can be used, beginning with the

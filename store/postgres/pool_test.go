@@ -7,6 +7,7 @@ import (
 	"net"
 	"os"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -82,13 +83,15 @@ func TestCallsRecoverAlthoughTheirDeadlinesAreShorterThanALogin(t *testing.T) {
 func TestRenewalAvoidsALoginOnlyWhileTheProcessIsShortOfCPU(t *testing.T) {
 	for name, c := range map[string]struct {
 		isRenewal, isCrowded bool
-		busyFor, wantWait    time.Duration
+		limit, busyFor       time.Duration
+		wantWait             time.Duration
 		wantOpen             int
 	}{
-		"a connection comes free": {true, true, time.Second, time.Second, 1},
-		"none comes free":         {true, true, time.Minute, renewalPatience, 2},
-		"another call":            {false, true, time.Second, 0, 2},
-		"enough CPU":              {true, false, time.Second, 0, 2},
+		"a connection comes free": {true, true, time.Minute, time.Second, time.Second, 1},
+		"none comes free":         {true, true, time.Minute, time.Minute, maxRenewalWait, 2},
+		"a short lease":           {true, true, 3 * time.Second, time.Minute, time.Second, 2},
+		"another call":            {false, true, time.Minute, time.Second, 0, 2},
+		"enough CPU":              {true, false, time.Minute, time.Second, 0, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if c.isCrowded {
@@ -106,8 +109,15 @@ func TestRenewalAvoidsALoginOnlyWhileTheProcessIsShortOfCPU(t *testing.T) {
 					return conn
 				}
 				busy := get(t.Context())
-				time.AfterFunc(c.busyFor, func() { e.pool.put(busy) })
-				ctx, began := t.Context(), time.Now()
+				var query sync.WaitGroup
+				defer query.Wait()
+				query.Go(func() {
+					time.Sleep(c.busyFor)
+					e.pool.put(busy)
+				})
+				began := time.Now()
+				ctx, cancel := context.WithTimeout(t.Context(), c.limit)
+				defer cancel()
 				if c.isRenewal {
 					ctx = enginectx.Renewal.Mark(ctx)
 				}
@@ -115,7 +125,6 @@ func TestRenewalAvoidsALoginOnlyWhileTheProcessIsShortOfCPU(t *testing.T) {
 				if waited, open := time.Since(began), e.pool.open(); waited != c.wantWait || open != c.wantOpen {
 					t.Errorf("the call waited %s, and %d connections are open; want %s and %d", waited, open, c.wantWait, c.wantOpen)
 				}
-				time.Sleep(c.busyFor)
 			})
 		})
 	}

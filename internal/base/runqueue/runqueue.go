@@ -20,7 +20,7 @@ func Length() int {
 // CrowdedCore is how many busy goroutines for each core delay a response by about half a second.
 const CrowdedCore = 25
 
-// IsCrowded reports whether each round trip takes that long.
+// IsCrowded reports whether the run queue holds more than [CrowdedCore] goroutines for each core.
 func IsCrowded() bool { return Length() > CrowdedCore*runtime.GOMAXPROCS(0) }
 
 // Sample is the result of [Measure].

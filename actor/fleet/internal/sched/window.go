@@ -80,10 +80,13 @@ func (c *Core) Measured(runnable int, lag time.Duration) (began bool) {
 	u.held = u.held[:0]
 	turnsInUse := 0
 	for _, d := range c.ordered {
-		if d.suspects > 0 && (isFlooded || isShort && c.now.Before(d.cautiousUntil)) {
+		// Jobs that are queued behind a flood could repeat it as soon as the workers are free.
+		isBehindFlood := isFlooded && d.handlers == 0 && d.runnable() > 0
+		isBlamed := isShort && d.suspects > 0 || isBehindFlood
+		if isBlamed && (isFlooded || c.now.Before(d.cautiousUntil)) {
 			d.cautiousUntil = c.now.Add(floodMemory)
 		}
-		d.window = c.nextWindow(d, isShort, busyDefinitions)
+		d.window = c.nextWindow(d, isBlamed, busyDefinitions)
 		d.measured, d.ended = d.handlers, 0
 		d.passes += min(1, d.suspects)
 		if d.window > 0 {
@@ -133,7 +136,7 @@ func (d *definition) expectedGrowth() int {
 func (u *cpu) doubled(handlers int) int { return handlers + min(handlers, burst/2*u.floor) }
 
 // nextWindow returns a definition's window after a measurement.
-func (c *Core) nextWindow(d *definition, isShort bool, busyDefinitions int) int {
+func (c *Core) nextWindow(d *definition, isBlamed bool, busyDefinitions int) int {
 	u := &c.cpu
 	waiting := d.handlers - d.suspects
 	fair := max(1, u.floor/busyDefinitions)
@@ -145,7 +148,6 @@ func (c *Core) nextWindow(d *definition, isShort bool, busyDefinitions int) int 
 	}
 	earned := min(d.window+d.ended, u.doubled(d.window))
 	isCautious := c.now.Before(d.cautiousUntil)
-	isBlamed := isShort && d.suspects > 0
 	stillComputes := d.window > 0 && d.suspects > waiting
 	isUntried := d.handlers+max(0, d.ended-d.measured) <= d.window/2
 	switch {

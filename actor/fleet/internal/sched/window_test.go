@@ -121,6 +121,31 @@ func TestDozensOfComputingDefinitionsTakeTurns(t *testing.T) {
 	}
 }
 
+// The first definition takes all workers, so the other one has run nothing when the flood ends.
+func TestBacklogBehindAFloodDoesNotRepeatIt(t *testing.T) {
+	flooding := work{waits: time.Second, computes: computing.computes}
+	for name, c := range map[string]struct {
+		work   work
+		within time.Duration
+	}{
+		"that computes too": {flooding, 3 * time.Minute},
+		"that only waits":   {work{waits: time.Second}, 15 * time.Second},
+	} {
+		m := newMachine(t, order, other)
+		m.enqueue("order", 256, flooding)
+		m.run(time.Second / 2)
+		m.enqueue("other", 600, c.work)
+		for m.finished["order"] < 256 {
+			m.run(timeSlice)
+		}
+		m.longestQueue = 0
+		m.run(c.within)
+		if m.longestQueue > 100 || m.finished["other"] != 600 {
+			t.Errorf("a backlog %s: %d computed at once, and %d of 600 jobs finished", name, m.longestQueue, m.finished["other"])
+		}
+	}
+}
+
 func TestAllWorkersReturnAfterAFlood(t *testing.T) {
 	for name, c := range map[string]struct {
 		pause, within time.Duration

@@ -208,6 +208,10 @@ func TestWire(t *testing.T) {
 func TestDifferential(t *testing.T) {
 	program := findServer(t)
 	real := startServers(t, program)
+	if version := versionOf(t, real[0]); !strings.HasPrefix(version, "10") {
+		// The script's empty queries would also make rqlite 8 run out of memory.
+		t.Skipf("the answers are those of rqlite 10, and this is %s: TestQuirksOfRqlite8 compares with that release", version)
+	}
 	c := Start(t, Nodes(2))
 	cl := client(t, c)
 	var record []recorded

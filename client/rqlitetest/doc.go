@@ -3,7 +3,7 @@
 // rqlite 10.2.7 does, quirks included, and fail on command. It is made for tests
 // of programs that talk to rqlite: with it the rare moments of a cluster (a
 // leader lost between commit and answer, a follower that sends a write twice)
-// happen when the test wants them to.
+// happen when the test wants them to. [Emulate] adds the quirks of older releases.
 //
 // # Start
 //

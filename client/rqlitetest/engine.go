@@ -164,7 +164,7 @@ func (db *database) change(stmts []statement, transaction, timings bool, reads f
 		res, err := db.write.run(db, s, read || s.returning, timings)
 		if err != nil {
 			results = append(results, errorResult(err, read))
-			if transaction {
+			if transaction && !s.keepsTransaction {
 				db.rollback()
 				return results, nil
 			}

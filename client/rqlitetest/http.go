@@ -287,7 +287,11 @@ func (x *exchange) database() *Response {
 	if p.has("timings") {
 		e.seconds = time.Since(start).Seconds()
 	}
-	body, err := e.encode(p.encoding())
+	how := p.encoding()
+	if x.req.Kind == KindExecute && n.cluster.opts.quirks.ignoresBlobArrayInWrites {
+		how.blobArray = false
+	}
+	body, err := e.encode(how)
 	if err != nil {
 		resp := textError(http.StatusInternalServerError, err.Error())
 		if served := header["X-Rqlite-Served-By"]; served != nil {
@@ -316,8 +320,10 @@ func (x *exchange) statements() ([]statement, error) {
 		}
 	}
 	if !x.params.has("noparse") {
+		quirks := x.node.cluster.opts.quirks
 		for i := range stmts {
-			stmts[i].returning = returnsRows(stmts[i].sql)
+			stmts[i].returning = quirks.returnsRows(stmts[i].sql)
+			stmts[i].keepsTransaction = stmts[i].returning && quirks.continuesAfterReturning
 		}
 	}
 	if x.params.has("qualify_columns") && x.req.Kind != KindExecute {

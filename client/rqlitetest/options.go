@@ -17,6 +17,8 @@ type options struct {
 	tls             tlsMode
 	seed            uint64
 	version         string
+	quirks          quirks
+	badRelease      error // from Emulate
 	electionTimeout time.Duration
 	leaderLease     time.Duration
 	writeLatency    time.Duration
@@ -37,7 +39,7 @@ func defaults() options {
 }
 
 func (o *options) validate() error {
-	var errs []error
+	errs := []error{o.badRelease}
 	check := func(ok bool, format string, args ...any) {
 		if !ok {
 			errs = append(errs, fmt.Errorf("rqlitetest: "+format, args...))
@@ -77,8 +79,22 @@ func MutualTLS() Option { return func(o *options) { o.tls = mutualTLS } }
 // probability. The default is 1, so runs repeat.
 func Seed(seed uint64) Option { return func(o *options) { o.seed = seed } }
 
-// Version sets the version the nodes report, by default "v10.2.7".
+// Version sets the version the nodes report, by default "v10.2.7". It does not
+// change how they behave, as [Emulate] does.
 func Version(v string) Option { return func(o *options) { o.version = v } }
+
+// Emulate makes the nodes report an older release of rqlite, such as "v8.43.4", and
+// treat RETURNING as that release does:
+//   - Before v9.4.2, a transaction continues and commits after a statement with RETURNING has failed.
+//   - Before v9.2.0, /db/execute ignores the parameter blob_array.
+//   - Before v9.0.0, the rows are lost if the statement has MATERIALIZED, backticks, or an unquoted key in ON CONFLICT.
+//   - Before v8.23.0, the rows are always lost.
+func Emulate(release string) Option {
+	return func(o *options) {
+		o.version = release
+		o.quirks, o.badRelease = quirksOf(release)
+	}
+}
 
 // ElectionTimeout sets how long the cluster stays without a leader when the
 // leader fails. For the first nine tenths of it the followers still name the

@@ -69,6 +69,33 @@ func returnsRows(sql string) bool {
 	}
 }
 
+// oldParserRejects reports whether a statement has a form that only the parser of rqlite 8 rejects: a MATERIALIZED
+// query, a name in backticks, or the unquoted name key in the target of ON CONFLICT.
+func oldParserRejects(sql string) bool {
+	isInTarget := false
+	for s := (scanner{in: sql}); ; {
+		tok := s.next()
+		if tok.kind == tokenEnd || tok.kind == tokenBad {
+			return false
+		}
+		if tok.text[0] == '`' {
+			return true
+		}
+		switch strings.ToUpper(tok.text) {
+		case "MATERIALIZED":
+			return true
+		case "CONFLICT":
+			isInTarget = true
+		case "DO":
+			isInTarget = false
+		case "KEY":
+			if isInTarget {
+				return true
+			}
+		}
+	}
+}
+
 // insertWith spots INSERT INTO t WITH …, which the parser does not take.
 func insertWith(prev [3]string, tok token) bool {
 	followsTable := prev[1] == "INTO" && prev[0] != "("

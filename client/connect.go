@@ -54,7 +54,7 @@ func Open(ctx context.Context, urls []string, opts ...Option) (*Engine, error) {
 	}
 	c.awaitVetting(ctx)
 	for _, n := range nodes.ours() {
-		if n.version().before(rollbackSince) {
+		if n.version().lacksReturning() {
 			e.rowsPerStatement = 1
 		}
 	}

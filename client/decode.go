@@ -31,20 +31,14 @@ func (e *DecodeError) Error() string {
 	return fmt.Sprintf("statement %d, column %q: %s", e.Statement, e.Column, e.Problem)
 }
 
-// readResults decodes a response with status 200 into one result per statement, or returns the failure that it reports.
-// The results may take up to memory bytes. rollsBack says that the server rolls back all statements if one fails.
-func readResults(body []byte, statements int, memory int64, rollsBack bool) ([]engine.Result, *failure) {
-	return format{}.readResults(body, statements, memory, rollsBack)
-}
-
-// readProbeResults is readResults for the client's own requests, whose responses are small.
+// readProbeResults is [format.readResults] for the client's own requests, whose responses are small.
 func readProbeResults(body []byte, statements int) ([]engine.Result, *failure) {
-	const rollsBack = true
-	return readResults(body, statements, maxProbeResponse, rollsBack)
+	return format{}.readResults(body, statements, maxProbeResponse)
 }
 
-// readResults decodes a response in this format into one result for each statement, or the failure that it reports.
-func (f format) readResults(body []byte, statements int, memory int64, rollsBack bool) ([]engine.Result, *failure) {
+// readResults decodes a response with status 200 into one result per statement, or returns the failure that it reports.
+// The results may take up to memory bytes.
+func (f format) readResults(body []byte, statements int, memory int64) ([]engine.Result, *failure) {
 	d, err := decodeBody(body, statements, memory, f)
 	switch {
 	case errors.Is(err, engine.ErrTooLarge):
@@ -54,6 +48,8 @@ func (f format) readResults(body []byte, statements int, memory int64, rollsBack
 	case d.hasRequestError:
 		return nil, classifyRequestError(d.requestError)
 	case d.failedIndex >= 0:
+		// A server that rolls back runs no further statement.
+		rollsBack := d.failedIndex == len(d.results)-1
 		return nil, classifyStatement(d.failedIndex, d.statementError, rollsBack)
 	case len(d.results) != statements:
 		return nil, &failure{reason: engine.ErrProtocol, err: fmt.Errorf("%d results for %d statements", len(d.results), statements)}
@@ -263,7 +259,8 @@ func (p *parser) rows(out *decodedBody, index int, res *engine.Result, affinitie
 type affinity uint8
 
 const (
-	affinityOther affinity = iota
+	affinityOther affinity = iota // text, JSON, or no declared type
+	affinityNumeric
 	affinityInt
 	affinityReal
 	affinityBlob
@@ -277,14 +274,14 @@ func affinityOf(decl string) affinity {
 	switch {
 	case strings.Contains(s, "int"):
 		return affinityInt
-	case strings.Contains(s, "char"), strings.Contains(s, "clob"), strings.Contains(s, "text"):
+	case strings.Contains(s, "char"), strings.Contains(s, "clob"), strings.Contains(s, "text"), s == "json", s == "":
 		return affinityOther
 	case strings.Contains(s, "blob"):
 		return affinityBlob
 	case strings.Contains(s, "real"), strings.Contains(s, "floa"), strings.Contains(s, "doub"):
 		return affinityReal
 	}
-	return affinityOther
+	return affinityNumeric
 }
 
 // value reads a value of a row. A problem, if not empty, says why the value
@@ -299,6 +296,9 @@ func (p *parser) value(columnAffinity affinity) (v engine.Value, problem string,
 		}
 		if p.format.refusesReplaced && hasReplacedBytes(p.Text[from:p.Pos]) {
 			return v, "rqlite has replaced bytes that are not UTF-8: select hex() of the value instead", nil
+		}
+		if p.format.refusesBase64 && columnAffinity != affinityOther && isBase64(s) {
+			return v, ambiguousBlob, nil
 		}
 		if columnAffinity == affinityBlob && !p.format.blobArrays {
 			// Blobs arrive in base64. A text in a blob column does not, and is

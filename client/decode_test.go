@@ -284,7 +284,7 @@ func TestEndlessColumnsAreRefusedEarly(t *testing.T) {
 		body := []byte(`{"results":[{` + shape[0] + strings.Repeat(shape[1], 32<<20/len(shape[1])) + shape[2] + `}]}`)
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
-		_, f := readResults(body, 1, 256<<20, true)
+		_, f := format{}.readResults(body, 1, 256<<20)
 		runtime.ReadMemStats(&after)
 		if used := (after.TotalAlloc - before.TotalAlloc) >> 20; f == nil || f.reason != engine.ErrProtocol || used > 8 {
 			t.Errorf("%s: took %d MiB, failure %+v", name, used, f)

@@ -105,7 +105,8 @@
 //   - last_insert_rowid() and changes() start at 0 on a node that has restarted. Use them only in the same commit as the
 //     write that they refer to.
 //   - rqlite returns the rows of RETURNING only if its own parser understands the statement. For example, it does not
-//     understand names in square brackets. Such a write is applied, and its error matches [engine.ErrApplied].
+//     understand names in square brackets. rqlite 8 also rejects backticks, and needs double quotes around names such
+//     as key and plan. Such a write is applied, and its error matches [engine.ErrApplied].
 //   - A text argument of the form x'…' is refused, because rqlite would store a blob. Pass bytes, and cast them to text.
 //
 // # Concurrent reads

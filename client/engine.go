@@ -55,6 +55,9 @@ var _ engine.Engine = (*Engine)(nil)
 //
 // A statement that the database refuses, or that could give different results on different nodes, is reported as an
 // [*engine.StatementError]. The package documentation lists all errors.
+//
+// Before rqlite 9.4.2, the server commits the other statements if one with RETURNING is refused. That error therefore
+// matches [engine.ErrOutcomeUnknown]. Before rqlite 9.2.0, RETURNING cannot deliver a blob, so return hex(x) instead.
 func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	if len(stmts) == 0 {
 		return nil, e.checkOpen("exec")
@@ -113,14 +116,13 @@ func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen 
 	}
 	var results []engine.Result
 	cl.decode = func(body []byte, v version) (f *failure) {
-		// Old servers do not always roll back a failed transaction that uses RETURNING.
-		results, f = cl.format(v).readResults(body, len(stmts), e.c.maxResponse, !returning || !v.before(rollbackSince))
+		results, f = cl.format(v).readResults(body, len(stmts), e.c.maxResponse)
 		if f != nil {
-			return f.adjustForReceipt(receiptLen)
+			return f.adjustForOldServer(stmts, v).adjustForReceipt(receiptLen)
 		}
 		for i := range results {
 			if stmts[i].Returning && results[i].Columns == nil {
-				return &failure{outcome: engine.Applied, reason: engine.ErrProtocol, err: fmt.Errorf("statement %d: rqlite returned no columns for RETURNING, perhaps because its parser does not understand the statement", i-receiptLen)}
+				return missingRows(i-receiptLen, v)
 			}
 		}
 		return nil
@@ -181,7 +183,7 @@ func (e *Engine) Query(ctx context.Context, level engine.Consistency, stmts []en
 	}
 	var results []engine.Result
 	cl.decode = func(body []byte, v version) (f *failure) {
-		results, f = cl.format(v).readResults(body, len(stmts), e.c.maxResponse, true /* rollsBack */)
+		results, f = cl.format(v).readResults(body, len(stmts), e.c.maxResponse)
 		return f
 	}
 	if err := e.send(ctx, &cl, stmts); err != nil {
@@ -217,8 +219,8 @@ func (e *Engine) checkOpen(op string) error {
 // Traits returns the engine's capabilities and limits: up to 32,766 parameters and 1,024 rows per
 // statement, and 1 MiB per batch.
 //
-// If [Open] found a server older than rqlite 9.4.2, the limit is one row per statement. Multi-row
-// statements need RETURNING, and those servers do not always roll back when such a statement fails.
+// If [Open] found a server older than rqlite 8.23.0, the limit is one row per statement. Such a server
+// returns no rows for RETURNING, so the store reads the outcome of each commit from a row count.
 func (e *Engine) Traits() engine.Traits {
 	return engine.Traits{
 		Name:             "rqlite",

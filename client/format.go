@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"encoding/base64"
 	"math"
 	"strconv"
 	"strings"
@@ -22,6 +23,7 @@ import (
 type format struct {
 	blobArrays      bool // Blobs are arrays of numbers, so every string is a text.
 	refusesReplaced bool // A text with replaced bytes is an error.
+	refusesBase64   bool // Outside text columns, a string is an error if it could be a blob as well as a text.
 }
 
 // isFromApplication reports whether the context belongs to a call by the application rather than by Quorate.
@@ -37,7 +39,22 @@ func (cl *call) askForExactValues(maxResponse int64) {
 
 // format returns the format in which a server of the given version answers the call.
 func (cl *call) format(v version) format {
-	return format{blobArrays: cl.wantsExactValues && !v.before(blobArraysSince), refusesReplaced: cl.wantsExactValues}
+	switch {
+	case !cl.wantsExactValues:
+		return format{}
+	case cl.isWrite && v.before(blobArraysInWritesSince):
+		return format{refusesReplaced: true, refusesBase64: true}
+	}
+	return format{blobArrays: !v.before(blobArraysSince), refusesReplaced: true}
+}
+
+// ambiguousBlob is the problem with a string that [format.refusesBase64] refuses.
+var ambiguousBlob = "before rqlite " + blobArraysInWritesSince.String() + ", RETURNING sends a blob like a text: " +
+	"return hex(x) for a blob, or CAST(x AS TEXT) for a text"
+
+func isBase64(s string) bool {
+	_, err := base64.StdEncoding.Strict().DecodeString(s)
+	return err == nil
 }
 
 // hasReplacedBytes reports whether the server has replaced bytes in a valid JSON string. Its encoder writes the escape

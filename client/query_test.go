@@ -68,6 +68,7 @@ var validQueries = []engine.Statement{
 
 // refusedQueries has a part of the error message for each query that both engines refuse.
 var refusedQueries = map[string]string{
+	"/* nothing */":               "empty statement",
 	"SELECT 1 y x":                `near "x": syntax error`,
 	"SELECT * FROM missing":       "no such table: missing",
 	"SELECT ?":                    "not enough args",
@@ -95,7 +96,7 @@ var convertedQueries = map[string][]engine.Value{
 
 var validWrites = []engine.Statement{
 	{SQL: "UPDATE files SET size=size-1 WHERE id=1"},
-	{SQL: "UPDATE files SET size=size-1 WHERE id<3 RETURNING size, body, digest, owner", Returning: true},
+	{SQL: "UPDATE files SET size=size-1 WHERE id<3 RETURNING size, hex(body), name, meta", Returning: true},
 }
 
 func inLayout(layout string, st engine.Statement) []engine.Statement {

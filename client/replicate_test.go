@@ -31,9 +31,9 @@ func onBothClusters(t *testing.T, test func(t *testing.T, e *client.Engine)) {
 func TestApplicationsSQL(t *testing.T) {
 	onBothClusters(t, func(t *testing.T, e *client.Engine) {
 		err := e.Define(t.Context(), []string{
-			`CREATE TABLE users(id INTEGER PRIMARY KEY,plan TEXT,ends TEXT,r)`,
+			`CREATE TABLE users(id INTEGER PRIMARY KEY,tier TEXT,ends TEXT,r)`,
 			`CREATE UNIQUE INDEX by_day ON users(date(ends))`,
-			`WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i+1 FROM n WHERE i<1000) INSERT INTO users(plan,ends) SELECT 'pro',date('2020-01-01',i||' days') FROM n`,
+			`WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i+1 FROM n WHERE i<1000) INSERT INTO users(tier,ends) SELECT 'pro',date('2020-01-01',i||' days') FROM n`,
 			`CREATE TABLE stamped(at DEFAULT (unixepoch('now')))`,
 		})
 		if err != nil {
@@ -68,13 +68,13 @@ func TestApplicationsSQL(t *testing.T) {
 		// INDEXED BY fails unless the expression is still that of the index.
 		exec(`CREATE INDEX recent ON users(id) WHERE date(ends)>'2021'`)
 		exec(`UPDATE users INDEXED BY recent SET r=0 WHERE date(ends)>'2021'`)
-		exec(`INSERT INTO users(ends) VALUES('2020-01-02') ON CONFLICT(date(ends)) DO UPDATE SET plan="free"`)
-		want(`SELECT id FROM users WHERE plan='free'`, `[1]`)
+		exec(`INSERT INTO users(ends) VALUES('2020-01-02') ON CONFLICT(date(ends)) DO UPDATE SET tier="free"`)
+		want(`SELECT id FROM users WHERE tier='free'`, `[1]`)
 
 		// rqlite returns rows only if its own parser takes the statement.
 		for _, sql := range []string{
-			`UPDATE users SET r=random(),plan=date(coalesce(NULL,?))||CURRENT_TIME WHERE "id"=2 RETURNING id`,
-			`UPDATE users SET r=randomblob(4),plan=datetime(?,'subsec') WHERE id=2 RETURNING id`,
+			`UPDATE users SET r=random(),tier=date(coalesce(NULL,?))||CURRENT_TIME WHERE "id"=2 RETURNING id`,
+			`UPDATE users SET r=randomblob(4),tier=datetime(?,'subsec') WHERE id=2 RETURNING id`,
 			`INSERT INTO stamped SELECT randomblob(4)||random()||? FROM users ORDER BY random() LIMIT 1 RETURNING rowid`,
 		} {
 			if r := exec(sql, "now"); r.Len() != 1 {
@@ -83,8 +83,8 @@ func TestApplicationsSQL(t *testing.T) {
 		}
 
 		// A column without an alias is named as it is written.
-		names := []string{`date(ends)`, `time(plan||?) /* or null */`, `CURRENT_DATE`, `day`, `id`}
-		r := exec(`UPDATE users SET r=0 WHERE id=3 RETURNING date(ends), /* first */ time(plan||?) /* or null */ ,CURRENT_DATE,date('now') day,id`, "")
+		names := []string{`date(ends)`, `time(tier||?) /* or null */`, `CURRENT_DATE`, `day`, `id`}
+		r := exec(`UPDATE users SET r=0 WHERE id=3 RETURNING date(ends), /* first */ time(tier||?) /* or null */ ,CURRENT_DATE,date('now') day,id`, "")
 		if !slices.Equal(r.Columns, names) {
 			t.Errorf("the columns are %q, want %q", r.Columns, names)
 		}

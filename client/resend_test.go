@@ -277,17 +277,6 @@ func TestLostReturningRowsMeanApplied(t *testing.T) {
 	})
 }
 
-// Servers before 9.4.2 do not always undo a list with RETURNING in it.
-func TestFailedReturningListOnOldServerIsUnknown(t *testing.T) {
-	for v, kind := range map[string]error{"v9.4.1": engine.ErrOutcomeUnknown, "v9.4.2": engine.ErrNotApplied} {
-		inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, e *client.Engine) {
-			_, err := e.Exec(t.Context(), append(
-				[]engine.Statement{{SQL: `INSERT INTO t (id) VALUES ('a') RETURNING id`, Returning: true}}, insert("a")...))
-			wantKinds(t, err, kind)
-		}, rqlitetest.Version(v))
-	}
-}
-
 // CL-06.
 func TestNumberOutOfRangeIsATypedError(t *testing.T) {
 	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, e *client.Engine) {

@@ -44,7 +44,7 @@ func prepareQueries(stmts []engine.Statement) ([]engine.Statement, error) {
 
 // checkQuery refuses a text that rqlite would accept with a wrong result. The embedded engine refuses these too.
 func checkQuery(sql string) error {
-	verb, hasEnded := "", false
+	verb, hasEnded, isEmpty := "", false, true
 	for l := (sqllex.Lexer{SQL: sql, SQLite: true}); l.Next(); {
 		switch token := sql[l.Start:l.End]; {
 		case token == ";" && verb == "PRAGMA":
@@ -54,8 +54,12 @@ func checkQuery(sql string) error {
 		case hasEnded:
 			return errors.New("more than one statement in a text")
 		case verb == "":
-			verb = strings.ToUpper(token)
+			verb, isEmpty = strings.ToUpper(token), false
 		}
+	}
+	if isEmpty {
+		// rqlite 8 reads rows from such a text without end, until the node runs out of memory.
+		return errors.New("empty statement")
 	}
 	if verb == "BEGIN" || verb == "SAVEPOINT" {
 		// The node would return the connection to its pool, and serve other clients' reads from the old snapshot.

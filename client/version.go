@@ -1,6 +1,7 @@
 package client
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
 )
@@ -14,12 +15,28 @@ var (
 	// Older servers treat an unknown level as weak.
 	linearizableSince = version{8, 32, 4}
 
-	// blobArraysSince is the first version that supports the parameter blob_array.
-	blobArraysSince = version{8, 22, 0}
+	// blobArraysSince is the first version that supports the parameter blob_array for queries, and
+	// blobArraysInWritesSince the first that supports it for the rows of RETURNING.
+	blobArraysSince         = version{8, 22, 0}
+	blobArraysInWritesSince = version{9, 2, 0}
+
+	// returningSince is the first version that returns the rows of RETURNING. Older servers apply the write without them.
+	returningSince = version{8, 23, 0}
 
 	// rollbackSince is the first version that always rolls back the transaction when a statement with RETURNING fails.
+	// Older servers continue, and commit the other statements.
 	rollbackSince = version{9, 4, 2}
 )
+
+// String returns the version as rqlite's releases are named, such as "8.43.4".
+func (v version) String() string { return fmt.Sprintf("%d.%d.%d", v.major, v.minor, v.patch) }
+
+// lacksReturning reports whether the server is known to return no rows for RETURNING. A server that was built from
+// source reports only its major version, so a bare 8 proves nothing.
+func (v version) lacksReturning() bool {
+	isBare := v == version{major: returningSince.major}
+	return v.before(returningSince) && !isBare
+}
 
 // parseVersion reads what a server says, such as "v8.32.4", "9.1" or "10". It
 // returns the zero version for anything else.

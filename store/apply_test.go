@@ -37,10 +37,10 @@ func TestApplySendsAgainWhatWasAnsweredBadly(t *testing.T) {
 		"too few results":        func(stmts []engine.Statement) []engine.Result { return make([]engine.Result, len(stmts)-1) },
 		"too many results":       func(stmts []engine.Statement) []engine.Result { return make([]engine.Result, len(stmts)+1) },
 		"no rows":                func(stmts []engine.Statement) []engine.Result { return make([]engine.Result, len(stmts)) },
-		"another id loses":       change("lose", lose(engine.Text("x"))),
-		"one loses twice":        change("lose", lose(engine.Text("a"), engine.Text("a"))),
-		"an id is no text":       change("lose", lose(engine.Int(1))),
-		"one loses, but was won": change("lose", lose(engine.Text("a"))),
+		"another id loses":       change("lost", lose(engine.Text("x"))),
+		"one loses twice":        change("lost", lose(engine.Text("a"), engine.Text("a"))),
+		"an id is no text":       change("lost", lose(engine.Int(1))),
+		"one loses, but was won": change("lost", lose(engine.Text("a"))),
 		"fewer written than won": change("create", func(r *engine.Result) { r.RowsAffected-- }),
 	} {
 		t.Run(name, func(t *testing.T) {

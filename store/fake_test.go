@@ -111,6 +111,7 @@ func fakeApply(t *testing.T, ctx context.Context, s *Store, writes []*Write) []e
 // executions can win.
 func answer(stmts []engine.Statement, winners ...string) ([]engine.Result, error) {
 	results := make([]engine.Result, len(stmts))
+	var losers []engine.Value
 	for i, st := range stmts {
 		won := int64(0)
 		lost := []engine.Value{}
@@ -127,9 +128,9 @@ func answer(stmts []engine.Statement, winners ...string) ([]engine.Result, error
 			results[i].RowsAffected = won
 		case "lose":
 			results[i].RowsAffected = int64(len(lost))
-			if st.Returning {
-				results[i].Columns, results[i].Values = []string{"id"}, lost
-			}
+			losers = append(losers, lost...)
+		case "lost":
+			results[i].Columns, results[i].Values = []string{"id"}, losers
 		case "check":
 			if n, _ := st.Args[0].Int(); n != results[i-1].RowsAffected {
 				return nil, &engine.Error{Op: "exec", Outcome: engine.NotApplied, Err: &engine.StatementError{Index: i, Message: "NOT NULL constraint failed"}}

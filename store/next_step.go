@@ -49,6 +49,7 @@ const (
 	splitRefused        batchStep = "split to find the refused writes, and send the parts concurrently"
 	splitInHalves       batchStep = "split in halves, and send one after the other"
 	decideEachWrite     batchStep = "decide for each write with afterNotApplied"
+	recoverWithoutRows  batchStep = "learn the outcomes without the rows that the server did not return"
 	giveUpAsUnknown     batchStep = "report that the outcome is unknown"
 )
 
@@ -83,6 +84,8 @@ func afterResponse(r response) batchStep {
 	case isNotApplied:
 		return decideEachWrite
 
+	case errors.Is(r.err, failure.ErrRowsMissing):
+		return recoverWithoutRows
 	// The database refused a statement, and may not have rolled back the earlier ones. Resending would repeat that.
 	case failure.Refused(r.err):
 		return giveUpAsUnknown

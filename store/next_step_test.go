@@ -4,6 +4,7 @@ import (
 	"errors"
 	"testing"
 
+	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
@@ -24,6 +25,7 @@ func TestNextStepAfterResponse(t *testing.T) {
 		want     batchStep
 	}{
 		{"success", response{}, reportResults},
+		{"applied without rows", response{err: &engine.Error{Outcome: engine.Applied, Err: failure.ErrRowsMissing}}, recoverWithoutRows},
 		{"statements cannot share a transaction", response{err: fakeRefusal(appsql.ErrUnshared)}, splitOffStatements},
 
 		{"conflict of a single write", response{err: refused, isAborted: true, isSingleWrite: true}, readBackBatch},

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/internal/base/enginectx"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -31,7 +32,7 @@ func (a *applier) resolveFromRows(batch []*Write, reason error, rows versionRows
 			continue
 		}
 		row := rows.get(w.rows.ID)
-		switch afterReadBack(w, row, reason, plan.MayDuplicateRequests(&a.s.traits)) {
+		switch afterReadBack(w, row, reason, nature.MayDuplicateRequests(a.s.traits)) {
 		case reportApplied:
 			a.s.counters.recovered.Add(1)
 			a.reportApplied(w)

@@ -25,10 +25,10 @@ func short(t *testing.T) config {
 }
 
 // runChaos runs callers on simulated nodes in a bubble and returns the report.
-func runChaos(t *testing.T, cfg config, wrap func(*simulated) cluster) (report *trouble.Report, text string) {
+func runChaos(t *testing.T, cfg config, wrap func(*simulated) cluster, opts ...rqlitetest.Option) (report *trouble.Report, text string) {
 	t.Helper()
 	faketime.Test(t, func(t *testing.T) {
-		c, err := newSimulated(cfg.Seed, rqlitetest.InMemoryNetwork(), rqlitetest.Latency(8*time.Millisecond, 4*time.Millisecond))
+		c, err := newSimulated(cfg.Seed, append(opts, rqlitetest.InMemoryNetwork(), rqlitetest.Latency(8*time.Millisecond, 4*time.Millisecond))...)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -43,7 +43,13 @@ func runChaos(t *testing.T, cfg config, wrap func(*simulated) cluster) (report *
 }
 
 func TestChaos(t *testing.T) {
-	report, text := runChaos(t, short(t), func(c *simulated) cluster { return c })
+	for _, release := range []string{"v10.2.7", "v8.43.4", "v7.21.4"} {
+		t.Run(release, func(t *testing.T) { testChaos(t, rqlitetest.Emulate(release)) })
+	}
+}
+
+func testChaos(t *testing.T, server rqlitetest.Option) {
+	report, text := runChaos(t, short(t), func(c *simulated) cluster { return c }, server)
 	// A run that did next to nothing proves nothing.
 	report.Require(100, "commits: acknowledged")
 	report.Require(50, "loads: acknowledged")

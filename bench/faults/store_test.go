@@ -46,7 +46,7 @@ func TestRefusedPartUndoesTheCommit(t *testing.T) {
 }
 
 // ST-02: servers before 9.4.2 go on after a failing statement with RETURNING and
-// commit the rest. They are sent none.
+// commit the rest. No such statement protects a commit.
 func TestServerThatGoesOnAfterAFailure(t *testing.T) {
 	inBubble(t, func(t *testing.T, w *world) {
 		// Requests of one commit each keep the write queue busy, so that the next
@@ -81,7 +81,7 @@ func TestServerThatGoesOnAfterAFailure(t *testing.T) {
 		if w.consistent(t) != int64(len(all)) {
 			t.Error("not all executions are there")
 		}
-	}, rqlitetest.Version("v9.4.1"))
+	}, rqlitetest.Emulate("v9.4.1"))
 }
 
 // ST-06: a reader of the outbox that gives up on one entry in the middle of a page

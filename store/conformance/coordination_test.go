@@ -27,6 +27,12 @@ func TestCoordinationRqlitetest(t *testing.T) {
 	storetest.RunCoordination(t, rqlitetestHarness(t))
 }
 
+func TestCoordinationRqlitetestAsRqlite8(t *testing.T) {
+	testkit.LongOnly(t)
+	t.Parallel()
+	storetest.RunCoordination(t, rqlitetestHarness(t, rqlite8))
+}
+
 func TestCoordinationRqlited(t *testing.T) {
 	for _, nodes := range []int{1, 3} {
 		t.Run(fmt.Sprintf("nodes=%d", nodes), func(t *testing.T) { storetest.RunCoordination(t, rqlitedHarness(t, nodes)) })

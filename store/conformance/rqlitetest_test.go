@@ -41,8 +41,23 @@ func TestRqlitetest(t *testing.T) {
 	storetest.Run(t, rqlitetestHarness(t))
 }
 
-func rqlitetestHarness(tb testing.TB) storetest.Harness {
-	cluster := rqlitetest.Start(tb, rqlitetest.LogLimit(0))
+// rqlite8 has the quirks of the newest rqlite 8.
+var rqlite8 = rqlitetest.Emulate("v8.43.4")
+
+func TestRqlitetestAsRqlite8(t *testing.T) {
+	testkit.LongOnly(t)
+	t.Parallel()
+	harness := rqlitetestHarness(t, rqlite8)
+	open := harness.Open
+	harness.Open = func(t testing.TB) storetest.Database {
+		synchronousAtFullSize(t)
+		return open(t)
+	}
+	storetest.Run(t, harness)
+}
+
+func rqlitetestHarness(tb testing.TB, opts ...rqlitetest.Option) storetest.Harness {
+	cluster := rqlitetest.Start(tb, append(opts, rqlitetest.LogLimit(0))...)
 	return storetest.Harness{Open: func(t testing.TB) storetest.Database {
 		db := emptied(t, cluster.URLs())
 		db.Oracle = func(t testing.TB, sql string, args ...engine.Value) [][]engine.Value {

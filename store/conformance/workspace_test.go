@@ -34,6 +34,12 @@ func TestWorkspaceRqlitetest(t *testing.T) {
 	storetest.RunWorkspace(t, rqlitetestHarness(t))
 }
 
+func TestWorkspaceRqlitetestAsRqlite8(t *testing.T) {
+	testkit.LongOnly(t)
+	t.Parallel()
+	storetest.RunWorkspace(t, rqlitetestHarness(t, rqlite8))
+}
+
 func TestWorkspaceRqlited(t *testing.T) { storetest.RunWorkspace(t, rqlitedHarness(t, 3)) }
 
 func TestWorkspacePostgres(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -44,7 +45,7 @@ func (e *Election) over(t *term) bool {
 // When ctx ends, Campaign steps down, spends at most half of RenewDeadline releasing the lease, and
 // returns the context's cause. It returns [ErrReentrant] if this Election is already campaigning.
 // It returns [ErrClosed] if the provider or the engine is closed, so end campaigns before you close
-// those.
+// those. It also fails if the server is too old for leases.
 func (e *Election) Campaign(ctx context.Context) error {
 	if err := e.enter(); err != nil {
 		return err
@@ -143,12 +144,14 @@ func (e *Election) campaign(ctx, values context.Context) error {
 	}
 	c := candidate{Election: e, values: context.WithoutCancel(values)}
 	defer c.stop()
-	for {
+	for hasLed := false; ; hasLed = hasLed || c.leads() {
 		wait, err := c.attempt(ctx)
+		// A process that has led before can wait, because a cluster in the midst of an upgrade may elect a newer leader.
+		cannotLead := !hasLed && errors.Is(err, failure.ErrRowsMissing)
 		switch {
 		case ctx.Err() != nil:
 			return context.Cause(ctx)
-		case errors.Is(err, ErrClosed):
+		case errors.Is(err, ErrClosed), cannotLead:
 			return err
 		}
 		c.note(err)

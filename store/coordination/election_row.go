@@ -25,6 +25,8 @@ import (
 // A lease lives if expires is beyond ?8: now, or 0 where no clock is shared. ?10 is the
 // version at which the leader ?11 was seen to be dead, or -1. ?6 is the greatest term that
 // the caller has seen, in case the row was deleted.
+//
+// The parser of rqlite 8.23 needs the quotes, because it takes ".e" for the beginning of a number.
 const standSQL = `INSERT INTO quorate_elections (name,holder,lease,acquired,renewed,expires,transitions,term,version,metadata)
 VALUES (?1,?2,?3,?4,?4,?5,0,?6+1,1,?7)
 ON CONFLICT(name) DO UPDATE SET
@@ -32,11 +34,11 @@ ON CONFLICT(name) DO UPDATE SET
  transitions=CASE WHEN quorate_elections.holder=?2 THEN quorate_elections.transitions ELSE quorate_elections.transitions+1 END,
  term=CASE WHEN quorate_elections.holder=?2 AND quorate_elections.term=?9 THEN quorate_elections.term ELSE quorate_elections.term+1 END,
  renewed=CASE WHEN quorate_elections.holder=?2 AND quorate_elections.renewed>?4 THEN quorate_elections.renewed ELSE ?4 END,
- expires=CASE WHEN quorate_elections.holder=?2 AND quorate_elections.expires>?5 THEN quorate_elections.expires ELSE ?5 END,
+ expires=CASE WHEN quorate_elections.holder=?2 AND quorate_elections."expires">?5 THEN quorate_elections."expires" ELSE ?5 END,
  holder=excluded.holder, lease=excluded.lease,
  version=quorate_elections.version+1, metadata=excluded.metadata
-WHERE (quorate_elections.holder=?2 AND quorate_elections.expires>?8)
- OR (?9=0 AND (quorate_elections.holder<>?2 OR quorate_elections.expires>0) AND (quorate_elections.expires<=?8 OR (quorate_elections.version=?10 AND quorate_elections.holder=?11)))
+WHERE (quorate_elections.holder=?2 AND quorate_elections."expires">?8)
+ OR (?9=0 AND (quorate_elections.holder<>?2 OR quorate_elections."expires">0) AND (quorate_elections."expires"<=?8 OR (quorate_elections.version=?10 AND quorate_elections.holder=?11)))
 RETURNING holder,lease,acquired,renewed,expires,transitions,term,version,metadata,expires-?4 AS remaining`
 
 // vacateSQL releases: the lease of the holder (?2) in its term (?3; 0 is any).

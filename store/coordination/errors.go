@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -96,7 +97,7 @@ func doubtful(err error) error {
 // passing reports whether the same request may succeed later: the database is
 // unavailable for now, or the outcome is unknown.
 func passing(err error) bool {
-	if err == nil || errors.Is(err, ErrClosed) {
+	if err == nil || errors.Is(err, ErrClosed) || errors.Is(err, failure.ErrRowsMissing) {
 		return false
 	}
 	return errors.Is(err, engine.ErrUnavailable) || engine.OutcomeOf(err) != engine.NotApplied

@@ -67,10 +67,10 @@ type Limiter struct {
 // was too far ahead.
 
 // ?3 is now, ?4 now and the charge, ?5 now and the capacity, ?6 the charge, ?7 the
-// cost. The row changes if the charge is allowed, or if tat is too far ahead.
+// cost. The row changes if the charge is allowed, or if tat is too far ahead. The parser of rqlite 8 needs the quotes.
 const (
 	allowSQL = `INSERT INTO quorate_limits (name,key,tat,stamp,granted) VALUES (?1,?2,?4,?3,?7)
-ON CONFLICT(name,key) DO UPDATE SET
+ON CONFLICT(name,"key") DO UPDATE SET
  tat=CASE WHEN quorate_limits.tat>?5 THEN ?5 WHEN quorate_limits.tat>?3 THEN quorate_limits.tat+?6 ELSE ?4 END,
  granted=CASE WHEN quorate_limits.tat>?5 THEN 0 ELSE ?7 END, stamp=?3
 WHERE quorate_limits.tat+?6<=?5 OR quorate_limits.tat<=?3 OR quorate_limits.tat>?5

@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -148,7 +149,7 @@ var errGivenBack = fmt.Errorf("the slot is given back: %w", context.Canceled)
 //
 // When ctx ends, Run waits for all calls to work, and returns the context's cause. Database errors
 // are logged and retried. Run returns [ErrReentrant] if it is already running, and [ErrClosed] if
-// the provider or the engine is closed.
+// the provider or the engine is closed. It also fails if the server is too old for leases.
 func (s *Slots) Run(ctx context.Context, work func(ctx context.Context, slot *Slot)) error {
 	if work == nil {
 		return invalid("work", "is nil")
@@ -194,7 +195,9 @@ func (s *Slots) run(ctx context.Context, begin beginFunc) error {
 		if err == nil {
 			err = s.balance(ctx)
 		}
-		if errors.Is(err, ErrClosed) {
+		// A process that has joined before can wait, because a cluster in the midst of an upgrade may elect a newer leader.
+		cannotJoin := member == nil && errors.Is(err, failure.ErrRowsMissing)
+		if errors.Is(err, ErrClosed) || cannotJoin {
 			stop(err)
 			break
 		}

@@ -65,8 +65,9 @@ type Engine interface {
 
 // Traits describes an engine's capabilities, and its preferred batch sizes and concurrency.
 type Traits struct {
-	// Name is the engine's short name for logs and reports, such as "sqlite". It affects behaviour
-	// only as described for Embedded and Replicated.
+	// Name is the engine's short name for logs and reports, such as "sqlite". The names "sqlite",
+	// "rqlite" and "postgres" are reserved for Quorate's engines and their wrappers, because the
+	// store relies on what it knows about those.
 	Name string
 
 	// Dialect is the SQL dialect that the engine accepts.
@@ -101,7 +102,8 @@ type Traits struct {
 	OwnClock bool
 
 	// Embedded reports whether the database is a file that this process opens. The name "sqlite"
-	// implies it.
+	// implies it. The store assumes that any other engine can lose a response, and protects the
+	// events that it resends against being stored twice.
 	Embedded bool
 
 	// Replicated reports whether the engine works like rqlite: every node executes the statements

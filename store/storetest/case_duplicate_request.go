@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -178,7 +179,7 @@ var duplicateRequestCases = []storeCase{
 }
 
 func (e *env) skipWhereNoAnswerIsLost() {
-	if t := e.st.Engine().Traits(); t.Dialect == engine.SQLite && t.RowsPerStatement == 1 {
+	if nature.IsEmbedded(e.st.Traits()) {
 		e.Skip("the database is in this process")
 	}
 }

@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -41,13 +43,12 @@ var execCases = []engineCase{
 	{promise: "a refused statement undoes all, whatever its place, and is named", run: func(s *seam) {
 		s.exec(put("taken", 0))
 		for what, bad := range map[string]engine.Statement{
-			"a key that is taken":   put("taken", 1),
-			"a null":                statement("INSERT INTO storetest(k,v) VALUES(?,?)", nil, 1),
-			"a syntax error":        statement("INSERT INTO storetest(k,v VALUES(?,?)", "z", 1),
-			"a table not there":     statement("INSERT INTO storetest_nowhere(k) VALUES(?)", "z"),
-			"a column not there":    statement("UPDATE storetest SET nowhere=1"),
-			"a RETURNING statement": {SQL: "INSERT INTO storetest(k,v) VALUES(?,?) RETURNING k", Args: testkit.Values("taken", 1), Returning: true},
-			"a json error":          statement("INSERT INTO storetest(k,v) VALUES('z',json_extract(?,'$.a'))", "not json"),
+			"a key that is taken": put("taken", 1),
+			"a null":              statement("INSERT INTO storetest(k,v) VALUES(?,?)", nil, 1),
+			"a syntax error":      statement("INSERT INTO storetest(k,v VALUES(?,?)", "z", 1),
+			"a table not there":   statement("INSERT INTO storetest_nowhere(k) VALUES(?)", "z"),
+			"a column not there":  statement("UPDATE storetest SET nowhere=1"),
+			"a json error":        statement("INSERT INTO storetest(k,v) VALUES('z',json_extract(?,'$.a'))", "not json"),
 		} {
 			for _, place := range []int{0, 1, 4} {
 				var stmts []engine.Statement
@@ -66,6 +67,23 @@ var execCases = []engineCase{
 			}
 		}
 		s.exec(put("after", 1))
+	}},
+	{promise: "a refused RETURNING statement undoes all, or a replicated engine says that it may not have", run: func(s *seam) {
+		bad := engine.Statement{SQL: "INSERT INTO storetest(k,v) VALUES(?,?) RETURNING k", Args: testkit.Values("taken", 1), Returning: true}
+		for _, place := range []int{0, 1, 4} {
+			s.exec(statement("DELETE FROM storetest"), put("taken", 0))
+			others := []engine.Statement{put("a", 1), put("b", 2), put("c", 3), put("d", 4)}
+			_, err := s.eng.Exec(s.ctx, slices.Insert(others, place, bad))
+			// rqlite before 9.4.2 commits the other statements.
+			mayHaveContinued := nature.IsReplicated(s.eng.Traits()) && engine.OutcomeOf(err) == engine.Unknown
+			if refused, ok := errors.AsType[*engine.StatementError](err); mayHaveContinued && ok && refused.Index == place {
+				continue
+			}
+			s.refused(err, place)
+			if n := s.count(); n != 1 {
+				s.Errorf("at %d: %d rows, want the one of before", place, n)
+			}
+		}
 	}},
 	{promise: "an empty list does nothing", run: func(s *seam) {
 		for _, stmts := range [][]engine.Statement{nil, {}} {

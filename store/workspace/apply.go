@@ -243,7 +243,7 @@ func (a *applier) send(groups []*group) (again []int) {
 				a.report(at, fmt.Errorf("append to workspace %v: %w", a.all[at].ref, err))
 			}
 			return nil
-		case failure.Refused(err), errors.Is(err, ErrClosed):
+		case failure.Refused(err), errors.Is(err, failure.ErrRowsMissing), errors.Is(err, ErrClosed):
 			a.unknown(index, err)
 			return nil
 		}

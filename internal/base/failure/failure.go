@@ -15,6 +15,10 @@ import (
 // store allows.
 var ErrTimeout = errors.New("the store's time limit passed")
 
+// ErrRowsMissing says that the server applied a request, but did not return the rows of a RETURNING clause. It would do
+// the same again, so resending the request is useless.
+var ErrRowsMissing = errors.New("the server returned no rows for RETURNING")
+
 // Refused reports whether the database refused a statement.
 func Refused(err error) bool {
 	var refused *engine.StatementError

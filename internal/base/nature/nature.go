@@ -13,6 +13,14 @@ func IsEmbedded(t engine.Traits) bool { return t.Embedded || t.Name == "sqlite" 
 // IsReplicated is [engine.Traits.Replicated], or the name that implies it.
 func IsReplicated(t engine.Traits) bool { return t.Replicated || t.Name == "rqlite" }
 
+// CanLoseResponses reports whether a request may be applied although its sender never learns that. Only an engine that
+// says that it is embedded is trusted not to lose a response.
+func CanLoseResponses(t engine.Traits) bool { return !IsEmbedded(t) || IsReplicated(t) }
+
+// MayDuplicateRequests reports whether a request may arrive twice unknown to its sender, as one over HTTP may. Our engine
+// for PostgreSQL is known not to, because it sends each request over one session.
+func MayDuplicateRequests(t engine.Traits) bool { return CanLoseResponses(t) && t.Name != "postgres" }
+
 // Interleaves reports whether transactions write side by side, so that a row may become visible after one with a higher
 // number. Otherwise one transaction at a time holds the write lock.
 func Interleaves(t engine.Traits) bool { return t.Dialect == engine.PostgreSQL }

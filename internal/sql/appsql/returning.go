@@ -12,12 +12,23 @@ func SpaceAfterReturning(sql string) string {
 	if strings.Contains(sql, "RETURNING ") {
 		return sql
 	}
-	for l := (sqllex.Lexer{SQL: sql, SQLite: true}); l.Next(); {
-		if l.Kind == sqllex.Word && strings.EqualFold(sql[l.Start:l.End], "RETURNING") {
-			return sql[:l.End] + " " + sql[l.End:]
-		}
+	if end := endOfReturning(sql); end > 0 {
+		return sql[:end] + " " + sql[end:]
 	}
 	return sql
+}
+
+// HasReturning reports whether a statement in SQLite's dialect has a RETURNING clause.
+func HasReturning(sql string) bool { return endOfReturning(sql) > 0 }
+
+// endOfReturning returns the position after the keyword RETURNING, or 0 if the statement lacks it.
+func endOfReturning(sql string) int {
+	for l := (sqllex.Lexer{SQL: sql, SQLite: true}); l.Next(); {
+		if l.Kind == sqllex.Word && strings.EqualFold(sql[l.Start:l.End], "RETURNING") {
+			return l.End
+		}
+	}
+	return 0
 }
 
 // SQLite names a column without an alias by the text of its expression, which Replicate may have changed.

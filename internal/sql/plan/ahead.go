@@ -28,7 +28,7 @@ const (
 // These statements check the [Ahead] conditions on SQLite. Each has one row of parameters for the whole batch.
 var (
 	aheadOptimistic  = NewText(aheadName, `{(?,?,?)}`).withSingleRow(`INSERT INTO quorate_lost(id) SELECT NULL` + waitingSQLite)
-	aheadConditional = NewText(aheadName, `{(?,?,?)}`).withSingleRow(`INSERT INTO quorate_lost(id) SELECT CAST(execution_id AS TEXT)` + waitingSQLite + ` ON CONFLICT(id) DO NOTHING RETURNING id`)
+	aheadConditional = NewText(aheadName, `{(?,?,?)}`).withSingleRow(`INSERT INTO quorate_lost(id) SELECT CAST(execution_id AS TEXT)` + waitingSQLite + ` ON CONFLICT(id) DO NOTHING`)
 )
 
 // IsAhead reports whether the commit has an [Ahead] condition.

@@ -19,7 +19,7 @@ func Catalog(traits *engine.Traits) []engine.Statement {
 	} else {
 		texts = slices.Concat(texts, sqliteOptimistic[:], sqliteConditional[:], []*Text{guardSQLite, sendKeyedSQLite, receiptSQLite})
 		texts = slices.Concat(texts, claimTextsOf(&sqliteOptimistic).all(), claimTextsOf(&sqliteConditional).all())
-		stmts = append(stmts, engine.Statement{Name: "forget", SQL: clearLost}, engine.Statement{Name: "check", SQL: rowCheck})
+		stmts = append(stmts, engine.Statement{Name: "forget", SQL: clearLost}, listLost, engine.Statement{Name: "check", SQL: rowCheck})
 	}
 	for _, t := range texts {
 		if t == nil {

@@ -18,6 +18,9 @@ const (
 	// verdictColumn is the name under which statements return verdicts.
 	verdictColumn = "quorate_verdict"
 
+	// isVerdictOfClaim is true if the row s of quorate_sent is the verdict of the claim w.
+	isVerdictOfClaim = `s.token BETWEEN w.token||'0' AND w.token||'1'`
+
 	// touchToken changes nothing, but locks and returns a token that is there already.
 	touchToken = `ON CONFLICT(token) DO UPDATE SET token=excluded.token`
 )
@@ -145,7 +148,7 @@ func (c claimSQL) insertIfFree(event, finishedHolds string) string {
 func (c claimSQL) storedVerdict() string {
 	return `(SELECT s.token
 		FROM ` + c.tables.Sent + ` s` + query.NoSortOn(c.d) + `
-		WHERE s.token BETWEEN w.token||'0' AND w.token||'1'
+		WHERE ` + isVerdictOfClaim + `
 		ORDER BY s.token
 		LIMIT 1)`
 }
@@ -170,11 +173,22 @@ func (c claimSQL) repeatable(event string) string {
 
 // verdict returns the statement that runs after repeatable, and stores and returns the verdicts.
 func (c claimSQL) verdict() string {
+	earlier, source := c.storedVerdict(), `w`
 	isStored := c.hasStart(`substr(i.event,1,length(w.head))=w.head`)
+	if c.d == engine.SQLite {
+		// This says the same in a form that the parser of rqlite 8.23 accepts: see the package's documentation.
+		earlier, source = `s.token`, `w LEFT JOIN `+c.tables.Sent+` s ON `+isVerdictOfClaim
+		isStored = `EXISTS(SELECT 1
+			FROM ` + c.tables.Inbox + `
+			WHERE execution_id=w.target
+			AND name IS NULL
+			AND instr(event,'"` + inboxrow.StartKind + `"')>0
+			AND substr(event,1,length(w.head))=w.head)`
+	}
 	return `WITH w(token,target,head) AS (VALUES {(?,?,?)})
 		INSERT INTO ` + c.tables.Sent + `(token)
-		SELECT coalesce(` + c.storedVerdict() + `,w.token||CASE WHEN ` + isStored + ` THEN '1' ELSE '0' END)
-		FROM w
+		SELECT coalesce(` + earlier + `,w.token||CASE WHEN ` + isStored + ` THEN '1' ELSE '0' END)
+		FROM ` + source + `
 		WHERE true
 		` + touchToken + `
 		RETURNING token AS ` + verdictColumn
@@ -216,7 +230,7 @@ func newClaimTexts(d engine.Dialect, hasWon string) *claimTexts {
 	if d == engine.PostgreSQL {
 		texts.lock = text("lock subject", c.lock())
 	} else {
-		texts.single = text("claim", c.single())
+		texts.single = text("claim", c.single()).unshared() // Its row count is the verdict.
 	}
 	return texts
 }

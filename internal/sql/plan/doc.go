@@ -27,6 +27,16 @@
 // values, by =ANY(ARRAY[w.id]), by a subquery for each row, or by a LATERAL one with an OFFSET.
 // TestPostgresTakesGrownTablesForEmpty in store/conformance watches this.
 //
+// # RETURNING on rqlite
+//
+// rqlite returns the rows of RETURNING only if its own parser understands the statement, and the parsers of rqlite 8
+// accept much less than SQLite. Such a statement must avoid MATERIALIZED, and subqueries other than EXISTS or those in
+// FROM. It must quote the name key, and any name that begins with an e and follows a dot. The module client/parsertest
+// checks this.
+//
+// Before 9.4.2, rqlite also continues after a statement with RETURNING has failed, and commits the others. Such a
+// statement must therefore never be the one that aborts a transaction, or that keeps a loser from writing.
+//
 // # SQL idioms
 //
 // Some expressions change no result, but must not be removed:

@@ -106,6 +106,8 @@ type Plan struct {
 	byID       map[string]*Write // the commits, built when first needed
 	casCommits [numCAS][]*Write  // the commit for each row in casRows
 	swaps      []swap
+
+	listOfLosers int // the index of listLost in Statements, if the plan has it
 }
 
 // swap is an emitted compare-and-swap statement, whose result shows which of its commits won.
@@ -468,6 +470,11 @@ func (p *Plan) Read(results []engine.Result) bool {
 		p.readUnstored(results)
 	}
 	return ok
+}
+
+// NeedsReturnedRows reports whether, on SQLite, the outcome of a write other than a commit may come from RETURNING.
+func (w *Write) NeedsReturnedRows() bool {
+	return w.HasReceipt() || w.IsClaim() || w.Kind == KindAppend
 }
 
 // Sends reports whether the plan puts events into the inbox. A send without events

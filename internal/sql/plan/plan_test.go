@@ -138,7 +138,7 @@ func TestOrderOfStatements(t *testing.T) {
 		t.Errorf("optimistic: %q\nwant %q", got, want)
 	}
 	if got, want := names(plan.Build(append(full(), beside()...), &traits, 10, true)), slices.Concat(
-		[]string{"forget", "lose", "lose", "create", "update", "relist", "fire"}, rest, sides); !slices.Equal(got, want) {
+		[]string{"forget", "lose", "lose", "lost", "create", "update", "relist", "fire"}, rest, sides); !slices.Equal(got, want) {
 		t.Errorf("conditional: %q\nwant %q", got, want)
 	}
 	postgres := traits

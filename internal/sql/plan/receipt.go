@@ -48,10 +48,15 @@ const (
 	insertKeyed = `(definition_id,execution_id,slot,due,event) SELECT w.definition,w.target,w.slot,w.due,`
 )
 
+// isReceiptUnder returns the condition that a row of quorate_sent is a receipt under a key's token.
+func isReceiptUnder(row, token string) string {
+	return row + `.token>` + token + `||'@' AND ` + row + `.token<` + token + `||'A'`
+}
+
 // storedHolder returns SQL for the stored holder of the key in row w, or NULL. sent is the name of the table.
 func storedHolder(sent string) string {
 	under := func(token string) string {
-		return `(SELECT substr(s.token,length(w.token)+1) FROM ` + sent + ` s WHERE s.token>` + token + `||'@' AND s.token<` + token + `||'A' ORDER BY s.token LIMIT 1)`
+		return `(SELECT substr(s.token,length(w.token)+1) FROM ` + sent + ` s WHERE ` + isReceiptUnder("s", token) + ` ORDER BY s.token LIMIT 1)`
 	}
 	return `coalesce(` + under("w.next") + `,` + under("w.token") + `)`
 }
@@ -67,8 +72,11 @@ var (
 
 var (
 	sendKeyedSQLite = NewText("send", keyedRows+` INSERT INTO quorate_inbox`+insertKeyed+`w.event FROM w WHERE `+storedHolder("quorate_sent")+` IS NULL ORDER BY w.n`).withRowNumber()
-	// The update changes nothing. It makes the statement return a receipt that was there.
-	receiptSQLite = NewText("send", receiptRows+`,h AS MATERIALIZED (SELECT w.later,coalesce(`+storedHolder("quorate_sent")+`,w.own) AS holder FROM w)`+
+	// The update changes nothing. It makes the statement return a receipt that was there. The joins take the place of
+	// storedHolder, whose subqueries the parser of rqlite 8.23 rejects.
+	receiptSQLite = NewText("send", receiptRows+`,h AS (SELECT w.later,coalesce(substr(coalesce(min(n.token),min(t.token)),length(w.token)+1),w.own) AS holder FROM w`+
+		` LEFT JOIN quorate_sent n ON `+isReceiptUnder("n", "w.next")+
+		` LEFT JOIN quorate_sent t ON `+isReceiptUnder("t", "w.token")+` GROUP BY w.token,w.later,w.own)`+
 		` INSERT INTO quorate_sent(token) SELECT `+receiptOfRow+` FROM h UNION ALL SELECT `+receiptLinkOfRow+` FROM h WHERE true`+
 		` ON CONFLICT(token) DO UPDATE SET token=excluded.token RETURNING token AS `+receiptColumn)
 

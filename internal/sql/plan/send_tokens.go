@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/ids"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -25,15 +26,10 @@ const (
 	abandonedLife = 24 * time.Hour
 )
 
-// NeedsSendTokens reports whether requests that send events need tokens. Embedded SQLite does not, because it cannot
-// lose a response.
+// NeedsSendTokens reports whether requests that send events carry tokens. They must if a response can be lost. The
+// forms for PostgreSQL always do, because they have no statements without tokens.
 func NeedsSendTokens(traits *engine.Traits) bool {
-	return traits.Dialect != engine.SQLite || traits.RowsPerStatement > 1
-}
-
-// MayDuplicateRequests reports whether a request may arrive twice unknown to its sender, as one over HTTP may.
-func MayDuplicateRequests(traits *engine.Traits) bool {
-	return traits.Dialect == engine.SQLite && NeedsSendTokens(traits)
+	return nature.CanLoseResponses(*traits) || traits.Dialect == engine.PostgreSQL
 }
 
 // ShareToken makes the sends of a batch share one token. It skips sends that have their own token, or may already be

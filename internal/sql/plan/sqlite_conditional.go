@@ -17,18 +17,25 @@ const isNotLost = `NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id)`
 // even if it is empty.
 const clearLost = `DELETE FROM quorate_lost WHERE true`
 
+// listLost returns the losers, and changes nothing. The statements that find the losers must not return them, because
+// rqlite before 9.4.2 continues after a statement with RETURNING has failed. It would then store a loser's side effects.
+var listLost = engine.Statement{Name: "lost", SQL: `UPDATE quorate_lost SET id=id RETURNING id`, Returning: true}
+
+// loseStatements find the losers. Each adds those that the earlier ones have not found.
+var loseStatements = []statement{loseExecutions, loseTimers, loseEvents, ahead}
+
 var sqliteConditional = form{
 	loseExecutions: NewText("lose", `WITH w(id,at) AS (VALUES {(?,?)}) INSERT INTO quorate_lost(id) SELECT w.id FROM w WHERE `+
-		`CASE WHEN w.at=0 THEN EXISTS(SELECT 1 FROM executions WHERE id=w.id) ELSE NOT EXISTS(SELECT 1 FROM executions WHERE `+isBase+`) END RETURNING id`).
+		`CASE WHEN w.at=0 THEN EXISTS(SELECT 1 FROM executions WHERE id=w.id) ELSE NOT EXISTS(SELECT 1 FROM executions WHERE `+isBase+`) END`).
 		withSingleRow(`INSERT INTO quorate_lost(id) SELECT ?1 WHERE ` +
 			`CASE WHEN ?2=0 THEN EXISTS(SELECT 1 FROM executions WHERE id=?1) ELSE NOT EXISTS(SELECT 1 FROM executions WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version)) END`),
 	loseTimers: NewText("lose", `WITH w(id,path,at) AS (VALUES {(?,?,?)}) INSERT INTO quorate_lost(id) SELECT w.id FROM w WHERE `+
-		`NOT EXISTS(SELECT 1 FROM timers t WHERE t.execution_id=w.id AND t.path=w.path AND t.fire_at=w.at) ON CONFLICT(id) DO NOTHING RETURNING id`).withID().
+		`NOT EXISTS(SELECT 1 FROM timers t WHERE t.execution_id=w.id AND t.path=w.path AND t.fire_at=w.at) ON CONFLICT(id) DO NOTHING`).withID().
 		withSingleRow(`INSERT INTO quorate_lost(id) SELECT ?1 WHERE ` +
 			`NOT EXISTS(SELECT 1 FROM timers WHERE execution_id=?1 AND path=?2 AND fire_at=?3) ON CONFLICT(id) DO NOTHING`),
 
 	loseEvents: NewText("lose", `WITH w(id,seq,fingerprint) AS (VALUES {(?,?,?)}) INSERT INTO quorate_lost(id) SELECT w.id FROM w WHERE `+
-		`NOT EXISTS(SELECT 1 FROM quorate_inbox i WHERE i.seq=w.seq AND i.execution_id=w.id AND instr(i.event,w.fingerprint)>0) ON CONFLICT(id) DO NOTHING RETURNING id`).withID().
+		`NOT EXISTS(SELECT 1 FROM quorate_inbox i WHERE i.seq=w.seq AND i.execution_id=w.id AND instr(i.event,w.fingerprint)>0) ON CONFLICT(id) DO NOTHING`).withID().
 		withSingleRow(`INSERT INTO quorate_lost(id) SELECT ?1 WHERE NOT EXISTS(SELECT 1 FROM quorate_inbox WHERE seq=?2 AND execution_id=?1 AND instr(event,?3)>0) ON CONFLICT(id) DO NOTHING`),
 
 	create: NewText("create",
@@ -97,12 +104,21 @@ func (p *Plan) emitSQLiteConditional() {
 	}
 	p.Statements = append(p.Statements, engine.Statement{Name: "forget", SQL: clearLost})
 	p.addAhead()
-	p.emit(loseExecutions, loseTimers, loseEvents, ahead)
+	p.emit(loseStatements...)
+	if p.needsListOfLosers() {
+		p.listOfLosers = len(p.Statements)
+		p.Statements = append(p.Statements, listLost)
+	}
 	for _, s := range casStatements {
 		p.emitSwaps(s, nil)
 	}
 	p.emit(take, fire)
 	p.emit(sideStatements...)
+}
+
+// needsListOfLosers reports whether a statement may look for several losers, so that its row count cannot name them.
+func (p *Plan) needsListOfLosers() bool {
+	return p.traits.RowsPerStatement > 1 || len(p.aheadCommits) > 0
 }
 
 // readSQLiteConditional sets Won in each commit from the list of losers. It returns false unless each
@@ -111,8 +127,8 @@ func (p *Plan) readSQLiteConditional(results []engine.Result) bool {
 	for _, w := range p.commits {
 		w.Won = true
 	}
-	for _, s := range [...]statement{loseExecutions, loseTimers, loseEvents, ahead} {
-		if !p.readLost(p.rowsOf(s), results) {
+	for _, id := range p.losers(results) {
+		if !p.markLost(id) {
 			return false
 		}
 	}
@@ -131,28 +147,21 @@ func (p *Plan) readSQLiteConditional(results []engine.Result) bool {
 	return true
 }
 
-// readLost marks the losers that the statements of r found. A statement for a single commit returns no id, so its row
-// count is used.
-func (p *Plan) readLost(r *Rows, results []engine.Result) bool {
-	for at := r.First; at < r.First+r.Count; at++ {
-		st, res := &p.Statements[at], &results[at]
-		if !st.Returning {
-			if res.RowsAffected > 0 && !p.markLost(st.Args[0]) {
-				return false
-			}
-			continue
-		}
-		col := res.Column("id")
-		if col < 0 {
-			return false
-		}
-		for i := range res.Len() {
-			if !p.markLost(res.Row(i)[col]) {
-				return false
+// losers returns the ids of the commits that lost.
+func (p *Plan) losers(results []engine.Result) []engine.Value {
+	if p.needsListOfLosers() {
+		return results[p.listOfLosers].Values
+	}
+	var ids []engine.Value
+	for _, s := range loseStatements {
+		r := p.rowsOf(s)
+		for at := r.First; at < r.First+r.Count; at++ {
+			if results[at].RowsAffected > 0 {
+				ids = append(ids, p.Statements[at].Args[0])
 			}
 		}
 	}
-	return true
+	return ids
 }
 
 // markLost records that the commit to an execution lost. It returns false if the batch has no such commit, or if it

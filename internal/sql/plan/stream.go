@@ -34,9 +34,12 @@ type Append struct {
 const (
 	insertStream = `INSERT INTO quorate_streams(execution_id,place,next_place,scope,token,entry,parent)`
 	appendRows   = `WITH w(seq,id,fingerprint,place,next_place,token,behind,entry,parent) AS (VALUES {(?,?,?,?,?,?,?,?,?)}) ` +
-		insertStream + ` SELECT w.id,w.place,w.next_place,i.checkpoints,w.token,w.entry,nullif(w.parent,'') FROM w CROSS JOIN `
+		insertStream + ` SELECT w.id,w.place,w.next_place,i.checkpoints,w.token,w."entry",nullif(w.parent,'') FROM w CROSS JOIN `
 	followsLastRow = `coalesce((SELECT s.token FROM quorate_streams s WHERE s.execution_id=w.id ORDER BY s.place DESC LIMIT 1),'')=w.behind`
-	keepFirst      = ` ON CONFLICT(execution_id,place) DO NOTHING`
+	// followsLastRowSQLite says the same without a scalar subquery, which the parser of rqlite 8.23 rejects.
+	followsLastRowSQLite = `CASE WHEN w.behind='' THEN NOT EXISTS(SELECT 1 FROM quorate_streams WHERE execution_id=w.id)` +
+		` ELSE EXISTS(SELECT 1 FROM (SELECT token FROM quorate_streams WHERE execution_id=w.id ORDER BY place DESC LIMIT 1) s WHERE s.token=w.behind) END`
+	keepFirst = ` ON CONFLICT(execution_id,place) DO NOTHING`
 
 	trimRows   = `WITH w(id,place,token,low,high) AS (VALUES {(?,?,?,?,?)}) DELETE FROM quorate_streams WHERE `
 	isAppended = `(SELECT s.token FROM quorate_streams s WHERE s.execution_id=w.id AND s.place=w.place)=w.token`
@@ -44,7 +47,7 @@ const (
 )
 
 var (
-	appendSQLite = NewText("append", appendRows+`quorate_inbox i WHERE i.seq=w.seq AND `+isSameEvent+` AND `+followsLastRow+keepFirst+` RETURNING token`).
+	appendSQLite = NewText("append", appendRows+`quorate_inbox i WHERE i.seq=w.seq AND `+isSameEvent+` AND `+followsLastRowSQLite+keepFirst+` RETURNING token`).
 		// A null scope leaves the row out. With a SELECT in place of VALUES, SQLite would make a temporary table.
 		withSingleRow(`INSERT OR IGNORE INTO quorate_streams(execution_id,place,next_place,scope,token,entry,parent) VALUES(?2,?4,?5,` +
 			`(SELECT checkpoints FROM quorate_inbox WHERE seq=?1 AND CAST(execution_id AS TEXT)=?2 AND instr(event,?3)>0` +

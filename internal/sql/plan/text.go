@@ -21,6 +21,7 @@ type Text struct {
 	arrays string         // the text for an array of each column, if it has one
 
 	returning, singleRowReturning bool
+	isUnshared                    bool // each row gets a statement of its own, on any engine
 
 	// These say which values precede a row's own values, in this order: the row's number, the execution's id, and the
 	// write's token.
@@ -75,6 +76,7 @@ func (t *Text) chunkOf(left int, traits *engine.Traits) int {
 	return 1
 }
 
+func (t *Text) unshared() *Text      { t.isUnshared = true; return t }
 func (t *Text) withRowNumber() *Text { t.hasRowNumber = true; return t }
 func (t *Text) withID() *Text        { t.hasID = true; return t }
 func (t *Text) withToken() *Text     { t.hasToken = true; return t }
@@ -163,5 +165,8 @@ func (r *Rows) estimateStatements(traits *engine.Traits) int {
 }
 
 func (r *Rows) perStatement(traits *engine.Traits) int {
+	if r.Text.isUnshared {
+		return 1
+	}
 	return max(1, min(traits.RowsPerStatement, traits.MaxParams/r.Text.params))
 }

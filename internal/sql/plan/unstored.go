@@ -30,7 +30,7 @@ func (p *Plan) addUnstored() {
 	event := SingleEvent(p.writes)
 	switch {
 	case event == nil || !p.writes[0].IsLocal: // Only a process that handles the event itself needs the answer.
-	case MayDuplicateRequests(p.traits): // The engine is rqlite, whose writes return no rows.
+	case p.traits.Dialect == engine.SQLite && NeedsSendTokens(p.traits): // The count needs the request's token.
 		p.addAs(unstoredByCount, unstored, nil, engine.Text(p.writes[0].Token), engine.Text(event.ID))
 	default:
 		p.addAs(unstoredByRows, unstored, nil, engine.Text(event.ID))

@@ -41,6 +41,7 @@ func commits() []bound {
 			is("request turns", few, 1, "the stores that are starving"),
 			is("requested turns", few, 0, "the stores that are starving"),
 			is("lose", few, 1, "its keys").rare(),
+			is("lost", few, 6, "the losers of its batch").rare(),
 			is("free", few, 0, "its keys").rare(),
 			is("large values", few, 0, "its keys").rare(),
 			is("application", few, 0, "the application"),

@@ -426,7 +426,7 @@ func TestForKeepsItsVerdictsAfterLostAnswers(t *testing.T) {
 			}
 		}
 		harness.AwaitEmptyInbox(t, s.Fleet)
-		canLose := plan.NeedsSendTokens(new(eng.Traits()))
+		canLose := eng.Traits().Name != "sqlite"
 		if ran := s.ran.All(); len(ran) != 2+3 || canLose != (requests.Load() > 1) {
 			t.Errorf("%q have run after %d requests", ran, requests.Load())
 		}

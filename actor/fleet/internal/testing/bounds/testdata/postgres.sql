@@ -1877,21 +1877,21 @@ END,
     WHEN quorate_elections.holder=?2 AND quorate_elections.term=?9 THEN quorate_elections.term ELSE quorate_elections.term+1
   END,
   renewed=CASE WHEN quorate_elections.holder=?2 AND quorate_elections.renewed>?4 THEN quorate_elections.renewed ELSE ?4 END,
-  expires=CASE WHEN quorate_elections.holder=?2 AND quorate_elections.expires>?5 THEN quorate_elections.expires ELSE ?5 END,
+  expires=CASE WHEN quorate_elections.holder=?2 AND quorate_elections."expires">?5 THEN quorate_elections."expires" ELSE ?5 END,
   holder=excluded.holder, lease=excluded.lease,
  version=quorate_elections.version+1, metadata=excluded.metadata
-WHERE (quorate_elections.holder=?2 AND quorate_elections.expires>?8)
+WHERE (quorate_elections.holder=?2 AND quorate_elections."expires">?8)
   OR (
     ?9=0
-      AND (quorate_elections.holder<>?2 OR quorate_elections.expires>0)
-      AND (quorate_elections.expires<=?8 OR (quorate_elections.version=?10 AND quorate_elections.holder=?11))
+      AND (quorate_elections.holder<>?2 OR quorate_elections."expires">0)
+      AND (quorate_elections."expires"<=?8 OR (quorate_elections.version=?10 AND quorate_elections.holder=?11))
   )
 RETURNING holder,lease,acquired,renewed,expires,transitions,term,version,metadata,expires-?4 AS remaining;
 
 -- INSERT quorate_limits
 INSERT INTO quorate_limits (name,key,tat,stamp,granted)
 VALUES (?1,?2,?4,?3,?7)
-ON CONFLICT(name,key) DO UPDATE
+ON CONFLICT(name,"key") DO UPDATE
 SET
  tat=CASE WHEN quorate_limits.tat>?5 THEN ?5 WHEN quorate_limits.tat>?3 THEN quorate_limits.tat+?6 ELSE ?4 END,
   granted=CASE WHEN quorate_limits.tat>?5 THEN 0 ELSE ?7 END, stamp=?3
@@ -3191,7 +3191,7 @@ WITH w(seq,id,fingerprint,place,next_place,token,behind,entry,parent) AS (
   SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
 )
 INSERT INTO quorate_streams(execution_id,place,next_place,scope,token,entry,parent)
-SELECT w.id,w.place,w.next_place,i.checkpoints,w.token,w.entry,nullif(w.parent,'')
+SELECT w.id,w.place,w.next_place,i.checkpoints,w.token,w."entry",nullif(w.parent,'')
 FROM w
   CROSS JOIN LATERAL (
     SELECT checkpoints
@@ -3205,7 +3205,7 @@ RETURNING token;
 -- append
 WITH w(seq,id,fingerprint,place,next_place,token,behind,entry,parent) AS (VALUES (?,?,?,?,?,?,?,?,?))
 INSERT INTO quorate_streams(execution_id,place,next_place,scope,token,entry,parent)
-SELECT w.id,w.place,w.next_place,i.checkpoints,w.token,w.entry,nullif(w.parent,'')
+SELECT w.id,w.place,w.next_place,i.checkpoints,w.token,w."entry",nullif(w.parent,'')
 FROM w
   CROSS JOIN LATERAL (
     SELECT checkpoints

@@ -1022,21 +1022,21 @@ END,
     WHEN quorate_elections.holder=?2 AND quorate_elections.term=?9 THEN quorate_elections.term ELSE quorate_elections.term+1
   END,
   renewed=CASE WHEN quorate_elections.holder=?2 AND quorate_elections.renewed>?4 THEN quorate_elections.renewed ELSE ?4 END,
-  expires=CASE WHEN quorate_elections.holder=?2 AND quorate_elections.expires>?5 THEN quorate_elections.expires ELSE ?5 END,
+  expires=CASE WHEN quorate_elections.holder=?2 AND quorate_elections."expires">?5 THEN quorate_elections."expires" ELSE ?5 END,
   holder=excluded.holder, lease=excluded.lease,
  version=quorate_elections.version+1, metadata=excluded.metadata
-WHERE (quorate_elections.holder=?2 AND quorate_elections.expires>?8)
+WHERE (quorate_elections.holder=?2 AND quorate_elections."expires">?8)
   OR (
     ?9=0
-      AND (quorate_elections.holder<>?2 OR quorate_elections.expires>0)
-      AND (quorate_elections.expires<=?8 OR (quorate_elections.version=?10 AND quorate_elections.holder=?11))
+      AND (quorate_elections.holder<>?2 OR quorate_elections."expires">0)
+      AND (quorate_elections."expires"<=?8 OR (quorate_elections.version=?10 AND quorate_elections.holder=?11))
   )
 RETURNING holder,lease,acquired,renewed,expires,transitions,term,version,metadata,expires-?4 AS remaining;
 
 -- INSERT quorate_limits
 INSERT INTO quorate_limits (name,key,tat,stamp,granted)
 VALUES (?1,?2,?4,?3,?7)
-ON CONFLICT(name,key) DO UPDATE
+ON CONFLICT(name,"key") DO UPDATE
 SET
  tat=CASE WHEN quorate_limits.tat>?5 THEN ?5 WHEN quorate_limits.tat>?3 THEN quorate_limits.tat+?6 ELSE ?4 END,
   granted=CASE WHEN quorate_limits.tat>?5 THEN 0 ELSE ?7 END, stamp=?3
@@ -2094,8 +2094,7 @@ INSERT INTO quorate_lost(id)
 SELECT CAST(execution_id AS TEXT)
 FROM quorate_inbox
 WHERE seq>?1 AND parked=0 AND due<=?2 AND CAST(execution_id AS TEXT) IN (SELECT value FROM json_each(?3))
-ON CONFLICT(id) DO NOTHING
-RETURNING id;
+ON CONFLICT(id) DO NOTHING;
 
 -- ahead
 INSERT INTO quorate_lost(id)
@@ -2130,12 +2129,19 @@ VALUES(
 -- append
 WITH w(seq,id,fingerprint,place,next_place,token,behind,entry,parent) AS (VALUES (?,?,?,?,?,?,?,?,?))
 INSERT INTO quorate_streams(execution_id,place,next_place,scope,token,entry,parent)
-SELECT w.id,w.place,w.next_place,i.checkpoints,w.token,w.entry,nullif(w.parent,'')
+SELECT w.id,w.place,w.next_place,i.checkpoints,w.token,w."entry",nullif(w.parent,'')
 FROM w CROSS JOIN quorate_inbox i
 WHERE i.seq=w.seq
   AND w.id IN ('',CAST(execution_id AS TEXT))
   AND instr(event,w.fingerprint)>0
-  AND coalesce((SELECT s.token FROM quorate_streams s WHERE s.execution_id=w.id ORDER BY s.place DESC LIMIT 1),'')=w.behind
+  AND CASE
+    WHEN w.behind='' THEN NOT EXISTS(SELECT 1 FROM quorate_streams WHERE execution_id=w.id)
+    ELSE EXISTS(
+      SELECT 1
+      FROM (SELECT token FROM quorate_streams WHERE execution_id=w.id ORDER BY place DESC LIMIT 1) s
+      WHERE s.token=w.behind
+    )
+  END
 ON CONFLICT(execution_id,place) DO NOTHING
 RETURNING token;
 
@@ -9675,8 +9681,7 @@ WHERE CASE
     FROM executions
     WHERE executions.id=w.id AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version)
   )
-END
-RETURNING id;
+END;
 
 -- lose
 WITH w(id,path,at) AS (VALUES (?,?,?))
@@ -9684,8 +9689,7 @@ INSERT INTO quorate_lost(id)
 SELECT w.id
 FROM w
 WHERE NOT EXISTS(SELECT 1 FROM timers t WHERE t.execution_id=w.id AND t.path=w.path AND t.fire_at=w.at)
-ON CONFLICT(id) DO NOTHING
-RETURNING id;
+ON CONFLICT(id) DO NOTHING;
 
 -- lose
 WITH w(id,seq,fingerprint) AS (VALUES (?,?,?))
@@ -9693,8 +9697,10 @@ INSERT INTO quorate_lost(id)
 SELECT w.id
 FROM w
 WHERE NOT EXISTS(SELECT 1 FROM quorate_inbox i WHERE i.seq=w.seq AND i.execution_id=w.id AND instr(i.event,w.fingerprint)>0)
-ON CONFLICT(id) DO NOTHING
-RETURNING id;
+ON CONFLICT(id) DO NOTHING;
+
+-- lost
+UPDATE quorate_lost SET id=id RETURNING id;
 
 -- make due
 DELETE
@@ -11269,28 +11275,12 @@ ORDER BY w.n;
 
 -- send
 WITH w(token,next,later,own) AS (VALUES (?,?,?,?)),
-  h AS MATERIALIZED (
-    SELECT w.later,
-      coalesce(
-        coalesce(
-          (
-            SELECT substr(s.token,length(w.token)+1)
-            FROM quorate_sent s
-            WHERE s.token>w.next||'@' AND s.token<w.next||'A'
-            ORDER BY s.token
-            LIMIT 1
-          ),
-            (
-              SELECT substr(s.token,length(w.token)+1)
-              FROM quorate_sent s
-              WHERE s.token>w.token||'@' AND s.token<w.token||'A'
-              ORDER BY s.token
-              LIMIT 1
-            )
-        ),
-          w.own
-      ) AS holder
+  h AS (
+    SELECT w.later,coalesce(substr(coalesce(min(n.token),min(t.token)),length(w.token)+1),w.own) AS holder
     FROM w
+      LEFT JOIN quorate_sent n ON n.token>w.next||'@' AND n.token<w.next||'A'
+      LEFT JOIN quorate_sent t ON t.token>w.token||'@' AND t.token<w.token||'A'
+    GROUP BY w.token,w.later,w.own
   )
 INSERT INTO quorate_sent(token)
 SELECT h.later||h.holder
@@ -11808,22 +11798,18 @@ WHERE executions.id=w.id AND (w.at=executions.version||':'||executions.commit_to
 WITH w(token,target,head) AS (VALUES (?,?,?))
 INSERT INTO quorate_sent(token)
 SELECT coalesce(
-  (SELECT s.token FROM quorate_sent s WHERE s.token BETWEEN w.token||'0' AND w.token||'1' ORDER BY s.token LIMIT 1),
+  s.token,
     w.token||CASE
-      WHEN (
+      WHEN EXISTS(
         SELECT 1
-        FROM quorate_inbox i
-        WHERE i.execution_id=w.target
-          AND i.name IS NULL
-          AND instr(i.event,'"start"')>0
-          AND substr(i.event,1,length(w.head))=w.head
-        LIMIT 1
-      ) IS NOT NULL
+        FROM quorate_inbox
+        WHERE execution_id=w.target AND name IS NULL AND instr(event,'"start"')>0 AND substr(event,1,length(w.head))=w.head
+      )
         THEN '1'
       ELSE '0'
     END
 )
-FROM w
+FROM w LEFT JOIN quorate_sent s ON s.token BETWEEN w.token||'0' AND w.token||'1'
 WHERE true
 ON CONFLICT(token) DO UPDATE
 SET token=excluded.token

@@ -20,7 +20,7 @@ import (
 // to what is on it, so that it is full.
 type smallDisk struct{ dir string }
 
-const diskSize = 2 << 30
+const diskSize uint64 = 2 << 30
 
 // mountDisk mounts one, which needs the rights of root.
 func mountDisk(dir string) (*smallDisk, error) {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"hash/fnv"
+	"math/bits"
 	"slices"
 	"strings"
 	"time"
@@ -240,7 +241,11 @@ var listCases = []storeCase{
 		e.wantPages(store.ListQuery{Limit: 1}, ids)
 	}},
 	{promise: "a list reads no states, however large they are", options: []store.Option{store.WithTimeLimit(5 * time.Minute)}, run: func(e *env) {
-		text := strings.Repeat("x", 12<<20)
+		size := 12 << 20
+		if bits.UintSize == 32 {
+			size = 2 << 20 // A connection of the embedded SQLite has only 32 MiB of memory there.
+		}
+		text := strings.Repeat("x", size)
 		ids := []string{"a", "b", "c"}
 		for _, id := range ids[:2] {
 			x := execution(id)

@@ -223,7 +223,7 @@ var largeCases = []storeCase{
 		x := execution("x")
 		text := make([]byte, 3<<20)
 		for i := range text {
-			text[i] = "abcdefghijklmnopqrstuvwxyz0123456789"[(i*i+i/7)%36]
+			text[i] = "abcdefghijklmnopqrstuvwxyz0123456789"[uint(i*i+i/7)%36] // The square overflows a 32-bit int.
 		}
 		e.must(x.Context.Set("text", string(text)))
 		x = e.ok(e.Save(e.ctx, x)).Execution()

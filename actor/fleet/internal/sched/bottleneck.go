@@ -140,8 +140,8 @@ func (p *pool) plentiful(now time.Time) int {
 	if p.freeAt.IsZero() {
 		return 0
 	}
-	saved := int(now.Sub(p.freeAt) / p.interval)
-	return max(0, min(saved, p.Burst)) / parts
+	saved := int64(now.Sub(p.freeAt) / p.interval)
+	return int(max(0, min(saved, int64(p.Burst)))) / parts
 }
 
 // setCalled notes whether the other pools of a waiting head have to fetch permits for it.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -122,7 +123,7 @@ func TestListsAndCountsAgree(t *testing.T) {
 		s.do(s.Suspend(t.Context(), "run-suspended"))
 		s.Advance(time.Second)
 
-		for _, limit := range []int{1, 3, 0} {
+		for _, limit := range []int{1, 3, 0, math.MaxInt} {
 			s.wants(joblist.Query{Limit: limit}, "run-suspended", "queued", "overdue", "run-sleeping", "scheduled", "run-retrying", "retrying", "run-done", "parked", "done")
 		}
 		census, err := joblist.Count(t.Context(), s.Store().Sync(), "")

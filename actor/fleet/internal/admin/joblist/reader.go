@@ -23,7 +23,7 @@ type reader struct {
 }
 
 func (r *reader) page(ctx context.Context, at cursor) (page Page, err error) {
-	limit := min(cmp.Or(r.filter.Limit, defaultLimit), math.MaxInt32)
+	limit := min(cmp.Or(r.filter.Limit, defaultLimit), math.MaxInt32-1) // One more must fit a 32-bit int.
 	if err := r.open(ctx, at, limit); err != nil {
 		return page, err
 	}

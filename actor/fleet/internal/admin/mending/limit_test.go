@@ -3,6 +3,7 @@ package mending_test
 import (
 	"context"
 	"fmt"
+	"math"
 	"path"
 	"strings"
 	"sync/atomic"
@@ -224,7 +225,7 @@ func TestSetLimitAfterADeploymentAddsABound(t *testing.T) {
 		if err := w.op.SetLimit(w.ctx, "api", "g", fleet.Limit{Running: 3}); err == nil {
 			w.Error("a bound that the program has lost was set")
 		}
-		for _, l := range []fleet.Limit{{}, {Rate: -1}, {Burst: 3}, {Rate: 1, Per: -sec}, {Rate: 1 << 62}, {Rate: 1, Burst: 1 << 62}} {
+		for _, l := range []fleet.Limit{{}, {Rate: -1}, {Burst: 3}, {Rate: 1, Per: -sec}, {Rate: math.MaxInt}, {Rate: 1, Per: time.Hour, Burst: math.MaxInt}} {
 			if err := w.op.SetLimit(w.ctx, "api", "g", l); err == nil {
 				w.Errorf("%+v was accepted", l)
 			}
@@ -234,7 +235,7 @@ func TestSetLimitAfterADeploymentAddsABound(t *testing.T) {
 
 func TestHugeSettings(t *testing.T) {
 	testkit.Slow(t)
-	for name, l := range map[string]fleet.Limit{"running": {Running: 1<<63 - 1, Rate: 1000}, "rate": {Running: 100, Rate: 1e9}, "burst": {Running: 100, Rate: 1, Burst: 3e8}} {
+	for name, l := range map[string]fleet.Limit{"running": {Running: math.MaxInt, Rate: 1000}, "rate": {Running: 100, Rate: 1e9}, "burst": {Running: 100, Rate: 1, Burst: 3e8}} {
 		t.Run(name, func(t *testing.T) {
 			try(t, func(w *world) {
 				w.fill("slow", 10)

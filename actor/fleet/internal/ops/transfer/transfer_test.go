@@ -85,7 +85,7 @@ func fill(t *testing.T, eng engine.Engine) int {
 		for i, text := range []string{"", "x'00'", "é\U0001F600 \"?\\\r\n"} {
 			var args []any
 			for k, kind := range compat.Texts(t, eng, `SELECT type FROM pragma_table_info('`+name+`')`) {
-				n := int64(1<<53 + 1 + 100*i + k)
+				n := 1<<53 + 1 + int64(100*i+k)
 				args = append(args, map[string]any{"TEXT": text, "INTEGER": n, "BIGINT": n, "REAL": 1766e6 + float64(i)/3}[kind])
 			}
 			exec(t, eng, `INSERT INTO `+name+` VALUES(?`+strings.Repeat(",?", len(args)-1)+`)`, args...)

@@ -107,10 +107,11 @@ lint: ## Check formatting, vet, staticcheck and the workflows
 		[ -z "$$packages" ] || { echo "quoratevet in $$module"; "$$dir/quoratevet" -shallow $$packages; } ); done
 
 .PHONY: vet-platforms
-vet-platforms: ## Vet the library and the CLI for macOS and Windows
+vet-platforms: ## Vet the library and the CLI for macOS and Windows, and check the types of all packages for 32-bit Linux
 	@dir=$$(mktemp -d); trap 'rm -rf "$$dir"' EXIT; set -ex; $(GO) build -o "$$dir" ./internal/testing/sourcevet; \
 	CGO_ENABLED=0 GOOS=darwin GOARCH=arm64 "$$dir/sourcevet" $(SHIPPED); \
-	CGO_ENABLED=0 GOOS=windows GOARCH=amd64 "$$dir/sourcevet" $(SHIPPED)
+	CGO_ENABLED=0 GOOS=windows GOARCH=amd64 "$$dir/sourcevet" $(SHIPPED); \
+	CGO_ENABLED=0 GOOS=linux GOARCH=386 "$$dir/sourcevet" -types ./...
 
 .PHONY: compat
 compat: ## Compare the API, commands and schema with those of all releases, upgrade their databases, and compare behaviour with the newest; QUORATE_COMPARE=1d8a329..9717ccf chooses another pair

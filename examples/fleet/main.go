@@ -37,6 +37,10 @@ import (
 // workerEnv holds the database of a worker. Without it the program starts them.
 const workerEnv = "QUORATE_EXAMPLE_WORKER"
 
+// lease is how long the work of a killed worker waits, unless the other workers notice its death, as they do on Linux.
+// The default of 15 s is too long to watch.
+const lease = 3 * time.Second
+
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -67,7 +71,7 @@ func source(db string) engine.Source {
 
 // work is a worker: it handles events until its standard input ends.
 func work(ctx context.Context, db string) error {
-	f, err := fleet.Open(ctx, source(db))
+	f, err := fleet.Open(ctx, source(db), fleet.WithLease(lease))
 	if err != nil {
 		return err
 	}
@@ -125,6 +129,7 @@ func stage(ctx context.Context, db string, orders int, out io.Writer) error {
 		return err
 	}
 	say("%d orders are placed", orders)
+	say("waiting for the orders: the other workers take over at the latest when the killed worker's lease of %v ends", lease)
 	for waiting := true; waiting; {
 		time.Sleep(50 * time.Millisecond)
 		if waiting, err = events(ctx, f); err != nil {

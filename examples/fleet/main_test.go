@@ -37,7 +37,7 @@ func run(t *testing.T, db string) {
 	if err := stage(t.Context(), db, orders, &out); err != nil {
 		t.Fatalf("%v\n%s", err, &out)
 	}
-	for _, want := range []string{"a worker is killed", " 80 orders were paid and delivered\n", " 10 orders expired", "Nothing was lost, and nothing happened twice.\n"} {
+	for _, want := range []string{"a worker is killed", "lease of 3s ends", " 80 orders were paid and delivered\n", " 10 orders expired", "Nothing was lost, and nothing happened twice.\n"} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("no %q in\n%s", want, &out)
 		}

@@ -2,6 +2,7 @@ package store_test
 
 import (
 	"errors"
+	"runtime"
 	"testing"
 
 	"github.com/quorate/quorate/store"
@@ -12,7 +13,8 @@ import (
 func TestRequestsAreReported(t *testing.T) {
 	var got []store.Request
 	s, err := store.Open(t.Context(), sqlite.File(":memory:"), store.WithOnRequest(func(r store.Request) {
-		if r.Took <= 0 || r.Engine != "sqlite" {
+		isTimed := r.Took > 0 || r.Took == 0 && runtime.GOOS == "windows" // A request can be shorter than its clock's tick.
+		if !isTimed || r.Engine != "sqlite" {
 			t.Errorf("%+v", r)
 		}
 		r.Took, r.Engine = 0, ""

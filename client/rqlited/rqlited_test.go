@@ -20,7 +20,7 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 func TestFindHonoursTheEnvironment(t *testing.T) {
 	dir := t.TempDir()
-	bin := filepath.Join(dir, "my-rqlited")
+	bin := filepath.Join(dir, "my-rqlited.exe") // Windows knows a program by its extension.
 	if err := os.WriteFile(bin, []byte("#!/bin/sh\n"), 0o700); err != nil {
 		t.Fatal(err)
 	}
@@ -55,7 +55,16 @@ func (r *recorder) Skip(args ...any) {
 	}
 }
 
+// needShellScripts skips a test in which a shell script stands in for rqlited.
+func needShellScripts(t *testing.T) {
+	t.Helper()
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows cannot run the shell script that stands in for rqlited")
+	}
+}
+
 func TestStartFailsWhenTheBinaryEnds(t *testing.T) {
+	needShellScripts(t)
 	bin := filepath.Join(t.TempDir(), "rqlited")
 	script := "#!/bin/sh\necho no such flag\nexit 3\n"
 	if err := os.WriteFile(bin, []byte(script), 0o700); err != nil {
@@ -127,9 +136,7 @@ func TestClusterLifeCycle(t *testing.T) {
 }
 
 func TestOnlyABinaryThatHasTheFlagGetsAReadLimit(t *testing.T) {
-	if runtime.GOOS == "windows" {
-		t.Skip("skipped: the binaries are shell scripts")
-	}
+	needShellScripts(t)
 	for help, want := range map[string]string{"-db-max-ro-conns int": "-db-max-ro-conns 4", "-fk": ""} {
 		binary := filepath.Join(t.TempDir(), "rqlited")
 		if err := os.WriteFile(binary, []byte("#!/bin/sh\necho '  "+help+"' >&2\nexit 2\n"), 0o700); err != nil {

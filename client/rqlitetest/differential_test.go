@@ -12,6 +12,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -154,6 +155,18 @@ func answerOf(t *testing.T, cl *http.Client, urls []string, c call) string {
 	return out
 }
 
+// timeKey matches the key "time" in a rendered answer, with the comma before it.
+var timeKey = regexp.MustCompile(`,?\s*"time":N`)
+
+// withoutTimesOnWindows removes the key "time" there. An answer omits a duration of zero, and the clock of Windows is so
+// coarse that it often measures one.
+func withoutTimesOnWindows(answer string) string {
+	if runtime.GOOS != "windows" {
+		return answer
+	}
+	return timeKey.ReplaceAllString(answer, "")
+}
+
 // volatile is what no two servers answer alike.
 var volatile = map[*regexp.Regexp]string{
 	regexp.MustCompile(`"raft_index":\d+`):                 `"raft_index":N`,
@@ -198,7 +211,8 @@ func TestWire(t *testing.T) {
 		if k.String() != want[i].Call {
 			t.Fatalf("call %d is %s, recorded was %s; record again with -update", i, k, want[i].Call)
 		}
-		if got, want := answerOf(t, cl, c.URLs(), k), strings.Join(want[i].Answer, "\n"); got != want {
+		got := withoutTimesOnWindows(answerOf(t, cl, c.URLs(), k))
+		if want := withoutTimesOnWindows(strings.Join(want[i].Answer, "\n")); got != want {
 			t.Errorf("%v%s", k, difference(got, want))
 		}
 	}

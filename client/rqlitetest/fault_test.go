@@ -57,6 +57,16 @@ func try(ctx context.Context, cl *http.Client, url, body string) (status int, an
 	return resp.StatusCode, string(b), err
 }
 
+// wantReset checks that the server has reset the connection.
+func wantReset(t *testing.T, err error) {
+	t.Helper()
+	// Sockets on Windows have error numbers of their own, and report a reset as either of these.
+	const windowsAborted, windowsReset syscall.Errno = 10053, 10054
+	if !errors.Is(err, syscall.ECONNRESET) && !errors.Is(err, windowsReset) && !errors.Is(err, windowsAborted) {
+		t.Errorf("error %v, want a connection reset", err)
+	}
+}
+
 // TestActions drives each action with a one-row insert and checks the answer, or
 // the error, and how many rows are there in the end.
 func TestActions(t *testing.T) {
@@ -69,6 +79,7 @@ func TestActions(t *testing.T) {
 		status  int
 		answer  string
 		failure string // part of the client's error
+		reset   bool   // the client's error is a connection reset
 		rows    int64
 		applied int
 	}{
@@ -92,9 +103,9 @@ func TestActions(t *testing.T) {
 		{name: "func answers", action: Func(func(*Request) *Response { return &Response{Status: 418, Body: []byte("tea")} }), status: 418, answer: "tea"},
 		{name: "func passes", action: Func(func(*Request) *Response { return nil }), status: 200, answer: normal, rows: 1, applied: 1},
 		{name: "edit", action: Edit(func(r *Response) { r.Body = append(r.Body, ' ') }), status: 200, answer: normal + " ", rows: 1, applied: 1},
-		{name: "reset", action: Reset(), failure: "connection reset by peer"},
-		{name: "reset unread", action: ResetUnread(), failure: "connection reset by peer"},
-		{name: "reset applied", action: ResetApplied(), failure: "connection reset by peer", rows: 1, applied: 1},
+		{name: "reset", action: Reset(), reset: true},
+		{name: "reset unread", action: ResetUnread(), reset: true},
+		{name: "reset applied", action: ResetApplied(), reset: true, rows: 1, applied: 1},
 		{name: "close applied", action: CloseApplied(), failure: "EOF", rows: 1, applied: 1},
 		{name: "cut", action: CutAnswer(10), failure: "unexpected EOF", rows: 1, applied: 1},
 		{name: "cut half", action: CutAnswer(-1), failure: "unexpected EOF", rows: 1, applied: 1},
@@ -112,7 +123,9 @@ func TestActions(t *testing.T) {
 					body = insert
 				}
 				status, answer, err := try(t.Context(), cl, c.URL(0)+"/db/execute"+k.query, body)
-				if k.failure != "" {
+				if k.reset {
+					wantReset(t, err)
+				} else if k.failure != "" {
 					if err == nil || !strings.Contains(err.Error(), k.failure) {
 						t.Errorf("error %v, want one with %q", err, k.failure)
 					}
@@ -164,9 +177,8 @@ func TestResetIsAConnectionReset(t *testing.T) {
 	both(t, func(t *testing.T, opts ...Option) {
 		c, cl := withTable(t, opts...)
 		c.Inject(Match{}, Reset())
-		if _, _, err := try(t.Context(), cl, c.URL(0)+"/db/execute", insert); !errors.Is(err, syscall.ECONNRESET) {
-			t.Errorf("error %v, want ECONNRESET", err)
-		}
+		_, _, err := try(t.Context(), cl, c.URL(0)+"/db/execute", insert)
+		wantReset(t, err)
 	})
 }
 

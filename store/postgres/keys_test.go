@@ -4,7 +4,6 @@ import (
 	"errors"
 	"net"
 	"net/url"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -53,7 +52,7 @@ func TestHostaddr(t *testing.T) {
 }
 
 func TestKeysThatCannotBeHonouredAreNamed(t *testing.T) {
-	missing := filepath.Join(t.TempDir(), "root.crt")
+	missing := tempFile(t, "root.crt")
 	for setting, want := range map[string]string{
 		"gssencmode=require": "", "gssencmode=secret": "", "gssdelegation=1": "", "sslcrl=x": "", "sslcrldir=x": "", "requirepeer=x": "", "replication=database": "",
 		"sslkeylogfile=x": "", "scram_client_key=secret": "", "scram_server_key=secret": "", "oauth_issuer=x": "", "oauth_client_secret=secret": "",

@@ -27,6 +27,11 @@ func must(t testing.TB, err error) {
 	}
 }
 
+// tempFile returns a new path for use in a connection string, where a backslash would be an escape.
+func tempFile(t *testing.T, name string) string {
+	return filepath.ToSlash(filepath.Join(t.TempDir(), name))
+}
+
 // noReuse gives each call a new connection.
 var noReuse = WithMaxLifetime(time.Nanosecond)
 
@@ -67,7 +72,7 @@ func TestHostedServer(t *testing.T) {
 		}
 	})
 
-	root := filepath.Join(t.TempDir(), "root.crt")
+	root := tempFile(t, "root.crt")
 	certify := func(t *testing.T) {
 		cert, err := server.Certify(t.Context())
 		must(t, err)
@@ -114,7 +119,7 @@ func TestHostedServer(t *testing.T) {
 		testkit.WantErr(t, ca.Ping(t.Context()), engine.ErrInsecure)
 	})
 	t.Run("renewed client certificate", func(t *testing.T) {
-		certFile, keyFile := filepath.Join(t.TempDir(), "client.crt"), filepath.Join(t.TempDir(), "client.key")
+		certFile, keyFile := tempFile(t, "client.crt"), tempFile(t, "client.key")
 		renew := func(name string) {
 			cert, key, err := server.CertifyClient(t.Context(), name)
 			must(t, err)
@@ -152,7 +157,7 @@ func TestHostedServer(t *testing.T) {
 		}
 	})
 	t.Run("renewed password file", func(t *testing.T) {
-		file := filepath.Join(t.TempDir(), "pgpass")
+		file := tempFile(t, "pgpass")
 		_, deadPort, _ := net.SplitHostPort(testkit.DeadAddr(t))
 		renew := func(password string) {
 			admin(t, "ALTER ROLE app PASSWORD '"+password+"'")

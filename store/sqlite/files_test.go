@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
 	"testing"
 
 	"github.com/quorate/quorate/store/engine"
@@ -79,7 +80,16 @@ func asRollback(t *testing.T, path string) {
 	}
 }
 
+// skipUnlessOpenFilesMove skips the rest of a test that renames or deletes an open file.
+func skipUnlessOpenFilesMove(t *testing.T) {
+	t.Helper()
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows does not let an open file be moved or deleted")
+	}
+}
+
 func TestNoCommitIsAcknowledgedAfterTheFileWasMoved(t *testing.T) {
+	skipUnlessOpenFilesMove(t)
 	for name, lose := range map[string]func(t *testing.T, path string){
 		"moved":   func(t *testing.T, path string) { must(t, os.Rename(path, path+".moved")) },
 		"deleted": func(t *testing.T, path string) { must(t, os.Remove(path)) },

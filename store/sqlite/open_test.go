@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"sync"
 	"testing"
@@ -111,7 +112,11 @@ func TestOpenRefuses(t *testing.T) {
 // TestOddPaths opens names that mean something to SQLite or to URLs.
 func TestOddPaths(t *testing.T) {
 	t.Chdir(t.TempDir())
-	for _, path := range []string{"relative.db", "a b%20c#d?e.db", ":memory:x", "ü🚀.db", "quote'.db"} {
+	paths := []string{"relative.db", "a b%20c#d.db", "ü🚀.db", "quote'.db"}
+	if runtime.GOOS != "windows" { // Windows allows neither "?" nor ":" in a file name.
+		paths = append(paths, "a b%20c#d?e.db", ":memory:x")
+	}
+	for _, path := range paths {
 		e := openKV(t, path)
 		exec(t, e, put("a", 1))
 		if _, err := os.Stat(path); err != nil {
@@ -225,6 +230,14 @@ func TestPing(t *testing.T) {
 		}
 		release()
 	})
+	e := openKV(t, tempDB(t))
+	e.Close()
+	wantErr(t, e.Ping(ctx), engine.ErrClosed)
+}
+
+func TestPingNoticesAMovedFile(t *testing.T) {
+	skipUnlessOpenFilesMove(t)
+	ctx := context.Background()
 	path := tempDB(t)
 	e := openKV(t, path)
 	if err := os.Rename(path, path+".moved"); err != nil {
@@ -240,8 +253,6 @@ func TestPing(t *testing.T) {
 	if err := e.Ping(ctx); err != nil {
 		t.Error(err)
 	}
-	e.Close()
-	wantErr(t, e.Ping(ctx), engine.ErrClosed)
 }
 
 func TestClosed(t *testing.T) {

@@ -307,6 +307,9 @@ func TestNamesOfAFile(t *testing.T) {
 	}
 	o.expect(exitUsage, "read-only", "delete", "a", "-db", "file:my fleet.db?mode=ro")
 	o.expect(exitUsage, "in-memory", "list", "-db", "file:my fleet.db?mode=memory")
+	if filepath.VolumeName(o.db) != "" {
+		return // A path with a drive cannot be mistaken for a relative path.
+	}
 	if err := os.MkdirAll("."+o.db, 0o700); err != nil {
 		t.Fatal(err)
 	}

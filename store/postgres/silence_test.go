@@ -54,7 +54,7 @@ func TestATornRequestDoesNotKeepItsLocks(t *testing.T) {
 			return link, open(t, pgcluster.NewBouncer(t, target).URL+quickProbing)
 		},
 		"before a pooler that probes": func(t *testing.T, direct string) (*pgcluster.Proxy, engine.Engine) {
-			link, target := relayed(t, pgcluster.NewBouncer(t, direct, "tcp_keepidle=1", "tcp_keepintvl=1", "tcp_keepcnt=1").URL)
+			link, target := relayed(t, pgcluster.NewBouncer(t, direct).URL)
 			return link, open(t, target+quickProbing)
 		},
 	}

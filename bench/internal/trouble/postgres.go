@@ -59,7 +59,7 @@ func (d Deployment) Open(ctx context.Context) (_ *Database, err error) {
 		url = s.primary.URLAt(s.address.Addr)
 	}
 	if d.Bouncer {
-		if s.bouncer, err = pgcluster.StartBouncer(ctx, url, bouncerProbes...); err != nil {
+		if s.bouncer, err = pgcluster.StartBouncer(ctx, url); err != nil {
 			return nil, err
 		}
 		url = s.bouncer.URL

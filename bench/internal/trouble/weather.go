@@ -42,10 +42,8 @@ func ParseWeather(list string) ([]Weather, error) {
 func (kind Weather) Fault() string { return "weather: " + string(kind) }
 
 // quickProbes let both ends give up a silent connection after about one lease of a run, as their defaults do for the
-// default lease. bouncerProbes are the same for PgBouncer.
+// default lease. PgBouncer keeps the settings that the manual advises, so it takes about 11 s.
 const quickProbes = "&keepalives_idle=1&keepalives_interval=1&keepalives_count=2&tcp_user_timeout=3000"
-
-var bouncerProbes = []string{"tcp_keepidle=1", "tcp_keepintvl=1", "tcp_keepcnt=2", "tcp_user_timeout=3000"}
 
 // addRelays puts a relay in front of each address, and returns the URL of them all.
 func (s *servers) addRelays(addrs ...string) (string, error) {

@@ -30,6 +30,15 @@ type Bouncer struct {
 	supervisor sync.WaitGroup
 }
 
+// advisedSettings are those that docs/postgres.md tells users to set. All other tuning stays at PgBouncer's defaults, so
+// that tests meet the pooler that users have.
+const advisedSettings = `server_login_retry = 1
+tcp_keepidle = 5
+tcp_keepintvl = 2
+tcp_keepcnt = 3
+tcp_user_timeout = 10000
+`
+
 const bouncerConfig = `[databases]
 * = host=127.0.0.1 port=%s
 [pgbouncer]
@@ -39,14 +48,10 @@ unix_socket_dir =
 auth_type = scram-sha-256
 auth_file = users
 pool_mode = transaction
-max_client_conn = 500
-server_login_retry = 0.2
-server_round_robin = 1
-%s
-`
+` + advisedSettings + "%s\n"
 
 // StartBouncer starts PgBouncer in front of the server at a URL, for the user and password in
-// that URL. Settings are further lines for its section [pgbouncer].
+// that URL. Settings are further lines for its section [pgbouncer]. Pass only those that are the subject of the test.
 func StartBouncer(ctx context.Context, server string, settings ...string) (_ *Bouncer, err error) {
 	program, err := find("pgbouncer")
 	if err != nil {

@@ -12,6 +12,17 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
+func TestBouncerHasTheSettingsThatTheManualAdvises(t *testing.T) {
+	manual, err := os.ReadFile("../../../docs/postgres.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	text := strings.ReplaceAll(string(manual), "\r\n", "\n") // Git may convert line endings on Windows.
+	if block := "```ini\n" + advisedSettings + "```"; !strings.Contains(text, block) {
+		t.Errorf("the manual does not have this block:\n%s", block)
+	}
+}
+
 func TestOnlyTheConnectedStandbyHasAWriteWhoseAnswerWasLost(t *testing.T) {
 	ctx := t.Context()
 	must := func(err error) {

@@ -66,6 +66,12 @@ func (s *Server) start(ctx context.Context, program string, args ...string) (err
 	if err := s.dir.run(ctx, filepath.Join(s.bin, program), append(args, "--pgdata=data", "--no-sync")...); err != nil {
 		return err
 	}
+	return s.Serve(ctx)
+}
+
+// Serve starts the server on its data folder, for example after [Server.Crash]. The server gets a new address each
+// time, because another socket may have taken its port in the meantime.
+func (s *Server) Serve(ctx context.Context) (err error) {
 	s.Addr, err = onFreePort(func(port string) (err error) {
 		s.process, err = s.dir.serve(ctx, "ready to accept", filepath.Join(s.bin, "postgres"), slices.Concat([]string{"-D", "data", "-p", port}, settings, s.flags)...)
 		return err

@@ -5,11 +5,15 @@ import (
 	"encoding/json"
 	"maps"
 	"net/url"
+	"sync/atomic"
 	"testing"
 	"time"
 
+	"github.com/jackc/pgx/v5"
+
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/testing/pgcluster"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/postgres"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
@@ -62,4 +66,49 @@ func TestTheFirstSendTxNeedsNoSecondConnectionOfThePooler(t *testing.T) {
 	must(t, tx.Commit(s.ctx))
 	s.start()
 	s.await("1", "SELECT result FROM quorate_jobs WHERE id='a'")
+}
+
+// With its default server_login_retry, PgBouncer would refuse the fleet for a whole lease.
+func TestAShortRestartBehindPgBouncerInterruptsNoJob(t *testing.T) {
+	testkit.LongOnly(t)
+	t.Parallel()
+	server := pgcluster.NewPrimary(t)
+	bouncer := pgcluster.NewBouncer(t, server.URL())
+	s := newService(t, postgres.Server(bouncer.URL), nil)
+	var attempts atomic.Int32
+	started, finish := make(chan none), make(chan none)
+	job := fleet.Job(s.Fleet, "long", func(ctx context.Context, _ none) (none, error) {
+		if attempts.Add(1) == 1 {
+			close(started)
+		}
+		select {
+		case <-finish:
+		case <-ctx.Done():
+			t.Errorf("the job was interrupted: %v", context.Cause(ctx))
+		}
+		return none{}, ctx.Err()
+	})
+	s.start()
+	result := job.Call(s.ctx, "long/1", none{})
+	select {
+	case <-started:
+	case <-s.ctx.Done():
+		t.Fatal("the job has not started")
+	}
+
+	server.Crash()
+	time.Sleep(2 * time.Second)
+	must(t, server.Serve(s.ctx))
+	bouncer.Link.Redirect(server.Addr)
+
+	direct, err := pgx.Connect(s.ctx, server.URL())
+	must(t, err)
+	defer direct.Close(s.ctx)
+	awaitRenewal(s.ctx, t, direct)
+	close(finish)
+	_, err = result.Await(s.ctx)
+	must(t, err)
+	if n := attempts.Load(); n != 1 {
+		t.Errorf("the job ran %d times, want once", n)
+	}
 }

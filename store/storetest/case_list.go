@@ -243,7 +243,7 @@ var listCases = []storeCase{
 	{promise: "a list reads no states, however large they are", options: []store.Option{store.WithTimeLimit(5 * time.Minute)}, run: func(e *env) {
 		size := 12 << 20
 		if bits.UintSize == 32 {
-			size = 2 << 20 // A connection of the embedded SQLite has only 32 MiB of memory there.
+			size = 512 << 10 // The embedded SQLite has 32 MiB there, and needs a multiple of a foreign row's size to parse it.
 		}
 		text := strings.Repeat("x", size)
 		ids := []string{"a", "b", "c"}

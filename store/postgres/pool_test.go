@@ -122,7 +122,8 @@ func TestRenewalAvoidsALoginOnlyWhileTheProcessIsShortOfCPU(t *testing.T) {
 					ctx = enginectx.Renewal.Mark(ctx)
 				}
 				defer e.pool.put(get(ctx))
-				if waited, open := time.Since(began), e.pool.open(); waited != c.wantWait || open != c.wantOpen {
+				waited := time.Since(began).Truncate(10 * time.Millisecond) // On Windows, checking a connection takes 1 ms.
+				if open := e.pool.open(); waited != c.wantWait || open != c.wantOpen {
 					t.Errorf("the call waited %s, and %d connections are open; want %s and %d", waited, open, c.wantWait, c.wantOpen)
 				}
 			})

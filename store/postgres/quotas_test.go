@@ -41,17 +41,19 @@ func TestSingleWritesFillThePoolAndLetBatchesPass(t *testing.T) {
 			}
 			slow.Store(true)
 			began := time.Now()
+			// Only whole calls count, because on Windows each call also spends 1 ms on checking its connection.
+			elapsed := func() time.Duration { return time.Since(began).Truncate(each) }
 			var callers sync.WaitGroup
 			for range calls {
 				callers.Go(func() { write(t.Context()) })
 			}
 			synctest.Wait()
 			write(heldup.With(t.Context(), heldup.Stage{Batch: true}, nil))
-			if took := time.Since(began); took != 2*each {
+			if took := elapsed(); took != 2*each {
 				t.Errorf("%d connections: a batch took %v, want the time of one other call and its own", conns, took)
 			}
 			callers.Wait()
-			if took, want := time.Since(began), time.Duration(calls/conns+1)*each; took != want {
+			if took, want := elapsed(), time.Duration(calls/conns+1)*each; took != want {
 				t.Errorf("%d connections: all calls took %v, want %v", conns, took, want)
 			}
 		})

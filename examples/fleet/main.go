@@ -129,7 +129,7 @@ func stage(ctx context.Context, db string, orders int, out io.Writer) error {
 		return err
 	}
 	say("%d orders are placed", orders)
-	say("waiting for the orders: the other workers take over at the latest when the killed worker's lease of %v ends", lease)
+	say("waiting for the orders; those of the killed worker may have to wait until its lease of %v ends", lease)
 	for waiting := true; waiting; {
 		time.Sleep(50 * time.Millisecond)
 		if waiting, err = events(ctx, f); err != nil {

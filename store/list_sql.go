@@ -59,7 +59,7 @@ func (s *Store) newListBuilder(q *ListQuery, defaultLimit int) (*listBuilder, er
 	}
 	for _, status := range q.Status {
 		if !status.Valid() {
-			return nil, &InvalidError{Field: "Status", Reason: "is not a known status"}
+			return nil, &InvalidError{Field: "Status", Reason: "is not one of " + statusNames}
 		}
 	}
 	filtered := q.Status != nil || q.DefinitionID != "" || q.RootsOnly

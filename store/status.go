@@ -29,6 +29,9 @@ var allStatuses = []Status{
 	StatusPending, StatusRunning, StatusDone, StatusCancelled, StatusSuspended, StatusCancelling, StatusFailed,
 }
 
+// statusNames lists the valid statuses for error messages.
+const statusNames = "PENDING, RUNNING, DONE, CANCELLED, SUSPENDED, CANCELLING, FAILED"
+
 // Valid reports whether s is one of this package's Status constants. The empty Status is not.
 func (s Status) Valid() bool {
 	switch s {

@@ -139,7 +139,7 @@ func (l *Limits) checkExecution(e *Execution) error {
 		return &InvalidError{Field: "Execution.Version", Reason: "is out of range"}
 	}
 	if !e.Status.Valid() {
-		return &InvalidError{Field: "Execution.Status", Reason: "is not a known status"}
+		return &InvalidError{Field: "Execution.Status", Reason: "is not one of " + statusNames}
 	}
 	for _, f := range [...]struct{ name, text string }{
 		{"DefinitionFQN", e.DefinitionFQN}, {"RootPath", e.RootPath}, {"Outcome", e.Outcome}, {"Error", e.Error},

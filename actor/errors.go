@@ -25,8 +25,8 @@ type PanicError struct {
 	// Value is what was passed to panic; nil if the goroutine was ended by
 	// runtime.Goexit.
 	Value any
-	// Stack is the stack trace of a panic in an update function, a handler or a publisher. It is nil for panics
-	// in other code.
+	// Stack is the stack trace of a panic in an update function, a record's JSON method, a handler or a publisher.
+	// It is nil for panics in other code.
 	Stack []byte
 }
 

@@ -14,7 +14,7 @@ type Failure struct {
 	// Op is the operation: "commit", "update", "acknowledge", "delete timer",
 	// "append trace", "append", "send", "defer".
 	Op string
-	// ID identifies the execution or workspace. It is empty for acknowledgements and for invalid input.
+	// ID identifies the execution or workspace. It is empty for acknowledgements, and can be empty for invalid input.
 	ID string
 	// Err is the error that the write's future returns.
 	Err error

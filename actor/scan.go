@@ -30,12 +30,20 @@ func newScans(st *store.Store, o *options) (scans *readQueue[*scan], err error) 
 		groups:       len(consistencyLevels),
 		maxUngrouped: cmp.Or(o.readInFlight, readers),
 		fetch: func(ctx context.Context, ops []*readOp[*scan], report func(int, error)) {
+			var listed []int // the scans that still have to load their executions
 			runScans(ctx, st, ops, func(i int, err error) {
 				if done := ops[i].value; done.small != nil && err == nil {
 					scans.internals.SetGroupBatch(sizer.observe(done))
 				}
-				report(i, err)
+				if ops[i].key.kind == listAndLoad && err == nil {
+					listed = append(listed, i)
+				} else {
+					report(i, err)
+				}
 			})
+			if len(listed) > 0 {
+				loadPages(ctx, st, o.maxBatch, ops, listed, report)
+			}
 		},
 	})
 	return scans, err

@@ -30,7 +30,8 @@ type core struct {
 	updates   *updater
 	watchers  watchers
 
-	batchesLists bool // see database
+	batchesLists bool     // see database
+	typeWarnings sync.Map // has a key for each typeWarning that was logged
 
 	mailbox     chan *Request
 	mailboxDone chan struct{}

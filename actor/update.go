@@ -23,6 +23,14 @@ type UpdateFuture = Future[store.Committed]
 // adds a trace step, later updates go into the next commit. If an update fires a timer that no longer exists, the
 // update fails with [store.ErrGone].
 //
+// Because updates share a commit, two uses of Update give wrong results without an error:
+//
+//   - The future's result describes the shared commit, so its Execution includes the changes of later updates. Callers
+//     that each increment a counter can all read the same number from it. Use [Records.Update], which resolves to the
+//     value that the caller's own function left.
+//   - All functions of a shared commit see the same c.Execution.Version, so a check of that version, as for HTTP's
+//     If-Match, can pass for several callers. Use [Records.Save] or [Store.Save], of which only one succeeds per version.
+//
 // Writers take turns on a busy execution. A store whose commits to an execution have met only conflicts for half a
 // second asks for a turn. Until it has succeeded, or has stopped trying for three seconds, Update pauses on that
 // execution for 700 ms every two seconds. The pause is at most half of the time limit, and half of the time until a
@@ -38,12 +46,15 @@ type UpdateFuture = Future[store.Committed]
 // [store.ErrSkip], which resolves the future with a zero Committed and no error. See [Store.Load] and [Store.Commit]
 // for the other errors.
 func (s *Store) Update(ctx context.Context, id string, fn func(*store.Commit) error) *UpdateFuture {
-	u := &update{updater: s.updates, id: id, fn: fn, ctx: ctx, lifetime: overload.LifetimeOf(ctx)}
-	u.op = u
-	if err := s.updates.admit(u, s.try); err != nil {
-		u.fail(err)
-	}
+	u := s.newUpdate(ctx, id, fn)
+	u.submit(s.try)
 	return &u.UpdateFuture
+}
+
+func (c *core) newUpdate(ctx context.Context, id string, fn func(*store.Commit) error) *update {
+	u := &update{updater: c.updates, id: id, fn: fn, ctx: ctx, lifetime: overload.LifetimeOf(ctx)}
+	u.op = u
+	return u
 }
 
 // update is one call of Update.
@@ -52,6 +63,7 @@ type update struct {
 	updater  *updater
 	id       string
 	fn       func(*store.Commit) error
+	creates  bool              // If the execution does not exist, fn gets a commit without one, and supplies it.
 	ctx      context.Context   // After Update has returned, only the failure callback gets it.
 	lifetime overload.Lifetime // of ctx
 	admitted time.Time
@@ -62,6 +74,13 @@ type update struct {
 	firstConflict time.Time // zero if there was none
 	number        int       // its position among the execution's updates
 	queued        bool      // A queued update can still be cancelled.
+}
+
+// submit queues u, or fails it. Unless try is set, it waits for room.
+func (u *update) submit(try bool) {
+	if err := u.updater.admit(u, try); err != nil {
+		u.fail(err)
+	}
 }
 
 // dequeue takes u off the queue, and reports whether it was queued. If so, the caller must settle it.

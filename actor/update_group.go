@@ -45,7 +45,13 @@ func (o *owner) buildGroup() {
 		if u == nil {
 			return
 		}
-		c := &store.Commit{Execution: state.Clone()}
+		c := &store.Commit{}
+		if state != noExecution {
+			c.Execution = state.Clone()
+		} else if !u.creates {
+			g.results = append(g.results, updateResult{u: u, err: &store.NotFoundError{ID: o.id}})
+			continue
+		}
 		var w *store.Write
 		err := o.call(u, c)
 		if err == nil {

@@ -42,6 +42,10 @@ type owner struct {
 	backlogEnd int // the number of the last update admitted before the latest conflict
 }
 
+// noExecution is the state of an owner whose execution does not exist. Its version is 0, like that of the commit that
+// creates the execution. If another writer creates it first, that commit meets an ordinary conflict.
+var noExecution = &store.Execution{}
+
 func newOwner(up *updater, id string) *owner {
 	o := &owner{updater: up, id: id, backoff: retry.Pauses()}
 	o.backoff.MaxInterval = rivals.RetryDelay

@@ -2,6 +2,7 @@ package actor
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/hidden"
@@ -21,6 +22,9 @@ func (o *owner) load() bool {
 		c.loads.submit(o.updater.ctx, readKey{load, o.id, ""}, false /* try */, r, value)
 		o.state, err = r.Await(context.Background())
 		o.endRequest(false /* hasCommitted */)
+	}
+	if errors.Is(err, store.ErrNotFound) {
+		o.state, err = noExecution, nil // One of the updates may create it.
 	}
 	if err != nil {
 		for u := o.next(asOf); u != nil; u = o.next(asOf) {

@@ -49,6 +49,16 @@ func New(t reflect.Type) *Codec {
 // ErrMismatch says that a stored state needs a program with another version of the type.
 var ErrMismatch = errors.New("waits for a program that knows the stored state")
 
+// MismatchError is the error of [Codec.Encode] that matches [ErrMismatch].
+type MismatchError struct {
+	// Cause says why the change cannot be applied to the stored state.
+	Cause error
+}
+
+func (e *MismatchError) Error() string { return ErrMismatch.Error() + ": " + e.Cause.Error() }
+
+func (e *MismatchError) Unwrap() []error { return []error{ErrMismatch, e.Cause} }
+
 // Decode sets state to what text holds, and returns text without its retired fields, for Encode.
 // memo is what Encode last left for this execution, or "".
 func (c *Codec) Decode(text, memo string, state any) (stored string, err error) {
@@ -73,7 +83,7 @@ func (c *Codec) Encode(stored string, memo *string, state any) (string, error) {
 	if stored != *memo && stored != "{}" {
 		merged, err := c.merge(stored, next)
 		if err != nil {
-			return "", fmt.Errorf("%w: %w", ErrMismatch, err)
+			return "", &MismatchError{Cause: err}
 		}
 		if merged != next {
 			return merged, nil

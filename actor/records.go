@@ -1,0 +1,194 @@
+package actor
+
+import (
+	"context"
+	"errors"
+	"iter"
+	"reflect"
+
+	"github.com/quorate/quorate/store"
+)
+
+// Records is a typed view of the executions of one definition. Create one with [RecordsOf]. Its methods are safe for
+// concurrent use, and their futures behave like those of [Store].
+//
+// A record's value is the Context of its execution, so typed calls, untyped calls, the CLI and services in other
+// languages share the same records. Storing a value leaves the execution's other fields as they are.
+//
+// # Encoding
+//
+// A value is stored by the rules of encoding/json, and must encode as a JSON object, as a struct or a map does. A value
+// that would not survive encoding and decoding, for example with data in an unexported field, is refused with
+// [store.ErrInvalid].
+//
+// Stored fields that T does not declare are preserved, so an old version of your program does not erase what a newer
+// one wrote. If a change could separate such a field from the value that it belongs to, the change fails with
+// ErrInvalid. That happens if you edit or remove an element of a slice whose elements have undeclared fields. Appending
+// is safe, and so is editing an entry of a map.
+//
+// A type with its own JSON methods must preserve undeclared fields itself, and the store logs a warning if it does not.
+// These methods also run on the store's goroutines, so they must return quickly. If one panics, only its own call fails,
+// with a [*PanicError].
+type Records[T any] struct {
+	set recordSet
+}
+
+// Record is a value with its id and version. To create a record, set Value and optionally ID, and pass it to
+// [Records.Save].
+//
+// A loaded Record also remembers the stored execution that it came from. To change a record, modify the Value of the
+// loaded Record, rather than build another Record with the same ID and Version.
+type Record[T any] struct {
+	// ID is the execution's id. Ids are unique across all definitions.
+	ID string
+	// Version is the version that was loaded, or 0 for a new record.
+	Version int64
+	// Value is the application's data.
+	Value T
+
+	loaded *store.Execution // nil for a new record; never modified, so copies of a Record can share it
+}
+
+// RecordPage is one page of the records that [Records.List] returns.
+type RecordPage[T any] struct {
+	// Items are in the order that [store.ListQuery] describes.
+	Items []Record[T]
+	// Next is the Cursor for the next page, or empty if this page is the last.
+	Next string
+}
+
+// RecordsOf returns the records of a definition, such as "order", as values of type T. It is cheap and sends no
+// request. To fail with [store.ErrOverloaded] instead of waiting for room in a queue, pass s.Try().
+//
+// If definition is empty, every call fails with [store.ErrInvalid].
+func RecordsOf[T any](s *Store, definition string) *Records[T] {
+	return &Records[T]{newRecordSet(s, definition, reflect.TypeFor[T]())}
+}
+
+// Load returns a future for the record with the given id. It is batched like [Store.Load], and returns the same errors.
+// An id that belongs to another definition gives [store.ErrNotFound]. Stored data that does not fit T gives a
+// [*store.InvalidDataError].
+func (r *Records[T]) Load(ctx context.Context, id string) *Future[Record[T]] {
+	return convertFuture(r.set.load(ctx, id), r.recordOf)
+}
+
+func (r *Records[T]) recordOf(e *store.Execution) (Record[T], error) {
+	record := Record[T]{ID: e.ID, Version: e.Version, loaded: e}
+	if err := r.set.decode("read", e, &record.Value); err != nil {
+		return Record[T]{}, err
+	}
+	return record, nil
+}
+
+// Save stores a record, and returns a future as [Store.Commit] does. The future's result has the record's id and new
+// version. Load the record again before you save another change.
+//
+// If record.Version is 0, Save creates the record, with a new id if record.ID is empty. It fails with
+// [store.ErrConflict] if the id is in use.
+//
+// Otherwise the record must have been loaded under its ID, or Save fails with [store.ErrInvalid]. Save fails with
+// ErrConflict if the stored record has changed since then, or if record.Version is not the version that was loaded. To
+// implement HTTP's If-Match, load the record, set Version to the version that the client has sent, and save it.
+func (r *Records[T]) Save(ctx context.Context, record Record[T]) *CommitFuture {
+	return r.set.save(ctx, record.ref(), &record.Value)
+}
+
+// NewCommit returns the commit that [Records.Save] would send. You can add labels, timers, events or SQL statements to
+// it, and then submit it with [Store.Commit] or [Store.PrepareCommit]. NewCommit does not block. It returns the errors
+// of Save that depend only on the record.
+func (r *Records[T]) NewCommit(record Record[T]) (*store.Commit, error) {
+	return r.set.newCommit(record.ref(), &record.Value)
+}
+
+// Update loads a record, lets fn modify its value, and commits the result. The future resolves to the value that this
+// call's fn left, even if later updates share its commit. If fn returns [store.ErrSkip], nothing is changed, and the
+// future resolves to the value that fn was given. Either value is a copy, decoded from its stored form.
+//
+// The rules and errors of [Store.Update] apply, and so do the errors of [Records.Load]. In particular, fn may run
+// several times, and must return quickly. It can use the commit to add labels, timers and events, or to set the
+// execution's status. It must not change the execution's Context, which is replaced by the value.
+//
+// Updates that share a commit all see the same c.Execution.Version. To store a change only if the record is still at a
+// known version, use [Records.Save].
+func (r *Records[T]) Update(ctx context.Context, id string, fn func(*T, *store.Commit) error) *Future[T] {
+	return r.update(ctx, id, false /* creates */, fn)
+}
+
+// Upsert is like [Records.Update], but creates the record if it does not exist. In that case fn starts from the zero
+// value of T. If several callers in any processes try to create the record, one succeeds, and the functions of the
+// others run on its value.
+//
+// If the id belongs to another definition, Upsert changes nothing and fails with [store.ErrNotFound].
+func (r *Records[T]) Upsert(ctx context.Context, id string, fn func(*T, *store.Commit) error) *Future[T] {
+	return r.update(ctx, id, true /* creates */, fn)
+}
+
+func (r *Records[T]) update(ctx context.Context, id string, creates bool, fn func(*T, *store.Commit) error) *Future[T] {
+	var result *T // from the latest call of fn, which is the one whose commit resolves the update
+	change := func(c *store.Commit) error {
+		value := new(T)
+		result = new(T)
+		return r.set.change(id, c, value, result, func() error { return fn(value, c) })
+	}
+	if fn == nil {
+		change = nil // The update is then refused, as by Store.Update.
+	}
+	return convertFuture(r.set.update(ctx, id, creates, change), func(store.Committed) (T, error) { return *result, nil })
+}
+
+// Delete removes a loaded record and its data, as [store.Store.Delete] does. It checks the version like [Records.Save],
+// and fails with [store.ErrInvalid] if the record was not loaded. Deleting a record that is already gone succeeds.
+//
+// Delete blocks and is not batched. It does not wait for pending writes, so await those of the record first.
+func (r *Records[T]) Delete(ctx context.Context, record Record[T]) error {
+	return r.set.delete(ctx, record.ref())
+}
+
+// List returns a future for one page of the records that q selects. Leave q.DefinitionID empty. List is queued and
+// batched like [Store.List], and returns the same errors.
+//
+// A page usually takes two requests: one finds the ids, and one loads the records. A record that changes in between is
+// returned in its new state, even if it no longer matches q. One that is deleted in between is left out, so a page can be
+// short although it is not the last. q.Consistency applies only to the first request.
+//
+// If some records cannot be decoded, List returns the page without them, together with an error that wraps a
+// [*store.InvalidDataError] for each.
+func (r *Records[T]) List(ctx context.Context, q store.ListQuery) *Future[RecordPage[T]] {
+	return convertFuture(r.set.list(ctx, q), func(loaded loadedPage) (RecordPage[T], error) {
+		page := RecordPage[T]{Items: make([]Record[T], 0, len(loaded.items)), Next: loaded.next}
+		var errs []error
+		for _, item := range loaded.items {
+			if record, err := r.listedRecord(item); err != nil {
+				errs = append(errs, err)
+			} else {
+				page.Items = append(page.Items, record)
+			}
+		}
+		return page, errors.Join(errs...)
+	})
+}
+
+// All iterates over all records that q selects, starting at q.Cursor. It reads them like [Records.List], in pages of
+// q.Limit records, and reads a page only when the loop reaches it.
+//
+// For a record that cannot be decoded, All yields the error with a Record that has only its ID, and continues. If a
+// page cannot be read, All yields the error with a zero Record, and ends.
+func (r *Records[T]) All(ctx context.Context, q store.ListQuery) iter.Seq2[Record[T], error] {
+	return func(yield func(Record[T], error) bool) {
+		r.set.walk(ctx, q, func(item loadedItem) bool { return yield(r.listedRecord(item)) })
+	}
+}
+
+// listedRecord decodes an item of a page. With an error, it returns a record that has only its ID.
+func (r *Records[T]) listedRecord(item loadedItem) (Record[T], error) {
+	if item.err != nil {
+		return Record[T]{ID: item.id}, item.err
+	}
+	record, err := r.recordOf(item.execution)
+	record.ID = item.id
+	return record, err
+}
+
+func (r *Record[T]) ref() recordRef {
+	return recordRef{id: r.ID, version: r.Version, loaded: r.loaded}
+}

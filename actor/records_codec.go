@@ -1,0 +1,88 @@
+package actor
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"runtime/debug"
+
+	"github.com/quorate/quorate/internal/json/statejson"
+	"github.com/quorate/quorate/store"
+)
+
+// valueCodec converts between the value of a record and the Context of its execution. Values are pointers to its type.
+type valueCodec struct {
+	of   reflect.Type
+	json *statejson.Codec
+}
+
+func newValueCodec(c *core, definition string, t reflect.Type) valueCodec {
+	json := statejson.New(t)
+	json.OnLoss = func(field string) {
+		c.warnOnce(typeWarning{"a record's type drops stored digits or elements; widen it", definition, "field", field})
+	}
+	json.OnDrop = func(of reflect.Type) {
+		const message = "a type's own JSON methods drop a stored field of a record; let them keep the fields that they do not know"
+		c.warnOnce(typeWarning{message, definition, "type", of.String()})
+	}
+	return valueCodec{of: t, json: json}
+}
+
+// typeWarning reports a field or a type that holds less than is stored. It does not depend on the data, so a program
+// has only a few different ones.
+type typeWarning struct {
+	message, definition string
+	key, value          string // the log attribute that names the field or the type
+}
+
+// warnOnce logs a warning unless this store has logged it before.
+func (c *core) warnOnce(w typeWarning) {
+	if _, wasLogged := c.typeWarnings.LoadOrStore(w, true); !wasLogged {
+		c.commits.failures.log.Warn(w.message, "definition", w.definition, w.key, w.value)
+	}
+}
+
+// decode sets value, which must be zero, to the Context of e. op names the operation in the error for a panic.
+func (vc valueCodec) decode(op string, e *store.Execution, value any) (err error) {
+	defer recoverJSONMethod(op, e.ID, &err)
+	if _, err := vc.json.Decode(e.Context.Raw(), "", value); err != nil {
+		// The cause may quote the data, which an InvalidDataError never does.
+		return fmt.Errorf("%w: %v", &store.InvalidDataError{ID: e.ID, Reason: "does not fit the type " + vc.of.String()}, err)
+	}
+	return nil
+}
+
+// encode replaces the Context of e with value, and keeps the stored fields that the type does not declare.
+func (vc valueCodec) encode(op string, e *store.Execution, value any) (err error) {
+	defer recoverJSONMethod(op, e.ID, &err)
+	text, err := vc.json.Encode(e.Context.Raw(), new(string), value)
+	if err != nil {
+		return unstorableValue(err)
+	}
+	if text[0] != '{' {
+		return &store.InvalidError{Field: "Value", Reason: "does not encode as a JSON object; use a struct, or a map that is not nil"}
+	}
+	object, err := store.ParseObject(text)
+	if err != nil {
+		return unstorableValue(err)
+	}
+	e.Context = object
+	return nil
+}
+
+// unstorableValue converts an error of the encoder, whose own messages speak of the handlers of a fleet.
+func unstorableValue(err error) error {
+	if unknown, ok := errors.AsType[*statejson.UnknownFieldError](err); ok {
+		err = fmt.Errorf("the change could lose or misplace the stored field %s, which the type does not declare", unknown.Path)
+	} else if mismatch, ok := errors.AsType[*statejson.MismatchError](err); ok {
+		err = mismatch.Cause
+	}
+	return &store.InvalidError{Field: "Value", Reason: "cannot be stored: " + err.Error()}
+}
+
+// recoverJSONMethod turns a panic in a JSON method of the record with the given id into an error. It must be deferred.
+func recoverJSONMethod(op, id string, err *error) {
+	if v := recover(); v != nil {
+		*err = notApplied(op, fmt.Errorf("a JSON method of the record %q: %w", id, &PanicError{Value: v, Stack: debug.Stack()}))
+	}
+}

@@ -1,0 +1,199 @@
+package actor
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+
+	"github.com/quorate/quorate/store"
+)
+
+// recordSet is the part of [Records] that does not depend on its type, and so is compiled once. Its values are
+// pointers to that type.
+type recordSet struct {
+	s          *Store
+	definition string
+	codec      valueCodec
+}
+
+// recordRef is a [Record] without its value.
+type recordRef struct {
+	id      string
+	version int64
+	loaded  *store.Execution
+}
+
+func newRecordSet(s *Store, definition string, t reflect.Type) recordSet {
+	return recordSet{s: s, definition: definition, codec: newValueCodec(s.core, definition, t)}
+}
+
+// checkDefinition refuses an empty definition, which in a list would select the executions of all definitions.
+func (rs *recordSet) checkDefinition() error {
+	if rs.definition == "" {
+		return &store.InvalidError{Field: "definition", Reason: "is empty"}
+	}
+	return nil
+}
+
+func (rs *recordSet) load(ctx context.Context, id string) *Future[*store.Execution] {
+	if err := rs.checkDefinition(); err != nil {
+		return Failed[*store.Execution](err)
+	}
+	return rs.s.Load(ctx, id)
+}
+
+// decode sets value to the data of e, unless e belongs to another definition.
+func (rs *recordSet) decode(op string, e *store.Execution, value any) error {
+	if e.DefinitionID != rs.definition {
+		return fmt.Errorf("%w in the definition %q: the id belongs to %q", &store.NotFoundError{ID: e.ID}, rs.definition, e.DefinitionID)
+	}
+	return rs.codec.decode(op, e, value)
+}
+
+func (rs *recordSet) save(ctx context.Context, ref recordRef, value any) *CommitFuture {
+	c, err := rs.newCommit(ref, value)
+	if err != nil {
+		f := rs.s.newCommit(ctx, nil)
+		rs.s.commits.failures.report(ctx, Failure{Op: "commit", ID: ref.id, Err: err}, f.settle)
+		return f
+	}
+	return rs.s.Commit(ctx, c)
+}
+
+func (rs *recordSet) newCommit(ref recordRef, value any) (*store.Commit, error) {
+	e, err := rs.baseOf(ref)
+	if err != nil {
+		return nil, err
+	}
+	if err := rs.codec.encode("commit", e, value); err != nil {
+		return nil, err
+	}
+	return &store.Commit{Execution: e}, nil
+}
+
+// baseOf returns the execution in which to store a record's value.
+func (rs *recordSet) baseOf(ref recordRef) (*store.Execution, error) {
+	if err := rs.checkDefinition(); err != nil {
+		return nil, err
+	}
+	// A loaded record whose version was set to 0 is a conflict. Creating it could undo a deletion.
+	isNew := ref.version == 0 && !rs.hasLoaded(ref)
+	if isNew {
+		return rs.newExecution(ref.id), nil
+	}
+	if err := rs.checkLoaded(ref); err != nil {
+		return nil, err
+	}
+	return ref.loaded.Clone(), nil
+}
+
+// newExecution returns the execution for a new record. It generates an id if id is empty.
+func (rs *recordSet) newExecution(id string) *store.Execution {
+	e := store.NewExecution(rs.definition)
+	if id != "" {
+		e.ID = id
+	}
+	return e
+}
+
+// hasLoaded reports whether a record was loaded from this definition, under the id that it has now.
+func (rs *recordSet) hasLoaded(ref recordRef) bool {
+	return ref.loaded != nil && ref.loaded.ID == ref.id && ref.loaded.DefinitionID == rs.definition
+}
+
+// checkLoaded returns an error unless a record has the id and the version with which it was loaded. A version alone
+// is no base for a commit, which also has to write the execution's other fields and the fields that the type lacks.
+func (rs *recordSet) checkLoaded(ref recordRef) error {
+	if !rs.hasLoaded(ref) {
+		return &store.InvalidError{Field: "record", Reason: "was not loaded from this definition under its ID; load it first"}
+	}
+	if ref.version != ref.loaded.Version {
+		return &store.ConflictError{ID: ref.id, Expected: ref.version, Found: ref.loaded.Version}
+	}
+	return nil
+}
+
+func (rs *recordSet) update(ctx context.Context, id string, creates bool, fn func(*store.Commit) error) *UpdateFuture {
+	u := rs.s.newUpdate(ctx, id, fn)
+	u.creates = creates
+	if err := rs.checkDefinition(); err != nil {
+		u.fail(err)
+	} else {
+		u.submit(rs.s.try)
+	}
+	return &u.UpdateFuture
+}
+
+// change is the function of a typed update. It decodes the commit's execution into value, calls modify, and stores
+// value in the execution. It also sets result to what the update resolves to. Both value and result start as zero.
+//
+// The result is decoded now, because an error after the commit would report an applied update as failed.
+func (rs *recordSet) change(id string, c *store.Commit, value, result any, modify func() error) error {
+	exists := c.Execution != nil
+	if !exists {
+		c.Execution = rs.newExecution(id)
+	} else if err := rs.decode("update", c.Execution, value); err != nil {
+		return err
+	}
+	given := *c.Execution
+	switch err := modify(); {
+	case errors.Is(err, store.ErrSkip) && exists:
+		// The function may have changed value before it skipped.
+		if err := rs.codec.decode("update", &given, result); err != nil {
+			return err
+		}
+		return store.ErrSkip
+	case err != nil:
+		return err
+	case c.Execution == nil:
+		return &store.InvalidError{Field: "Execution", Reason: "is nil"}
+	case c.Execution.Context != given.Context:
+		return &store.InvalidError{Field: "Execution.Context", Reason: "must not be changed in a typed update; change the value instead"}
+	}
+	if err := rs.codec.encode("update", c.Execution, value); err != nil {
+		return err
+	}
+	return rs.codec.decode("update", c.Execution, result)
+}
+
+func (rs *recordSet) delete(ctx context.Context, ref recordRef) error {
+	if err := rs.checkLoaded(ref); err != nil {
+		return err
+	}
+	if err := rs.s.errIfClosing("delete"); err != nil {
+		return err
+	}
+	return rs.s.st.Delete(ctx, ref.loaded)
+}
+
+func (rs *recordSet) list(ctx context.Context, q store.ListQuery) *Future[loadedPage] {
+	if err := rs.checkDefinition(); err != nil {
+		return Failed[loadedPage](err)
+	}
+	if q.DefinitionID != "" && q.DefinitionID != rs.definition {
+		return Failed[loadedPage](&store.InvalidError{Field: "DefinitionID", Reason: "is not the definition of these records"})
+	}
+	q.DefinitionID = rs.definition
+	return rs.s.listAndLoad(ctx, q)
+}
+
+// walk yields the items of all pages. If a page cannot be read, the last item has only the error.
+func (rs *recordSet) walk(ctx context.Context, q store.ListQuery, yield func(loadedItem) bool) {
+	for {
+		page, err := rs.list(ctx, q).Await(ctx)
+		if err != nil {
+			yield(loadedItem{err: err})
+			return
+		}
+		for _, item := range page.items {
+			if !yield(item) {
+				return
+			}
+		}
+		if page.next == "" {
+			return
+		}
+		q.Cursor = page.next
+	}
+}

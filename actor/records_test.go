@@ -1,0 +1,606 @@
+package actor
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/internal/testing/wire"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+type invoice struct {
+	Number int
+	Lines  []invoiceLine  `json:",omitempty"`
+	Taxes  map[string]int `json:",omitempty"`
+}
+
+type invoiceLine struct{ Item string }
+
+// newerInvoice is invoice in a later version of the program.
+type newerInvoice struct {
+	Number   int
+	Currency string
+	Lines    []newerInvoiceLine
+}
+
+type newerInvoiceLine struct{ Item, Size string }
+
+func nextNumber(v *invoice, _ *store.Commit) error {
+	v.Number++
+	return nil
+}
+
+// recordsCase is one test of typed records. The cases share a database, so each has its own definition, which is also
+// the prefix of its ids.
+type recordsCase struct {
+	*testing.T
+	s, rival   *Store
+	wire       *wire.Wire // carries the requests of s
+	definition string
+	invoices   *Records[invoice]
+}
+
+func (c *recordsCase) id(name string) string { return c.definition + "/" + name }
+
+// create stores a record, and returns it as loaded.
+func (c *recordsCase) create(name string, v invoice) Record[invoice] {
+	c.Helper()
+	await(c, c.invoices.Save(c.Context(), Record[invoice]{ID: c.id(name), Value: v}))
+	return c.load(name)
+}
+
+func (c *recordsCase) load(name string) Record[invoice] {
+	c.Helper()
+	return await(c, c.invoices.Load(c.Context(), c.id(name)))
+}
+
+// createRaw stores an execution of a definition with an untyped call.
+func (c *recordsCase) createRaw(definition, name, context string) {
+	c.Helper()
+	e := store.NewExecution(definition)
+	e.ID = c.id(name)
+	var err error
+	if e.Context, err = store.ParseObject(context); err != nil {
+		c.Fatal(err)
+	}
+	await(c, c.s.Save(c.Context(), e))
+}
+
+func (c *recordsCase) wantStored(name string, version int64, context string) {
+	c.Helper()
+	e, err := c.s.Load(c.Context(), c.id(name)).Await(c.Context())
+	if err != nil {
+		c.Fatal(err)
+	}
+	if e.Version != version || e.Context.Raw() != context {
+		c.Errorf("%s is at version %d with %s, want version %d with %s", name, e.Version, e.Context.Raw(), version, context)
+	}
+}
+
+// holdReads delays the reads of s until release is called, so that the updates submitted meanwhile share a commit.
+func (c *recordsCase) holdReads() (release func()) {
+	released := make(chan struct{})
+	c.wire.OnRead(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
+		<-released
+		return send()
+	})
+	return func() { close(released) }
+}
+
+func TestRecordsOnEachEngine(t *testing.T) {
+	cases := map[string]func(*recordsCase){
+		"save creates":              (*recordsCase).saveCreates,
+		"save checks the version":   (*recordsCase).saveChecksTheVersion,
+		"one edit per version":      (*recordsCase).oneEditPerVersion,
+		"delete":                    (*recordsCase).deleteChecksTheVersion,
+		"new commit":                (*recordsCase).newCommitTakesEffects,
+		"other fields":              (*recordsCase).otherFieldsStay,
+		"two versions of a type":    (*recordsCase).twoVersionsOfAType,
+		"unstorable values":         (*recordsCase).unstorableValuesAreRefused,
+		"own results":               (*recordsCase).updatesGetTheirOwnResults,
+		"upsert":                    (*recordsCase).upsertCreates,
+		"upsert loses a race":       (*recordsCase).upsertLosesARace,
+		"invalid updates":           (*recordsCase).invalidUpdatesFailAlone,
+		"another definition":        (*recordsCase).anotherDefinitionIsLeftAlone,
+		"invalid data":              (*recordsCase).invalidDataHidesNoOtherRecord,
+		"panics":                    (*recordsCase).panicsFailTheirOwnCall,
+		"pages":                     (*recordsCase).pagesTakeTwoRequests,
+		"changes during a list":     (*recordsCase).changesDuringAList,
+		"results share no memory":   (*recordsCase).resultsShareNoMemory,
+		"maps and untyped contexts": (*recordsCase).mapsAndObjectsAreValues,
+	}
+	for name, source := range chainEngines {
+		t.Run(name, func(t *testing.T) {
+			if name != "sqlite" {
+				testkit.Slow(t)
+			}
+			eng, err := source(t)(t.Context())
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer eng.Close()
+			w := &wire.Wire{Engine: eng}
+			s, rival := newStore(t, w), newStore(t, eng)
+			defer mustClose(t, s)
+			defer mustClose(t, rival)
+			for definition, test := range cases {
+				t.Run(definition, func(t *testing.T) {
+					defer w.OnRead(nil)
+					defer w.OnWrite(nil)
+					test(&recordsCase{t, s, rival, w, definition, RecordsOf[invoice](s, definition)})
+				})
+			}
+		})
+	}
+}
+
+func (c *recordsCase) saveCreates() {
+	ctx := c.Context()
+	fresh := Record[invoice]{Value: invoice{Number: 7}}
+	first, second := await(c, c.invoices.Save(ctx, fresh)), await(c, c.invoices.Save(ctx, fresh))
+	if first.ID == "" || first.ID == second.ID {
+		c.Errorf("the generated ids are %q and %q", first.ID, second.ID)
+	}
+	if got := await(c, c.invoices.Load(ctx, first.ID)); got.ID != first.ID || got.Version != 1 || got.Value.Number != 7 {
+		c.Errorf("loaded %+v", got)
+	}
+	original := c.create("a", invoice{Number: 1})
+	wantErr(c, c.invoices.Save(ctx, Record[invoice]{ID: original.ID}), store.ErrConflict)
+	c.wantStored("a", 1, `{"Number":1}`)
+
+	original.ID, original.Version = c.id("copy"), 0
+	await(c, c.invoices.Save(ctx, original))
+	c.wantStored("copy", 1, `{"Number":1}`)
+	wantErr(c, c.invoices.Load(ctx, c.id("missing")), store.ErrNotFound)
+}
+
+// misusesOf returns variants of a loaded record that Save and Delete refuse, and the error for each.
+func (c *recordsCase) misusesOf(loaded Record[invoice]) (records []Record[invoice], errs []error) {
+	for _, version := range []int64{-1, 0, loaded.Version - 1, loaded.Version + 1} {
+		changed := loaded
+		changed.Version = version
+		records, errs = append(records, changed), append(errs, store.ErrConflict)
+	}
+	moved := loaded
+	moved.ID = c.create("other", invoice{}).ID
+	built := Record[invoice]{ID: loaded.ID, Version: loaded.Version}
+	return append(records, moved, built), append(errs, store.ErrInvalid, store.ErrInvalid)
+}
+
+func (c *recordsCase) saveChecksTheVersion() {
+	ctx := c.Context()
+	stale := c.create("a", invoice{Number: 1})
+	stale.Value.Number = 2
+	if done := await(c, c.invoices.Save(ctx, stale)); done.Version != 2 {
+		c.Errorf("saved version %d", done.Version)
+	}
+	wantErr(c, c.invoices.Save(ctx, stale), store.ErrConflict)
+	records, errs := c.misusesOf(c.load("a"))
+	for i, record := range records {
+		wantErr(c, c.invoices.Save(ctx, record), errs[i])
+		checkErr(c, errOf(c.invoices.NewCommit(record)), errs[i])
+	}
+	c.wantStored("a", 2, `{"Number":2}`)
+}
+
+func (c *recordsCase) oneEditPerVersion() {
+	c.create("a", invoice{})
+	errs := make([]error, 5)
+	var wg sync.WaitGroup
+	for i := range errs {
+		wg.Go(func() {
+			record := c.load("a")
+			record.Version = 1 // from If-Match
+			record.Value.Number = 10 + i
+			errs[i] = errOf(c.invoices.Save(c.Context(), record).Await(c.Context()))
+		})
+	}
+	wg.Wait()
+	winner := slices.Index(errs, nil)
+	c.wantStored("a", 2, fmt.Sprintf(`{"Number":%d}`, 10+winner))
+	for i, err := range errs {
+		if i != winner {
+			checkErr(c, err, store.ErrConflict)
+		}
+	}
+}
+
+func (c *recordsCase) deleteChecksTheVersion() {
+	ctx := c.Context()
+	stale := c.create("a", invoice{})
+	await(c, c.invoices.Update(ctx, stale.ID, nextNumber))
+	checkErr(c, c.invoices.Delete(ctx, stale), store.ErrConflict)
+	checkErr(c, c.invoices.Delete(ctx, Record[invoice]{ID: stale.ID}), store.ErrInvalid)
+	current := c.load("a")
+	records, errs := c.misusesOf(current)
+	for i, record := range records {
+		checkErr(c, c.invoices.Delete(ctx, record), errs[i])
+	}
+	c.wantStored("a", 2, `{"Number":1}`)
+
+	for range 2 {
+		if err := c.invoices.Delete(ctx, current); err != nil {
+			c.Error(err)
+		}
+	}
+	wantErr(c, c.invoices.Save(ctx, current), store.ErrConflict)
+	current.Version = 0
+	wantErr(c, c.invoices.Save(ctx, current), store.ErrConflict)
+	wantErr(c, c.invoices.Load(ctx, current.ID), store.ErrNotFound)
+
+	// Another definition takes the id, and is at the version of the stale record.
+	c.createRaw("successor", "a", `{"kept":true}`)
+	checkErr(c, c.invoices.Delete(ctx, stale), store.ErrConflict)
+	wantErr(c, c.invoices.Save(ctx, stale), store.ErrConflict)
+	c.wantStored("a", 1, `{"kept":true}`)
+}
+
+func (c *recordsCase) newCommitTakesEffects() {
+	ctx := c.Context()
+	labels := []store.Label{{Name: "customer", Value: c.definition}}
+	commit, err := c.invoices.NewCommit(Record[invoice]{ID: c.id("a"), Value: invoice{Number: 1}})
+	if err != nil {
+		c.Fatal(err)
+	}
+	commit.Labels = labels
+	commit.Timers = []store.TimerOp{store.Schedule("due", time.Unix(1, 0))}
+	request, future, err := c.s.PrepareCommit(ctx, commit)
+	if err != nil {
+		c.Fatal(err)
+	}
+	c.s.Mailbox() <- request
+	await(c, future)
+	c.create("unlabelled", invoice{})
+	page := await(c, c.invoices.List(ctx, store.ListQuery{Labels: labels}))
+	if len(page.Items) != 1 || page.Items[0].Value.Number != 1 {
+		c.Fatalf("listed %+v", page)
+	}
+
+	// A change to one commit reaches neither the record nor its next commit.
+	if commit, err = c.invoices.NewCommit(page.Items[0]); err != nil {
+		c.Fatal(err)
+	}
+	commit.Execution.Status = store.StatusDone
+	if saved := await(c, c.invoices.Save(ctx, page.Items[0])).Execution(); saved.Status != store.StatusPending {
+		c.Errorf("the status is %s", saved.Status)
+	}
+
+	due := await(c, c.s.DueTimers(ctx, store.TimerQuery{}))
+	fire := func(v *invoice, commit *store.Commit) error {
+		commit.Fires = due
+		return nextNumber(v, commit)
+	}
+	await(c, c.invoices.Update(ctx, c.id("a"), fire))
+	wantErr(c, c.invoices.Update(ctx, c.id("a"), fire), store.ErrGone)
+	c.wantStored("a", 3, `{"Number":2}`)
+}
+
+func (c *recordsCase) otherFieldsStay() {
+	ctx := c.Context()
+	var e store.Execution
+	document := `{"id":%q,"definition_id":%q,"status":"RUNNING","outcome":"o","history":{"h":1},"priority":3,"foreign":1e400,"context":{"Number":1}}`
+	if err := e.UnmarshalJSON(fmt.Appendf(nil, document, c.id("a"), c.definition)); err != nil {
+		c.Fatal(err)
+	}
+	await(c, c.s.Save(ctx, &e))
+	want := await(c, c.s.Load(ctx, e.ID))
+	await(c, c.invoices.Save(ctx, c.load("a")))
+	await(c, c.invoices.Update(ctx, e.ID, nextNumber))
+	await(c, c.invoices.Upsert(ctx, e.ID, nextNumber))
+	want.Version = 4
+	if err := want.Context.Set("Number", 3); err != nil {
+		c.Fatal(err)
+	}
+	wantText, _ := want.MarshalJSON()
+	if got, err := await(c, c.s.Load(ctx, e.ID)).MarshalJSON(); err != nil || string(got) != string(wantText) {
+		c.Errorf("stored %s, %v; want %s", got, err, wantText)
+	}
+}
+
+func (c *recordsCase) twoVersionsOfAType() {
+	ctx := c.Context()
+	value := newerInvoice{Number: 1, Currency: "EUR", Lines: []newerInvoiceLine{{"shirt", "L"}}}
+	await(c, RecordsOf[newerInvoice](c.rival, c.definition).Save(ctx, Record[newerInvoice]{ID: c.id("a"), Value: value}))
+
+	record := c.load("a")
+	record.Value.Lines = append(record.Value.Lines, invoiceLine{"tea"})
+	await(c, c.invoices.Save(ctx, record))
+	await(c, c.invoices.Update(ctx, record.ID, nextNumber))
+	const stored = `{"Number":2,"Currency":"EUR","Lines":[{"Item":"shirt","Size":"L"},{"Item":"tea"}]}`
+	c.wantStored("a", 3, stored)
+
+	err := wantErr(c, c.invoices.Update(ctx, record.ID, func(v *invoice, _ *store.Commit) error {
+		slices.Reverse(v.Lines)
+		return nil
+	}), store.ErrInvalid)
+	if text := fmt.Sprint(err); !strings.Contains(text, "Lines.Size") || strings.Contains(text, "handler") {
+		c.Errorf("the error is %q", text)
+	}
+	c.wantStored("a", 3, stored)
+}
+
+// wantUnstorable expects that neither Save nor Upsert stores a value, and that both name the reason.
+func wantUnstorable[T any](c *recordsCase, value T, reason string) {
+	c.Helper()
+	ctx := c.Context()
+	records := RecordsOf[T](c.s, c.definition)
+	saveErr := wantErr(c, records.Save(ctx, Record[T]{ID: c.id("a"), Value: value}), store.ErrInvalid)
+	upsertErr := wantErr(c, records.Upsert(ctx, c.id("a"), func(v *T, _ *store.Commit) error {
+		*v = value
+		return nil
+	}), store.ErrInvalid)
+	for _, err := range []error{saveErr, upsertErr} {
+		if !strings.Contains(fmt.Sprint(err), reason) || errors.Is(err, store.ErrInvalidData) {
+			c.Errorf("the error for a %T is %q, want one about %q", value, err, reason)
+		}
+	}
+	wantErr(c, c.s.Load(ctx, c.id("a")), store.ErrNotFound)
+}
+
+func (c *recordsCase) unstorableValuesAreRefused() {
+	wantUnstorable(c, struct{ Shown, hidden int }{1, 2}, "hidden")
+	wantUnstorable(c, struct{ Rate float64 }{math.NaN()}, "Rate")
+	wantUnstorable(c, struct{ Name string }{"\xff"}, "Name")
+	wantUnstorable(c, 5, "JSON object")
+	wantUnstorable(c, []int{1}, "JSON object")
+	wantUnstorable(c, (*invoice)(nil), "JSON object")
+}
+
+func (c *recordsCase) updatesGetTheirOwnResults() {
+	ctx := c.Context()
+	id := c.create("a", invoice{}).ID
+	errRefused := errors.New("refused")
+	spoil := func(err error) func(*invoice, *store.Commit) error {
+		return func(v *invoice, _ *store.Commit) error {
+			v.Number = -1
+			return err
+		}
+	}
+	release := c.holdReads()
+	var drawn, skipped, failed []*Future[invoice]
+	for range 160 {
+		drawn = append(drawn, c.invoices.Update(ctx, id, nextNumber))
+		skipped = append(skipped, c.invoices.Update(ctx, id, spoil(fmt.Errorf("wrapped: %w", store.ErrSkip))))
+		failed = append(failed, c.invoices.Update(ctx, id, spoil(errRefused)))
+	}
+	untyped := c.s.Update(ctx, id, func(commit *store.Commit) error { return commit.Execution.Context.Set("untyped", true) })
+	release()
+	for i := range drawn {
+		if got, given := await(c, drawn[i]).Number, await(c, skipped[i]).Number; got != i+1 || given != i+1 {
+			c.Errorf("caller %d drew %d, and the skip after it got %d", i+1, got, given)
+		}
+		if v, err := failed[i].Await(ctx); err != errRefused || v.Number != 0 {
+			c.Errorf("a failed update gave %+v, %v", v, err)
+		}
+	}
+	await(c, untyped)
+	if v := await(c, c.invoices.Update(ctx, id, spoil(store.ErrSkip))); v.Number != 160 {
+		c.Errorf("a skip without a commit got %+v", v)
+	}
+	c.wantStored("a", 2, `{"Number":160,"untyped":true}`) // They have all shared one commit.
+}
+
+func (c *recordsCase) upsertCreates() {
+	ctx, id := c.Context(), c.id("a")
+	skip := func(v *invoice, _ *store.Commit) error {
+		v.Number = -1
+		return store.ErrSkip
+	}
+	if v := await(c, c.invoices.Upsert(ctx, id, skip)); v.Number != 0 {
+		c.Errorf("a skipped creation gave %+v", v)
+	}
+	wantErr(c, c.invoices.Update(ctx, id, nextNumber), store.ErrNotFound)
+
+	release := c.holdReads()
+	early := c.invoices.Update(ctx, id, nextNumber)
+	earlyUntyped := c.s.Update(ctx, id, count)
+	first := c.invoices.Upsert(ctx, id, nextNumber)
+	second := c.invoices.Update(ctx, id, nextNumber)
+	third := c.invoices.Upsert(ctx, id, nextNumber)
+	release()
+	wantErr(c, early, store.ErrNotFound)
+	wantErr(c, earlyUntyped, store.ErrNotFound)
+	for i, f := range []*Future[invoice]{first, second, third} {
+		if v := await(c, f); v.Number != i+1 {
+			c.Errorf("update %d gave %+v", i+1, v)
+		}
+	}
+	c.wantStored("a", 1, `{"Number":3}`)
+
+	// Another process deletes the record between the load and the commit.
+	deleteOnce := sync.OnceValue(func() error { return c.rival.Sync().Delete(ctx, await(c, c.rival.Load(ctx, id))) })
+	v := await(c, c.invoices.Upsert(ctx, id, func(v *invoice, commit *store.Commit) error {
+		return errors.Join(deleteOnce(), nextNumber(v, commit))
+	}))
+	if v.Number != 1 {
+		c.Errorf("after a deletion, Upsert gave %+v", v)
+	}
+	c.wantStored("a", 1, `{"Number":1}`)
+}
+
+func (c *recordsCase) upsertLosesARace() {
+	ctx := c.Context()
+	// overtaken upserts a record that another process creates between the load and the commit.
+	overtaken := func(name, definition string) *Future[invoice] {
+		createOnce := sync.OnceFunc(func() { await(c, RecordsOf[invoice](c.rival, definition).Upsert(ctx, c.id(name), nextNumber)) })
+		return c.invoices.Upsert(ctx, c.id(name), func(v *invoice, commit *store.Commit) error {
+			createOnce()
+			return nextNumber(v, commit)
+		})
+	}
+	if v := await(c, overtaken("a", c.definition)); v.Number != 2 {
+		c.Errorf("the loser got %+v", v)
+	}
+	c.wantStored("a", 2, `{"Number":2}`)
+	wantErr(c, overtaken("b", "another"), store.ErrNotFound)
+	c.wantStored("b", 1, `{"Number":1}`)
+}
+
+func (c *recordsCase) invalidUpdatesFailAlone() {
+	ctx, id := c.Context(), c.id("a")
+	release := c.holdReads()
+	invalid := []*Future[invoice]{c.invoices.Upsert(ctx, id, nil), c.invoices.Upsert(ctx, "", nextNumber)}
+	for _, spoil := range []func(*store.Commit){
+		func(commit *store.Commit) { commit.Execution = nil },
+		func(commit *store.Commit) { commit.Execution.ID += "x" },
+		func(commit *store.Commit) { commit.Execution.Version++ },
+		func(commit *store.Commit) { commit.Execution.Status = "paid" },
+		func(commit *store.Commit) { _ = commit.Execution.Context.Set("Number", 9) },
+	} {
+		invalid = append(invalid, c.invoices.Upsert(ctx, id, func(_ *invoice, commit *store.Commit) error {
+			spoil(commit)
+			return nil
+		}))
+	}
+	valid := c.invoices.Upsert(ctx, id, nextNumber)
+	release()
+	for _, f := range invalid {
+		wantErr(c, f, store.ErrInvalid)
+	}
+	await(c, valid)
+	c.wantStored("a", 1, `{"Number":1}`)
+}
+
+func (c *recordsCase) anotherDefinitionIsLeftAlone() {
+	ctx, id := c.Context(), c.id("a")
+	c.createRaw("another", "a", `{"Number":5}`)
+	mustNotRun := func(*invoice, *store.Commit) error {
+		c.Error("the function ran on another definition")
+		return nil
+	}
+	wantErr(c, c.invoices.Load(ctx, id), store.ErrNotFound)
+	wantErr(c, c.invoices.Update(ctx, id, mustNotRun), store.ErrNotFound)
+	wantErr(c, c.invoices.Upsert(ctx, id, mustNotRun), store.ErrNotFound)
+	wantErr(c, c.invoices.Save(ctx, Record[invoice]{ID: id}), store.ErrConflict)
+	foreign := await(c, RecordsOf[invoice](c.s, "another").Load(ctx, id))
+	wantErr(c, c.invoices.Save(ctx, foreign), store.ErrInvalid)
+	checkErr(c, c.invoices.Delete(ctx, foreign), store.ErrInvalid)
+	wantErr(c, c.invoices.List(ctx, store.ListQuery{DefinitionID: "another"}), store.ErrInvalid)
+	if page := await(c, c.invoices.List(ctx, store.ListQuery{DefinitionID: c.definition})); len(page.Items) != 0 {
+		c.Errorf("listed %+v", page)
+	}
+
+	unnamed := RecordsOf[invoice](c.s, "")
+	wantErr(c, unnamed.Load(ctx, id), store.ErrInvalid)
+	wantErr(c, unnamed.Save(ctx, Record[invoice]{}), store.ErrInvalid)
+	wantErr(c, unnamed.Update(ctx, id, mustNotRun), store.ErrInvalid)
+	wantErr(c, unnamed.List(ctx, store.ListQuery{}), store.ErrInvalid)
+	c.wantStored("a", 1, `{"Number":5}`)
+}
+
+// explosive panics when it encodes or decodes the text "boom".
+type explosive string
+
+func (e explosive) MarshalJSON() ([]byte, error) {
+	if e == "boom" {
+		panic("encoding")
+	}
+	return []byte(`"` + e + `"`), nil
+}
+
+func (e *explosive) UnmarshalJSON(text []byte) error {
+	*e = explosive(strings.Trim(string(text), `"`))
+	if *e == "boom" {
+		panic("decoding")
+	}
+	return nil
+}
+
+func (c *recordsCase) panicsFailTheirOwnCall() {
+	type parcel struct{ Content explosive }
+	ctx := c.Context()
+	parcels := RecordsOf[parcel](c.s, c.definition)
+	wantPanic := func(err error, value string) {
+		c.Helper()
+		checkErr(c, err, engine.ErrNotApplied)
+		if p, ok := errors.AsType[*PanicError](err); !ok || p.Value != value || len(p.Stack) == 0 {
+			c.Errorf("the error is %v, want a panic in %s", err, value)
+		}
+	}
+	fill := func(content explosive) func(*parcel, *store.Commit) error {
+		return func(p *parcel, _ *store.Commit) error {
+			p.Content = content
+			return nil
+		}
+	}
+	c.createRaw(c.definition, "bad", `{"Content":"boom"}`)
+	c.createRaw(c.definition, "good", `{"Content":"tea"}`)
+
+	release := c.holdReads()
+	badLoad, untypedLoad, goodLoad := parcels.Load(ctx, c.id("bad")), c.s.Load(ctx, c.id("bad")), parcels.Load(ctx, c.id("good"))
+	badUpdate, goodUpdate := parcels.Update(ctx, c.id("good"), fill("boom")), parcels.Update(ctx, c.id("good"), fill("milk"))
+	list := parcels.List(ctx, store.ListQuery{})
+	release()
+	wantPanic(wantErr(c, badLoad), "decoding")
+	await(c, untypedLoad)
+	await(c, goodLoad)
+	wantPanic(wantErr(c, badUpdate), "encoding")
+	await(c, goodUpdate)
+	page, err := list.Await(ctx)
+	wantPanic(err, "decoding")
+	if len(page.Items) != 1 || page.Items[0].ID != c.id("good") {
+		c.Errorf("listed %+v", page)
+	}
+	wantPanic(wantErr(c, parcels.Update(ctx, c.id("bad"), fill("tea"))), "decoding")
+	wantPanic(wantErr(c, parcels.Save(ctx, Record[parcel]{Value: parcel{"boom"}})), "encoding")
+	wantPanic(errOf(parcels.NewCommit(Record[parcel]{Value: parcel{"boom"}})), "encoding")
+	c.wantStored("good", 2, `{"Content":"milk"}`)
+}
+
+func (c *recordsCase) resultsShareNoMemory() {
+	ctx, id := c.Context(), c.id("a")
+	taxes := map[string]int{"vat": 19}
+	saved := c.invoices.Save(ctx, Record[invoice]{ID: id, Value: invoice{Taxes: taxes}})
+	taxes["vat"] = 7
+	await(c, saved)
+	c.wantStored("a", 1, `{"Number":0,"Taxes":{"vat":19}}`)
+
+	release := c.holdReads()
+	var loads []*Future[Record[invoice]]
+	var lists []*Future[RecordPage[invoice]]
+	var updates []*Future[invoice]
+	for range 20 { // more than there are concurrent requests, so that some share a read
+		loads = append(loads, c.invoices.Load(ctx, id))
+		lists = append(lists, c.invoices.List(ctx, store.ListQuery{}))
+		updates = append(updates, c.invoices.Update(ctx, id, func(v *invoice, _ *store.Commit) error {
+			v.Taxes = taxes
+			return nil
+		}))
+	}
+	release()
+	all := []map[string]int{taxes}
+	for i := range loads {
+		all = append(all, await(c, loads[i]).Value.Taxes, await(c, lists[i]).Items[0].Value.Taxes, await(c, updates[i]).Taxes)
+	}
+	for i, m := range all {
+		if _, isMarked := m["mark"]; isMarked {
+			c.Fatalf("result %d shares its map with an earlier one", i)
+		}
+		m["mark"] = i
+	}
+}
+
+func (c *recordsCase) mapsAndObjectsAreValues() {
+	ctx := c.Context()
+	c.createRaw(c.definition, "a", `{"big":9007199254740993}`)
+	got := await(c, RecordsOf[map[string]int64](c.s, c.definition).Update(ctx, c.id("a"), func(m *map[string]int64, _ *store.Commit) error {
+		(*m)["small"] = 1
+		return nil
+	}))
+	if !maps.Equal(got, map[string]int64{"big": 9007199254740993, "small": 1}) {
+		c.Errorf("the map is %v", got)
+	}
+	await(c, RecordsOf[store.Object](c.s, c.definition).Update(ctx, c.id("a"), func(o *store.Object, _ *store.Commit) error {
+		return o.Set("small", 2)
+	}))
+	c.wantStored("a", 3, `{"big":9007199254740993,"small":2}`)
+}

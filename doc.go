@@ -15,7 +15,8 @@
 //		return err
 //	}
 //	defer s.Close(context.Background())
-//	future := s.Save(ctx, store.NewExecution("order")) // returns at once
+//	orders := actor.RecordsOf[Order](s, "order")
+//	future := orders.Save(ctx, actor.Record[Order]{Value: order}) // returns at once
 //	_, err = future.Await(ctx)
 //
 // # A job

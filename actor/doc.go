@@ -12,8 +12,20 @@
 // succeeds or fails on its own. Queued loads share one request in the same way. An idle store sends an
 // operation immediately, without waiting for a batch to fill.
 //
-// Use this package to build your own runtime on versioned records. For background jobs, event handlers,
-// retries and timers, use [github.com/quorate/quorate/actor/fleet], which is built on this package.
+// Use this package to keep a service's data, or to build your own runtime on versioned records. For background jobs,
+// event handlers and retries, use [github.com/quorate/quorate/actor/fleet], which is built on this package.
+//
+// # Typed records
+//
+// Most programs begin with [RecordsOf], which saves, loads, updates and lists the values of a Go type:
+//
+//	orders := actor.RecordsOf[Order](s, "order")
+//	order, err := orders.Update(ctx, id, func(o *Order, _ *store.Commit) error {
+//		o.Quantity++
+//		return nil
+//	}).Await(ctx)
+//
+// The methods of [Store] work on the same records as untyped executions.
 //
 // # Writing
 //

@@ -23,8 +23,9 @@ import (
 //
 // Stored fields that T does not declare are preserved, so an old version of your program does not erase what a newer
 // one wrote. If a change could separate such a field from the value that it belongs to, the change fails with
-// ErrInvalid. That happens if you edit or remove an element of a slice whose elements have undeclared fields. Appending
-// is safe, and so is editing an entry of a map.
+// ErrInvalid. That happens if you change a slice whose elements have undeclared fields, other than by appending to it.
+// The entries of a map can be added, edited and removed. Only a change that removes an entry with undeclared fields and
+// also writes another entry is refused, because it may have moved the entry.
 //
 // A type with its own JSON methods must preserve undeclared fields itself, and the store logs a warning if it does not.
 // These methods also run on the store's goroutines, so they must return quickly. If one panics, only its own call fails,

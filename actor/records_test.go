@@ -105,6 +105,7 @@ func TestRecordsOnEachEngine(t *testing.T) {
 		"new commit":                (*recordsCase).newCommitTakesEffects,
 		"other fields":              (*recordsCase).otherFieldsStay,
 		"two versions of a type":    (*recordsCase).twoVersionsOfAType,
+		"unknown fields in a map":   (*recordsCase).mapEntriesKeepUnknownFields,
 		"unstorable values":         (*recordsCase).unstorableValuesAreRefused,
 		"own results":               (*recordsCase).updatesGetTheirOwnResults,
 		"upsert":                    (*recordsCase).upsertCreates,
@@ -326,6 +327,25 @@ func (c *recordsCase) twoVersionsOfAType() {
 		c.Errorf("the error is %q", text)
 	}
 	c.wantStored("a", 3, stored)
+}
+
+func (c *recordsCase) mapEntriesKeepUnknownFields() {
+	type basket struct{ Lines map[string]invoiceLine }
+	c.createRaw(c.definition, "a", `{"Lines":{"a":{"Item":"shirt","Size":"L"},"b":{"Item":"hat","Size":"S"}}}`)
+	update := func(change func(map[string]invoiceLine)) *Future[basket] {
+		return RecordsOf[basket](c.s, c.definition).Update(c.Context(), c.id("a"), func(b *basket, _ *store.Commit) error {
+			change(b.Lines)
+			return nil
+		})
+	}
+	wantErr(c, update(func(lines map[string]invoiceLine) {
+		lines["moved"] = lines["a"]
+		delete(lines, "a")
+	}), store.ErrInvalid)
+	await(c, update(func(lines map[string]invoiceLine) { lines["a"] = invoiceLine{"coat"} }))
+	await(c, update(func(lines map[string]invoiceLine) { lines["c"] = invoiceLine{"tea"} }))
+	await(c, update(func(lines map[string]invoiceLine) { delete(lines, "b") }))
+	c.wantStored("a", 4, `{"Lines":{"a":{"Item":"coat","Size":"L"},"c":{"Item":"tea"}}}`)
 }
 
 // wantUnstorable expects that neither Save nor Upsert stores a value, and that both name the reason.

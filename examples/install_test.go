@@ -140,7 +140,7 @@ func TestInstallAsTheReadmeSays(t *testing.T) {
 			way.provide(u)
 			u.run(way.script)
 			write(t, u.dir, "main.go", storeProgram)
-			if out := u.run("go run -mod=mod ."); !strings.Contains(out, "\n10000 commits in ") {
+			if out := u.run("go run -mod=mod ."); !strings.Contains(out, "\n10000 commits in ") || !strings.HasSuffix(out, "{tea 2}\n") {
 				t.Errorf("the store program prints %q", out)
 			}
 			write(t, u.dir, "main.go", jobProgram)

@@ -31,7 +31,8 @@ func (c Committed) Ref() CommitRef {
 
 // Execution returns the committed state at its new version, on which you can base the next commit.
 // Each call returns an independent copy. It returns nil for a zero Committed, which [Store.Update]
-// returns after [ErrSkip].
+// returns after [ErrSkip]. After actor.Store.Update, the state includes all updates that shared the
+// commit.
 func (c Committed) Execution() *Execution {
 	if c.write == nil {
 		return nil

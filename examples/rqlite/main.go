@@ -40,13 +40,14 @@ func main() {
 		if due.ExecutionID != order.ID {
 			continue
 		}
-		done := must(s.Update(ctx, order.ID, func(c *store.Commit) error {
+		must(s.Update(ctx, order.ID, func(c *store.Commit) error {
 			c.Fires = []store.Timer{due} // removes the timer
 			c.Execution.Status = store.StatusCancelled
 			return nil
 		}).Await(ctx))
-		fmt.Println(done.Execution().Status, "at version", done.Execution().Version)
 	}
+	loaded = must(s.Load(ctx, order.ID).Await(ctx))
+	fmt.Println(loaded.Status, "at version", loaded.Version)
 }
 
 func must[T any](v T, err error) T {

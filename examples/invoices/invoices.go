@@ -1,0 +1,100 @@
+package main
+
+import (
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/store"
+)
+
+// Invoice is the value of a record. State is "open", "overdue" or "paid".
+type Invoice struct {
+	Number, Total         int
+	Customer, State, Note string
+}
+
+// Counter holds the last number that was given out.
+type Counter struct{ Last int }
+
+const paymentTerm = 30 * 24 * time.Hour
+
+type service struct {
+	store    *actor.Store
+	invoices *actor.Records[Invoice]
+	counters *actor.Records[Counter]
+	deliver  func(context.Context, store.Event) error
+}
+
+func newService(s *actor.Store, deliver func(context.Context, store.Event) error) *service {
+	invoices := actor.RecordsOf[Invoice](s, "invoice")
+	counters := actor.RecordsOf[Counter](s, "counter")
+	return &service{store: s, invoices: invoices, counters: counters, deliver: deliver}
+}
+
+// create stores an invoice together with its label, its timer and the job that mails it. It returns the invoice's id.
+func (s *service) create(ctx context.Context, customer string, total int) (string, error) {
+	// The counter is another record, so a failure after this commit leaves a gap in the numbers.
+	counter, err := s.counters.Upsert(ctx, "invoice-numbers", func(c *Counter, _ *store.Commit) error {
+		c.Last++
+		return nil
+	}).Await(ctx)
+	if err != nil {
+		return "", err
+	}
+
+	invoice := Invoice{Number: counter.Last, Total: total, Customer: customer, State: "open"}
+	commit, err := s.invoices.NewCommit(actor.Record[Invoice]{Value: invoice})
+	if err != nil {
+		return "", err
+	}
+	commit.Labels = []store.Label{{Name: "customer", Value: customer}}
+	commit.Timers = []store.TimerOp{store.Schedule("due", time.Now().Add(paymentTerm))}
+
+	start, err := store.NewEvent(fleet.Start, invoice) // the job's input
+	if err != nil {
+		return "", err
+	}
+	commit.Sends = []store.Send{{DefinitionID: "mail", ExecutionID: store.NewID(), Event: start}}
+	done, err := s.store.Commit(ctx, commit).Await(ctx)
+	return done.ID, err
+}
+
+// setNote changes an invoice's note if the invoice is still at the version that the client has seen. It returns the new
+// version.
+func (s *service) setNote(ctx context.Context, id string, ifMatch int64, note string) (int64, error) {
+	record, err := s.invoices.Load(ctx, id).Await(ctx)
+	if err != nil {
+		return 0, err
+	}
+	record.Version = ifMatch
+	record.Value.Note = note
+	done, err := s.invoices.Save(ctx, record).Await(ctx) // store.ErrConflict means 412 Precondition Failed
+	return done.Version, err
+}
+
+// pay marks an invoice as paid, and removes its timer.
+func (s *service) pay(ctx context.Context, id string) (Invoice, error) {
+	return s.invoices.Update(ctx, id, func(invoice *Invoice, c *store.Commit) error {
+		if invoice.State == "paid" {
+			return store.ErrSkip // no commit, and no error
+		}
+		invoice.State = "paid"
+		c.Timers = []store.TimerOp{store.CancelTimer("due")}
+		return nil
+	}).Await(ctx)
+}
+
+// invoicesOf returns all invoices of a customer.
+func (s *service) invoicesOf(ctx context.Context, customer string) ([]actor.Record[Invoice], error) {
+	found := []actor.Record[Invoice]{}
+	query := store.ListQuery{Labels: []store.Label{{Name: "customer", Value: customer}}}
+	for record, err := range s.invoices.All(ctx, query) {
+		if err != nil {
+			return nil, err
+		}
+		found = append(found, record)
+	}
+	return found, nil
+}

@@ -58,3 +58,25 @@ func ExampleStore_Update_countVisits() {
 	fmt.Println(page.Context.Raw())
 	// Output: {"visits":2}
 }
+
+// Each caller gets the value that its own function left, although the updates may share a commit.
+func ExampleRecords_Upsert() {
+	ctx := context.Background()
+	s, err := actor.Open(ctx, sqlite.File(":memory:"))
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer s.Close(ctx)
+
+	type Counter struct{ Last int }
+	counters := actor.RecordsOf[Counter](s, "counter")
+	var draws []*actor.Future[Counter]
+	for range 3 {
+		draws = append(draws, counters.Upsert(ctx, "tickets", func(c *Counter, _ *store.Commit) error {
+			c.Last++
+			return nil
+		}))
+	}
+	fmt.Println(actor.AwaitAll(ctx, draws...))
+	// Output: [{1} {2} {3}] <nil>
+}

@@ -415,10 +415,10 @@ func (c *recordsCase) upsertCreates() {
 		v.Number = -1
 		return store.ErrSkip
 	}
-	if v := await(c, c.invoices.Upsert(ctx, id, skip)); v.Number != 0 {
+	if v := await(c, c.invoices.Upsert(ctx, c.id("skipped"), skip)); v.Number != 0 {
 		c.Errorf("a skipped creation gave %+v", v)
 	}
-	wantErr(c, c.invoices.Update(ctx, id, nextNumber), store.ErrNotFound)
+	wantErr(c, c.invoices.Update(ctx, c.id("skipped"), nextNumber), store.ErrNotFound)
 
 	release := c.holdReads()
 	early := c.invoices.Update(ctx, id, nextNumber)

@@ -32,10 +32,15 @@ func newScans(st *store.Store, o *options) (scans *readQueue[*scan], err error) 
 		fetch: func(ctx context.Context, ops []*readOp[*scan], report func(int, error)) {
 			var listed []int // the scans that still have to load their executions
 			runScans(ctx, st, ops, func(i int, err error) {
+				loadsNext := ops[i].key.kind == listAndLoad && err == nil
 				if done := ops[i].value; done.small != nil && err == nil {
-					scans.internals.SetGroupBatch(sizer.observe(done))
+					size := sizer.observe(done)
+					if loadsNext {
+						size *= 2 // Such a batch holds its slot for two requests, so it carries twice as much.
+					}
+					scans.internals.SetGroupBatch(size)
 				}
-				if ops[i].key.kind == listAndLoad && err == nil {
+				if loadsNext {
 					listed = append(listed, i)
 				} else {
 					report(i, err)

@@ -21,7 +21,7 @@ import (
 func (n *node) needsVetting() bool { return !n.isOurs() && !n.isForeign.Load() }
 
 // vet reports whether a discovered node shares the Raft log of our cluster. It records the result in the node, unless a
-// probe failed.
+// probe failed or only some of the nodes report an index.
 func (c *cluster) vet(n *node) bool {
 	select {
 	case c.vetting <- struct{}{}:
@@ -40,6 +40,9 @@ func (c *cluster) vet(n *node) bool {
 	for _, asked := range []*node{n, reference, n} {
 		index, f := c.logIndex(asked)
 		if f != nil {
+			return false
+		}
+		if index == 0 { // The cluster may be in the midst of an upgrade, so a later attempt decides.
 			return false
 		}
 		if index <= last {

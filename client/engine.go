@@ -57,7 +57,9 @@ var _ engine.Engine = (*Engine)(nil)
 // [*engine.StatementError]. The package documentation lists all errors.
 //
 // Before rqlite 9.4.2, the server commits the other statements if one with RETURNING is refused. That error therefore
-// matches [engine.ErrOutcomeUnknown]. Before rqlite 9.2.0, RETURNING cannot deliver a blob, so return hex(x) instead.
+// matches [engine.ErrOutcomeUnknown]. Before rqlite 9.2.0, RETURNING cannot deliver a blob, so return hex(x) instead. Such
+// a value is a [*DecodeError], except in a column such as CHAR(16), where it cannot be detected. Blobs as arguments need
+// rqlite 8.31.0.
 func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	if len(stmts) == 0 {
 		return nil, e.checkOpen("exec")

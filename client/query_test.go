@@ -182,3 +182,16 @@ func TestQueriesOnRealCluster(t *testing.T) {
 		})
 	}
 }
+
+// SQLite stops reading at a NUL, so these texts are empty for it.
+func TestQueriesThatAreEmptyUpToANulAreNotSent(t *testing.T) {
+	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, e *client.Engine) {
+		for _, sql := range []string{"\x00", "\x00SELECT 1", "-- a\x00\nSELECT 1"} {
+			_, err := e.Query(t.Context(), engine.Weak, []engine.Statement{{SQL: sql}})
+			wantKinds(t, err, engine.ErrNotApplied)
+		}
+		if n := requests(c, rqlitetest.KindQuery); n != 0 {
+			t.Errorf("%d queries were sent", n)
+		}
+	})
+}

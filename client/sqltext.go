@@ -44,6 +44,7 @@ func prepareQueries(stmts []engine.Statement) ([]engine.Statement, error) {
 
 // checkQuery refuses a text that rqlite would accept with a wrong result. The embedded engine refuses these too.
 func checkQuery(sql string) error {
+	sql, _, _ = strings.Cut(sql, "\x00") // SQLite stops reading there.
 	verb, hasEnded, isEmpty := "", false, true
 	for l := (sqllex.Lexer{SQL: sql, SQLite: true}); l.Next(); {
 		switch token := sql[l.Start:l.End]; {

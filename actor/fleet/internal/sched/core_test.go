@@ -25,7 +25,7 @@ type rig struct {
 type rows []store.InboxEntry
 
 func (rows) Prioritized([]string, time.Time, int) ([]feed.Ref, error) { return nil, nil }
-func (rows) Tried([]string) ([]int64, error)                          { return nil, nil }
+func (rows) Tried([]string) ([]int64, bool, error)                    { return nil, true, nil }
 func (rows) PlainStarts([]feed.Ref, int) ([][]int64, error)           { return nil, nil }
 
 func (r rows) Inbox(store.InboxQuery) ([]store.InboxEntry, error) { return r, nil }

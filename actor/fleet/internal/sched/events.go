@@ -51,6 +51,19 @@ func (c sink) Has(row feed.Ref) (mailbox, event bool) {
 	return m != nil, m != nil && m.events.Has(row.Seq)
 }
 
+func (c sink) HasOrdinary(definition, id string) bool {
+	m := c.slots[store.Slot(definition, id)].mailboxes[id]
+	if m == nil {
+		return false
+	}
+	for it := range m.events.All {
+		if it.Class > inboxrow.Urgent {
+			return true
+		}
+	}
+	return false
+}
+
 func (c sink) Room(definition string) feed.Room { return c.room(c.definitions[definition]) }
 
 func (c sink) Started(definition string) int64 { return c.definitions[definition].started }

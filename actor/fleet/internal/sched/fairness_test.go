@@ -165,7 +165,7 @@ func (t *table) add(id string, at time.Time) store.InboxEntry {
 func (t *table) Now() time.Time { return t.now }
 
 func (*table) Prioritized([]string, time.Time, int) ([]feed.Ref, error) { return nil, nil }
-func (*table) Tried([]string) ([]int64, error)                          { return nil, nil }
+func (*table) Tried([]string) ([]int64, bool, error)                    { return nil, true, nil }
 func (*table) PlainStarts([]feed.Ref, int) ([][]int64, error)           { return nil, nil }
 
 func (t *table) Probe(feed.Question) (*feed.Probe, error) {

@@ -16,7 +16,7 @@ type flood int64
 func (flood) Now() time.Time { return time.Time{} }
 
 func (flood) Prioritized([]string, time.Time, int) ([]feed.Ref, error) { return nil, nil }
-func (flood) Tried([]string) ([]int64, error)                          { return nil, nil }
+func (flood) Tried([]string) ([]int64, bool, error)                    { return nil, true, nil }
 func (flood) PlainStarts([]feed.Ref, int) ([][]int64, error)           { return nil, nil }
 
 func (f flood) Probe(feed.Question) (*feed.Probe, error) {

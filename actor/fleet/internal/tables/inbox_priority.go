@@ -56,12 +56,12 @@ func (t Inbox) PlainStarts(ctx context.Context, executions []Ref, limit int) ([]
 }
 
 // Tried returns the numbers of those events of some executions that have had a backoff. Without the store's indexes it
-// returns nil.
-func (t Inbox) Tried(ctx context.Context, executions []string) ([]int64, error) {
+// finds none.
+func (t Inbox) Tried(ctx context.Context, executions []string) (seqs []int64, hasIndex bool, err error) {
 	if !hidden.Of(t.Store).Searches().Jobs {
-		return nil, nil
+		return nil, false, nil
 	}
 	sql := `SELECT seq AS seq FROM quorate_inbox WHERE execution_id IN (` + query.Marks(len(executions)) + `) AND ` + jobrows.Tried
 	rows, err := query.Rows(ctx, t.Store, "tried events", sql, query.Args(engine.Text, executions...)...)
-	return each(rows, func(row query.Row) int64 { return row.Int(0) }), err
+	return each(rows, func(row query.Row) int64 { return row.Int(0) }), true, err
 }

@@ -32,7 +32,7 @@ func (s *Prober) PlainStarts(executions []feed.Ref, limit int) ([][]int64, error
 }
 
 // Tried is that of [feed.Source].
-func (s *Prober) Tried(executions []string) ([]int64, error) {
+func (s *Prober) Tried(executions []string) (seqs []int64, hasIndex bool, err error) {
 	ctx, cancel := context.WithTimeout(s.ctx, s.store.Sync().TimeLimit())
 	defer cancel()
 	return s.table().Tried(ctx, executions)

@@ -72,10 +72,12 @@ func (r *rig) run(d time.Duration) {
 	}
 }
 
-func (r *rig) Offer(*store.InboxEntry) {}
-func (r *rig) Room(string) feed.Room   { return feed.Plenty }
-func (r *rig) Started(string) int64    { return 0 }
-func (r *rig) Reset(why string)        { r.resets = append(r.resets, why) }
+func (r *rig) Offer(*store.InboxEntry)         {}
+func (r *rig) Room(string) feed.Room           { return feed.Plenty }
+func (r *rig) Started(string) int64            { return 0 }
+func (r *rig) Reset(why string)                { r.resets = append(r.resets, why) }
+func (r *rig) HasOrdinary(string, string) bool { return false }
+
 func (r *rig) Has(row feed.Ref) (mailbox, event bool) {
 	return true, slices.Contains(r.delivered, row.Seq)
 }

@@ -76,6 +76,8 @@ type Sink interface {
 	Offer(e *store.InboxEntry)
 	// Has reports whether the execution has a mailbox, and whether the event is in it.
 	Has(Ref) (mailbox, event bool)
+	// HasOrdinary reports whether the execution's mailbox has an event that is not urgent.
+	HasOrdinary(definition, id string) bool
 	// Room tells how much more the definition can take.
 	Room(definition string) Room
 	// Started counts the tasks of the definition.

@@ -87,6 +87,7 @@ func isBehind(e store.InboxEntry, last *store.InboxEntry) bool {
 }
 
 func (in *inbox) Put(e *store.InboxEntry, _ bool) { in.delivered[e.Seq] = true }
+func (in *inbox) HasOrdinary(string, string) bool { return false }
 func (in *inbox) Has(r Ref) (mailbox, event bool) { return in.delivered[r.Seq], in.delivered[r.Seq] }
 func (in *inbox) Room(string) Room                { return Plenty }
 func (in *inbox) Started(string) int64            { return 0 }

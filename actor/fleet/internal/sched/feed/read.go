@@ -21,8 +21,9 @@ type Source interface {
 	Prioritized(definitions []string, now time.Time, limit int) ([]Ref, error)
 	// PlainStarts returns, for the execution of each row, the numbers of up to limit plain starts.
 	PlainStarts(rows []Ref, limit int) ([][]int64, error)
-	// Tried returns the numbers of those rows of some executions that have had a backoff.
-	Tried(executions []string) ([]int64, error)
+	// Tried returns the numbers of those rows of some executions that have had a backoff. It finds none without
+	// their index.
+	Tried(executions []string) (seqs []int64, hasIndex bool, err error)
 }
 
 // Page is what a poll has found.
@@ -111,6 +112,7 @@ type Result struct {
 	unstored       []int64
 	more           bool // see Page.More
 	overdue        *overdue
+	missingTried   missingTried
 	// prioritized are the rows of a list, or those of a fetch whose executions it has read.
 	prioritized []Ref
 }
@@ -126,7 +128,7 @@ func (r *Read) Perform(src Source) *Result {
 		res.siblings, res.Err = Timed(src.Inbox, executionsOf(res.rows), r.siblingsUntil, r.query.Limit)
 	}
 	if res.Err == nil && r.withTried {
-		res.siblings, res.Err = withTried(src, res.siblings)
+		res.siblings, res.missingTried, res.Err = withTried(src, res.siblings)
 	}
 	if res.Err == nil {
 		res.overdue, res.Err = r.readOverdue(src, res.rows)

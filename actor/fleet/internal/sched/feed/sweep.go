@@ -78,23 +78,6 @@ func (f *Feed) sweepRead(now time.Time, w *sweep) *Read {
 	return r
 }
 
-// withTried adds the rows whose backoff the wake events among some rows may end. A wake event that passes a backlog
-// would otherwise be consumed before the scan has found them, and an operator's retry would be lost.
-func withTried(src Source, rows []store.InboxEntry) ([]store.InboxEntry, error) {
-	wakes := slices.DeleteFunc(slices.Clone(rows), func(e store.InboxEntry) bool { return RowOf(&e).Class != inboxrow.Wake })
-	if len(wakes) == 0 {
-		return rows, nil
-	}
-	seqs, err := src.Tried(executionsOf(wakes))
-	if err != nil || len(seqs) == 0 {
-		return rows, err
-	}
-	tried, err := src.Inbox(store.InboxQuery{Seqs: seqs, Limit: len(seqs)})
-	// A row that yields must not pass the unread rows of its execution.
-	tried = slices.DeleteFunc(tried, func(e store.InboxEntry) bool { return RowOf(&e).Yields })
-	return append(rows, tried...), err
-}
-
 // swept takes a page of a sweep.
 func (f *Feed) swept(now time.Time, r *Read, res *Result) {
 	w := r.sweep
@@ -123,7 +106,7 @@ func (f *Feed) swept(now time.Time, r *Read, res *Result) {
 	f.deliver(res.rows, nil, func(s *slot, e *store.InboxEntry) bool { return f.isLive(s) && e.Passed })
 	f.deliver(res.siblings, nil, func(s *slot, e *store.InboxEntry) bool {
 		mailbox, isKnown := f.sink.Has(Ref{e.Seq, e.DefinitionID, e.ExecutionID})
-		isWanted := s.added < f.reads && (mailbox || !slices.Contains(full, s.definition))
+		isWanted := s.added < f.reads && (mailbox || !slices.Contains(full, s.definition)) && !f.mustAwaitScan(e, res.missingTried)
 		if isWanted && !isKnown && !f.isLive(s) {
 			f.followCancel(e)
 		}

@@ -48,7 +48,7 @@ func (c connection) PlainStarts(rows []feed.Ref, limit int) (seqs [][]int64, err
 	return seqs, err
 }
 
-func (c connection) Tried(executions []string) (seqs []int64, err error) {
+func (c connection) Tried(executions []string) (seqs []int64, hasIndex bool, err error) {
 	c.p.w.seen["woken past a backlog"]++
 	err = c.request(nil, func(d *database) error {
 		seqs = nil
@@ -60,5 +60,5 @@ func (c connection) Tried(executions []string) (seqs []int64, err error) {
 		}
 		return nil
 	})
-	return seqs, err
+	return seqs, true, err
 }

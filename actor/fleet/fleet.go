@@ -19,6 +19,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/worker"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/option"
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/sql/sequences"
@@ -348,7 +349,7 @@ func (f *Fleet) Run(ctx context.Context) error {
 		close(f.ended)
 		f.life, f.stop = nil, nil
 	}()
-	p, err := coordination.New(ctx, f.store.Sync().Engine(), coordination.WithLogger(f.options.log))
+	p, err := f.openCoordination(ctx)
 	if err != nil {
 		return cmp.Or(context.Cause(ctx), fmt.Errorf("run fleet: %w", err))
 	}
@@ -374,6 +375,27 @@ func (f *Fleet) Run(ctx context.Context) error {
 	err = worker.Run(ctx, &f.process, p, cfg, definitions)
 	f.reportLastWork(ctx, tallies)
 	return errors.Join(err, p.Close(context.WithoutCancel(ctx)))
+}
+
+// openCoordination creates the tables of leases on a database's first start. Later starts only read at this point, and
+// then wait for their writes to be accepted. So the first start also waits, as long as the database answers reads.
+func (f *Fleet) openCoordination(ctx context.Context) (*coordination.Provider, error) {
+	eng := f.store.Sync().Engine()
+	for pause := retry.Pauses(); ; {
+		p, err := coordination.New(ctx, eng, coordination.WithLogger(f.options.log))
+		if !errors.Is(err, store.ErrUnavailable) {
+			return p, err
+		}
+		if unread := migration.Coordination.Check(ctx, eng); unread != nil && !errors.Is(unread, store.ErrSchema) {
+			return nil, err
+		}
+		if f.options.news.IsNews("first start") {
+			f.options.log.Warn("fleet: failed to create the tables of leases; no work starts until a retry succeeds", "error", err)
+		}
+		if !retry.Sleep(ctx, pause.NextBackOff()) {
+			return nil, err
+		}
+	}
 }
 
 // Ready is a readiness check. It returns nil if [Fleet.Run] is running and the database accepts writes from

@@ -6,14 +6,16 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"sync/atomic"
+	"sync"
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/control"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/mending"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/store"
 )
@@ -190,6 +192,10 @@ func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 //
 // A parked job counts as a queued execution, so set the summary's Status to [StatusQueued] to act on it. Once the job
 // is cancelled, it no longer counts as queued, and its parked start is removed.
+//
+// No change begins after ctx has ended. A change that has begun gets one more second to finish. If it does not, the
+// error matches [store.ErrOutcomeUnknown], and the change may still be stored. This applies to the other operator
+// methods too, such as [Fleet.Terminate], [Fleet.Replay] and [Fleet.Pause].
 func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
 	if plan := actions[a].plan; plan != nil {
 		return f.mender().Do(ctx, plan, it)
@@ -198,7 +204,7 @@ func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
 	if err != nil {
 		return err
 	}
-	return f.do(ctx, a, it, waiting[it.ID])
+	return overtime.Change(ctx, func(ctx context.Context) error { return f.do(ctx, a, it, waiting[it.ID]) })
 }
 
 // do is Do. q is nil unless the execution was listed as queued, and still is.
@@ -218,8 +224,7 @@ func (f *Fleet) do(ctx context.Context, a Action, it store.Summary, q *queued.Ex
 	}
 	switch a {
 	case ActionCancel:
-		_, err := f.Cancel(ctx, it.DefinitionID, it.ID).Await(ctx)
-		return err
+		return overtime.Submit(ctx, func() *actor.DoneFuture { return f.Cancel(ctx, it.DefinitionID, it.ID) })
 	case ActionTerminate:
 		return f.Terminate(ctx, it.ID)
 	case ActionSuspend:
@@ -241,8 +246,9 @@ func (f *Fleet) cancelQueued(ctx context.Context, q *queued.Execution) error {
 }
 
 // DoAll applies an action to many executions, such as the result of [Fleet.Find], and returns how many it
-// changed. It blocks until all changes are stored. If some changes fail, it returns the first error, and
-// other executions may still have been changed.
+// changed. It blocks until all changes are stored. If some changes fail, it returns one of their errors, and
+// other executions may still have been changed. If the error matches [store.ErrOutcomeUnknown], the count may be too
+// low. See [Fleet.Do] for what happens when ctx ends.
 //
 // DoAll skips an execution if it has changed since it was listed and the action no longer applies to it.
 // [ActionDelete] also skips unfinished executions, and finished ones whose id is about to be reused by a waiting job
@@ -253,7 +259,9 @@ func (f *Fleet) DoAll(ctx context.Context, a Action, found []store.Summary) (n i
 	} else {
 		n, err = f.doAll(ctx, a, found, f.control)
 	}
-	if err != nil {
+	if errors.Is(err, store.ErrOutcomeUnknown) {
+		err = fmt.Errorf("%d of %d executions were changed, and others may have been: %w", n, len(found), err)
+	} else if err != nil {
 		err = fmt.Errorf("%d of %d executions were not changed: %w", len(found)-n, len(found), err)
 	}
 	return n, err
@@ -278,37 +286,46 @@ func (f *Fleet) doAll(ctx context.Context, a Action, found []store.Summary, dele
 }
 
 // doEach applies an action to a list in no particular order. waiting holds the executions of the list that are queued.
-func (f *Fleet) doEach(ctx context.Context, a Action, found []store.Summary, waiting map[string]*queued.Execution, deleter control.Operator) (int, error) {
-	var n atomic.Int64
+func (f *Fleet) doEach(ctx context.Context, a Action, found []store.Summary, waiting map[string]*queued.Execution, deleter control.Operator) (n int, failure error) {
+	var mu sync.Mutex
 	var g errgroup.Group
 	g.SetLimit(256) // they share transactions
 	for _, it := range found {
 		g.Go(func() error {
-			var err error
-			applies := it.Status != StatusQueued || waiting[it.ID] != nil
-			if !applies { // it has begun, or is gone
-				applies, err = f.control.IsOpen(ctx, it.ID)
-			}
-			switch {
-			case !applies:
-			case a == ActionDelete && it.Status == StatusQueued:
-				err = deleter.DeleteQueued(ctx, it, waiting[it.ID])
-			case a == ActionDelete:
-				err = deleter.Delete(ctx, it, true)
-			default:
-				err = f.do(ctx, a, it, waiting[it.ID])
-			}
-			if errors.Is(err, store.ErrConflict) || errors.Is(err, store.ErrNotFound) {
-				return nil
-			}
+			applies := false
+			err := overtime.Change(ctx, func(ctx context.Context) (err error) {
+				applies, err = f.doIfApplies(ctx, a, it, waiting[it.ID], deleter)
+				return err
+			})
+			hasChangedSince := errors.Is(err, store.ErrConflict) || errors.Is(err, store.ErrNotFound)
+			mu.Lock()
+			defer mu.Unlock()
 			if err == nil && applies {
-				n.Add(1)
+				n++
+			} else if !hasChangedSince {
+				failure = overtime.Graver(failure, err)
 			}
-			return err
+			return nil
 		})
 	}
-	err := g.Wait()
-	return int(n.Load()), err
+	_ = g.Wait()
+	return n, failure
+}
+
+// doIfApplies skips an execution that was listed as queued, and has finished since. q is as for do.
+func (f *Fleet) doIfApplies(ctx context.Context, a Action, it store.Summary, q *queued.Execution, deleter control.Operator) (applies bool, _ error) {
+	if it.Status == StatusQueued && q == nil { // it has begun, or is gone
+		if isOpen, err := f.control.IsOpen(ctx, it.ID); !isOpen {
+			return false, err
+		}
+	}
+	switch {
+	case a == ActionDelete && it.Status == StatusQueued:
+		return true, deleter.DeleteQueued(ctx, it, q)
+	case a == ActionDelete:
+		return true, deleter.Delete(ctx, it, true)
+	}
+	return true, f.do(ctx, a, it, q)
 }
 
 // List returns one page of the executions that match q. It is meant for executions with handlers. To list

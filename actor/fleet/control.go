@@ -5,6 +5,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/store"
 )
@@ -48,7 +49,9 @@ func (f *Fleet) Cancel(ctx context.Context, definition, id string) *actor.DoneFu
 // Terminate works even if the execution's stored JSON is corrupt. As much of the JSON as fits is preserved in
 // the execution's History under the key "unreadable". The parent is notified if its id can still be found in
 // that JSON.
-func (f *Fleet) Terminate(ctx context.Context, id string) error { return f.control.Terminate(ctx, id) }
+func (f *Fleet) Terminate(ctx context.Context, id string) error {
+	return overtime.Change(ctx, func(ctx context.Context) error { return f.control.Terminate(ctx, id) })
+}
 
 // Suspend pauses one execution. Its events and timers wait until [Fleet.Resume], except for events that you
 // retry with [Fleet.Replay]. A suspended execution can still be cancelled. Suspend blocks until the change is
@@ -57,7 +60,9 @@ func (f *Fleet) Terminate(ctx context.Context, id string) error { return f.contr
 // You can suspend an execution before it has handled its first event. Suspend then stores an empty execution as a
 // placeholder. If the waiting events are gone by the time you call Resume, the placeholder is deleted. If the id
 // was used before, the placeholder is kept instead, as cancelled with the outcome "discarded".
-func (f *Fleet) Suspend(ctx context.Context, id string) error { return f.control.Suspend(ctx, id) }
+func (f *Fleet) Suspend(ctx context.Context, id string) error {
+	return overtime.Change(ctx, func(ctx context.Context) error { return f.control.Suspend(ctx, id) })
+}
 
 // Resume continues a suspended execution. It also retries a parked workflow run. If one of the execution's events
 // is in backoff, even its first event, Resume retries that event immediately. Resume blocks until the change is
@@ -67,7 +72,9 @@ func (f *Fleet) Suspend(ctx context.Context, id string) error { return f.control
 // parent notifies it that they have ended. To find those children, Resume reads all unfinished children, 500 at a
 // time. If the parent is suspended or halted, Resume checks the ten oldest children, and looks further only as long
 // as it keeps finding children that have ended. In that case, call Resume again once the parent is running.
-func (f *Fleet) Resume(ctx context.Context, id string) error { return f.control.Resume(ctx, id) }
+func (f *Fleet) Resume(ctx context.Context, id string) error {
+	return overtime.Change(ctx, func(ctx context.Context) error { return f.control.Resume(ctx, id) })
+}
 
 // Parked returns parked events (dead letters), oldest first, each with its last error. It is meant for the
 // events of handlers. To list parked jobs and workflow runs, use [Fleet.Jobs] with the state [JobParked].

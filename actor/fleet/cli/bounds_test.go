@@ -77,7 +77,7 @@ func (c *call) runOn(db engine.Source, args []string) error {
 	if err := errors.Join(k.check(&c.flags, c.args), c.openSource(db)); err != nil {
 		return err
 	}
-	return errors.Join(c.record(k.run(c)), c.close())
+	return c.runAndClose(k.run)
 }
 
 // What status and each page cost beside a million executions and a million timers, relative to 10,000. It takes

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"flag"
@@ -9,9 +10,11 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/store"
 )
@@ -54,7 +57,9 @@ func enqueue(c *call) error {
 	job := fleet.NewMethod[json.RawMessage, struct{}](c.Fleet, name, fleet.Start)
 	c.progress.show("enqueuing")
 	c.beginChange(c.args[:1], nil)
-	receipt, err := job.Enqueue(c, json.RawMessage(record.Unpack(data)), c.sendOptions...).Await(c)
+	receipt, err := overtime.SubmitAlone(c, func(ctx context.Context) *actor.Future[store.Receipt] {
+		return job.Enqueue(ctx, json.RawMessage(record.Unpack(data)), c.sendOptions...)
+	})
 	if err != nil {
 		return err
 	}

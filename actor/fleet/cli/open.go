@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -67,7 +68,11 @@ func (c *call) openSource(source engine.Source) (err error) {
 }
 
 func (c *call) close() error {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(c), 5*time.Second)
+	patience := 5 * time.Second
+	if c.wasInterrupted { // What is still pending has had its time, and the error has said so.
+		patience = overtime.ForClose
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(c), patience)
 	defer cancel()
 	return c.Fleet.Close(ctx)
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -11,9 +12,11 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/store"
 )
@@ -40,7 +43,10 @@ func send(c *call) error {
 	c.warnOfKind(definition, kind)
 	c.progress.show("sending")
 	c.beginChange(c.args[:3], []string{id})
-	if _, err := c.Send(c, definition, id, kind, data, c.sendOptions...).Await(c); err != nil {
+	send := func(ctx context.Context) *actor.DoneFuture {
+		return c.Send(ctx, definition, id, kind, data, c.sendOptions...)
+	}
+	if _, err := overtime.SubmitAlone(c, send); err != nil {
 		return err
 	}
 	c.audit.Changed++

@@ -91,6 +91,15 @@ func (e *Erasure) runWithCallerLast(ctx context.Context) error {
 	return e.finishAlone(detached)
 }
 
+// contextOfReports returns the context for the reports that follow the passes. If the erasure has removed its own caller,
+// the end of ctx does not mean that anybody has given up. Each report has a time limit of its own.
+func (e *Erasure) contextOfReports(ctx context.Context) context.Context {
+	if e.caller != nil && e.caller.stage == callerGoing {
+		return context.WithoutCancel(ctx)
+	}
+	return ctx
+}
+
 // lastPatience is for how long the passes that remove the caller are repeated while the database fails.
 const lastPatience = time.Minute
 

@@ -112,7 +112,7 @@ func (e *Erasure) Audited(ctx context.Context, db cleanup.DB) (cleanup.Removed, 
 	if !e.Target.Prefix {
 		change.Executions = []string{e.Target.Text}
 	}
-	if unrecorded := auditlog.Record(ctx, e.Store.Sync(), change, err); unrecorded != nil {
+	if unrecorded := auditlog.Record(e.contextOfReports(ctx), e.Store.Sync(), change, err); unrecorded != nil {
 		e.Log.Warn("fleet: an erasure may be missing from the audit log", "error", unrecorded)
 	}
 	return n, err
@@ -127,10 +127,10 @@ func (e *Erasure) Run(ctx context.Context, db cleanup.DB) (cleanup.Removed, erro
 	e.caller, e.left = callerBehind(ctx), make(map[string]bool)
 	err := e.run(ctx)
 	if err == nil && e.removed != (cleanup.Removed{}) {
-		e.reportSamples(ctx)
+		e.reportSamples(e.contextOfReports(ctx))
 	}
 	if err == nil && e.Target.Prefix {
-		e.reportGeneratedIDs(ctx)
+		e.reportGeneratedIDs(e.contextOfReports(ctx))
 	}
 	if err != nil && e.removed != (cleanup.Removed{}) && errors.Is(err, engine.ErrNotApplied) {
 		err = failure.Why(err) // it must not read as "nothing has happened"

@@ -14,8 +14,7 @@ func (e *Erasure) reportGeneratedIDs(ctx context.Context) {
 	if e.GeneratedReported.Load() {
 		return
 	}
-	// An execution that has erased itself has no context left. The store's time limit bounds the reads.
-	isRuledOut := !e.mayHaveGeneratedIDs(context.WithoutCancel(ctx))
+	isRuledOut := !e.mayHaveGeneratedIDs(ctx)
 	if isRuledOut || e.GeneratedReported.Swap(true) {
 		return
 	}

@@ -1,11 +1,14 @@
 package erasure
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/store"
@@ -176,7 +179,7 @@ func (s *survey) warnOfReused(ctx context.Context) error {
 // along, and revive their jobs that were cancelled.
 func (s *survey) vacate(ctx context.Context, v *victim) error {
 	var starts int
-	committed, err := s.Store.Update(ctx, v.id, func(c *store.Commit) error {
+	empty := func(c *store.Commit) error {
 		if c.Execution.ParentID != v.row.parent {
 			return store.ErrSkip
 		}
@@ -190,7 +193,10 @@ func (s *survey) vacate(ctx context.Context, v *victim) error {
 			}
 		}
 		return nil
-	}).Await(ctx)
+	}
+	committed, err := overtime.SubmitAlone(ctx, func(ctx context.Context) *actor.UpdateFuture {
+		return s.Store.Update(ctx, v.id, func(c *store.Commit) error { return cmp.Or(overtime.Refusal(ctx), empty(c)) })
+	})
 	switch {
 	case errors.Is(err, store.ErrInvalidData): // only a deletion removes its text
 		v.shared = false

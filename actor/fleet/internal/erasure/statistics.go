@@ -13,8 +13,7 @@ func (e *Erasure) reportSamples(ctx context.Context) {
 	if e.SamplesReported.Load() {
 		return
 	}
-	// An execution that has erased itself has no context left. The store's time limit bounds the read.
-	sampled, err := tables.Sampled(context.WithoutCancel(ctx), e.Store.Sync())
+	sampled, err := tables.Sampled(ctx, e.Store.Sync())
 	switch {
 	case err != nil:
 		e.Log.Warn("fleet: it is not known whether PostgreSQL's statistics (pg_stats) keep samples of what was erased", "error", err)

@@ -5,9 +5,11 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/store"
 )
 
@@ -54,7 +56,8 @@ func (s *survey) tell(ctx context.Context, v *victim) error {
 		sends = append(sends, step.Commit.Sends...)
 	}
 	for some := range slices.Chunk(slices.DeleteFunc(sends, func(e store.Send) bool { return s.covers(e.ExecutionID) }), page) {
-		if _, err := s.Store.Send(ctx, some...).Await(ctx); err != nil {
+		send := func(ctx context.Context) *actor.DoneFuture { return s.Store.Send(ctx, some...) }
+		if _, err := overtime.SubmitAlone(ctx, send); err != nil {
 			return err
 		}
 	}

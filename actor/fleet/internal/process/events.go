@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/data/source"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
@@ -98,8 +99,16 @@ func (p *Process) SendUrgent(ctx context.Context, definition, id, kind string, d
 
 // Wake lets the owner of an execution look at it again, and try now what waits for another attempt.
 func (p *Process) Wake(ctx context.Context, definition, id string) error {
-	_, err := p.SendUrgent(ctx, definition, id, record.WakeKind, nil).Await(ctx)
-	return err
+	return overtime.Submit(ctx, func() *actor.DoneFuture { return p.SendUrgent(ctx, definition, id, record.WakeKind, nil) })
+}
+
+// Update is [actor.Store.Update] as a write of an operator's change: see package overtime.
+func (p *Process) Update(ctx context.Context, id string, fn func(*store.Commit) error) error {
+	return overtime.Submit(ctx, func() *actor.UpdateFuture {
+		return p.Store.Update(ctx, id, func(c *store.Commit) error {
+			return cmp.Or(fn(c), overtime.Refusal(ctx)) // The check comes last, since fn may wait for reads.
+		})
+	})
 }
 
 // EventsOf selects the events that wait for an execution. definition is "" if it is not known.
@@ -145,9 +154,15 @@ func Seqs(events []*store.InboxEntry) (seqs []int64) {
 
 // Drop removes events without a commit. answers has a reply for each call among them, in order.
 func (p *Process) Drop(ctx context.Context, events []*store.InboxEntry, answers []store.Reply) error {
-	var writes []*actor.DoneFuture
 	if len(answers) > 0 {
 		defer p.forwardReplies(ctx, events)
+	}
+	return overtime.Write(ctx, func() error { return p.drop(ctx, events, answers) })
+}
+
+func (p *Process) drop(ctx context.Context, events []*store.InboxEntry, answers []store.Reply) error {
+	var writes []*actor.DoneFuture
+	if len(answers) > 0 {
 		for _, e := range events {
 			if record.IsCall(&e.Event) {
 				writes = append(writes, p.Store.Reply(ctx, e, answers[len(writes)]))
@@ -155,12 +170,10 @@ func (p *Process) Drop(ctx context.Context, events []*store.InboxEntry, answers 
 		}
 		events = slices.DeleteFunc(slices.Clone(events), func(e *store.InboxEntry) bool { return record.IsCall(&e.Event) })
 	}
-	_, first := p.Store.DropEntries(ctx, events...).Await(ctx)
+	_, first := overtime.Await(ctx, p.Store.DropEntries(ctx, events...))
 	for i, w := range writes {
-		_, err := w.Await(ctx)
-		if first == nil {
-			first = err
-		}
+		_, err := overtime.Await(ctx, w)
+		first = overtime.Graver(first, err)
 		p.Replies.Check(answers[i].CallID) // another process may have answered first
 	}
 	return first

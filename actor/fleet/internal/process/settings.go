@@ -7,8 +7,10 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/store"
 )
 
@@ -35,8 +37,12 @@ func (p *Process) settings(ctx context.Context) (s setting, version int64, err e
 
 // SetPaused pauses a definition, or lets it go on.
 func (p *Process) SetPaused(ctx context.Context, definition string, paused bool) error {
+	return overtime.Change(ctx, func(ctx context.Context) error { return p.setPaused(ctx, definition, paused) })
+}
+
+func (p *Process) setPaused(ctx context.Context, definition string, paused bool) error {
 	for {
-		_, err := p.Store.Update(ctx, record.SettingsID, func(c *store.Commit) error {
+		err := p.Update(ctx, record.SettingsID, func(c *store.Commit) error {
 			var s setting
 			if err := c.Execution.Context.Decode(&s); err != nil {
 				return err
@@ -47,13 +53,14 @@ func (p *Process) SetPaused(ctx context.Context, definition string, paused bool)
 				s.Paused = append(s.Paused, definition)
 			}
 			return c.Execution.Context.Set("paused", s.Paused)
-		}).Await(ctx)
+		})
 		if !errors.Is(err, store.ErrNotFound) {
 			return err
 		}
 		x := store.NewExecution(record.SettingsID)
 		x.ID = record.SettingsID
-		if _, err := p.Store.Save(ctx, x).Await(ctx); err != nil && !errors.Is(err, store.ErrConflict) {
+		err = overtime.Submit(ctx, func() *actor.CommitFuture { return p.Store.Save(ctx, x) })
+		if err != nil && !errors.Is(err, store.ErrConflict) {
 			return err
 		}
 	}

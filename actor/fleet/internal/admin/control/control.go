@@ -6,6 +6,8 @@
 // store the execution, which makes that event's commit lose too. Cancel is only an urgent event, since a definition
 // may handle it.
 //
+// Writes go through package overtime, which decides what happens to a change when its caller gives up.
+//
 // Methods that fleet.Fleet has too are described there.
 package control
 
@@ -16,10 +18,12 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/retry"
@@ -126,7 +130,7 @@ func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) err
 		return err
 	}
 	replacesRecord, holdsNothing := false, false
-	_, err := o.Store.Update(ctx, id, func(c *store.Commit) error {
+	err := o.Update(ctx, id, func(c *store.Commit) error {
 		x := c.Execution
 		target := o.targetOf(x)
 		decision, err := o.decideAction(ctx, in, target)
@@ -151,7 +155,7 @@ func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) err
 		}
 		*c = s.Commit
 		return s.Err
-	}).Await(ctx)
+	})
 	if err == nil && replacesRecord {
 		o.reportReplaced(id, in)
 	}
@@ -211,8 +215,17 @@ func (o Operator) commitStep(ctx context.Context, s *effects.Step) error {
 	if s.Err != nil {
 		return s.Err
 	}
-	_, err := o.Store.Commit(ctx, &s.Commit).Await(ctx)
-	return err
+	return o.Commit(ctx, &s.Commit)
+}
+
+// Commit stores a commit as a write of an operator's change.
+func (o Operator) Commit(ctx context.Context, c *store.Commit) error {
+	return overtime.Submit(ctx, func() *actor.CommitFuture { return o.Store.Commit(ctx, c) })
+}
+
+// Deliver sends events as a write of an operator's change.
+func (o Operator) Deliver(ctx context.Context, sends ...store.Send) error {
+	return overtime.Submit(ctx, func() *actor.DoneFuture { return o.Store.Send(ctx, sends...) })
 }
 
 // retryConflicts calls do until it meets no conflict, within the store's time limit. A second time
@@ -230,13 +243,30 @@ func (o Operator) retryConflicts(ctx context.Context, do func() error) error {
 	}
 }
 
-// untilKnown calls do again, a few times, if it is not known whether it has worked. A second time it
-// must change nothing.
+// untilKnown makes a write of a change, and repeats it a few times if it is not known whether it has worked. A second
+// time it must change nothing.
 func untilKnown(ctx context.Context, do func() error) error {
+	return overtime.Write(ctx, func() error { return repeatWhileUnknown(ctx, do) })
+}
+
+// deleteUntilKnown is untilKnown for the store's deletions, which read before they write. So the first attempt gets no
+// overtime. If it is broken off with an unknown outcome, the repetition settles that.
+func deleteUntilKnown(ctx context.Context, remove func(context.Context) error) error {
+	ofAttempt := overtime.Without(ctx)
+	return untilKnown(ctx, func() error {
+		err := remove(ofAttempt)
+		ofAttempt = ctx
+		return err
+	})
+}
+
+func repeatWhileUnknown(ctx context.Context, do func() error) error {
 	err := do()
 	for pause := 100 * time.Millisecond; errors.Is(err, store.ErrOutcomeUnknown) && pause < 5*time.Second && retry.Sleep(ctx, pause); pause *= 2 {
-		// A request that was not taken says nothing about the one before.
-		if again := do(); !errors.Is(again, store.ErrUnavailable) {
+		// A request that was not taken, or was broken off, says nothing about the one before.
+		again := do()
+		wasBrokenOff := again != nil && ctx.Err() != nil
+		if !errors.Is(again, store.ErrUnavailable) && !wasBrokenOff {
 			err = again
 		}
 	}

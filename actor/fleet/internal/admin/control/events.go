@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/base/hidden"
@@ -19,7 +20,7 @@ import (
 
 // Replay lets parked events be handled again.
 func (o Operator) Replay(ctx context.Context, seqs ...int64) error {
-	return o.inParts(ctx, seqs, func(waiting, parked []store.InboxEntry) error {
+	return o.changeInParts(ctx, seqs, func(ctx context.Context, waiting, parked []store.InboxEntry) error {
 		if err := o.tellOwners(ctx, waiting, func([]int64) record.Wake { return record.Wake{} }); err != nil {
 			return err
 		}
@@ -30,6 +31,9 @@ func (o Operator) Replay(ctx context.Context, seqs ...int64) error {
 		})
 		if err != nil {
 			return err
+		}
+		if len(kept) == 0 {
+			return nil
 		}
 		return untilKnown(ctx, func() error { return o.Store.Sync().Replay(ctx, kept...) })
 	})
@@ -97,7 +101,7 @@ func (o Operator) dropAsDiscarded(ctx context.Context, events []*store.InboxEntr
 
 // Discard removes events.
 func (o Operator) Discard(ctx context.Context, seqs ...int64) error {
-	return o.inParts(ctx, seqs, func(waiting, parked []store.InboxEntry) error {
+	return o.changeInParts(ctx, seqs, func(ctx context.Context, waiting, parked []store.InboxEntry) error {
 		return o.discard(ctx, waiting, parked, func(*store.InboxEntry, *store.Execution) bool { return true })
 	})
 }
@@ -340,19 +344,38 @@ func (o Operator) wakeIf(ctx context.Context, needsWake wakeRule, events []store
 			seqs[of] = append(seqs[of], e.Seq)
 		}
 	}
-	var told []*actor.DoneFuture
+	var woken [][2]string
 	needed := make(map[string]bool) // by definition
-	for of, seqs := range seqs {
+	for of := range seqs {
 		if !needed[of[0]] {
 			needs, err := needsWake(ctx, of[0], of[1])
 			needed[of[0]] = needs || err != nil // one too many does less harm than one too few
 		}
 		if needed[of[0]] {
-			told = append(told, o.SendUrgent(ctx, of[0], of[1], record.WakeKind, data(seqs)))
+			woken = append(woken, of)
 		}
 	}
-	_, err := actor.AwaitAll(ctx, told...)
-	return err
+	if len(woken) == 0 {
+		return nil
+	}
+	return overtime.Write(ctx, func() (failure error) {
+		told := make([]*actor.DoneFuture, len(woken))
+		for i, of := range woken {
+			told[i] = o.SendUrgent(ctx, of[0], of[1], record.WakeKind, data(seqs[of]))
+		}
+		for _, future := range told {
+			_, err := overtime.Await(ctx, future)
+			failure = overtime.Graver(failure, err)
+		}
+		return failure
+	})
+}
+
+// changeInParts is inParts for a function that writes. Each part is a change in the sense of package overtime.
+func (o Operator) changeInParts(ctx context.Context, seqs []int64, do func(ctx context.Context, waiting, parked []store.InboxEntry) error) error {
+	return o.inParts(ctx, seqs, func(waiting, parked []store.InboxEntry) error {
+		return overtime.Change(ctx, func(ctx context.Context) error { return do(ctx, waiting, parked) })
+	})
 }
 
 // inParts reads events and hands them to do, some at a time, so that none of its transactions is long.

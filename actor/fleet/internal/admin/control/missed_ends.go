@@ -6,10 +6,12 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/store"
 )
 
@@ -148,6 +150,7 @@ func (o Operator) reportEnd(ctx context.Context, x *store.Execution, child store
 
 // sendEnd tells a parent of the end of a child. The parent ignores an end that it knows by then.
 func (o Operator) sendEnd(ctx context.Context, x *store.Execution, end record.Child) error {
-	_, err := o.Send(ctx, time.Time{}, "", x.DefinitionID, x.ID, record.ChildPrefix+end.Definition, end).Await(ctx)
-	return err
+	return overtime.Submit(ctx, func() *actor.DoneFuture {
+		return o.Send(ctx, time.Time{}, "", x.DefinitionID, x.ID, record.ChildPrefix+end.Definition, end)
+	})
 }

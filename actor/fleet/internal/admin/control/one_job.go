@@ -21,7 +21,7 @@ import (
 
 // RunNow makes events due that were sent for later, or that their handler has put off.
 func (o Operator) RunNow(ctx context.Context, seqs ...int64) error {
-	return o.inParts(ctx, seqs, func(waiting, _ []store.InboxEntry) error {
+	return o.changeInParts(ctx, seqs, func(ctx context.Context, waiting, _ []store.InboxEntry) error {
 		now := time.Now()
 		var delayed, putOff []store.InboxEntry
 		var moved []int64
@@ -35,6 +35,9 @@ func (o Operator) RunNow(ctx context.Context, seqs ...int64) error {
 		}
 		if err := o.tellOwners(ctx, putOff, func([]int64) record.Wake { return record.Wake{} }); err != nil {
 			return err
+		}
+		if len(moved) == 0 {
+			return nil
 		}
 		if err := untilKnown(ctx, func() error { return tables.Inbox{Store: o.Store.Sync()}.MakeDue(ctx, moved, now) }); err != nil {
 			return err
@@ -119,5 +122,7 @@ func (o Operator) DeleteJob(ctx context.Context, x *store.Execution) error {
 	if len(waiting) > 0 {
 		return &store.ConflictError{ID: x.ID, Expected: x.Version, Found: x.Version}
 	}
-	return untilKnown(ctx, func() error { return hidden.Of(o.Store.Sync()).DeleteWith(ctx, x, nil, o.SparesFailedJobs) })
+	return deleteUntilKnown(ctx, func(ctx context.Context) error {
+		return hidden.Of(o.Store.Sync()).DeleteWith(ctx, x, nil, o.SparesFailedJobs)
+	})
 }

@@ -78,13 +78,14 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 		return err
 	}
 	listed := &store.Execution{ID: it.ID, Version: it.Version}
-	if err := untilKnown(ctx, func() error { return hidden.Of(o.Store.Sync()).Delete(ctx, listed, o.SparesFailedJobs) }); err != nil {
+	if err := deleteUntilKnown(ctx, func(ctx context.Context) error {
+		return hidden.Of(o.Store.Sync()).Delete(ctx, listed, o.SparesFailedJobs)
+	}); err != nil {
 		return err
 	}
 	// These errors are not wrapped: they must not read as "nothing has happened".
-	ctx = context.WithoutCancel(ctx)
 	if len(end) > 0 {
-		if _, err := o.Store.Send(ctx, end...).Await(ctx); err != nil {
+		if err := o.Deliver(ctx, end...); err != nil {
 			return fmt.Errorf("the execution %q is deleted, but its parent or a caller may not have heard of that; resume %q: %v", it.ID, end[0].ExecutionID, err)
 		}
 	}

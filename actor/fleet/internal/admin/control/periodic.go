@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/store"
 )
 
@@ -54,7 +55,9 @@ func (o Operator) PlanRunNow(ctx context.Context, definition string) (RunNow, er
 }
 
 // Do carries the plan out.
-func (r RunNow) Do(ctx context.Context) error {
+func (r RunNow) Do(ctx context.Context) error { return overtime.Change(ctx, r.do) }
+
+func (r RunNow) do(ctx context.Context) error {
 	if r.retries {
 		return r.operator.Wake(ctx, r.definition, r.workID)
 	}
@@ -62,8 +65,7 @@ func (r RunNow) Do(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	_, err = r.operator.Store.Send(ctx, tick).Await(ctx)
-	return err
+	return r.operator.Deliver(ctx, tick)
 }
 
 // Remarks returns what an operator would not expect.

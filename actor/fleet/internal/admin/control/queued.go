@@ -64,8 +64,7 @@ func (o Operator) CancelQueued(ctx context.Context, q *queued.Execution) error {
 	record.NameFirst(&s.Event, q.First.Seq)
 	_ = o.Complete(ctx, &s) // as for any request to cancel
 	o.AskForSnapshot(&s)
-	_, err = o.Store.Send(ctx, s).Await(ctx)
-	return err
+	return o.Deliver(ctx, s)
 }
 
 // DeleteQueued removes a queued execution with its events, and the run before it. It ends it first, so that
@@ -96,11 +95,12 @@ func (o Operator) DeleteQueued(ctx context.Context, listed store.Summary, q *que
 	if err := o.commitStep(ctx, s); err != nil {
 		return err
 	}
-	ctx = context.WithoutCancel(ctx)
 	err := o.retryConflicts(ctx, func() error { // its owner may mark it as reusable
 		x, err := o.Store.Load(ctx, x.ID).Await(ctx)
 		if err == nil && x.Outcome == record.Deleted { // else a later send has begun the next run
-			err = untilKnown(ctx, func() error { return hidden.Of(o.Store.Sync()).DeleteWith(ctx, x, seqs, o.SparesFailedJobs) })
+			err = deleteUntilKnown(ctx, func(ctx context.Context) error {
+				return hidden.Of(o.Store.Sync()).DeleteWith(ctx, x, seqs, o.SparesFailedJobs)
+			})
 		}
 		if errors.Is(err, store.ErrNotFound) {
 			return nil

@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
@@ -78,7 +79,9 @@ func (w *work) planDeletion(p *plan) {
 	history := tables.History{Store: w.Mender.Store.Sync()}
 	for _, job := range those(p.Selected, isEarlier) {
 		p.add(func(ctx context.Context) error {
-			return history.Delete(ctx, job.ID, job.State == jobrows.Failed, job.Rank, job.FinishedAt)
+			return overtime.Write(ctx, func() error {
+				return history.Delete(ctx, job.ID, job.State == jobrows.Failed, job.Rank, job.FinishedAt)
+			})
 		}, job)
 	}
 }

@@ -6,8 +6,10 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/internal/sql/jobrows"
@@ -161,8 +163,7 @@ func (w *work) enqueueRerun(ctx context.Context, job joblist.Row) error {
 	}
 	record.SetPrefix(&start, job.Prefix)
 	send := store.Send{DefinitionID: job.Definition, ExecutionID: idOfRerun(job), Event: start, At: dueTimeOfRerun(job)}
-	_, err = w.Mender.Store.SendOnce(ctx, record.RerunIn(&start), send).Await(ctx)
-	return err
+	return overtime.Submit(ctx, func() *actor.DoneFuture { return w.Mender.Store.SendOnce(ctx, record.RerunIn(&start), send) })
 }
 
 // dueTimeOfRerun returns the time for which a cancelled job was scheduled, if that is still ahead. Otherwise it returns zero.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/admin/mending"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store"
@@ -36,8 +37,7 @@ func (w *work) carryOut(ctx context.Context, plans []*plan) error {
 			w.nextRound = time.Now().Add(time.Duration(float64(jobs) / w.Rate * float64(time.Second)))
 		}
 		w.announce(round)
-		// A round is not interrupted, so that the count is right. The store's time limit bounds it.
-		err := w.count(round, w.take(context.WithoutCancel(ctx), round))
+		err := w.count(round, w.take(ctx, round))
 		w.reportProgress()
 		if err != nil {
 			return err
@@ -70,7 +70,7 @@ func (w *work) announce(round []step) {
 	w.begin = nil
 }
 
-// take returns the outcome of each step.
+// take returns the outcome of each step. Each is a change in the sense of package overtime, and so is each operation on starts.
 func (w *work) take(ctx context.Context, round []step) []error {
 	outcomes := make([]error, len(round))
 	var seqs [operations][]int64
@@ -79,7 +79,7 @@ func (w *work) take(ctx context.Context, round []step) []error {
 		if s.do == nil {
 			seqs[s.onStarts] = append(seqs[s.onStarts], seqsOf(s.jobs)...)
 		} else {
-			running.Go(func() { outcomes[i] = s.do(ctx) })
+			running.Go(func() { outcomes[i] = overtime.Change(ctx, s.do) })
 		}
 	}
 	shared := [operations]error{
@@ -106,8 +106,8 @@ func (w *work) count(round []step, outcomes []error) (failure error) {
 			for _, job := range s.jobs {
 				w.countLeftOut(job, reasonIn(err))
 			}
-		case failure == nil, errors.Is(err, store.ErrOutcomeUnknown):
-			failure = err
+		default:
+			failure = overtime.Graver(failure, err)
 		}
 	}
 	return failure

@@ -106,7 +106,7 @@ func (r *Retrier) reopen(ctx context.Context, failed *store.Execution, run *Run)
 				return err
 			}
 		}
-		return r.commit(ctx, &s.Commit)
+		return r.Commit(ctx, &s.Commit)
 	}}
 }
 
@@ -172,7 +172,7 @@ func (o *reopening) reopenChild(ctx context.Context, e *runlog.Entry, row store.
 		return o.refusal(e, "was cancelled halfway; restart the run")
 	case child.Status == store.StatusCancelled:
 		c := &store.Commit{Execution: record.RequeuedChild(child)}
-		o.before = append(o.before, Plan{do: func(ctx context.Context) error { return o.commit(ctx, c) }})
+		o.before = append(o.before, Plan{do: func(ctx context.Context) error { return o.Commit(ctx, c) }})
 		return o.checkIsIdle(ctx, child)
 	case child.Status == store.StatusFailed:
 		if err := o.retryChild(ctx, e, child); err != nil {

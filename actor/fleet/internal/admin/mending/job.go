@@ -71,7 +71,7 @@ func (m Mender) requeue(s *Subject, start store.Send) Plan {
 		if err := m.checkWorkers(ctx, s.DefinitionID); err != nil {
 			return err
 		}
-		return m.commit(ctx, requeueing(s.x, start))
+		return m.Commit(ctx, requeueing(s.x, start))
 	}
 	return p
 }

@@ -5,10 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
@@ -92,8 +94,7 @@ func (m Mender) giveUp(x *store.Execution, at record.Position) Plan {
 // sending returns what sends an event. It is urgent like a replayed one, so that an index finds it.
 func (m Mender) sending(definition, id, kind string, data any) func(context.Context) error {
 	return func(ctx context.Context) error {
-		_, err := m.SendUrgent(ctx, definition, id, kind, data).Await(ctx)
-		return err
+		return overtime.Submit(ctx, func() *actor.DoneFuture { return m.SendUrgent(ctx, definition, id, kind, data) })
 	}
 }
 

@@ -5,7 +5,6 @@
 package mending
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,6 +15,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/admin/control"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -101,13 +101,13 @@ func (m Mender) DoAll(ctx context.Context, a Action, list []store.Summary) (n in
 	for part := range slices.Chunk(list, batch) {
 		plans, err := m.Plans(ctx, a, part)
 		if err != nil {
-			return n, cmp.Or(first, err)
+			return n, overtime.Graver(first, err)
 		}
 		for _, err := range m.carryOut(ctx, plans) {
 			if err == nil {
 				n++
 			} else if !errors.Is(err, store.ErrConflict) && !errors.Is(err, store.ErrNotFound) {
-				first = cmp.Or(first, err)
+				first = overtime.Graver(first, err)
 			}
 		}
 	}
@@ -129,9 +129,18 @@ func (m Mender) carryOut(ctx context.Context, plans []Plan) []error {
 			outcomes[i] = replayed
 		}
 		if outcomes[i] == nil && p.do != nil {
-			running.Go(func() { outcomes[i] = p.do(ctx) })
+			running.Go(func() { outcomes[i] = p.finish(ctx) })
 		}
 	}
 	running.Wait()
 	return outcomes
+}
+
+// finish does what follows the replay of a plan's events, if it has any.
+func (p Plan) finish(ctx context.Context) error {
+	err := overtime.Change(ctx, p.do)
+	if isHalfDone := err != nil && ctx.Err() != nil && len(p.replay) > 0; isHalfDone {
+		return overtime.Uncertain(err)
+	}
+	return err
 }

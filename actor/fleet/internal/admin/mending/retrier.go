@@ -108,7 +108,7 @@ func (r *Retrier) lastJob(ctx context.Context, x *store.Execution, othersWait bo
 		if isAwaited {
 			record.TellParentAgain(c.Execution)
 		}
-		return r.commit(ctx, c)
+		return r.Commit(ctx, c)
 	}}
 }
 
@@ -137,12 +137,7 @@ func (r *Retrier) checkIsIdle(ctx context.Context, x *store.Execution) error {
 func (m Mender) vacate(ctx context.Context, x *store.Execution) error {
 	c := &store.Commit{Execution: record.Requeued(x)}
 	hidden.Of(m.Store.Sync()).KeepEarlierJob(c, record.EarlierJob(x, 0))
-	return m.commit(ctx, c)
-}
-
-func (m Mender) commit(ctx context.Context, c *store.Commit) error {
-	_, err := m.Store.Commit(ctx, c).Await(ctx)
-	return err
+	return m.Commit(ctx, c)
 }
 
 // Runs returns a plan for each run of a list.

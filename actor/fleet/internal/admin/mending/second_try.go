@@ -49,8 +49,7 @@ func (m Mender) beginAnew(ctx context.Context, s *Subject) error {
 	if step.Err != nil {
 		return step.Err
 	}
-	_, err = m.Store.Commit(ctx, &step.Commit).Await(ctx)
-	return err
+	return m.Commit(ctx, &step.Commit)
 }
 
 // hasPast reports whether work that has succeeded came before the failed try at its id: earlier runs, or earlier rounds

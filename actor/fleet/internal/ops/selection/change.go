@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
@@ -83,20 +84,33 @@ func OnEvents(do func(context.Context, ...int64) error) Change[int64] {
 func (q Executions) Sending(f *fleet.Fleet, kind string, data store.Object, opts ...fleet.SendOption) Change[store.Summary] {
 	return func(ctx context.Context, part []store.Summary) (n int, first error) {
 		part, first = q.recheck(ctx, f, part, q.isStillOpen)
-		sends := make([]*actor.DoneFuture, len(part))
-		for i, it := range part {
-			sends[i] = f.Send(ctx, it.DefinitionID, it.ID, kind, data, opts...)
+		if len(part) == 0 {
+			return 0, first
 		}
-		for _, sent := range sends {
-			// Also after Ctrl-C, so that the count is right: a second command would send them again.
-			if _, err := sent.Await(context.WithoutCancel(ctx)); err != nil {
-				first = cmp.Or(first, err)
-			} else {
-				n++
-			}
-		}
-		return n, first
+		// The overtime keeps the count right after Ctrl-C. That matters, since a second command would send the events again.
+		err := overtime.Change(ctx, func(ctx context.Context) error {
+			return overtime.Write(ctx, func() (err error) {
+				sends := make([]*actor.DoneFuture, len(part))
+				for i, it := range part {
+					sends[i] = f.Send(ctx, it.DefinitionID, it.ID, kind, data, opts...)
+				}
+				n, err = countSent(ctx, sends)
+				return err
+			})
+		})
+		return n, overtime.Graver(first, err)
 	}
+}
+
+func countSent(ctx context.Context, sends []*actor.DoneFuture) (n int, failure error) {
+	for _, sent := range sends {
+		if _, err := overtime.Await(ctx, sent); err != nil {
+			failure = overtime.Graver(failure, err)
+		} else {
+			n++
+		}
+	}
+	return n, failure
 }
 
 // ParseData reads the data of an event, which is any JSON value. An object stays as it is, so one that is wrapped already

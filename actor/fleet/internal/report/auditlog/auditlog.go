@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/store"
@@ -49,7 +50,7 @@ func Program() string {
 	return filepath.Base(os.Args[0]) + "@" + host
 }
 
-// Record logs a change that has ended with outcome, even if that is the end of ctx.
+// Record logs a change that has ended with outcome, even if that is the end of ctx. It then waits only briefly.
 func Record(ctx context.Context, s *store.Store, c Change, outcome error) error {
 	return Begun{}.End(ctx, s, c, outcome)
 }
@@ -73,7 +74,9 @@ func Begin(ctx context.Context, s *store.Store, c Change) (Begun, error) {
 
 // End is [Record] for an entry that takes the place of b. It is appended if that is gone, or was redacted.
 func (b Begun) End(ctx context.Context, s *store.Store, c Change, outcome error) error {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), timeLimit)
+	ctx, release := overtime.After(ctx, overtime.ForReport)
+	defer release()
+	ctx, cancel := context.WithTimeout(ctx, timeLimit)
 	defer cancel()
 	if outcome != nil {
 		c.Error = shorten(errortext.FirstLine(outcome.Error()))

@@ -1,0 +1,181 @@
+// Package overtime decides what happens to an operator's change when its caller gives up.
+//
+// A change is what an action does to one execution, or to a group of events. It reads, makes a first write, and may
+// follow that up, for example by telling a parent or an owner. If it stopped the moment its context ends, each Ctrl-C
+// would leave an uncertain count and some half-made changes. If it ignored its context, it could begin long after its
+// caller has given up, and a hanging database would hold that caller for minutes.
+//
+// So a change that has not begun to write stops with its context. One that has begun gets a short overtime. If that is
+// not enough, its first write is withdrawn if it is still queued. Otherwise the error says that the outcome is unknown.
+package overtime
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// These are the times that the parts of an action get after the end of its context. They follow each other, and add up
+// to less than two seconds.
+const (
+	// ForChange is for a change that has begun to write.
+	ForChange = time.Second
+	// ForReport is for the entry in the audit log.
+	ForReport = 700 * time.Millisecond
+	// ForClose is for closing the CLI's store after an interrupted command.
+	ForClose = 100 * time.Millisecond
+)
+
+// change is the context of one change.
+type change struct{ extension }
+
+// Change makes one change. The function must pass the context that it gets to [Write] or [Submit] for each write. If ctx
+// is that of a change already, the function becomes a part of that change.
+func Change(ctx context.Context, do func(context.Context) error) error {
+	if _, isPart := ctx.(*change); isPart || ctx.Done() == nil {
+		return do(ctx)
+	}
+	if ctx.Err() != nil {
+		return notBegun(ctx)
+	}
+	c := &change{extension{Context: ctx, length: ForChange}}
+	defer c.start()()
+	err := do(c)
+	c.mu.Lock()
+	wasCutShort := err != nil && c.err != nil && c.mayBeApplied
+	c.mu.Unlock()
+	if wasCutShort {
+		return Uncertain(failure.WithEnd(ctx, err))
+	}
+	return err
+}
+
+// Write makes a write of a change. It refuses a first write if the caller has given up. Outside of a change, as in a
+// worker, it only calls the function.
+func Write(ctx context.Context, write func() error) error {
+	c, isChange := ctx.(*change)
+	if !isChange {
+		return write()
+	}
+	if err := Refusal(ctx); err != nil {
+		return err
+	}
+	c.mu.Lock()
+	c.writes++
+	c.isFollowUp = c.mayBeApplied
+	c.mu.Unlock()
+
+	err := write()
+
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.writes--
+	if err == nil || errors.Is(err, engine.ErrOutcomeUnknown) || errors.Is(err, engine.ErrApplied) {
+		c.mayBeApplied = true
+	}
+	c.endIfIdle()
+	return err
+}
+
+// Refusal returns an error if the caller of a change has given up before any of its writes has had an effect. The
+// function of an update has to check that, since the store may call it much later than it has accepted the update.
+func Refusal(ctx context.Context) error {
+	c, isChange := ctx.(*change)
+	if !isChange {
+		return nil
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.Context.Err() != nil && !c.mayBeApplied {
+		return notBegun(c.Context)
+	}
+	return nil
+}
+
+// Without returns the caller's own context if no write of the change has had an effect yet, and otherwise ctx. It is
+// for a first write that begins with reads of its own, and so must stop when the caller gives up.
+func Without(ctx context.Context) context.Context {
+	c, isChange := ctx.(*change)
+	if !isChange {
+		return ctx
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.mayBeApplied {
+		return ctx
+	}
+	return c.Context
+}
+
+// Future is any future of package actor.
+type Future[T any] interface {
+	Await(context.Context) (T, error)
+	Cancel() bool
+}
+
+// Submit is [Write] for a write of the asynchronous store.
+func Submit[T any, F Future[T]](ctx context.Context, submit func() F) error {
+	return Write(ctx, func() error {
+		_, err := Await(ctx, submit())
+		return err
+	})
+}
+
+// SubmitAlone makes a change that has only one write.
+func SubmitAlone[T any](ctx context.Context, submit func(context.Context) *actor.Future[T]) (value T, _ error) {
+	err := Change(ctx, func(ctx context.Context) error {
+		return Write(ctx, func() (err error) {
+			value, err = Await(ctx, submit(ctx))
+			return err
+		})
+	})
+	return value, err
+}
+
+// Await waits for a future within [Write]. When the overtime is over, it withdraws a first write that is still queued. A
+// follow-up stays in the queue, since it is better late than never.
+func Await[T any](ctx context.Context, future Future[T]) (T, error) {
+	value, err := future.Await(ctx)
+	return value, settle(ctx, err, future.Cancel)
+}
+
+// settle is the part of [Await] that does not depend on the future's type.
+func settle(ctx context.Context, err error, withdraw func() bool) error {
+	c, isChange := ctx.(*change)
+	if !isChange {
+		return err
+	}
+	c.mu.Lock()
+	c.mayBeApplied = c.mayBeApplied || err == nil
+	isFollowUp := c.isFollowUp
+	c.mu.Unlock()
+	if errors.Is(err, actor.ErrPending) && !isFollowUp && withdraw() {
+		return notBegun(ctx)
+	}
+	return err
+}
+
+func notBegun(ctx context.Context) error {
+	return &engine.Error{Op: "change", Outcome: engine.NotApplied, Err: retry.Ended(ctx)}
+}
+
+// Uncertain returns the error of a change that may have been made in part. It does not read as "nothing has happened".
+func Uncertain(err error) error {
+	if errors.Is(err, engine.ErrOutcomeUnknown) && !errors.Is(err, engine.ErrNotApplied) {
+		return err
+	}
+	return &engine.Error{Op: "change", Outcome: engine.Unknown, Err: failure.Why(err)}
+}
+
+// Graver returns the error to report of two. That is the first one, unless only the second leaves an outcome unknown.
+func Graver(first, second error) error {
+	if first == nil || errors.Is(second, engine.ErrOutcomeUnknown) && !errors.Is(first, engine.ErrOutcomeUnknown) {
+		return second
+	}
+	return first
+}

@@ -59,6 +59,9 @@ type Status struct {
 	Stranded StrandedRuns `json:",omitzero"`
 	// Waits breaks down why events are waiting, which shows whether more workers would help.
 	Waits Waits `json:",omitzero"`
+	// StoreQueues counts the store's own rows that wait for your code. It covers the whole database, so it is the
+	// same for each definition. [Status.Late] and [Status.Stuck] ignore it.
+	StoreQueues StoreQueues `json:",omitzero"`
 }
 
 // Late returns how long the oldest due event has been waiting to be handled.
@@ -172,6 +175,10 @@ type Inspection struct {
 	// MoreWaiting reports whether Waiting may be incomplete. Waiting holds up to 1,000 parked events, 1,000
 	// delayed events and 1,000 other events.
 	MoreWaiting bool `json:",omitempty"`
+	// Timers lists the timers that your own commits have set with [store.Commit.Timers], earliest first. A fleet does
+	// not fire these. MoreTimers reports whether there are more than the 1,000 that are listed.
+	Timers     []StoreTimer `json:",omitempty"`
+	MoreTimers bool         `json:",omitempty"`
 	// Children lists the execution's children and further descendants, up to 100 in total. A direct child that has
 	// not started has the status pending. Further descendants are listed only once they have started.
 	Children []Relative
@@ -272,7 +279,11 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	if err != nil {
 		return nil, err
 	}
-	in.Why = in.why(waits, limits, run) + obstacle + describeAttemptsLeft(x) + parked + describeSchedules(x) + describeVersion(x)
+	doubt, err := f.inspectTimers(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	in.Why = in.why(waits, limits, run) + doubt + obstacle + describeAttemptsLeft(x) + parked + describeSchedules(x) + describeVersion(x)
 	if in.MoreWaiting = mayBeCut(in.Waiting); in.MoreWaiting {
 		in.Why += " More events may wait: 1,000 at most are listed of the due, the delayed and the parked ones."
 	}
@@ -499,8 +510,11 @@ func (in *Inspection) why(children childWaits, limits string, run *storedRun) st
 		say("It is due at %s.", clockTime(next.At))
 	case next != nil:
 		say("It waits for the event %q, which is due at %s, or for one before.", words.Kind(next), clockTime(next.At))
-	case running == 0:
+	case running == 0 && len(in.Timers) == 0:
 		say("It waits for an event, and none is on its way.")
+	}
+	if len(in.Timers) > 0 {
+		say("%s", in.Timers[0].describe())
 	}
 	if running > 0 {
 		say("Children of it that have not finished: %d.", running)

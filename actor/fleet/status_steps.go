@@ -63,6 +63,10 @@ func (f *Fleet) lookAtTrouble(ctx context.Context, all []Status) error {
 	if err := f.lookAtWaits(ctx, all); err != nil {
 		return err
 	}
+	queues, err := f.lookAtStoreQueues(ctx)
+	if err != nil {
+		return err
+	}
 	reports, err := standing.Look(ctx, f.store.Sync(), names, unstored)
 	for i := 0; i < len(all) && err == nil; i++ {
 		s, r := &all[i], reports[names[i]]
@@ -71,6 +75,7 @@ func (f *Fleet) lookAtTrouble(ctx context.Context, all []Status) error {
 			s.FailingSteps = new(append(s.FailingSteps.All(), FailingStep(g)))
 		}
 		s.EndedLately, s.FailedLately = r.Ended, r.Failed
+		s.StoreQueues = queues
 		if s.Late() >= time.Second {
 			s.Limited, err = permitdb.Describe(ctx, f.store.Sync(), s.DefinitionID)
 		}

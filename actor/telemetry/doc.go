@@ -36,6 +36,12 @@
 //	quorate.database.unswept              1 if expired keys or replies are not removed in time
 //	quorate.database.pinned               1 if an old snapshot or a long reader keeps space from being reused
 //
+// These are about the timers, outbox entries and spawns of your own commits, which a fleet does not handle. They cover
+// the whole database.
+//
+//	quorate.store.waiting {row} overdue timers and unacknowledged entries, by quorate.table: timers, outbox, spawns
+//	quorate.store.late    s     for how long the oldest of those timers has been overdue
+//
 // Counting stops at a thousand, so 1000 stands for more too.
 //
 // # What this process does

@@ -46,6 +46,26 @@ func databaseProblems(siblings []*Observer) (isUnswept, isPinned bool) {
 	return isUnswept, isPinned
 }
 
+// storeQueues adds up the waiting rows in the databases of the observers. isKnown is false if one could not read them.
+func storeQueues(siblings []*Observer) (waiting map[string]int, late time.Duration, isKnown bool) {
+	waiting = make(map[string]int)
+	for _, t := range siblings {
+		all := t.status.current()
+		if len(all) == 0 {
+			continue
+		}
+		q := all[0].StoreQueues
+		if q.Error != "" {
+			return nil, 0, false
+		}
+		waiting["timers"] += q.OverdueTimers.N
+		waiting["outbox"] += q.Outbox.N
+		waiting["spawns"] += q.Spawns.N
+		late = max(late, q.Late())
+	}
+	return waiting, late, len(waiting) > 0
+}
+
 func (s *status) create(m metric.Meter, siblings func() []*Observer) error {
 	late, err := m.Float64ObservableGauge("quorate.late", metric.WithUnit("s"), metric.WithDescription("How long the oldest due event has waited."))
 	errs := []error{err}
@@ -73,8 +93,17 @@ func (s *status) create(m metric.Meter, siblings func() []*Observer) error {
 	kept := gauge("quorate.executions.kept", "{execution}", "Executions that finished over a day ago, and that no retention removes. 1000 stands for more too.")
 	unswept := gauge("quorate.database.unswept", "", "1 if expired keys or replies are not removed in time, otherwise 0.")
 	pinned := gauge("quorate.database.pinned", "", "1 if an old snapshot or a long reader keeps the database from reusing space, otherwise 0.")
+	storeWaiting := gauge("quorate.store.waiting", "{row}", "Overdue timers, outbox entries and spawns that wait for the application. 1000 stands for more too.")
+	storeLate, err := m.Float64ObservableGauge("quorate.store.late", metric.WithUnit("s"), metric.WithDescription("For how long the oldest of the store's own timers has been overdue."))
+	errs = append(errs, err)
 	_, err = m.RegisterCallback(func(_ context.Context, o metric.Observer) error {
 		all := s.current()
+		if waiting, late, isKnown := storeQueues(siblings()); isKnown && len(all) > 0 {
+			o.ObserveFloat64(storeLate, late.Seconds())
+			for table, n := range waiting {
+				o.ObserveInt64(storeWaiting, int64(n), metric.WithAttributes(attribute.String("quorate.table", table)))
+			}
+		}
 		for i := range all {
 			d := &all[i]
 			o.ObserveFloat64(late, d.Late().Seconds(), of(d.DefinitionID))
@@ -114,7 +143,7 @@ func (s *status) create(m metric.Meter, siblings func() []*Observer) error {
 			}
 		}
 		return nil
-	}, late, forWorker, heldBack, events, executions, ended, jobs, runs, failing, stranded, processes, paused, retention, kept, unswept, pinned)
+	}, late, forWorker, heldBack, events, executions, ended, jobs, runs, failing, stranded, processes, paused, retention, kept, unswept, pinned, storeWaiting, storeLate)
 	return errors.Join(append(errs, err)...)
 }
 

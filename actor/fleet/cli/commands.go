@@ -60,7 +60,7 @@ var commands = []command{
 		more: "Executions are listed by id. With a time filter, they are listed by their last commit,\n" +
 			"oldest first, to within ten minutes. -by error replaces numbers and ids with #. Without\n" +
 			"-state, an id with several jobs has one row, which shows a parked job if there is one."},
-	{name: "show", args: "ID", does: "one execution: what it waits for, its steps, mailbox, timeline, children and state", flags: "limit", min: 1, max: 1, run: show},
+	{name: "show", args: "ID", does: "one execution: what it waits for, its steps, mailbox, timers, timeline, children and state", flags: "limit", min: 1, max: 1, run: show},
 	{name: "trace", args: "ID", does: "the stored steps of an execution's timeline, as JSON", min: 1, max: 1, run: trace},
 	{name: "parked", does: "parked (dead-lettered) events, with their errors", flags: eventFilters + " by limit", run: parked,
 		more: "It searches the latest 10,000 unless -limit is higher; replay and discard search a\nmillion. With -json, a row that is no valid event has a null Event, and the cause in\nErr."},

@@ -45,20 +45,37 @@ func (c *call) hintAtFlags() {
 		_, err := selection.ParseState(name)
 		return err != nil
 	}
+	var states []string
+	for _, state := range c.states {
+		states = append(states, string(state))
+	}
 	for _, arg := range c.args {
-		word := strings.ToLower(arg)
+		word := strings.Trim(strings.ToLower(arg), ",")
 		_, isAction := doneToJobs[jobaction.Verb(word)]
 		switch {
-		case len(c.states) == 0 && !slices.ContainsFunc(strings.Split(word, ","), isNoState):
+		case !slices.ContainsFunc(strings.Split(word, ","), isNoState):
 			c.note("This searches for the word %q. To select jobs by their state, use -state %s.", arg, word)
-		case len(c.verbs()) == 0 && isAction:
+			states = append(states, word)
+		case isAction:
 			c.note("This searches for the word %q. To %s jobs, use -%[2]s.", arg, word)
 		}
+	}
+	if len(states) > max(1, len(c.states)) {
+		c.note("Separate several states with commas: -state %s", strings.Join(states, ","))
+	}
+}
+
+// hintAtPunctuation follows a search that has found nothing.
+func (c *call) hintAtPunctuation() {
+	search := strings.Join(c.args, " ")
+	if plain, differs := joblist.WithoutPunctuation(search); differs {
+		c.note("Quotes and colons are searched for too. To search without them: %s jobs%s %s", c.self, c.repeatFlags(joblist.FilterFlags()), argument(plain))
 	}
 }
 
 func (c *call) noJobFound() error {
 	if len(c.args) > 0 {
+		defer c.hintAtPunctuation()
 		return c.noneFound(fmt.Sprintf("The search for %q in ids, definitions, errors, inputs and labels found no such job or run.", strings.Join(c.args, " ")))
 	}
 	return c.noneFound("There is no such job or run.")

@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/timeline"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
@@ -46,7 +47,12 @@ func status(c *call) error {
 		if err != nil {
 			return err
 		}
+		queues, err := hidden.Of(c.Fleet).StoreQueues(c, all)
+		if err != nil {
+			return err
+		}
 		printStatus(c.out, c.self, all, jobs, resting, tolerated)
+		printStoreQueues(c.out, c.self, oncall.StoreQueues(queues))
 	}
 	if wantsAlarm && isLate {
 		return errAlarm
@@ -64,8 +70,9 @@ func printStatus(out io.Writer, self string, all []fleet.Status, counted counted
 	}
 	t := newTable("", "DEFINITION", " LATE", " DUE", " RETRYING", " PARKED", " DELAYED", " RUNNING", " FAILED", "RUN BY")
 	jobs := newJobTable()
-	var notes [4]table // the most urgent first
-	harmless := 0      // of them
+	var notes [4]table      // the most urgent first
+	var retryingSteps table // They need no person, so they follow notes[1].
+	harmless := 0           // of them
 	for _, s := range oncall.Recount(all, counted.census) {
 		runBy := "nobody"
 		switch {
@@ -125,8 +132,12 @@ func printStatus(out io.Writer, self string, all []fleet.Status, counted counted
 			notes[0].add(name, why, listing("list"+only+" -idle 1m", jobrows.Queued, jobrows.Running))
 		}
 		for i, step := range s.FailingSteps.All()[:min(len(s.FailingSteps.All()), 4)] {
+			to := &retryingSteps
+			if step.Hung {
+				to = &notes[1]
+			}
 			if i == 3 {
-				notes[1].add(name, "more steps fail", listing("steps"+only, jobrows.Retrying, jobrows.Parked))
+				to.add(name, "more steps fail", listing("steps"+only, jobrows.Retrying, jobrows.Parked))
 				break
 			}
 			state := string(oncall.StateOf(step))
@@ -134,9 +145,9 @@ func printStatus(out io.Writer, self string, all []fleet.Status, counted counted
 			if step.Hung {
 				stateOfRuns = jobrows.Running
 			}
-			notes[1].add(name, fmt.Sprintf("%s %s at %s %s", words.Number(step.Runs, "run"), state, line(step.Step, 30), oncall.Outlook(step)),
+			to.add(name, fmt.Sprintf("%s %s at %s %s", words.Number(step.Runs, "run"), state, line(step.Step, 30), oncall.Outlook(step)),
 				listing("list"+only+" -step "+quote(step.Step)+" -state "+state, stateOfRuns))
-			notes[1].add("", errorLine(step.Error, 120))
+			to.add("", errorLine(step.Error, 120))
 		}
 		if runs := oncall.RetryingRuns(&s); s.Retrying.N > runs {
 			notes[3].add(name, words.Number(store.Count{N: s.Retrying.N - runs, More: s.Retrying.More}, countedAs(&s, s.Retrying, fleet.JobRetrying, "event"))+" retrying", listing("retrying -by error"+only, jobrows.Retrying))
@@ -175,6 +186,7 @@ func printStatus(out io.Writer, self string, all []fleet.Status, counted counted
 	if len(remarks.rows) > 0 {
 		defer func() { fmt.Fprintln(out); remarks.print(out) }()
 	}
+	notes[1].rows = append(notes[1].rows, retryingSteps.rows...)
 	for _, urgency := range notes {
 		first.rows = append(first.rows, urgency.rows...)
 	}
@@ -186,6 +198,9 @@ func printStatus(out io.Writer, self string, all []fleet.Status, counted counted
 			verdict = fmt.Sprintf("Nothing has failed, and nothing is late by more than %s.", words.Short(late))
 		} else if resting.N > 0 {
 			verdict = "Nothing is late or has failed."
+		}
+		if hasOtherWork := len(oncall.StoreQueues(all[0].StoreQueues)) > 0; hasOtherWork {
+			verdict = "The fleet has no stuck or failed work."
 		}
 		fmt.Fprintln(out, verdict)
 		return
@@ -418,6 +433,7 @@ func show(c *call) error {
 		}
 		t.print(c.out)
 	}
+	c.showTimers(in)
 	c.showCheckpoints(in)
 	c.showStream(in)
 	c.showChildren(id, family)

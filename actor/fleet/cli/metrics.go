@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
 
@@ -21,7 +22,8 @@ import (
 // package actor/telemetry has for the same figures.
 type metrics struct {
 	look func(context.Context) ([]fleet.Status, int64, error)
-	// lookAtDemand and countJobs may be nil.
+	// The other functions may be nil.
+	lookAtQueues func(context.Context, []fleet.Status) (fleet.StoreQueues, error)
 	lookAtDemand func(context.Context) (map[string]int64, error)
 	countJobs    func(context.Context) (counted, error)
 
@@ -35,6 +37,7 @@ type metrics struct {
 	demandErr error
 	jobs      counted
 	jobsErr   error
+	queues    fleet.StoreQueues
 }
 
 // metricsInterval is for how long a look at the database serves all who ask.
@@ -47,6 +50,7 @@ func newMetrics(f *fleet.Fleet) *metrics {
 		return all, n, errors.Join(err, err2)
 	}}
 	m.lookAtDemand = func(ctx context.Context) (map[string]int64, error) { return tables.Demand(ctx, f.Store().Sync()) }
+	m.lookAtQueues = hidden.Of(f).StoreQueues
 	var exact joblist.ExactCounts
 	m.countJobs = func(ctx context.Context) (counted, error) { return countJobs(ctx, f, &exact) }
 	return m
@@ -66,6 +70,9 @@ func (m *metrics) recent(r *http.Request) []byte {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), 2*metricsInterval)
 		defer cancel()
 		m.all, m.events, m.err = m.look(ctx)
+		if m.err == nil && m.lookAtQueues != nil {
+			m.queues, m.err = m.lookAtQueues(ctx, m.all)
+		}
 		if m.err == nil && m.lookAtDemand != nil {
 			m.demand, m.demandErr = m.lookAtDemand(ctx)
 		}
@@ -135,6 +142,9 @@ func (m *metrics) text() []byte {
 	steps("quorate_step_failing_seconds", "For how long the first of these runs has been at the step.", func(g oncall.StepGauge) float64 { return g.Longest.Seconds() })
 	m.writeExactCounts(&out)
 	m.writeDemand(&out)
+	if m.lookAtQueues != nil {
+		writeStoreQueues(&out, m.queues)
+	}
 	gauge("quorate_stranded_runs", "Runs that wait for other code.", func(s *fleet.Status) float64 { return float64(s.Stranded.Runs.N) })
 	gauge("quorate_processes", "Processes that run the definition.", func(s *fleet.Status) float64 { return float64(s.Processes) })
 	gauge("quorate_paused", "1 if the definition is paused, otherwise 0.", func(s *fleet.Status) float64 { return oneIf(s.Paused) })

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
 
@@ -82,6 +83,7 @@ type look struct {
 
 	jobs    counted
 	resting store.Count
+	queues  fleet.StoreQueues
 }
 
 func (c *call) look(ctx context.Context, exact *joblist.ExactCounts) (l look, err error) {
@@ -91,6 +93,9 @@ func (c *call) look(ctx context.Context, exact *joblist.ExactCounts) (l look, er
 		return l, err
 	}
 	if l.resting, err = oncall.CountResting(ctx, c.Fleet); err != nil {
+		return l, err
+	}
+	if l.queues, err = hidden.Of(c.Fleet).StoreQueues(ctx, l.all); err != nil {
 		return l, err
 	}
 	if l.sent, err = c.Store().Sync().Accepted(ctx); err != nil {
@@ -136,6 +141,7 @@ func printTop(w io.Writer, self string, last, now look, err error) {
 	}
 	fmt.Fprintln(w)
 	printStatus(w, self, now.all, now.jobs, now.resting, time.Minute)
+	printStoreQueues(w, self, oncall.StoreQueues(now.queues))
 }
 
 // screen is a terminal on which each picture takes the place of the one before.

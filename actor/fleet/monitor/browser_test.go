@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"path/filepath"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -188,5 +189,50 @@ func (b *tab) accessible(view string) {
 		if found != "" {
 			b.t.Errorf("%s, %s: %v", view, scheme, found)
 		}
+	}
+}
+
+// submit types a text into a field, sends its form, and waits for the next page.
+func (b *tab) submit(field, text string) {
+	b.t.Helper()
+	b.js(fmt.Sprintf(`document.querySelector("form:not([method]) input[name=%s]:not([type=hidden])").select()`, field))
+	b.do("Input.insertText", map[string]any{"text": text}, nil)
+	b.js("document.activeElement.form.requestSubmit()")
+	<-b.loaded
+}
+
+// With -gallery, it also writes a picture of each page.
+func TestBrowserFindsPastedTextAndShowsWhatWaits(t *testing.T) {
+	testkit.LongOnly(t)
+	b := browse(t)
+	f, address, _ := site(t)
+	sees := func(picture string, texts ...string) {
+		t.Helper()
+		wants(t, b.text(), texts...)
+		if *gallery != "" {
+			b.emulate("light", 1100, 620)
+			b.photograph(filepath.Join(*gallery, picture+".png"))
+		}
+	}
+	commitOwnRows(t, f)
+	b.open(address)
+	b.await("1 overdue")
+	sees("store-overview", "The fleet has no stuck work", "the oldest by 2d")
+	b.click("invoice-1")
+	sees("store-record", "has not fired it", "payment")
+
+	later := fleet.At(time.Now().Add(time.Hour))
+	if _, err := f.Send(t.Context(), "reminder", "acme/1", fleet.Start, letter{To: "smtp read timed out again", Order: 2128}, later).Await(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	b.open(address + "?view=list&status=scheduled&label=a%3Db")
+	sees("ignored", "ignore “label” and “status”", "order: 2128")
+	for i, typed := range [][2]string{{"search", "order: 2128"}, {"search", `"read timed out"`}, {"q", "order: 2128"}, {"prefix", "acme/ "}} {
+		b.open(address + "?view=list")
+		b.submit(typed[0], typed[1])
+		sees(fmt.Sprint("pasted-", i), "acme/1", "Nothing matches what you typed")
+	}
+	if complaints := b.complaints(); len(complaints) > 0 {
+		t.Errorf("the browser has complained: %q", complaints)
 	}
 }

@@ -140,6 +140,9 @@ func (r *request) execution(w http.ResponseWriter) error {
 	v := &one{Inspection: in, ID: id, Standing: selection.StandingOf(in)}
 	v.MoreWaiting = max(0, len(in.Waiting)-mostWaiting)
 	v.Waiting = in.Waiting[:len(in.Waiting)-v.MoreWaiting]
+	if len(in.Timers) > mostWaiting {
+		v.Timers, v.MoreTimers = in.Timers[:mostWaiting], true
+	}
 	if v.Family, err = fanout.Read(r.Context(), r.h.fleet, id, in); err != nil {
 		return err
 	}

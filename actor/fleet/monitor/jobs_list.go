@@ -53,6 +53,7 @@ type jobItem struct{ joblist.Row }
 
 // search answers the box of each page with the list. If that has nothing but one id, it goes there.
 func (r *request) search(w http.ResponseWriter) error {
+	r.hintAtIgnored([]string{"search"})
 	text := r.Get("search")
 	r.values = url.Values{"view": {"list"}, "q": {strings.TrimSpace(text)}, "search": {text}, "part": r.values["part"]}
 	return r.listJobs(w)
@@ -81,16 +82,24 @@ func (r *request) jobQuery(now time.Time) (q joblist.Query, err error) {
 	return q, nil
 }
 
+// readJobs returns the page that the request names, with its query.
+func (r *request) readJobs(now time.Time) (joblist.Query, joblist.Page, error) {
+	q, err := r.jobQuery(now)
+	if err != nil {
+		return q, joblist.Page{}, err
+	}
+	q.Limit, q.Cursor = pageSize, r.Get("after")
+	page, err := joblist.Read(r.Context(), r.h.fleet.Store().Sync(), q)
+	return q, page, err
+}
+
 func (r *request) listJobs(w http.ResponseWriter) error {
 	if err := r.checkFilters(listFilters); err != nil {
 		return err
 	}
-	q, err := r.jobQuery(time.Now())
-	if err != nil {
-		return err
-	}
-	q.Limit, q.Cursor = pageSize, r.Get("after")
-	page, err := joblist.Read(r.Context(), r.h.fleet.Store().Sync(), q)
+	r.hintAtIgnored(append([]string{"search"}, listFilters...))
+	r.hintAtJobFilters()
+	q, page, err := r.readAsMeant(time.Now())
 	if err != nil {
 		return err
 	}

@@ -36,6 +36,8 @@ type executionList struct {
 }
 
 func (r *request) executions(w http.ResponseWriter) error {
+	r.hintAtIgnored(filters)
+	r.hintAtSpaces(filters)
 	q, err := r.query()
 	if err != nil {
 		return err
@@ -112,6 +114,8 @@ type eventList struct {
 }
 
 func (r *request) events(w http.ResponseWriter) error {
+	r.hintAtIgnored(eventFilters)
+	r.hintAtSpaces(eventFilters)
 	most := lookedAt
 	if r.Get("error")+r.Get("prefix") != "" {
 		most *= 10 // others stand between them

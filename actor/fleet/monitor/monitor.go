@@ -132,6 +132,7 @@ type request struct {
 	Page  string // the part of the menu
 	Did   string // what was done just now
 	Note  string // a hint about the filters
+	Hints []hint
 	Body  any
 
 	// age is that of the figures on the page, and ageOfCounts that of the counts above a thousand.
@@ -282,8 +283,8 @@ func (r *request) fail(w http.ResponseWriter, err error) {
 	switch {
 	case errors.As(err, &refused):
 		status = refused.status
-	case r.Context().Err() != nil:
-		return // nobody listens
+	case errors.Is(r.Context().Err(), context.Canceled):
+		return // Nobody listens. After a deadline somebody may, and would take an empty answer for a success.
 	case errors.Is(err, store.ErrNotFound):
 		status = http.StatusNotFound
 	case errors.Is(err, store.ErrInvalid):

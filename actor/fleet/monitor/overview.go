@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
 	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/sql/jobtally"
 	"github.com/quorate/quorate/store"
@@ -45,6 +46,7 @@ type overview struct {
 	MoreSuspended bool
 	Resting       store.Count // executions that have not moved for a day
 	Cleanup       []oncall.Finding
+	StoreQueues   []oncall.StoreQueue
 	Traffic       trafficView
 	Headline      string
 	Calm          bool
@@ -89,7 +91,7 @@ func (r *request) overview(w http.ResponseWriter) error {
 	if r.Get("errors") == "all" {
 		o.arrangeErrors()
 	} else {
-		o.keepLargestErrors()
+		o.keepFirstErrors()
 	}
 	o.sumUp(o.census)
 	o.sortOutJobs(o.census)
@@ -118,6 +120,11 @@ func (h *Handler) look(ctx context.Context) (_ *overview, err error) {
 	if o.Status, err = h.fleet.Status(ctx); err != nil {
 		return nil, err
 	}
+	queues, err := hidden.Of(h.fleet).StoreQueues(ctx, o.Status)
+	if err != nil {
+		return nil, err
+	}
+	o.StoreQueues = oncall.StoreQueues(queues)
 	if o.census, err = joblist.Count(ctx, st, ""); err != nil {
 		return nil, err
 	}

@@ -1,6 +1,7 @@
 package monitor
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -28,29 +29,69 @@ type foldedErrors struct {
 	Definitions []string
 }
 
-// keepLargestErrors keeps the few rows that stand for the most jobs, and names the definitions of the others.
-func (o *overview) keepLargestErrors() {
-	steps := slices.SortedStableFunc(slices.Values(o.Steps), func(a, b fleet.FailingStep) int { return b.Runs.N - a.Runs.N })
-	groups := slices.SortedStableFunc(slices.Values(o.Failing), func(a, b failing) int { return b.N - a.N })
+// urgency orders the rows of errors, so that what needs a person comes first.
+type urgency int
+
+const (
+	isHalted  urgency = iota // parked or hung, so it waits for a person
+	hasFailed                // it has ended, and only a person would run it again
+	isRetried                // it may recover by itself
+)
+
+func (f failing) urgency() urgency {
+	switch f.Kind {
+	case "parked":
+		return isHalted
+	case "failed":
+		return hasFailed
+	}
+	return isRetried
+}
+
+// errorRow is a row in the list of errors. It has either a step or a group.
+type errorRow struct {
+	Step  *fleet.FailingStep
+	Group *failing
+
+	urgency    urgency
+	size       int
+	definition string
+}
+
+// Errors returns the rows for the steps and groups, the most urgent first, and then the largest.
+func (o overview) Errors() (rows []errorRow) {
+	for _, step := range o.Steps {
+		row := errorRow{Step: &step, urgency: isRetried, size: step.Runs.N, definition: step.DefinitionID}
+		if step.Hung {
+			row.urgency = isHalted
+		}
+		rows = append(rows, row)
+	}
+	for _, group := range o.Failing {
+		rows = append(rows, errorRow{Group: &group, urgency: group.urgency(), size: group.N, definition: group.DefinitionID})
+	}
+	slices.SortStableFunc(rows, func(a, b errorRow) int { return cmp.Or(cmp.Compare(a.urgency, b.urgency), b.size-a.size) })
+	return rows
+}
+
+// keepFirstErrors keeps the first few rows, and names the definitions of the others.
+func (o *overview) keepFirstErrors() {
+	rows := o.Errors()
+	shown := min(fewErrors, len(rows))
 	o.Steps, o.Failing = nil, nil
-	for range min(fewErrors, len(steps)+len(groups)) {
-		if len(groups) == 0 || len(steps) > 0 && steps[0].Runs.N >= groups[0].N {
-			o.Steps = append(o.Steps, steps[0])
-			steps = steps[1:]
+	for _, row := range rows[:shown] {
+		if row.Step != nil {
+			o.Steps = append(o.Steps, *row.Step)
 		} else {
-			o.Failing = append(o.Failing, groups[0])
-			groups = groups[1:]
+			o.Failing = append(o.Failing, *row.Group)
 		}
 	}
 	definitions := make(map[string]bool)
-	for _, step := range steps {
-		definitions[step.DefinitionID] = true
-	}
-	for _, group := range groups {
-		definitions[group.DefinitionID] = true
+	for _, row := range rows[shown:] {
+		definitions[row.definition] = true
 	}
 	delete(definitions, "")
-	o.Folded = foldedErrors{Count: len(steps) + len(groups), Definitions: slices.Sorted(maps.Keys(definitions))}
+	o.Folded = foldedErrors{Count: len(rows) - shown, Definitions: slices.Sorted(maps.Keys(definitions))}
 }
 
 // arrangeErrors chooses the groups of the longer list. Each definition gets a row before any gets a second.
@@ -58,6 +99,7 @@ func (o *overview) arrangeErrors() {
 	type subject struct{ definition, kind string }
 	var ofDefinitions, ofKinds, others []failing
 	hasRow := make(map[subject]bool)
+	slices.SortStableFunc(o.Failing, func(a, b failing) int { return cmp.Compare(a.urgency(), b.urgency()) })
 	for _, f := range o.Failing {
 		definition, kind := subject{f.DefinitionID, ""}, subject{f.DefinitionID, f.Kind}
 		switch {

@@ -127,6 +127,9 @@ func inbox() []bound {
 		is("pending outbox", 200, 0, "a page"),
 		is("pending spawns", 200, 0, "a page"),
 		is("due timers", 200, 0, "a page"),
+		is("count store queue", 3100, 0, "the first 1,000 rows"),
+		is("oldest store timer", few, 0, "the first row"),
+		is("store timers", few, 0, "those of one execution"),
 	})
 }
 

@@ -1,0 +1,63 @@
+package cli
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/oncall"
+	"github.com/quorate/quorate/actor/fleet/internal/report/words"
+	"github.com/quorate/quorate/store"
+)
+
+// This file shows the store's own timers, outbox entries and spawns, which the application handles.
+
+// printStoreQueues prints nothing unless some rows wait.
+func printStoreQueues(out io.Writer, self string, queues []oncall.StoreQueue) {
+	if len(queues) == 0 {
+		return
+	}
+	var t table
+	for _, q := range queues {
+		if q.Execution == "" {
+			t.add(q.Table, line(q.What, 200))
+		} else {
+			t.add(q.Table, q.What, self+" show "+argument(q.Execution))
+		}
+	}
+	fmt.Fprintln(out, "\nWaiting for your application, since a fleet does not handle these:")
+	t.print(out)
+}
+
+func (c *call) showTimers(in *fleet.Inspection) {
+	const most = 50
+	if len(in.Timers) == 0 {
+		return
+	}
+	fmt.Fprintln(c.out, "\nTimers that your application fires")
+	t := newTable("  ", "PATH", "DUE", "AT")
+	for _, timer := range in.Timers[:min(len(in.Timers), most)] {
+		t.add(line(timer.Path, 60), words.Ago(timer.FireAt), words.Stamp(timer.FireAt))
+	}
+	t.print(c.out)
+	if rest := len(in.Timers) - most; rest > 0 {
+		fmt.Fprintf(c.out, "  … and %s more\n", words.Count(store.Count{N: rest, More: in.MoreTimers}))
+	}
+}
+
+// writeStoreQueues leaves the metrics out if the tables could not be read, since a 0 would read as an empty queue.
+func writeStoreQueues(out *bytes.Buffer, q fleet.StoreQueues) {
+	if q.Error != "" {
+		fmt.Fprintf(out, "# quorate_store_waiting cannot be read: %s\n", label(q.Error))
+		return
+	}
+	out.WriteString("# HELP quorate_store_waiting Overdue timers, outbox entries and spawns that wait for the application. 1000 stands for more too.\n")
+	out.WriteString("# TYPE quorate_store_waiting gauge\n")
+	fmt.Fprintf(out, "quorate_store_waiting{quorate_table=\"timers\"} %d\n", q.OverdueTimers.N)
+	fmt.Fprintf(out, "quorate_store_waiting{quorate_table=\"outbox\"} %d\n", q.Outbox.N)
+	fmt.Fprintf(out, "quorate_store_waiting{quorate_table=\"spawns\"} %d\n", q.Spawns.N)
+	out.WriteString("# HELP quorate_store_late_seconds For how long the oldest of the store's own timers has been overdue.\n")
+	out.WriteString("# TYPE quorate_store_late_seconds gauge\n")
+	fmt.Fprintln(out, "quorate_store_late_seconds", q.Late().Seconds())
+}

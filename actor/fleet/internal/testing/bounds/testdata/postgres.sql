@@ -7276,6 +7276,22 @@ FROM (
 ) s
 GROUP BY s.state;
 
+-- count store queue
+SELECT count(*) AS n
+FROM (
+  SELECT execution_id AS id,path AS path,fire_at AS fire_at
+  FROM timers
+  WHERE fire_at<=?
+  ORDER BY fire_at,execution_id,path
+  LIMIT ?
+) q;
+
+-- count store queue
+SELECT count(*) AS n FROM (SELECT seq FROM outbox ORDER BY seq LIMIT ?) q;
+
+-- count store queue
+SELECT count(*) AS n FROM (SELECT seq FROM spawns ORDER BY seq LIMIT ?) q;
+
 -- create
 INSERT INTO executions(
   id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx
@@ -11914,6 +11930,9 @@ WHERE behind>=100000 OR behind>=1000 AND since<now()-interval '5 minutes'
 ORDER BY behind DESC,writes DESC
 LIMIT 1;
 
+-- oldest store timer
+SELECT execution_id AS id,path AS path,fire_at AS fire_at FROM timers WHERE fire_at<=? ORDER BY fire_at,execution_id,path LIMIT ?;
+
 -- on call
 SELECT DISTINCT execution_id FROM quorate_inbox WHERE seq IN (?) ORDER BY 1;
 
@@ -13919,6 +13938,9 @@ WHERE seq=ANY(
     WHERE true
   )
 );
+
+-- store timers
+SELECT execution_id AS id,path AS path,fire_at AS fire_at FROM timers WHERE execution_id=? ORDER BY execution_id,path LIMIT ?;
 
 -- surplus of failed jobs
 SELECT place AS place,finished AS finished

@@ -5564,6 +5564,22 @@ FROM (
 ) s
 GROUP BY s.state;
 
+-- count store queue
+SELECT count(*) AS n
+FROM (
+  SELECT execution_id AS id,path AS path,fire_at AS fire_at
+  FROM timers
+  WHERE fire_at<=?
+  ORDER BY fire_at,execution_id,path
+  LIMIT ?
+) q;
+
+-- count store queue
+SELECT count(*) AS n FROM (SELECT seq FROM outbox ORDER BY seq LIMIT ?) q;
+
+-- count store queue
+SELECT count(*) AS n FROM (SELECT seq FROM spawns ORDER BY seq LIMIT ?) q;
+
 -- create
 INSERT INTO executions(
   id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data
@@ -9941,6 +9957,9 @@ WHERE seq IN (
 )
 ORDER BY seq;
 
+-- oldest store timer
+SELECT execution_id AS id,path AS path,fire_at AS fire_at FROM timers WHERE fire_at<=? ORDER BY fire_at,execution_id,path LIMIT ?;
+
 -- on call
 SELECT DISTINCT execution_id FROM quorate_inbox WHERE seq IN (?) ORDER BY 1;
 
@@ -11566,6 +11585,9 @@ WITH w(id,name) AS (VALUES (?,?))
 DELETE
 FROM quorate_inbox
 WHERE seq IN (SELECT i.seq FROM w CROSS JOIN quorate_inbox i ON i.execution_id=w.id AND i.name=w.name);
+
+-- store timers
+SELECT execution_id AS id,path AS path,fire_at AS fire_at FROM timers WHERE execution_id=? ORDER BY execution_id,path LIMIT ?;
 
 -- surplus of failed jobs
 SELECT place AS place,finished AS finished

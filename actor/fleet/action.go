@@ -241,7 +241,7 @@ func (f *Fleet) cancelQueued(ctx context.Context, q *queued.Execution) error {
 	if err := f.control.CancelQueued(ctx, q); err != nil {
 		return err
 	}
-	_ = f.control.CancelIfPaused(ctx, q.First.DefinitionID, q.First.ExecutionID) // after an error, the request still holds
+	_ = f.control.CancelIfPaused(overtime.Without(ctx), q.First.DefinitionID, q.First.ExecutionID) // after an error, the request still holds
 	return nil
 }
 

@@ -32,7 +32,7 @@ func TestFirstRunWaitsForAWriteLock(t *testing.T) {
 	tx.Rollback()
 	select {
 	case <-ran:
-	case <-time.After(time.Minute):
+	case <-time.After(30 * time.Second):
 		t.Error("the job has not run")
 	}
 }

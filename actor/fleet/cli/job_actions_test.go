@@ -77,7 +77,7 @@ func TestWordThatNamesAStateGetsAHint(t *testing.T) {
 		w.says("jobs Parked,failed -retry", "use -state parked,failed")
 		w.says("jobs canceled", "use -state canceled")
 		w.says("jobs retry", "use -retry")
-		w.says("jobs -state parked failed", "!use -state")
+		w.says("jobs -state parked failed", "use -state failed", "-state parked,failed")
 	})
 }
 

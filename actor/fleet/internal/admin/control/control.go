@@ -252,7 +252,7 @@ func untilKnown(ctx context.Context, do func() error) error {
 // deleteUntilKnown is untilKnown for the store's deletions, which read before they write. So the first attempt gets no
 // overtime. If it is broken off with an unknown outcome, the repetition settles that.
 func deleteUntilKnown(ctx context.Context, remove func(context.Context) error) error {
-	ofAttempt := overtime.Without(ctx)
+	ofAttempt := overtime.OnlyForFollowUp(ctx)
 	return untilKnown(ctx, func() error {
 		err := remove(ofAttempt)
 		ofAttempt = ctx

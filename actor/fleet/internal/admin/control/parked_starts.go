@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/report/overtime"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/tables"
 	"github.com/quorate/quorate/store"
@@ -12,7 +13,7 @@ import (
 // removeParkedStarts follows a commit by which an operator has ended the jobs or the run of an id. A worker would remove
 // their parked starts too, but the definition may be paused or have no worker. The end is stored, so an error is only logged.
 func (o Operator) removeParkedStarts(ctx context.Context, id string) {
-	if err := o.discardParkedStarts(ctx, id); err != nil {
+	if err := o.discardParkedStarts(overtime.Without(ctx), id); err != nil {
 		o.Log.Warn("fleet: the start of a cancelled job may still be parked; discard it", "execution", id, "error", err)
 	}
 }

@@ -97,9 +97,18 @@ func Refusal(ctx context.Context) error {
 	return nil
 }
 
-// Without returns the caller's own context if no write of the change has had an effect yet, and otherwise ctx. It is
-// for a first write that begins with reads of its own, and so must stop when the caller gives up.
+// Without returns the context of a change's caller. It is for a follow-up whose failure is not an error, and which is
+// therefore not worth keeping the caller waiting.
 func Without(ctx context.Context) context.Context {
+	if c, isChange := ctx.(*change); isChange {
+		return c.Context
+	}
+	return ctx
+}
+
+// OnlyForFollowUp is [Without] until a write of the change has had an effect, and then returns ctx. It is for a write
+// that begins with reads of its own, and so must stop when the caller gives up.
+func OnlyForFollowUp(ctx context.Context) context.Context {
 	c, isChange := ctx.(*change)
 	if !isChange {
 		return ctx

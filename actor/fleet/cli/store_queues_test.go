@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
 
@@ -21,6 +22,11 @@ func aStore(t *testing.T) (string, *fleet.Fleet) {
 	f, err := fleet.Open(t.Context(), sqlite.File(db, sqlite.WithDurability(sqlite.Normal)), fleet.WithLogger(slog.New(slog.DiscardHandler)))
 	harness.Must(t, err)
 	t.Cleanup(func() { harness.Must(t, f.Close(context.Background())) })
+	commitOwnRows(t, f)
+	return db, f
+}
+
+func commitOwnRows(t *testing.T, f *fleet.Fleet) {
 	x := store.NewExecution("order")
 	x.ID, x.Status = "o-1", store.StatusRunning
 	event, err := store.NewEvent("placed", nil)
@@ -32,7 +38,6 @@ func aStore(t *testing.T) (string, *fleet.Fleet) {
 		Spawns:    []store.Spawn{{ChildID: "shipment-1", RootPath: "ship"}},
 	})
 	harness.Must(t, err)
-	return db, f
 }
 
 func wantTexts(t *testing.T, got string, texts ...string) {
@@ -91,4 +96,22 @@ func TestUnreadableTableOfTheStoreHidesNothingElse(t *testing.T) {
 	in, err := f.Inspect(t.Context(), "o-1")
 	harness.Must(t, err)
 	wantTexts(t, in.Why, "timers cannot be read")
+}
+
+func TestStoresOwnRowsOnEachEngine(t *testing.T) {
+	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
+		f := harness.Open(t, eng)
+		commitOwnRows(t, f)
+		all, err := f.Status(t.Context())
+		harness.Must(t, err)
+		one, due := store.Count{N: 1}, time.Now().Add(-48*time.Hour)
+		if q := all[0].StoreQueues; q.OverdueTimers != one || q.Outbox != one || q.Spawns != one || q.OverdueSince.Sub(due).Abs() > time.Second {
+			t.Errorf("the status has %+v", q)
+		}
+		in, err := f.Inspect(t.Context(), "o-1")
+		harness.Must(t, err)
+		if len(in.Timers) != 2 || in.Timers[0].Path != "payment" || in.Timers[0].FireAt.Sub(due).Abs() > time.Second {
+			t.Errorf("the timers are %+v", in.Timers)
+		}
+	})
 }

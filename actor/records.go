@@ -27,6 +27,10 @@ import (
 // The entries of a map can be added, edited and removed. Only a change that removes an entry with undeclared fields and
 // also writes another entry is refused, because it may have moved the entry.
 //
+// Overwriting a nested struct or a map entry counts as editing it, so its undeclared fields remain. To drop them, set a
+// pointer to nil or delete the entry. A field that you remove from T is preserved too. To remove it from stored records,
+// first tag it with omitzero and clear it in each record.
+//
 // A type with its own JSON methods must preserve undeclared fields itself, and the store logs a warning if it does not.
 // These methods also run on the store's goroutines, so they must return quickly. If one panics, only its own call fails,
 // with a [*PanicError].
@@ -85,7 +89,8 @@ func (r *Records[T]) recordOf(e *store.Execution) (Record[T], error) {
 // version. Load the record again before you save another change.
 //
 // If record.Version is 0, Save creates the record, with a new id if record.ID is empty. It fails with
-// [store.ErrConflict] if the id is in use.
+// [store.ErrConflict] if the id is in use. To copy a loaded record with its undeclared fields, change its ID and set
+// its Version to 0. Labels, timers and the status are not copied.
 //
 // Otherwise the record must have been loaded under its ID, or Save fails with [store.ErrInvalid]. Save fails with
 // ErrConflict if the stored record has changed since then, or if record.Version is not the version that was loaded. To
@@ -109,15 +114,15 @@ func (r *Records[T]) NewCommit(record Record[T]) (*store.Commit, error) {
 // several times, and must return quickly. It can use the commit to add labels, timers and events, or to set the
 // execution's status. It must not change the execution's Context, which is replaced by the value.
 //
-// Updates that share a commit all see the same c.Execution.Version. To store a change only if the record is still at a
-// known version, use [Records.Save].
+// Several updates that share a commit can see the same c.Execution.Version. To store a change only if the record is
+// still at a known version, use [Records.Save].
 func (r *Records[T]) Update(ctx context.Context, id string, fn func(*T, *store.Commit) error) *Future[T] {
 	return r.update(ctx, id, false /* creates */, fn)
 }
 
 // Upsert is like [Records.Update], but creates the record if it does not exist. In that case fn starts from the zero
-// value of T. If several callers in any processes try to create the record, one succeeds, and the functions of the
-// others run on its value.
+// value of T, and only then is c.Execution.Version 0. If several callers in any processes try to create the record, one
+// succeeds, and the functions of the others run on its value.
 //
 // If the id belongs to another definition, Upsert changes nothing and fails with [store.ErrNotFound].
 func (r *Records[T]) Upsert(ctx context.Context, id string, fn func(*T, *store.Commit) error) *Future[T] {

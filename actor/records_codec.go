@@ -73,7 +73,8 @@ func (vc valueCodec) encode(op string, e *store.Execution, value any) (err error
 // unstorableValue converts an error of the encoder, whose own messages speak of the handlers of a fleet.
 func unstorableValue(err error) error {
 	if unknown, ok := errors.AsType[*statejson.UnknownFieldError](err); ok {
-		err = fmt.Errorf("the change could lose or misplace the stored field %s, which the type does not declare", unknown.Path)
+		const format = "the change could lose or misplace the stored field %s, which the type lacks; declare it to make this change"
+		err = fmt.Errorf(format, unknown.Path)
 	} else if mismatch, ok := errors.AsType[*statejson.MismatchError](err); ok {
 		err = mismatch.Cause
 	}

@@ -80,7 +80,11 @@ func (rs *recordSet) baseOf(ref recordRef) (*store.Execution, error) {
 	// A loaded record whose version was set to 0 is a conflict. Creating it could undo a deletion.
 	isNew := ref.version == 0 && !rs.hasLoaded(ref)
 	if isNew {
-		return rs.newExecution(ref.id), nil
+		e := rs.newExecution(ref.id)
+		if isCopy := ref.loaded != nil; isCopy {
+			e.Context = ref.loaded.Context // It holds the fields that the type does not declare.
+		}
+		return e, nil
 	}
 	if err := rs.checkLoaded(ref); err != nil {
 		return nil, err
@@ -109,7 +113,8 @@ func (rs *recordSet) checkLoaded(ref recordRef) error {
 		return &store.InvalidError{Field: "record", Reason: "was not loaded from this definition under its ID; load it first"}
 	}
 	if ref.version != ref.loaded.Version {
-		return &store.ConflictError{ID: ref.id, Expected: ref.version, Found: ref.loaded.Version}
+		conflict := &store.ConflictError{ID: ref.id, Expected: ref.version, Found: ref.loaded.Version}
+		return fmt.Errorf("%w when the record was loaded", conflict)
 	}
 	return nil
 }
@@ -136,6 +141,12 @@ func (rs *recordSet) change(id string, c *store.Commit, value, result any, modif
 	} else if err := rs.decode("update", c.Execution, value); err != nil {
 		return err
 	}
+	// Version 0 tells a function that it creates the record. If an earlier update of the shared commit has done that,
+	// the function sees the version that this commit will store.
+	isCreatedByEarlierUpdate := exists && c.Execution.Version == 0
+	if isCreatedByEarlierUpdate {
+		c.Execution.Version++
+	}
 	given := *c.Execution
 	switch err := modify(); {
 	case errors.Is(err, store.ErrSkip) && exists:
@@ -150,6 +161,9 @@ func (rs *recordSet) change(id string, c *store.Commit, value, result any, modif
 		return &store.InvalidError{Field: "Execution", Reason: "is nil"}
 	case c.Execution.Context != given.Context:
 		return &store.InvalidError{Field: "Execution.Context", Reason: "must not be changed in a typed update; change the value instead"}
+	}
+	if isCreatedByEarlierUpdate {
+		c.Execution.Version--
 	}
 	if err := rs.codec.encode("update", c.Execution, value); err != nil {
 		return err

@@ -110,6 +110,9 @@ func TestRecordsOnEachEngine(t *testing.T) {
 		"own results":               (*recordsCase).updatesGetTheirOwnResults,
 		"upsert":                    (*recordsCase).upsertCreates,
 		"upsert loses a race":       (*recordsCase).upsertLosesARace,
+		"one upsert sees version 0": (*recordsCase).onlyTheCreatorSeesVersionZero,
+		"copies":                    (*recordsCase).copiesKeepUnknownFields,
+		"removed field":             (*recordsCase).aRemovedFieldCanBeCleared,
 		"invalid updates":           (*recordsCase).invalidUpdatesFailAlone,
 		"another definition":        (*recordsCase).anotherDefinitionIsLeftAlone,
 		"invalid data":              (*recordsCase).invalidDataHidesNoOtherRecord,
@@ -185,6 +188,10 @@ func (c *recordsCase) saveChecksTheVersion() {
 		c.Errorf("saved version %d", done.Version)
 	}
 	wantErr(c, c.invoices.Save(ctx, stale), store.ErrConflict)
+	stale.Version = 2 // This is the stored version, so the error must not claim that the database has version 1.
+	if err := wantErr(c, c.invoices.Save(ctx, stale), store.ErrConflict); !strings.Contains(fmt.Sprint(err), "when the record was loaded") {
+		c.Errorf("the error is %q", err)
+	}
 	records, errs := c.misusesOf(c.load("a"))
 	for i, record := range records {
 		wantErr(c, c.invoices.Save(ctx, record), errs[i])
@@ -329,6 +336,47 @@ func (c *recordsCase) twoVersionsOfAType() {
 	c.wantStored("a", 3, stored)
 }
 
+func (c *recordsCase) copiesKeepUnknownFields() {
+	const original = `{"Number":1,"Currency":"EUR","Lines":[{"Item":"shirt","Size":"L"}]}`
+	const copied = `{"Number":2,"Currency":"EUR","Lines":[{"Item":"shirt","Size":"L"}]}`
+	c.createRaw(c.definition, "a", original)
+	record := c.load("a")
+	record.Version = 0
+	record.Value.Number = 2
+	for name, definition := range map[string]string{"copy": c.definition, "archived": "archive"} {
+		record.ID = c.id(name)
+		await(c, RecordsOf[invoice](c.s, definition).Save(c.Context(), record))
+		c.wantStored(name, 1, copied)
+	}
+	c.wantStored("a", 1, original)
+}
+
+func (c *recordsCase) aRemovedFieldCanBeCleared() {
+	ctx, id := c.Context(), c.id("a")
+	c.createRaw(c.definition, "a", `{"Number":1,"Lines":[{"Item":"shirt","Size":"L"}]}`)
+	edit := func(v *invoice, _ *store.Commit) error {
+		v.Lines[0].Item = "coat"
+		return nil
+	}
+	err := wantErr(c, c.invoices.Update(ctx, id, edit), store.ErrInvalid)
+	if !strings.Contains(fmt.Sprint(err), "declare it") {
+		c.Errorf("the error %q names no remedy", err)
+	}
+
+	type clearingInvoice struct {
+		Lines []struct {
+			Item string
+			Size string `json:",omitzero"`
+		}
+	}
+	await(c, RecordsOf[clearingInvoice](c.s, c.definition).Update(ctx, id, func(v *clearingInvoice, _ *store.Commit) error {
+		v.Lines[0].Size = ""
+		return nil
+	}))
+	await(c, c.invoices.Update(ctx, id, edit))
+	c.wantStored("a", 3, `{"Number":1,"Lines":[{"Item":"coat"}]}`)
+}
+
 func (c *recordsCase) mapEntriesKeepUnknownFields() {
 	type basket struct{ Lines map[string]invoiceLine }
 	c.createRaw(c.definition, "a", `{"Lines":{"a":{"Item":"shirt","Size":"L"},"b":{"Item":"hat","Size":"S"}}}`)
@@ -445,6 +493,30 @@ func (c *recordsCase) upsertCreates() {
 		c.Errorf("after a deletion, Upsert gave %+v", v)
 	}
 	c.wantStored("a", 1, `{"Number":1}`)
+}
+
+func (c *recordsCase) onlyTheCreatorSeesVersionZero() {
+	ctx, id := c.Context(), c.id("a")
+	draw := func(v *invoice, commit *store.Commit) error {
+		if commit.Execution.Version == 0 {
+			v.Number = 1000
+		}
+		return nextNumber(v, commit)
+	}
+	release := c.holdReads()
+	drawn := []*Future[invoice]{c.invoices.Upsert(ctx, id, draw), c.invoices.Upsert(ctx, id, draw), c.invoices.Update(ctx, id, draw)}
+	invalid := c.invoices.Upsert(ctx, id, func(_ *invoice, commit *store.Commit) error {
+		commit.Execution.Version++
+		return nil
+	})
+	release()
+	for i, f := range drawn {
+		if got := await(c, f).Number; got != 1001+i {
+			c.Errorf("caller %d drew %d", i+1, got)
+		}
+	}
+	wantErr(c, invalid, store.ErrInvalid)
+	c.wantStored("a", 1, `{"Number":1003}`) // They have all shared one commit.
 }
 
 func (c *recordsCase) upsertLosesARace() {

@@ -18,9 +18,12 @@ import (
 )
 
 const (
-	// grace is how long the server has to say what became of a call that was
-	// interrupted. After that the call ends without knowing.
+	// grace is how long the server has to say what became of a call whose context
+	// has ended, or whose engine closes. After that the call ends without knowing.
 	grace = 200 * time.Millisecond
+	// shortCall is the age up to which a call is left to finish when its context ends, because an interruption
+	// costs the connection. That wait is part of grace. An older call is interrupted at once.
+	shortCall = grace / 2
 	// patience is how long a connection may take to close.
 	patience = 2 * time.Second
 )
@@ -30,10 +33,11 @@ const (
 type conn struct {
 	pg          *pgconn.PgConn
 	server      *server
-	serverID    string   // which database of which running server it was found to reach
-	lineage     lineage  // of that server
-	primary     *primary // that server as the pool knows it; nil until the connection is admitted
-	unsynced    bool     // its commits do not wait for the disk
+	givenUp     context.Context // see [pool.givenUp]
+	serverID    string          // which database of which running server it was found to reach
+	lineage     lineage         // of that server
+	primary     *primary        // that server as the pool knows it; nil until the connection is admitted
+	unsynced    bool            // its commits do not wait for the disk
 	in          *meter
 	maxAnswer   int64
 	scrub       *scrub.Scrubber
@@ -199,17 +203,18 @@ func (c *conn) isSilent() bool { return c.wasInterrupted() && (c.pg.IsClosed() |
 
 // interrupt makes the call that uses the connection end soon: it asks the server to
 // cancel, in the background. So a call whose context has ended can usually say what
-// became of it, and leaves nothing running and no lock on the server. It does not block.
-func (c *conn) interrupt() {
+// became of it, and leaves nothing running and no lock on the server. Without an answer,
+// the call ends at the deadline. It does not block.
+func (c *conn) interrupt(deadline time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if !c.inUse || c.interrupted {
 		return
 	}
 	c.interrupted = true
-	_ = c.in.SetDeadline(time.Now().Add(grace))
+	_ = c.in.SetDeadline(deadline)
 	c.cancels.Go(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), patience)
+		ctx, cancel := context.WithTimeout(c.givenUp, patience)
 		defer cancel()
 		_ = c.pg.CancelRequest(ctx)
 	})
@@ -225,7 +230,7 @@ func (c *conn) close() {
 		_ = c.in.Close()
 		return
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(c.givenUp, patience)
 	defer cancel()
 	_ = c.pg.Close(ctx)
 	select {

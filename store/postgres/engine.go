@@ -116,11 +116,19 @@ func (e *Engine) Traits() engine.Traits {
 	}
 }
 
+// closeTimeout is how long Close waits for a server that does not answer. A broadcast that is still owed may take half
+// of it, and the rest is for interrupting the calls.
+const closeTimeout = 500 * time.Millisecond
+
 // Close interrupts running calls, waits for them, rolls back interactive transactions, and closes
-// the connections. Interrupted and later calls fail with [engine.ErrClosed]. It is safe to call
-// Close more than once.
+// the connections. It waits about half a second for a server that does not answer. Interrupted and
+// later calls fail with [engine.ErrClosed]. It is safe to call Close more than once.
 func (e *Engine) Close() error {
+	defer e.pool.giveUp()
+	defer time.AfterFunc(closeTimeout, e.pool.giveUp).Stop()
+	flushLimit := time.AfterFunc(closeTimeout/2, e.pool.interrupt)
 	e.pacer.Flush()
+	flushLimit.Stop()
 	e.pool.interrupt()
 	e.mu.Lock()
 	open := slices.Collect(maps.Keys(e.open))
@@ -291,7 +299,8 @@ func (e *Engine) attempt(ctx context.Context, m mode, body func(*conn) *failure)
 		return f
 	}
 	if sharing && e.pool.share.beginCensus(e.pool.open()) {
-		if f = e.interruptibly(ctx, c, e.takeCensus); f == nil && c.wasInterrupted() {
+		f = e.interruptibly(ctx, c, e.takeCensus)
+		if mustEnd := ctx.Err() != nil || c.wasInterrupted(); f == nil && mustEnd {
 			f = e.explain(ctx, c, &failure{outcome: engine.NotApplied})
 		}
 	}
@@ -304,26 +313,31 @@ func (e *Engine) attempt(ctx context.Context, m mode, body func(*conn) *failure)
 	return f
 }
 
-// interruptibly runs body on a connection, and interrupts it when ctx ends.
+// interruptibly runs body on a connection, and interrupts it when ctx ends. See shortCall for the exception.
 func (e *Engine) interruptibly(ctx context.Context, c *conn, body func(*conn) *failure) *failure {
 	c.caller = ctx
 	defer func() { c.caller = nil }()
 	if ctx.Done() == nil {
 		return e.explain(ctx, c, c.safely(body))
 	}
-	done := make(chan struct{})
+	began, finished := time.Now(), make(chan struct{})
 	stop := context.AfterFunc(ctx, func() {
-		defer close(done)
-		c.interrupt()
+		deadline := time.Now().Add(grace)
+		select {
+		case <-finished:
+		case <-time.After(shortCall - time.Since(began)):
+			c.interrupt(deadline)
+			<-finished
+		}
 	})
 	f := c.safely(body)
 	if !stop() {
-		<-done // or it would hit what is run next on the connection
+		finished <- struct{}{} // Otherwise a late interruption could hit the connection's next call.
 	}
 	return e.explain(ctx, c, f)
 }
 
-// explain says of a failure that it was an interruption, if it was one.
+// explain says of a failure that the engine has closed or the context has ended, if that is so.
 func (e *Engine) explain(ctx context.Context, c *conn, f *failure) *failure {
 	if f == nil {
 		return nil
@@ -347,8 +361,7 @@ func (e *Engine) explain(ctx context.Context, c *conn, f *failure) *failure {
 		e.pool.surveySoon()
 	}
 	switch {
-	case !c.wasInterrupted():
-	case e.pool.ending.Err() != nil:
+	case c.wasInterrupted() && e.pool.ending.Err() != nil:
 		f.reason, f.again = engine.ErrClosed, never
 	case ctx.Err() != nil:
 		f.again = never

@@ -25,10 +25,13 @@ const rowsPerStatement = 64
 // LastInsertID is always 0, so use RETURNING instead.
 //
 // Exec waits for an unavailable server, subject to ctx and [WithRetryTimeout], and retries after a
-// deadlock or a serialization failure. When ctx ends, it asks the server to cancel, which usually
-// still gives a definite outcome. The error matches [engine.ErrOutcomeUnknown] if the connection
+// deadlock or a serialization failure. The error matches [engine.ErrOutcomeUnknown] if the connection
 // breaks after the statements were sent, or if the response is too large. Other errors match
 // [engine.ErrNotApplied].
+//
+// When ctx ends, a request that is under way may still succeed. Once it has run for 100 ms, Exec asks the
+// server to cancel it, which costs the connection but usually gives a definite outcome. Exec waits for the
+// answer until 200 ms after the end of ctx.
 //
 // With a synchronous standby, success means that the standby has everything that stmts wrote or
 // read. If it does not confirm that, the outcome is also unknown. For statements that change no
@@ -214,8 +217,8 @@ var (
 
 // Query runs read-only stmts on one snapshot, and returns one Result for each. It ignores the
 // consistency level and always reads from the primary, so it sees every commit that was
-// acknowledged before the call. It waits for the server like [Engine.Exec], and also waits for
-// table locks. All errors match [engine.ErrNotApplied].
+// acknowledged before the call. It waits for the server and ends with ctx like [Engine.Exec], and
+// also waits for table locks. All errors match [engine.ErrNotApplied].
 func (e *Engine) Query(ctx context.Context, _ engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
 	if len(stmts) == 0 {
 		return nil, e.usable(ctx, "query")

@@ -40,6 +40,10 @@ type pool struct {
 	users  sync.WaitGroup // calls that have, or wait for, a connection
 	closes sync.WaitGroup // connections that are being closed, and a survey
 
+	// givenUp ends when the engine's Close no longer waits for requests to cancel, or for connections to close in order.
+	givenUp context.Context
+	giveUp  context.CancelFunc
+
 	surveying atomic.Bool
 	refilling atomic.Bool
 
@@ -62,6 +66,7 @@ type pool struct {
 func newPool(e *Engine, servers []*server) *pool {
 	p := &pool{servers: servers, e: e, share: newShare(e.opts.maxConns), slots: make(chan struct{}, e.opts.maxConns), busy: make(map[*conn]struct{})}
 	p.ending, p.end = context.WithCancel(context.Background())
+	p.givenUp, p.giveUp = context.WithCancel(context.Background())
 	return p
 }
 
@@ -434,7 +439,7 @@ func (p *pool) interrupt() {
 		p.reaper.Stop()
 	}
 	for c := range p.busy {
-		c.interrupt()
+		c.interrupt(time.Now().Add(grace))
 	}
 }
 

@@ -25,7 +25,7 @@ func (s *server) connect(ctx context.Context, pooled bool, p *pool) (_ *conn, er
 	o := p.e.opts
 	ctx, cancel := context.WithTimeout(ctx, s.cfg.ConnectTimeout)
 	defer cancel()
-	c := &conn{server: s, maxAnswer: o.maxResponse, scrub: s.scrub, log: o.logger, born: time.Now(), statements: newStatements()}
+	c := &conn{server: s, givenUp: p.givenUp, maxAnswer: o.maxResponse, scrub: s.scrub, log: o.logger, born: time.Now(), statements: newStatements()}
 	defer func() {
 		if err != nil && c.in != nil {
 			_ = c.in.Close()
@@ -49,13 +49,7 @@ func (s *server) connect(ctx context.Context, pooled bool, p *pool) (_ *conn, er
 		if !ready {
 			return nil, errLost
 		}
-		ctx, cancel := context.WithTimeout(ctx, patience)
-		defer cancel()
-		nc, err := dial(ctx, network, address)
-		if err == nil {
-			_ = nc.SetDeadline(time.Now().Add(patience))
-		}
-		return nc, err
+		return c.dialToCancel(dial, network, address)
 	}
 	if err = c.logIn(ctx, cfg); err != nil {
 		if refused, ok := errors.AsType[*pgconn.ConnectError](err); ok {
@@ -73,6 +67,22 @@ func (s *server) connect(ctx context.Context, pooled bool, p *pool) (_ *conn, er
 	}
 	ready = true
 	return c, nil
+}
+
+// dialToCancel opens the connection for a request to cancel, and limits how long it lasts. The driver's own limit is
+// 15 seconds, which Close would have to wait for.
+func (c *conn) dialToCancel(dial pgconn.DialFunc, network, address string) (net.Conn, error) {
+	ctx, cancel := context.WithTimeout(c.givenUp, patience)
+	nc, err := dial(ctx, network, address)
+	if err != nil {
+		cancel()
+		return nil, err
+	}
+	context.AfterFunc(ctx, func() {
+		cancel()
+		_ = nc.Close()
+	})
+	return nc, nil
 }
 
 // setUp makes a new connection ready. The application's hook comes first, so that the checks see the search

@@ -40,7 +40,7 @@ type call struct {
 
 	isLinearizable bool // The query needs the level linearizable or strong.
 	needsStrong    bool // The level linearizable has failed. See [failure.isApplyTimeout].
-	sendsDeadline  bool // The request tells the server how long the caller will wait.
+	sendsDeadline  bool // The call is a read, and tells the server how long the caller will wait.
 
 	attemptTimeout time.Duration // 0 means the default
 	maxResponse    int64         // in bytes; 0 means the default

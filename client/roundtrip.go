@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/store/engine"
@@ -17,8 +18,48 @@ import (
 
 // roundTrip sends one HTTP request to n, and reads the whole response. Any status other than 200 is a failure.
 func (c *cluster) roundTrip(ctx context.Context, n *node, cl *call) (response, *failure) {
-	// Besides the caller, three things can cancel the request: Close, the timeout, and the watch for hung nodes.
-	attemptCtx, cancel := context.WithCancelCause(ctx)
+	if isRead := cl.sendsDeadline; isRead && ctx.Done() != nil {
+		return c.exchangeDetached(ctx, n, cl)
+	}
+	return c.exchange(ctx, ctx, n, cl, new(sendTracker))
+}
+
+// shortRead is the age up to which a read is left to finish after its caller has gone. HTTP/1.1 can interrupt a request
+// only by closing its connection, and a later call would have to wait for a new one.
+const shortRead = 250 * time.Millisecond
+
+// exchangeDetached runs a read in the background, so that its caller can return as soon as ctx ends.
+func (c *cluster) exchangeDetached(ctx context.Context, n *node, cl *call) (response, *failure) {
+	requestCtx, interrupt := context.WithCancel(context.WithoutCancel(ctx))
+	began, done := time.Now(), make(chan struct{})
+	var tracker sendTracker
+	var r response
+	var f *failure
+	cl.body.retain()
+	c.running.Go(func() {
+		defer close(done)
+		defer cl.body.release()
+		defer interrupt()
+		r, f = c.exchange(ctx, requestCtx, n, cl, &tracker)
+	})
+	select {
+	case <-done:
+		return r, f
+	case <-ctx.Done():
+	}
+	if left := shortRead - time.Since(began); left > 0 && tracker.hasConn.Load() {
+		time.AfterFunc(left, interrupt)
+		return response{}, c.transportFailure(ctx, n, cl, brokenRoundTrip{started: began, wasSent: true})
+	}
+	interrupt()
+	<-done
+	return r, f
+}
+
+// exchange implements roundTrip for the caller with the context ctx. The request is interrupted when requestCtx ends.
+func (c *cluster) exchange(ctx, requestCtx context.Context, n *node, cl *call, tracker *sendTracker) (response, *failure) {
+	// Three more things can cancel the request: Close, the timeout, and the watch for hung nodes.
+	attemptCtx, cancel := context.WithCancelCause(requestCtx)
 	defer cancel(nil)
 	stopOnClose := context.AfterFunc(c.lifetime, func() { cancel(engine.ErrClosed) })
 	defer stopOnClose()
@@ -37,7 +78,6 @@ func (c *cluster) roundTrip(ctx context.Context, n *node, cl *call) (response, *
 
 	isStrong := cl.isLinearizable && (c.strongReads || cl.needsStrong || n.version().before(linearizableSince))
 	req := c.newRequest(ctx, n, cl, isStrong, limit)
-	var tracker sendTracker
 	if cl.body != nil {
 		// net/http never resends a POST that has no GetBody, so it cannot apply a write twice.
 		tracker.body = newRequestBody(cl.body)
@@ -89,7 +129,7 @@ func (c *cluster) roundTrip(ctx context.Context, n *node, cl *call) (response, *
 // sendTracker finds out whether a node can have received a whole request. If it cannot, a write was not applied.
 type sendTracker struct {
 	body        *requestBody // nil if the request has none
-	hasConn     bool
+	hasConn     atomic.Bool
 	isNewConn   bool
 	conn        *conn
 	bytesBefore int64 // conn.bytesOffered when the request got the connection
@@ -98,7 +138,7 @@ type sendTracker struct {
 // gotConn records the connection's byte count before the request, so that a higher count later shows that sending
 // began.
 func (t *sendTracker) gotConn(info httptrace.GotConnInfo) {
-	t.hasConn = true
+	t.hasConn.Store(true)
 	t.isNewConn = !info.Reused
 	if t.conn = connOf(info.Conn); t.conn != nil {
 		t.bytesBefore = t.conn.bytesOffered.Load()
@@ -114,7 +154,7 @@ func (t *sendTracker) closeConn() {
 // mayHaveSentAll must be called after closeConn, because net/http could otherwise still send the rest.
 func (t *sendTracker) mayHaveSentAll() bool {
 	isBodyLeft := t.body != nil && !t.body.wasFullyRead()
-	if !t.hasConn || isBodyLeft {
+	if !t.hasConn.Load() || isBodyLeft {
 		return false
 	}
 	if t.conn == nil {

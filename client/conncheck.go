@@ -72,15 +72,15 @@ func (c *newConn) close() {
 	}
 }
 
-// send sends one request, and returns the response's status and body.
-func (c *newConn) send(ctx context.Context, method, target string, body []byte) (status int, _ []byte, _ error) {
+// send sends one request, and returns the response and its body.
+func (c *newConn) send(ctx context.Context, method, target string, body []byte) (*http.Response, []byte, error) {
 	req, err := http.NewRequest(method, c.node.String()+target, bytes.NewReader(body))
 	if err != nil {
-		return 0, nil, err
+		return nil, nil, err
 	}
 	req.Header = c.node.postHeader
 	if err := c.open(ctx); err != nil {
-		return 0, nil, err
+		return nil, nil, err
 	}
 	c.pool.stats.probes.Add(1)
 	conn := c.conn
@@ -90,12 +90,12 @@ func (c *newConn) send(ctx context.Context, method, target string, body []byte) 
 		err = ctx.Err()
 	}
 	if err != nil {
-		return 0, nil, err
+		return nil, nil, err
 	}
 	if resp.Close {
 		c.close()
 	}
-	return resp.StatusCode, respBody, nil
+	return resp, respBody, nil
 }
 
 func roundTripOn(conn net.Conn, req *http.Request) (*http.Response, []byte, error) {

@@ -3,6 +3,7 @@ package client
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net/http"
 	"slices"
 	"sync"
@@ -22,8 +23,18 @@ var errOtherCluster = errors.New("the node no longer belongs to the cluster that
 // membersRequest has a short timeout, because it does not matter which members are reachable.
 const membersRequest = "/nodes?timeout=10ms"
 
-// rivalTimeout limits the wait for the lists of the other nodes. It must fit into connectTimeout.
-const rivalTimeout = 2 * time.Second
+const (
+	// membersTimeout limits the wait for the node's own list, and rivalTimeout that for the lists of the other nodes.
+	// Together they must fit into connectTimeout.
+	membersTimeout = 2 * time.Second
+	rivalTimeout   = 2 * time.Second
+
+	// blockedMembersTimeout replaces membersTimeout while a node's list does not arrive. Otherwise calls with short
+	// deadlines would never get a connection.
+	blockedMembersTimeout = 250 * time.Millisecond
+)
+
+var errStarting = errors.New("the node is starting, and may yet join any cluster")
 
 // checkMembers fails if a new connection leads to a node that has left our cluster.
 func (c *cluster) checkMembers(ctx context.Context, conn *newConn) error {
@@ -37,12 +48,27 @@ func (c *cluster) checkMembers(ctx context.Context, conn *newConn) error {
 	case c.pool.hasChecked(conn.addr):
 		return nil // A restart of the node would have closed the other connection.
 	}
-	shown, isAllowed, err := readMembers(ctx, conn)
+	member, wasListed := c.nodes.memberAt(n)
+	isRetired := wasListed && !slices.Contains(known, member)
+	isSuspect := isRetired || n.hasLeft.Load()
+	timeout := membersTimeout
+	if n.isListBlocked.Load() && !isSuspect {
+		timeout = blockedMembersTimeout
+	}
+	limited, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	shown, isAllowed, err := readMembers(limited, conn)
+	isBlocked := err != nil && !errors.Is(err, errStarting)
+	n.isListBlocked.Store(isBlocked)
+	if isBlocked && !isSuspect {
+		// A proxy may drop or delay just this request. As without the permission, only the store's name is left to check,
+		// and that has to be on the connection that replaces this one.
+		conn.close()
+		return c.checkStore(ctx, conn)
+	}
 	if err != nil || !isAllowed {
 		return err
 	}
-	member, wasListed := c.nodes.memberAt(n)
-	isRetired := wasListed && !slices.Contains(known, member)
 	var hasLeft bool
 	switch kept := countCommon(shown.members, known); {
 	case kept > len(known)/2:
@@ -92,16 +118,19 @@ func (c *cluster) hasRival(ctx context.Context, n *node, shown, known []memberID
 
 // readMembers returns the members that a node lists, and whether the client is allowed to see them.
 func readMembers(ctx context.Context, conn *newConn) (_ nodeList, isAllowed bool, _ error) {
-	status, body, err := conn.send(ctx, http.MethodGet, membersRequest, nil)
+	resp, body, err := conn.send(ctx, http.MethodGet, membersRequest, nil)
 	if err != nil {
 		return nodeList{}, false, err
 	}
-	if status == http.StatusServiceUnavailable {
-		// The node is starting, and may yet join any cluster.
-		return nodeList{}, false, &ServerError{Status: status}
+	if resp.StatusCode == http.StatusServiceUnavailable {
+		err = &ServerError{Status: resp.StatusCode}
+		if isFromRqlite := resp.Header.Get("X-Rqlite-Version") != ""; isFromRqlite {
+			err = fmt.Errorf("%w: %w", errStarting, err)
+		}
+		return nodeList{}, false, err
 	}
 	list, err := parseNodeList(body)
-	return list, status == http.StatusOK && err == nil, nil
+	return list, resp.StatusCode == http.StatusOK && err == nil, nil
 }
 
 func countCommon(a, b []memberID) int {

@@ -2,9 +2,13 @@ package client_test
 
 import (
 	"fmt"
+	"net/http"
 	"testing"
+	"testing/synctest"
 	"time"
 
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/client/rqlitetest"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -66,4 +70,63 @@ func TestWholeClusterIsRebuilt(t *testing.T) {
 			}
 		})
 	}
+}
+
+// blockedLists are what a proxy may do to the requests for /nodes.
+var blockedLists = map[string]rqlitetest.Action{
+	"dropped": rqlitetest.Reset(),
+	"hanging": rqlitetest.Hang(),
+	"delayed": rqlitetest.Slow(10*time.Second, 0),
+	"refused": rqlitetest.Respond(http.StatusServiceUnavailable, "text/plain", "no backend"),
+}
+
+func TestProxyBeginsToBlockTheListOfNodes(t *testing.T) {
+	for name, action := range blockedLists {
+		t.Run(name, func(t *testing.T) {
+			inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, e *client.Engine) {
+				c.Inject(rqlitetest.Match{Kind: rqlitetest.KindNodes}, action)
+				// Only the first call has to find out that the list does not come.
+				for _, timeout := range []time.Duration{3 * time.Second, 600 * time.Millisecond, 600 * time.Millisecond} {
+					for _, n := range c.Nodes() {
+						n.ResetConns()
+					}
+					synctest.Wait()
+					_, err := e.Exec(within(t, timeout), count("a"))
+					check(t, err)
+				}
+				if requests(c, rqlitetest.KindNodes) == 0 {
+					t.Error("the client did not ask for the list")
+				}
+			})
+		})
+	}
+}
+
+func TestShortDeadlinesRecoverFromAHangingListOfNodes(t *testing.T) {
+	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, e *client.Engine) {
+		c.Inject(rqlitetest.Match{Kind: rqlitetest.KindNodes}, rqlitetest.Hang())
+		var err error
+		for range 2 {
+			time.Sleep(time.Minute)
+			_, err = e.Exec(within(t, time.Second), count("a"))
+		}
+		check(t, err)
+	})
+}
+
+func TestRetiredNodeIsNotUsedWithoutItsListOfNodes(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		s := newSite(t, 3)
+		e := s.open(t, 3)
+		s.ours.Elect(1)
+		s.restartAs(0, absent)
+		s.wantWorking(t, e)
+		s.theirs.ClearFaults()
+		s.theirs.Inject(rqlitetest.Match{Kind: rqlitetest.KindNodes}, rqlitetest.Reset())
+		s.restartAs(0, reused)
+		s.restartAs(1, unreachable)
+		s.restartAs(2, unreachable)
+		_, err := e.Exec(within(t, 10*time.Second), count("a"))
+		wantKinds(t, err, engine.ErrNotApplied, engine.ErrUnavailable)
+	})
 }

@@ -28,6 +28,7 @@ type node struct {
 	isForeign        atomic.Bool  // Vetting has shown that it belongs to another cluster.
 	hasOtherStore    atomic.Bool  // The last checkStore failed, and that was logged.
 	hasLeft          atomic.Bool  // The last checkMembers failed, and that was logged.
+	isListBlocked    atomic.Bool  // The last checkMembers got no answer from rqlite.
 	hasResponded     atomic.Bool  // The node has responded at least once.
 	isBeingContacted atomic.Bool  // keepContacting is running.
 	selfRedirects    atomic.Int64 // how often the address has redirected to itself

@@ -54,8 +54,8 @@ func (s *Store) Close(ctx context.Context) error {
 	s.updates.finishClose(ctx)
 	<-s.mailboxDone
 	s.isClosed.Store(true)
-	s.commits.failures.flush()
 	err := closeError(ctx, unsent, errs...)
+	s.commits.failures.flush(err)
 	if s.ownsStore {
 		err = errors.Join(err, s.st.Close())
 	}

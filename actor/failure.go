@@ -41,6 +41,11 @@ type failurePeriod struct {
 
 const failurePeriodLength = 10 * time.Second
 
+const (
+	msgUnseen  = "writes failed, and no caller looked at their futures"
+	msgGivenUp = "Close ran out of time, and writes failed"
+)
+
 // report calls resolve to fail a future. Unless the future was already resolved, it also counts the
 // failure and calls the failure callback.
 func (f *failureReporter) report(ctx context.Context, failure Failure, resolve func(error, *failurePeriod) bool) {
@@ -85,11 +90,12 @@ func (f *failureReporter) advance() {
 		f.timer.Reset(failurePeriodLength)
 	}
 	f.mu.Unlock()
-	f.logUnseen(ended)
+	f.logUnseen(ended, msgUnseen)
 }
 
-// flush logs both periods without waiting for their end.
-func (f *failureReporter) flush() {
+// flush logs both periods without waiting for their end. closeErr is the result of Close. If Close has given up, it
+// has just failed writes whose callers have had no time to look.
+func (f *failureReporter) flush(closeErr error) {
 	f.mu.Lock()
 	earlier, current := f.earlier, f.current
 	f.earlier, f.current = nil, nil
@@ -97,17 +103,21 @@ func (f *failureReporter) flush() {
 		f.timer.Stop()
 	}
 	f.mu.Unlock()
-	f.logUnseen(earlier)
-	f.logUnseen(current)
+	f.logUnseen(earlier, msgUnseen)
+	if closeErr != nil {
+		f.logUnseen(current, msgGivenUp)
+	} else {
+		f.logUnseen(current, msgUnseen)
+	}
 }
 
 // logUnseen logs the failures of an ended period that no caller has seen. The period may be nil.
-func (f *failureReporter) logUnseen(r *failurePeriod) {
+func (f *failureReporter) logUnseen(r *failurePeriod, message string) {
 	if r == nil {
 		return
 	}
 	if n := r.count.Load(); n > 0 {
-		f.log.Error("writes failed, and no caller looked at their futures", "count", n,
+		f.log.Error(message, "count", n,
 			"operation", r.example.Op, "id", r.example.ID, "error", r.example.Err)
 	}
 }

@@ -102,8 +102,9 @@ func (l *Log) Append(ctx context.Context, ref workspace.Ref, entries ...workspac
 // Close stops accepting appends and waits for the accepted ones to finish, like [Store.Close]. The underlying
 // synchronous store stays open.
 func (l *Log) Close(ctx context.Context) error {
-	defer l.appends.failures.flush()
-	return closeError(ctx, 0, l.appends.batcher.Close(ctx))
+	err := closeError(ctx, 0, l.appends.batcher.Close(ctx))
+	l.appends.failures.flush(err)
+	return err
 }
 
 // Stats returns a snapshot of the queue.

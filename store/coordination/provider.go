@@ -71,9 +71,9 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Provider, err
 	p.slots = slotWatch{p: p, waiters: make(map[time.Duration][]*slotWaiter)}
 	p.writes = newRequestQueue(eng, "exec", o.limit, p.traits.Writers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 		p.statistics.Wrote(len(stmts))
-		// Elections and manual renewals use this queue. Every batch is marked, because one without a renewal
-		// would otherwise hold up the renewals behind it.
-		return p.eng.Exec(forRenewal(ctx), stmts)
+		// Elections and manual renewals use this queue, and so do callers with short deadlines. Every batch is urgent,
+		// because one without a renewal would otherwise hold up the renewals behind it.
+		return p.eng.Exec(p.forUrgent(ctx), stmts)
 	})
 	p.reads = newRequestQueue(eng, "query", o.limit, p.traits.Readers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 		p.silence.begin()

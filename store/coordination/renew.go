@@ -41,6 +41,15 @@ func forRenewal(ctx context.Context) context.Context {
 	return enginectx.Renewal.Mark(enginectx.ByIndex.Mark(ctx))
 }
 
+// forUrgent is forRenewal for a request that has no time to wait for a busy connection. On PostgreSQL the mark of a
+// renewal can cause such a wait, and lets the request overtake nothing.
+func (p *Provider) forUrgent(ctx context.Context) context.Context {
+	if p.traits.Dialect == engine.PostgreSQL {
+		return enginectx.ByIndex.Mark(ctx)
+	}
+	return forRenewal(ctx)
+}
+
 // keep renews a hold whose lease was requested at the moment sent, until it is over.
 func (p *Provider) keep(h *hold, sent time.Time) {
 	p.mu.Lock()
@@ -159,7 +168,11 @@ func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 	timedOut := sync.OnceFunc(func() { p.renewalFailed(due, context.Cause(ctx)) })
 	stopWatching := context.AfterFunc(ctx, timedOut)
 	p.statistics.Wrote(len(stmts))
-	results, err := p.eng.Exec(forRenewal(ctx), stmts)
+	request := forRenewal(ctx)
+	if slices.ContainsFunc(due, isHalfOver) {
+		request = p.forUrgent(ctx) // The busy connection may well be the silent one of an earlier attempt.
+	}
+	results, err := p.eng.Exec(request, stmts)
 	if !stopWatching() {
 		timedOut() // This waits for the other call, which must not overwrite a success.
 		if err != nil {
@@ -212,6 +225,8 @@ func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 		p.renewAll(parent, unclear, false)
 	}
 }
+
+func isHalfOver(h *hold) bool { return time.Until(h.Until()) < h.lease/2 }
 
 // renewalTimeout returns how long a renewal may take. Normally that leaves time for an attempt on another connection.
 // But a process that is short of CPU is slow to notice a response, and would be slower still to open a connection.

@@ -43,12 +43,12 @@ type Requester struct {
 	// isActive is set while a check is scheduled or running. It lets successful commits skip the lock.
 	isActive atomic.Bool
 
-	mu     sync.Mutex
-	losses map[string]losses // by execution
-	timer  *time.Timer       // for the next check
+	mu      sync.Mutex
+	losses  map[string]losses // by execution
+	checkAt time.Time         // when the latest check that was scheduled is due
 
-	checking  sync.WaitGroup
-	written   []key // what the row should contain; used by the running check, and then by Close
+	checking  chan struct{} // full while a check runs, and after Close
+	written   []key         // what the row should contain; used by the running check, and then by Close
 	writtenAt time.Time
 	closeOnce sync.Once
 }
@@ -66,8 +66,9 @@ func (l losses) isStarving() bool {
 
 // NewRequester returns a requester that stores its requests through eng.
 func NewRequester(eng engine.Engine) *Requester {
-	r := &Requester{eng: eng, name: ids.Random(), losses: make(map[string]losses)}
+	r := &Requester{eng: eng, name: ids.Random(), losses: make(map[string]losses), checking: make(chan struct{}, 1)}
 	r.ctx, r.cancel = context.WithCancel(context.Background())
+	r.ctx.Done() // The first call creates the channel. That must not happen in a bubble: see scheduleCheck.
 	return r
 }
 
@@ -92,9 +93,8 @@ func (r *Requester) Lost(id string, base int64) {
 		l.first = l.last
 	}
 	r.losses[id] = l
-	if !r.isActive.Swap(true) {
-		r.scheduleCheck()
-	}
+	r.isActive.Store(true)
+	r.scheduleCheck()
 }
 
 // Won records a successful commit, which ends any request for that execution.
@@ -117,15 +117,40 @@ func (r *Requester) IsStarving(id string) bool {
 	return r.losses[id].isStarving()
 }
 
-// scheduleCheck is called with the lock held.
+// scheduleCheck makes sure that a check is due soon. It is called with the lock held.
+//
+// In an application's tests, the timer may belong to a bubble of package synctest that ends before the store does. Such
+// a timer never fires, and stopping it is a fatal error. So nothing stops the timer or waits for it.
 func (r *Requester) scheduleCheck() {
-	r.checking.Add(1)
-	r.timer = time.AfterFunc(checkInterval, r.check)
+	if left := time.Until(r.checkAt); left > 0 && left <= checkInterval {
+		return
+	}
+	r.checkAt = time.Now().Add(checkInterval)
+	time.AfterFunc(checkInterval, r.check)
 }
 
 // check brings the row up to date, and schedules the next check if there is anything left to track or to withdraw.
 func (r *Requester) check() {
-	defer r.checking.Done()
+	select {
+	case r.checking <- struct{}{}:
+	default:
+		return // The running check schedules the next one.
+	}
+	r.updateRow()
+
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	isIdle := len(r.losses) == 0 && len(r.written) == 0
+	<-r.checking
+	if isIdle || r.ctx.Err() != nil {
+		r.isActive.Store(false)
+		return
+	}
+	r.scheduleCheck()
+}
+
+// updateRow writes the row if the starving executions have changed, or if it needs a renewal.
+func (r *Requester) updateRow() {
 	keys := r.starvingKeys()
 	needsRenewal := len(keys) > 0 && time.Since(r.writtenAt) >= renewInterval
 	if needsRenewal || !slices.Equal(keys, r.written) {
@@ -138,15 +163,6 @@ func (r *Requester) check() {
 		r.written = keys
 		r.writtenAt = time.Now()
 	}
-
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	isIdle := len(r.losses) == 0 && len(r.written) == 0
-	if isIdle || r.ctx.Err() != nil {
-		r.isActive.Store(false)
-		return
-	}
-	r.scheduleCheck()
 }
 
 // starvingKeys forgets old conflicts, and returns the sorted keys of the executions on which the writer is starving.
@@ -172,7 +188,8 @@ func (r *Requester) Close(ctx context.Context) {
 		return
 	}
 	r.closeOnce.Do(func() {
-		r.stopChecks()
+		r.cancel()
+		r.checking <- struct{}{} // This waits for a running check, and keeps later ones out.
 		if len(r.written) == 0 || ctx.Err() != nil {
 			return
 		}
@@ -180,14 +197,4 @@ func (r *Requester) Close(ctx context.Context) {
 		defer cancel()
 		_ = r.writeRow(ctx, nil) // The row expires anyway.
 	})
-}
-
-func (r *Requester) stopChecks() {
-	r.mu.Lock()
-	r.cancel()
-	if r.timer != nil && r.timer.Stop() {
-		r.checking.Done()
-	}
-	r.mu.Unlock()
-	r.checking.Wait()
 }

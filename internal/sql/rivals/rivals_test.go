@@ -2,6 +2,7 @@ package rivals_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync/atomic"
 	"testing"
@@ -176,5 +177,48 @@ func TestImplausibleRowsAreIgnored(t *testing.T) {
 			f.change("UPDATE quorate_replies SET " + damage)
 			f.want(false, 1)
 		})
+	}
+}
+
+// An application's tests may share a store, and use it in bubbles of package synctest.
+func TestStoreClosesAfterAConflictInABubble(t *testing.T) {
+	st, err := store.Open(t.Context(), sqlite.File(":memory:"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	faketime.Test(t, func(t *testing.T) {
+		created, err := st.Save(t.Context(), store.NewExecution("order"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, want := range []error{nil, store.ErrConflict} {
+			if _, err := st.Save(t.Context(), created.Execution()); !errors.Is(err, want) {
+				t.Errorf("got %v, want %v", err, want)
+			}
+		}
+	})
+	if err := st.Close(); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestRequesterOutlivesABubble(t *testing.T) {
+	for _, length := range []time.Duration{ms, time.Second} {
+		st, err := store.Open(t.Context(), sqlite.File(":memory:"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer st.Close()
+		f := &fixture{Engine: st.Engine(), t: t, st: st}
+		f.requester = rivals.NewRequester(f)
+		faketime.Test(t, func(*testing.T) { f.loseFor(length) })
+
+		before := f.writes.Load()
+		faketime.Test(t, func(*testing.T) { f.loseFor(3 * time.Second) })
+		if f.writes.Load() == before {
+			t.Error("in the next bubble, the requester asks for no turn")
+		}
+		f.requester.Close(t.Context())
+		f.want(false, 0)
 	}
 }

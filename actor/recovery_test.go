@@ -44,12 +44,59 @@ func TestNoDisturbanceOutlastsItsCause(t *testing.T) {
 			operation: "load", roundTrip: 20 * time.Millisecond, capacity: 250, callers: 200, deadline: time.Second,
 			disturbance: "stall", lasts: time.Second,
 		},
+		"lists beside callers who leave": {
+			operation: "list", roundTrip: 20 * time.Millisecond, capacity: 1000, rate: 100, leaving: 0.2,
+			disturbance: "hang-ups", lasts: 3 * time.Second,
+		},
 	}
 	for seed := *firstSeed; seed < *firstSeed+*seedCount; seed++ {
 		scenarios[fmt.Sprint("seed ", seed)] = randomRecoveryScenario(uint64(seed))
 	}
 	for name, sc := range scenarios {
 		t.Run(name, func(t *testing.T) { faketime.Test(t, sc.run) })
+	}
+}
+
+// During a burst the record is busy, so its store pauses for a slow edit. Those pauses must end with the burst, although
+// the edits keep losing to the remaining ten updates per second.
+func TestPausesForASlowEditEndWithTheBurst(t *testing.T) {
+	const roundTrip = 4 * time.Millisecond
+	for seed := range testkit.Size[uint64](3, 30) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			faketime.Test(t, func(t *testing.T) {
+				random := rand.New(rand.NewPCG(seed, 0))
+				f := newFake(t)
+				s, editor := storeAt(t, f, roundTrip), storeAt(t, f, roundTrip)
+				defer mustClose(t, s)
+				defer mustClose(t, editor)
+				create(t, s, "a")
+				ctx, stop := context.WithCancel(t.Context())
+				var editing sync.WaitGroup
+				defer editing.Wait()
+				defer stop()
+				editTime := oneOf[time.Duration](random, 150, 250, 400) * time.Millisecond
+				editing.Go(func() {
+					for ctx.Err() == nil {
+						if e, err := editor.Sync().Load(ctx, "a"); err == nil {
+							pass(editTime)
+							_, _ = editor.Sync().Save(ctx, e)
+						}
+					}
+				})
+				longestIn := func(length, gap time.Duration) time.Duration {
+					return slices.Max(updateFor(t, s, length, time.Minute, evenGaps(gap)))
+				}
+
+				burst := 3*time.Second + time.Duration(random.Int64N(int64(turnPeriod)))
+				if longest := longestIn(burst, 20*time.Millisecond); longest < turnPause/2 {
+					t.Fatalf("the burst did not pause: its longest update took %v", longest)
+				}
+				longestIn(turnPeriod, 100*time.Millisecond)
+				if longest := longestIn(3*turnPeriod, 100*time.Millisecond); longest > 4*roundTrip {
+					t.Errorf("after the burst, an update took %v", longest)
+				}
+			})
+		})
 	}
 }
 
@@ -68,6 +115,7 @@ type recoveryScenario struct {
 	deadline  time.Duration // zero means none
 	rate      float64       // arrivals per second, for an open loop
 	callers   int           // for a closed loop
+	leaving   float64       // the share of calls whose callers hang up before the answer comes
 
 	disturbance string
 	lasts       time.Duration
@@ -99,6 +147,10 @@ func randomRecoveryScenario(seed uint64) recoveryScenario {
 		sc.rate = rate
 	} else {
 		sc.callers = 1 + int(2*rate*sc.roundTrip.Seconds())
+	}
+	sc.leaving = oneOf(random, 0, 0, 0.2)
+	if random.IntN(6) == 0 {
+		sc.disturbance = "hang-ups"
 	}
 	return sc
 }
@@ -163,6 +215,10 @@ func (sc recoveryScenario) disturb(c *slowCluster, l *steadyLoad) {
 			l.running.Go(l.operate)
 		}
 		pass(time.Millisecond)
+	case "hang-ups":
+		l.isEveryoneLeaving.Store(true)
+		pass(sc.lasts)
+		l.isEveryoneLeaving.Store(false)
 	}
 }
 
@@ -174,6 +230,8 @@ type steadyLoad struct {
 	lastID    atomic.Int64
 	isStopped atomic.Bool
 	running   sync.WaitGroup
+
+	isEveryoneLeaving atomic.Bool
 
 	mu        sync.Mutex
 	latencies []time.Duration
@@ -217,7 +275,16 @@ func (l *steadyLoad) operate() {
 		ctx, cancel = context.WithTimeout(ctx, l.scenario.deadline)
 		defer cancel()
 	}
-	id := fmt.Sprintf("#%d#", l.lastID.Add(1))
+	number := l.lastID.Add(1)
+	id := fmt.Sprintf("#%d#", number)
+	leaves := l.isEveryoneLeaving.Load() || rand.New(rand.NewPCG(l.scenario.seed, uint64(number))).Float64() < l.scenario.leaving
+	if leaves {
+		var hangUp context.CancelFunc
+		ctx, hangUp = context.WithCancel(ctx)
+		time.AfterFunc(l.scenario.roundTrip/2, hangUp)
+		// The caller stays away for as long as an answer takes, so that a closed loop does not speed up.
+		defer pass(l.scenario.roundTrip)
+	}
 	began := time.Now()
 	var err error
 	switch l.scenario.operation {
@@ -229,6 +296,9 @@ func (l *steadyLoad) operate() {
 		_, err = l.store.Load(ctx, id).Await(ctx)
 	case "list":
 		_, err = l.store.List(ctx, store.ListQuery{IDPrefix: id}).Await(ctx)
+	}
+	if leaves {
+		return
 	}
 
 	l.mu.Lock()

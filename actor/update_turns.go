@@ -25,8 +25,10 @@ const (
 	// On PostgreSQL that can take six round trips.
 	turnPause = 700 * time.Millisecond
 
-	// A streak ends when the store leaves the execution alone for streakGap, since rivals can use such gaps.
-	streakGap = 250 * time.Millisecond
+	// A streak ends when the store leaves the execution alone for streakGap, since a nearby rival can use such gaps.
+	// A slow or distant rival cannot, and may wait long beside 4 to 12 updates per second. A longer gap would help it,
+	// but would make those occasional updates pause for every slow or stale edit.
+	streakGap = 80 * time.Millisecond
 
 	// An execution is busy once a streak has reached both bounds, so neither a burst nor one slow commit causes a poll.
 	busyAfter   = 500 * time.Millisecond

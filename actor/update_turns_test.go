@@ -250,6 +250,41 @@ func TestDistantRivalGetsItsTurnWithinFourSeconds(t *testing.T) {
 	}
 }
 
+func TestLoopOfLoadAndDeleteGetsItsTurn(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		f := newFake(t)
+		rival, busy := storeAt(t, f, 20*time.Millisecond), storeAt(t, f, 10*time.Millisecond)
+		defer mustClose(t, rival)
+		defer mustClose(t, busy)
+		create(t, rival, "a")
+		ctx, stop := context.WithCancel(t.Context())
+		var running sync.WaitGroup
+		defer running.Wait()
+		defer stop()
+		running.Go(func() {
+			for withoutValue(busy.Update(ctx, "a", count).Await(ctx)) == nil {
+			}
+		})
+		pass(time.Second)
+		attempts := 0
+		wantTurn(t, rival, func(ctx context.Context, s *Store) error {
+			attempts++
+			e, err := s.Sync().Load(ctx, "a")
+			if err != nil {
+				return err
+			}
+			return s.Sync().Delete(ctx, e)
+		})
+		if attempts == 1 {
+			t.Error("the rival met no conflict")
+		}
+		pass(200 * time.Millisecond)
+		if rivals.NewRequester(f.db).ReadOthers(t.Context()).Has("a") {
+			t.Error("the rival still asks for a turn")
+		}
+	})
+}
+
 // The deadlines shorten each pause to about one of the rival's attempts.
 func TestDistantRivalGetsItsTurnBesideUpdatesWithDeadlines(t *testing.T) {
 	testkit.Slow(t)
@@ -383,7 +418,7 @@ func TestFailingPollsDelayNothing(t *testing.T) {
 				}
 				return nil
 			})
-			longest := slices.Max(updateFor(t, s, 7*time.Second, time.Minute, evenGaps(100*time.Millisecond)))
+			longest := slices.Max(updateFor(t, s, 7*time.Second, time.Minute, evenGaps(50*time.Millisecond)))
 			start := time.Now()
 			mustClose(t, s)
 			if polls := f.count("requested turns"); polls < 2 || longest > 0 || time.Since(start) > 0 {

@@ -23,7 +23,7 @@ import (
 //
 // If the execution has changed since e was loaded, Delete removes nothing and returns a
 // [*ConflictError]. To delete a row that cannot be loaded, pass an Execution with only ID and
-// Version set.
+// Version set. A loop of Load and Delete asks busy writers for a turn, as [Store.Update] describes.
 //
 // A later commit that is based on the deleted execution fails with a conflict. However, if the
 // commit that created the execution had an unknown outcome, resending that commit with
@@ -44,8 +44,13 @@ func (s *Store) delete(ctx context.Context, e *Execution, sparesFailedJobs bool)
 	if e.Version < 1 {
 		return &InvalidError{Field: "Execution.Version", Reason: "is less than 1"}
 	}
-	if gone, err := cleanup.Delete(ctx, s.tables(), victimOf(e, sparesFailedJobs)); gone || err != nil {
+	gone, err := cleanup.Delete(ctx, s.tables(), victimOf(e, sparesFailedJobs))
+	if err != nil {
 		return err
+	}
+	if gone {
+		s.requester.Won(e.ID)
+		return nil
 	}
 	rows, err := s.readBack(ctx, []string{e.ID})
 	if err != nil {
@@ -57,6 +62,8 @@ func (s *Store) delete(ctx context.Context, e *Execution, sparesFailedJobs bool)
 		return nil
 	case row.rollback != nil:
 		return row.rollback
+	case row.version > e.Version:
+		s.requester.Lost(e.ID, e.Version)
 	}
 	return &ConflictError{ID: e.ID, Expected: e.Version, Found: row.version, token: row.token}
 }

@@ -2,8 +2,10 @@ package roundtriptest
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
+	"net"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -12,7 +14,10 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/client/rqlitetest"
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/delay"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -39,9 +44,13 @@ var latencyBounds = map[string]struct{ near, far latency }{
 type demand struct {
 	callers      int
 	perRoundTrip float64
+	leaving      float64 // the share of an open loop's callers who hang up before their answer comes
 }
 
-var demands = []demand{{callers: 1}, {callers: 4}, {callers: 16}, {callers: 64}, {perRoundTrip: 2}, {perRoundTrip: 8}}
+var demands = []demand{
+	{callers: 1}, {callers: 4}, {callers: 16}, {callers: 64},
+	{perRoundTrip: 2}, {perRoundTrip: 8}, {perRoundTrip: 2, leaving: 0.2},
+}
 
 func TestHealthyStoreAddsLittleLatency(t *testing.T) {
 	for name, bounds := range latencyBounds {
@@ -55,7 +64,9 @@ func TestHealthyStoreAddsLittleLatency(t *testing.T) {
 					cluster := newIdleCluster(t, distance)
 					operate := operationsOn(t, cluster)[name]
 					for _, d := range demands {
-						got, requests := cluster.measure(t, d, operate)
+						cluster.requests.Store(0)
+						got, operations := measure(t, distance, d, operate)
+						requests := float64(cluster.requests.Load()) / float64(operations)
 						t.Logf("%+v: mean %.2f, p99 %.2f, %.2f requests each", d, got.mean, got.p99, requests)
 						if got.mean > bound.mean || got.p99 > bound.p99 {
 							t.Errorf("want at most %+v", bound)
@@ -70,8 +81,94 @@ func TestHealthyStoreAddsLittleLatency(t *testing.T) {
 	}
 }
 
-// operationsOn opens a store, and returns its operations by name. Each call gets a new number n.
-func operationsOn(t *testing.T, eng engine.Engine) map[string]func(n int64) error {
+// Unlike idleCluster, the client of rqlite has connections that a caller could take with it.
+func TestCallersWhoLeaveAddLittleLatency(t *testing.T) {
+	const distance = 20 * time.Millisecond
+	for _, name := range []string{"load", "list"} {
+		t.Run(name, func(t *testing.T) {
+			faketime.Test(t, func(t *testing.T) {
+				c := rqlitetest.Start(t, rqlitetest.InMemoryNetwork(), rqlitetest.LogLimit(0))
+				eng, err := client.Open(t.Context(), c.URLs(), client.WithDialContext(func(ctx context.Context, network, addr string) (net.Conn, error) {
+					time.Sleep(3 * distance) // for the handshakes of TCP and TLS
+					conn, err := c.DialContext(ctx, network, addr)
+					if err != nil {
+						return nil, err
+					}
+					return delay.Wrap(conn, distance), nil
+				}))
+				must(t, err)
+				operate := operationsOn(t, eng)[name]
+				measure(t, distance, demand{perRoundTrip: 8}, operate) // This opens enough connections.
+				calm, _ := measure(t, distance, demand{perRoundTrip: 2}, operate)
+				disturbed, _ := measure(t, distance, demand{perRoundTrip: 4, leaving: 0.5}, operate)
+				if disturbed.p99 > 1.5*calm.p99 {
+					t.Errorf("the p99 rises from %.2f to %.2f round trips", calm.p99, disturbed.p99)
+				}
+			})
+		})
+	}
+}
+
+// Ten updates per second do not make a record busy, so they never wait for a rival.
+func TestOccasionalUpdatesDoNotPauseForSlowEdits(t *testing.T) {
+	const distance = 5 * time.Millisecond
+	for name, edit := range map[string]struct{ takes, every time.Duration }{
+		"an edit that retries": {takes: 150 * time.Millisecond},
+		"stale edits":          {takes: time.Second, every: 200 * time.Millisecond},
+	} {
+		t.Run(name, func(t *testing.T) {
+			faketime.Test(t, func(t *testing.T) {
+				ctx := t.Context()
+				cluster := newIdleCluster(t, distance)
+				update := operationsOn(t, cluster)["update one"]
+				editor, err := store.New(ctx, cluster)
+				must(t, err)
+				defer editor.Close()
+				var conflicts atomic.Int64
+				save := func() {
+					e, err := editor.Load(ctx, "record-000")
+					if err == nil {
+						time.Sleep(edit.takes)
+						_, err = editor.Save(ctx, e)
+					}
+					if errors.Is(err, store.ErrConflict) {
+						conflicts.Add(1)
+					} else if err != nil {
+						t.Error(err)
+					}
+				}
+
+				end := time.Now().Add(10 * time.Second)
+				var editing sync.WaitGroup
+				editing.Go(func() {
+					for ; time.Now().Before(end); time.Sleep(edit.every) {
+						if edit.every == 0 {
+							save()
+						} else {
+							editing.Go(save)
+						}
+					}
+				})
+				var longest time.Duration
+				for tick := time.Tick(100 * time.Millisecond); time.Now().Before(end); <-tick {
+					began := time.Now()
+					must(t, update(ctx, 0))
+					longest = max(longest, time.Since(began))
+				}
+				editing.Wait()
+				if longest > 3*distance || conflicts.Load() < 10 {
+					t.Errorf("beside %d conflicts, an update took %v", conflicts.Load(), longest)
+				}
+			})
+		})
+	}
+}
+
+// operation is one call of a store. Each call gets a new number n.
+type operation func(ctx context.Context, n int64) error
+
+// operationsOn opens a store, and returns its operations by name.
+func operationsOn(t *testing.T, eng engine.Engine) map[string]operation {
 	ctx := context.Background()
 	f, err := fleet.Open(ctx, func(context.Context) (engine.Engine, error) { return eng, nil })
 	must(t, err)
@@ -95,14 +192,18 @@ func operationsOn(t *testing.T, eng engine.Engine) map[string]func(n int64) erro
 	must(t, errorOf(actor.AwaitAll(ctx, saves...)))
 
 	change := func(c *store.Commit) error { return c.Execution.Context.Set("version", c.Execution.Version) }
-	return map[string]func(int64) error{
-		"commit":      func(int64) error { return errorOf(s.Save(ctx, store.NewExecution("record")).Await(ctx)) },
-		"load":        func(n int64) error { return errorOf(s.Load(ctx, id(n)).Await(ctx)) },
-		"list":        func(n int64) error { return errorOf(s.List(ctx, store.ListQuery{IDPrefix: id(n)}).Await(ctx)) },
-		"update many": func(n int64) error { return errorOf(s.Update(ctx, id(n), change).Await(ctx)) },
-		"update one":  func(int64) error { return errorOf(s.Update(ctx, id(0), change).Await(ctx)) },
-		"enqueue":     func(n int64) error { return errorOf(job.Enqueue(ctx, n).Await(ctx)) },
-		"append": func(n int64) error {
+	return map[string]operation{
+		"commit": func(ctx context.Context, _ int64) error {
+			return errorOf(s.Save(ctx, store.NewExecution("record")).Await(ctx))
+		},
+		"load": func(ctx context.Context, n int64) error { return errorOf(s.Load(ctx, id(n)).Await(ctx)) },
+		"list": func(ctx context.Context, n int64) error {
+			return errorOf(s.List(ctx, store.ListQuery{IDPrefix: id(n)}).Await(ctx))
+		},
+		"update many": func(ctx context.Context, n int64) error { return errorOf(s.Update(ctx, id(n), change).Await(ctx)) },
+		"update one":  func(ctx context.Context, _ int64) error { return errorOf(s.Update(ctx, id(0), change).Await(ctx)) },
+		"enqueue":     func(ctx context.Context, n int64) error { return errorOf(job.Enqueue(ctx, n).Await(ctx)) },
+		"append": func(ctx context.Context, n int64) error {
 			entry, err := workspace.NewEntry("counted", map[string]int64{"n": n})
 			if err != nil {
 				return err
@@ -155,28 +256,34 @@ func (c *idleCluster) Query(ctx context.Context, level engine.Consistency, stmts
 	return c.Engine.Query(ctx, level, stmts)
 }
 
-// measure returns the latency of an operation under a demand, and the requests per operation.
-func (c *idleCluster) measure(t *testing.T, d demand, operate func(n int64) error) (latency, float64) {
+// measure returns the latency of the callers who stay, and the number of all operations.
+func measure(t *testing.T, roundTrip time.Duration, d demand, operate operation) (latency, int64) {
 	trips := testkit.Size[time.Duration](50, 400)
 	if d.callers >= 16 {
 		trips /= 3 // Many callers give enough samples sooner.
 	}
-	warm := time.Now().Add(4 * c.roundTrip)
-	end := warm.Add(trips * c.roundTrip)
-	c.requests.Store(0)
+	warm := time.Now().Add(4 * roundTrip)
+	end := warm.Add(trips * roundTrip)
 
 	var started atomic.Int64
 	var mu sync.Mutex
 	var samples []float64
 	sample := func() {
 		began := time.Now()
-		if err := operate(started.Add(1)); err != nil {
+		if err := operate(t.Context(), started.Add(1)); err != nil {
 			t.Error(err)
 		}
 		mu.Lock()
 		defer mu.Unlock()
 		if began.After(warm) {
-			samples = append(samples, float64(time.Since(began))/float64(c.roundTrip))
+			samples = append(samples, float64(time.Since(began))/float64(roundTrip))
+		}
+	}
+	leave := func() {
+		ctx, cancel := context.WithCancel(t.Context())
+		time.AfterFunc(roundTrip/4, cancel)
+		if err := operate(ctx, started.Add(1)); err != nil && !errors.Is(err, context.Canceled) {
+			t.Error(err)
 		}
 	}
 	var running sync.WaitGroup
@@ -192,8 +299,12 @@ func (c *idleCluster) measure(t *testing.T, d demand, operate func(n int64) erro
 	}
 	arrivals := rand.New(rand.NewPCG(3, 0))
 	for d.perRoundTrip > 0 && time.Now().Before(end) {
-		time.Sleep(time.Duration(arrivals.ExpFloat64() / d.perRoundTrip * float64(c.roundTrip)))
-		running.Go(sample)
+		time.Sleep(time.Duration(arrivals.ExpFloat64() / d.perRoundTrip * float64(roundTrip)))
+		if d.leaving > 0 && arrivals.Float64() < d.leaving {
+			running.Go(leave)
+		} else {
+			running.Go(sample)
+		}
 	}
 	running.Wait()
 
@@ -205,5 +316,5 @@ func (c *idleCluster) measure(t *testing.T, d demand, operate func(n int64) erro
 	for _, s := range samples {
 		result.mean += s / float64(len(samples))
 	}
-	return result, float64(c.requests.Load()) / float64(started.Load())
+	return result, started.Load()
 }

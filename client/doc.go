@@ -17,7 +17,8 @@
 //   - [Engine.Exec] applies its statements atomically and at most once. It resends them only if they were certainly not
 //     applied.
 //   - The error of a write says whether the write was not applied, was applied, or has an unknown outcome.
-//   - A read is retried after any temporary failure, until its context ends.
+//   - A read is retried after any temporary failure, until its context ends. It then returns at once, but its request may
+//     run until it is 250 ms old, so that the connection stays usable.
 //   - A linearizable read sees every write that was acknowledged before the read began. By default there is a rare
 //     exception after the leader has been paused, which [WithStrongReads] removes. See "What a read sees" in docs/rqlite.md.
 //   - Errors and logs never contain credentials. Text that they quote from a server is limited to one line of 1 KiB.
@@ -75,7 +76,8 @@
 //
 // A node may also be removed, wiped and reused for another cluster. So when the client connects to a node to which it has
 // no other connection, it compares the node's list of members with the last known one. It refuses the node if the known
-// cluster continues without it. That takes one request and the permission "status".
+// cluster continues without it. That takes one request and the permission "status". If the list does not arrive within two
+// seconds, the client uses the node without it, unless it has seen the node leave the cluster.
 //
 // # Distant nodes
 //

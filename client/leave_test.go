@@ -57,7 +57,9 @@ func TestRealAbandonedReadsKeepTheirConnection(t *testing.T) {
 		time.Sleep(100 * time.Millisecond)
 	}
 	// On a busy machine, some reads overlap or take long enough to be interrupted.
-	if opened := e.Stats().Connections - before; opened > 5 || abandoned < 10 {
-		t.Errorf("%d abandoned reads opened %d connections", abandoned, opened)
+	opened := e.Stats().Connections - before
+	t.Logf("%d abandoned reads opened %d connections", abandoned, opened)
+	if opened > 5 || abandoned < 10 {
+		t.Error("want at most 5 connections for at least 10 reads")
 	}
 }

@@ -19,7 +19,8 @@
 //     connection breaks after the request was sent, the response is too large, or a synchronous
 //     standby does not confirm the commit.
 //   - [Engine.Query] always reads from the primary, so it sees every acknowledged commit.
-//   - A call returns within 200 ms after its context ends, whatever the server does.
+//   - A call returns within 200 ms after its context ends, whatever the server does. One that
+//     takes less than 100 ms is left to finish, and keeps its connection.
 //   - A locked row does not block unrelated writes for long: see "Locks".
 //   - During a failover, calls wait for the new primary, for up to [WithRetryTimeout].
 //   - Errors never contain the password. Server messages are shortened and put on one line.

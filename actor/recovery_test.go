@@ -44,6 +44,10 @@ func TestNoDisturbanceOutlastsItsCause(t *testing.T) {
 			operation: "load", roundTrip: 20 * time.Millisecond, capacity: 250, callers: 200, deadline: time.Second,
 			disturbance: "stall", lasts: time.Second,
 		},
+		"loads beside callers who leave": {
+			seed: 151, operation: "load", roundTrip: 60 * time.Millisecond, capacity: 250, rate: 122, leaving: 0.2,
+			maxBatch: 100, inFlight: 8, disturbance: "stall", lasts: 3 * time.Second,
+		},
 		"lists beside callers who leave": {
 			operation: "list", roundTrip: 20 * time.Millisecond, capacity: 1000, rate: 100, leaving: 0.2,
 			disturbance: "hang-ups", lasts: 3 * time.Second,

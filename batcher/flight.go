@@ -135,7 +135,9 @@ func (b *Batcher[T]) finishFlight(f *flight[T], alive bool) {
 	}
 	f.took = took
 	b.classes[f.class].flights--
-	b.classes[f.class].measure(f)
+	if !b.wasCutShort(f) {
+		b.classes[f.class].measure(f)
+	}
 	for _, t := range f.batch {
 		if !t.detached {
 			b.remove(t)

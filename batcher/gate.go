@@ -97,6 +97,14 @@ func (b *Batcher[T]) spacing(class, inFlight int) (time.Duration, bool) {
 	return spacing, true
 }
 
+// wasCutShort reports whether a flight of reads has ended early without an answer, as when its callers have left. Its
+// duration would make the database seem nearer than it is, and the usual flights overloaded.
+func (b *Batcher[T]) wasCutShort(f *flight[T]) bool {
+	isUnansweredRead := b.policy != nil && b.policy.ForReads && !f.request.WasAnswered
+	usual := b.classes[f.class].meanDuration
+	return isUnansweredRead && (usual == 0 || f.took < usual)
+}
+
 // measure updates the class's estimates after a flight.
 func (c *class[T]) measure(f *flight[T]) {
 	if c.meanDuration == 0 {

@@ -35,7 +35,8 @@ type UpdateFuture = Future[store.Committed]
 // second asks for a turn. Until it has succeeded, or has stopped trying for three seconds, Update pauses on that
 // execution for 700 ms every two seconds. The pause is at most half of the time limit, and half of the time until a
 // waiting update's deadline. Such shorter pauses are more frequent, but a rival whose load and commit do not fit into one
-// can still starve. Without a request, Update never pauses. While a store keeps any execution busy, it polls for
+// can still starve. So can a slow rival beside up to about twelve updates per second, which do not make an execution
+// busy. Without a request, Update never pauses. While a store keeps any execution busy, it polls for
 // requests in the background, up to four times per second.
 //
 // The function passed to Update runs on one of the store's goroutines. It may run several times, so it must not

@@ -113,8 +113,8 @@ func hasProbing(params map[string]string) bool {
 // adviseOnPooler names what only the pooler can do, since the server's probes end there. Whether it does so cannot be
 // seen from here.
 func (e *Engine) adviseOnPooler() {
-	e.opts.logger.Info("quorate: the pooler has to notice dead clients, or a link that fails during a commit keeps its rows locked",
-		"pgbouncer", "tcp_keepidle=5 tcp_keepintvl=2 tcp_keepcnt=3 tcp_user_timeout=10000")
+	e.opts.logger.Info("quorate: the pooler needs these settings, or a short restart interrupts jobs and a failed link keeps rows locked",
+		"pgbouncer", "server_login_retry=1 tcp_keepidle=5 tcp_keepintvl=2 tcp_keepcnt=3 tcp_user_timeout=10000")
 }
 
 var errSiblingDead = errors.New("another connection to the server was found dead, and this one is silent too")

@@ -15,15 +15,21 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
 )
 
-// Follow returns a route that answers a GET with an execution's stream, as server-sent events: see [fleet.Follow].
-// Each message is a [fleet.Entry] as JSON, and has its cursor as the id. The stream begins behind the cursor in the header
-// Last-Event-ID, or else in the parameter "after". The event "end" tells that the execution has finished, and "gap"
-// that the stream cannot go on from there: see [fleet.ErrGap]. Close the EventSource after either.
+// Follow returns a GET route that sends an execution's stream as server-sent events: see [fleet.Follow]. Each message
+// contains a [fleet.Entry] as JSON, and has the entry's cursor as its id. The stream starts after the cursor in the
+// Last-Event-ID header or, without that header, in the query parameter "after".
 //
-// The data of "end" has the "code" "failed" or "discarded" unless the execution has succeeded: see [fleet.Watch]. The event
-// "parked" tells that it cannot go on before an operator acts; a browser then looks again every 5 seconds.
+// Three named events end a response:
 //
-// A response ends after the Timeout of [Config], or when its server begins to shut down. Browsers then reconnect where they were, and are authorized again.
+//   - "end" means that the execution has finished. Unless it succeeded, the event's data has a "code" of "failed" or
+//     "discarded": see [fleet.Watch]. The client should close its EventSource.
+//   - "gap" means that the stream cannot continue from the cursor: see [fleet.ErrGap]. The client should close its
+//     EventSource.
+//   - "parked" means that the execution cannot continue until an operator acts. A browser then reconnects every 5
+//     seconds.
+//
+// A response also ends after [Config.Timeout], or when its server begins to shut down. A browser then reconnects and
+// continues from its last cursor. [Config.Authorize] is called again for each reconnection.
 func Follow(path, id string, f *fleet.Fleet) Route {
 	servers := new(shutdowns)
 	return Route{http.MethodGet, path, id, http.StatusOK, func(ctx context.Context, r request) (any, error) {

@@ -1,8 +1,9 @@
-// Package fleethttp lets webhooks and programs in other languages send events to a fleet, call its
-// methods, read its executions and follow their streams, as JSON over HTTP. It serves only the routes that the application
-// lists, behind the application's access check.
+// Package fleethttp exposes a fleet as JSON over HTTP. Webhooks and programs in other languages can use it to send
+// events, call methods, read executions and follow streams. It serves only the routes that the application lists, and
+// only requests that [Config.Authorize] allows.
 //
-// The header Idempotency-Key becomes the key of [fleet.Once]. Errors are application/problem+json.
+// The Idempotency-Key header is used as the key for [fleet.Once]. Error responses have the content type
+// application/problem+json.
 package fleethttp
 
 import (
@@ -22,36 +23,57 @@ import (
 	"github.com/quorate/quorate/internal/json/strictjson"
 )
 
-// Config sets up a handler. Zero fields take their defaults.
+// Config configures the handler that [New] returns. A field with its zero value takes its default.
 type Config struct {
-	// Authorize decides about each request before its body is decoded. id is the execution. It may read
-	// r.Body to check a signature, and set the header Idempotency-Key. Required.
+	// Authorize reports whether a request may access the execution with the given id. It is required, and applies to
+	// every route, including those that only read. If it returns false, the response is 403.
+	//
+	// Authorize is called after the request's body has been read, and before the body is decoded. It may read r.Body to
+	// verify a signature, and may set the Idempotency-Key header.
 	Authorize func(r *http.Request, id string) bool
-	// MaxBody is the size of the largest body in bytes. Default 1 MiB.
+	// MaxBody is the maximum size of a request's body in bytes. The default is 1 MiB.
 	MaxBody int64
-	// Timeout is how long a request waits for the fleet. Default 30 s.
+	// Timeout is how long a request waits for the fleet. The default is 30 seconds.
 	Timeout time.Duration
-	// AllowUnknownFields ignores fields that a payload's type does not declare. By default they are refused.
+	// AllowUnknownFields makes the handler ignore JSON fields that the payload's type does not declare. By default, a
+	// request with such a field is rejected.
 	AllowUnknownFields bool
-	// Logger gets the errors whose text clients must not see. Default [slog.Default].
+	// Logger receives the errors whose text is hidden from clients. The default is [slog.Default].
 	Logger *slog.Logger
 }
 
-// New returns a handler for the routes. It panics if the configuration or a route is wrong.
+// New returns a handler that serves the given routes. It panics if the configuration or a route is invalid.
 //
-// A value of a wildcard that has a slash is refused. A byte order mark before a body is ignored. The answer to a bad body
-// names the line and column, or the field. A method whose payload is struct{} needs no body, but still the Content-Type,
-// which forms of other sites cannot send.
+// The handler sets no timeout for reading a request, so set one on the [http.Server].
 //
-// An Idempotency-Key has at most 1,024 bytes. A repeated request is decided anew only after a workflow's "too_early" or
-// "too_late", and after a failure that has been mended or restarted.
+// # Requests
 //
-// The outcome of an error is "applied" if a workflow's run has failed with a rejection. With the code "failed", it refers
-// to the step of [fleet.OnFailure], or to the run's steps.
+// A request is rejected if a path wildcard that is part of the execution's id contains a slash. If the body is invalid,
+// the response names the line and column of the error, or the field. A byte order mark at the start of the body is
+// ignored.
 //
-// The handler sets no timeout for reading a request, so give the [http.Server] one.
+// A method whose payload is struct{} needs no body. The request must still have a JSON Content-Type. A form on another
+// site cannot send that type, so this rule prevents cross-site request forgery.
 //
-// A repeated request is recognised by its Idempotency-Key alone, even if its body differs.
+// # Repeated requests
+//
+// An Idempotency-Key may be up to 1,024 bytes long. Only the key is compared, so a request for the same execution with
+// the same key counts as a repetition even if its body differs.
+//
+// A repeated call gets the first call's reply, with two exceptions. If a workflow rejected the call as "too_early" or
+// "too_late", the repeated call is evaluated again. If a failed job or run has since been mended or restarted, the
+// repeated call gets the new result.
+//
+// # Outcomes of errors
+//
+// The "outcome" field of an error response says whether the request took effect: "not_applied", "applied" or "unknown".
+// In two cases it is "applied" although the work did not succeed:
+//
+//   - The status is 500 and the code is "failed". The request was handled, and ended in a failure. What took effect is
+//     the changes of the [fleet.OnFailure] handler, the job's end as failed, or the steps that the workflow run had
+//     already taken.
+//   - The status is 422, because a workflow run failed with a rejection that one of its own calls had received. The run
+//     had started, so its earlier steps may have taken effect. Any other rejection is "not_applied".
 func New(c Config, routes ...Route) http.Handler {
 	switch {
 	case c.Authorize == nil:

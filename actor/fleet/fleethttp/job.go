@@ -11,8 +11,9 @@ import (
 	"github.com/quorate/quorate/internal/base/option"
 )
 
-// ReadJob returns a route that answers a GET with how a job stands: its "id", its "state" (a [fleet.JobState]) and its
-// "attempts", and where they apply its "attempts_left", its "next_attempt" and its "result". See [fleet.Method.Info].
+// ReadJob returns a GET route that reports a job's state. The response has the fields "id", "state" (a
+// [fleet.JobState]) and "attempts". It also has "attempts_left", "next_attempt" and "result" if they apply to the job.
+// See [fleet.Method.Info].
 func ReadJob[In, Out any](path, id string, job *fleet.Method[In, Out], opts ...JobOption) Route {
 	type view struct {
 		ID           string          `json:"id"`
@@ -35,10 +36,11 @@ func ReadJob[In, Out any](path, id string, job *fleet.Method[In, Out], opts ...J
 	}}
 }
 
-// JobOption changes what [ReadJob] answers.
+// JobOption configures the response of a [ReadJob] route.
 type JobOption func(*jobOptions)
 
 type jobOptions struct{ showsError bool }
 
-// WithError adds the first line of the job's last "error". By default clients do not get it, since it may hold anything.
+// WithError adds the field "error" to the response, with the first line of the job's last error. The field is omitted
+// by default, because an error's text may contain information that clients must not see.
 func WithError() JobOption { return func(o *jobOptions) { o.showsError = true } }

@@ -13,16 +13,17 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Route is an operation that a handler exposes: see [Send], [Call], [Read], [ReadJob] and [Follow]. Each takes a path
-// as for [http.ServeMux], such as "/orders/{n}/paid", and the execution's id with the same wildcards, such as
-// "order/{n}".
+// Route is an operation that the handler exposes. Create one with [Send], [Call], [Read], [ReadJob] or [Follow]. Each
+// of these functions takes a path pattern in the syntax of [http.ServeMux], such as "/orders/{n}/paid", and a template
+// for the execution's id that uses the path's wildcards, such as "order/{n}".
 type Route struct {
 	method, path, id string
 	status           int // of a success
 	serve            func(context.Context, request) (any, error)
 }
 
-// Send returns a route that sends the body of a POST, and answers 202 once the event is durable.
+// Send returns a POST route that sends the request's body to m as an event. It responds with 202 once the event is
+// stored durably.
 func Send[In, Out any](path, id string, m *fleet.Method[In, Out]) Route {
 	return Route{http.MethodPost, path, id, http.StatusAccepted, func(ctx context.Context, r request) (any, error) {
 		in, opts, err := eventOf[In](r)
@@ -34,7 +35,7 @@ func Send[In, Out any](path, id string, m *fleet.Method[In, Out]) Route {
 	}}
 }
 
-// Call returns a route that calls a method with the body of a POST, and answers 200 with the reply.
+// Call returns a POST route that calls m with the request's body. It responds with 200 and the method's reply.
 func Call[In, Out any](path, id string, m *fleet.Method[In, Out]) Route {
 	return Route{http.MethodPost, path, id, http.StatusOK, func(ctx context.Context, r request) (any, error) {
 		in, opts, err := eventOf[In](r)
@@ -45,13 +46,14 @@ func Call[In, Out any](path, id string, m *fleet.Method[In, Out]) Route {
 	}}
 }
 
-// Read returns a route that answers a GET with an execution's id, status, outcome and state. load is
-// [fleet.Definition.Load], [fleet.Method.Load] for a job or a workflow, or a function around one that returns
-// only what clients may see.
+// Read returns a GET route that reports an execution's "id", "status", "outcome" and "state". For load, pass
+// [fleet.Definition.Load], or [fleet.Method.Load] for a job or a workflow. Either one exposes the whole state. To
+// expose less, pass a function that wraps Load and returns only what clients may see.
 //
-// An execution that was accepted and has not begun has [fleet.StatusQueued] and the state null, also if its id was
-// used before. For that, a function around Load has to pass on its context and id, and return its error. It has no
-// state to check at that time, so decide in [Config.Authorize] who may learn that the id exists.
+// An execution that was accepted but has not started is reported with [fleet.StatusQueued] and a null state, even if
+// its id was used before. For that to work, a wrapper must pass its context and id to Load, and return Load's error. A
+// wrapper cannot base an access check on the state of a queued execution, because there is none yet. So decide in
+// [Config.Authorize] who may learn that the id exists.
 func Read[S any](path, id string, load func(ctx context.Context, id string) (S, *store.Execution, error)) Route {
 	type view struct {
 		ID      string       `json:"id"`

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// Action is what a fault does to a request. The functions of this package make
-// them; [Action.Before] and [Action.After] add delays to any of them.
+// Action is what a fault does to a request. Create one with a function such as [NoLeader] or [Reset], and pass it to
+// [Cluster.Inject]. [Action.Before] and [Action.After] add delays to any action.
 type Action struct {
 	name   string
 	early  bool                // acts before the body is read
@@ -40,38 +40,38 @@ const (
 	endHang          // nothing more is heard until the fault is removed
 )
 
-// String returns the action's name, as the log shows it.
+// String returns the action's name, as it appears in the request log.
 func (a Action) String() string { return a.name }
 
-// Before returns the action with a delay before the request is served, so before
-// a write is applied. A client that gives up meanwhile does not stop it.
+// Before returns a copy of the action that waits for d before the request is served, and so before a write is applied.
+// The action continues even if the client gives up during the delay.
 func (a Action) Before(d time.Duration) Action {
 	a.before += d
 	return a
 }
 
-// After returns the action with a delay between serving the request, so applying
-// a write, and the answer or whatever comes in its place.
+// After returns a copy of the action that waits for d after the request is served, and so after a write is applied. The
+// response, or the failure that replaces it, follows the delay.
 func (a Action) After(d time.Duration) Action {
 	a.after += d
 	return a
 }
 
-// Slow serves requests as usual, only late: before is waited before they are
-// served and after between that and the answer.
+// Slow serves a request normally, but with two delays: one before the request is served, and one between serving it and
+// sending the response.
 func Slow(before, after time.Duration) Action {
 	return Action{name: "slow", before: before, after: after}
 }
 
-// Func calls f, which may answer in the server's place: nil lets the request
-// pass on. f runs before the request is served and may block.
+// Func calls f before a request is served. If f returns a response, that response is sent and the request is not
+// served. If f returns nil, the request is served normally. f may block.
 func Func(f func(*Request) *Response) Action { return Action{name: "func", instead: f} }
 
-// Edit serves requests as usual and lets f change the answer.
+// Edit serves a request normally, and lets f modify the response before it is sent.
 func Edit(f func(*Response)) Action { return Action{name: "edit", edit: f} }
 
-// Respond answers with this status, content type and body and nothing else, as
-// a proxy in front of the node would. The request is not served.
+// Respond sends a response with the given status, content type and body, and without rqlite's headers, as a proxy in
+// front of the node would. The request is not served.
 func Respond(status int, contentType, body string) Action {
 	return Action{name: "respond", skip: true, instead: func(*Request) *Response {
 		h := make(http.Header)
@@ -82,14 +82,14 @@ func Respond(status int, contentType, body string) Action {
 	}}
 }
 
-// HTML answers with status 200 and an HTML page, as a captive portal does.
+// HTML responds with status 200 and an HTML page, as a captive portal does. The request is not served.
 func HTML() Action {
 	a := Respond(http.StatusOK, "text/html; charset=utf-8", "<!DOCTYPE html><html><body><h1>Welcome</h1></body></html>\n")
 	a.name = "html"
 	return a
 }
 
-// HugeBody answers with status 200 and a JSON string of size bytes.
+// HugeBody responds with status 200 and a JSON string of size bytes. The request is not served.
 func HugeBody(size int) Action {
 	return Action{name: "huge body", skip: true, instead: func(*Request) *Response {
 		body := bytes.Repeat([]byte{'x'}, max(size, 2))
@@ -98,8 +98,8 @@ func HugeBody(size int) Action {
 	}}
 }
 
-// NoLeader answers as a node that knows of no leader: 503 "leader not found", and
-// 500 if the request asks for a redirect. The request is not served.
+// NoLeader responds like a node that knows of no leader. The body is "leader not found", and the status is 503, or 500
+// if the request asks for a redirect. The request is not served.
 func NoLeader() Action {
 	return Action{name: "no leader", skip: true, instead: func(r *Request) *Response {
 		if r.Has("redirect") {
@@ -109,15 +109,15 @@ func NoLeader() Action {
 	}}
 }
 
-// RedirectTo answers 301 to the same path and query under another base URL, such
-// as that of a node or of a host outside the cluster, whether or not a redirect
-// was asked for. The request is not served.
+// RedirectTo responds with a 301 redirect to the same path and query under another base URL. That URL may belong to a
+// node, or to a host outside the cluster. The redirect is sent even if the request did not ask for one. The request is
+// not served.
 func RedirectTo(base string) Action {
 	return Action{name: "redirect", skip: true, instead: func(r *Request) *Response { return redirect(r, base) }}
 }
 
-// RedirectNext answers 301 to the next node, so that a client that follows goes
-// round in circles. The request is not served.
+// RedirectNext responds with a 301 redirect to the next node, so a client that follows redirects goes round in a loop.
+// The request is not served.
 func RedirectNext() Action {
 	return Action{name: "redirect to the next node", skip: true, instead: func(r *Request) *Response {
 		nodes := r.Node.cluster.nodes
@@ -125,12 +125,12 @@ func RedirectNext() Action {
 	}}
 }
 
-// ErrorUnapplied answers 200 with the text as top-level error; the request is not served.
+// ErrorUnapplied responds with status 200 and text as the top-level error. The request is not served.
 func ErrorUnapplied(text string) Action {
 	return Action{name: "error, not applied", skip: true, instead: topLevel(text)}
 }
 
-// ErrorApplied serves the request, then answers 200 with the text as top-level error.
+// ErrorApplied serves the request, and then responds with status 200 and text as the top-level error.
 func ErrorApplied(text string) Action {
 	return Action{name: "error, applied", instead: topLevel(text), serve: true}
 }
@@ -143,7 +143,7 @@ func topLevel(text string) func(*Request) *Response {
 	}
 }
 
-// Unauthorized answers 401 with an empty body. The request is not served.
+// Unauthorized responds with status 401 and an empty body. The request is not served.
 func Unauthorized() Action {
 	return Action{name: "unauthorized", skip: true, instead: func(*Request) *Response {
 		return &Response{Status: http.StatusUnauthorized, Header: http.Header{
@@ -153,7 +153,7 @@ func Unauthorized() Action {
 	}}
 }
 
-// FewerResults serves the request and leaves the last n results out.
+// FewerResults serves the request, and omits the last n results from the response.
 func FewerResults(n int) Action {
 	return Action{name: "fewer results", results: func(r []result) []result { return r[:max(0, len(r)-n)] }}
 }
@@ -168,14 +168,13 @@ func MoreResults(n int) Action {
 	}}
 }
 
-// FailStatement serves the request but makes the statement with this index fail
-// with the text instead of running it; in a transaction that rolls back all of them.
+// FailStatement serves the request, except that the statement at the given index does not run, and fails with the error
+// text. If the request is a transaction, that rolls back all of its statements.
 func FailStatement(index int, text string) Action {
 	return Action{name: "statement fails", fail: map[int]string{index: text}}
 }
 
-// LoseReturning serves the request but answers statements with a RETURNING clause
-// without their rows, as when no row matched.
+// LoseReturning serves the request, but omits the rows of statements with a RETURNING clause, as if no row had matched.
 func LoseReturning() Action {
 	return Action{name: "returning rows lost", results: func(r []result) []result {
 		for i := range r {
@@ -187,13 +186,13 @@ func LoseReturning() Action {
 	}}
 }
 
-// ApplyTwice applies a write twice, as a follower does that sends it on to the
-// leader again; the second outcome is answered.
+// ApplyTwice applies a write twice, as when a follower forwards it to the leader again. The response has the results of
+// the second application.
 func ApplyTwice() Action { return Action{name: "applied twice", times: 2} }
 
-// Repeat serves the request, calls between, and serves the request once more, as a proxy does that
-// lost the first answer; the second is answered. Between may send requests of its own: what they
-// change is there when the request is served again.
+// Repeat serves the request, calls between, and then serves the request again, as when a proxy has lost the first
+// response. The client gets the second response. The function between may send requests of its own, and the repeated
+// request sees their changes.
 func Repeat(between func()) Action { return Action{name: "repeated", repeat: between} }
 
 // Reset resets the connection before the request is served.
@@ -204,37 +203,36 @@ func ResetUnread() Action {
 	return Action{name: "reset before the body", early: true, skip: true, end: endReset}
 }
 
-// ResetApplied serves the request, then resets the connection without an answer.
+// ResetApplied serves the request, and then resets the connection without a response.
 func ResetApplied() Action { return Action{name: "reset after applying", end: endReset} }
 
-// CloseApplied serves the request, then closes the connection in order but
-// without an answer: clients see an EOF.
+// CloseApplied serves the request, and then closes the connection cleanly without a response. The client sees an EOF.
 func CloseApplied() Action { return Action{name: "closed after applying", end: endClose} }
 
-// CutAnswer serves the request and sends the first keep bytes of the answer's
-// body, or half of it if keep is negative, then closes the connection.
+// CutAnswer serves the request, sends only the first keep bytes of the response's body, and closes the connection. If
+// keep is negative, it sends half of the body.
 func CutAnswer(keep int) Action { return Action{name: "answer cut", end: endCut, keep: keep} }
 
-// Hang never serves nor answers the request. The connection is reset when the
-// fault is removed or the cluster closed.
+// Hang neither serves the request nor responds. The connection is reset when the fault is removed or the cluster is
+// closed.
 func Hang() Action { return Action{name: "hang", skip: true, end: endHang} }
 
-// HangApplied serves the request but never answers. The connection is reset when
-// the fault is removed or the cluster closed.
+// HangApplied serves the request, but never responds. The connection is reset when the fault is removed or the cluster
+// is closed.
 func HangApplied() Action { return Action{name: "hang after applying", end: endHang} }
 
-// Block holds requests back until the fault is removed, then serves them as usual.
+// Block holds a request until the fault is removed, and then serves it normally.
 func Block() Action { return Action{name: "block", block: true} }
 
-// QueueFull holds back queued writes (those with the parameter queue) until the
-// fault is removed, as a node does whose write queue is full.
+// QueueFull holds queued writes until the fault is removed, like a node whose write queue is full. A queued write is a
+// request with the parameter queue.
 func QueueFull() Action {
 	return Action{name: "queue full", block: true, only: func(r *Request) bool { return r.Has("queue") }}
 }
 
-// The texts of top-level errors a client has to expect. The first group says
-// that a write was not applied by the node that answered; after the others it
-// may have been, see [ErrorUnapplied] and [ErrorApplied].
+// These are the texts of the top-level errors that a client must expect. Use them with [ErrorUnapplied] and
+// [ErrorApplied]. The first six, from TextNotLeader to TextStaleRead, mean that the responding node did not apply the
+// write. After any of the others, the write may have been applied.
 const (
 	TextNotLeader         = "not leader"
 	TextTransfer          = "leadership transfer in progress"

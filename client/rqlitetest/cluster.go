@@ -12,8 +12,8 @@ import (
 	"time"
 )
 
-// Cluster is a set of nodes that share one database and answer over HTTP as
-// rqlite does. All methods are safe for concurrent use.
+// Cluster is a set of simulated rqlite nodes that share one database and serve rqlite's HTTP API. All methods are safe
+// for concurrent use.
 type Cluster struct {
 	opts    options
 	nodes   []*Node
@@ -46,9 +46,8 @@ type Cluster struct {
 
 var errClosed = errors.New("rqlitetest: cluster is closed")
 
-// Start runs a cluster for a test and closes it when the test ends. It fails the
-// test if it cannot. The first node leads. In a testing/synctest bubble call it
-// inside the bubble, with [InMemoryNetwork].
+// Start starts a cluster, and closes it when the test ends. It fails the test if the cluster cannot start. The first
+// node is the leader. If the test uses testing/synctest, call Start inside the bubble, and pass [InMemoryNetwork].
 func Start(tb testing.TB, opts ...Option) *Cluster {
 	tb.Helper()
 	c, err := New(opts...)
@@ -59,8 +58,8 @@ func Start(tb testing.TB, opts ...Option) *Cluster {
 	return c
 }
 
-// New runs a cluster outside a test; the caller closes it. It returns an error
-// for options that make no sense and when an address cannot be had.
+// New starts a cluster outside a test. The caller must close it. New returns an error if an option is invalid or a node
+// cannot listen on an address.
 func New(opts ...Option) (*Cluster, error) {
 	o := defaults()
 	for _, opt := range opts {
@@ -114,8 +113,8 @@ func New(opts ...Option) (*Cluster, error) {
 	return c, nil
 }
 
-// Close stops all nodes, ends every connection and waits for what the cluster
-// still runs. Requests that hang are cut off. It may be called more than once.
+// Close stops all nodes, closes all connections, and waits for the cluster's goroutines. It aborts any hanging
+// requests. It may be called more than once.
 func (c *Cluster) Close() {
 	c.closing.Do(func() {
 		c.mu.Lock()
@@ -159,8 +158,8 @@ func (c *Cluster) URLs() []string {
 	return urls
 }
 
-// Leader returns the node that leads now, or nil while there is none: a leader
-// that is stopped, paused or cut off is none.
+// Leader returns the current leader, or nil if there is none. A leader that is stopped, paused or isolated does not
+// count.
 func (c *Cluster) Leader() *Node {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -170,7 +169,8 @@ func (c *Cluster) Leader() *Node {
 	return nil
 }
 
-// WaitLeader waits until a node leads and returns it, or the context's error.
+// WaitLeader waits until the cluster has a leader with a majority, and returns that node. It returns an error if ctx
+// ends or the cluster is closed first.
 func (c *Cluster) WaitLeader(ctx context.Context) (*Node, error) {
 	var n *Node
 	ok := c.lockWhen(ctx.Done(), func() bool {
@@ -187,8 +187,9 @@ func (c *Cluster) WaitLeader(ctx context.Context) (*Node, error) {
 	return n, nil
 }
 
-// DialContext connects to a node by its address. It fits http.Transport and works
-// on both networks. It honours ctx while a node drops connection attempts.
+// DialContext connects to the node with the given address, on loopback or on the in-memory network. Use it as the
+// DialContext of an http.Transport. While [Node.DropDials] is in effect, it blocks until the node is healed or ctx
+// ends.
 func (c *Cluster) DialContext(ctx context.Context, network, addr string) (net.Conn, error) {
 	for _, n := range c.nodes {
 		if n.Addr() != addr {
@@ -227,8 +228,8 @@ func (c *Cluster) known(addr string) bool {
 	return false
 }
 
-// Transport returns a new HTTP transport that reaches the cluster: with
-// [Cluster.DialContext] and, under [TLS], the client's certificates.
+// Transport returns a new HTTP transport for the cluster. It uses [Cluster.DialContext], and [Cluster.TLSConfig] if the
+// cluster uses [TLS].
 func (c *Cluster) Transport() *http.Transport {
 	t := &http.Transport{DialContext: c.DialContext, MaxIdleConnsPerHost: 64}
 	if c.tls != nil {
@@ -238,8 +239,8 @@ func (c *Cluster) Transport() *http.Transport {
 	return t
 }
 
-// Client returns a new HTTP client that reaches the cluster and reports
-// redirects instead of following them. Close its idle connections when done.
+// Client returns a new HTTP client for the cluster. The client returns redirects instead of following them. Close its
+// idle connections when you are done with it.
 func (c *Cluster) Client() *http.Client {
 	return &http.Client{
 		Transport:     c.Transport(),
@@ -247,8 +248,8 @@ func (c *Cluster) Client() *http.Client {
 	}
 }
 
-// TLSConfig returns a client's configuration that trusts the cluster and, under
-// [MutualTLS], carries a client certificate. It is nil without TLS.
+// TLSConfig returns a client configuration that trusts the cluster's certificates. With [MutualTLS], it includes a
+// client certificate. TLSConfig returns nil if the cluster does not use TLS.
 func (c *Cluster) TLSConfig() *tls.Config {
 	if c.tls == nil {
 		return nil
@@ -256,33 +257,33 @@ func (c *Cluster) TLSConfig() *tls.Config {
 	return c.tls.client()
 }
 
-// SetAuth changes the credentials on all nodes, at once for all requests.
+// SetAuth changes the credentials of all nodes. The change applies to all requests immediately.
 func (c *Cluster) SetAuth(user, password string) {
 	for _, n := range c.nodes {
 		n.SetAuth(user, password)
 	}
 }
 
-// SetLatency changes what [Latency] set.
+// SetLatency changes the delays that the option [Latency] sets.
 func (c *Cluster) SetLatency(write, read time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.latency.write, c.latency.read = write, read
 }
 
-// Inject adds a fault: requests that match meet the action instead of being
-// served as usual. Faults are tried in the order they were added and the first
-// that matches is the one that happens.
+// Inject adds a fault, which applies action to the requests that match selects. At most one fault affects a request:
+// the first that matches, in the order in which the faults were added. Faults with [ResetUnread] are tried before all
+// others.
 func (c *Cluster) Inject(match Match, action Action) *Fault { return c.faults.add(match, action) }
 
-// ClearFaults removes all faults added by [Cluster.Inject] and lets go of
-// requests that hang in one.
+// ClearFaults removes all faults that [Cluster.Inject] has added, and releases the requests that are waiting in them:
+// see [Fault.Remove].
 func (c *Cluster) ClearFaults() { c.faults.clear() }
 
 // Log returns a copy of the request log, oldest first.
 func (c *Cluster) Log() []Entry { return c.log.entries(nil) }
 
-// LogOf returns the log's requests of these kinds, oldest first.
+// LogOf returns the entries of the request log that have one of the given kinds, oldest first.
 func (c *Cluster) LogOf(kinds Kind) []Entry {
 	return c.log.entries(func(e *Entry) bool { return e.Kind&kinds != 0 })
 }
@@ -290,8 +291,8 @@ func (c *Cluster) LogOf(kinds Kind) []Entry {
 // ResetLog empties the request log.
 func (c *Cluster) ResetLog() { c.log.reset() }
 
-// Index returns the number of the last log entry: one entry is added by each
-// request that writes or reads with level strong.
+// Index returns the index of the last entry in the replicated log. Each write request adds one entry, and so does each
+// read at the level strong.
 func (c *Cluster) Index() uint64 {
 	c.mu.Lock()
 	defer c.mu.Unlock()

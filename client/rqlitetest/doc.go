@@ -1,25 +1,24 @@
-// Package rqlitetest runs a cluster of rqlite inside a test. Its nodes speak
-// rqlite's HTTP protocol over one shared SQLite database in memory, answer as
-// rqlite 10.2.7 does, quirks included, and fail on command. It is made for tests
-// of programs that talk to rqlite: with it the rare moments of a cluster (a
-// leader lost between commit and answer, a follower that sends a write twice)
-// happen when the test wants them to. [Emulate] adds the quirks of older releases.
+// Package rqlitetest runs a simulated rqlite cluster inside a test. Use it to test programs that talk to rqlite. It
+// lets a test trigger rare failures on demand, such as a leader that is lost between a commit and its response, or a
+// follower that forwards a write twice.
 //
-// # Start
+// The nodes implement rqlite's HTTP protocol on top of one shared in-memory SQLite database. They respond as rqlite
+// 10.2.7 does, including its quirks. [Emulate] adds the quirks of older releases.
+//
+// # Starting a cluster
 //
 //	c := rqlitetest.Start(t)          // 3 nodes on loopback, closed with the test
 //	open(c.URLs())                    // the program under test
-//	rows, err := c.SQL(ctx, "SELECT count(*) FROM jobs") // what is really there
+//	rows, err := c.SQL(ctx, "SELECT count(*) FROM jobs") // what is really stored
 //
-// [New] does the same outside of tests. [Cluster.SQL] and [Cluster.Exec] look at
-// the database itself, past HTTP and faults; [Cluster.Log] reports what each node
-// was asked, how often a request was applied and how it ended; [Node.Accepted]
-// counts connections.
+// [New] starts a cluster outside a test. [Cluster.SQL] and [Cluster.Exec] access the database directly, bypassing HTTP
+// and all faults. [Cluster.Log] reports the requests that each node received, how often each request was applied, and
+// how it ended. [Node.Accepted] counts connections.
 //
 // # Fake time
 //
-// With [InMemoryNetwork] nothing waits on the real world, so a whole test fits in
-// a testing/synctest bubble, where minutes of timeouts pass at once:
+// With [InMemoryNetwork], the cluster uses no real sockets. A whole test can then run in a testing/synctest bubble,
+// where a timeout of several minutes passes instantly:
 //
 //	synctest.Test(t, func(t *testing.T) {
 //		c := rqlitetest.Start(t, rqlitetest.InMemoryNetwork())
@@ -28,80 +27,82 @@
 //		...
 //	})
 //
-// # Faults of a request
+// # Request faults
 //
-// [Cluster.Inject] makes an [Action] happen to the requests that [Match] says:
-// of a node, of some kinds, so many of them, with some probability.
+// [Cluster.Inject] applies an [Action] to the requests that a [Match] selects. A Match can select requests by node and
+// by kind, limit their number, and set a probability.
 //
 //	c.Inject(rqlitetest.Match{Kind: rqlitetest.KindExecute, Times: 1}, rqlitetest.ResetApplied())
 //
-// Refused, surely not applied:
-//   - [NoLeader]: 503 "leader not found", or 500 with redirect
-//   - [RedirectTo] a node or a foreign host, [RedirectNext] in circles
-//   - [ErrorUnapplied]: 200 with a top-level error; see [TextNotLeader] and the other texts
-//   - [Unauthorized]: 401; [Cluster.SetAuth] and [Node.SetAuth] rotate credentials for good
-//   - [Reset] and [ResetUnread]: the connection is reset first
+// These actions fail a request without applying it:
+//   - [NoLeader] responds with 503 "leader not found", or with 500 if the request asks for a redirect.
+//   - [RedirectTo] redirects to a node or to a host outside the cluster. [RedirectNext] redirects in a loop.
+//   - [ErrorUnapplied] responds with 200 and a top-level error, such as [TextNotLeader].
+//   - [Unauthorized] responds with 401. To change credentials permanently, use [Cluster.SetAuth] or [Node.SetAuth].
+//   - [Reset] and [ResetUnread] reset the connection.
 //
-// Applied, though the answer does not say so:
-//   - [ErrorApplied]: 200 with a top-level error
-//   - [ResetApplied], [CloseApplied], [CutAnswer]: the connection ends before or within the answer
-//   - [HangApplied], and [Slow] with a delay after: the answer comes late or never
-//   - [ApplyTwice]: applied once more, as a follower does that forwards twice
-//   - [Repeat]: applied once more, after others have changed something in between
+// These actions apply a request, but the response does not show what happened:
+//   - [ErrorApplied] responds with 200 and a top-level error.
+//   - [ResetApplied], [CloseApplied] and [CutAnswer] end the connection before or during the response.
+//   - [HangApplied] never responds, and [Slow] can delay the response.
+//   - [ApplyTwice] applies the request twice, as when a follower forwards it twice.
+//   - [Repeat] applies the request twice, and lets the test change the database in between.
 //
-// Answers that are not as expected:
-//   - [FewerResults], [MoreResults], [LoseReturning]
-//   - [FailStatement]: one statement of the list fails, which undoes a transaction
-//   - [HTML], [HugeBody], [Respond] with anything
-//   - [Edit] changes the true answer, [Func] decides for each request
+// These actions produce unexpected responses:
+//   - [FewerResults], [MoreResults] and [LoseReturning] alter the results.
+//   - [FailStatement] fails one of the request's statements, which rolls back a transaction.
+//   - [HTML], [HugeBody] and [Respond] replace the response.
+//   - [Edit] modifies the real response, and [Func] decides separately for each request.
 //
-// Waiting:
-//   - [Slow] before the write, [Hang] for good, [Block] and [QueueFull] until the fault is removed
-//   - [Action.Before] and [Action.After] add delays to any action
+// These actions delay a request:
+//   - [Slow] can delay it before it is applied, and [Hang] never serves it.
+//   - [Block] and [QueueFull] hold it until the fault is removed.
+//   - [Action.Before] and [Action.After] add delays to any action.
 //
-// # Faults of a connection
+// # Connection faults
 //
-//   - [Node.Silence]: open connections fall silent, new ones work
-//   - [Node.BlackHole]: connections are accepted and never answered
-//   - [Node.DropDials]: new connections are not even established
-//   - [Node.DoomIdle]: an idle connection closes just as the next request is written
-//   - [Node.CloseIdle], [Node.ResetConns]
+//   - [Node.Silence] stalls the open connections, while new connections work.
+//   - [Node.BlackHole] accepts connections, but never responds on them.
+//   - [Node.DropDials] keeps new connections from being established.
+//   - [Node.DoomIdle] closes each idle connection just as its next request is written.
+//   - [Node.CloseIdle] closes the idle connections, and [Node.ResetConns] resets all connections.
 //
-// # Faults of a node
+// # Node faults
 //
-//   - [Node.Stop] and [Node.Restart]: connections are reset, then refused
-//   - [Node.Pause] and [Node.Resume]: requests hang, forwarded ones too
-//   - [Node.Isolate] and [Node.Rejoin]: cut off from the others, not from clients
-//   - [Node.Freeze], [Node.Lag] and [Node.Thaw]: reads see old state
-//   - [Node.ResumeStale]: a leader that was replaced has not noticed yet
+//   - [Node.Stop] resets a node's connections, and refuses new ones until [Node.Restart].
+//   - [Node.Pause] makes requests hang until [Node.Resume], including requests that other nodes forward.
+//   - [Node.Isolate] cuts a node off from the other nodes, but not from clients, until [Node.Rejoin].
+//   - [Node.Freeze] and [Node.Lag] make a node's reads stale until [Node.Thaw].
+//   - [Node.ResumeStale] resumes a leader that has not yet noticed that it was replaced.
 //
 // # Leaders
 //
-// The first node leads at the start. When the leader stops, is paused or cut off,
-// and a majority is left, another node is elected after the [ElectionTimeout]:
-// the first live node in order, one that is up to date if possible. A leader
-// without a majority steps down after its [LeaderLease]. [Cluster.Elect] and
-// [Cluster.LoseLeader] change the leader by command, with or without a gap.
+// The first node is the initial leader. If the leader is stopped, paused or isolated and a majority of the nodes
+// remains, a new leader is elected after the [ElectionTimeout]. The election picks the first live node that is up to
+// date, or the first live node if none is. A leader without a majority steps down after its [LeaderLease]. A test can
+// also change the leader itself: [Cluster.Elect] does so immediately, and [Cluster.LoseLeader] after a period without a
+// leader.
 //
-// # What is exact
+// # Guarantees
 //
-// Commits are atomic and in one total order, whatever the faults: a write is
-// applied by the node that leads, checked in the same step. Reads of level
-// linearizable and strong see all that was committed before; weak and none read
-// the node's own state. All nodes read one database except those that lag, are
-// frozen, or were paused as leader or cut off; these get a copy when the next
-// write comes. The real server is weaker in one case: a leader that resumes after
-// a pause can answer a linearizable read from its old state.
+// Commits are atomic and totally ordered under every fault, because a node checks that it is the leader and applies a
+// write in one step. Reads at the levels linearizable and strong see all earlier commits. The real server is weaker in
+// one case: a leader that resumes after a pause can serve a linearizable read from its old state.
 //
-// The answers are compared with the real server's by a test in this
-// package: shapes, key order, counters, error texts, status codes and headers.
+// Reads at the levels weak and none see the serving node's own state. All nodes normally read the same database. A node
+// gets its own copy at the next write if it is lagging, frozen or isolated, or if it was paused while it was the
+// leader.
 //
-// # What is not there
+// A test in this package compares the responses with those of a real server: their structure, key order, counters,
+// error texts, status codes and headers.
 //
-// There is no Raft, and no /db/backup, /db/load, /db/sql, /boot, /snapshot,
-// /reap, /remove (they answer 501). The parameter db_timeout is checked and
-// ignored. Statements are never rewritten, as if each request had the parameters
-// norwtime and norwrandom: SQLite evaluates random() and the time functions, and
-// a node that lags does so again for itself. Credentials carry all
-// permissions. A BEGIN sent to /db/query ends with the request.
+// # Limitations
+//
+//   - The cluster does not run Raft.
+//   - The endpoints /db/backup, /db/load, /db/sql, /boot, /snapshot, /reap and /remove respond with 501.
+//   - The parameter db_timeout is validated, but has no effect.
+//   - Statements are never rewritten, as if each request had the parameters norwtime and norwrandom. SQLite evaluates
+//     random() and the time functions, and a lagging node evaluates them again for its own copy.
+//   - Valid credentials grant all permissions.
+//   - A transaction that is begun by sending BEGIN to /db/query ends with that request.
 package rqlitetest

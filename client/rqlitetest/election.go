@@ -133,9 +133,9 @@ func (c *Cluster) elect() {
 	}
 }
 
-// Elect makes node i the leader at once, in a new term. The old leader is a
-// follower from then on, or will be when it comes back. A node that is stopped,
-// paused or cut off cannot be elected: then Elect returns false and changes nothing.
+// Elect makes node i the leader immediately, in a new term. The old leader becomes a follower, either now or when it
+// returns to the cluster. Elect returns false and changes nothing if node i is stopped, paused or isolated, or if no
+// majority of the nodes is live.
 func (c *Cluster) Elect(i int) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -150,9 +150,8 @@ func (c *Cluster) Elect(i int) bool {
 	return true
 }
 
-// LoseLeader leaves the cluster without a leader for the time of gap, then
-// another node than the last leader is elected, if one lives. With a gap of zero
-// or less the cluster stays without a leader until [Cluster.Elect].
+// LoseLeader leaves the cluster without a leader for the duration gap. After that, a node other than the last leader is
+// elected, if one is live. If gap is zero or negative, the cluster has no leader until [Cluster.Elect] is called.
 func (c *Cluster) LoseLeader(gap time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -10,7 +10,7 @@ import (
 	"sync"
 )
 
-// Kind is a kind of request, or a set of kinds joined by |.
+// Kind is a kind of request, or a set of kinds combined with |.
 type Kind uint16
 
 // The kinds of requests. KindAny is all of them.
@@ -23,7 +23,7 @@ const (
 	KindStatus                   // /status
 	KindReadyz                   // /readyz
 	KindOther                    // every other path
-	KindWire                     // no request but an event on a connection; in the log only
+	KindWire                     // an event on a connection rather than a request; appears only in the log
 
 	KindDB  = KindExecute | KindQuery | KindRequest
 	KindAny = KindDB | KindNodes | KindLeader | KindStatus | KindReadyz | KindOther
@@ -63,15 +63,15 @@ func kindOf(path string) Kind {
 	return KindOther
 }
 
-// Request is a request as faults and hooks see it. They must not change it.
+// Request is an HTTP request as it is passed to [Match.If] and to the function of [Func]. They must not modify it.
 type Request struct {
-	Node   *Node // that received it
+	Node   *Node // the node that received the request
 	Kind   Kind
 	Method string
 	Path   string
 	Query  string // raw query string
 	Header http.Header
-	Body   []byte // nil for an action that acts before the body is read
+	Body   []byte // nil if the action takes effect before the body is read
 }
 
 // Has reports whether the query string has the parameter, with or without a value.
@@ -84,26 +84,26 @@ func (r *Request) Has(param string) bool {
 	return false
 }
 
-// Response is an answer.
+// Response is an HTTP response that [Func] supplies or [Edit] modifies.
 type Response struct {
-	Status int // 0 stands for 200
+	Status int // 0 means 200
 	Header http.Header
 	Body   []byte
 
 	foreign bool // not the server's own: carries none of its headers
 }
 
-// Match says which requests a fault is for. The zero Match is for all, always.
+// Match selects the requests that a fault affects. The zero Match selects every request.
 type Match struct {
-	Node        *Node               // the node that receives the request; nil for any
-	Kind        Kind                // kinds of requests; 0 for any
-	Skip        int                 // lets this many matching requests pass first
-	Times       int                 // how many requests the fault happens to; 0 for no limit
-	Probability float64             // chance for each of them; 0 stands for 1
-	If          func(*Request) bool // a further condition; must not block
+	Node        *Node               // the node that receives the request; nil means any node
+	Kind        Kind                // the kinds of request; 0 means any kind
+	Skip        int                 // the number of matching requests to let through first
+	Times       int                 // the maximum number of requests to affect; 0 means no limit
+	Probability float64             // the chance that a matching request is affected; 0 means 1
+	If          func(*Request) bool // an additional condition, which must not block
 }
 
-// Fault is an injected fault, to watch and to end.
+// Fault is a fault that [Cluster.Inject] has added. Use it to count the affected requests, and to remove the fault.
 type Fault struct {
 	table    *faultTable
 	match    Match
@@ -117,15 +117,15 @@ type Fault struct {
 	wake    chan struct{}
 }
 
-// Hits returns how many requests the fault has happened to.
+// Hits returns the number of requests that the fault has affected.
 func (f *Fault) Hits() int {
 	f.table.mu.Lock()
 	defer f.table.mu.Unlock()
 	return f.hits
 }
 
-// WaitHits waits until the fault has happened to n requests. It returns the
-// context's error, or an error if the fault is removed before.
+// WaitHits waits until the fault has affected n requests. It returns an error if ctx ends or the fault is removed
+// first.
 func (f *Fault) WaitHits(ctx context.Context, n int) error {
 	for {
 		f.table.mu.Lock()
@@ -144,8 +144,8 @@ func (f *Fault) WaitHits(ctx context.Context, n int) error {
 	}
 }
 
-// Remove ends the fault. Requests that hang in it are let go of: they go on if
-// the action was one that holds them back, and are reset otherwise.
+// Remove ends the fault, and releases the requests that are waiting in it. Requests held by [Block] or [QueueFull] are
+// then served. Those held by [Hang] or [HangApplied] have their connections reset.
 func (f *Fault) Remove() {
 	f.table.mu.Lock()
 	for i, g := range f.table.list {

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// Entry is a line of the request log: a request and what became of it, or an
-// event on a connection, which has kind [KindWire] and an Outcome only.
+// Entry is an entry of the request log. It describes a request and its outcome. An entry of kind [KindWire] describes
+// an event on a connection instead, and has only Seq, Node, At and Outcome besides its Kind.
 type Entry struct {
 	Seq    int // counts from 1, in order of arrival
 	Node   string
@@ -15,23 +15,22 @@ type Entry struct {
 	Method string
 	Path   string
 	Query  string      // raw query string
-	Header http.Header // as received, credentials included
-	Body   []byte      // nil if it was not read
+	Header http.Header // as received, including credentials
+	Body   []byte      // nil if the body was not read
 	At     time.Time
-	Took   time.Duration // until the answer was handed to the connection
+	Took   time.Duration // the time until the response was handed to the connection
 
-	// Applied counts how often the request changed the database: 0 for reads and
-	// refused writes, 2 for a write that was doubled.
+	// Applied is the number of times that the request was applied to the database. It is 0 for a read or a rejected
+	// write, and 2 for a duplicated write.
 	Applied int
-	// Status is the status answered, 0 if no answer was sent.
+	// Status is the response's status code, or 0 if no response was sent.
 	Status int
-	// ServedBy is the answer's X-Rqlite-Served-By header.
+	// ServedBy is the response's X-Rqlite-Served-By header.
 	ServedBy string
-	// Fault names the injected action that the request met, "" if none did.
+	// Fault is the name of the injected action that affected the request, or "" if there was none.
 	Fault string
-	// Outcome says in words what happened: "answered", "answer cut", "connection
-	// reset", "connection closed", "hung"; "open" while it is being served and
-	// "hanging" while it hangs.
+	// Outcome describes how the request ended: "answered", "answer cut", "connection reset", "connection closed" or
+	// "hung". It is "open" while the request is being served, and "hanging" while it hangs.
 	Outcome string
 }
 

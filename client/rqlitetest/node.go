@@ -68,10 +68,10 @@ type credentials struct {
 // ID returns the node's name, such as "node1".
 func (n *Node) ID() string { return n.id }
 
-// Addr returns the address of the HTTP API, host:port. It outlives restarts.
+// Addr returns the address of the node's HTTP API, as host:port. A restart does not change it.
 func (n *Node) Addr() string { return n.addr }
 
-// RaftAddr returns the address the nodes know each other by. Nothing listens there.
+// RaftAddr returns the address by which the other nodes identify this node. Nothing listens on that address.
 func (n *Node) RaftAddr() string { return n.raftAddr }
 
 // URL returns the base URL of the HTTP API.
@@ -85,7 +85,7 @@ func (n *Node) URL() string {
 // String returns the node's ID.
 func (n *Node) String() string { return n.id }
 
-// IsLeader reports whether the node takes itself for the leader, rightly or not.
+// IsLeader reports whether the node considers itself the leader. It may already have been replaced.
 func (n *Node) IsLeader() bool {
 	n.cluster.mu.Lock()
 	defer n.cluster.mu.Unlock()
@@ -102,8 +102,8 @@ func (n *Node) OpenConns() int {
 	return len(n.conns)
 }
 
-// SetAuth changes the credentials of this node alone. Requests it forwards are
-// then refused by a leader that has others, and the other way round.
+// SetAuth changes the credentials of this node only. While a follower and the leader have different credentials, the
+// leader rejects the requests that the follower forwards.
 func (n *Node) SetAuth(user, password string) {
 	n.cluster.mu.Lock()
 	defer n.cluster.mu.Unlock()
@@ -116,9 +116,9 @@ func (n *Node) authorized(user, password string) bool {
 	return !n.auth.on || n.auth.user == user && n.auth.password == password
 }
 
-// Stop ends the node as a killed process does: its connections are reset, its
-// address refuses new ones. A leader is replaced after the election timeout if a
-// majority is left. What was being committed is committed or not, as it happens.
+// Stop stops the node as if its process were killed. Its connections are reset, and new connections are refused. If the
+// node is the leader and a majority remains, it is replaced after the election timeout. A write that is in progress may
+// or may not be committed.
 func (n *Node) Stop() {
 	c := n.cluster
 	c.mu.Lock()
@@ -134,10 +134,9 @@ func (n *Node) Stop() {
 	n.halt()
 }
 
-// Restart starts a stopped node again, or stops and starts a running one. It
-// comes back as a follower, up to date, in touch with the others, and with its old
-// address; connections from before are dead. On loopback it panics if another
-// process has taken the address meanwhile.
+// Restart starts a stopped node, or stops and starts a running one. The node keeps its address, and returns as a
+// follower that is up to date and connected to the other nodes. Its earlier connections no longer work. On loopback,
+// Restart panics if another process has taken the address in the meantime.
 func (n *Node) Restart() {
 	n.Stop()
 	select {
@@ -155,9 +154,9 @@ func (n *Node) Restart() {
 	c.reconcile()
 }
 
-// Pause stops the node as SIGSTOP does: connections stay open, new ones are
-// accepted, nothing is read or answered until [Node.Resume]. A leader is replaced
-// after the election timeout if a majority is left.
+// Pause suspends the node as SIGSTOP would. Its connections stay open and new ones are accepted, but it reads and
+// answers nothing until [Node.Resume] is called. If the node is the leader and a majority remains, it is replaced after
+// the election timeout.
 func (n *Node) Pause() {
 	c := n.cluster
 	c.mu.Lock()
@@ -174,13 +173,13 @@ func (n *Node) Pause() {
 	c.reconcile()
 }
 
-// Resume lets a paused node go on, as a follower if another was elected
-// meanwhile, up to date with the cluster.
+// Resume lets a paused node continue, and brings it up to date. If another leader was elected in the meantime, the node
+// becomes a follower.
 func (n *Node) Resume() { n.ResumeStale(0) }
 
-// ResumeStale is [Node.Resume], but for the time of window a leader that was
-// replaced has not noticed: it answers weak reads from the state it had when it
-// was paused, and writes with "leadership lost while committing log".
+// ResumeStale is like [Node.Resume], except that a replaced leader still considers itself the leader for the duration
+// window. During that time, it serves weak reads from the state that it had when it was paused, and fails writes with
+// "leadership lost while committing log".
 func (n *Node) ResumeStale(window time.Duration) {
 	c := n.cluster
 	c.mu.Lock()
@@ -209,8 +208,8 @@ func (n *Node) ResumeStale(window time.Duration) {
 	n.frozen.take()
 }
 
-// Isolate cuts the node off from the others; clients still reach it. A leader
-// keeps the lead for its lease. It ends with [Node.Rejoin].
+// Isolate cuts the node off from the other nodes until [Node.Rejoin] is called. Clients can still reach it. An isolated
+// leader considers itself the leader until its [LeaderLease] expires.
 func (n *Node) Isolate() {
 	c := n.cluster
 	c.mu.Lock()
@@ -237,7 +236,7 @@ func (n *Node) Isolate() {
 	c.reconcile()
 }
 
-// Rejoin ends [Node.Isolate]; the node catches up at once.
+// Rejoin ends [Node.Isolate]. The node catches up immediately.
 func (n *Node) Rejoin() {
 	c := n.cluster
 	c.mu.Lock()
@@ -250,9 +249,8 @@ func (n *Node) Rejoin() {
 	c.reconcile()
 }
 
-// Silence makes the connections that are open now fall silent: requests on them
-// are neither read nor answered, answers under way stay undelivered. New
-// connections work. The bytes are not lost, [Node.Heal] delivers them.
+// Silence stalls the connections that are currently open. The node neither reads nor answers requests on them, and
+// responses in progress are not delivered. New connections work normally. No bytes are lost: [Node.Heal] delivers them.
 func (n *Node) Silence() {
 	n.connMu.Lock()
 	defer n.connMu.Unlock()
@@ -261,16 +259,14 @@ func (n *Node) Silence() {
 	}
 }
 
-// BlackHole is [Node.Silence] for the open connections and all new ones, which
-// are accepted and never answered.
+// BlackHole is like [Node.Silence], but also stalls all new connections. The node accepts them, and never responds.
 func (n *Node) BlackHole() {
 	n.mute.Store(true)
 	n.Silence()
 }
 
-// DropDials makes [Cluster.DialContext] hang for new connections to the node,
-// as a firewall that drops packets does. Open connections go on. It ends with
-// [Node.Heal].
+// DropDials makes [Cluster.DialContext] hang for new connections to the node, as if a firewall dropped the packets.
+// Open connections continue to work. [Node.Heal] ends the fault.
 func (n *Node) DropDials() { n.deaf.put() }
 
 // Heal ends [Node.Silence], [Node.BlackHole] and [Node.DropDials].
@@ -284,7 +280,8 @@ func (n *Node) Heal() {
 	}
 }
 
-// CloseIdle closes the idle connections now, as a server with an idle timeout does.
+// CloseIdle closes the node's idle connections, as a server with an idle timeout does. It returns the number of
+// connections closed.
 func (n *Node) CloseIdle() int {
 	var idle []*serverConn
 	n.connMu.Lock()
@@ -300,9 +297,9 @@ func (n *Node) CloseIdle() int {
 	return len(idle)
 }
 
-// DoomIdle makes each connection that is idle now close just as the next request
-// on it arrives, the request unread: the race of a client's write with the
-// server's idle timeout. It returns their number.
+// DoomIdle marks the connections that are currently idle, and returns their number. Each of them closes when its next
+// request arrives, without reading that request. This simulates the race between a client's write and the server's idle
+// timeout.
 func (n *Node) DoomIdle() int {
 	n.connMu.Lock()
 	defer n.connMu.Unlock()

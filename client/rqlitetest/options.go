@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// Option configures a [Cluster]. Options are checked together by [New].
+// Option configures a [Cluster]. [New] validates all options together.
 type Option func(*options)
 
 type options struct {
@@ -56,31 +56,30 @@ func (o *options) validate() error {
 // Nodes sets the number of nodes, all of them voters. The default is 3.
 func Nodes(n int) Option { return func(o *options) { o.nodes = n } }
 
-// InMemoryNetwork makes the nodes listen on a network inside the process instead
-// of on loopback sockets. Their addresses are node1.rqlite.test:4001 and so on,
-// which only [Cluster.DialContext] and [Cluster.Client] can reach. Use it to run
-// a test in a testing/synctest bubble: nothing in it waits on the real world.
+// InMemoryNetwork makes the nodes listen on an in-process network instead of on loopback sockets. Their addresses are
+// node1.rqlite.test:4001 and so on. They can be reached only through [Cluster.DialContext], which [Cluster.Transport]
+// and [Cluster.Client] use. Use this option in a testing/synctest bubble, where nothing may wait for real I/O.
 func InMemoryNetwork() Option { return func(o *options) { o.memory = true } }
 
-// BasicAuth makes the nodes demand this name and password, which then hold all
-// permissions. [Cluster.SetAuth] and [Node.SetAuth] rotate them.
+// BasicAuth makes the nodes require this user name and password, which grant all permissions. [Cluster.SetAuth] and
+// [Node.SetAuth] change the credentials later.
 func BasicAuth(user, password string) Option {
 	return func(o *options) { o.user, o.password, o.auth = user, password, true }
 }
 
-// TLS makes the nodes speak HTTPS (HTTP/1.1 and HTTP/2) with certificates of a
-// certificate authority made for this cluster; see [Cluster.TLSConfig].
+// TLS makes the nodes serve HTTPS, with HTTP/1.1 and HTTP/2. Their certificates come from a certificate authority that
+// is created for this cluster: see [Cluster.TLSConfig].
 func TLS() Option { return func(o *options) { o.tls = serverTLS } }
 
-// MutualTLS is [TLS] with nodes that demand a client certificate of the same authority.
+// MutualTLS is like [TLS], but the nodes also require a client certificate from the same authority.
 func MutualTLS() Option { return func(o *options) { o.tls = mutualTLS } }
 
-// Seed seeds the random choices of the cluster, that is faults with a
-// probability. The default is 1, so runs repeat.
+// Seed sets the seed that decides which requests a fault with a [Match.Probability] affects. The default is 1, so runs
+// are repeatable.
 func Seed(seed uint64) Option { return func(o *options) { o.seed = seed } }
 
-// Version sets the version the nodes report, by default "v10.2.7". It does not
-// change how they behave, as [Emulate] does.
+// Version sets the version that the nodes report. The default is "v10.2.7". Unlike [Emulate], it does not change their
+// behaviour.
 func Version(v string) Option { return func(o *options) { o.version = v } }
 
 // Emulate makes the nodes report an older release of rqlite, such as "v8.43.4", and
@@ -96,18 +95,17 @@ func Emulate(release string) Option {
 	}
 }
 
-// ElectionTimeout sets how long the cluster stays without a leader when the
-// leader fails. For the first nine tenths of it the followers still name the
-// lost leader, for the last tenth they know of none. The default is 1 s.
+// ElectionTimeout sets how long the cluster has no leader after the leader fails. For the first nine tenths of that
+// time, the followers still report the failed node as the leader. For the last tenth, they report no leader. The
+// default is 1 s.
 func ElectionTimeout(d time.Duration) Option { return func(o *options) { o.electionTimeout = d } }
 
-// LeaderLease sets how long a leader that has lost its quorum still takes itself
-// for the leader. The default is 500 ms.
+// LeaderLease sets how long a leader that has lost its quorum still considers itself the leader. The default is 500 ms.
 func LeaderLease(d time.Duration) Option { return func(o *options) { o.leaderLease = d } }
 
-// Latency makes every request that goes through the log take at least write, and
-// every other read at least read. Requests wait side by side, as they do in a
-// cluster that groups log entries. The default is no latency.
+// Latency sets the minimum duration of requests. write applies to each request that goes through the replicated log,
+// and read applies to all other reads. Requests wait concurrently, as in a real cluster that batches its log entries.
+// The default is no latency.
 func Latency(write, read time.Duration) Option {
 	return func(o *options) { o.writeLatency, o.readLatency = write, read }
 }
@@ -115,6 +113,6 @@ func Latency(write, read time.Duration) Option {
 // ForeignKeys turns foreign key enforcement on, as rqlited -fk does. It is off by default.
 func ForeignKeys() Option { return func(o *options) { o.foreignKeys = true } }
 
-// LogLimit bounds the request log to the last n requests, 0 turns it off. The
-// default is 10,000. Long benchmarks want it low, as the log holds the bodies.
+// LogLimit limits the request log to the last n requests. A limit of 0 turns the log off, and the default is 10,000.
+// Use a low limit in long benchmarks, because the log keeps each request's body.
 func LogLimit(n int) Option { return func(o *options) { o.logLimit = n } }

@@ -8,10 +8,9 @@ import (
 
 // The oracle looks at the database itself, past HTTP, leaders and faults.
 
-// SQL runs a query on the committed state and returns its rows, whatever the
-// nodes are doing. Values come as SQLite stores them: nil, int64, float64, string
-// and []byte. Arguments may be those, and int and bool. It waits for statements
-// under way and nothing else; ctx is checked before it starts.
+// SQL runs a query directly on the committed state and returns its rows, regardless of the nodes' state. Each value has
+// the type in which SQLite stores it: nil, int64, float64, string or []byte. Arguments may have those types, and also
+// int or bool. SQL waits only for statements that are already running. It checks ctx once, before it starts.
 func (c *Cluster) SQL(ctx context.Context, query string, args ...any) ([][]any, error) {
 	res, err := c.direct(ctx, query, args, true)
 	if err != nil {
@@ -28,8 +27,8 @@ func (c *Cluster) SQL(ctx context.Context, query string, args ...any) ([][]any, 
 	return rows, nil
 }
 
-// Exec runs a statement on the committed state, past HTTP and faults, and returns
-// the number of rows it changed. Nodes that are up to date see it at once.
+// Exec runs a statement directly on the committed state, bypassing HTTP and all faults. It returns the number of rows
+// changed. Nodes that are up to date see the change immediately.
 func (c *Cluster) Exec(ctx context.Context, query string, args ...any) (int64, error) {
 	res, err := c.direct(ctx, query, args, false)
 	return res.affected, err

@@ -87,10 +87,10 @@ func (n *Node) catchUp() {
 	}
 }
 
-// Freeze stops the node from applying what is committed from now on: reads it
-// serves itself (level none, and weak if it leads) see the state of this moment.
-// It ends with [Node.Thaw]. A frozen leader holds writes and linearizable reads
-// back until then, as a new leader does that still replays its log.
+// Freeze stops the node from applying new commits until [Node.Thaw] is called. Reads that the node serves itself see
+// the state at the time of the call. Those are reads at the level none and, if the node is the leader, at the level
+// weak. A frozen leader also holds writes and linearizable reads until it is thawed, like a new leader that is still
+// replaying its log.
 func (n *Node) Freeze() {
 	c := n.cluster
 	c.mu.Lock()
@@ -103,9 +103,9 @@ func (n *Node) Freeze() {
 	n.copy = &replica{keep: -1}
 }
 
-// Lag makes the node apply each log entry only after entries more have been
-// committed. It ends with [Node.Thaw]; 0 ends it too. A node that lags keeps its
-// own database, which costs a second application of each entry.
+// Lag keeps the node the given number of log entries behind: it applies an entry only after that many more have been
+// committed. [Node.Thaw] or Lag(0) ends the lag. A lagging node has its own copy of the database, so each entry is
+// applied twice.
 func (n *Node) Lag(entries int) {
 	n.Thaw()
 	if entries <= 0 {
@@ -117,7 +117,7 @@ func (n *Node) Lag(entries int) {
 	n.copy = &replica{keep: entries}
 }
 
-// Thaw ends [Node.Freeze] and [Node.Lag]: the node is up to date at once.
+// Thaw ends [Node.Freeze] and [Node.Lag]. The node catches up immediately.
 func (n *Node) Thaw() {
 	c := n.cluster
 	c.mu.Lock()
@@ -126,8 +126,8 @@ func (n *Node) Thaw() {
 	c.bump()
 }
 
-// Freeze is [Node.Freeze] of node i.
+// Freeze calls [Node.Freeze] on node i.
 func (c *Cluster) Freeze(i int) { c.nodes[i].Freeze() }
 
-// Thaw is [Node.Thaw] of node i.
+// Thaw calls [Node.Thaw] on node i.
 func (c *Cluster) Thaw(i int) { c.nodes[i].Thaw() }

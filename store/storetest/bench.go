@@ -13,10 +13,14 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Benchmark measures an engine below the store: commits, each with an event for
-// the outbox and one for the ledger, and loads, by one caller and by many, of the
-// synchronous store and of the asynchronous one, new executions, and a page of each
-// filter among 10,000. One operation is one commit, one load or one page.
+// Benchmark measures the store's performance on an engine. Its sub-benchmarks cover:
+//
+//   - Commits and loads, with one caller of the synchronous store, and with one or many callers of the asynchronous
+//     store. Each commit adds an event to the outbox, and records an event as processed.
+//   - The creation of new executions.
+//   - One page of a list for each filter, in a database with 10,000 executions.
+//
+// One operation is one commit, one load or one page.
 func Benchmark(b *testing.B, h Harness) {
 	b.Run("commit/sync", func(b *testing.B) {
 		benchmark(b, h, false, func(ctx context.Context, st *store.Store, _ *actor.Store, next func() string) {

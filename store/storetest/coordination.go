@@ -40,8 +40,8 @@ var coordModes = []struct {
 	{"no shared clock", []coordination.Option{coordination.WithoutSharedClock()}},
 }
 
-// RunCoordination checks what package coordination promises, on the engine, with
-// and without a clock that its processes share.
+// RunCoordination tests the guarantees of package coordination on the engine. It runs each test twice: with a clock
+// that all processes share, and without one.
 func RunCoordination(t *testing.T, h Harness) {
 	t.Helper()
 	for _, mode := range coordModes {

@@ -1,6 +1,5 @@
-// Package storetest is the conformance suite of storage engines. An engine that
-// passes it can be given to [store.Open] and keeps every promise of package
-// store, through its synchronous and its asynchronous API alike.
+// Package storetest is the conformance suite for storage engines. If an engine passes it, you can pass that engine to
+// [store.Open], and all guarantees of package store hold for both the synchronous and the asynchronous API.
 //
 //	func TestEngine(t *testing.T) {
 //		storetest.Run(t, storetest.Harness{Open: func(t testing.TB) storetest.Database {
@@ -8,15 +7,14 @@
 //		}})
 //	}
 //
-// [RunEngine] is the first half by itself, which tests the engine
-// without a store; [Benchmark] measures it.
+// [RunEngine] runs only the first half of [Run], which tests the engine without a store. [Benchmark] measures the
+// engine's performance.
 //
-// Each promise is a test of its own, whose name says it:
+// Each guarantee has its own subtest, which is named after it:
 //
 //	go test -run 'TestEngine/async/unknown_outcome'
 //
-// The suite plays the network's faults between the store and the engine: answers
-// that get lost, requests that arrive twice or late. It uses no clock to make
-// things happen, so it takes as long as the engine needs for some thousand
-// transactions on some three hundred databases.
+// The suite injects network faults between the store and the engine: lost responses, and requests that arrive twice or
+// late. Run does not use timers to trigger these faults, so its duration depends on the engine's speed. It executes a
+// few thousand transactions on about three hundred databases.
 package storetest

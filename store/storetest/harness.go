@@ -8,47 +8,44 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Harness tells the suite how to get at databases of the engine under test.
+// Harness tells the suite how to open databases with the engine under test.
 type Harness struct {
-	// Open returns a new, empty database, or one that was emptied with [Reset].
-	// It is called once for each test, and the database before it is done with
-	// by then. What has to be cleaned up is registered with t.Cleanup. Required.
+	// Open returns a new, empty database, or one that was emptied with [Reset]. It is called once per test, after the
+	// previous test has finished with its database. It should register any cleanup with t.Cleanup. Open is required.
 	Open func(t testing.TB) Database
 }
 
-// Database is one database, as [Harness.Open] returns it.
+// Database is the database of one test. [Harness.Open] returns it.
 type Database struct {
-	// Engine is an engine on the database. The suite closes it. Required.
+	// Engine is an open engine for the database. It is required. The suite closes it.
 	Engine engine.Engine
 
-	// Again opens another engine on the same database, as another process would.
-	// The suite closes it. If it is nil, because a database in memory is one
-	// engine's alone, tests of several stores share Engine.
+	// Again opens another engine for the same database, as a second process would. The suite closes that engine. Leave
+	// Again nil if the database cannot be opened twice, for example because it is in memory. Tests with several stores
+	// then share Engine.
 	Again func(t testing.TB) engine.Engine
 
-	// Oracle runs a query past the engine and returns its rows, so that what is
-	// in the database is seen by other eyes than those under test. If it is nil,
-	// Engine.Query is asked.
+	// Oracle runs a query without using the engine under test, and returns the rows. It lets the suite check the
+	// database's contents independently. If Oracle is nil, the suite uses Engine.Query.
 	Oracle func(t testing.TB, sql string, args ...engine.Value) [][]engine.Value
 
-	// Typed says that a column holds values of its type only, unlike SQLite's.
-	// Cases about rows that cannot exist then are left out, and say so. The
-	// suite's own SQL is SQLite's; Engine and Oracle answer json_extract, typeof
-	// and sqlite_master as it does, where need be by functions and views that
-	// Open makes.
+	// Typed is true if a column can hold only values of its declared type, unlike in SQLite. The suite then leaves out
+	// the checks that need rows which such a database cannot store. A test that is skipped for this reason says so.
+	//
+	// The suite's own SQL is written for SQLite. Engine and Oracle must therefore support json_extract, typeof and
+	// sqlite_master as SQLite does. If necessary, have Open create functions and views with those names.
 	Typed bool
 }
 
-// Run runs the whole suite: what [RunEngine] and [RunStore] do. A test fails on
-// each broken promise; nothing is skipped without saying why.
+// Run runs [RunEngine] and [RunStore]. Each violated guarantee fails a test, and each skipped test gives its reason.
+// Run does not include [RunCoordination] or [RunWorkspace].
 func Run(t *testing.T, h Harness) {
 	t.Helper()
 	t.Run("engine", func(t *testing.T) { RunEngine(t, h) })
 	RunStore(t, h)
 }
 
-// RunEngine checks what package engine demands of an engine, without the store.
-// Use it first when you write one.
+// RunEngine tests the requirements of package engine, without a store. Start with it when you write a new engine.
 func RunEngine(t *testing.T, h Harness) {
 	t.Helper()
 	for _, c := range engineCases {
@@ -67,8 +64,8 @@ func RunEngine(t *testing.T, h Harness) {
 	})
 }
 
-// RunStore checks what the store promises, on the engine: each promise twice,
-// through the synchronous store and through the asynchronous one.
+// RunStore tests the store's guarantees on the engine. It tests each guarantee twice: with the synchronous store, and
+// with the asynchronous store.
 func RunStore(t *testing.T, h Harness) {
 	t.Helper()
 	for _, f := range apis {
@@ -120,8 +117,8 @@ var groups = []group{
 	{"disorder", disorderCases},
 }
 
-// Reset drops everything that the store and this suite create, for harnesses
-// whose tests share a database, such as a cluster that takes long to start.
+// Reset drops all tables and views that the store and this suite create. Use it in a harness whose tests share one
+// database, such as a cluster that is slow to start.
 func Reset(ctx context.Context, eng engine.Engine) error {
 	// PostgreSQL drops no table that a view reads.
 	ddl := []string{"DROP VIEW IF EXISTS quorate_jobs", "DROP VIEW IF EXISTS quorate_demand", "DROP VIEW IF EXISTS quorate_job_history"}

@@ -86,8 +86,8 @@ func (c *fakeClock) set(at time.Time) {
 
 func (c *fakeClock) advance(d time.Duration) { c.set(c.now().Add(d)) }
 
-// RunWorkspace checks what package workspace promises, on the engine: with
-// interactive transactions where the engine has them, and without.
+// RunWorkspace tests the guarantees of package workspace on the engine. It runs the tests without interactive
+// transactions, and also with them if the engine supports them.
 func RunWorkspace(t *testing.T, h Harness) {
 	t.Helper()
 	for _, hidden := range []bool{false, true} {

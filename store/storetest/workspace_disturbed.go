@@ -12,11 +12,14 @@ import (
 	"github.com/quorate/quorate/store/workspace"
 )
 
-// RunWorkspaceDisturbed has callers append, in all ways and through two engines,
-// and read, while disturb runs, which breaks the database and mends it again. Then
-// it checks the history: each append that was acknowledged is in the log once, at
-// the position that was returned, in an order that real time allows; reads showed what
-// was acknowledged before; and nothing was torn.
+// RunWorkspaceDisturbed tests package workspace during a database failure. It calls disturb, which should break the
+// database and then repair it. Meanwhile, concurrent callers read a log and append events in every supported way,
+// through two engines if [Database.Again] is set. When disturb has returned, RunWorkspaceDisturbed checks that:
+//
+//   - Each acknowledged append is in the log exactly once, at the position that was returned.
+//   - The order of the appends is consistent with real time.
+//   - Each read included all appends that were acknowledged before it began.
+//   - No append was applied only in part.
 func RunWorkspaceDisturbed(t *testing.T, db Database, disturb func(ctx context.Context)) {
 	t.Helper()
 	w := newWsEnv(t, Harness{Open: func(testing.TB) Database { return db }}, false, wsAPIs[0])

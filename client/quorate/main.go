@@ -3,135 +3,167 @@
 //	go install github.com/quorate/quorate/client/quorate@latest
 //	quorate -db fleet.db status
 //
-// It works on the database alone: no process of the fleet has to run, and it knows nothing of
-// your definitions. "quorate help" lists its commands. Programs can do the same through
-// package actor/fleet, whose methods it calls.
+// The command needs only the database. It works when no process of the fleet is running, and it does not know your
+// definitions. "quorate help" lists its commands. They call methods of package actor/fleet, so your programs can do the
+// same things.
 //
-// Flags may stand anywhere, with one dash or two. Put -- before an id that starts with a dash.
+// Flags may appear anywhere on the command line, with one dash or two. Put -- before an id that starts with a dash.
 //
-// # Names of databases
+// # Database names
 //
-// sqlite:///x.db is /x.db or ./x.db, whichever exists; if both do, it is refused. Driver settings in a SQLite URI,
-// such as _busy_timeout, have no effect. Messages show a name that may hold a password as DATABASE. A name like
-// localhost:4001 is never taken for a file, even if there is one, unless it begins with "./". Nor do copy, migrate and
-// backup make a file whose name looks like a mistyped URL, or has quotes, a variable or an invisible character around it.
+// sqlite:///x.db means /x.db or ./x.db, whichever exists. The name is rejected if both exist and are different files.
+// Driver settings in a SQLite URI, such as _busy_timeout, are ignored. If a name may contain a password, messages show
+// the word DATABASE instead.
+//
+// A name such as localhost:4001 is never treated as a file, even if that file exists. Begin the name with "./" if you
+// mean the file. The commands copy, migrate and backup also refuse to create a file whose name looks like a mistake: a
+// mistyped URL, a name in quotes, an unexpanded variable, or a name that begins or ends with an invisible character.
 //
 // # Filters
 //
-// A filter is never ignored. An empty value, a second value for a filter that takes one, an age of zero or above
-// 292 years, and a date in the future all exit with 2 before anything changes. The time of a queued execution is
-// that of its send.
+// A filter is never ignored. The command exits with code 2, before it changes anything, if a filter has an empty value,
+// a second value where it takes only one, an age of zero or of more than 292 years, or a date in the future.
 //
-// For -error, texts match if they differ only in words with digits, except for status codes. A status code is a
-// short word after status, code, HTTP, error, errno or SQLSTATE, or a number from 400 to 599 in a place like
-// "gateway: 503" or "returned 503". An event matches by the first line of its error; for an execution, give all
-// lines. An execution that is held up or halted matches by the error of its step or event, and is listed first. A
-// single space selects the events without an error text.
+// -definition and -prefix are case-sensitive, and have no wildcards. Messages that wait for a publisher named mail have
+// the definition publisher:mail. The states done, failed and cancelled select every execution that has ended with that
+// status.
 //
-// -contains searches the first line of an event's error, and the whole error of an execution. It reads all failed,
-// suspended and cancelled executions and the runs that retry or hang, or those that -status names.
+// A time may also be written as 1d12h, '30 days', '2026-01-31 09:00' or 2026-01-31T09:00+01:00. For a queued execution,
+// time filters use the time at which it was sent.
 //
-// -definition and -prefix mind the case, and have no wildcards. A time may also be written as 1d12h, '30 days', '2026-01-31
-// 09:00' or 2026-01-31T09:00+01:00. The states done, failed and cancelled find every execution that has ended so. Messages
-// that wait for the publisher mail have the definition publisher:mail.
+// -error treats two texts as equal if they differ only in words that contain digits. Status codes are the exception,
+// and must match. A status code is a short word that follows status, code, HTTP, error, errno or SQLSTATE, or a number
+// from 400 to 599 in a context such as "gateway: 503" or "returned 503".
 //
-// Without -status or -state, lists and changes include queued executions, except for delete and purge. A change goes to all
-// jobs of an id, so cancel, terminate and delete by -state leave out an id that also has jobs in another state. delete and
-// purge remove an id's earlier jobs with it. purge also takes earlier jobs by their own ends, unless it filters by more
-// than definition and status.
+// To select events with -error, give the first line of the error. To select executions, give all lines. An execution
+// that is held up or halted by a failing step or event matches the error of that step or event, and is listed first. A
+// single space selects the events that have no error text.
 //
-// In three cases a change selects less than list shows. mend leaves out jobs that have ended as failed, unless a filter names
-// that status. With -state running, retrying, parked or failed, a change takes only runs, unless it has -definition or
-// -any-definition. With -error, -contains or -label it leaves out jobs that wait or are parked, unless it has -waiting; mend
-// finds those by their error anyway. If one of several ids is wrong, nothing changes; only erase goes on with the others.
+// -contains searches the first line of an event's error, and the whole error of an execution. It cannot use an index,
+// so add -since or -definition in a large fleet. By default it reads all failed, suspended and cancelled executions,
+// and the runs that are retrying or hung. With -status, it reads the executions with those statuses instead.
 //
-// -contains has no index, so add -since or -definition in a large fleet.
+// # What a change selects
+//
+// Without -status or -state, lists and changes include queued executions. The exceptions are delete and purge.
+//
+// A change applies to all jobs of an id. With -state, the commands cancel, terminate and delete therefore skip an id
+// that also has jobs in another state. delete and purge remove an id's earlier jobs along with the id. purge also
+// removes each earlier job that itself finished before the given time, unless you filter by anything other than
+// definition and status.
+//
+// In three cases, a change selects less than list shows for the same filters:
+//
+//   - mend skips jobs that have ended as failed, unless a filter names that status.
+//   - With -state running, retrying, parked or failed, a change selects only workflow runs, unless you add -definition
+//     or -any-definition.
+//   - With -error, -contains or -label, a change skips jobs that are waiting or parked, unless you add -waiting. mend
+//     finds such jobs by their error even without that flag.
+//
+// If you give several ids and one of them is wrong, nothing changes. Only erase continues with the other ids.
 //
 // # Output
 //
-// Questions and notes go to standard error. So does progress, which appears on a terminal after two seconds.
-// Suggested commands are quoted for bash and zsh. States have colours on a terminal, unless NO_COLOR is set.
+// Confirmation prompts and notes go to standard error. So does the progress line, which appears on a terminal after two
+// seconds. Suggested commands are quoted for bash and zsh. States are coloured on a terminal, unless NO_COLOR is set.
 //
 // # Lists and counts
 //
-// A list by -state shows the jobs that have not ended before other executions, by definition and then by age. A list by
-// error or label searches 10,000 waiting jobs in each state, and says if there are more. By label it finds those that wait
-// at an id with that label. Filters that contradict each other select nothing. A value that begins or ends with an
-// invisible character, such as the CR of a line from a Windows file, exits with 3 if it selects nothing.
+// With -state, a list shows unfinished jobs before other executions, ordered by definition and then by age. A list that
+// filters by error or label searches 10,000 waiting jobs in each state, and says so if there are more. A waiting job
+// matches a label if its id has that label. In lists, "(halted)" means that a parked event blocks the execution, and
+// "(cancelling)" means that a cancellation request is waiting.
 //
-// status judges failures as the alert in docs/alerts.yml does. Jobs that succeed without a record count too, by at most one
-// write a second for each worker.
+// Filters that contradict each other select nothing. If the filters select nothing and a value begins or ends with an
+// invisible character, the command exits with code 3. An example is the CR at the end of a line from a Windows file.
 //
-// steps counts the runs that retry or hang up to 1,000 for each error. The others are a sample: the 1,000 runs that have
-// stood longest, and the 1,000 that moved last. With -definition these numbers are 5,000.
+// status reports frequent failures by the same rule as the alert QuorateFailures in docs/alerts.yml. Jobs that succeed
+// without a record are counted too: each worker reports them with at most one write per second. "status -late 0s" exits
+// with code 5 if any event is due.
 //
-// show counts up to 5,000 children that are stored and 5,000 that are queued, and chooses its rows from those. A job counts
-// as queued until it has ended. Once the parent has ended, its queued children are no longer counted, and only list -parent
-// shows them. Children that retention has removed are not counted.
+// steps counts each run at its most urgent step. It counts retrying and hung runs up to 1,000 for each error. For all
+// other runs it takes a sample: the 1,000 runs that have gone longest without progress, and the 1,000 that made
+// progress most recently. With -definition, each of these limits is 5,000.
 //
-// show then lists ten children with up to ten descendants: first those that are parked or suspended, then the retried, then
-// the failed. steps counts a run at its most urgent step. In lists, "(halted)" means that a parked event holds the
-// execution, and "(cancelling)" that a request to cancel waits. "status -late 0s" exits with 5 if any event is due.
+// show counts up to 5,000 stored children and 5,000 queued children. A child job counts as queued until it has ended.
+// Once the parent has ended, its queued children are no longer counted, and only "list -parent" shows them. Children
+// that retention has removed are not counted.
+//
+// show then lists ten of the counted children, and up to ten of their descendants. Parked and suspended children come
+// first, then retrying children, then failed children.
 //
 // # Metrics
 //
-// The figures of serve are at most five seconds old. Package actor/telemetry explains them. Only serve has quorate_up,
-// quorate_events_sent_total, quorate_demand, quorate_worker_demand and quorate_jobs_exact. The last counts to 100,000.
-// Its values above 1,000 are renewed after 125 times as long as counting them took.
+// The metrics of serve are at most five seconds old. Package actor/telemetry describes them. Five metrics exist only in
+// serve: quorate_up, quorate_events_sent_total, quorate_demand, quorate_worker_demand and quorate_jobs_exact.
+// quorate_jobs_exact counts up to 100,000. Its values above 1,000 are refreshed less often: after a count, serve waits
+// 125 times as long as that count took.
 //
-// Its /ready succeeds while the database can be read. So it works for a role that may only read and on a read-only server,
-// where a fleet is not ready.
+// The /ready endpoint of serve succeeds while the database is readable. Unlike a fleet's readiness check, it therefore
+// also succeeds for a read-only role and on a read-only server.
 //
 // # Copying
 //
-// copy takes batches of up to 2,000 rows or 1 MiB. Until it has succeeded, the target has a table quorate_copy and lacks
-// Quorate's triggers. On a finished copy it only verifies. It leaves out tables that only earlier releases used. The
-// target's user must own those of Quorate's tables that exist already. An rqlite cluster may be behind a load balancer.
+// copy works in batches of up to 2,000 rows or 1 MiB. Until it has succeeded, the target has a table named
+// quorate_copy, and lacks Quorate's triggers. If the copy is already complete, the command only verifies it. It omits
+// tables that only earlier releases used. If the source or the target was written to during the copy, start again with
+// a new target.
 //
-// It refuses a value that the target cannot hold before it has copied any row: invalid UTF-8, a wrong type, or a NUL for
-// PostgreSQL. It also refuses a source whose sequences are behind their tables, until migrate has moved them on. If the
-// source or the target was written during the copy, begin again with a new target.
+// If some of Quorate's tables already exist in the target, the target's user must own them. An rqlite cluster may be
+// behind a load balancer. copy creates a missing SQLite file, but not the file's folder.
 //
-// It creates a SQLite file, but not its folder. On PostgreSQL it refuses a source in which row security may hide rows
-// from its role: copy as the owner of the tables.
+// copy refuses to start in these cases:
+//
+//   - The source has a value that the target cannot store: invalid UTF-8, a value of the wrong type or, for PostgreSQL,
+//     a NUL character. This is detected before any row is copied.
+//   - The source's sequences are behind their tables. Run migrate to advance them.
+//   - The source is PostgreSQL, and row security may hide rows from the role. Copy as the owner of the tables.
 //
 // # Migration files
 //
-// "schema -tool" numbers its files as the folder's others are, also by timestamps, and they may be renumbered. It names
-// those that differ from its own. The files of a release are the same in all later releases. They wait for locks as migrate
-// does, and leave the same tables.
+// "schema -tool" numbers its files in the style of the folder's other files, which may be timestamps. You may renumber
+// them. The command reports any existing file that differs from the one that it would write. All later releases write
+// the same files for a given release. The files wait for locks in the same way as migrate, and produce the same tables.
 //
-// quorate_v6 creates the tables of release 0.4, quorate_v7 upgrades them to 0.5, and quorate_v8 to this release. The first
-// fails if the tables are older than 0.4, or another service has made them: run migrate once. It also fails if the
-// application has a table with one of their names. The files for Atlas only go up. Atlas does not notice
-// "migrate -down", so after that, upgrade again with migrate.
+// quorate_v6 creates the tables of release 0.4, quorate_v7 upgrades them to 0.5, and quorate_v8 upgrades them to this
+// release. quorate_v6 fails if the tables are older than 0.4, or if another service has created them. In that case, run
+// migrate once. It also fails if the application has a table with the same name as one of Quorate's.
 //
-// If row security or a REVOKE keeps a role out of the tables, an upgrade keeps it out of what it adds. Release 0.5 and the
-// file quorate_v7 do not. Opening a fleet names a role that has come in that way, and so does check.
+// The files for Atlas have no down migrations. Atlas does not notice "migrate -down", so after that command, upgrade
+// again with migrate.
 //
-// Tables that were made from a dump of only the schema work too. The step down gives the views and some functions their
-// earlier definitions, and keeps rows and grants.
+// If row security or a REVOKE denies a role access to the tables, an upgrade also denies that role access to the
+// objects that it adds. Release 0.5 and the file quorate_v7 do not. If a role has gained access in that way, both check
+// and the opening of a fleet report the role.
 //
-// sqlc sees no tables in these files, so give it the output of "quorate schema postgres".
+// Tables that were created from a schema-only dump work too. A down migration restores the earlier definitions of the
+// views and of some functions, and keeps all rows and grants.
 //
-// # Changes with a rate
+// sqlc cannot find the tables in these files, so give it the output of "quorate schema postgres" instead.
 //
-// An execution that no longer matches the filter when its turn comes is skipped. The error of an event or of a waiting job
-// is matched only once, before the change begins. purge and erase set their own pace.
+// # Rate-limited changes
+//
+// A change with -rate checks each execution again when its turn comes, and skips it if it no longer matches the filter.
+// The error of an event or of a waiting job is matched only once, before the change begins. purge and erase set their
+// own pace.
 //
 // # The audit log
 //
-// The text of -error and -contains is recorded only by the CLI, and only if the entry lists every execution that they
-// selected, so that an erasure can find the text. An erasure takes its ids out of the entries that name them, and replaces
-// their arguments and errors by "(erased)". The entries of erasures stay as they are.
+// The text of an -error or -contains filter may be personal data, so it is recorded only where an erasure can find it:
+// in an entry of the CLI that lists every selected execution. An erasure removes the erased ids from the entries that
+// list them, and replaces the arguments and errors of those entries with "(erased)". The entries of erasures themselves
+// are not changed.
 //
-// The CLI writes its entry before it changes executions or events, and completes it afterwards. So a command that is killed
-// stays in the log with an unknown outcome. The web UI also writes an entry when a change with a rate begins. Its other
-// changes are recorded only afterwards, and so are the CLI's pause, unpause, set-limit, reset-limit, and send to one id. If
-// the process is killed in between, they leave no entry.
+// The CLI writes an entry before it changes executions or events, and completes the entry afterwards. If the command is
+// killed, the entry stays in the log with an unknown outcome. The web UI writes one entry when a rate-limited change
+// begins, and another when it ends.
 //
-// An entry has neither an event's data nor a label's value. Erasures and changes of limits that a program makes have the
-// operator program@host.
+// The web UI's other changes are recorded only afterwards. So are the CLI's pause, unpause, set-limit, reset-limit,
+// enqueue, run-now, "mend -job", and send to a single id. If the process is killed before it records such a change, the
+// log has no entry for it.
+//
+// An entry never contains an event's data or a label's value. If a program erases executions or changes a limit, the
+// entry's operator is program@host.
 package main
 
 import (

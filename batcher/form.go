@@ -10,7 +10,7 @@ type draft[T any] struct {
 	items      []*Ticket[T]
 	bytes      int
 	dropped    []*Ticket[T] // found to be out of time
-	passedOver *Ticket[T]   // the last read that choose has skipped, so that it need not search from the start
+	passedOver *Ticket[T]   // the last read that nextCandidate has skipped, so that it need not search from the start
 }
 
 // fits reports whether there is room for t. There always is for the first item.

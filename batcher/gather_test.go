@@ -2,6 +2,7 @@ package batcher
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -82,9 +83,53 @@ func TestCallersThatComeBackShareFlights(t *testing.T) {
 	}
 }
 
-// Where a flight costs little but for what it carries, callers are not kept
-// waiting for each other.
-func TestNoGatheringWhereFlightsHaveNoFixedCost(t *testing.T) {
+// A larger batch saves only the fixed cost of a flight. If that cost is low, the worker sends as soon as
+// half of the callers are back, and does not keep them waiting for the others.
+func TestNoWaitForSlowCallersWhereFlightsHaveLittleFixedCost(t *testing.T) {
+	const callers, think = 8, 100 * time.Microsecond
+	for _, c := range []struct {
+		name           string
+		fixed, perItem time.Duration
+		wantPause      time.Duration // between the callers' first flight and the next one
+	}{
+		{"little fixed cost", time.Millisecond, time.Millisecond, think},
+		{"only a fixed cost", 8 * time.Millisecond, 0, 8 * time.Millisecond / gatherDivisor},
+	} {
+		faketime.Test(t, func(t *testing.T) {
+			costOf := func(items int) time.Duration { return c.fixed + time.Duration(items)*c.perItem }
+			var starts []time.Time
+			var sizes []int
+			b := mustNew(t, Config[int]{Flush: func(_ context.Context, items batch) {
+				starts, sizes = append(starts, time.Now()), append(sizes, len(items))
+				pass(costOf(len(items)))
+			}})
+			submit := func(items int) {
+				for range items {
+					mustSubmit(t, b, &ticket{})
+				}
+			}
+			// The batcher learns the costs from a flight of one item, and the callers' flight after it.
+			submit(1)
+			pass(think)
+			submit(callers)
+			pass(costOf(1) - think + costOf(callers))
+
+			pass(think)
+			submit(callers / 2) // The other callers do not come back.
+			pass(time.Second)
+			mustClose(t, b)
+
+			if want := []int{1, callers, callers / 2}; !slices.Equal(sizes, want) {
+				t.Fatalf("%s: batches of %v items, want %v", c.name, sizes, want)
+			}
+			if pause := starts[2].Sub(starts[1]) - costOf(callers); pause != c.wantPause {
+				t.Errorf("%s: the worker paused for %v, want %v", c.name, pause, c.wantPause)
+			}
+		})
+	}
+}
+
+func TestCostModelEstimatesTheFixedCost(t *testing.T) {
 	var c costModel
 	for i := range 100 {
 		n := 1 + i%50

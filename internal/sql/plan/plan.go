@@ -275,14 +275,14 @@ func (r *Rows) addRow(w *Write, values ...engine.Value) {
 	r.Args = append(r.Args, values...)
 }
 
-// addDeferral adds the row that updates a failed event. [deferWhere] interprets the values of parked.
+// addDeferral adds the row that updates a failed event, for the statement of [deferWhere].
 func (p *Plan) addDeferral(w *Write) {
 	d := w.Defer
-	parked := int64(0)
+	parked := int64(deferralRetries)
 	if d.Parked {
-		parked = 1
+		parked = deferralParks
 	} else if d.Passed {
-		parked = 2
+		parked = deferralDelegates
 	}
 	p.add(deferEvent, w, engine.Int(d.Seq), engine.Text(d.Execution), engine.Text(d.Fingerprint),
 		engine.Int(int64(d.Attempts)), engine.Int(int64(d.Crashes)), engine.Int(d.RetryAt), engine.Int(parked), engine.Text(d.Error),

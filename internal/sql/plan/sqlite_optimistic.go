@@ -1,6 +1,9 @@
 package plan
 
 import (
+	"strconv"
+
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -103,19 +106,44 @@ const (
 const trimTrace = `WITH w(id,keep) AS (VALUES {(?,?)}) DELETE FROM trace WHERE (execution_id,idx) IN (SELECT t.execution_id,t.idx` +
 	` FROM w CROSS JOIN trace t WHERE t.execution_id=w.id AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep)`
 
+// These are the values of a deferral's parameter w.parked, which says what becomes of the event. The inbox's own
+// column parked is only 0 or 1.
+const (
+	deferralRetries   = 0
+	deferralParks     = 1
+	deferralDelegates = 2
+)
+
+// delegatedSlot is the slot of a delegated event. No process owns that slot.
+const delegatedSlot = "-1"
+
+// These pieces of SQL make up the statement of [deferWhere].
+var (
+	delegatedDue = strconv.FormatInt(inboxrow.DelegatedAt.UnixMilli(), 10)
+
+	isDelegated = `due=` + delegatedDue
+	isDelayed   = `due>` + delegatedDue // the earlier due times are reserved
+
+	parksEvent     = `w.parked=` + strconv.Itoa(deferralParks)
+	doesNotPark    = `w.parked<>` + strconv.Itoa(deferralParks)
+	delegatesEvent = `w.parked=` + strconv.Itoa(deferralDelegates)
+)
+
 // wasDue is the value of the column was_due after the deferral w. For a delegated event, it is the original due time.
 // For any other event, it is the end of the last attempt, if the deferral records that.
-const wasDue = `CASE WHEN due=2 AND w.parked<>1 THEN was_due WHEN w.parked=2 THEN CASE WHEN due>2 THEN due ELSE 0 END` +
-	` WHEN w.parked=1 OR w.attempts>quorate_inbox.attempts OR w.retry_at>quorate_inbox.retry_at THEN w.noted ELSE was_due END`
+var wasDue = `CASE WHEN ` + isDelegated + ` AND ` + doesNotPark + ` THEN was_due` +
+	` WHEN ` + delegatesEvent + ` THEN CASE WHEN ` + isDelayed + ` THEN due ELSE 0 END` +
+	` WHEN ` + parksEvent + ` OR w.attempts>quorate_inbox.attempts OR w.retry_at>quorate_inbox.retry_at THEN w.noted ELSE was_due END`
 
-// deferWhere returns the statement that applies each [Deferral] to the inbox row that meets the condition. In its
-// parameters, parked is 1 to park the event and 2 to delegate it.
+// deferWhere returns the statement that applies each [Deferral] to the inbox row that meets the condition.
 func deferWhere(condition string) *Text {
 	return NewText("defer", `WITH w(seq,id,fingerprint,attempts,crashes,retry_at,parked,error,exhausted_after,exhausted_by,max_attempts,earlier_errors,noted) AS (VALUES {(?,?,?,?,?,?,?,?,?,?,?,?,?)})`+
-		` UPDATE quorate_inbox SET attempts=w.attempts,crashes=w.crashes,retry_at=w.retry_at,error=w.error,parked=CASE WHEN w.parked=1 THEN 1 ELSE 0 END,`+
+		` UPDATE quorate_inbox SET attempts=w.attempts,crashes=w.crashes,retry_at=w.retry_at,error=w.error,parked=CASE WHEN `+parksEvent+` THEN 1 ELSE 0 END,`+
 		`exhausted_after=w.exhausted_after,exhausted_by=w.exhausted_by,max_attempts=w.max_attempts,earlier_errors=w.earlier_errors,`+
 		`was_due=`+wasDue+`,`+
-		`slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,due=CASE WHEN w.parked=2 THEN 2 ELSE due END FROM w WHERE `+condition+` AND quorate_inbox.parked=0 AND quorate_inbox.attempts<=w.attempts`)
+		`slot=CASE WHEN `+delegatesEvent+` THEN `+delegatedSlot+` ELSE slot END,`+
+		`due=CASE WHEN `+delegatesEvent+` THEN `+delegatedDue+` ELSE due END`+
+		` FROM w WHERE `+condition+` AND quorate_inbox.parked=0 AND quorate_inbox.attempts<=w.attempts`)
 }
 
 // rowCheck aborts the transaction, by violating a NOT NULL constraint, unless the previous statement changed ?1 rows.

@@ -42,11 +42,11 @@ OTHER_ENGINES = /^(postgres|rqlitetest)$$|//^(postgres|rqlitetest)$$
 .PHONY: help
 help: ## Show this help
 	@printf '%s\n' 'For a first change (see CONTRIBUTING.md):' \
-		'  make demo                  See Quorate work' \
-		'  go test -run . ./batcher   Test the package that you changed' \
-		'  go test ./examples         Check the docs, the layers and the style' \
-		'  make lint                  Run gofmt, vet and staticcheck' \
-		'  go test ./...              Test all packages before you push' \
+		'  make demo                              See Quorate work' \
+		'  go test -run . ./batcher               Test the package that you changed' \
+		'  go test ./internal/testing/structure   Check the docs, the layers and the style' \
+		'  make lint                              Run gofmt, vet and staticcheck' \
+		'  go test ./...                          Test all packages before you push' \
 		'' 'All targets:'
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  %-18s %s\n", $$1, $$2}'
 

@@ -1,4 +1,4 @@
-package examples
+package structure
 
 import (
 	"go/ast"

@@ -1,35 +1,22 @@
-package examples
+package structure
 
 import (
-	"io/fs"
 	"os"
 	"path"
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
+
+// root is the repository's top folder.
+const root = "../../.."
 
 // repository returns the files whose names end in one of the suffixes, by their paths.
 func repository(t *testing.T, suffixes ...string) map[string]string {
 	t.Helper()
-	root, files := os.DirFS(".."), make(map[string]string)
-	must(t, fs.WalkDir(root, ".", func(name string, d fs.DirEntry, err error) error {
-		if err != nil {
-			return err
-		}
-		if d.IsDir() && (d.Name() == "testdata" || name != "." && d.Name()[0] == '.') {
-			return fs.SkipDir
-		}
-		for _, suffix := range suffixes {
-			if d.Type().IsRegular() && d.Name()[0] != '.' && strings.HasSuffix(name, suffix) {
-				text, err := fs.ReadFile(root, name)
-				files[name] = string(text)
-				return err
-			}
-		}
-		return nil
-	}))
-	return files
+	return testkit.ReadFiles(t, root, suffixes...)
 }
 
 func must(t *testing.T, err error) {
@@ -98,7 +85,7 @@ func TestDocsLinksResolve(t *testing.T) {
 			if m[1] != "" {
 				target = path.Join(path.Dir(name), m[1])
 			}
-			if _, err := os.Stat("../" + target); err != nil || m[2] != "" && !headings[target+"#"+m[2]] {
+			if _, err := os.Stat(root + "/" + target); err != nil || m[2] != "" && !headings[target+"#"+m[2]] {
 				t.Errorf("%s has a broken link: %s", name, m[0][1:])
 			}
 		}

@@ -8,19 +8,22 @@ import (
 	"strings"
 )
 
-// Access is what a request may do.
+// Access is the level of access that a request has. See [WithAccess].
 type Access uint8
 
-// The levels of access, each with what the one before allows.
+// These are the levels of access. Each level includes the ones before it.
 const (
-	None   Access = iota // nothing: it is refused
-	Read                 // look
-	Change               // replay, cancel, delete and all other buttons
+	None   Access = iota // the request is refused with status 403
+	Read                 // the request may view all pages
+	Change               // the request may also retry, cancel, delete and use all other actions
 )
 
-// OnLoopback reports whether a request comes from a browser on this machine, to an address of this
-// machine, without a proxy between that can be told. Everybody who works on the machine can send
-// such a request.
+// OnLoopback reports whether r comes from a loopback address, names the local machine as its host, and shows no sign of
+// having passed through a proxy. The local machine's names are localhost, its subdomains and the loopback addresses.
+// The signs of a proxy are a header such as Forwarded, Via or X-Forwarded-For, HTTP/1.0, and an Origin header that
+// names another host. A local proxy that leaves none of these signs and rewrites the host is not detected.
+//
+// OnLoopback does not identify a user: anyone with an account on the machine can send such a request.
 func OnLoopback(r *http.Request) bool {
 	from, err := netip.ParseAddrPort(r.RemoteAddr)
 	if err != nil || !from.Addr().Unmap().IsLoopback() {

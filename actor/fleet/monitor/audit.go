@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/report/auditlog"
 )
 
-// WithOperator names who sends a request, for the audit log of changes. By default, or if name returns
-// "", that is the request's remote address.
+// WithOperator sets a function that returns the name of the user who sent a request. The audit log records that name
+// with each change. By default, or if the function returns "", the log records the request's remote address.
 func WithOperator(name func(*http.Request) string) Option {
 	return func(o *options) { o.operator = name }
 }

@@ -1,4 +1,4 @@
-// Package monitor is a web page that shows what a fleet does, and mends it.
+// Package monitor is a web UI for inspecting and operating a fleet.
 //
 //	page, err := monitor.New(f)
 //	if err != nil {
@@ -7,41 +7,44 @@
 //	defer page.Close()
 //	http.Handle("/fleet", page)
 //
-// It says first what fails, how late each definition is, and what is stuck and why. It lists and searches jobs
-// and runs, shows each with its input, errors and steps, and does to one or many what the command quorate does.
+// The overview shows what is failing, how far behind each definition is, and what is stuck and why. The UI lists and
+// searches jobs and runs, and shows each one's input, errors and steps. It offers the same actions as the command
+// quorate, for one job or run or for many at once.
 //
-// The page lives under one path, whichever you give it: all else is in the query, so it also works
-// behind proxies that change the path. It needs no scripts, and loads nothing from elsewhere.
+// You can serve the UI at any path. It uses only that one path, and selects each view by query parameters, so it also
+// works behind a proxy that rewrites paths. It works without JavaScript, and loads nothing from other sites.
 //
-// By default it answers only requests from the machine itself, and changes nothing:
-// see [WithAccess].
+// By default, the UI is read-only, and serves only requests from the local machine: see [OnLoopback]. All other
+// requests get status 403. Use [WithAccess] to allow changes or other users.
 //
 // # Searches and counts
 //
-// The key / goes to the search box. Each word must match. A search reads the newest 10,000 jobs that wait, as many that
-// have ended, and as many earlier jobs of their ids. Whole ids, their prefixes and labels are found at any age. An id has
-// labels once a handler has given it some. What [WithData] hides is not found, except for a whole label.
+// Pressing / moves the focus to the search box. A result must match every word of the search. A search reads the newest
+// 10,000 waiting jobs, the newest 10,000 finished jobs, and 10,000 earlier jobs of their ids. A search for a whole id,
+// an id's prefix or a label finds jobs of any age. An id has labels only after a handler has set them. A search does
+// not find data that [WithData] hides, except that it does find a whole label.
 //
-// The overview groups the latest 200 failed jobs by error. The lists of workers, schedules, limits and changes show up to
-// 1,000 rows. A run's chart shortens the time in which no step works.
+// The overview groups each definition's latest 1,000 failed jobs by error. The lists of workers, schedules, limits and
+// changes show up to 1,000 rows. A run's chart compresses the periods in which no step was running.
 //
-// Workers count the attempts for the charts of throughput. So those outlast retention and include jobs without a record,
-// but no workflows. Each worker stores its sums every 15 seconds and when it stops, so a crash loses the seconds since
-// then.
+// The throughput charts are based on the workers' own counts of attempts. They therefore include jobs that retention
+// has removed and jobs without a record, but they do not include workflows. Each worker stores its counts every 15
+// seconds and when it stops. A crash loses the attempts since the worker last stored its counts.
 //
 // # Changes
 //
-// The list holds still while rows are ticked. A ticked row is left out if the action would reach another job at its id.
-// Unlike the CLI's, a change by state needs no definition.
+// A list does not refresh while any of its rows are selected. An action skips a selected row if it would also affect
+// another job with the same id. Unlike in the CLI, a change that filters by state does not need a definition.
 //
-// The page runs one change with a rate at a time. The overview has a button that stops it, and it ends with the process.
+// The UI runs one rate-limited bulk action at a time. A button on the overview stops that action. The action also ends
+// when the process exits.
 //
 // # Gaps in timelines
 //
-//   - An event that is removed without a commit leaves no row: a discarded event, most strays, a rejected first
-//     call.
-//   - The parking of an execution's first event is not recorded. After a crash or an outage, a parking can appear
-//     twice or not at all.
-//   - An event that is replayed loses its due time. A timer then shows no wait, and a delayed event
-//     counts from its send.
+//   - An event that is removed without a commit does not appear. That applies to discarded events, most undeliverable
+//     events (strays), and a rejected first call.
+//   - The parking of an execution's first event is not recorded. After a crash or an outage, the parking of an event
+//     can appear twice or not at all.
+//   - A replayed event loses its due time. A replayed timer therefore shows no wait, and the wait of a replayed delayed
+//     event is measured from the time at which it was sent.
 package monitor

@@ -31,7 +31,7 @@ import (
 // refreshes what has changed, and all works without it. The page calls the same methods as the CLI, and the bulk actions of both are in package
 // fleet.
 
-// Handler serves the page. Make one with [New].
+// Handler is an [http.Handler] that serves the web UI. Create one with [New].
 type Handler struct {
 	options
 	fleet   *fleet.Fleet
@@ -44,7 +44,7 @@ type Handler struct {
 	hidesData bool // it has WithData
 }
 
-// Option sets up a [Handler]. A nil Option is skipped.
+// Option configures a [Handler]. A nil Option is skipped.
 type Option func(*options)
 
 type options struct {
@@ -54,33 +54,40 @@ type options struct {
 	log      *slog.Logger
 }
 
-// WithAccess sets what a request may do. It is asked for each one, and must know who sends it:
-// by a session, a header of your proxy, or a client certificate. By default [OnLoopback] ones may
-// [Read], and no others.
+// WithAccess sets the function that decides each request's level of access. The function must authenticate the user
+// itself, for example by a session, a header from your proxy, or a client certificate.
+//
+// The function replaces the default rule, under which a request has [Read] access if [OnLoopback] is true for it, and
+// [None] otherwise. No request has [Change] access by default.
 func WithAccess(access func(*http.Request) Access) Option {
 	return func(o *options) { o.access = access }
 }
 
-// WithData sets what the page shows of the states of executions and the data of events: show gets
-// each as JSON, and returns it, a part of it, or "" to hide it. For a message that an execution has
-// published, definition is "publisher:" with its target. Ids, errors and outcomes are always shown,
-// and labels can be searched for. To be shown, an execution's labels pass through show as one object.
-// The values of a workflow's steps and of a stream pass through it one by one, and need not be objects.
-// On the page of a parent or a caller, a result passes through it twice: under its own definition, and then under that page's.
-// A search finds of an input only what show returns, and calls it for each row that it reads.
-// By default all is shown.
+// WithData sets a function that filters the application data that the UI displays: the states of executions and the
+// data of events. show receives each value as JSON. It returns the value, a part of the value, or "" to hide it. By
+// default, all data is displayed.
 //
-// The kinds of events, the names of steps and the audit log cannot be hidden either.
+// These values also pass through show:
+//
+//   - A message that an execution has published. Its definition is "publisher:" followed by the message's target.
+//   - An execution's labels, as one JSON object. Users can still search for a label that show hides.
+//   - The values of a workflow's steps and of a stream, one at a time. They need not be JSON objects.
+//   - A result on the page of a parent or a caller. It passes through show twice: first with its own definition, and
+//     then with the definition of that page's execution.
+//
+// A search calls show for each row that it reads, and matches only the part of an input that show returns.
+//
+// WithData cannot hide ids, errors, outcomes, the kinds of events, the names of steps or the audit log.
 func WithData(show func(r *http.Request, definition, data string) string) Option {
 	return func(o *options) { o.data = show }
 }
 
-// WithLogger sets where the page says what went wrong, [slog.Default] by default.
+// WithLogger sets the logger for the handler's errors. The default is [slog.Default].
 func WithLogger(l *slog.Logger) Option { return func(o *options) { o.log = l } }
 
-// New returns the page of a fleet, which must stay open longer. It need not define or run
-// anything. Until [Handler.Close], a goroutine counts the fleet's events every few seconds. If f is
-// nil, the error matches [store.ErrInvalid].
+// New returns a handler that serves the web UI for f. The fleet need not have any definitions, and need not be running,
+// but it must stay open for as long as the handler is in use. New starts a goroutine that counts the fleet's events
+// every few seconds, until [Handler.Close] is called. If f is nil, the error matches [store.ErrInvalid].
 func New(f *fleet.Fleet, opts ...Option) (*Handler, error) {
 	if f == nil {
 		return nil, &store.InvalidError{Field: "fleet", Reason: "is nil"}
@@ -101,7 +108,8 @@ func New(f *fleet.Fleet, opts ...Option) (*Handler, error) {
 	return h, nil
 }
 
-// Close ends the counting of events and a change with a rate, and waits for that. The page still answers.
+// Close stops the goroutine that counts events, and any rate-limited bulk action that is running. It waits until both
+// have ended. The handler continues to serve requests, but refuses to start another rate-limited action.
 func (h *Handler) Close() error {
 	h.pacer.close()
 	h.traffic.stop()
@@ -145,7 +153,7 @@ func (r *request) CanChange() bool { return r.access >= Change }
 // Get returns a value of the query, or of the form.
 func (r *request) Get(name string) string { return r.values.Get(name) }
 
-// ServeHTTP answers a request.
+// ServeHTTP checks the request's access, and then serves a page or performs an action.
 func (h *Handler) ServeHTTP(w http.ResponseWriter, hr *http.Request) {
 	for name, value := range headers {
 		w.Header().Set(name, value)

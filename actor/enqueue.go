@@ -13,7 +13,7 @@ type receiptFuture struct {
 	st    *store.Store
 }
 
-func (f *receiptFuture) settle(err error, unseen *failurePeriod) bool {
+func (f *receiptFuture) resolveWrite(err error, unseen *failurePeriod) bool {
 	if err != nil {
 		return f.resolve(store.Receipt{}, err, unseen)
 	}

@@ -138,16 +138,16 @@ func (h *heldSend) Release() {
 		queue.Remove(&h.write.ticket)
 		h.resolve(struct{}{}, result, nil)
 	case was == holding && dropped != nil:
-		h.settle(dropped, nil)
+		h.resolveWrite(dropped, nil)
 	case was == holding:
 		queue.Release(&h.write.ticket)
 	}
 }
 
-// settle receives the send's outcome. While a commit is running or has replaced the send, that outcome
+// resolveWrite receives the send's outcome. While a commit is running or has replaced the send, that outcome
 // can only be that the queue has dropped the send. It is then kept for Release, because the commit may
 // still succeed.
-func (h *heldSend) settle(err error, _ *failurePeriod) bool {
+func (h *heldSend) resolveWrite(err error, _ *failurePeriod) bool {
 	h.mu.Lock()
 	awaitsRelease := h.stage == committing || h.stage == replaced
 	if awaitsRelease {
@@ -159,9 +159,9 @@ func (h *heldSend) settle(err error, _ *failurePeriod) bool {
 	switch {
 	case awaitsRelease: // Release resolves the future.
 	case err == nil:
-		h.doneFuture.settle(nil, nil)
+		h.doneFuture.resolveWrite(nil, nil)
 	default:
-		h.write.queue.failures.report(h.ctx, Failure{Op: "send", Err: err}, h.doneFuture.settle)
+		h.write.queue.failures.report(h.ctx, Failure{Op: "send", Err: err}, h.doneFuture.resolveWrite)
 	}
 	return !awaitsRelease
 }

@@ -65,16 +65,16 @@ type batchSizer struct {
 
 // observe takes a successful small query, and returns the size for the next batches.
 func (s *batchSizer) observe(done *scan) int {
-	var rows int
+	var rowCount int
 	switch result := done.result.(type) {
 	case store.Page:
-		rows = len(result.Items)
+		rowCount = len(result.Items)
 	case store.Count:
-		rows = result.N
+		rowCount = result.N
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.meanRows += (float64(rows) - s.meanRows) / maxSmallQueries
+	s.meanRows += (float64(rowCount) - s.meanRows) / maxSmallQueries
 	return int(math.Ceil(rowsPerBatch / max(1, s.meanRows)))
 }
 

@@ -55,7 +55,7 @@ type appendFuture struct {
 	write pendingWrite[*workspace.Append]
 }
 
-func (f *appendFuture) settle(err error, unseen *failurePeriod) bool {
+func (f *appendFuture) resolveWrite(err error, unseen *failurePeriod) bool {
 	if err != nil {
 		return f.resolve(nil, err, unseen)
 	}
@@ -86,7 +86,7 @@ func (l *Log) Append(ctx context.Context, ref workspace.Ref, entries ...workspac
 	f.write.ticket.Item = &f.write
 	switch {
 	case err != nil:
-		f.write.settle(err)
+		f.write.finish(err)
 	case len(entries) == 0:
 		f.resolve(nil, nil, nil)
 	default:

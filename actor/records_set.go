@@ -55,7 +55,7 @@ func (rs *recordSet) save(ctx context.Context, ref recordRef, value any) *Commit
 	c, err := rs.newCommit(ref, value)
 	if err != nil {
 		f := rs.s.newCommit(ctx, nil)
-		rs.s.commits.failures.report(ctx, Failure{Op: "commit", ID: ref.id, Err: err}, f.settle)
+		rs.s.commits.failures.report(ctx, Failure{Op: "commit", ID: ref.id, Err: err}, f.resolveWrite)
 		return f
 	}
 	return rs.s.Commit(ctx, c)

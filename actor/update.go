@@ -84,7 +84,7 @@ func (u *update) submit(try bool) {
 	}
 }
 
-// dequeue takes u off the queue, and reports whether it was queued. If so, the caller must settle it.
+// dequeue takes u off the queue, and reports whether it was queued. If so, the caller must finish it.
 func (u *update) dequeue() bool {
 	u.updater.mu.Lock()
 	defer u.updater.mu.Unlock()
@@ -97,7 +97,7 @@ func (u *update) cancel() bool {
 	if !u.dequeue() {
 		return false
 	}
-	u.settle(store.Committed{}, notApplied("update", ErrCancelled))
+	u.finish(store.Committed{}, notApplied("update", ErrCancelled))
 	return true
 }
 
@@ -114,8 +114,8 @@ func (u *update) pendingError(why error) error {
 	return &engine.Error{Op: "update", Outcome: engine.Unknown, Err: u.updater.core.commits.trouble.explain(why)}
 }
 
-// settle resolves an admitted update and frees its place in the queue. It must be called exactly once.
-func (u *update) settle(done store.Committed, err error) {
+// finish resolves an admitted update and frees its place in the queue. It must be called exactly once.
+func (u *update) finish(done store.Committed, err error) {
 	u.timer.Stop()
 	if err != nil {
 		u.fail(err)
@@ -123,7 +123,7 @@ func (u *update) settle(done store.Committed, err error) {
 		u.resolve(done, nil, nil)
 	}
 	<-u.updater.room
-	u.updater.unsettled.Done()
+	u.updater.unfinished.Done()
 }
 
 func (u *update) fail(err error) {

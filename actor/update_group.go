@@ -24,9 +24,9 @@ type group struct {
 
 // updateResult is the result of calling one update's function.
 type updateResult struct {
-	u             *update
-	err           error // set if the update skipped or failed, and so changes nothing
-	emits, spawns int   // how many outbox entries and spawns the update has added
+	u                     *update
+	err                   error // set if the update skipped or failed, and so changes nothing
+	outboxEntries, spawns int   // how many outbox entries and spawns the update has added
 }
 
 // buildGroup forms the next group. It calls the queued functions in order, each on the state that the previous one left,
@@ -67,7 +67,7 @@ func (o *owner) buildGroup() {
 			o.requeue([]*update{u})
 			return
 		}
-		g.results = append(g.results, updateResult{u: u, emits: len(c.Emits), spawns: len(c.Spawns)})
+		g.results = append(g.results, updateResult{u: u, outboxEntries: len(c.Emits), spawns: len(c.Spawns)})
 		g.changes++
 		g.write, state = w, c.Execution
 		g.commit.Join(c)
@@ -103,7 +103,7 @@ func (o *owner) restartAfterGoexit() {
 		return
 	}
 	o.calling = nil
-	u.settle(store.Committed{}, notApplied("update", &PanicError{}))
+	u.finish(store.Committed{}, notApplied("update", &PanicError{}))
 	o.retryGroup(nil)
 	o.updater.owners.Go(o.run)
 }
@@ -120,15 +120,15 @@ func (o *owner) prepare(c *store.Commit) (*store.Write, error) {
 	return w, nil
 }
 
-// settle resolves the update with the group's commit, or with its own error.
-func (r updateResult) settle(done store.Committed) {
+// finish resolves the update with the group's commit, or with its own error.
+func (r updateResult) finish(done store.Committed) {
 	switch {
 	case r.err == nil:
-		r.u.settle(done, nil)
+		r.u.finish(done, nil)
 	case errors.Is(r.err, store.ErrSkip):
-		r.u.settle(store.Committed{}, nil)
+		r.u.finish(store.Committed{}, nil)
 	default:
-		r.u.settle(store.Committed{}, r.err)
+		r.u.finish(store.Committed{}, r.err)
 	}
 }
 

@@ -91,6 +91,6 @@ func (o *owner) expire(u *update) {
 	}
 	o.updater.mu.Unlock()
 	if hasExpired {
-		u.settle(store.Committed{}, u.timeoutError())
+		u.finish(store.Committed{}, u.timeoutError())
 	}
 }

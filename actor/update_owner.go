@@ -69,20 +69,20 @@ func (o *owner) run() {
 				o.updater.pollRivals(now)
 			}
 		} else {
-			o.settleUnchanged()
+			o.finishUnchanged()
 		}
 	}
 }
 
-// settleUnchanged settles a group in which every function skipped or failed. Updates that were admitted after the state was
+// finishUnchanged finishes a group in which every function skipped or failed. Updates that were admitted after the state was
 // read may have missed another writer's commit, so they run again.
-func (o *owner) settleUnchanged() {
+func (o *owner) finishUnchanged() {
 	stale := o.group.results[:0]
 	for _, r := range o.group.results {
 		if r.u.number > o.asOf {
 			stale = append(stale, r)
 		} else {
-			r.settle(store.Committed{})
+			r.finish(store.Committed{})
 		}
 	}
 	o.group.results = stale
@@ -91,7 +91,7 @@ func (o *owner) settleUnchanged() {
 	}
 }
 
-// commit sends the group's commit, and then settles each of its updates or queues it again.
+// commit sends the group's commit, and then finishes each of its updates or queues it again.
 func (o *owner) commit() {
 	g := o.group
 	asOf := o.lastAdmitted()
@@ -102,9 +102,9 @@ func (o *owner) commit() {
 		o.backoff.Reset()
 		outbox, spawns := done.Outbox, done.Spawns
 		for _, r := range g.results { // Skipped and failed updates count too, because they saw the current state.
-			done.Outbox = takeSeqs(&outbox, r.emits)
+			done.Outbox = takeSeqs(&outbox, r.outboxEntries)
 			done.Spawns = takeSeqs(&spawns, r.spawns)
-			r.settle(done)
+			r.finish(done)
 		}
 		o.pauseForRivals()
 	case errors.Is(err, store.ErrConflict) && !errors.Is(err, store.ErrGone):
@@ -122,7 +122,7 @@ func (o *owner) commit() {
 			if r.err != nil {
 				unchanged = append(unchanged, r)
 			} else {
-				r.u.settle(store.Committed{}, err)
+				r.u.finish(store.Committed{}, err)
 			}
 		}
 		g.results = unchanged

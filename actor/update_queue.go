@@ -13,15 +13,15 @@ import (
 
 // updater holds the owner of each execution that is being updated.
 type updater struct {
-	core      *core
-	db        database
-	room      chan struct{}   // a semaphore with one token for each unsettled update
-	unsettled sync.WaitGroup  // counts the admitted updates that are not settled
-	owners    sync.WaitGroup  // the owners' goroutines, and their poll for rivals
-	ctx       context.Context // used for the owners' requests; drain cancels it
-	cancel    context.CancelCauseFunc
-	failures  *failureReporter
-	streaks   streaks
+	core       *core
+	db         database
+	room       chan struct{}   // a semaphore with one token for each unfinished update
+	unfinished sync.WaitGroup  // counts the admitted updates that are not finished
+	owners     sync.WaitGroup  // the owners' goroutines, and their poll for rivals
+	ctx        context.Context // used for the owners' requests; drain cancels it
+	cancel     context.CancelCauseFunc
+	failures   *failureReporter
+	streaks    streaks
 
 	// Updates do not share the synchronous store's requester, because they can starve that store's other commits too.
 	requester    *rivals.Requester
@@ -76,7 +76,7 @@ func (up *updater) admit(u *update, try bool) error {
 		up.byID[u.id] = o
 		up.owners.Go(o.run)
 	}
-	up.unsettled.Add(1)
+	up.unfinished.Add(1)
 	o.admitted++
 	u.number = o.admitted
 	u.queued = true
@@ -87,19 +87,19 @@ func (up *updater) admit(u *update, try bool) error {
 	return nil
 }
 
-// drain stops accepting updates, and waits until all are settled. If ctx ends first, it fails the
+// drain stops accepting updates, and waits until all are finished. If ctx ends first, it fails the
 // queued updates and returns their number. Updates that are being committed end when the write queue closes.
 func (up *updater) drain(ctx context.Context) (unsent int) {
 	up.mu.Lock()
 	up.closed = true
 	up.mu.Unlock()
-	settled := make(chan struct{})
+	finished := make(chan struct{})
 	go func() {
-		up.unsettled.Wait()
-		close(settled)
+		up.unfinished.Wait()
+		close(finished)
 	}()
 	select {
-	case <-settled:
+	case <-finished:
 		up.cancel(nil) // An owner may still be loading for updates that have expired or were cancelled.
 		return 0
 	case <-ctx.Done():
@@ -115,9 +115,9 @@ func (up *updater) drain(ctx context.Context) (unsent int) {
 		}
 	}
 	up.mu.Unlock()
-	up.cancel(batcher.ErrClosed) // Any earlier, the owners would settle updates before they are counted.
+	up.cancel(batcher.ErrClosed) // Any earlier, the owners would finish updates before they are counted.
 	for _, u := range abandoned {
-		u.settle(store.Committed{}, notApplied("update", batcher.ErrClosed))
+		u.finish(store.Committed{}, notApplied("update", batcher.ErrClosed))
 	}
 	return len(abandoned)
 }
@@ -188,9 +188,9 @@ func (o *owner) retryGroup(conflict error) {
 	o.requeue(retries)
 	for _, u := range failed {
 		if closed {
-			u.settle(store.Committed{}, notApplied("update", batcher.ErrClosed))
+			u.finish(store.Committed{}, notApplied("update", batcher.ErrClosed))
 		} else {
-			u.settle(store.Committed{}, u.timeoutError())
+			u.finish(store.Committed{}, u.timeoutError())
 		}
 	}
 }

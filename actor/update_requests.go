@@ -28,7 +28,7 @@ func (o *owner) load() bool {
 	}
 	if err != nil {
 		for u := o.next(asOf); u != nil; u = o.next(asOf) {
-			u.settle(store.Committed{}, err)
+			u.finish(store.Committed{}, err)
 		}
 		return false
 	}

@@ -96,7 +96,7 @@ func (f *flight[W]) runDetached() {
 				continue // The write was handed off again.
 			}
 			if !returned {
-				t.Item.settle(f.queue.unknownError(t.Item.prepared, &PanicError{Value: v}))
+				t.Item.finish(f.queue.unknownError(t.Item.prepared, &PanicError{Value: v}))
 			}
 			if state.isBlocked {
 				f.queue.blocked.release(t.Size)

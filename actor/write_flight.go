@@ -149,7 +149,7 @@ func (f *flight[W]) report(i int, err error) {
 		q.batcher.ResultsComing(f.batch)
 	}
 	t.Item.result, t.Item.resultAt = err, f.resultAt
-	t.Item.settle(err)
+	t.Item.finish(err)
 }
 
 // timeoutError returns the error of a write whose request was interrupted. If the flight has cancelled

@@ -23,8 +23,8 @@ func (b bridge) HasStrictLimit() bool { return b.s.hasStrictLimit }
 
 // MaxWait returns how long a prepared write stays valid.
 func (bridge) MaxWait(w *Write) time.Duration {
-	commitsReplies := w.IsCommit() && w.rows.SideEffects != nil && len(w.rows.Replies) > 0
-	isReply := w.rows.Kind == plan.KindDrop && w.rows.Reply != nil
+	commitsReplies := w.IsCommit() && w.encoded.SideEffects != nil && len(w.encoded.Replies) > 0
+	isReply := w.encoded.Kind == plan.KindDrop && w.encoded.Reply != nil
 	if commitsReplies || isReply {
 		return maxReplyWait
 	}
@@ -35,9 +35,9 @@ func (bridge) MaxWait(w *Write) time.Duration {
 // new token. The old one might be cleaned up while the request is still being repeated, and the
 // events would then be stored twice.
 func (b bridge) Refresh(w *Write) {
-	isSendWithoutKey := w.rows.Kind == plan.KindSend && w.rows.SecondToken == ""
+	isSendWithoutKey := w.encoded.Kind == plan.KindSend && w.encoded.SecondToken == ""
 	if isSendWithoutKey {
-		w.rows.Token = b.s.newSendToken()
+		w.encoded.Token = b.s.newSendToken()
 	}
 }
 

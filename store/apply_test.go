@@ -190,7 +190,7 @@ func TestApplyStopsAtOnceWhenItsContextEnds(t *testing.T) {
 // What is refused after an unknown answer is still unknown, unless the database
 // says what became of the first request.
 func TestApplyKeepsInMindWhatWasSentBefore(t *testing.T) {
-	mine := func(w *Write) engine.Value { return engine.Text(w.rows.Token) }
+	mine := func(w *Write) engine.Value { return engine.Text(w.encoded.Token) }
 	for _, c := range []struct {
 		name string
 		// after the first answer, which is unknown
@@ -273,7 +273,7 @@ func TestApplyLooksIntoARefusalAfterABatchWasUndone(t *testing.T) {
 				var row []engine.Value
 				if want == nil {
 					for _, w := range writes {
-						row = append(row, engine.Text(w.Key()), engine.Int(1), engine.Text(w.rows.Token), engine.Text(""), engine.Int(0))
+						row = append(row, engine.Text(w.Key()), engine.Int(1), engine.Text(w.encoded.Token), engine.Text(""), engine.Int(0))
 					}
 				}
 				return rowsOf(lookColumns, row...), nil

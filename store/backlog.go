@@ -57,8 +57,8 @@ const (
 
 var definitionsOfDue = definitionsIn("quorate_inbox n WHERE n.due=0 AND n.parked=0")
 
-func definitionsIn(rows string) engine.Statement {
-	return engine.Statement{Name: "definitions", SQL: `WITH RECURSIVE ` + query.Definitions(rows) + ` SELECT x AS x FROM d WHERE x IS NOT NULL`}
+func definitionsIn(source string) engine.Statement {
+	return engine.Statement{Name: "definitions", SQL: `WITH RECURSIVE ` + query.Definitions(source) + ` SELECT x AS x FROM d WHERE x IS NOT NULL`}
 }
 
 // Backlogs counts executions and waiting inbox events by definition. It returns a [Backlog] for

@@ -22,16 +22,16 @@ import (
 // canChain reports whether a write may be part of a chain. Statements of the application may not, because they need
 // their own guard, and on PostgreSQL their own session.
 func (w *Write) canChain() bool {
-	return w.IsCommit() && !w.isSettleCopy && !w.rows.HasStatements() && !w.rows.IsAhead()
+	return w.IsCommit() && !w.isSettleCopy && !w.encoded.HasStatements() && !w.encoded.IsAhead()
 }
 
 // Follows reports whether next may be sent with earlier, as the next link of a chain.
 func (bridge) Follows(next, earlier *Write) bool {
-	return next.canChain() && earlier.canChain() && next.rows.BaseKnown && next.rows.BaseToken == earlier.rows.Token
+	return next.canChain() && earlier.canChain() && next.encoded.BaseKnown && next.encoded.BaseToken == earlier.encoded.Token
 }
 
 // MayBeApplied reports whether a request with the write has ended without a definite answer.
-func (bridge) MayBeApplied(w *Write) bool { return w.rows.Uncertain }
+func (bridge) MayBeApplied(w *Write) bool { return w.encoded.Uncertain }
 
 // hasAppliedSuccessor reports whether row has the token of a later commit in w's chain.
 func (w *Write) hasAppliedSuccessor(row versionRow) bool {
@@ -65,19 +65,19 @@ func roundsOf(writes []*Write) (rounds [][]*Write) {
 		if !w.canChain() {
 			continue
 		}
-		round := len(tokens[w.rows.ID])
+		round := len(tokens[w.encoded.ID])
 		if round == len(rounds) {
 			rounds = append(rounds, nil)
 		}
 		w.index = int32(i)
 		rounds[round] = append(rounds[round], w)
-		tokens[w.rows.ID] = append(tokens[w.rows.ID], w.rows.Token)
+		tokens[w.encoded.ID] = append(tokens[w.encoded.ID], w.encoded.Token)
 	}
 	for i, round := range rounds {
 		for _, w := range round {
-			successors := tokens[w.rows.ID][i+1:]
+			successors := tokens[w.encoded.ID][i+1:]
 			recorded := w.successorTokens.Load()
-			longerChainMayApply := w.rows.Uncertain && recorded != nil && len(*recorded) > len(successors)
+			longerChainMayApply := w.encoded.Uncertain && recorded != nil && len(*recorded) > len(successors)
 			if len(successors) > 0 && !longerChainMayApply {
 				w.successorTokens.Store(&successors)
 			}
@@ -101,7 +101,7 @@ func (a *applier) applyRounds(rounds [][]*Write) (toResend [][]*Write) {
 	case err == nil:
 		var lost []*Write
 		for _, w := range all {
-			if w.rows.Won {
+			if w.encoded.Won {
 				a.reportApplied(w)
 			} else {
 				lost = append(lost, w)
@@ -169,7 +169,7 @@ func (a *applier) recoverWinners(batch []*Write, cause error) (noneHasWon bool) 
 	}
 	ids := make([]string, len(batch))
 	for i, w := range batch {
-		ids[i] = w.rows.ID
+		ids[i] = w.encoded.ID
 	}
 	slices.Sort(ids)
 	rows, err := a.s.readBack(a.readBackContext(batch), slices.Compact(ids))
@@ -180,7 +180,7 @@ func (a *applier) recoverWinners(batch []*Write, cause error) (noneHasWon bool) 
 	}
 	noneHasWon = true
 	for _, w := range batch {
-		if w.verdict(rows.get(w.rows.ID)) == verdictWon {
+		if w.verdict(rows.get(w.encoded.ID)) == verdictWon {
 			a.s.counters.recovered.Add(1)
 			a.reportApplied(w)
 			noneHasWon = false
@@ -195,7 +195,7 @@ func (a *applier) failIfExpired(batch []*Write, err error) {
 		return
 	}
 	for _, w := range batch {
-		if w.rows.Uncertain {
+		if w.encoded.Uncertain {
 			a.reportUnknown(w, UnknownError{}, err)
 		} else {
 			a.report(int(w.index), err)

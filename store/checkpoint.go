@@ -45,14 +45,14 @@ func (s *Store) PrepareCheckpoint(e InboxEntry, c Checkpoint) (*Write, error) {
 	}
 	key := fmt.Sprintf("~checkpoint/%d/%s", e.Seq, c.Name) // PostgreSQL refuses to write a row twice in one statement
 	size := 128 + 2*(len(e.ExecutionID)+len(e.fingerprint)) + len(c.Name) + len(c.Value)
-	return &Write{rows: plan.Write{Kind: plan.KindCheckpoint, ID: key, Plain: &plan.Plain{Checkpoint: row}}, size: int32(size)}, nil
+	return &Write{encoded: plan.Write{Kind: plan.KindCheckpoint, ID: key, Plain: &plan.Plain{Checkpoint: row}}, size: int32(size)}, nil
 }
 
 // Checkpointed reports whether w, a write from [Store.PrepareCheckpoint], has certainly stored its
 // checkpoint. Call it after [Store.Apply] has reported success, because such a write can succeed
 // without storing anything. If it returns false, use [Store.Checkpoints] to see which value is
 // stored.
-func (w *Write) Checkpointed() bool { return w.rows.Kind == plan.KindCheckpoint && w.rows.Won }
+func (w *Write) Checkpointed() bool { return w.encoded.Kind == plan.KindCheckpoint && w.encoded.Won }
 
 // A page of checkpoints ends after this many rows, or with the row that reaches this many bytes.
 const (

@@ -62,8 +62,8 @@ func (s *Store) prepareClaim(e Send) (*Write, error) {
 	if err != nil {
 		return nil, err
 	}
-	w.rows.Plain.Sends[0].Claim = claim
-	w.rows.ID = "~=" + e.ExecutionID // Two claims of one id never share a transaction.
+	w.encoded.Plain.Sends[0].Claim = claim
+	w.encoded.ID = "~=" + e.ExecutionID // Two claims of one id never share a transaction.
 	return w, nil
 }
 

@@ -162,7 +162,7 @@ func (c *Commit) Join(next *Commit) {
 	c.Labels = append(c.Labels, next.Labels...)
 	c.Children = append(c.Children, next.Children...)
 	j, more := hidden.Of(&c.journal), hidden.Of(&next.journal)
-	j.rows, j.requiredEvents = append(j.rows, more.rows...), append(j.requiredEvents, more.requiredEvents...)
+	j.journalRows, j.requiredEvents = append(j.journalRows, more.journalRows...), append(j.requiredEvents, more.requiredEvents...)
 	c.earlierJob = cmp.Or(next.earlierJob, c.earlierJob)
 	c.statements = append(c.statements, next.statements...)
 }

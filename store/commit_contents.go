@@ -37,7 +37,7 @@ func (bridge) Contents(c *Commit) commitContents {
 	for i := range c.statements {
 		n += c.statements[i].Size()
 	}
-	for _, row := range hidden.Of(c).rows {
+	for _, row := range hidden.Of(c).journalRows {
 		n += len(row.Data)
 	}
 	return commitContents{HasStatements: len(c.statements) > 0, Bytes: n, LoadedBytes: loaded}

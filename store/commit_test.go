@@ -44,7 +44,7 @@ func TestTimersFoldPerPath(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	b := w.rows.SideEffects
+	b := w.encoded.SideEffects
 	if !slices.Equal(b.Cancels, []string{"a"}) || !slices.Equal(b.Schedules, []plan.Timer{{Path: "b"}, {Path: "c", At: 3}, {Path: "d", At: 4}}) {
 		t.Errorf("cancels %v, schedules %v", b.Cancels, b.Schedules)
 	}
@@ -63,13 +63,13 @@ func TestCommitKnowsWhatItWasBuiltOn(t *testing.T) {
 	}
 	a := prepare(x)
 	b := prepare(a.Next())
-	if a.rows.BaseKnown || a.rows.Base != 0 || a.Key() != x.ID || !a.IsCommit() {
-		t.Errorf("the first commit: %+v", a.rows.Commit)
+	if a.encoded.BaseKnown || a.encoded.Base != 0 || a.Key() != x.ID || !a.IsCommit() {
+		t.Errorf("the first commit: %+v", a.encoded.Commit)
 	}
-	if b.rows.BaseToken != a.rows.Token || b.rows.Base != 1 || b.rows.Token == a.rows.Token {
-		t.Errorf("the second commit: base %d, token %q, built on %q", b.rows.Base, b.rows.BaseToken, a.rows.Token)
+	if b.encoded.BaseToken != a.encoded.Token || b.encoded.Base != 1 || b.encoded.Token == a.encoded.Token {
+		t.Errorf("the second commit: base %d, token %q, built on %q", b.encoded.Base, b.encoded.BaseToken, a.encoded.Token)
 	}
-	if a.Committed().Ref() != a.Ref() || a.Ref() != (CommitRef{ID: x.ID, Base: 0, Token: a.rows.Token}) {
+	if a.Committed().Ref() != a.Ref() || a.Ref() != (CommitRef{ID: x.ID, Base: 0, Token: a.encoded.Token}) {
 		t.Errorf("references %+v and %+v", a.Committed().Ref(), a.Ref())
 	}
 	if r := (SeqRange{First: 5, Len: 3}); r.At(0) != 5 || r.At(2) != 7 {

@@ -35,10 +35,10 @@ func (c *contention) expected() bool {
 // noteConflict records that the commit w has failed with a conflict, and found the given version. Repeated losses to
 // newer versions lead to a request for a turn: see package rivals.
 func (w *Write) noteConflict(found int64) {
-	if found > w.rows.Base {
-		(*hidden.Of(w)).Lost(w.rows.ID, w.rows.Base)
+	if found > w.encoded.Base {
+		(*hidden.Of(w)).Lost(w.encoded.ID, w.encoded.Base)
 	}
 }
 
 // noteSuccess records that the commit w was applied, so its writer needs no turn.
-func (w *Write) noteSuccess() { (*hidden.Of(w)).Won(w.rows.ID) }
+func (w *Write) noteSuccess() { (*hidden.Of(w)).Won(w.encoded.ID) }

@@ -52,18 +52,18 @@ func (b bridge) PrepareEnqueue(key string, e Send) (*Write, error) {
 	}
 	w, err := b.s.PrepareSend(e)
 	if err == nil && key != "" {
-		b.s.setEnqueueKey(&w.rows, key)
+		b.s.setEnqueueKey(&w.encoded, key)
 	}
 	return w, err
 }
 
 // Receipt returns the receipt of an applied write from PrepareEnqueue.
 func (bridge) Receipt(w *Write) Receipt {
-	own := w.rows.Plain.Sends[0].ID
-	if w.rows.IsClaim() {
-		return Receipt{ID: own, Duplicate: !w.rows.Won}
+	own := w.encoded.Plain.Sends[0].ID
+	if w.encoded.IsClaim() {
+		return Receipt{ID: own, Duplicate: !w.encoded.Won}
 	}
-	return receiptFor(own, cmp.Or(w.rows.Holder, own))
+	return receiptFor(own, cmp.Or(w.encoded.Holder, own))
 }
 
 // enqueueWithin returns the statements of [plan.EnqueueWithin], and the key under which they return the receipt.

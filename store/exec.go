@@ -130,7 +130,7 @@ func (w *Write) addStatements(c *Commit, traits *engine.Traits) (size int, err e
 		if err != nil {
 			return 0, err
 		}
-		w.rows.Statements = append(w.rows.Statements, st)
+		w.encoded.Statements = append(w.encoded.Statements, st)
 		w.callsSetConfig = w.callsSetConfig || traits.Dialect == engine.PostgreSQL && appsql.Configures(st.SQL)
 		size += len(st.SQL)
 		for _, v := range st.Args {
@@ -139,11 +139,11 @@ func (w *Write) addStatements(c *Commit, traits *engine.Traits) (size int, err e
 	}
 	w.needsOwnTransaction = c.wantsOwnTransaction && len(c.statements) > 0
 	if w.needsOwnTransaction {
-		w.rows.Statements[0].Name = appsql.OwnName
+		w.encoded.Statements[0].Name = appsql.OwnName
 	}
 	return size, nil
 }
 
 func callsSetConfig(w *Write) bool { return w.callsSetConfig }
 
-func hasStatements(w *Write) bool { return w.rows.HasStatements() }
+func hasStatements(w *Write) bool { return w.encoded.HasStatements() }

@@ -100,9 +100,9 @@ type fetchQuery struct {
 }
 
 // smallRowsQuery returns a query for the given number of executions. On rqlite it leaves out the data of large ones.
-func (s *Store) smallRowsQuery(ctx context.Context, rows int) fetchQuery {
+func (s *Store) smallRowsQuery(ctx context.Context, rowCount int) fetchQuery {
 	return fetchQuery{withholds: s.large != nil, run: func(stmts []engine.Statement) ([]engine.Result, error) {
-		return s.querySmall(ctx, executionData, rows, stmts)
+		return s.querySmall(ctx, executionData, rowCount, stmts)
 	}}
 }
 

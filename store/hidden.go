@@ -114,7 +114,7 @@ func (b bridge) WaitingInFront(ctx context.Context, executionID, definitionID st
 
 // journalWrite holds the parts of a commit that only the fleet can set.
 type journalWrite struct {
-	rows           []plan.JournalRow
+	journalRows    []plan.JournalRow
 	requiredEvents []plan.InboxRow
 	// StreamEnd is [plan.SideRows.StreamEnd], for a commit that takes an event.
 	StreamEnd int64
@@ -129,7 +129,7 @@ func (j *journalWrite) GoAhead(known int64, due time.Time) {
 
 // Set sets the commit's journal rows. If needs is not nil, the commit fails unless that event is still in the inbox.
 func (j *journalWrite) Set(rows []plan.JournalRow, needs *InboxEntry) {
-	j.rows = rows
+	j.journalRows = rows
 	if needs != nil {
 		j.requiredEvents = []plan.InboxRow{needs.row()}
 	}

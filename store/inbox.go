@@ -255,7 +255,7 @@ func (s *Store) PrepareSend(sends ...Send) (*Write, error) {
 	token := s.newSendToken()
 	all.plain.Sends = rows
 	all.entries = appendEntries(all.entry[:0], sends, rows)
-	all.w = Write{rows: plan.Write{Kind: plan.KindSend, Token: token, Plain: &all.plain}, size: int32(size), sends: &all.entries}
+	all.w = Write{encoded: plan.Write{Kind: plan.KindSend, Token: token, Plain: &all.plain}, size: int32(size), sends: &all.entries}
 	return &all.w, nil
 }
 
@@ -268,8 +268,8 @@ func (s *Store) PrepareSendOnce(key string, e Send) (*Write, error) {
 		return nil, err
 	}
 	key = onceKey(&e, key)
-	w.rows.Token, w.rows.SecondToken = plan.OnceTokens(clock.Now(s.eng), key)
-	w.rows.ID = "~" + key // two of them never share a transaction
+	w.encoded.Token, w.encoded.SecondToken = plan.OnceTokens(clock.Now(s.eng), key)
+	w.encoded.ID = "~" + key // two of them never share a transaction
 	return w, nil
 }
 
@@ -281,16 +281,16 @@ func onceKey(e *Send, key string) string {
 // Sent returns the events that w added to the inbox. Call it after [Store.Apply] has reported
 // success. An entry's Seq is 0 if its sequence number is unknown.
 func (w *Write) Sent() []InboxEntry {
-	isDuplicate := w.rows.IsClaim() && !w.rows.Won
+	isDuplicate := w.encoded.IsClaim() && !w.encoded.Won
 	if w.sends == nil || isDuplicate {
 		return nil
 	}
 	sent := *w.sends
 	var seqs plan.SeqRange
 	if w.IsCommit() {
-		seqs = w.rows.SideEffects.SendSeqs
+		seqs = w.encoded.SideEffects.SendSeqs
 	} else {
-		seqs = w.rows.Plain.SendSeqs
+		seqs = w.encoded.Plain.SendSeqs
 	}
 	if seqs.Len == len(sent) {
 		for i := range sent {
@@ -339,7 +339,7 @@ func (s *Store) prepareDrop(rows []plan.Drop) (*Write, error) {
 	for _, row := range rows {
 		size += 64 + len(row.Execution) + len(row.Fingerprint)
 	}
-	return &Write{rows: plan.Write{Kind: plan.KindDrop, Plain: &plan.Plain{Drops: rows}}, size: int32(size)}, nil
+	return &Write{encoded: plan.Write{Kind: plan.KindDrop, Plain: &plan.Plain{Drops: rows}}, size: int32(size)}, nil
 }
 
 // PrepareDefer prepares a write for [Store.Apply] that records a failed attempt to handle the inbox
@@ -364,7 +364,7 @@ func (s *Store) PrepareDefer(e InboxEntry) (*Write, error) {
 		d.RetryAt = max(1, millis(e.RetryAt))
 	}
 	size := 128 + len(d.Error) + len(d.ExhaustedBy) + len(d.EarlierErrors) + len(d.Execution) + len(d.Fingerprint)
-	return &Write{rows: plan.Write{Kind: plan.KindDefer, Plain: &plan.Plain{Defer: &d}}, size: int32(size)}, nil
+	return &Write{encoded: plan.Write{Kind: plan.KindDefer, Plain: &plan.Plain{Defer: &d}}, size: int32(size)}, nil
 }
 
 // Replay requeues parked events (dead letters), so that they are handled again. seqs are their

@@ -27,7 +27,7 @@ END`,
 }
 
 func journalSize(c *Commit) (size int) {
-	for _, row := range hidden.Of(c).rows {
+	for _, row := range hidden.Of(c).journalRows {
 		size += 64 + len(c.Execution.ID) + len(row.Data)
 	}
 	for _, row := range hidden.Of(c).requiredEvents {

@@ -72,11 +72,11 @@ func (c *largeColumn) replaceIn(sql, selected string) string {
 
 // querySmall runs a query that returns about the given number of rows. On rqlite, it withholds each
 // value of col that exceeds its share of the response: see withheldSize.
-func (s *Store) querySmall(ctx context.Context, col *largeColumn, rows int, stmts []engine.Statement) ([]engine.Result, error) {
+func (s *Store) querySmall(ctx context.Context, col *largeColumn, rowCount int, stmts []engine.Statement) ([]engine.Result, error) {
 	if s.large == nil || s.large.oldServer.Load() {
 		return s.query(ctx, Linearizable, stmts)
 	}
-	share := s.large.maxRequestBytes / int64(min(max(rows, 16), 4096))
+	share := s.large.maxRequestBytes / int64(min(max(rowCount, 16), 4096))
 	selected := col.selectUpTo(share)
 	bounded := slices.Clone(stmts)
 	for i := range bounded {
@@ -136,14 +136,14 @@ func (l *largeReads) nextRequest(values []largeValue) (part []largeValue, size i
 //
 // If a row is deleted between the two steps, the query is repeated, because callers would mistake a
 // short page for the last one.
-func (s *Store) queryInParts(ctx context.Context, col *largeColumn, rows int, stmts []engine.Statement) (results []engine.Result, err error) {
+func (s *Store) queryInParts(ctx context.Context, col *largeColumn, rowCount int, stmts []engine.Statement) (results []engine.Result, err error) {
 	if s.large == nil || col == nil {
 		return s.query(ctx, Linearizable, stmts)
 	}
 	err = s.limited(ctx, func(ctx context.Context) (err error) {
 		values := make(map[largeValue]engine.Value)
 		for complete := false; !complete && err == nil; {
-			if results, err = s.querySmall(ctx, col, rows, stmts); err == nil {
+			if results, err = s.querySmall(ctx, col, rowCount, stmts); err == nil {
 				complete, err = s.fillWithheld(ctx, col, results, values)
 			}
 		}

@@ -113,13 +113,13 @@ const (
 func afterNotApplied(w *Write, reason error, isExpired bool) writeStep {
 	isTemporary := errors.Is(reason, engine.ErrUnavailable) && !errors.Is(reason, engine.ErrClosed)
 	switch {
-	case w.rows.Uncertain && isTemporary && !isExpired:
+	case w.encoded.Uncertain && isTemporary && !isExpired:
 		return resendWrite
-	case w.rows.Uncertain:
+	case w.encoded.Uncertain:
 		return readBackWrite
 	// The aborted request may have been the second copy of one that was applied. A refused statement rules that out,
 	// because the statements of a write that is already applied do nothing.
-	case w.rows.Aborted && !failure.Refused(reason):
+	case w.encoded.Aborted && !failure.Refused(reason):
 		return readBackWrite
 	default:
 		return reportNotApplied
@@ -132,13 +132,13 @@ func afterNotApplied(w *Write, reason error, isExpired bool) writeStep {
 func afterReadBack(w *Write, row versionRow, reason error, mayBeDuplicated bool) writeStep {
 	verdict := w.verdict(row)
 	lostSwap := reason == nil
-	isDirectCall := w.rows.IsAhead() // see plan.Ahead
+	isDirectCall := w.encoded.IsAhead() // see plan.Ahead
 	isBadRow := row.hasInvalidVersion || row.rollback != nil
-	areTokensOverwritten := verdict == verdictUnclear && row.version > w.rows.Base
+	areTokensOverwritten := verdict == verdictUnclear && row.version > w.encoded.Base
 	switch {
 	case verdict == verdictWon:
 		return reportApplied
-	case isBadRow && w.rows.Uncertain:
+	case isBadRow && w.encoded.Uncertain:
 		return reportUnknown
 	case isBadRow:
 		return reportBadRow
@@ -149,13 +149,13 @@ func afterReadBack(w *Write, row versionRow, reason error, mayBeDuplicated bool)
 	case verdict == verdictLost, isInputGone(w, row, reason):
 		return reportConflict
 	// No response was lost, so the database's answer stands, whatever has happened to the row since.
-	case lostSwap && !w.rows.Uncertain:
+	case lostSwap && !w.encoded.Uncertain:
 		return reportConflict
 	// The row is unchanged, so an earlier copy may still arrive. Resending forces a decision. That does not work for a
 	// direct call, which has lost to a waiting event and would lose again.
 	case verdict == verdictOpen && lostSwap && !isDirectCall:
 		return resendWrite
-	case verdict == verdictOpen && !w.rows.Uncertain:
+	case verdict == verdictOpen && !w.encoded.Uncertain:
 		return reportNotApplied
 	default:
 		return reportUnknown
@@ -165,5 +165,5 @@ func afterReadBack(w *Write, row versionRow, reason error, mayBeDuplicated bool)
 // isInputGone reports whether a commit lost although its execution is unchanged, which means that an event or timer
 // that it handles no longer exists. The arguments are those of afterReadBack.
 func isInputGone(w *Write, row versionRow, reason error) bool {
-	return reason == nil && w.verdict(row) == verdictOpen && w.rows.Consumes()
+	return reason == nil && w.verdict(row) == verdictOpen && w.encoded.Consumes()
 }

@@ -78,7 +78,7 @@ func TestNextStepAfterNotApplied(t *testing.T) {
 		{name: "aborted, unavailable", write: aborted, reason: unavailable, want: readBackWrite},
 		{name: "aborted, refused", write: aborted, reason: refused, want: reportNotApplied},
 	} {
-		if got := afterNotApplied(&Write{rows: c.write}, c.reason, c.isExpired); got != c.want {
+		if got := afterNotApplied(&Write{encoded: c.write}, c.reason, c.isExpired); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}
 	}
@@ -118,7 +118,7 @@ func TestNextStepAfterReadBack(t *testing.T) {
 	} {
 		for isUncertain, want := range map[bool]writeStep{false: c.want, true: c.wantUncertain} {
 			commit := &plan.Commit{Base: 5, BaseToken: "base", BaseKnown: true, SideEffects: &plan.SideEffects{SideRows: c.effects}}
-			w := &Write{rows: plan.Write{Token: "ours", Uncertain: isUncertain, Commit: commit}}
+			w := &Write{encoded: plan.Write{Token: "ours", Uncertain: isUncertain, Commit: commit}}
 			if got := afterReadBack(w, c.row, c.reason, c.mayBeDuplicated); got != want {
 				t.Errorf("%s, uncertain %t: got %q, want %q", c.name, isUncertain, got, want)
 			}

@@ -11,16 +11,16 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// resolve reads back the rows of writes that an earlier copy of their request may have applied, and reports or resends
+// decideByReadBack reads back the rows of writes that an earlier copy of their request may have applied, and reports or resends
 // each write. reason is why their latest request was not applied, or nil if they lost their compare-and-swap in it.
-func (a *applier) resolve(batch []*Write, reason error) {
+func (a *applier) decideByReadBack(batch []*Write, reason error) {
 	rows, readErr := a.readBack(batch)
-	a.resolveFromRows(batch, reason, rows, readErr)
+	a.decideFromRows(batch, reason, rows, readErr)
 }
 
-// resolveFromRows carries out the step that [afterReadBack] chooses for each commit. rows and readErr are the results
+// decideFromRows carries out the step that [afterReadBack] chooses for each commit. rows and readErr are the results
 // of readBack.
-func (a *applier) resolveFromRows(batch []*Write, reason error, rows versionRows, readErr error) {
+func (a *applier) decideFromRows(batch []*Write, reason error, rows versionRows, readErr error) {
 	var toResend []*Write
 	for _, w := range batch {
 		if !w.IsCommit() { // Only a commit leaves its token in an execution's row.
@@ -31,7 +31,7 @@ func (a *applier) resolveFromRows(batch []*Write, reason error, rows versionRows
 			a.reportUnknown(w, UnknownError{}, errors.Join(reason, readErr))
 			continue
 		}
-		row := rows.get(w.rows.ID)
+		row := rows.get(w.encoded.ID)
 		switch afterReadBack(w, row, reason, nature.MayDuplicateRequests(a.s.traits)) {
 		case reportApplied:
 			a.s.counters.recovered.Add(1)
@@ -40,11 +40,11 @@ func (a *applier) resolveFromRows(batch []*Write, reason error, rows versionRows
 			a.s.counters.conflicts.Add(1)
 			w.noteConflict(row.version)
 			gone := isInputGone(w, row, reason)
-			a.report(int(w.index), &ConflictError{ID: w.rows.ID, Expected: w.rows.Base, Found: row.version, token: row.token, gone: gone})
+			a.report(int(w.index), &ConflictError{ID: w.encoded.ID, Expected: w.encoded.Base, Found: row.version, token: row.token, gone: gone})
 		case reportNotApplied:
 			a.report(int(w.index), reason)
 		case reportBadRow:
-			a.report(int(w.index), row.check(w.rows.ID))
+			a.report(int(w.index), row.check(w.encoded.ID))
 		case reportUnknown:
 			a.reportUnknownWithRow(w, row, reason)
 		case resendWrite:
@@ -56,7 +56,7 @@ func (a *applier) resolveFromRows(batch []*Write, reason error, rows versionRows
 	}
 	if !a.pause() {
 		for _, w := range toResend {
-			a.reportUnknownWithRow(w, rows.get(w.rows.ID), nil)
+			a.reportUnknownWithRow(w, rows.get(w.encoded.ID), nil)
 		}
 		return
 	}
@@ -69,7 +69,7 @@ func (a *applier) reportUnknownWithRow(w *Write, row versionRow, reason error) {
 	if !row.hasInvalidVersion {
 		unknown = UnknownError{Found: row.version, Seen: true}
 	}
-	if err := row.check(w.rows.ID); err != nil {
+	if err := row.check(w.encoded.ID); err != nil {
 		reason = errors.Join(reason, err)
 	}
 	a.reportUnknown(w, unknown, reason)
@@ -80,7 +80,7 @@ func (a *applier) readBack(batch []*Write) (versionRows, error) {
 	ids := make([]string, 0, len(batch))
 	for _, w := range batch {
 		if w.IsCommit() {
-			ids = append(ids, w.rows.ID)
+			ids = append(ids, w.encoded.ID)
 		}
 	}
 	return a.s.readBack(a.readBackContext(batch), ids)
@@ -89,7 +89,7 @@ func (a *applier) readBack(batch []*Write) (versionRows, error) {
 // readBackContext returns the context for reading back a batch. A request whose response was lost may have been
 // committed on the primary alone, so the read must then wait for a synchronous standby before it proves anything.
 func (a *applier) readBackContext(batch []*Write) context.Context {
-	if slices.ContainsFunc(batch, func(w *Write) bool { return w.rows.Uncertain }) {
+	if slices.ContainsFunc(batch, func(w *Write) bool { return w.encoded.Uncertain }) {
 		return enginectx.Replicated.Mark(a.ctx)
 	}
 	return a.ctx

@@ -31,7 +31,7 @@ func (s *Store) PrepareReply(e *InboxEntry, r Reply) (*Write, error) {
 	if err = cmp.Or(err, s.limits.name("ExecutionID", e.ExecutionID)); err != nil {
 		return nil, err
 	}
-	w.rows.Plain.Reply, w.size = &rows[0], 2*w.size+int32(size)
+	w.encoded.Plain.Reply, w.size = &rows[0], 2*w.size+int32(size)
 	return w, nil
 }
 

@@ -23,12 +23,12 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 	}
 	// A commit that was already sent in a chain may have won, unless its predecessor failed.
 	followsFailure := err != nil && (bridge{}).Follows(w, earlier)
-	if w.rows.Uncertain && !followsFailure {
+	if w.encoded.Uncertain && !followsFailure {
 		return nil
 	}
 	// lost describes the row as the earlier commit left it. That is the commit's own version, unless it failed.
-	lost := &ConflictError{ID: w.rows.ID, Expected: w.rows.Base, Found: earlier.rows.Base + 1, token: earlier.rows.Token}
-	baseToken, isBaseKnown := w.rows.BaseToken, w.rows.BaseKnown
+	lost := &ConflictError{ID: w.encoded.ID, Expected: w.encoded.Base, Found: earlier.encoded.Base + 1, token: earlier.encoded.Token}
+	baseToken, isBaseKnown := w.encoded.BaseToken, w.encoded.BaseKnown
 	if err != nil {
 		var conflict *ConflictError
 		var rollback *RolledBackError
@@ -38,20 +38,20 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 		case errors.As(err, &rollback) && !errors.Is(err, ErrOutcomeUnknown):
 			lost.Found, lost.token = rollback.Found, ""
 		case engine.OutcomeOf(err) == engine.NotApplied:
-			lost.Found, lost.token = earlier.rows.Base, ""
+			lost.Found, lost.token = earlier.encoded.Base, ""
 		default:
 			return nil // The earlier commit may have been applied.
 		}
-		if isBaseKnown && baseToken == earlier.rows.Token {
+		if isBaseKnown && baseToken == earlier.encoded.Token {
 			return lost // w is based on a state that was never stored.
 		}
 		if conflict == nil {
 			return nil // No competing commit is known to have won.
 		}
 	}
-	sameVersion := lost.Found == w.rows.Base && w.rows.Base > 0
+	sameVersion := lost.Found == w.encoded.Base && w.encoded.Base > 0
 	otherToken := isBaseKnown && lost.token != "" && baseToken != lost.token
-	if lost.Found > w.rows.Base || sameVersion && otherToken {
+	if lost.Found > w.encoded.Base || sameVersion && otherToken {
 		w.noteConflict(lost.Found)
 		return lost
 	}
@@ -127,7 +127,7 @@ func (s *Store) Resolve(ctx context.Context, ref CommitRef) (Resolution, error) 
 	if row.rollback != nil {
 		return ResolutionUnclear, row.rollback
 	}
-	w := &Write{rows: plan.Write{ID: ref.ID, Token: ref.Token, Commit: &plan.Commit{Base: ref.Base, BaseToken: ref.BaseToken, BaseKnown: ref.BaseToken != ""}}}
+	w := &Write{encoded: plan.Write{ID: ref.ID, Token: ref.Token, Commit: &plan.Commit{Base: ref.Base, BaseToken: ref.BaseToken, BaseKnown: ref.BaseToken != ""}}}
 	switch w.verdict(row) {
 	case verdictWon:
 		return ResolutionCommitted, nil

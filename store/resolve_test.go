@@ -40,7 +40,7 @@ func TestVerdict(t *testing.T) {
 		{"no number, but ours", 3, base, versionRow{token: mine, hasInvalidVersion: true}, verdictWon},
 		{"no number, from nothing", 0, base, versionRow{hasInvalidVersion: true}, verdictUnclear},
 	} {
-		w := &Write{rows: plan.Write{Token: mine, Commit: &plan.Commit{Base: c.base, BaseToken: c.token, BaseKnown: c.token != "?"}}}
+		w := &Write{encoded: plan.Write{Token: mine, Commit: &plan.Commit{Base: c.base, BaseToken: c.token, BaseKnown: c.token != "?"}}}
 		if got := w.verdict(c.row); got != c.want {
 			t.Errorf("%s: %d, want %d", c.name, got, c.want)
 		}

@@ -42,8 +42,8 @@ func (c Committed) Execution() *Execution {
 
 // Committed returns the result of a commit that [Store.Apply] has reported as successful.
 func (w *Write) Committed() Committed {
-	c := Committed{ID: w.rows.ID, Version: w.rows.Base + 1, Token: w.rows.Token, write: w}
-	if b := w.rows.SideEffects; b != nil && !w.isSettleCopy {
+	c := Committed{ID: w.encoded.ID, Version: w.encoded.Base + 1, Token: w.encoded.Token, write: w}
+	if b := w.encoded.SideEffects; b != nil && !w.isSettleCopy {
 		c.Outbox, c.Spawns = SeqRange(b.OutboxSeqs), SeqRange(b.SpawnSeqs)
 	}
 	return c
@@ -109,13 +109,13 @@ func (w *Write) Unknown(err error) *UnknownError {
 // cloneForResend returns a copy of a commit that is marked as Uncertain. The original request may still be running
 // and storing its results in w, so the copy shares only immutable data.
 func (w *Write) cloneForResend() *Write {
-	commit := *w.rows.Commit
+	commit := *w.encoded.Commit
 	if b := commit.SideEffects; b != nil {
 		commit.SideEffects = &plan.SideEffects{SideRows: b.SideRows}
 	}
 	second := &Write{
-		rows: plan.Write{Kind: w.rows.Kind, Uncertain: true, ID: w.rows.ID, Token: w.rows.Token, Commit: &commit},
-		size: w.size, state: w.state, isSettleCopy: true,
+		encoded: plan.Write{Kind: w.encoded.Kind, Uncertain: true, ID: w.encoded.ID, Token: w.encoded.Token, Commit: &commit},
+		size:    w.size, state: w.state, isSettleCopy: true,
 	}
 	second.successorTokens.Store(w.successorTokens.Load())
 	return second

@@ -22,7 +22,7 @@ func (w *Write) addSideEffects(l *Limits, c *Commit, now time.Time) (size int, e
 		return 0, err
 	}
 	n := len(c.Emits) + len(c.Fires) + len(c.Timers) + len(c.Spawns) + len(c.Takes) + len(c.Sends) + len(c.Stops) + len(c.Replies) + len(labels) + len(c.statements)
-	hasRows := n+len(c.Children)+len(hidden.Of(c).rows)+len(hidden.Of(c).requiredEvents) > 0 || c.earlierJob != nil
+	hasRows := n+len(c.Children)+len(hidden.Of(c).journalRows)+len(hidden.Of(c).requiredEvents) > 0 || c.earlierJob != nil
 	notesEvent := c.ProcessedEvent != "" || c.Trace != nil || hidden.Of(c).ahead != nil
 	switch {
 	case n > l.MaxRows:
@@ -37,14 +37,14 @@ func (w *Write) addSideEffects(l *Limits, c *Commit, now time.Time) (size int, e
 		reply [1]plan.Reply
 	})
 	b := &all.SideEffects
-	b.Labels, w.rows.SideEffects = labels, b
+	b.Labels, w.encoded.SideEffects = labels, b
 	if len(c.Children) > 0 {
 		if b.Children, size, err = l.encodeChildren(c); err != nil {
 			return 0, err
 		}
 	}
 	b.StreamEnd, b.Ahead, b.Earlier = hidden.Of(c).StreamEnd, hidden.Of(c).ahead, c.earlierJob
-	b.Journal, b.RequiredEvents, size = hidden.Of(c).rows, hidden.Of(c).requiredEvents, size+journalSize(c)
+	b.Journal, b.RequiredEvents, size = hidden.Of(c).journalRows, hidden.Of(c).requiredEvents, size+journalSize(c)
 	for _, label := range labels {
 		size += len(label.Name) + len(label.Value)
 	}
@@ -116,7 +116,7 @@ func (w *Write) addSideEffects(l *Limits, c *Commit, now time.Time) (size int, e
 		}
 		size += len(b.Trace)
 	}
-	return size + (n+2)*(len(w.rows.ID)+72), nil
+	return size + (n+2)*(len(w.encoded.ID)+72), nil
 }
 
 // labelsOf returns the labels that a commit changes.
@@ -187,15 +187,15 @@ func (em *Emit) encode(l *Limits, row *plan.Emit, buf *[]byte) error {
 // addTimers adds the timers that c fires, schedules and cancels. Of several operations on one path, only the last is
 // kept.
 func (w *Write) addTimers(l *Limits, c *Commit) error {
-	b := w.rows.SideEffects
+	b := w.encoded.SideEffects
 	for i, t := range c.Fires {
 		row, err := l.checkTimer(t.Path, t.at())
 		switch {
 		case err != nil:
 			return inList("Fires", i, err)
-		case t.ExecutionID != w.rows.ID:
+		case t.ExecutionID != w.encoded.ID:
 			return &InvalidError{Field: fmt.Sprintf("Fires[%d].ExecutionID", i), Reason: "is another execution's"}
-		case w.rows.Base == 0:
+		case w.encoded.Base == 0:
 			return &InvalidError{Field: "Fires", Reason: "is not empty, but a new execution has no timers"}
 		}
 		for _, other := range b.Fires {
@@ -258,8 +258,8 @@ func (l *Limits) encodeSends(rows []plan.Send, sends []Send) ([]plan.Send, int, 
 			return nil, 0, inList("Sends", i, err)
 		}
 		out := plan.Emit{}
-		emit := Emit{Event: e.Event}
-		if err := emit.encode(l, &out, buf); err != nil {
+		message := Emit{Event: e.Event}
+		if err := message.encode(l, &out, buf); err != nil {
 			return nil, 0, inList("Sends", i, err)
 		}
 		row := plan.Send{Definition: e.DefinitionID, ID: e.ExecutionID, Due: dueMillis(e.At), Event: out.Event}

@@ -29,7 +29,7 @@ func (a *applier) dispatchDeferred() (toSend []part) {
 		if !engine.HeldUp(a.deferReason) {
 			p.stage = a.stage.AfterRefusal(refusalGroup(p.writes[0]))
 		}
-		p.stage.MustWait = p.writes[0].rows.Kind == plan.KindSend
+		p.stage.MustWait = p.writes[0].encoded.Kind == plan.KindSend
 		// A synchronous call sends its parts in series, so a write that is still blocked would delay the others.
 		delaysOthers := a.hasSeveralWrites && a.stage.IsBlocked()
 		switch {
@@ -52,9 +52,9 @@ func (a *applier) dispatchDeferred() (toSend []part) {
 func refusalGroup(w *Write) string {
 	switch {
 	case hasStatements(w):
-		return w.rows.Statements[0].SQL
+		return w.encoded.Statements[0].SQL
 	case w.IsCommit():
-		return w.rows.Definition
+		return w.encoded.Definition
 	}
 	return ""
 }
@@ -128,15 +128,15 @@ type writeGroups struct {
 func groupWrites(writes []*Write) writeGroups {
 	eventsByID := make(map[string]int)
 	for _, w := range writes {
-		if w.rows.Kind == plan.KindSend {
-			for _, e := range w.rows.Plain.Sends {
+		if w.encoded.Kind == plan.KindSend {
+			for _, e := range w.encoded.Plain.Sends {
 				eventsByID[e.ID]++
 			}
 		}
 	}
 	groups := writeGroups{byStatement: make(map[string][]*Write)}
 	for _, w := range writes {
-		switch r := &w.rows; {
+		switch r := &w.encoded; {
 		case r.Kind == plan.KindSend && r.HasOwnToken() && eventsByID[r.Plain.Sends[0].ID] == 1:
 			groups.independentSends = append(groups.independentSends, w)
 		case r.Kind == plan.KindSend:
@@ -160,7 +160,7 @@ func groupWrites(writes []*Write) writeGroups {
 // scarce. The best size is about the distance between two refused writes, and the number of writes that passed before
 // the culprit is an estimate of that.
 func (a *applier) splitSimilar(writes []*Write) [][]*Write {
-	at := slices.IndexFunc(writes, func(w *Write) bool { return &w.rows == a.culprit.Write })
+	at := slices.IndexFunc(writes, func(w *Write) bool { return &w.encoded == a.culprit.Write })
 	if at < 0 || engine.HeldUp(a.deferReason) {
 		return heldup.Split(writes)
 	}
@@ -175,9 +175,9 @@ func (a *applier) splitSimilar(writes []*Write) [][]*Write {
 // have applied.
 func (a *applier) failDeferred(writes []*Write, reason error) {
 	for _, w := range writes {
-		mayHaveBeenDuplicated := w.rows.Aborted && (w.IsCommit() || w.rows.IsRepeatedSend())
-		if w.rows.Uncertain || mayHaveBeenDuplicated {
-			a.resolve([]*Write{w}, reason)
+		mayHaveBeenDuplicated := w.encoded.Aborted && (w.IsCommit() || w.encoded.IsRepeatedSend())
+		if w.encoded.Uncertain || mayHaveBeenDuplicated {
+			a.decideByReadBack([]*Write{w}, reason)
 		} else {
 			a.report(int(w.index), reason)
 		}
@@ -202,7 +202,7 @@ func (a *applier) bisect(batch []*Write) (first, second []*Write) {
 		return others, withStatements
 	}
 	// The sends of an earlier request share its token, so they must stay together.
-	repeatedSends, others := partition(batch, func(w *Write) bool { return w.rows.IsRepeatedSend() })
+	repeatedSends, others := partition(batch, func(w *Write) bool { return w.encoded.IsRepeatedSend() })
 	if len(repeatedSends) > 0 && plan.NeedsSendTokens(&a.s.traits) {
 		if len(others) == 0 {
 			return repeatedSends, nil
@@ -252,11 +252,11 @@ func (a *applier) applyWithoutLosers(batch []*Write, abortErr error) {
 	suspects, _ := partition(batch, hasStatements)
 	rows, _ := a.readBack(suspects) // If the read fails, splitting still finds the loser.
 	outdated, others := partition(batch, func(w *Write) bool {
-		return w.IsCommit() && rows.get(w.rows.ID).version > w.rows.Base
+		return w.IsCommit() && rows.get(w.encoded.ID).version > w.encoded.Base
 	})
 	switch {
 	case len(outdated) > 0:
-		a.resolveFromRows(outdated, nil, rows, nil)
+		a.decideFromRows(outdated, nil, rows, nil)
 		if len(others) > 0 {
 			a.applyBatch(others)
 		}

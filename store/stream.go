@@ -13,8 +13,8 @@ func (b bridge) PrepareAppend(e *InboxEntry, row plan.StreamRow, marked bool) (w
 	}
 	a := &plan.Append{StreamRow: row, Event: plan.InboxRow{Seq: e.Seq, Execution: e.ExecutionID, Fingerprint: e.fingerprint}, Marked: marked}
 	size := 192 + 2*(len(e.ExecutionID)+len(e.fingerprint)) + len(row.Entry) + len(row.Parent)
-	w = &Write{rows: plan.Write{Kind: plan.KindAppend, ID: "~stream/" + e.ExecutionID, Plain: &plan.Plain{Append: a}}, size: int32(size)}
-	return w, func() bool { return w.rows.Won }, nil
+	w = &Write{encoded: plan.Write{Kind: plan.KindAppend, ID: "~stream/" + e.ExecutionID, Plain: &plan.Plain{Append: a}}, size: int32(size)}
+	return w, func() bool { return w.encoded.Won }, nil
 }
 
 // Fingerprint returns the piece of an event's stored text that identifies the event. SQL compares it beside the

@@ -47,10 +47,10 @@ const (
 // verdict returns what row proves about the commit w. It is unclear if the row was deleted, or if later commits have
 // overwritten both tokens.
 func (w *Write) verdict(row versionRow) verdict {
-	c := w.rows.Commit
+	c := w.encoded.Commit
 	atBase := row.version == c.Base && c.Base > 0
 	switch {
-	case row.version != NoVersion && (row.token == w.rows.Token || row.previousToken == w.rows.Token || w.hasAppliedSuccessor(row)):
+	case row.version != NoVersion && (row.token == w.encoded.Token || row.previousToken == w.encoded.Token || w.hasAppliedSuccessor(row)):
 		return verdictWon
 	case row.hasInvalidVersion:
 		return verdictUnclear

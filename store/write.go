@@ -19,9 +19,9 @@ import (
 // caller.
 type Write struct {
 	requester
-	rows  plan.Write
-	size  int32
-	index int32 // the write's position in the slice that was passed to Apply
+	encoded plan.Write
+	size    int32
+	index   int32 // the write's position in the slice that was passed to Apply
 	// isSettleCopy is true for a commit that is resent after an unknown outcome. Several merged updates may share
 	// that commit, so its sequence numbers belong to none of them, and are not reported.
 	isSettleCopy bool
@@ -39,20 +39,20 @@ type Write struct {
 
 // Key returns the write's ordering key, which is usually the execution's id. Writes with the same
 // key must be applied in order. The key is empty if the write needs no ordering.
-func (w *Write) Key() string { return w.rows.ID }
+func (w *Write) Key() string { return w.encoded.ID }
 
 // Size returns the approximate number of bytes that the write adds to a request.
 func (w *Write) Size() int { return int(w.size) }
 
 // IsCommit reports whether w stores an execution's state, as a write from [Store.PrepareCommit]
 // does. It is false for other writes, such as sends and acknowledgements.
-func (w *Write) IsCommit() bool { return w.rows.Kind == plan.KindCommit }
+func (w *Write) IsCommit() bool { return w.encoded.Kind == plan.KindCommit }
 
 // Ref returns the [CommitRef] that identifies the commit w, for use with [Store.Resolve].
 func (w *Write) Ref() CommitRef {
-	r := CommitRef{ID: w.rows.ID, Token: w.rows.Token}
+	r := CommitRef{ID: w.encoded.ID, Token: w.encoded.Token}
 	if w.IsCommit() {
-		r.Base, r.BaseToken = w.rows.Base, w.rows.BaseToken
+		r.Base, r.BaseToken = w.encoded.Base, w.encoded.BaseToken
 	}
 	return r
 }
@@ -63,7 +63,7 @@ func (w *Write) Ref() CommitRef {
 func (w *Write) Next() *Execution {
 	e := *w.state
 	e.Version++
-	e.base = base{token: w.rows.Token, definition: w.rows.Definition, list: w.rows.List, parent: e.ParentID, err: e.Error, created: w.rows.Created, moved: w.rows.Moved}
+	e.base = base{token: w.encoded.Token, definition: w.encoded.Definition, list: w.encoded.List, parent: e.ParentID, err: e.Error, created: w.encoded.Created, moved: w.encoded.Moved}
 	return &e
 }
 
@@ -90,7 +90,7 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	w, r := &all.w, &all.r
 	w.state = &all.state
 	*hidden.Of(&w.requester) = s.requester
-	w.rows = plan.Write{Kind: plan.KindCommit, ID: e.ID, Token: ids.OrderedAt(now), Commit: r}
+	w.encoded = plan.Write{Kind: plan.KindCommit, ID: e.ID, Token: ids.OrderedAt(now), Commit: r}
 	r.Base, r.Definition, r.List, r.Summary = e.Version, e.DefinitionID, listKey(e.Status, e.ParentID), summaryOf(e)
 	r.Moved = now.UnixMicro()
 	if e.Version == 0 {
@@ -202,7 +202,7 @@ func (s *Store) prepareAck(kind plan.Kind, seqs []int64) (*Write, error) {
 		return nil, tooLarge("number of acknowledgements", len(seqs), s.limits.MaxRows)
 	}
 	plain := &plan.Plain{Seqs: append([]int64(nil), seqs...)}
-	return &Write{rows: plan.Write{Kind: kind, Plain: plain}, size: int32(64 + 12*len(seqs))}, nil
+	return &Write{encoded: plan.Write{Kind: kind, Plain: plain}, size: int32(64 + 12*len(seqs))}, nil
 }
 
 // PrepareDeleteTimer prepares a write for [Store.Apply] that removes t, a timer from
@@ -216,8 +216,8 @@ func (s *Store) PrepareDeleteTimer(t Timer) (*Write, error) {
 		return nil, inField("Timer", err)
 	}
 	return &Write{
-		rows: plan.Write{Kind: plan.KindDeleteTimer, ID: t.ExecutionID, Plain: &plan.Plain{Timer: row}},
-		size: int32(128 + len(t.ExecutionID) + len(t.Path)),
+		encoded: plan.Write{Kind: plan.KindDeleteTimer, ID: t.ExecutionID, Plain: &plan.Plain{Timer: row}},
+		size:    int32(128 + len(t.ExecutionID) + len(t.Path)),
 	}, nil
 }
 
@@ -233,8 +233,8 @@ func (s *Store) PrepareAppendTrace(id string, step Object) (*Write, error) {
 		return nil, err
 	}
 	return &Write{
-		rows: plan.Write{Kind: plan.KindAppendTrace, ID: id, Token: ids.Random(), Plain: &plan.Plain{Step: entry}},
-		size: int32(128 + len(id) + len(entry)),
+		encoded: plan.Write{Kind: plan.KindAppendTrace, ID: id, Token: ids.Random(), Plain: &plan.Plain{Step: entry}},
+		size:    int32(128 + len(id) + len(entry)),
 	}, nil
 }
 

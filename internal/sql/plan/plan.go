@@ -20,7 +20,7 @@ const (
 
 	take // The side effects of commits.
 	fire
-	emit
+	appendOutbox
 	processed
 	cancel
 	schedule
@@ -81,7 +81,7 @@ var (
 	casStatements  = []statement{create, update, relist}
 	sideStatements = []statement{
 		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendUnchecked, sendOnce, sendToken, unstored, sendKeyed, receipt, markEvent, checkpoint, appendStream, trimStream, deferEvent, replyDropped, dropEvents,
-		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, requireEvent, requireStreamEnd, journal, earlierJob, trimEarlier,
+		appendOutbox, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, requireEvent, requireStreamEnd, journal, earlierJob, trimEarlier,
 	}
 )
 
@@ -312,7 +312,7 @@ func (p *Plan) addSideEffects(w *Write, traceMax int) {
 		p.aheadCommits = append(p.aheadCommits, w)
 	}
 	for i := range w.Emits {
-		p.add(emit, w, w.Emits[i].Target, engine.Text(w.Emits[i].Event))
+		p.add(appendOutbox, w, w.Emits[i].Target, engine.Text(w.Emits[i].Event))
 	}
 	for _, row := range w.Takes {
 		if p.form == &sqliteOptimistic {

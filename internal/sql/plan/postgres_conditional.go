@@ -82,7 +82,7 @@ var postgresConditional = form{
 		` SELECT w.definition,w.target,w.slot,w.due,w.name,w.event FROM w WHERE `+isWinner+` ORDER BY w.n RETURNING seq`).withRowNumber().withID().withToken(),
 	fire: NewText("fire", `WITH w(id,token,path,at) AS (VALUES {(?,?,?,?)}) DELETE FROM timers t USING w`+
 		` WHERE t.execution_id`+equalsRowID+` AND t.path=w.path AND t.fire_at=ANY(ARRAY[w.at]) AND `+isWinner).withID().withToken(),
-	emit: NewText("emit", `WITH w(n,id,token,target,event) AS (VALUES {(?,?,?,?,?)}) INSERT INTO outbox(target_id,event)`+
+	appendOutbox: NewText("emit", `WITH w(n,id,token,target,event) AS (VALUES {(?,?,?,?,?)}) INSERT INTO outbox(target_id,event)`+
 		` SELECT w.target,w.event FROM w WHERE `+isWinner+` ORDER BY w.n RETURNING seq`).withRowNumber().withID().withToken(),
 	processed: NewText("processed", `WITH w(id,token,event,at) AS (VALUES {(?,?,?,?)}) INSERT INTO processed_events(execution_id,event_id,quorate_at)`+
 		` SELECT w.id,w.event,w.at FROM w WHERE `+isWinner+` ON CONFLICT(execution_id,event_id) DO NOTHING`).withID().withToken(),
@@ -170,7 +170,7 @@ func (p *Plan) emitPostgres() {
 	p.emitSwaps(relistAhead, nil)
 	p.emitSwaps(relistTaking, nil)
 	p.emit(deleteTimer, appendTrace, trimAppended, sendToken, sendUnchecked, sendOnce, unstored, sendKeyed, markEvent, checkpoint, appendStream, trimStream, deferEvent, take, replyDropped, dropEvents,
-		fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, requireEvent, requireStreamEnd, journal, earlierJob, trimEarlier)
+		fire, appendOutbox, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, requireEvent, requireStreamEnd, journal, earlierJob, trimEarlier)
 }
 
 // firesJSON is the list of a commit's fired timers in one parameter.

@@ -13,7 +13,7 @@ func (p *Plan) assignSeqs(results []engine.Result) {
 			return target(w.SideEffects)
 		}
 	}
-	p.assign(results, emit, ofWinner(func(b *SideEffects) (int, *SeqRange) { return len(b.Emits), &b.OutboxSeqs }))
+	p.assign(results, appendOutbox, ofWinner(func(b *SideEffects) (int, *SeqRange) { return len(b.Emits), &b.OutboxSeqs }))
 	p.assign(results, spawn, ofWinner(func(b *SideEffects) (int, *SeqRange) { return len(b.Spawns), &b.SpawnSeqs }))
 	p.assign(results, send, ofWinner(func(b *SideEffects) (int, *SeqRange) {
 		if b.hasClaims() {

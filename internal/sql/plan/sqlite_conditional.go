@@ -59,7 +59,7 @@ var sqliteConditional = form{
 		` SELECT w.definition,w.target,w.slot,w.due,w.name,w.event FROM w WHERE `+isNotLost+` ORDER BY w.n`).withRowNumber().withID(),
 	fire: NewText("fire", `WITH w(id,path,at) AS (VALUES {(?,?,?)}) DELETE FROM timers WHERE (execution_id,path,fire_at) IN`+
 		` (SELECT w.id,w.path,w.at FROM w WHERE `+isNotLost+`)`).withID(),
-	emit: NewText("emit", `WITH w(n,id,target,event) AS (VALUES {(?,?,?,?)}) INSERT INTO outbox(target_id,event)`+
+	appendOutbox: NewText("emit", `WITH w(n,id,target,event) AS (VALUES {(?,?,?,?)}) INSERT INTO outbox(target_id,event)`+
 		` SELECT w.target,w.event FROM w WHERE `+isNotLost+` ORDER BY w.n`).withRowNumber().withID(),
 	processed: NewText("processed", `WITH w(id,event,at) AS (VALUES {(?,?,?)}) INSERT INTO processed_events(execution_id,event_id,quorate_at)`+
 		` SELECT w.id,w.event,w.at FROM w WHERE `+isNotLost+` ON CONFLICT(execution_id,event_id) DO NOTHING`).withID(),

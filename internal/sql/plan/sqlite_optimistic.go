@@ -42,11 +42,11 @@ var sqliteOptimistic = form{
 		withSingleRow(`DELETE FROM quorate_inbox WHERE seq=?2 AND execution_id=?1 AND instr(event,?3)>0`),
 	stop: NewText("stop", `WITH w(id,name) AS (VALUES {(?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT i.seq`+
 		` FROM w CROSS JOIN quorate_inbox i ON i.execution_id=w.id AND i.name=w.name)`).withID(),
-	send:      NewText("send", insertEvents).Chunked(),
-	fire:      NewText("fire", `DELETE FROM timers WHERE (execution_id,path,fire_at) IN (VALUES {(?,?,?)})`).withID(),
-	emit:      NewText("emit", `INSERT INTO outbox(target_id,event) VALUES {(?,?)}`),
-	processed: NewText("processed", `INSERT INTO processed_events(execution_id,event_id,quorate_at) VALUES {(?,?,?)} ON CONFLICT(execution_id,event_id) DO NOTHING`).withID(),
-	cancel:    NewText("cancel", `DELETE FROM timers WHERE (execution_id,path) IN (VALUES {(?,?)})`).withID(),
+	send:         NewText("send", insertEvents).Chunked(),
+	fire:         NewText("fire", `DELETE FROM timers WHERE (execution_id,path,fire_at) IN (VALUES {(?,?,?)})`).withID(),
+	appendOutbox: NewText("emit", `INSERT INTO outbox(target_id,event) VALUES {(?,?)}`),
+	processed:    NewText("processed", `INSERT INTO processed_events(execution_id,event_id,quorate_at) VALUES {(?,?,?)} ON CONFLICT(execution_id,event_id) DO NOTHING`).withID(),
+	cancel:       NewText("cancel", `DELETE FROM timers WHERE (execution_id,path) IN (VALUES {(?,?)})`).withID(),
 	schedule: NewText("schedule", `INSERT INTO timers(execution_id,path,fire_at) VALUES {(?,?,?)}`+
 		` ON CONFLICT(execution_id,path) DO UPDATE SET fire_at=excluded.fire_at`).withID(),
 	spawn: NewText("spawn", `INSERT INTO spawns(parent_id,child_id,root_path,context) VALUES {(?,?,?,?)}`).withID(),
@@ -191,12 +191,12 @@ func (p *Plan) emitSQLiteOptimistic() {
 }
 
 // requireRowCount makes the transaction abort unless the last emitted statement changes that many rows.
-func (p *Plan) requireRowCount(rows int) {
+func (p *Plan) requireRowCount(rowCount int) {
 	if p.traits.Counts {
-		p.Statements[len(p.Statements)-1].Expect = rows
+		p.Statements[len(p.Statements)-1].Expect = rowCount
 		return
 	}
-	p.Statements = append(p.Statements, engine.Statement{Name: "check", SQL: rowCheck, Args: []engine.Value{engine.Int(int64(rows))}})
+	p.Statements = append(p.Statements, engine.Statement{Name: "check", SQL: rowCheck, Args: []engine.Value{engine.Int(int64(rowCount))}})
 }
 
 // readOptimistic sets Won in each commit of an applied optimistic plan, in either dialect. Only a commit without a

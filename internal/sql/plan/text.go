@@ -59,8 +59,8 @@ var chunkRows = [...]int{64, 16, 4}
 // a table with triggers, where SQLite journals the changed pages for each statement.
 func (t *Text) Chunked() *Text {
 	chunks := make(map[int]string)
-	for _, rows := range chunkRows {
-		chunks[rows] = t.sql(rows)
+	for _, rowCount := range chunkRows {
+		chunks[rowCount] = t.sql(rowCount)
 	}
 	t.chunks = chunks
 	return t
@@ -68,9 +68,9 @@ func (t *Text) Chunked() *Text {
 
 // chunkOf returns how many of the remaining rows go into the next statement, on an engine that prefers single rows.
 func (t *Text) chunkOf(left int, traits *engine.Traits) int {
-	for _, rows := range chunkRows {
-		if t.chunks != nil && rows <= left && rows*t.params <= traits.MaxParams {
-			return rows
+	for _, rowCount := range chunkRows {
+		if t.chunks != nil && rowCount <= left && rowCount*t.params <= traits.MaxParams {
+			return rowCount
 		}
 	}
 	return 1

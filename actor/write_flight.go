@@ -57,7 +57,8 @@ func (q *writeQueue[W]) flush(ctx context.Context, batch []*batcher.Ticket[*pend
 	f.run()
 }
 
-// run sends the batch until each write has a result, has been handed off, or has run out of time.
+// run sends the batch until each write has a result, has been handed off, or has run out of time. It is the
+// outermost of the three loops that resend a write: see apply.go in package store.
 func (f *flight[W]) run() {
 	for len(f.current) > 0 {
 		cancel := f.beginRequest()

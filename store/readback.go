@@ -11,8 +11,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// decideByReadBack reads back the rows of writes that an earlier copy of their request may have applied, and reports or resends
-// each write. reason is why their latest request was not applied, or nil if they lost their compare-and-swap in it.
+// decideByReadBack reads back the rows of writes that an earlier copy of their request may have applied, and reports or
+// resends each write. reason is why their latest request was not applied, or nil if they lost their compare-and-swap
+// in it.
 func (a *applier) decideByReadBack(batch []*Write, reason error) {
 	rows, readErr := a.readBack(batch)
 	a.decideFromRows(batch, reason, rows, readErr)

@@ -330,7 +330,7 @@ func (m *machine) recordFailure(o *operation, f attempt.Failure) {
 
 // countFailure notes a failed attempt in its entry, and returns the state that follows.
 func countFailure(e *runlog.Entry, p attempt.Policy, f attempt.Failure) runlog.State {
-	next := f.Next(store.InboxEntry{Attempts: e.Attempts - e.Forgiven}, time.Now(), rand.Float64())
+	next := f.NextRow(store.InboxEntry{Attempts: e.Attempts - e.Forgiven}, time.Now(), rand.Float64())
 	e.Attempts = e.Forgiven + next.Attempts
 	if f.Kind != attempt.Snooze {
 		e.Error = runlog.NewError(f.Err)

@@ -75,7 +75,7 @@ func (x runningAttempt) hangsAt() int64 {
 	if !hasStarted {
 		return deadline.UnixMicro()
 	}
-	return deadline.Add(sched.Patience).UnixMicro()
+	return deadline.Add(sched.AbandonAfter).UnixMicro()
 }
 
 // nextHang returns when the next executing step may count as hung, or 0.

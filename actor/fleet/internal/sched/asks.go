@@ -20,7 +20,7 @@ const (
 	maxAsks         = 500
 	flowingStarts   = 64
 	// horizon is how far ahead a process may reserve starts before it has been refused.
-	horizon = 2*time.Second + permit.Block
+	horizon = 2*time.Second + permit.BlockDuration
 	// maxLate is how long other rates may delay a start of a fast rate that is reached: see dropLate.
 	maxLate = 130 * time.Millisecond
 	// blockLife is how long after its last start was due a block can be used.
@@ -92,7 +92,7 @@ func (c *Core) reach(p *pool) time.Duration {
 		if !g.reservesAhead(p) {
 			continue
 		}
-		ahead := horizon + time.Duration(p.refusals)*permit.Block
+		ahead := horizon + time.Duration(p.refusals)*permit.BlockDuration
 		if g.isKeeping() { // It goes before the other processes, since its kept permit is idle meanwhile.
 			ahead += p.interval
 		}
@@ -114,9 +114,9 @@ func (c *Core) sendAsks() {
 	c.inFlight = slices.Clone(c.asks[:n])
 	c.askedAt = c.now
 	c.asks = slices.Delete(c.asks, 0, n)
-	asks := make([]permit.Ask, n)
+	asks := make([]permit.Request, n)
 	for i, p := range c.inFlight {
-		p.ask = permit.Ask{Key: p.Key, Unsure: p.unsure, Waiting: p.waiting}
+		p.ask = permit.Request{Key: p.Key, PriorWriteUnknown: p.unsure, Waiting: p.waiting}
 		if p.IsRate() {
 			c.askForStarts(p, &p.ask)
 		} else {
@@ -124,7 +124,7 @@ func (c *Core) sendAsks() {
 		}
 		asks[i] = p.ask
 	}
-	c.emit(Effect{Action: Exchange, Asks: asks})
+	c.emit(Effect{Action: ExchangePermits, PermitRequests: asks})
 }
 
 // workersFor returns how many handlers under a pool can run in this process.
@@ -162,18 +162,18 @@ func (c *Core) mostStarts(p *pool) int {
 	return most
 }
 
-func (c *Core) askForStarts(p *pool, ask *permit.Ask) {
-	ask.Ahead = c.reach(p)
+func (c *Core) askForStarts(p *pool, ask *permit.Request) {
+	ask.Lookahead = c.reach(p)
 	if len(p.woken) == 0 {
 		ask.Need = min(c.demandAt(p), c.mostStarts(p))
 	}
 	// Other limits may prevent the use of starts in stock, which only a fast rate can afford.
-	mayStock := !p.combined || p.interval < permit.Block && !p.secondary
+	mayStock := !p.combined || p.interval < permit.BlockDuration && !p.secondary
 	if ask.Need > 0 && mayStock || p.flowing() {
-		ask.Wish = 4 * p.taken
+		ask.Desired = 4 * p.taken
 	}
 	if g := p.first(); g != nil && p.mayKeep(g, c.now) && !g.lacksOnlyOne() {
-		ask.Hold = max(p.hold, g.hold(p))
+		ask.ExtraValidity = max(p.hold, g.hold(p))
 	}
 	keep := 0 // for the time of the request
 	if p.hasBlock(c.now) {
@@ -187,7 +187,7 @@ func (c *Core) askForStarts(p *pool, ask *permit.Ask) {
 	p.starts, p.end = keep, p.end-int64(ask.Unused)
 }
 
-func (c *Core) askForPermits(p *pool, ask *permit.Ask) {
+func (c *Core) askForPermits(p *pool, ask *permit.Request) {
 	if p.keepsNoStock() {
 		p.peak = 0
 	}
@@ -196,7 +196,7 @@ func (c *Core) askForPermits(p *pool, ask *permit.Ask) {
 	}
 	ask.Need = min(p.running, max(p.peak, p.used+len(p.reserved)+c.demandAt(p)))
 	if !p.secondary {
-		ask.Wish = 2 * ask.Need
+		ask.Desired = 2 * ask.Need
 	}
 	if p.secondary || p.contended || ask.Need == 0 {
 		p.held = min(p.held, ask.Need)
@@ -205,8 +205,8 @@ func (c *Core) askForPermits(p *pool, ask *permit.Ask) {
 	ask.Keep, p.peak = p.held, p.used
 }
 
-// Exchanged takes the grants of an Exchange.
-func (c *Core) Exchanged(grants []permit.Grant) {
+// PermitsExchanged takes the grants of an Exchange.
+func (c *Core) PermitsExchanged(grants []permit.Grant) {
 	took := c.now.Sub(c.askedAt)
 	c.latency = max(took, c.latency-c.latency/4)
 	if !c.pollAt.After(c.now) {
@@ -247,7 +247,7 @@ func (c *Core) takePermits(p *pool, g permit.Grant) {
 }
 
 func (c *Core) takeStarts(p *pool, g permit.Grant) {
-	hadChance := p.freeAt.Sub(c.askedAt) <= p.ask.Ahead
+	hadChance := p.freeAt.Sub(c.askedAt) <= p.ask.Lookahead
 	wasOvertaken := c.now.Add(g.Wait).Sub(p.freeAt) > p.interval/2
 	if g.Interval != p.interval {
 		p.interval, p.starts = g.Interval, 0
@@ -255,13 +255,13 @@ func (c *Core) takeStarts(p *pool, g permit.Grant) {
 	p.taken, p.freeAt = 0, c.now.Add(g.Wait)
 	last := g.Wait + time.Duration(max(0, g.Permits-1))*p.interval
 	p.short = last > 0 || g.Permits < p.ask.Need
-	p.crowded = last > permit.Block || g.Permits < p.ask.Need
+	p.crowded = last > permit.BlockDuration || g.Permits < p.ask.Need
 	switch {
 	case g.Permits > 0:
 		c.takeBlock(p, g, last)
-	case hadChance && p.ask.Ahead >= horizon:
+	case hadChance && p.ask.Lookahead >= horizon:
 		p.refusals++
-	case !hadChance && p.ask.Ahead < horizon && wasOvertaken: // Other processes reserve ahead, so a head that waits for a free start never sees one.
+	case !hadChance && p.ask.Lookahead < horizon && wasOvertaken: // Other processes reserve ahead, so a head that waits for a free start never sees one.
 		for waiter := range p.front {
 			waiter.setbacks++
 		}
@@ -278,8 +278,8 @@ func (c *Core) takeBlock(p *pool, g permit.Grant, last time.Duration) {
 		life = max(life, 3*c.latency)
 	}
 	p.starts, p.next, p.end = g.Permits, c.now.Add(g.Wait), g.End
-	p.expires = c.now.Add(max(last, 0) + life + p.ask.Hold)
-	p.freeAt = c.now.Add(last + p.interval + p.ask.Hold)
+	p.expires = c.now.Add(max(last, 0) + life + p.ask.ExtraValidity)
+	p.freeAt = c.now.Add(last + p.interval + p.ask.ExtraValidity)
 	p.isTimed = p.amongRates && g.Wait > c.latency
 	p.refusals, p.hold = 0, 0
 }

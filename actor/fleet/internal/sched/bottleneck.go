@@ -23,7 +23,7 @@ func (c *Core) lead() time.Duration {
 // since its group's permit would otherwise go to less urgent work that does not need the total.
 func (c *Core) moment(p *pool) time.Duration {
 	if p.Group == "" {
-		return max(c.lead()/3, permit.Block)
+		return max(c.lead()/3, permit.BlockDuration)
 	}
 	return c.lead() / 3
 }
@@ -185,7 +185,7 @@ func (c *Core) demand(g *gate, of *pool) int {
 			}
 			n = min(n, (supply+rivals-1)/rivals)
 		case p.IsRate(): // On average, half of a block is left when the gate has its turn.
-			n = min(n, max(p.starts, 1+int(permit.Block/2/p.interval), p.plentiful(c.now)))
+			n = min(n, max(p.starts, 1+int(permit.BlockDuration/2/p.interval), p.plentiful(c.now)))
 		case p.short:
 			n = min(n, p.free(c.now))
 		default:

@@ -164,8 +164,8 @@ func (c *cluster) input(m *member, give func()) {
 	c.agenda.set(m.wake, wake)
 	for _, e := range effects {
 		switch e.Action {
-		case Exchange:
-			c.exchange(m, e.Asks)
+		case ExchangePermits:
+			c.exchange(m, e.PermitRequests)
 		case Start:
 			c.handle(m, e.Task)
 		}
@@ -201,7 +201,7 @@ func (c *cluster) handle(m *member, task *Task) {
 }
 
 // exchange runs a [permit.Exchange] as a coroutine, so that others can write between its read and its write.
-func (c *cluster) exchange(m *member, asks []permit.Ask) {
+func (c *cluster) exchange(m *member, asks []permit.Request) {
 	c.asks += len(asks)
 	var grants []permit.Grant
 	next, stop := iter.Pull(func(yield func(time.Duration) bool) {
@@ -218,7 +218,7 @@ func (c *cluster) exchange(m *member, asks []permit.Ask) {
 		if wait, travels := next(); travels {
 			c.after(wait, resume)
 		} else {
-			c.input(m, func() { m.Exchanged(grants) })
+			c.input(m, func() { m.PermitsExchanged(grants) })
 		}
 	}
 	c.after(0, resume)

@@ -30,10 +30,10 @@ func (rows) PlainStarts([]feed.Ref, int) ([][]int64, error)           { return n
 
 func (r rows) Inbox(store.InboxQuery) ([]store.InboxEntry, error) { return r, nil }
 func (rows) Now() time.Time                                       { return time.Time{} }
-func (rows) Probe(feed.Question) (*feed.Probe, error)             { return &feed.Probe{}, nil }
+func (rows) Probe(feed.ProbeQuery) (*feed.Probe, error)           { return &feed.Probe{}, nil }
 
-func (r rows) Poll(question *feed.Question, q store.InboxQuery) (feed.Page, error) {
-	return feed.PollApart(r, question, q)
+func (r rows) Poll(question *feed.ProbeQuery, q store.InboxQuery) (feed.Page, error) {
+	return feed.PollInTwoRequests(r, question, q)
 }
 
 func newRig(t *testing.T, workers int, definitions ...Definition) *rig {
@@ -43,9 +43,9 @@ func newRig(t *testing.T, workers int, definitions ...Definition) *rig {
 	r.Tick(time.Unix(2e9, 0))
 	r.Notified(true)
 	for _, d := range definitions {
-		r.Open(d.Name)
+		r.OpenDefinition(d.Name)
 		for n := range int64(store.Slots) {
-			r.Gain(d.Name, store.Slot(d.Name, "")&^0xff|n, func(string) bool { return true }, false)
+			r.AddSlot(d.Name, store.Slot(d.Name, "")&^0xff|n, func(string) bool { return true }, false)
 		}
 	}
 	for range 20 {
@@ -231,10 +231,10 @@ func TestTimerSetAgainDuringARead(t *testing.T) {
 	}
 	r.send(r.timer(1, time.Second))
 	m := r.mailbox("order", "a")
-	r.settle(m, &Result{Stopped: []string{"tick"}, Set: []string{"1"}})
+	r.settle(m, &Result{StoppedTimers: []string{"tick"}, SentEventIDs: []string{"1"}})
 	r.send(r.timer(2, time.Second))
 	r.holds(t, 1, 2)
-	r.settle(m, &Result{Stopped: []string{"tick"}, Set: []string{"2"}})
+	r.settle(m, &Result{StoppedTimers: []string{"tick"}, SentEventIDs: []string{"2"}})
 	r.holds(t, 2)
 }
 
@@ -274,7 +274,7 @@ func TestBackoffsAreTheirOwn(t *testing.T) {
 	failed, cancel := event(1, "order", "a"), event(2, "order", "a")
 	failed.RetryAt, cancel.At, cancel.Event.Kind = r.now.Add(time.Hour), inboxrow.UrgentAt, inboxrow.CancelKind
 	sink{r.Core}.Put(&cancel, false)
-	r.Finish(r.flush()[0], &Result{Hold: Database})
+	r.Finish(r.flush()[0], &Result{Hold: DatabaseUnavailable})
 	sink{r.Core}.Put(&failed, false)
 	if len(r.flush()) > 0 {
 		t.Error("it does not wait for the database")
@@ -301,7 +301,7 @@ func TestGroupsTakeTurns(t *testing.T) {
 			for _, p := range r.inFlight {
 				grants = append(grants, permit.Grant{Status: permit.Granted, Permits: p.Running, Share: p.Running})
 			}
-			r.Exchanged(grants)
+			r.PermitsExchanged(grants)
 		}
 		return nil
 	}

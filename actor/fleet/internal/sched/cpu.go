@@ -150,7 +150,7 @@ func (c *Core) letRun(a applicant) {
 		b.awaitsCPU = false
 		c.cpu.window -= 3 // Unlike a task, a branch does not ask again when it gets a core, so it takes four places.
 		c.cpu.countBranch(b, 1)
-		c.emit(Effect{Action: Admit, Branch: b})
+		c.emit(Effect{Action: AdmitBranch, Branch: b})
 		return
 	}
 	c.cpu.enter(a.task.mailbox)
@@ -192,15 +192,15 @@ func (c *Core) planMeasurement(wake time.Time) time.Time {
 	}
 	if len(u.waiting) > 0 || !due.After(c.now) {
 		u.measuring, u.hasChanged, u.measuredAt = true, false, c.now
-		c.emit(Effect{Action: Measure})
+		c.emit(Effect{Action: MeasureRunQueue})
 	} else if isNeeded && due.Before(wake) {
 		return due
 	}
 	return wake
 }
 
-// Negligible returns the length up to which the run queue's lag does not matter.
-func (c *Core) Negligible() int {
+// NegligibleRunQueue returns the length up to which the run queue's lag does not matter.
+func (c *Core) NegligibleRunQueue() int {
 	if len(c.cpu.held) > 0 {
 		return 0
 	}

@@ -9,14 +9,14 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Direct is a call that is handled before it is stored. It never enters a mailbox: either its task starts at once,
+// DirectCall is a call that is handled before it is stored. It never enters a mailbox: either its task starts at once,
 // or it is sent like any event.
-type Direct struct {
+type DirectCall struct {
 	Entry store.InboxEntry
 	// Send is set by the driver.
 	Send HeldSend
-	// Known is a number up to which no event waits for the execution. The commit has to look at the rest.
-	Known int64
+	// DeliveredUpTo is a number up to which no event waits for the execution. The commit has to look at the rest.
+	DeliveredUpTo int64
 }
 
 // HeldSend is the send of a direct call, behind which the process's later sends to that execution wait.
@@ -32,7 +32,7 @@ const directTime = time.Second
 
 // StartDirect starts a task for a call, and reports whether it did: only for an execution whose state is cached,
 // that has nothing else to do, and that needs neither a permit nor a lock.
-func (c *Core) StartDirect(call *Direct) bool {
+func (c *Core) StartDirect(call *DirectCall) bool {
 	e := &call.Entry
 	s := c.slots[store.Slot(e.DefinitionID, e.ExecutionID)]
 	if s == nil || s.def.Name != e.DefinitionID {
@@ -50,7 +50,7 @@ func (c *Core) StartDirect(call *Direct) bool {
 	if !hasRoom || d.Needs != nil && d.Needs(e) != nil {
 		return false
 	}
-	e.Seq, call.Known = math.MaxInt64, c.feed.Delivered(s.id) // it comes after all that is stored
+	e.Seq, call.DeliveredUpTo = math.MaxInt64, c.feed.DeliveredUpTo(s.id) // it comes after all that is stored
 	t := &Task{Definition: d.Name, Execution: m.id, Slot: s, Class: inboxrow.Plain, Cache: m.cache, Direct: call, mailbox: m}
 	t.right = byLease
 	t.giveWayAt = c.now.Add(directTime)

@@ -22,7 +22,7 @@ func TestErrandsAreBounded(t *testing.T) {
 	r := newRig(t, 0, order)
 	r.cancel(maxErrands + 10)
 	tasks := r.flush()
-	if len(tasks) != maxErrands || !tasks[0].Errand {
+	if len(tasks) != maxErrands || !tasks[0].Housekeeping {
 		t.Fatalf("%d errands have begun", len(tasks))
 	}
 	r.Finish(tasks[0], &Result{Gone: []int64{tasks[0].Events[0].Seq}})
@@ -42,7 +42,7 @@ func TestCleanupsGetEveryOtherWorker(t *testing.T) {
 	r.cfg.Workers = 7
 	var cleans []bool
 	for _, task := range r.flush() {
-		cleans = append(cleans, task.Class == inboxrow.Cancel && !task.Errand)
+		cleans = append(cleans, task.Class == inboxrow.Cancel && !task.Housekeeping)
 	}
 	if want := []bool{true, false, true, false, true, false, false}; !slices.Equal(cleans, want) {
 		t.Errorf("which of the starts are cleanups: %v", cleans)

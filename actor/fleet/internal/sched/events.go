@@ -17,7 +17,7 @@ func (c sink) Put(e *store.InboxEntry, stale bool) {
 	c.put(c.slots[store.Slot(e.DefinitionID, e.ExecutionID)], e, stale)
 }
 
-func (c sink) PutFirst(e *store.InboxEntry, readBegan time.Time) {
+func (c sink) PutUnstored(e *store.InboxEntry, readBegan time.Time) {
 	s := c.slots[store.Slot(e.DefinitionID, e.ExecutionID)]
 	if c.notStored == nil || !c.notStored.began.Equal(readBegan) {
 		c.notStored = notStored(readBegan)
@@ -31,11 +31,11 @@ func (c sink) PutFirst(e *store.InboxEntry, readBegan time.Time) {
 	}
 }
 
-func (c sink) Offer(e *store.InboxEntry) {
+func (c sink) PutGuest(e *store.InboxEntry) {
 	d := c.definitions[e.DefinitionID]
 	hasGuests := d != nil && d.guests != nil
 	switch {
-	case !hasGuests || !d.Knows(e.Event.Kind):
+	case !hasGuests || !d.HasHandler(e.Event.Kind):
 	case c.inLine(d):
 		c.fileGuest(d, e)
 	case c.takes(d, e):
@@ -77,7 +77,7 @@ func (c sink) Reset(why string) {
 			c.vacate(d.guests)
 		}
 	}
-	c.emit(Effect{Action: Rollback, Text: why})
+	c.emit(Effect{Action: ReportRollback, Text: why})
 }
 
 // put adds an event to its execution's mailbox, unless it is there.
@@ -151,7 +151,7 @@ func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
 	b.readAhead = e.At.After(c.now)
 	early := e.Name == "" && b.readAhead
 	tried := row.Class == inboxrow.Started || row.Class == inboxrow.Urgent
-	mustReadAgain := stale || early || tried || feed.IsOutline(e)
+	mustReadAgain := stale || early || tried || feed.IsDataOmitted(e)
 	size := feed.SizeOf(e)
 	if m.events.Len() == 0 {
 		m.largestEvent = 0
@@ -179,7 +179,7 @@ func (c *Core) remove(m *mailbox, seq int64) bool {
 // forget removes events whose rows are gone. That was the execution's turn.
 func (c *Core) forget(m *mailbox, seqs []int64) {
 	for _, seq := range seqs {
-		c.feed.Gone(seq)
+		c.feed.MarkGone(seq)
 		if c.remove(m, seq) {
 			m.place.since = c.now.UnixMicro()
 		}

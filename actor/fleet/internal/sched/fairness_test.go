@@ -91,10 +91,10 @@ func (r *rig) work(t *testing.T, inbox feed.Source, started func(*Task) (stop bo
 			switch e.Action {
 			case Read:
 				agenda[ms+1] = append(agenda[ms+1], func() { r.ReadDone(e.Read.Perform(inbox)) })
-			case Exchange:
+			case ExchangePermits:
 				agenda[ms+1] = append(agenda[ms+1], func() {
-					grants, err := permit.Exchange(table, permit.Holder{}, e.Asks)
-					if r.Exchanged(grants); err != nil {
+					grants, err := permit.Exchange(table, permit.Holder{}, e.PermitRequests)
+					if r.PermitsExchanged(grants); err != nil {
 						t.Fatal(err)
 					}
 				})
@@ -168,12 +168,12 @@ func (*table) Prioritized([]string, time.Time, int) ([]feed.Ref, error) { return
 func (*table) Tried([]string) ([]int64, bool, error)                    { return nil, true, nil }
 func (*table) PlainStarts([]feed.Ref, int) ([][]int64, error)           { return nil, nil }
 
-func (t *table) Probe(feed.Question) (*feed.Probe, error) {
+func (t *table) Probe(feed.ProbeQuery) (*feed.Probe, error) {
 	return &feed.Probe{Last: int64(len(t.rows)), LastIsExact: true}, nil
 }
 
-func (t *table) Poll(question *feed.Question, q store.InboxQuery) (feed.Page, error) {
-	return feed.PollApart(t, question, q)
+func (t *table) Poll(question *feed.ProbeQuery, q store.InboxQuery) (feed.Page, error) {
+	return feed.PollInTwoRequests(t, question, q)
 }
 
 func (t *table) Inbox(q store.InboxQuery) (found []store.InboxEntry, err error) {
@@ -195,12 +195,12 @@ func (t *table) Inbox(q store.InboxQuery) (found []store.InboxEntry, err error) 
 // restart gives the rig a new core with small limits, which has yet to read the inbox.
 func (r *rig) restart(concurrent bool) {
 	cfg, now := r.cfg, r.now
-	cfg.Feed.Page, cfg.Feed.Concurrent, cfg.Ahead = 100, concurrent, 500
+	cfg.Feed.Page, cfg.Feed.Concurrent, cfg.ReadAhead = 100, concurrent, 500
 	r.Core, r.read = New(cfg, []Definition{order}), nil
 	r.Tick(now)
-	r.Open("order")
+	r.OpenDefinition("order")
 	for n := range int64(store.Slots) {
-		r.Gain("order", store.Slot("order", "")&^0xff|n, func(string) bool { return true }, false)
+		r.AddSlot("order", store.Slot("order", "")&^0xff|n, func(string) bool { return true }, false)
 	}
 }
 
@@ -260,7 +260,7 @@ func TestADelayedEventInABacklogWaitsForAReplayedOne(t *testing.T) {
 	fill(200)
 	inbox.add("a", r.now.Add(20*time.Millisecond))
 	r.restart(false)
-	r.cfg.Ahead = 50 // so its turn comes before the next sweep for urgent events
+	r.cfg.ReadAhead = 50 // so its turn comes before the next sweep for urgent events
 	starts, replayed := 0, int64(0)
 	r.work(t, inbox, func(task *Task) bool {
 		if starts++; starts == 50 {

@@ -19,12 +19,12 @@ func (flood) Prioritized([]string, time.Time, int) ([]feed.Ref, error) { return 
 func (flood) Tried([]string) ([]int64, bool, error)                    { return nil, true, nil }
 func (flood) PlainStarts([]feed.Ref, int) ([][]int64, error)           { return nil, nil }
 
-func (f flood) Probe(feed.Question) (*feed.Probe, error) {
+func (f flood) Probe(feed.ProbeQuery) (*feed.Probe, error) {
 	return &feed.Probe{Last: int64(f) + 1, LastIsExact: true}, nil
 }
 
-func (f flood) Poll(question *feed.Question, q store.InboxQuery) (feed.Page, error) {
-	return feed.PollApart(f, question, q)
+func (f flood) Poll(question *feed.ProbeQuery, q store.InboxQuery) (feed.Page, error) {
+	return feed.PollInTwoRequests(f, question, q)
 }
 
 func (f flood) Inbox(q store.InboxQuery) (found []store.InboxEntry, _ error) {

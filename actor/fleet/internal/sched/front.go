@@ -44,8 +44,8 @@ func (d *definition) goesByDueTime(e *store.InboxEntry) bool {
 	return e.At.After(inboxrow.DelegatedAt) && !startsJob
 }
 
-// OfferTimers tells that all workers of a definition see the due time of a delegated event. Those of release 0.5 do not.
-func (c *Core) OfferTimers(definition string) { c.definitions[definition].offersTimers = true }
+// AllowTimerOffers tells that all workers of a definition see the due time of a delegated event. Those of release 0.5 do not.
+func (c *Core) AllowTimerOffers(definition string) { c.definitions[definition].offersTimers = true }
 
 // mayBeOffered reports whether the first event of a waiting mailbox can run elsewhere, and is not delegated yet.
 func (m *mailbox) mayBeOffered(head *item) bool {

@@ -89,7 +89,7 @@ func (c *Core) places(d *definition) int {
 
 func (c *Core) inLine(d *definition) bool {
 	run := c.typicalRun(d)
-	return run >= lineRun && d.hasPeers() && run >= lineTrips*c.feed.RoundTrip() && c.feed.Delegated() <= maxDelegated
+	return run >= lineRun && d.hasPeers() && run >= lineTrips*c.feed.RoundTrip() && c.feed.DelegatedCount() <= maxDelegated
 }
 
 // noteRun follows a task whose handlers have returned. It still has its permits.
@@ -205,7 +205,7 @@ func (c *Core) fileGuest(d *definition, e *store.InboxEntry) {
 	if m.listedBy == 0 {
 		c.line.listed = append(c.line.listed, m)
 	}
-	m.listedBy = c.feed.Reads()
+	m.listedBy = c.feed.ReadCount()
 	if feed.IsOffer(e) {
 		c.line.idleUntil = c.now.Add(lineLinger)
 	}
@@ -217,22 +217,22 @@ func (c *Core) noteTaken(m *mailbox, e *store.InboxEntry) {
 	if m.task != nil || m.events.Head().Seq != e.Seq {
 		return
 	}
-	held := NoReason
+	held := NoHold
 	if m.hold.seq == e.Seq {
 		held = m.hold.reason
 	}
 	switch isTaken := c.isTaken(e); {
-	case held == Taken && !isTaken:
+	case held == RunningElsewhere && !isTaken:
 		m.hold = hold{}
-	case held != Taken && held != Delegated && isTaken && c.inLine(m.slot.def):
+	case held != RunningElsewhere && held != Delegated && isTaken && c.inLine(m.slot.def):
 		c.giveWay(m)
-		m.setHold(c.now, Taken, e.Seq)
+		m.setHold(c.now, RunningElsewhere, e.Seq)
 	}
 }
 
 // reviewListing ends a look once the feed has listed all delegated events, and drops the guests that were not among them.
 func (c *Core) reviewListing() {
-	listing := c.feed.Listing()
+	listing := c.feed.LastDelegatedListing()
 	if listing == c.line.listing {
 		return
 	}
@@ -247,12 +247,12 @@ func (c *Core) reviewListing() {
 }
 
 // settleClaim returns why the event of a claim has to wait. A claim that came to nothing does not count as a turn.
-func (c *Core) settleClaim(t *Task, hold Reason) Reason {
+func (c *Core) settleClaim(t *Task, hold HoldReason) HoldReason {
 	if t.began.IsZero() {
 		c.returnTurn(t.Slot.def, t.level)
 	}
 	if hold == Locked {
-		return Taken
+		return RunningElsewhere
 	}
 	return hold
 }

@@ -40,7 +40,7 @@ func TestListIsSortedWhateverJoinsAndLeaves(t *testing.T) {
 // newLine returns a rig that has peers, and whose handlers are known to take so long.
 func newLine(t *testing.T, workers int, takes time.Duration, definitions ...Definition) *rig {
 	for i := range definitions {
-		definitions[i].Knows = func(string) bool { return true }
+		definitions[i].HasHandler = func(string) bool { return true }
 	}
 	r := newRig(t, workers, definitions...)
 	for _, d := range r.ordered {
@@ -55,7 +55,7 @@ func (r *rig) offered(definition string, ago time.Duration) {
 	r.seq++
 	e := event(1000+r.seq, definition, fmt.Sprint("guest", r.seq))
 	e.Passed, e.Event.CreatedTime = true, r.now.Add(-ago)
-	sink{r.Core}.Offer(&e)
+	sink{r.Core}.PutGuest(&e)
 }
 
 func TestOnlySlowHandlersOfFewWorkersFormALine(t *testing.T) {

@@ -76,7 +76,7 @@ func (m *machine) react() {
 	var effects []Effect
 	effects, m.wakeAt = m.Flush()
 	for _, e := range effects {
-		if e.Action == Measure {
+		if e.Action == MeasureRunQueue {
 			m.measure()
 		} else {
 			m.spawn(func() { m.perform(e) })
@@ -88,24 +88,24 @@ func (m *machine) perform(e Effect) {
 	switch {
 	case (e.Action == Start || e.Action == Proceed) && !m.AwaitCPU(e.Task):
 		m.begin(e.Task)
-	case e.Action == Admit:
+	case e.Action == AdmitBranch:
 		m.execute(m.forked[e.Branch], e.Branch)
 	case e.Action == Refuse:
 		m.Finish(e.Task, &Result{Hold: Locked})
-	case e.Action == Exchange:
-		granted := min(m.quota, e.Asks[0].Need)
+	case e.Action == ExchangePermits:
+		granted := min(m.quota, e.PermitRequests[0].Need)
 		m.quota -= granted
 		g := permit.Grant{Status: permit.Granted, Permits: granted, Interval: time.Hour, Wait: time.Hour}
 		if granted > 0 {
 			g.Wait = -time.Duration(granted+m.quota) * time.Hour
 		}
-		m.Exchanged([]permit.Grant{g})
+		m.PermitsExchanged([]permit.Grant{g})
 	}
 }
 
 func (m *machine) measure() {
 	began := m.now
-	isNegligible := len(m.queue) <= m.Negligible()
+	isNegligible := len(m.queue) <= m.NegligibleRunQueue()
 	m.spawn(func() {
 		runnable, lag := len(m.queue), m.now.Sub(began)
 		if isNegligible {
@@ -115,7 +115,7 @@ func (m *machine) measure() {
 			runnable += m.noise.IntN(3)
 			lag = lag * time.Duration(90+m.noise.IntN(20)) / 100
 		}
-		if m.Measured(runnable, lag) {
+		if m.RunQueueMeasured(runnable, lag) {
 			m.warnings++
 		}
 	})

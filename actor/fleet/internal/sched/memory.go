@@ -135,7 +135,7 @@ func (c *Core) room(d *definition) feed.Room {
 	// So all other unread jobs must have the priority of a job that is already waiting.
 	hidesNoPriority := d.Priority == 0 && (d.ready[0].len() > 0 || d.count[ready] == 0)
 	hasReadEnough := startsInOrder && hidesNoPriority && d.eventBytes >= c.cfg.StageBytes && d.runnable() >= c.places(d)
-	busy := d.runnable() >= c.cfg.Ahead || hasReadEnough
+	busy := d.runnable() >= c.cfg.ReadAhead || hasReadEnough
 	switch {
 	case d.active() >= c.cfg.Active, d.mailboxes() >= c.cfg.Mailboxes, busy && c.bytes >= c.cfg.Bytes:
 		return feed.Full
@@ -154,7 +154,7 @@ func (c *Core) shed() {
 		d.full = false
 		c.feed.Throttle(d.Name)
 		if d.mailboxes() >= c.cfg.Mailboxes {
-			c.emit(Effect{Action: Overflow, Text: d.Name})
+			c.emit(Effect{Action: ReportOverflow, Text: d.Name})
 		}
 	}
 	c.full = c.full[:0]

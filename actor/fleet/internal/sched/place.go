@@ -107,7 +107,7 @@ func (c *Core) giveWay(m *mailbox) {
 		return
 	}
 	next := g.queue.first
-	mayComeToTrial := m.state == quarantined || c.defendant == m || next.crashes() >= TrialAfter
+	mayComeToTrial := m.state == quarantined || c.defendant == m || next.crashes() >= IsolateAtScore
 	if mayComeToTrial || m.level() != next.level() {
 		return
 	}

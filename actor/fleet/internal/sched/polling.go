@@ -32,7 +32,7 @@ func (c *Core) awaitPoll(m *mailbox) {
 
 // reviewPolling lets the mailboxes go on whose poll has ended.
 func (c *Core) reviewPolling() {
-	heard := c.feed.Heard()
+	heard := c.feed.PolledUpTo()
 	if heard.Equal(c.polls.heard) {
 		return
 	}

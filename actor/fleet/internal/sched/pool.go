@@ -31,8 +31,8 @@ type pool struct {
 	amongRates bool // the last head that needed it had several rates
 	secondary  bool // the last head that needed it had another bottleneck, so it holds no permit in stock
 
-	asked  bool       // it is in Core.asks, or its ask is in flight
-	ask    permit.Ask // the last one
+	asked  bool           // it is in Core.asks, or its ask is in flight
+	ask    permit.Request // the last one
 	askAt  time.Time
 	listed bool // the ledger may have an account of it
 	unsure bool
@@ -224,7 +224,7 @@ func (c *Core) tend(p *pool) {
 // up with those of the next processes.
 func (c *Core) dropLate(p *pool) {
 	if p.isTimed && p.hasBlock(c.now) {
-		slack := max(maxLate, p.interval, 2*c.latency) + p.ask.Hold
+		slack := max(maxLate, p.interval, 2*c.latency) + p.ask.ExtraValidity
 		late := p.dueInBlock(c.now.Add(-slack))
 		unclaimed := max(0, p.starts-len(p.reserved))
 		p.take(min(late, unclaimed))

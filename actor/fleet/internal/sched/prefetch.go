@@ -71,7 +71,7 @@ func (c *Core) hasRoomToPrefetch(d *definition) bool {
 // changedHere tells that this process has changed an execution. The feed may deliver the wake event much later, since
 // it keeps the order of events.
 func (c *Core) changedHere(definition, id string) {
-	c.feed.Worked(c.now, definition, id)
+	c.feed.MarkWritten(c.now, definition, id)
 	s := c.slots[store.Slot(definition, id)]
 	if s == nil || s.mailboxes[id] == nil {
 		return
@@ -109,7 +109,7 @@ func (c *Core) needsPrefetch(m *mailbox, after time.Duration) bool {
 
 func (c *Core) beginPrefetch(m *mailbox, atGate bool) {
 	c.setPrefetch(m, &Prefetch{Execution: m.id, began: c.now, size: m.slot.def.stateSize, atGate: atGate})
-	c.emit(Effect{Action: Load, Prefetch: m.prefetch})
+	c.emit(Effect{Action: StartPrefetch, Prefetch: m.prefetch})
 }
 
 // prefetchReady loads the mailboxes that will soon get a worker, going by how many have lately had one. So nothing

@@ -94,7 +94,7 @@ func TestEventsBehindSuspendedExecutionsTakeLittleMemory(t *testing.T) {
 		e.Event.CreatedTime = r.now.Add(time.Duration(i) * time.Millisecond)
 		if r.send(e); i == 30 {
 			for _, task := range r.flush() {
-				r.Finish(task, &Result{Hold: Suspended, Batch: 1})
+				r.Finish(task, &Result{Hold: Suspended, MaxBatch: 1})
 			}
 		}
 	}
@@ -107,16 +107,16 @@ func TestEventsBehindSuspendedExecutionsTakeLittleMemory(t *testing.T) {
 // passed are rows that polls have left behind, so that only sweeps find them.
 type passed struct{ rows }
 
-func (p passed) Poll(question *feed.Question, q store.InboxQuery) (feed.Page, error) {
+func (p passed) Poll(question *feed.ProbeQuery, q store.InboxQuery) (feed.Page, error) {
 	if q.Delayed {
 		return p.rows.Poll(question, q)
 	}
-	return feed.PollApart(rows(nil), question, q)
+	return feed.PollInTwoRequests(rows(nil), question, q)
 }
 
 func TestTimersAreNotReadLongBeforeTheirTurn(t *testing.T) {
 	r := newRig(t, 100, order)
-	r.feed.Early = 3
+	r.feed.MaxEarlyEvents = 3
 	due := r.now.Add(8 * time.Second)
 	timers := make(rows, 10)
 	for i := range timers {

@@ -15,8 +15,8 @@ const maxRecalls = 32
 func (c *Core) recall(m *mailbox, e *store.InboxEntry) {
 	d, head := m.slot.def, m.events.Head()
 	awaitsRetry := head != nil && head.Seq == e.Seq && head.Class == inboxrow.Started && !e.RetryAt.IsZero() && !c.isTaken(e)
-	mayRunHere := !m.slot.guest && d.Knows(e.Event.Kind) && m.hold.reason != Delegated
-	isWorthIt := c.feed.Delegated() > c.cfg.RecallAbove && c.errands.underWay < maxRecalls
+	mayRunHere := !m.slot.guest && d.HasHandler(e.Event.Kind) && m.hold.reason != Delegated
+	isWorthIt := c.feed.DelegatedCount() > c.cfg.RecallAbove && c.errands.underWay < maxRecalls
 	if !awaitsRetry || !mayRunHere || !isWorthIt || m.task != nil || m.slot.state != owned {
 		return
 	}

@@ -51,7 +51,7 @@ func (g *gate) reservesAhead(p *pool) bool { return !g.isSecondary(p) || g.insis
 // start for that time, so the limit is kept even if the head starts late. The time grows until the head succeeds. It
 // grows first at the slowest rate, where it costs the fewest starts.
 func (g *gate) hold(p *pool) time.Duration {
-	slowest, steps := permit.Block, g.insistence()
+	slowest, steps := permit.BlockDuration, g.insistence()
 	for _, other := range g.pools {
 		if other != p {
 			slowest = max(slowest, other.interval)

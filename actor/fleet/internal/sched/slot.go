@@ -24,45 +24,45 @@ const (
 	released
 )
 
-// Gain begins a tenure, of those executions of a slot that has selects.
+// AddSlot begins a tenure, of those executions of a slot that has selects.
 // abandoned tells that the last owner did not release the slot.
-func (c *Core) Gain(definition string, id int64, has func(execution string) bool, abandoned bool) *Slot {
+func (c *Core) AddSlot(definition string, id int64, has func(execution string) bool, abandoned bool) *Slot {
 	s := &Slot{id: id, def: c.definitions[definition], mailboxes: make(map[string]*mailbox), gained: c.now}
 	if abandoned {
-		s.suspects = c.cfg.Suspects
+		s.suspects = c.cfg.StartsToRecord
 		c.adjourn()
 	}
 	c.slots[id] = s
 	s.def.slots++
-	c.feed.Add(c.now, definition, id, has)
+	c.feed.AddSlot(c.now, definition, id, has)
 	return s
 }
 
 // drainTime is how long a task may take to end by itself before it is handed over, which costs writes.
 const drainTime = 100 * time.Millisecond
 
-// Drain gives a slot up. Release follows as soon as its handlers have ended or run under locks of
+// DrainSlot gives a slot up. Release follows as soon as its handlers have ended or run under locks of
 // their own.
-func (c *Core) Drain(s *Slot) {
+func (c *Core) DrainSlot(s *Slot) {
 	if s.state != owned {
 		return
 	}
 	s.state = draining
 	delete(c.slots, s.id)
 	s.def.slots--
-	c.feed.Remove(s.id)
+	c.feed.RemoveSlot(s.id)
 	c.vacate(s)
 	c.eachTask(s.def, func(t *Task) {
 		if t.Slot == s {
-			t.handOverAt, t.evictAt = c.now.Add(drainTime), c.now.Add(max(c.cfg.Grace, drainTime+Patience))
+			t.handOverAt, t.evictAt = c.now.Add(drainTime), c.now.Add(max(c.cfg.Grace, drainTime+AbandonAfter))
 		}
 	})
 	c.releaseIfDrained(s)
 }
 
-// Lose tells that the lease of a slot is lost. Handlers that run under it are cancelled.
-func (c *Core) Lose(s *Slot) {
-	c.Drain(s)
+// LoseSlot tells that the lease of a slot is lost. Handlers that run under it are cancelled.
+func (c *Core) LoseSlot(s *Slot) {
+	c.DrainSlot(s)
 	c.eachTask(s.def, func(t *Task) {
 		if t.Slot == s && t.right == byLease {
 			t.evictAt = c.now
@@ -70,15 +70,15 @@ func (c *Core) Lose(s *Slot) {
 	})
 }
 
-// Open lets the process handle delegated events of a definition.
-func (c *Core) Open(definition string) {
+// OpenDefinition lets the process handle delegated events of a definition.
+func (c *Core) OpenDefinition(definition string) {
 	d := c.definitions[definition]
 	d.guests = &Slot{def: d, guest: true, mailboxes: make(map[string]*mailbox)}
 }
 
-// Stop ends what Open began, and gives the definition's handlers the grace to finish. Its slots are
+// StopDefinition ends what Open began, and gives the definition's handlers the grace to finish. Its slots are
 // drained one by one.
-func (c *Core) Stop(definition string) {
+func (c *Core) StopDefinition(definition string) {
 	d := c.definitions[definition]
 	d.guests.state = released
 	c.vacate(d.guests)
@@ -116,6 +116,6 @@ func (c *Core) eachTask(d *definition, change func(*Task)) {
 func (c *Core) releaseIfDrained(s *Slot) {
 	if s.state == draining && s.tasks == 0 {
 		s.state = released
-		c.emit(Effect{Action: Release, Slot: s})
+		c.emit(Effect{Action: ReleaseSlot, Slot: s})
 	}
 }

@@ -215,7 +215,7 @@ func (c *Core) passesQueue(d *definition, e *store.InboxEntry) bool {
 func (c *Core) lookForOffers(t *Task) {
 	switch d := t.Slot.def; {
 	case !d.hasPeers() || !c.isIdle(d) || c.inLine(d):
-	case t.Shared:
+	case t.NeedsLock:
 		c.feed.SweepDelegated(eagerLook)
 	case t.isSlow(c.now):
 		c.feed.SweepDelegated(casualLook)

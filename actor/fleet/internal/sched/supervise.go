@@ -38,8 +38,8 @@ const (
 	// another process.
 	checkInterval = time.Second
 	choreRetry    = 500 * time.Millisecond
-	// Patience is how long a handler may take to return after its context was cancelled.
-	Patience = time.Second
+	// AbandonAfter is how long a handler may take to return after its context was cancelled.
+	AbandonAfter = time.Second
 )
 
 // supervise does what is due for a task, and sets the deadline for what is not.
@@ -61,7 +61,7 @@ func (c *Core) supervise(t *Task) {
 	if t.abandonAt.IsZero() {
 		mustStop := due(t.stopAt) || t.right == byLease && due(t.evictAt)
 		if mustStop {
-			t.abandonAt = c.now.Add(Patience)
+			t.abandonAt = c.now.Add(AbandonAfter)
 			c.emit(Effect{Action: Cancel, Task: t})
 		}
 	}
@@ -85,7 +85,7 @@ func (c *Core) supervise(t *Task) {
 	}
 	inHandler := m.state >= running && m.state <= stuck
 	if inHandler && t.abandonAt.IsZero() && t.Direct == nil { // Chores need a row, which a direct call lacks.
-		for _, chore := range [...]Action{HandOver, Check, Acquit, Note} {
+		for _, chore := range [...]Action{HandOver, CancelIfEnded, ResetCrashScore, MarkRunning} {
 			if at := t.planned(chore); !t.inChore && due(*at) {
 				*at, t.inChore = time.Time{}, true
 				c.emit(Effect{Action: chore, Task: t})
@@ -103,16 +103,16 @@ func (s *supervision) planned(chore Action) *time.Time {
 	switch chore {
 	case HandOver:
 		return &s.handOverAt
-	case Check:
+	case CancelIfEnded:
 		return &s.checkAt
-	case Acquit:
+	case ResetCrashScore:
 		return &s.acquitAt
 	}
 	return &s.noteAt
 }
 
-// ChoreDone takes the result of a chore. One that has failed is tried again.
-func (c *Core) ChoreDone(t *Task, chore Action, ok bool) {
+// SideActionDone takes the result of a chore. One that has failed is tried again.
+func (c *Core) SideActionDone(t *Task, chore Action, ok bool) {
 	if t.right == revoked {
 		return
 	}
@@ -120,11 +120,11 @@ func (c *Core) ChoreDone(t *Task, chore Action, ok bool) {
 	switch {
 	case !ok:
 		*t.planned(chore) = c.now.Add(choreRetry)
-	case chore == Note && t.noteAt.IsZero():
+	case chore == MarkRunning && t.noteAt.IsZero():
 		t.noteAt = c.now.Add(inboxrow.NoteInterval)
 	case chore == HandOver:
 		c.setRight(t, byLock)
-	case chore == Acquit && c.defendant == t.mailbox:
+	case chore == ResetCrashScore && c.defendant == t.mailbox:
 		c.defendant = nil
 	}
 	if t.right == byLock && t.checkAt.IsZero() {

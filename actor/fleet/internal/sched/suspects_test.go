@@ -11,8 +11,8 @@ import (
 func TestSuspendedExecutionsDoNotHideACrashingEvent(t *testing.T) {
 	r := newRig(t, 1, Definition{Name: "order"})
 	slot := store.Slot("order", "poison")
-	r.slots[slot].suspects = r.cfg.Suspects
-	for i := 0; r.seq < int64(r.cfg.Suspects); i++ {
+	r.slots[slot].suspects = r.cfg.StartsToRecord
+	for i := 0; r.seq < int64(r.cfg.StartsToRecord); i++ {
 		if id := fmt.Sprint(i); store.Slot("order", id) == slot {
 			r.seq++
 			r.send(event(r.seq, "order", id))
@@ -23,7 +23,7 @@ func TestSuspendedExecutionsDoNotHideACrashingEvent(t *testing.T) {
 		}
 	}
 	r.send(event(r.seq+1, "order", "poison"))
-	if !r.flush()[0].Suspect {
+	if !r.flush()[0].RecordStart {
 		t.Error("the start of the first handler after a crash is not recorded")
 	}
 }

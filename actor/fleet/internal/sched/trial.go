@@ -6,13 +6,13 @@ import "time"
 // start of a handler is recorded in its event's row, and taken back when it returns. That count grows
 // for bystanders too, until their trial tells them apart.
 const (
-	// TrialAfter recorded crashes an event runs without any other that has as many.
-	TrialAfter = 2
-	// TrialWeight is what a crash counts in the first second of a trial. Later it counts once, since the
+	// IsolateAtScore recorded crashes an event runs without any other that has as many.
+	IsolateAtScore = 2
+	// IsolatedCrashScore is what a crash counts in the first second of a trial. Later it counts once, since the
 	// longer a handler runs, the more likely its process is killed for other reasons.
-	TrialWeight = 3
-	// ParkAfter such a count the event is parked.
-	ParkAfter = TrialAfter + TrialWeight*(len(probation)+1)
+	IsolatedCrashScore = 3
+	// ParkAtScore such a count the event is parked.
+	ParkAtScore = IsolateAtScore + IsolatedCrashScore*(len(probation)+1)
 
 	// recess is how long trials wait after a slot of a dead process was gained, whose events may crash
 	// this one before they are on trial themselves.
@@ -54,7 +54,7 @@ func (c *Core) nextTrial() {
 		return
 	}
 	t := c.defendant.task
-	if n := max(0, int(t.crashes)-TrialAfter) / TrialWeight; n < len(probation) && t.acquitAt.IsZero() && !t.inChore {
+	if n := max(0, int(t.crashes)-IsolateAtScore) / IsolatedCrashScore; n < len(probation) && t.acquitAt.IsZero() && !t.inChore {
 		t.acquitAt = t.began.Add(probation[n])
 		c.supervise(t)
 	}

@@ -46,7 +46,7 @@ func (c *Core) addWait(w *record.Waits, m *mailbox) {
 	}
 	since := time.UnixMicro(sinceOf(head))
 	waited := c.now.Sub(since)
-	runsElsewhere := head.Value.runsElsewhere || isHeld && (m.hold.reason == Taken || m.hold.reason == Locked)
+	runsElsewhere := head.Value.runsElsewhere || isHeld && (m.hold.reason == RunningElsewhere || m.hold.reason == Locked)
 	switch {
 	case m.state == stuck:
 		w.ForWorker = max(w.ForWorker, waited)

@@ -8,8 +8,8 @@ import (
 
 // A task that runs for long may take events that wait behind its own.
 
-// Outlook is what a process knows of the events of a task's execution.
-type Outlook struct {
+// PendingEvents is what a process knows of the events of a task's execution.
+type PendingEvents struct {
 	// Watched tells that it learns of new ones. Otherwise the rest is zero.
 	Watched bool
 	// Due are in handling order, without wake events and most timers. Next is when another falls due, or zero.
@@ -20,12 +20,12 @@ type Outlook struct {
 }
 
 // Watch returns the outlook of a task. One Ring follows when that may have changed.
-func (c *Core) Watch(t *Task) Outlook {
+func (c *Core) Watch(t *Task) PendingEvents {
 	if !t.hasMailbox() {
-		return Outlook{}
+		return PendingEvents{}
 	}
 	t.watching = true
-	o, q := Outlook{Watched: true, UpTo: c.feed.Delivered(t.Slot.id)}, &t.mailbox.events
+	o, q := PendingEvents{Watched: true, UpTo: c.feed.DeliveredUpTo(t.Slot.id)}, &t.mailbox.events
 	q.Advance(c.now)
 	q.unpack(q.Len())
 	for it := range q.All {
@@ -41,8 +41,8 @@ func (c *Core) Watch(t *Task) Outlook {
 	return o
 }
 
-// Taken tells that a task has removed events that waited behind its own.
-func (c *Core) Taken(t *Task, seqs []int64) {
+// EventsConsumed tells that a task has removed events that waited behind its own.
+func (c *Core) EventsConsumed(t *Task, seqs []int64) {
 	if t.hasMailbox() { // otherwise whoever has it reads the rows again, under the execution's lock
 		c.forget(t.mailbox, seqs)
 	}
@@ -55,6 +55,6 @@ func (t *Task) hasMailbox() bool { return !t.Guest && !t.outdated && t.right != 
 func (c *Core) ring(t *Task) {
 	if t != nil && t.watching {
 		t.watching = false
-		c.emit(Effect{Action: Ring, Task: t})
+		c.emit(Effect{Action: NotifyWatcher, Task: t})
 	}
 }

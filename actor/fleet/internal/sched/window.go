@@ -58,9 +58,9 @@ func (u *cpu) takesTurns(d *definition) bool {
 	return d.window > 0 && d.window <= u.floor && d.passes > 0
 }
 
-// Measured takes the result of a Measure: how many goroutines want a core, and how long they wait for it. It reports
+// RunQueueMeasured takes the result of a Measure: how many goroutines want a core, and how long they wait for it. It reports
 // whether a shortage of CPU has begun.
-func (c *Core) Measured(runnable int, lag time.Duration) (began bool) {
+func (c *Core) RunQueueMeasured(runnable int, lag time.Duration) (began bool) {
 	u := &c.cpu
 	u.measuring, u.measuredAt, u.lag = false, c.now, lag
 	// The queue also holds goroutines that have just woken and will wait again at once. Those add nothing to the lag.

@@ -48,7 +48,7 @@ func (c *Core) Yield(t *Task, size int) {
 func (c *Core) mayYield(t *Task, size int) bool {
 	d := t.Slot.def
 	// A definition's own bound and its limits count whole turns, and a trial watches one.
-	countsWholeTurn := d.Workers > 0 || len(t.loans) > 0 || t.OnTrial
+	countsWholeTurn := d.Workers > 0 || len(t.loans) > 0 || t.Isolated
 	workersAreScarce := 2*c.workers >= c.cfg.Workers
 	hasRoom := c.yields < c.cfg.Commits && c.yieldedBytes+size <= c.cfg.StageBytes
 	if countsWholeTurn || t.hasNews || !workersAreScarce || !hasRoom {

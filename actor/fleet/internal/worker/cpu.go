@@ -12,7 +12,7 @@ import (
 func (w *worker) measureCPU(negligible int) {
 	sample := runqueue.Measure(negligible)
 	var becameShort bool
-	w.input(func(c *sched.Core) { becameShort = c.Measured(sample.Runnable, sample.Lag) })
+	w.input(func(c *sched.Core) { becameShort = c.RunQueueMeasured(sample.Runnable, sample.Lag) })
 	if becameShort {
 		w.process.Log.Warn("fleet: the process is short of CPU, so it runs fewer jobs at once; set WithConcurrency for jobs that compute",
 			"lag", sample.Lag, "runnable", sample.Runnable, "cores", runtime.GOMAXPROCS(0))

@@ -37,7 +37,7 @@ type driver struct {
 
 	working sync.WaitGroup // counts the active tasks
 	reads   chan *feed.Read
-	asks    chan []permit.Ask
+	asks    chan []permit.Request
 	endAsks context.CancelFunc
 	crew    *crew
 
@@ -61,7 +61,7 @@ func (w *worker) startDriver(ctx context.Context) {
 	limits := make(map[permit.Limit]*permit.Limit)
 	for name, d := range w.definitions {
 		d.labels = pprof.WithLabels(context.Background(), pprof.Labels("definition", name))
-		definitions = append(definitions, sched.Definition{Name: name, Priority: d.Priority, Workers: d.Workers, OwnWorkers: d.Publisher, Job: d.Job, Workflow: d.Workflow, Reused: d.Reused, Knows: d.Knows})
+		definitions = append(definitions, sched.Definition{Name: name, Priority: d.Priority, Workers: d.Workers, OwnWorkers: d.Publisher, Job: d.Job, Workflow: d.Workflow, ReusesIDs: d.Reused, HasHandler: d.Knows})
 		w.applyLimits(d, &definitions[len(definitions)-1], limits)
 		if definitions[len(definitions)-1].Needs != nil {
 			limited = append(limited, name)
@@ -70,7 +70,7 @@ func (w *worker) startDriver(ctx context.Context) {
 	asking, endAsks := context.WithCancel(w.ctx) // handlers hold permits during the grace too
 	w.env.Stopping = ctx
 	w.driver = driver{
-		asks: make(chan []permit.Ask, 1), endAsks: endAsks, slotsMoved: make(chan struct{}, 1),
+		asks: make(chan []permit.Request, 1), endAsks: endAsks, slotsMoved: make(chan struct{}, 1),
 		core: sched.New(cfg, definitions), tenures: make(map[*sched.Slot]tenure), active: make(map[*sched.Task]*task),
 		reads: make(chan *feed.Read, 1), crew: &crew{gate: &w.coreMu},
 		timer: time.AfterFunc(time.Hour, func() { w.input(func(*sched.Core) {}) }),
@@ -146,17 +146,17 @@ func (w *worker) perform(e sched.Effect) {
 	switch e.Action {
 	case sched.Read:
 		w.reads <- e.Read
-	case sched.Exchange:
-		w.asks <- e.Asks
-	case sched.Load:
+	case sched.ExchangePermits:
+		w.asks <- e.PermitRequests
+	case sched.StartPrefetch:
 		// If the store is full, this fails at once, and the task loads for itself.
 		loading := w.unblocking.Load(w.env.Stopping, e.Prefetch.Execution)
 		e.Prefetch.Await = func() (*store.Execution, error) { return loading.Await(w.env.Stopping) }
 	case sched.ReadPriorities:
 		ids := e.Executions
 		w.tasks.Go(func() { w.readPriorities(w.env.Stopping, ids) })
-	case sched.Measure:
-		negligible := w.core.Negligible()
+	case sched.MeasureRunQueue:
+		negligible := w.core.NegligibleRunQueue()
 		w.tasks.Go(func() { w.measureCPU(negligible) })
 	case sched.Start:
 		t := newTask(w, e.Task, w.tenures[e.Task.Slot].lease)
@@ -165,19 +165,19 @@ func (w *worker) perform(e sched.Effect) {
 		w.crew.run(t.run)
 	case sched.Proceed, sched.Refuse:
 		t.resumed <- e.Action == sched.Proceed
-	case sched.Admit:
+	case sched.AdmitBranch:
 		close(e.Branch.Admitted)
-	case sched.Note, sched.HandOver, sched.Acquit, sched.Check:
-		if e.Action == sched.Check && e.Task.Guest {
+	case sched.MarkRunning, sched.HandOver, sched.ResetCrashScore, sched.CancelIfEnded:
+		if e.Action == sched.CancelIfEnded && e.Task.Guest {
 			t.chores.Add(1)
 			w.toCheck = append(w.toCheck, t)
 			return
 		}
 		t.chores.Go(func() {
-			ok := t.attempt.Chore(e.Action)
-			w.input(func(c *sched.Core) { c.ChoreDone(e.Task, e.Action, ok) })
+			ok := t.attempt.DoSideAction(e.Action)
+			w.input(func(c *sched.Core) { c.SideActionDone(e.Task, e.Action, ok) })
 		})
-	case sched.Ring:
+	case sched.NotifyWatcher:
 		if t != nil { // the same input may have abandoned it
 			t.ring()
 		}
@@ -192,11 +192,11 @@ func (w *worker) perform(e sched.Effect) {
 			defer w.working.Done()
 			t.abandon()
 		}()
-	case sched.Release:
+	case sched.ReleaseSlot:
 		w.tenures[e.Slot].released.Done()
 		delete(w.tenures, e.Slot)
 		bell.Ring(w.slotsMoved)
-	case sched.Rollback:
+	case sched.ReportRollback:
 		w.tasks.Go(func() {
 			if e.Text == feed.NewServer {
 				w.process.Log.Info("fleet: the inbox is read again", "reason", e.Text)
@@ -204,7 +204,7 @@ func (w *worker) perform(e sched.Effect) {
 			}
 			w.process.Log.Warn("fleet: the database may have been rolled back, so the inbox is read again", "reason", e.Text)
 		})
-	case sched.Overflow:
+	case sched.ReportOverflow:
 		if w.env.News.IsNews("overflow/" + e.Text) {
 			w.tasks.Go(func() {
 				w.process.Log.Warn("fleet: too many executions have events waiting in this process; events of further executions stay in the database until there is room", "definition", e.Text)
@@ -219,7 +219,7 @@ func (w *worker) gain(d *Definition, lease *coordination.Slot, numbers []int) (s
 	released.Add(len(numbers))
 	w.input(func(c *sched.Core) {
 		for _, number := range numbers {
-			slot := c.Gain(d.Name, slotOf(d.Name, number), lease.Has, lease.Abandoned)
+			slot := c.AddSlot(d.Name, slotOf(d.Name, number), lease.Has, lease.Abandoned)
 			w.tenures[slot] = tenure{lease, released}
 			slots = append(slots, slot)
 		}

@@ -55,7 +55,7 @@ func newRig(t *testing.T, handle func(ctx context.Context) error) *rig {
 	r.startDriver(t.Context())
 	owned, _ := r.gain(d, r.slot, []int{0})
 	t.Cleanup(func() {
-		r.input(func(c *sched.Core) { c.Drain(owned[0]) })
+		r.input(func(c *sched.Core) { c.DrainSlot(owned[0]) })
 		r.stopDriver()
 		r.tasks.Wait()
 	})

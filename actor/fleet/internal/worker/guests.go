@@ -35,7 +35,7 @@ func (w *worker) checkGuests(guests []*task) {
 		ids[i] = t.invoker.ID
 		loads[i] = w.process.Store.Load(w.ctx, ids[i])
 	}
-	rows, inboxErr := feed.Timed(source.New(w.ctx, w.process.Store).Inbox, ids, inboxrow.DelegatedAt, urgentPage)
+	rows, inboxErr := feed.ReadTimed(source.New(w.ctx, w.process.Store).Inbox, ids, inboxrow.DelegatedAt, urgentPage)
 	givenUp := givenUpIn(rows)
 	for i, t := range guests {
 		isNews := func(e store.InboxEntry) bool {
@@ -47,16 +47,16 @@ func (w *worker) checkGuests(guests []*task) {
 			t.seen.note(loads[i].Await(w.ctx))
 			ok := true
 			if hasNews || t.seen.checks > 0 {
-				ok = t.attempt.Chore(sched.Check)
+				ok = t.attempt.DoSideAction(sched.CancelIfEnded)
 			}
 			if ok {
 				t.seen.checks = max(0, t.seen.checks-1)
 			}
 			w.input(func(c *sched.Core) {
 				for _, seq := range givenUp {
-					c.GiveUp(t.invoker.Scheduled, seq)
+					c.AbandonIfStuck(t.invoker.Scheduled, seq)
 				}
-				c.ChoreDone(t.invoker.Scheduled, sched.Check, ok)
+				c.SideActionDone(t.invoker.Scheduled, sched.CancelIfEnded, ok)
 			})
 		}()
 	}

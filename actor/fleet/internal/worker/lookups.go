@@ -37,7 +37,7 @@ func (w *worker) awaitUpgrade(ctx context.Context, definition string) {
 	for {
 		hasOldPeer, err := lookup.HasMemberBefore8(ctx, w.process.Store.Sync(), record.SlotsOf(definition))
 		if err == nil && !hasOldPeer {
-			w.input(func(c *sched.Core) { c.OfferTimers(definition) })
+			w.input(func(c *sched.Core) { c.AllowTimerOffers(definition) })
 			return
 		}
 		if !retry.Sleep(ctx, oldPeersInterval) {

@@ -19,7 +19,7 @@ func (w *worker) exchange(ctx context.Context) {
 	var lease *permitdb.Lease
 	unwatch := func() bool { return false }
 	for {
-		var asks []permit.Ask
+		var asks []permit.Request
 		select {
 		case asks = <-w.asks:
 		case <-ctx.Done():
@@ -33,7 +33,7 @@ func (w *worker) exchange(ctx context.Context) {
 			unwatch()
 			_ = lease.Release(ctx) // or else it expires
 			lease = nil
-			w.input(func(c *sched.Core) { c.Exchanged(make([]permit.Grant, len(asks))) })
+			w.input(func(c *sched.Core) { c.PermitsExchanged(make([]permit.Grant, len(asks))) })
 			continue
 		}
 		var err error
@@ -56,7 +56,7 @@ func (w *worker) exchange(ctx context.Context) {
 			if w.permits == nil {
 				clear(grants)
 			}
-			c.Exchanged(grants)
+			c.PermitsExchanged(grants)
 		})
 	}
 }

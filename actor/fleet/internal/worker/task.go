@@ -73,7 +73,7 @@ func (t *task) conclude() {
 
 func (t *task) close() {
 	if c := t.invoker.Call(); c != nil {
-		t.attempt.Exited(c.Event, c.End(fault.ErrExited))
+		t.attempt.HandlerExited(c.Event, c.End(fault.ErrExited))
 	}
 	t.result = t.attempt.Close()
 	t.w.finish(t)
@@ -126,13 +126,13 @@ func (t *task) Resume() bool {
 	return <-t.resumed && t.Owned()
 }
 
-func (t *task) Watch(ring func()) (o sched.Outlook) {
+func (t *task) Watch(ring func()) (o sched.PendingEvents) {
 	t.w.input(func(c *sched.Core) { t.ring, o = ring, c.Watch(t.invoker.Scheduled) })
 	return o
 }
 
 func (t *task) Taken(seqs []int64) {
-	t.w.input(func(c *sched.Core) { c.Taken(t.invoker.Scheduled, seqs) })
+	t.w.input(func(c *sched.Core) { c.EventsConsumed(t.invoker.Scheduled, seqs) })
 }
 
 func (t *task) abandon() {
@@ -230,7 +230,7 @@ func (d *Definition) CallDirectly(ctx context.Context, e store.Send) *actor.Done
 	if held == nil {
 		return nil
 	}
-	call, started := &sched.Direct{Entry: store.InboxEntry{Send: e}, Send: held}, false
+	call, started := &sched.DirectCall{Entry: store.InboxEntry{Send: e}, Send: held}, false
 	w.input(func(c *sched.Core) { started = c.StartDirect(call) })
 	if !started {
 		held.Release()

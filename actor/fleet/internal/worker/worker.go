@@ -159,11 +159,11 @@ func slotOf(definition string, number int) int64 {
 // serve runs a definition until ctx ends and its slots are released. Handlers may go on after that, for
 // the grace.
 func (w *worker) serve(ctx context.Context, d *Definition, slots *coordination.Slots) error {
-	w.input(func(c *sched.Core) { c.Open(d.Name) })
+	w.input(func(c *sched.Core) { c.OpenDefinition(d.Name) })
 	w.tasks.Go(func() { w.awaitUpgrade(ctx, d.Name) })
 	d.servedBy.Store(w)
 	defer d.servedBy.Store(nil)
-	stop := sync.OnceFunc(func() { w.input(func(c *sched.Core) { c.Stop(d.Name) }) })
+	stop := sync.OnceFunc(func() { w.input(func(c *sched.Core) { c.StopDefinition(d.Name) }) })
 	defer stop()
 	defer context.AfterFunc(ctx, stop)()
 	return hidden.Of(slots).Run(ctx, func(ctx context.Context, s *coordination.Slot, done func()) { w.own(ctx, d, s, done) })
@@ -193,7 +193,7 @@ func (w *worker) own(ctx context.Context, d *Definition, lease *coordination.Slo
 			}
 		})
 	}
-	unwatchLease := context.AfterFunc(lease.Lease(), func() { tellOfEach((*sched.Core).Lose) })
+	unwatchLease := context.AfterFunc(lease.Lease(), func() { tellOfEach((*sched.Core).LoseSlot) })
 	if numbers[0] == 0 && lease.Has("") {
 		w.tasks.Go(func() { w.watchChanges(ctx) })
 		w.tasks.Go(func() { w.watchSQLSends(ctx) })
@@ -209,7 +209,7 @@ func (w *worker) own(ctx context.Context, d *Definition, lease *coordination.Slo
 		for _, number := range numbers {
 			d.tenures[number].CompareAndSwap(lease, nil)
 		}
-		tellOfEach((*sched.Core).Drain)
+		tellOfEach((*sched.Core).DrainSlot)
 		if errors.Is(context.Cause(ctx), coordination.ErrLost) {
 			w.process.Observer.Lost(d.Name)
 		}

@@ -59,7 +59,7 @@ func (c *Client) Join(ctx context.Context) (*Lease, error) {
 }
 
 // Exchange is [permit.Exchange] on the database.
-func (c *Client) Exchange(ctx context.Context, lease *Lease, asks []permit.Ask) ([]permit.Grant, error) {
+func (c *Client) Exchange(ctx context.Context, lease *Lease, asks []permit.Request) ([]permit.Grant, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.store.TimeLimit())
 	defer cancel()
 	if time.Since(c.checked) > aliveInterval {

@@ -73,7 +73,7 @@ func (t *table) Read(keys []permit.Key) ([]permit.Row, time.Time, error) {
 	for i, row := range found.Rows {
 		rows[i].Key = keys[i]
 		if row != nil {
-			rows[i].Version, rows[i].Aging = row.Version, row.Until.Sub(t.now) < accountLife/2
+			rows[i].Version, rows[i].ExpiresSoon = row.Version, row.Until.Sub(t.now) < accountLife/2
 			if err := decode(row.Ledger, &rows[i].Ledger); err != nil {
 				rows[i].Err = fmt.Errorf("limit %q of %s, group %q: %w", keys[i].Name, keys[i].Definition, keys[i].Group, err)
 			}

@@ -41,11 +41,11 @@ const pausePerLock = 50 * time.Microsecond
 
 func (s *Prober) table() tables.Inbox { return tables.Inbox{Store: s.store.Sync()} }
 
-// isCluttered is [feed.Probe.Cluttered].
+// isCluttered is [feed.Probe.HasManyDeadRows].
 func (s *Prober) isCluttered() bool { return s.survey.DeadRows > auditRows }
 
 // Probe tells how the inbox stands. Most of the time that takes one request.
-func (s *Prober) Probe(q feed.Question) (*feed.Probe, error) {
+func (s *Prober) Probe(q feed.ProbeQuery) (*feed.Probe, error) {
 	asked, err := s.prepare(q)
 	if err != nil {
 		return nil, s.failed(err)
@@ -58,7 +58,7 @@ func (s *Prober) Probe(q feed.Question) (*feed.Probe, error) {
 }
 
 // Poll reads a page, behind a probe if there is a question. Most of the time that takes one request.
-func (s *Prober) Poll(question *feed.Question, q store.InboxQuery) (page feed.Page, err error) {
+func (s *Prober) Poll(question *feed.ProbeQuery, q store.InboxQuery) (page feed.Page, err error) {
 	var asked *tables.Probe
 	if question != nil {
 		if asked, err = s.prepare(*question); err != nil {
@@ -123,7 +123,7 @@ func (s *Prober) Inbox(q store.InboxQuery) (rows []store.InboxEntry, _ error) {
 			rows = page.Rows
 		} else {
 			for i := range page.Rows {
-				rows = append(rows, *feed.Outline(&page.Rows[i]))
+				rows = append(rows, *feed.WithoutData(&page.Rows[i]))
 			}
 		}
 		if !page.More || len(page.Rows) >= q.Limit {
@@ -139,7 +139,7 @@ func (s *Prober) failed(err error) error {
 }
 
 // prepare returns what the table is asked for a question.
-func (s *Prober) prepare(q feed.Question) (*tables.Probe, error) {
+func (s *Prober) prepare(q feed.ProbeQuery) (*tables.Probe, error) {
 	if err := s.surveyFor(q.Spans); err != nil {
 		return nil, err
 	}
@@ -157,14 +157,14 @@ func (s *Prober) prepare(q feed.Question) (*tables.Probe, error) {
 // complete turns the table's answer into a probe.
 func (s *Prober) complete(asked *tables.Probe, answer tables.Probed) *feed.Probe {
 	p := &feed.Probe{
-		Last: answer.Last, LastIsExact: answer.LastIsExact, Server: answer.Server, Cluttered: s.isCluttered(),
+		Last: answer.Last, LastIsExact: answer.LastIsExact, Server: answer.Server, HasManyDeadRows: s.isCluttered(),
 		Writers: answer.Writers, Pause: time.Duration(answer.Locks) * pausePerLock,
 	}
 	if asked.LocksHidden {
 		p.Server += " without locks" // its writers have other names
 	}
 	for k, span := range asked.Spans {
-		found := feed.Found{Upto: span.Upto}
+		found := feed.SpanRows{Upto: span.Upto}
 		for _, row := range answer.Plain[k] {
 			found.Rows = append(found.Rows, feed.Ref{Seq: row.Seq, Definition: row.Definition, Execution: row.ID})
 		}

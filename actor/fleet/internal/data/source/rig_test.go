@@ -48,10 +48,10 @@ func newRig(t *testing.T, url string) *rig {
 	t.Cleanup(func() { must(t, s.Close(context.Background())) })
 	prober := NewProber(New(t.Context(), s), slog.New(slog.NewTextHandler(&r.log, nil)))
 	r.source, prober.now = prober, func() time.Time { return r.now }
-	r.feed = feed.New(feed.Config{Page: 1000, Horizon: 10 * time.Second, Early: 1000, Concurrent: true, Patience: time.Minute}, r)
+	r.feed = feed.New(feed.Config{Page: 1000, Horizon: 10 * time.Second, MaxEarlyEvents: 1000, Concurrent: true, MaxWriterWait: time.Minute}, r)
 	r.feed.SetListening(true)
 	for n := range int64(store.Slots) {
-		r.feed.Add(r.now, "order", store.Slot("order", "")&^0xff|n, func(string) bool { return true })
+		r.feed.AddSlot(r.now, "order", store.Slot("order", "")&^0xff|n, func(string) bool { return true })
 	}
 	r.run(time.Second)
 	return r
@@ -61,18 +61,18 @@ func (r *rig) run(d time.Duration) {
 	r.Helper()
 	r.feed.Notify(r.now)
 	for end := r.now.Add(d); r.now.Before(end); {
-		read, wake := r.feed.Next(r.now)
+		read, wake := r.feed.NextRead(r.now)
 		if read == nil {
 			r.now = wake
 			continue
 		}
 		res := read.Perform(r.source)
 		must(r.T, res.Err)
-		r.feed.Done(r.now, res)
+		r.feed.ReadDone(r.now, res)
 	}
 }
 
-func (r *rig) Offer(*store.InboxEntry)         {}
+func (r *rig) PutGuest(*store.InboxEntry)      {}
 func (r *rig) Room(string) feed.Room           { return feed.Plenty }
 func (r *rig) Started(string) int64            { return 0 }
 func (r *rig) Reset(why string)                { r.resets = append(r.resets, why) }
@@ -88,7 +88,7 @@ func (r *rig) Put(e *store.InboxEntry, _ bool) {
 	}
 }
 
-func (r *rig) PutFirst(e *store.InboxEntry, _ time.Time) { r.Put(e, false) }
+func (r *rig) PutUnstored(e *store.InboxEntry, _ time.Time) { r.Put(e, false) }
 
 func (r *rig) wantDelivered(seqs ...int64) {
 	r.Helper()

@@ -115,7 +115,7 @@ type interrupted struct {
 	between func()
 }
 
-func (s interrupted) Probe(q feed.Question) (*feed.Probe, error) {
+func (s interrupted) Probe(q feed.ProbeQuery) (*feed.Probe, error) {
 	p, err := s.Source.Probe(q)
 	if err != nil || !q.Writers {
 		return p, err
@@ -128,8 +128,8 @@ func (s interrupted) Probe(q feed.Question) (*feed.Probe, error) {
 	return p, err
 }
 
-func (s interrupted) Poll(question *feed.Question, q store.InboxQuery) (feed.Page, error) {
-	return feed.PollApart(s, question, q)
+func (s interrupted) Poll(question *feed.ProbeQuery, q store.InboxQuery) (feed.Page, error) {
+	return feed.PollInTwoRequests(s, question, q)
 }
 
 // Without the sequence, the probe tells of no row and of no writer.

@@ -81,7 +81,7 @@ func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 		if t.task.Scheduled.Direct != nil && (verdict != lifecycle.Handle || t.batch.first) {
 			break
 		}
-		if t.task.Scheduled.Errand && t.def.mayRunCode(verdict, x) {
+		if t.task.Scheduled.Housekeeping && t.def.mayRunCode(verdict, x) {
 			out.NeedsWorker = i == 0
 			break
 		}

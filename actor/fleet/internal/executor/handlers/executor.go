@@ -189,12 +189,12 @@ func (t *Executor) dropWaiting(events []*store.InboxEntry, answers []store.Reply
 	return err
 }
 
-func (t *Executor) Current() (bool, error) {
+func (t *Executor) IsStateCurrent() (bool, error) {
 	x, err := t.load()
 	return err == nil && x.Version == t.State.Version, err
 }
 
-func (t *Executor) Interrupt() error {
+func (t *Executor) CancelIfEnded() error {
 	if t.def.Job {
 		if err := t.interruptJob(); err != nil {
 			return err

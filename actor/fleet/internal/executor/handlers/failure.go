@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-func (t *Executor) Explain(e *store.InboxEntry, err error) attempt.Failure {
+func (t *Executor) Classify(e *store.InboxEntry, err error) attempt.Failure {
 	policy := t.def.Policy
 	if h := t.def.handlerFor(e); h != nil {
 		policy = h.Policy

@@ -31,7 +31,7 @@ func (t *Executor) failGivenUpJob(e *store.InboxEntry, v lifecycle.Verdict, err 
 	if !hasFailed || t.task.Cancelled() || record.IsCall(&e.Event) && t.process.Rejected(err) != nil {
 		return err
 	}
-	f := t.Explain(e, err)
+	f := t.Classify(e, err)
 	isLastAttempt := f.HasFallback && f.IsLast(e)
 	switch {
 	case f.Kind == attempt.Declined: // by OnFailure, or it was given up after a refused commit or a crash

@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Parking stores what has to be stored before an event is parked.
-func (t *Executor) Parking(e *store.InboxEntry, f attempt.Failure) error {
+// BeforePark stores what has to be stored before an event is parked.
+func (t *Executor) BeforePark(e *store.InboxEntry, f attempt.Failure) error {
 	t.traceParking(e, f.Text)
 	if err := t.parkTick(e); err != nil {
 		return err

@@ -28,7 +28,7 @@ func (t *Executor) commitBatch() (store.Committed, error) {
 	}
 	c := t.batch.commit
 	c.Takes, c.Replies = nil, nil // the call has no row, and only this process can ask for its reply
-	hidden.Of(&c).GoAhead(call.Known, call.Entry.Event.CreatedTime)
+	hidden.Of(&c).GoAhead(call.DeliveredUpTo, call.Entry.Event.CreatedTime)
 	t.task.ChooseTransaction(&c)
 	return call.Send.Commit(t.ctx, t.State, &c)
 }

@@ -117,7 +117,7 @@ func (c *Call) ExpireAfter(d time.Duration) {
 // expire cancels a handler's context, and frees its worker if it goes on all the same.
 func (c *Call) expire() {
 	c.cancel(fault.ErrTimeout)
-	time.AfterFunc(sched.Patience, func() {
+	time.AfterFunc(sched.AbandonAfter, func() {
 		c.expired.Store(true)
 		if t := c.task; t.Host.Stuck(c) {
 			t.Process.Log.Error("fleet: a handler is still running after its context has ended, which blocks its execution; make it return when ctx is done", "definition", t.Scheduled.Definition, "kind", c.Event.Event.Kind, "execution", t.ID)

@@ -43,8 +43,8 @@ type Host interface {
 	Fork(ctx context.Context) (join func(), ok bool)
 	// Unreachable tells operators that the database does not answer.
 	Unreachable(error)
-	// Watch is [sched.Core.Watch], whose Ring calls a function that must not block. Taken is [sched.Core.Taken].
-	Watch(ring func()) sched.Outlook
+	// Watch is [sched.Core.Watch], whose Ring calls a function that must not block. Taken is [sched.Core.EventsConsumed].
+	Watch(ring func()) sched.PendingEvents
 	Taken(seqs []int64)
 }
 

@@ -43,17 +43,17 @@ type relay[M message] struct {
 	delivered []*store.InboxEntry
 }
 
-func (*relay[M]) Load(bool) error                                  { return nil }
-func (*relay[M]) Submit()                                          {}
-func (*relay[M]) Cache() sched.Cache                               { return sched.Cache{} }
-func (*relay[M]) Declines(*store.InboxEntry, bool) bool            { return false }
-func (*relay[M]) Current() (bool, error)                           { return true, nil }
-func (*relay[M]) Interrupt() error                                 { return nil }
-func (*relay[M]) Parking(*store.InboxEntry, attempt.Failure) error { return nil }
+func (*relay[M]) Load(bool) error                                     { return nil }
+func (*relay[M]) Submit()                                             {}
+func (*relay[M]) Cache() sched.Cache                                  { return sched.Cache{} }
+func (*relay[M]) Declines(*store.InboxEntry, bool) bool               { return false }
+func (*relay[M]) IsStateCurrent() (bool, error)                       { return true, nil }
+func (*relay[M]) CancelIfEnded() error                                { return nil }
+func (*relay[M]) BeforePark(*store.InboxEntry, attempt.Failure) error { return nil }
 
 func (t *relay[M]) Running() (*store.InboxEntry, string) { return t.task.Running() }
 
-func (t *relay[M]) Explain(_ *store.InboxEntry, err error) attempt.Failure {
+func (t *relay[M]) Classify(_ *store.InboxEntry, err error) attempt.Failure {
 	return fault.Explain(err, t.outlet.policy)
 }
 

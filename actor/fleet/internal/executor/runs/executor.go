@@ -93,21 +93,21 @@ type executor struct {
 
 func (t *executor) Load(cached bool) error { return t.handlers.Load(cached) }
 
-func (t *executor) Current() (bool, error) { return t.handlers.Current() }
+func (t *executor) IsStateCurrent() (bool, error) { return t.handlers.IsStateCurrent() }
 
 func (t *executor) Running() (*store.InboxEntry, string) { return t.task.Running() }
 
-func (t *executor) Explain(e *store.InboxEntry, err error) attempt.Failure {
-	return t.handlers.Explain(e, err)
+func (t *executor) Classify(e *store.InboxEntry, err error) attempt.Failure {
+	return t.handlers.Classify(e, err)
 }
 
-func (t *executor) Parking(e *store.InboxEntry, f attempt.Failure) error {
-	return t.handlers.Parking(e, f)
+func (t *executor) BeforePark(e *store.InboxEntry, f attempt.Failure) error {
+	return t.handlers.BeforePark(e, f)
 }
 
 func (t *executor) Handle(events []*store.InboxEntry) attempt.Outcome {
 	out := t.handlers.Handle(events)
-	if out.NeedsWorker && t.task.Scheduled.Crowded {
+	if out.NeedsWorker && t.task.Scheduled.WouldWait {
 		if err := t.cancelChildrenEarly(events[0]); err != nil {
 			return attempt.Outcome{Err: err}
 		}
@@ -150,8 +150,8 @@ func (t *executor) Cache() sched.Cache {
 
 var errNoTurn = errors.New("the turn has not begun")
 
-// Interrupt tells a turn of a request to cancel or to give up hung steps, and stops it if its execution was terminated.
-func (t *executor) Interrupt() error {
+// CancelIfEnded tells a turn of a request to cancel or to give up hung steps, and stops it if its execution was terminated.
+func (t *executor) CancelIfEnded() error {
 	now := t.turn.Load()
 	if now == nil {
 		return errNoTurn // the scheduler asks again

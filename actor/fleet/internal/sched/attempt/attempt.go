@@ -53,19 +53,19 @@ type Executor interface {
 	Handle(events []*store.InboxEntry) Outcome
 	Submit()
 	Commit() (stopped, set []string, err error)
-	// Current reports whether the state that a handler failed on is still the stored one.
-	Current() (bool, error)
-	// Explain classifies an error of Handle or Commit.
-	Explain(e *store.InboxEntry, err error) Failure
-	// Parking does what has to be stored before an event is parked.
-	Parking(e *store.InboxEntry, f Failure) error
+	// IsStateCurrent reports whether the state that a handler failed on is still the stored one.
+	IsStateCurrent() (bool, error)
+	// Classify classifies an error of Handle or Commit.
+	Classify(e *store.InboxEntry, err error) Failure
+	// BeforePark does what has to be stored before an event is parked.
+	BeforePark(e *store.InboxEntry, f Failure) error
 	// Cache returns what the next task may use.
 	Cache() sched.Cache
 
 	// Running returns the event whose handler runs, or nil, and the note for its row. Interrupt cancels
 	// that handler if the execution has ended. Both are called during Handle, by chores.
 	Running() (*store.InboxEntry, string)
-	Interrupt() error
+	CancelIfEnded() error
 }
 
 // Outcome is how far Handle came.
@@ -126,7 +126,7 @@ func (a *Attempt) Run() {
 	out := a.Executor.Handle(a.events)
 	if out.Err != nil {
 		failed := a.events[out.Handled]
-		a.Task.FallsBack = a.Executor.Explain(failed, out.Err).exhausts(failed)
+		a.Task.FallsBack = a.Executor.Classify(failed, out.Err).exhausts(failed)
 	}
 	a.Host.Returned()
 	a.outcome = out
@@ -154,16 +154,16 @@ func (a *Attempt) Conclude() {
 	case out.Err != nil:
 		a.fail(a.events[out.Handled], out.Err)
 	case out.Suspended:
-		a.result.Hold, a.result.Batch = sched.Suspended, 1
+		a.result.Hold, a.result.MaxBatch = sched.Suspended, 1
 	case out.Handled < len(a.events): // the handlers are slow, and the rest would be read again each time
-		a.result.Batch = 2 * out.Handled
+		a.result.MaxBatch = 2 * out.Handled
 	}
 }
 
 // getReady does all that goes before the handlers, and reports whether they may run.
 func (a *Attempt) getReady() bool {
 	switch {
-	case a.Task.Claim: // all would be read again under the lock
+	case a.Task.FromSharedQueue: // all would be read again under the lock
 		return a.lock(a.Task.Events) && a.recordStart()
 	case !a.prepare(a.Task.Events):
 		return false
@@ -173,13 +173,13 @@ func (a *Attempt) getReady() bool {
 	return a.share() && a.recordStart()
 }
 
-// Exited takes the place of the rest of Run and of Conclude after a handler has ended its goroutine.
-func (a *Attempt) Exited(e *store.InboxEntry, err error) {
+// HandlerExited takes the place of the rest of Run and of Conclude after a handler has ended its goroutine.
+func (a *Attempt) HandlerExited(e *store.InboxEntry, err error) {
 	a.Host.Returned()
 	if a.Task.Direct == nil && e == a.events[0] {
 		a.fail(e, err)
 	} else {
-		a.result.Batch = 1 // those before it were not stored
+		a.result.MaxBatch = 1 // those before it were not stored
 	}
 }
 
@@ -187,7 +187,7 @@ func (a *Attempt) Exited(e *store.InboxEntry, err error) {
 func (a *Attempt) Close() *sched.Result {
 	a.unmark()
 	a.unshare()
-	if !a.result.Doubt {
+	if !a.result.RowsMayBeStale {
 		a.result.Cache = a.Executor.Cache()
 	}
 	return &a.result
@@ -228,9 +228,9 @@ func (a *Attempt) prepare(batch []sched.Event) bool {
 		events = events[:max(i, 1)]
 	}
 	a.events = events
-	switch err := a.Executor.Load(!a.result.Doubt); {
+	switch err := a.Executor.Load(!a.result.RowsMayBeStale); {
 	case errors.Is(err, store.ErrInvalidData):
-		f := a.Executor.Explain(first, err)
+		f := a.Executor.Classify(first, err)
 		f.Kind = Unreadable
 		a.record(first, f)
 	case err != nil:
@@ -267,7 +267,7 @@ func (a *Attempt) fetch(batch []sched.Event, events []*store.InboxEntry) ([]*sto
 			}
 		}
 		if e.Entry == nil { // another process may have handled it
-			a.result.Gone, a.result.Doubt = append(a.result.Gone, e.Seq), true
+			a.result.Gone, a.result.RowsMayBeStale = append(a.result.Gone, e.Seq), true
 		} else {
 			events = append(events, e.Entry)
 		}
@@ -291,8 +291,8 @@ func (a *Attempt) endBackoffs() bool {
 	if upTo == 0 {
 		return true
 	}
-	a.result.Doubt = true
-	tried, ok := a.fetch(a.Task.Tried, nil)
+	a.result.RowsMayBeStale = true
+	tried, ok := a.fetch(a.Task.MaybeInBackoff, nil)
 	for _, e := range tried {
 		if now := a.Host.Now(); !feed.RowOf(e).Due(now) && (e.Seq <= upTo || e.Replayed) { // a replay gives a new number
 			e.RetryAt = now.Add(-time.Millisecond)
@@ -317,11 +317,11 @@ func (a *Attempt) commit(events []*store.InboxEntry) bool {
 		for _, e := range events {
 			a.result.Gone = append(a.result.Gone, e.Seq)
 		}
-		a.result.Stopped, a.result.Set = stopped, set
+		a.result.StoppedTimers, a.result.SentEventIDs = stopped, set
 	case !Refused(err):
 		a.lost(err)
 	case len(events) > 1:
-		a.result.Batch = len(events) / 2
+		a.result.MaxBatch = len(events) / 2
 	default:
 		a.fail(events[0], err)
 	}
@@ -338,9 +338,9 @@ func Refused(err error) bool {
 
 // lost ends the task after a request has failed. No attempt is counted, and the next task reads again.
 func (a *Attempt) lost(err error) {
-	a.result.Doubt, a.result.Hold = true, sched.Conflict
+	a.result.RowsMayBeStale, a.result.Hold = true, sched.Conflict
 	if !errors.Is(err, store.ErrConflict) {
-		a.result.Hold = sched.Database
+		a.result.Hold = sched.DatabaseUnavailable
 		a.Host.Unreachable(err)
 	}
 }
@@ -366,6 +366,6 @@ func (a *Attempt) direct() {
 	}
 	a.Executor.Submit()
 	var err error
-	a.result.Stopped, a.result.Set, err = a.Executor.Commit()
-	a.result.Doubt = err != nil
+	a.result.StoppedTimers, a.result.SentEventIDs, err = a.Executor.Commit()
+	a.result.RowsMayBeStale = err != nil
 }

@@ -10,18 +10,18 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Kind is what a failure means for its event.
-type Kind uint8
+// FailureKind is what a failure means for its event.
+type FailureKind uint8
 
 // The kinds.
 const (
-	Retry       Kind = iota // counts as an attempt
-	Permanent               // makes this attempt the last
-	Snooze                  // the handler wants it again later
-	Unhandled               // another program has to handle it
-	Unreadable              // the execution cannot be read
-	Unreachable             // the database did not answer
-	Declined                // the fallback does not take it, so it is parked as if there were none
+	Retry       FailureKind = iota // counts as an attempt
+	Permanent                      // makes this attempt the last
+	Snooze                         // the handler wants it again later
+	Unhandled                      // another program has to handle it
+	Unreadable                     // the execution cannot be read
+	Unreachable                    // the database did not answer
+	Declined                       // the fallback does not take it, so it is parked as if there were none
 )
 
 // Policy is the options of a handler, a publisher or a workflow's step.
@@ -39,7 +39,7 @@ type Schedule func(attempt int, err error) (time.Duration, bool)
 
 // Failure is why an event was not handled, and what its handler's options say about that.
 type Failure struct {
-	Kind Kind
+	Kind FailureKind
 	Err  error
 	// Text is stored with the event.
 	Text string
@@ -59,8 +59,8 @@ const (
 	unreadableBackoff = 30 * time.Second
 )
 
-// Next returns the row of an event after a failure. random is from 0 up to 1.
-func (f Failure) Next(e store.InboxEntry, now time.Time, random float64) store.InboxEntry {
+// NextRow returns the row of an event after a failure. random is from 0 up to 1.
+func (f Failure) NextRow(e store.InboxEntry, now time.Time, random float64) store.InboxEntry {
 	before, _ := inboxrow.SplitNote(e.Error)
 	e.Error, e.Crashes, e.RetryAt = inboxrow.Failure(f.Text), 0, time.Time{}
 	switch f.Kind {
@@ -135,10 +135,10 @@ func (f Failure) backoffAfter(attempt int, random float64) time.Duration {
 // gone, or if somebody else has changed the execution meanwhile.
 func (a *Attempt) fail(e *store.InboxEntry, err error) {
 	if a.Host.Cancelled() {
-		a.result.Doubt = true
+		a.result.RowsMayBeStale = true
 		return
 	}
-	f := a.Executor.Explain(e, err)
+	f := a.Executor.Classify(e, err)
 	if f.Kind == Unreachable {
 		a.lost(err)
 		return
@@ -146,7 +146,7 @@ func (a *Attempt) fail(e *store.InboxEntry, err error) {
 	if there, _ := a.fetch([]sched.Event{sched.Reread(e)}, nil); len(there) == 0 {
 		return
 	}
-	switch current, err := a.Executor.Current(); {
+	switch current, err := a.Executor.IsStateCurrent(); {
 	case err != nil:
 		a.lost(err)
 	case !current:
@@ -170,9 +170,9 @@ func (a *Attempt) persist(write func() error) error {
 }
 
 func (a *Attempt) record(e *store.InboxEntry, f Failure) {
-	next := f.Next(*e, a.Host.Now(), a.Host.Random())
+	next := f.NextRow(*e, a.Host.Now(), a.Host.Random())
 	if next.Parked {
-		if err := a.Executor.Parking(e, f); err != nil {
+		if err := a.Executor.BeforePark(e, f); err != nil {
 			a.lost(err)
 			return
 		}

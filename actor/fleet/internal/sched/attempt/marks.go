@@ -16,19 +16,19 @@ var ErrCrashed = errors.New("the process crashed or was killed each time the han
 func (a *Attempt) recordStart() bool {
 	e := a.events[0]
 	switch {
-	case a.Task.Errand:
-	case e.Crashes >= sched.ParkAfter:
-		f := a.Executor.Explain(e, ErrCrashed)
+	case a.Task.Housekeeping:
+	case e.Crashes >= sched.ParkAtScore:
+		f := a.Executor.Classify(e, ErrCrashed)
 		f.Kind = Permanent
 		a.record(e, f)
 		return false
-	case e.Crashes >= sched.TrialAfter && !a.Task.OnTrial:
+	case e.Crashes >= sched.IsolateAtScore && !a.Task.Isolated:
 		a.result.Changed = append(a.result.Changed, e)
 		return false
-	case a.Task.Suspect, e.Crashes > 0, e.Passed: // no slot's lease shows that a guest has died
+	case a.Task.RecordStart, e.Crashes > 0, e.Passed: // no slot's lease shows that a guest has died
 		weight := 1
-		if e.Crashes >= sched.TrialAfter {
-			weight = sched.TrialWeight
+		if e.Crashes >= sched.IsolateAtScore {
+			weight = sched.IsolatedCrashScore
 		}
 		if err := a.mark(e, func(row *store.InboxEntry) { row.Crashes += weight }); err != nil {
 			a.lost(err)
@@ -38,15 +38,15 @@ func (a *Attempt) recordStart() bool {
 	return true
 }
 
-// Chore does a chore of the scheduler, and reports whether it has worked. It is called between the
+// DoSideAction does a chore of the scheduler, and reports whether it has worked. It is called between the
 // Host's Begin and Returned, one at a time.
-func (a *Attempt) Chore(chore sched.Action) bool {
+func (a *Attempt) DoSideAction(chore sched.Action) bool {
 	switch chore {
 	case sched.HandOver:
 		return a.handOver()
-	case sched.Check:
-		return a.Executor.Interrupt() == nil
-	case sched.Acquit:
+	case sched.CancelIfEnded:
+		return a.Executor.CancelIfEnded() == nil
+	case sched.ResetCrashScore:
 		return a.mark(a.events[0], func(row *store.InboxEntry) { row.Crashes = a.events[0].Crashes }) == nil
 	}
 	e, note := a.Executor.Running()

@@ -31,7 +31,7 @@ const sharingPage = 1000
 
 // share takes the execution's lock if that is needed, and reports whether the task can go on.
 func (a *Attempt) share() bool {
-	if !a.Task.Shared && !a.events[0].Passed {
+	if !a.Task.NeedsLock && !a.events[0].Passed {
 		return true
 	}
 	batch := make([]sched.Event, len(a.events))
@@ -48,7 +48,7 @@ func (a *Attempt) awaitGuest() bool {
 		wake := record.WakeIn(e)
 		return wake.GivenUp > 0 || wake.Hung
 	}
-	if !a.Task.Shared || !slices.ContainsFunc(a.events, givesUp) {
+	if !a.Task.NeedsLock || !slices.ContainsFunc(a.events, givesUp) {
 		return true
 	}
 	return a.tryLock()
@@ -72,8 +72,8 @@ func (a *Attempt) lock(events []sched.Event) bool {
 	if !a.tryLock() {
 		return false
 	}
-	a.result.Doubt = true // of all that was read without the lock
-	rows, err := feed.Timed(a.Host.Inbox, []string{a.Task.Execution}, inboxrow.DelegatedAt, sharingPage)
+	a.result.RowsMayBeStale = true // of all that was read without the lock
+	rows, err := feed.ReadTimed(a.Host.Inbox, []string{a.Task.Execution}, inboxrow.DelegatedAt, sharingPage)
 	if err != nil {
 		a.lost(err)
 		return false

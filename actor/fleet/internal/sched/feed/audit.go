@@ -92,7 +92,7 @@ func (f *Feed) rolledBack(now time.Time, r *Read, res *Result) bool {
 	case len(f.stragglers) == 0 && slices.ContainsFunc(p.Plain, f.missedAny):
 		why = "an event appeared among those that were read"
 	}
-	f.server, f.top, f.cluttered = latest.Server, max(f.top, p.Last), p.Cluttered
+	f.server, f.top, f.cluttered = latest.Server, max(f.top, p.Last), p.HasManyDeadRows
 	if len(p.Plain) > 1 {
 		f.roamAt = 0
 		if p.Plain[1].Upto < r.audit[1].Upto {
@@ -105,13 +105,13 @@ func (f *Feed) rolledBack(now time.Time, r *Read, res *Result) bool {
 	f.top, f.live, f.backlogs, f.watermark = latest.Last, scan{}, nil, watermark{}
 	f.dropKnown()
 	for _, id := range slices.Sorted(maps.Keys(f.slots)) {
-		f.Add(now, f.slots[id].definition, id, f.slots[id].has)
+		f.AddSlot(now, f.slots[id].definition, id, f.slots[id].has)
 	}
 	f.sink.Reset(why)
 	return true
 }
 
-func (f *Feed) missedAny(found Found) bool { return slices.ContainsFunc(found.Rows, f.missed) }
+func (f *Feed) missedAny(found SpanRows) bool { return slices.ContainsFunc(found.Rows, f.missed) }
 
 // missed reports whether the live scan has passed a row without delivering it.
 func (f *Feed) missed(row Ref) bool {

@@ -58,15 +58,15 @@ func (f *Feed) SweepDelegatedAt(at time.Time) bool {
 	return isInTime
 }
 
-// Reads returns the number of the latest read.
-func (f *Feed) Reads() int64 { return f.reads }
+// ReadCount returns the number of the latest read.
+func (f *Feed) ReadCount() int64 { return f.reads }
 
-// Listing returns the number of a read. All events that were delegated since before it, and still are, were delivered
+// LastDelegatedListing returns the number of a read. All events that were delegated since before it, and still are, were delivered
 // by it or by a later one.
-func (f *Feed) Listing() int64 { return f.listing }
+func (f *Feed) LastDelegatedListing() int64 { return f.listing }
 
-// Delegated returns about how many events are delegated in the whole inbox.
-func (f *Feed) Delegated() int { return f.delegated }
+// DelegatedCount returns about how many events are delegated in the whole inbox.
+func (f *Feed) DelegatedCount() int { return f.delegated }
 
 // countDelegated takes a page of either sweep, after the sweep has moved on.
 func (d *delegation) countDelegated(w *sweep, rows []store.InboxEntry) {

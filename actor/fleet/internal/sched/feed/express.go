@@ -99,7 +99,7 @@ func (f *Feed) expressRead(now time.Time) *Read {
 		n++
 	}
 	r.express.ofWorkflows = ofWorkflows
-	r.express.reused = f.Reused
+	r.express.reused = f.ReusesIDs
 	r.express.rows, x.news = x.news[:n:n], x.news[n:]
 	return r
 }
@@ -130,7 +130,7 @@ func (x *expressRead) perform(src Source, until time.Time, page int) *Result {
 		res.rows, res.Err = src.Inbox(store.InboxQuery{Seqs: seqs, Limit: len(seqs)})
 	}
 	if res.Err == nil && len(ids) > 0 {
-		res.siblings, res.Err = Timed(src.Inbox, ids, until, page)
+		res.siblings, res.Err = ReadTimed(src.Inbox, ids, until, page)
 	}
 	return res
 }
@@ -152,7 +152,7 @@ func (x *expressRead) fetchFirsts(src Source, page int) *Result {
 		}
 	}
 	if err == nil && len(res.rows) > 0 {
-		res.siblings, res.Err = Timed(src.Inbox, executionsOf(res.rows), inboxrow.DelegatedAt, page)
+		res.siblings, res.Err = ReadTimed(src.Inbox, executionsOf(res.rows), inboxrow.DelegatedAt, page)
 	}
 	return res
 }

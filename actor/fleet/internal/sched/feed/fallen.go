@@ -51,7 +51,7 @@ func (r *Read) readOverdue(src Source, rows []store.InboxEntry) (*overdue, error
 		last := page[len(page)-1]
 		o.behind.At, o.behind.Seq = last.At, last.Seq
 	}
-	o.rows, err = Timed(src.Inbox, executionsOf(page), r.siblingsUntil, r.query.Limit)
+	o.rows, err = ReadTimed(src.Inbox, executionsOf(page), r.siblingsUntil, r.query.Limit)
 	return o, err
 }
 

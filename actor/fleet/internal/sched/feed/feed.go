@@ -1,8 +1,8 @@
 // Package feed decides what a process reads from the inbox, and when. It delivers an event only
 // together with, or after, those that go before it.
 //
-// A [Feed] has no goroutine, lock, clock or connection. Its caller asks [Feed.Next] for a read, has
-// it performed, and reports back to [Feed.Done]. One read is in flight at a time.
+// A [Feed] has no goroutine, lock, clock or connection. Its caller asks [Feed.NextRead] for a read, has
+// it performed, and reports back to [Feed.ReadDone]. One read is in flight at a time.
 //
 // # Reading
 //
@@ -40,19 +40,19 @@ type Config struct {
 	Page int
 	// Horizon is how far ahead delayed events are read.
 	Horizon time.Duration
-	// Early bounds the events that a sweep delivers before they are due.
-	Early int
+	// MaxEarlyEvents bounds the events that a sweep delivers before they are due.
+	MaxEarlyEvents int
 	// Concurrent tells that transactions run concurrently, so that a sequence number may become
 	// visible after a higher one.
 	Concurrent bool
-	// Patience is how long polls reread rows for the sake of a writer that is still open.
-	Patience time.Duration
+	// MaxWriterWait is how long polls reread rows for the sake of a writer that is still open.
+	MaxWriterWait time.Duration
 	// Priorities has those of the definitions.
 	Priorities map[string]int
 	// Jobs has the definitions whose only plain events are starts, and Workflows those of runs.
 	Jobs, Workflows map[string]bool
-	// Reused has the workflows whose ids may have one run after another.
-	Reused map[string]bool
+	// ReusesIDs has the workflows whose ids may have one run after another.
+	ReusesIDs map[string]bool
 }
 
 // Room is how much more a definition can take into memory.
@@ -69,11 +69,11 @@ const (
 type Sink interface {
 	// Put delivers an event of an owned slot, perhaps again. A stale one may be gone already.
 	Put(e *store.InboxEntry, stale bool)
-	// PutFirst is Put for an event whose execution was not stored at some moment of the request that began at a time.
+	// PutUnstored is Put for an event whose execution was not stored at some moment of the request that began at a time.
 	// No task of that execution has ended since.
-	PutFirst(e *store.InboxEntry, readBegan time.Time)
-	// Offer delivers a delegated event of a slot that this process does not own.
-	Offer(e *store.InboxEntry)
+	PutUnstored(e *store.InboxEntry, readBegan time.Time)
+	// PutGuest delivers a delegated event of a slot that this process does not own.
+	PutGuest(e *store.InboxEntry)
 	// Has reports whether the execution has a mailbox, and whether the event is in it.
 	Has(Ref) (mailbox, event bool)
 	// HasOrdinary reports whether the execution's mailbox has an event that is not urgent.
@@ -116,7 +116,7 @@ type Feed struct {
 	backlogsServed int64
 	// covered is the due time up to which all delayed events of live slots were delivered.
 	covered time.Time
-	// cluttered is [Probe.Cluttered].
+	// cluttered is [Probe.HasManyDeadRows].
 	cluttered bool
 	// fullPages is how many the live scan has read in a row.
 	fullPages int
@@ -165,8 +165,8 @@ func New(c Config, sink Sink) *Feed {
 	}
 }
 
-// Add begins to read a slot from its first event.
-func (f *Feed) Add(now time.Time, definition string, id int64, has func(execution string) bool) {
+// AddSlot begins to read a slot from its first event.
+func (f *Feed) AddSlot(now time.Time, definition string, id int64, has func(execution string) bool) {
 	s := &slot{has: has, id: id, definition: definition, added: f.reads, workedAt: now}
 	f.slots[id] = s
 	i := slices.IndexFunc(f.backlogs, func(b *scan) bool { return b.definition == definition && b.isNew() })
@@ -177,8 +177,8 @@ func (f *Feed) Add(now time.Time, definition string, id int64, has func(executio
 	f.backlogs[i].add(s)
 }
 
-// Remove stops reading a slot.
-func (f *Feed) Remove(id int64) {
+// RemoveSlot stops reading a slot.
+func (f *Feed) RemoveSlot(id int64) {
 	s := f.slots[id]
 	delete(f.slots, id)
 	s.scan.remove(s)
@@ -209,8 +209,8 @@ func (f *Feed) setAside(definition string) *scan {
 	return b
 }
 
-// Gone tells that a row was removed or parked.
-func (f *Feed) Gone(seq int64) {
+// MarkGone tells that a row was removed or parked.
+func (f *Feed) MarkGone(seq int64) {
 	if seq == f.loneCall {
 		f.answered = true
 	}
@@ -222,15 +222,15 @@ func (f *Feed) Gone(seq int64) {
 	}
 }
 
-// Doubt tells that rows of an execution may have changed, such as timers that were stopped.
-func (f *Feed) Doubt(definition, id string) {
+// MarkStale tells that rows of an execution may have changed, such as timers that were stopped.
+func (f *Feed) MarkStale(definition, id string) {
 	if f.reading != nil {
 		f.doubted[execution{definition, id}] = struct{}{}
 	}
 }
 
-// Worked tells that this process may have stored an execution, as when a task has ended.
-func (f *Feed) Worked(now time.Time, definition, id string) {
+// MarkWritten tells that this process may have stored an execution, as when a task has ended.
+func (f *Feed) MarkWritten(now time.Time, definition, id string) {
 	if s := f.slots[store.Slot(definition, id)]; s != nil {
 		s.workedAt = now
 	}
@@ -249,8 +249,8 @@ func (f *Feed) slotOf(definition, id string) *slot {
 
 func (f *Feed) isLive(s *slot) bool { return s != nil && s.scan == &f.live }
 
-// Done takes the result of the read in flight.
-func (f *Feed) Done(now time.Time, res *Result) {
+// ReadDone takes the result of the read in flight.
+func (f *Feed) ReadDone(now time.Time, res *Result) {
 	r := f.reading
 	switch {
 	case res.Err != nil:
@@ -289,7 +289,7 @@ func (f *Feed) deliver(rows []store.InboxEntry, unstored []int64, wanted func(*s
 		}
 		switch s := f.slotOf(e.DefinitionID, e.ExecutionID); {
 		case s == nil && e.Passed:
-			f.sink.Offer(e)
+			f.sink.PutGuest(e)
 		case s != nil && wanted(s, e):
 			_, wasUnstored := slices.BinarySearch(unstored, e.Seq)
 			f.put(e, wasUnstored)
@@ -306,14 +306,14 @@ func (f *Feed) put(e *store.InboxEntry, wasUnstored bool) {
 	_, stale := f.doubted[x]
 	_, worked := f.worked[x]
 	if wasUnstored && !worked && !stale {
-		f.sink.PutFirst(new(*e), f.reading.began)
+		f.sink.PutUnstored(new(*e), f.reading.began)
 	} else {
 		f.sink.Put(new(*e), stale)
 	}
 }
 
-// Delivered returns a number up to which all plain rows of an owned slot were delivered.
-func (f *Feed) Delivered(id int64) int64 {
+// DeliveredUpTo returns a number up to which all plain rows of an owned slot were delivered.
+func (f *Feed) DeliveredUpTo(id int64) int64 {
 	upTo := f.slots[id].scan.done
 	for _, s := range f.stragglers {
 		upTo = min(upTo, s.after)
@@ -321,7 +321,7 @@ func (f *Feed) Delivered(id int64) int64 {
 	return upTo
 }
 
-// IsCurrent reports whether all that is due in an owned slot was delivered, but for few rows beyond [Feed.Delivered].
+// IsCurrent reports whether all that is due in an owned slot was delivered, but for few rows beyond [Feed.DeliveredUpTo].
 func (f *Feed) IsCurrent(now time.Time, id int64) bool {
 	return f.isLive(f.slots[id]) && f.mayAdvance(now) && f.top-f.live.done <= int64(knownPages*f.Page)
 }

@@ -13,8 +13,8 @@ type hearing struct {
 	awaited bool
 }
 
-// Heard returns a time before which all events of live slots were delivered.
-func (f *Feed) Heard() time.Time { return f.heard }
+// PolledUpTo returns a time before which all events of live slots were delivered.
+func (f *Feed) PolledUpTo() time.Time { return f.heard }
 
 // MayMiss reports whether an owned slot may have an event from before a time that the next poll would deliver.
 // A slot that catches up has none: its scan keeps the order by itself.

@@ -15,9 +15,9 @@ type omitted struct{ size int }
 
 func (*omitted) Error() string { return "the event's data was left in the database" }
 
-// Outline returns a copy of a large entry without its data. That is enough to schedule the event, and its task reads the
+// WithoutData returns a copy of a large entry without its data. That is enough to schedule the event, and its task reads the
 // row again. A small entry is returned as it is, and so is a wake event, whose data is for the scheduler.
-func Outline(e *store.InboxEntry) *store.InboxEntry {
+func WithoutData(e *store.InboxEntry) *store.InboxEntry {
 	if len(e.Event.Data.Raw()) <= smallEvent || e.Event.Kind == inboxrow.WakeKind {
 		return e
 	}
@@ -29,8 +29,8 @@ func Outline(e *store.InboxEntry) *store.InboxEntry {
 	return &outline
 }
 
-// IsOutline reports whether an entry lacks its data.
-func IsOutline(e *store.InboxEntry) bool {
+// IsDataOmitted reports whether an entry lacks its data.
+func IsDataOmitted(e *store.InboxEntry) bool {
 	_, is := e.Err.(*omitted)
 	return is
 }

@@ -162,10 +162,10 @@ func (f *Feed) pollDue(now time.Time) time.Time {
 	return f.lastPoll.Add(f.interval)
 }
 
-// Next returns the read to perform now. If there is none, it returns when to ask again, at the
+// NextRead returns the read to perform now. If there is none, it returns when to ask again, at the
 // latest. Scans and sweeps that are due take turns. All backlogs share one turn, or a new event
 // would wait for a read of each definition that is behind.
-func (f *Feed) Next(now time.Time) (*Read, time.Time) {
+func (f *Feed) NextRead(now time.Time) (*Read, time.Time) {
 	wake := now.Add(f.Horizon)
 	if f.reading != nil {
 		return nil, wake

@@ -26,12 +26,12 @@ const testPage = 10
 
 func newInbox(readTime time.Duration) *inbox {
 	in := &inbox{now: time.Unix(2e9, 0), readTime: readTime, delivered: make(map[int64]bool)}
-	in.Feed = New(Config{Page: testPage, Horizon: 10 * time.Second, Early: 100}, in)
+	in.Feed = New(Config{Page: testPage, Horizon: 10 * time.Second, MaxEarlyEvents: 100}, in)
 	return in
 }
 
 func (in *inbox) own(definition string) {
-	in.Add(in.now, definition, store.Slot(definition, ""), func(string) bool { return true })
+	in.AddSlot(in.now, definition, store.Slot(definition, ""), func(string) bool { return true })
 }
 
 // insert adds an event, which is delayed unless at is zero, and returns its number.
@@ -44,14 +44,14 @@ func (in *inbox) insert(definition string, at time.Time) int64 {
 // runUntil performs reads for at most some time, and reports whether the event was delivered by then.
 func (in *inbox) runUntil(seq int64, limit time.Duration) bool {
 	for end := in.now.Add(limit); in.now.Before(end) && !in.delivered[seq]; {
-		read, wake := in.Next(in.now)
+		read, wake := in.NextRead(in.now)
 		if read == nil {
 			in.now = wake
 			continue
 		}
 		result := read.Perform(in)
 		in.now = in.now.Add(in.readTime)
-		in.Done(in.now, result)
+		in.ReadDone(in.now, result)
 	}
 	return in.delivered[seq]
 }
@@ -61,10 +61,10 @@ func (in *inbox) run(d time.Duration) { in.runUntil(0, d) }
 
 func (in *inbox) Now() time.Time { return in.now }
 
-func (in *inbox) Probe(Question) (*Probe, error) { return &Probe{Last: int64(len(in.rows))}, nil }
+func (in *inbox) Probe(ProbeQuery) (*Probe, error) { return &Probe{Last: int64(len(in.rows))}, nil }
 
-func (in *inbox) Poll(question *Question, q store.InboxQuery) (Page, error) {
-	return PollApart(in, question, q)
+func (in *inbox) Poll(question *ProbeQuery, q store.InboxQuery) (Page, error) {
+	return PollInTwoRequests(in, question, q)
 }
 
 func (in *inbox) Inbox(q store.InboxQuery) (found []store.InboxEntry, _ error) {

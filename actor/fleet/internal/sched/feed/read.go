@@ -13,10 +13,10 @@ type Source interface {
 	// Inbox is [store.Store.Inbox], but may return an [Outline] in place of a large event.
 	Inbox(store.InboxQuery) ([]store.InboxEntry, error)
 	// Probe tells how the inbox stands.
-	Probe(Question) (*Probe, error)
+	Probe(ProbeQuery) (*Probe, error)
 	// Poll reads a page, which large events cut short. With a question it is a Probe and then a read, which sees all
 	// that was committed before the probe ended.
-	Poll(*Question, store.InboxQuery) (Page, error)
+	Poll(*ProbeQuery, store.InboxQuery) (Page, error)
 	// Prioritized lists the first due rows of each definition and priority above 0, the higher priorities first.
 	Prioritized(definitions []string, now time.Time, limit int) ([]Ref, error)
 	// PlainStarts returns, for the execution of each row, the numbers of up to limit plain starts.
@@ -38,8 +38,8 @@ type Page struct {
 	More bool
 }
 
-// Question is what a probe has to find out.
-type Question struct {
+// ProbeQuery is what a probe has to find out.
+type ProbeQuery struct {
 	// After is the number up to which rows do not matter for Probe.Last.
 	After int64
 	// Writers asks for Probe.Writers. It is only set with Config.Concurrent.
@@ -54,9 +54,9 @@ type Span struct {
 	Limit       int
 }
 
-// Found holds all such rows of a Span up to a number. That is the span's end, unless there were too
+// SpanRows holds all such rows of a Span up to a number. That is the span's end, unless there were too
 // many rows to return or to go through.
-type Found struct {
+type SpanRows struct {
 	Rows []Ref
 	Upto int64
 }
@@ -74,10 +74,10 @@ type Probe struct {
 	Writers []string
 	// Pause is how long to wait before asking for Writers again, since that can be much work.
 	Pause time.Duration
-	// Cluttered tells that many removed rows are still in the way of reads, as under an old snapshot.
-	Cluttered bool
+	// HasManyDeadRows tells that many removed rows are still in the way of reads, as under an old snapshot.
+	HasManyDeadRows bool
 	// Plain answers Question.Spans.
-	Plain []Found
+	Plain []SpanRows
 }
 
 // Read is a page of rows, with the requests around it.
@@ -125,7 +125,7 @@ func (r *Read) Perform(src Source) *Result {
 	res := &Result{}
 	vouched := r.readRows(src, res)
 	if res.Err == nil && len(res.rows) > 0 && !r.siblingsUntil.IsZero() {
-		res.siblings, res.Err = Timed(src.Inbox, executionsOf(res.rows), r.siblingsUntil, r.query.Limit)
+		res.siblings, res.Err = ReadTimed(src.Inbox, executionsOf(res.rows), r.siblingsUntil, r.query.Limit)
 	}
 	if res.Err == nil && r.withTried {
 		res.siblings, res.missingTried, res.Err = withTried(src, res.siblings)
@@ -136,16 +136,16 @@ func (r *Read) Perform(src Source) *Result {
 	vouched = vouched && len(res.siblings) == 0 && res.overdue == nil
 	late := !vouched && !r.trustedUntil.IsZero() && src.Now().After(r.trustedUntil)
 	if res.Err == nil && (r.watches || late) {
-		res.after, res.Err = src.Probe(Question{After: r.query.After, Writers: r.watches})
+		res.after, res.Err = src.Probe(ProbeQuery{After: r.query.After, Writers: r.watches})
 	}
 	return res
 }
 
 // readRows makes the first request. It reports whether that has also told which server has answered.
 func (r *Read) readRows(src Source, res *Result) (vouched bool) {
-	var question *Question
+	var question *ProbeQuery
 	if r.probeBefore {
-		question = &Question{After: r.query.After, Writers: r.marks, Spans: r.audit}
+		question = &ProbeQuery{After: r.query.After, Writers: r.marks, Spans: r.audit}
 	}
 	if r.peek {
 		res.before, res.Err = src.Probe(*question)
@@ -157,8 +157,8 @@ func (r *Read) readRows(src Source, res *Result) (vouched bool) {
 	return page.Together
 }
 
-// PollApart is [Source.Poll] in two requests, without Page.Unstored.
-func PollApart(src Source, question *Question, q store.InboxQuery) (page Page, err error) {
+// PollInTwoRequests is [Source.Poll] in two requests, without Page.Unstored.
+func PollInTwoRequests(src Source, question *ProbeQuery, q store.InboxQuery) (page Page, err error) {
 	if question != nil {
 		page.Probe, err = src.Probe(*question)
 	}
@@ -178,8 +178,8 @@ func executionsOf(rows []store.InboxEntry) []string {
 	return slices.Compact(ids)
 }
 
-// Timed reads all rows of some executions that have a due time up to until, page by page.
-func Timed(inbox func(store.InboxQuery) ([]store.InboxEntry, error), ids []string, until time.Time, page int) (all []store.InboxEntry, err error) {
+// ReadTimed reads all rows of some executions that have a due time up to until, page by page.
+func ReadTimed(inbox func(store.InboxQuery) ([]store.InboxEntry, error), ids []string, until time.Time, page int) (all []store.InboxEntry, err error) {
 	for q := (store.InboxQuery{Delayed: true, Executions: ids, Until: until, Limit: page}); ; {
 		rows, err := inbox(q)
 		all = append(all, rows...)

@@ -18,9 +18,9 @@ func TestEachOwnedSlotIsInOneScan(t *testing.T) {
 		definition := strconv.FormatInt(id%3, 10)
 		switch s := f.slots[id]; {
 		case s == nil:
-			f.Add(now, definition, id, nil)
+			f.AddSlot(now, definition, id, nil)
 		case random.IntN(2) == 0:
-			f.Remove(id)
+			f.RemoveSlot(id)
 			removed++
 		case f.isLive(s):
 			f.Throttle(definition)

@@ -29,7 +29,7 @@ func (s *shortcut) hold(e *store.InboxEntry) {
 	}
 	s.knownBytes += SizeOf(e)
 	if s.knownBytes > maxKnownBytes {
-		e = Outline(e)
+		e = WithoutData(e)
 	}
 	s.known[e.Seq], s.held = e, append(s.held, e.Seq)
 }
@@ -89,7 +89,7 @@ func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 func (f *Feed) putOwn(e *store.InboxEntry) {
 	unstoredAt := *hidden.Of(e)
 	if unstoredAt != nil && f.slotOf(e.DefinitionID, e.ExecutionID).workedAt.Before(*unstoredAt) {
-		f.sink.PutFirst(e, *unstoredAt)
+		f.sink.PutUnstored(e, *unstoredAt)
 		return
 	}
 	f.sink.Put(e, false)

@@ -114,7 +114,7 @@ func (f *Feed) swept(now time.Time, r *Read, res *Result) {
 	})
 }
 
-// sweptAhead delivers a page of delayed events. Beyond Config.Early it skips executions that have no
+// sweptAhead delivers a page of delayed events. Beyond Config.MaxEarlyEvents it skips executions that have no
 // mailbox. Nothing is covered then, so a scan brings their timers along with any other event.
 func (f *Feed) sweptAhead(now time.Time, rows []store.InboxEntry) {
 	w := &f.ahead
@@ -125,7 +125,7 @@ func (f *Feed) sweptAhead(now time.Time, rows []store.InboxEntry) {
 		if e.At.After(now) {
 			w.early++
 		}
-		if w.early <= f.Early {
+		if w.early <= f.MaxEarlyEvents {
 			return true
 		}
 		mailbox, _ := f.sink.Has(Ref{e.Seq, e.DefinitionID, e.ExecutionID})

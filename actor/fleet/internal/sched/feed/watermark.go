@@ -9,7 +9,7 @@ import (
 // concurrently. A probe that lists the writers leaves a mark at the highest number known before it. The
 // watermark moves there when those writers have ended.
 //
-// It waits for no writer longer than Config.Patience, since every poll rereads from the
+// It waits for no writer longer than Config.MaxWriterWait, since every poll rereads from the
 // watermark. Such a straggler is watched instead, and when it ends the scans go back to where it could
 // have written.
 type watermark struct {
@@ -74,7 +74,7 @@ func (f *Feed) mark(now time.Time, top int64, p *Probe) {
 			if !slices.Contains(p.Writers, writer) || f.watches(writer) {
 				continue
 			}
-			if now.Sub(m.set) < f.Patience {
+			if now.Sub(m.set) < f.MaxWriterWait {
 				return
 			}
 			f.stragglers = append(f.stragglers, straggler{writer, f.stable})

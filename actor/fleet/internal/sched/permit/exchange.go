@@ -7,7 +7,7 @@ import (
 
 // Exchange answers asks, each for a different ledger, with one read and at most one write. It returns a grant for each,
 // also with an error.
-func Exchange(t Table, me Holder, asks []Ask) ([]Grant, error) {
+func Exchange(t Table, me Holder, asks []Request) ([]Grant, error) {
 	keys, grants := make([]Key, len(asks)), make([]Grant, len(asks))
 	for i := range asks {
 		keys[i] = asks[i].Key
@@ -45,7 +45,7 @@ func Exchange(t Table, me Holder, asks []Ask) ([]Grant, error) {
 }
 
 // answer applies an ask to the row, and reports whether the row has to be written.
-func (r *Row) answer(ask Ask, me Holder, now time.Time, alive func(Holder) bool) (g Grant, changed bool) {
+func (r *Row) answer(ask Request, me Holder, now time.Time, alive func(Holder) bool) (g Grant, changed bool) {
 	ask.Limit = ask.with(r.Setting)
 	if ask.IsRate() {
 		g, changed = r.reserve(ask, now)
@@ -56,6 +56,6 @@ func (r *Row) answer(ask Ask, me Holder, now time.Time, alive func(Holder) bool)
 	if g.Wait <= 0 { // The executions that get the new permits no longer wait.
 		ask.Waiting = max(0, ask.Waiting-(g.Permits-ask.Keep))
 	}
-	mustStay := r.Aging && len(r.Accounts) > 0
+	mustStay := r.ExpiresSoon && len(r.Accounts) > 0
 	return g, r.noteQueue(ask.Waiting, me, now, alive, changed) || mustStay
 }

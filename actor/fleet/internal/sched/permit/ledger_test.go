@@ -14,7 +14,7 @@ func TestHoldersDoNotPassTurnsToEachOther(t *testing.T) {
 	poll := func(need int, processes ...int) (writes int) {
 		now = now.Add(turn)
 		for _, p := range processes {
-			ask := Ask{Key: key, Need: need, Keep: held[p]}
+			ask := Request{Key: key, Need: need, Keep: held[p]}
 			grant, changed := ledger.lease(ask, Holder{Lock: p}, now, func(Holder) bool { return true })
 			held[p] = grant.Permits
 			if changed {

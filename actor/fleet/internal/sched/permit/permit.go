@@ -53,22 +53,22 @@ type Key struct {
 	Group string
 }
 
-// Ask is what a process wants of a ledger.
-type Ask struct {
+// Request is what a process wants of a ledger.
+type Request struct {
 	Key
-	// Need is how many permits it can use now, with those in use, and Wish how many it takes if nobody
+	// Need is how many permits it can use now, with those in use, and Desired how many it takes if nobody
 	// else needs them.
-	Need, Wish int
+	Need, Desired int
 	// Keep is how many it may be using, of a limit on running handlers. It has given up all others.
 	Keep int
-	// Unsure tells that an earlier write may still land, which this one has to prevent.
-	Unsure bool
+	// PriorWriteUnknown tells that an earlier write may still land, which this one has to prevent.
+	PriorWriteUnknown bool
 	// Waiting is how many executions wait for the limit in the process.
 	Waiting int
 
-	// Ahead is how far in the future a block of starts may begin. Hold is how long the rate stays unused after the block,
+	// Lookahead is how far in the future a block of starts may begin. ExtraValidity is how long the rate stays unused after the block,
 	// so that its starts can be used that much later.
-	Ahead, Hold time.Duration
+	Lookahead, ExtraValidity time.Duration
 	// Unused is how much of its last block it gives back. That block had UnusedInterval between its starts, and the given End.
 	Unused, UnusedInterval time.Duration
 	End                    int64
@@ -115,8 +115,8 @@ type Row struct {
 	Ledger
 	// Setting is stored beside the ledger, and is only read.
 	Setting Setting
-	// Aging tells that the row is removed soon unless it is written.
-	Aging bool
+	// ExpiresSoon tells that the row is removed soon unless it is written.
+	ExpiresSoon bool
 	// Err is why the row cannot be read.
 	Err error
 }

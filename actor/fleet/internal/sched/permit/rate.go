@@ -3,13 +3,13 @@ package permit
 import "time"
 
 const (
-	// Block is for how long a process reserves starts at a time.
-	Block = 100 * time.Millisecond
+	// BlockDuration is for how long a process reserves starts at a time.
+	BlockDuration = 100 * time.Millisecond
 	// tolerance is how much of the past can still be used, so that the time of a request is not lost.
 	tolerance = 50 * time.Millisecond
 	// maxSkew is how far ahead another clock may be before what it wrote counts as wrong.
 	maxSkew = time.Minute
-	// MaxAhead bounds both [Ask.Ahead] and [Ask.Hold], so that no reservation is mistaken for a wrong clock.
+	// MaxAhead bounds both [Ask.Lookahead] and [Ask.ExtraValidity], so that no reservation is mistaken for a wrong clock.
 	MaxAhead = maxSkew / 3
 )
 
@@ -17,7 +17,7 @@ const (
 func (l *Ledger) HasStart(at time.Time) bool { return l.Next <= at.UnixNano() }
 
 // reserve takes the next block of starts. Each start moves [Ledger.Next] by one interval.
-func (l *Ledger) reserve(ask Ask, at time.Time) (g Grant, changed bool) {
+func (l *Ledger) reserve(ask Request, at time.Time) (g Grant, changed bool) {
 	before, now, interval := l.Next, at.UnixNano(), int64(ask.Interval)
 	l.giveBack(ask, now)
 	if ask.Named && l.Interval > 0 { // After a new setting, the next start follows the last one at the new interval.
@@ -30,14 +30,14 @@ func (l *Ledger) reserve(ask Ask, at time.Time) (g Grant, changed bool) {
 	savable := max(int64(ask.Burst-1)*interval, int64(tolerance))
 	first := max(l.Next, now-savable)
 	g.Status, g.Wait = Granted, time.Duration(first-now)
-	if g.Wait <= ask.Ahead {
+	if g.Wait <= ask.Lookahead {
 		saved := max(0, now-first) / interval
-		needed := min(int64(ask.Need), saved+1+int64(Block)/interval)
-		wished := min(int64(ask.Wish), saved/2)
+		needed := min(int64(ask.Need), saved+1+int64(BlockDuration)/interval)
+		wished := min(int64(ask.Desired), saved/2)
 		g.Permits = int(max(needed, wished))
 	}
 	if g.Permits > 0 {
-		l.Next = first + int64(g.Permits)*interval + int64(ask.Hold)
+		l.Next = first + int64(g.Permits)*interval + int64(ask.ExtraValidity)
 		g.End = l.Next
 	}
 	return g, g.Permits > 0 || l.Next != before
@@ -45,7 +45,7 @@ func (l *Ledger) reserve(ask Ask, at time.Time) (g Grant, changed bool) {
 
 // giveBack frees the unused end of a block. If later starts are reserved, it is lost, because their times would be given
 // out twice. The starts of a burst have no times of their own, so they can be returned until the burst is used up.
-func (l *Ledger) giveBack(ask Ask, now int64) {
+func (l *Ledger) giveBack(ask Request, now int64) {
 	isLast := l.Next == ask.End
 	isInBurst := ask.Burst > 1 && l.Next <= now+int64(l.Interval)
 	if ask.UnusedInterval == l.Interval && (isLast || isInBurst) {

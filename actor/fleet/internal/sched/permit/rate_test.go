@@ -36,9 +36,9 @@ func (m *memory) Swap(rows []Row) (won []bool, err error) {
 	return won, nil
 }
 
-func (m *memory) exchange(t *testing.T, ask Ask) Grant {
+func (m *memory) exchange(t *testing.T, ask Request) Grant {
 	t.Helper()
-	grants, err := Exchange(m, Holder{}, []Ask{ask})
+	grants, err := Exchange(m, Holder{}, []Request{ask})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -47,23 +47,25 @@ func (m *memory) exchange(t *testing.T, ask Ask) Grant {
 
 func every(interval time.Duration) Key { return Key{Limit: &Limit{Interval: interval, Burst: 1}} }
 
-func askFor(starts int, key Key) Ask { return Ask{Key: key, Need: starts, Ahead: 2 * time.Second} }
+func askFor(starts int, key Key) Request {
+	return Request{Key: key, Need: starts, Lookahead: 2 * time.Second}
+}
 
 // returning asks for nothing, and gives back the last starts of a block.
-func returning(starts int, key Key, g Grant) Ask {
-	return Ask{Key: key, Unused: time.Duration(starts) * g.Interval, UnusedInterval: g.Interval, End: g.End}
+func returning(starts int, key Key, g Grant) Request {
+	return Request{Key: key, Unused: time.Duration(starts) * g.Interval, UnusedInterval: g.Interval, End: g.End}
 }
 
 func TestAStartIsReservedOnlyAsFarAheadAsAsked(t *testing.T) {
 	m, ask := newMemory(), askFor(1, every(time.Second))
 	m.exchange(t, ask)
-	ask.Ahead = Block
+	ask.Lookahead = BlockDuration
 	g := m.exchange(t, ask)
 	if g.Permits > 0 || g.Wait != time.Second-tolerance {
 		t.Fatalf("the early ask: %+v", g)
 	}
-	m.now = m.now.Add(g.Wait - Block)
-	if g := m.exchange(t, ask); g.Permits != 1 || g.Wait != Block {
+	m.now = m.now.Add(g.Wait - BlockDuration)
+	if g := m.exchange(t, ask); g.Permits != 1 || g.Wait != BlockDuration {
 		t.Errorf("after the wait: %+v", g)
 	}
 }
@@ -84,7 +86,7 @@ func TestUnusedStartsOfABurstAreNotLost(t *testing.T) {
 func TestALostRaceLeavesTheOtherGrantsValid(t *testing.T) {
 	m := newMemory()
 	m.lost = every(time.Minute)
-	grants, err := Exchange(m, Holder{}, []Ask{askFor(1, every(time.Hour)), askFor(1, m.lost)})
+	grants, err := Exchange(m, Holder{}, []Request{askFor(1, every(time.Hour)), askFor(1, m.lost)})
 	if err != nil || grants[0].Permits != 1 || grants[1] != (Grant{Status: Raced}) {
 		t.Errorf("the grants are %+v, %v", grants, err)
 	}
@@ -101,18 +103,18 @@ func TestNoRateIsExceeded(t *testing.T) {
 			rates = append(rates, key)
 		}
 		starts := make(map[Key][]time.Time)
-		var returns []Ask
+		var returns []Request
 		for range 300 {
-			m.now = m.now.Add(time.Duration(random.Int64N(int64(Block))))
+			m.now = m.now.Add(time.Duration(random.Int64N(int64(BlockDuration))))
 			key := rates[random.IntN(len(rates))]
 			ask := askFor(1+random.IntN(30), key)
 			if key.Burst == 1 && random.IntN(10) == 0 {
-				ask.Hold = time.Second
+				ask.ExtraValidity = time.Second
 			}
 			g := m.exchange(t, ask)
 			unused := random.IntN(2) * random.IntN(g.Permits+1)
 			for n := range g.Permits - unused {
-				starts[key] = append(starts[key], m.now.Add(ask.Hold+max(0, g.Wait+time.Duration(n)*g.Interval)))
+				starts[key] = append(starts[key], m.now.Add(ask.ExtraValidity+max(0, g.Wait+time.Duration(n)*g.Interval)))
 			}
 			returns = append(returns, returning(unused, key, g))
 			if len(returns) > random.IntN(5) {
@@ -129,7 +131,7 @@ func TestNoRateIsExceeded(t *testing.T) {
 			var due time.Time
 			for _, at := range starts[key] {
 				early := max(0, due.Sub(at))
-				if early > savable+tolerance+Block {
+				if early > savable+tolerance+BlockDuration {
 					t.Fatalf("seed %d: a start at %+v is %v early", seed, key.Limit, early)
 				}
 				due = at.Add(early + key.Interval)

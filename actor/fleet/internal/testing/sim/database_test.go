@@ -94,7 +94,7 @@ func (d *database) inbox(q store.InboxQuery) (found []store.InboxEntry) {
 	return found[:min(len(found), q.Limit)]
 }
 
-func (d *database) poll(question *feed.Question, q store.InboxQuery) feed.Page {
+func (d *database) poll(question *feed.ProbeQuery, q store.InboxQuery) feed.Page {
 	page := feed.Page{Rows: d.inbox(q), Together: question != nil}
 	page.More = len(page.Rows) == q.Limit
 	if question != nil {
@@ -108,8 +108,8 @@ func (d *database) poll(question *feed.Question, q store.InboxQuery) feed.Page {
 	return page
 }
 
-func (d *database) probe(q feed.Question) *feed.Probe {
-	p := &feed.Probe{Last: d.last, LastIsExact: !d.inexact, Server: d.server, Cluttered: d.cluttered}
+func (d *database) probe(q feed.ProbeQuery) *feed.Probe {
+	p := &feed.Probe{Last: d.last, LastIsExact: !d.inexact, Server: d.server, HasManyDeadRows: d.cluttered}
 	if d.inexact {
 		if p.Last = 0; len(d.rows) > 0 && d.rows[len(d.rows)-1].Seq > q.After {
 			p.Last = d.rows[len(d.rows)-1].Seq
@@ -119,7 +119,7 @@ func (d *database) probe(q feed.Question) *feed.Probe {
 		p.Writers = slices.Clone(d.writers)
 	}
 	for _, s := range q.Spans {
-		found := feed.Found{Upto: s.Upto}
+		found := feed.SpanRows{Upto: s.Upto}
 		if d.cluttered && s.Upto-s.After > int64(s.Limit) {
 			found.Upto = s.After + int64(s.Limit)
 		}

@@ -73,8 +73,8 @@ func (t *task) nextTick(e *store.InboxEntry) []row {
 	return []row{tick}
 }
 
-// Parking sets the next tick in a commit of its own.
-func (t *task) Parking(e *store.InboxEntry, _ attempt.Failure) error {
+// BeforePark sets the next tick in a commit of its own.
+func (t *task) BeforePark(e *store.InboxEntry, _ attempt.Failure) error {
 	if r := t.w.db.find(e); r == nil || !r.pending {
 		return nil
 	}

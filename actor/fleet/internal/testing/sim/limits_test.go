@@ -111,7 +111,7 @@ func (p *process) checkHolder() {
 	}
 }
 
-func (p *process) exchange(asks []permit.Ask) {
+func (p *process) exchange(asks []permit.Request) {
 	w := p.w
 	if p.holder == nil {
 		p.holder = &holder{lease{holder: p, term: p.term}, permit.Holder{Lock: len(w.holders)}}
@@ -128,7 +128,7 @@ func (p *process) exchange(asks []permit.Ask) {
 				w.log("%s asks %s %s %d for %d, keeps %d: %+v, %v", p.name, a.Name, a.Group, a.Running, a.Need, a.Keep, grants[i], err)
 			}
 		}
-		p.input(func() { p.core.Exchanged(grants) })
+		p.input(func() { p.core.PermitsExchanged(grants) })
 	})
 }
 

@@ -53,7 +53,7 @@ func simulateLine(seed uint64, seen map[string]int, trace *strings.Builder) stri
 	defer w.close()
 	l := &w.loop
 	w.config = sched.Defaults()
-	w.config.Workers, w.config.Grace, w.config.Suspects = pick(l, 1, 2), 4*time.Second, 4
+	w.config.Workers, w.config.Grace, w.config.StartsToRecord = pick(l, 1, 2), 4*time.Second, 4
 	w.config.RecallAbove = pick(l, 0, w.config.RecallAbove)
 	w.config.Feed.Page, w.config.Feed.Concurrent = pick(l, 5, 100), w.oneIn(2)
 	w.notifies, w.lossy, w.delay = w.oneIn(2), w.oneIn(5), pick(l, time.Millisecond, 5*time.Millisecond)

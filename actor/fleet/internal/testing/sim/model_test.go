@@ -72,7 +72,7 @@ func compare(t *testing.T, from engine.Source) {
 			store.InboxQuery{Delayed: true, Executions: orders[:3], Until: until},
 			store.InboxQuery{Seqs: []int64{after, after + 1}})
 		q.Limit = 5
-		question := feed.Question{After: after, Spans: []feed.Span{{After: after / 2, Upto: after, Limit: 3}}}
+		question := feed.ProbeQuery{After: after, Spans: []feed.Span{{After: after / 2, Upto: after, Limit: 3}}}
 		rows, err := real.Inbox(q)
 		probe, probeErr := real.Probe(question)
 		must(t, errors.Join(err, probeErr))

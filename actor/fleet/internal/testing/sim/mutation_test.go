@@ -22,7 +22,7 @@ var faults = []fault{
 	{"a timer that is stopped behind a gap fires", "sched/feed/shortcut.go", `f.sink.Put(e, e.Name != "")`, "f.sink.Put(e, false)"},
 	{"numbers that become visible late are skipped", "sched/feed/scan.go", "if !f.Concurrent {", "if true {"},
 	{"mailboxes in backoff take the room of others", "sched/memory.go", "return d.runnable() +", "return d.count[blocked] + d.runnable() +"},
-	{"guests take no lock", "sched/attempt/sharing.go", "if !a.Task.Shared && !a.events[0].Passed {", "if true {"},
+	{"guests take no lock", "sched/attempt/sharing.go", "if !a.Task.NeedsLock && !a.events[0].Passed {", "if true {"},
 	{"no handler runs", "sched/line.go", "c.hasRoomToCommit(d)", "false"},
 	{"a page of large events is taken for the last", "sched/feed/scan.go", "withheld || !res.more", "len(rows) < f.Page"},
 	{"a sweep ends at a page of large events", "sched/feed/sweep.go", "case res.more:", "case len(res.rows) == f.Page:"},
@@ -59,7 +59,7 @@ var faults = []fault{
 	{"a fallback is never given up", "sched/attempt/failure.go", " && e.ExhaustedAfter == 0", ""},
 	{"a refused statement fails the first event of its commit", "sched/attempt/attempt.go", "case len(events) > 1:", "case false:"},
 	{"an outage during a checkpoint costs an attempt", "sched/attempt/failure.go", "if f.Kind == Unreachable {", "if false {"},
-	{"a tick is parked although the next one is not stored", "sched/attempt/failure.go", "Parking(e, f); err != nil {", "Parking(e, f); false {"},
+	{"a tick is parked although the next one is not stored", "sched/attempt/failure.go", "BeforePark(e, f); err != nil {", "BeforePark(e, f); false {"},
 }
 
 // stormFaults are in code for which this package has models. TestJobsInAStorm has to find them.

@@ -53,11 +53,11 @@ func (w *world) start(old bool) {
 	w.started++
 	p := &process{w: w, name: fmt.Sprint("p", w.started), old: old, skew: w.upTo(2*w.skew+1) - w.skew}
 	p.workers = w.config.Workers
-	p.core = sched.New(w.config, []sched.Definition{{Name: "order", Job: w.prioritizes, Knows: p.knows, Needs: w.needs, Grouped: w.isGrouped()}, {Name: "child", Priority: 1, Workers: 1, Knows: p.knows, Needs: w.needs, Grouped: w.isGrouped()}})
+	p.core = sched.New(w.config, []sched.Definition{{Name: "order", Job: w.prioritizes, HasHandler: p.knows, Needs: w.needs, Grouped: w.isGrouped()}, {Name: "child", Priority: 1, Workers: 1, HasHandler: p.knows, Needs: w.needs, Grouped: w.isGrouped()}})
 	w.processes = append(w.processes, p)
 	w.log("%s starts, old: %t", p.name, old)
-	p.input(func() { p.core.Open("order"); p.core.Open("child"); p.core.Notified(w.notifies) })
-	p.input(func() { p.core.OfferTimers("order"); p.core.OfferTimers("child") })
+	p.input(func() { p.core.OpenDefinition("order"); p.core.OpenDefinition("child"); p.core.Notified(w.notifies) })
+	p.input(func() { p.core.AllowTimerOffers("order"); p.core.AllowTimerOffers("child") })
 	if w.glances {
 		p.glance()
 	}
@@ -104,17 +104,17 @@ func (p *process) perform(e sched.Effect) {
 			}
 			p.input(func() { p.core.ReadDone(res) })
 		})
-	case sched.Exchange:
-		p.exchange(e.Asks)
-	case sched.Load:
+	case sched.ExchangePermits:
+		p.exchange(e.PermitRequests)
+	case sched.StartPrefetch:
 		p.prefetch(e.Prefetch)
-	case sched.Measure:
+	case sched.MeasureRunQueue:
 		p.measureCPU()
 	case sched.Start:
 		p.startTask(e.Task)
 	case sched.Proceed, sched.Refuse:
 		t.resumed = append(t.resumed, e.Action)
-	case sched.Note, sched.HandOver, sched.Acquit, sched.Check:
+	case sched.MarkRunning, sched.HandOver, sched.ResetCrashScore, sched.CancelIfEnded:
 		t.chore(e.Action)
 	case sched.Cancel:
 		if t.cancelled = true; t.running != nil && !p.stopping && t.entitled() && !w.lossy {
@@ -123,12 +123,12 @@ func (p *process) perform(e sched.Effect) {
 	case sched.Abandon:
 		w.log("%s abandons %s", p.name, t.Execution)
 		t.forget()
-	case sched.Release:
+	case sched.ReleaseSlot:
 		i := slices.IndexFunc(p.tenures, func(t *tenure) bool { return t.slot == e.Slot })
 		w.log("%s releases slot %d", p.name, p.tenures[i].index)
 		p.tenures[i].released = p.tenures[i].valid()
 		p.tenures = slices.Delete(p.tenures, i, i+1)
-	case sched.Rollback:
+	case sched.ReportRollback:
 		w.log("%s notices a rollback: %s", p.name, e.Text)
 		if w.seen["rollback noticed"]++; !w.rolledBack {
 			w.fail("%s reports a rollback that never was: %s", p.name, e.Text)
@@ -143,7 +143,7 @@ func (p *process) measureCPU() {
 		queued = w.rand.IntN(20)
 	}
 	lag := time.Duration(queued) * 50 * time.Millisecond
-	w.after(lag, p, func() { p.input(func() { p.core.Measured(queued, lag) }) })
+	w.after(lag, p, func() { p.input(func() { p.core.RunQueueMeasured(queued, lag) }) })
 }
 
 // balance takes and drains slots, as package coordination has a process do.
@@ -162,13 +162,13 @@ func (p *process) balance() {
 		wanted := !p.stopping && w.processes[i%len(w.processes)] == p
 		switch at := slices.IndexFunc(p.tenures, func(t *tenure) bool { return t.index == i }); {
 		case at >= 0 && !wanted:
-			p.input(func() { p.core.Drain(p.tenures[at].slot) })
+			p.input(func() { p.core.DrainSlot(p.tenures[at].slot) })
 		case at < 0 && wanted && !w.leases[i].valid():
 			abandoned := w.leases[i] != nil && !w.leases[i].released
 			t := &tenure{lease: &lease{holder: p, term: p.term}, index: i, gained: w.step}
 			w.leases[i], p.tenures = t.lease, append(p.tenures, t)
 			w.log("%s gains slot %d, abandoned: %t", p.name, i, abandoned)
-			p.input(func() { t.slot = p.core.Gain(s.definition, s.id, func(string) bool { return true }, abandoned) })
+			p.input(func() { t.slot = p.core.AddSlot(s.definition, s.id, func(string) bool { return true }, abandoned) })
 		}
 	}
 }
@@ -181,7 +181,7 @@ func (p *process) stop() {
 	p.w.log("%s stops", p.name)
 	p.leave()
 	p.stopping = true
-	p.w.after(0, p, func() { p.input(func() { p.core.Stop("order"); p.core.Stop("child") }) })
+	p.w.after(0, p, func() { p.input(func() { p.core.StopDefinition("order"); p.core.StopDefinition("child") }) })
 }
 
 func (p *process) crash() {
@@ -213,7 +213,7 @@ func (p *process) stall(until *time.Duration, d time.Duration) {
 			}
 			for _, t := range slices.Clone(p.tenures) {
 				if !t.valid() {
-					p.input(func() { p.core.Lose(t.slot) })
+					p.input(func() { p.core.LoseSlot(t.slot) })
 				}
 			}
 		})
@@ -299,12 +299,12 @@ func (c connection) logRows(q store.InboxQuery, rows []store.InboxEntry, err err
 }
 
 // Poll is mostly one request, whose rows are read when the probe has ended.
-func (c connection) Poll(question *feed.Question, q store.InboxQuery) (page feed.Page, err error) {
+func (c connection) Poll(question *feed.ProbeQuery, q store.InboxQuery) (page feed.Page, err error) {
 	if c.p.w.hasLargeEvents {
 		q.Limit = 1 + c.p.w.rand.IntN(2)
 	}
 	if q.Delayed || c.p.w.oneIn(4) {
-		return feed.PollApart(c, question, q)
+		return feed.PollInTwoRequests(c, question, q)
 	}
 	err = c.request(nil, func(d *database) error {
 		page = d.poll(question, q)
@@ -318,7 +318,7 @@ func (c connection) Poll(question *feed.Question, q store.InboxQuery) (page feed
 }
 
 // Probe lists the writers a little later than it sees the rest, since locks are in no snapshot.
-func (c connection) Probe(q feed.Question) (p *feed.Probe, err error) {
+func (c connection) Probe(q feed.ProbeQuery) (p *feed.Probe, err error) {
 	w := c.p.w
 	err = c.request(nil, func(d *database) error {
 		p = d.probe(q)

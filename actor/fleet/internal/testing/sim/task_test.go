@@ -66,11 +66,11 @@ func (t *task) chore(a sched.Action) {
 	t.inChore = true
 	t.w.spawn(t.p, func(th *thread) {
 		t.choreThread = th
-		ok := t.attempt.Chore(a)
+		ok := t.attempt.DoSideAction(a)
 		if t.choreThread, t.inChore = nil, false; ok && a == sched.HandOver {
 			t.w.seen["handover"]++
 		}
-		t.p.input(func() { t.p.core.ChoreDone(t.Task, a, ok) })
+		t.p.input(func() { t.p.core.SideActionDone(t.Task, a, ok) })
 	})
 }
 
@@ -261,12 +261,12 @@ func (t *task) Cache() sched.Cache {
 	return sched.Cache{State: &store.Execution{Version: t.state.version, Status: t.state.status}, Memo: string(make([]byte, t.state.heard))}
 }
 
-func (t *task) Current() (bool, error) {
+func (t *task) IsStateCurrent() (bool, error) {
 	x, err := t.stored()
 	return x.version == t.state.version, err
 }
 
-func (t *task) Interrupt() error {
+func (t *task) CancelIfEnded() error {
 	x, err := t.stored()
 	t.cancelled = t.cancelled || err == nil && x.status.Finished()
 	return err
@@ -282,7 +282,7 @@ func (t *task) Running() (*store.InboxEntry, string) {
 
 var errUnhandled, errSnooze, errFailed = errors.New("unhandled"), errors.New("later"), errors.New("failed")
 
-func (t *task) Explain(e *store.InboxEntry, err error) attempt.Failure {
+func (t *task) Classify(e *store.InboxEntry, err error) attempt.Failure {
 	f := attempt.Failure{Err: err, Text: err.Error(), Backoff: 500 * time.Millisecond, MaxAttempts: 3}
 	f.HasFallback = t.w.fallbackOf(e) != noFallback
 	switch err {
@@ -309,7 +309,7 @@ func (t *task) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 			t.strays++
 		case t.next.status == store.StatusSuspended && feed.RowOf(e).Class > inboxrow.Urgent:
 			out.Suspended = true
-		case t.Errand:
+		case t.Housekeeping:
 			out.NeedsWorker = i == 0
 			return out
 		case !t.p.knows(e.Event.Kind):
@@ -334,7 +334,7 @@ func (t *task) ending(out attempt.Outcome) sched.Ending {
 		t.w.seen["cleanup went first"]++
 		return sched.Closing
 	case t.next.status.Finished():
-		if t.Errand && t.Class > inboxrow.Cancel {
+		if t.Housekeeping && t.Class > inboxrow.Cancel {
 			t.w.seen["dropped without a worker"]++
 		}
 		return sched.Ended
@@ -349,7 +349,7 @@ func (t *task) call(e *store.InboxEntry) error {
 	w.checkCall(t, e)
 	w.checkLimits(t, e)
 	w.checkLine(t, e)
-	if t.Claim && !w.line.isJudged {
+	if t.FromSharedQueue && !w.line.isJudged {
 		w.seen["claimed in a storm"]++
 	}
 	if t.Guest && feed.IsOffer(e) {

@@ -103,9 +103,9 @@ func simulate(seed uint64, seen map[string]int, trace *strings.Builder) string {
 	defer w.close()
 	l := &w.loop
 	w.config = sched.Config{
-		Feed:    feed.Config{Page: pick(l, 2, 3, 100), Horizon: 4 * time.Second, Early: int(seed%3) * 2, Concurrent: w.oneIn(2), Patience: time.Second},
-		Workers: pick(l, 1, 2, 8), Commits: pick(l, 1, 8), Batch: pick(l, 1, 3), Bytes: pick(l, 2500, 1<<20, 1<<20), Ahead: 2, Active: pick(l, 3, 100),
-		Mailboxes: 100, Cached: 2, CachedBytes: 1 << 20, StageBytes: 1 << 20, Suspects: 4, Grace: 4 * time.Second,
+		Feed:    feed.Config{Page: pick(l, 2, 3, 100), Horizon: 4 * time.Second, MaxEarlyEvents: int(seed%3) * 2, Concurrent: w.oneIn(2), MaxWriterWait: time.Second},
+		Workers: pick(l, 1, 2, 8), Commits: pick(l, 1, 8), Batch: pick(l, 1, 3), Bytes: pick(l, 2500, 1<<20, 1<<20), ReadAhead: 2, Active: pick(l, 3, 100),
+		Mailboxes: 100, Cached: 2, CachedBytes: 1 << 20, StageBytes: 1 << 20, StartsToRecord: 4, Grace: 4 * time.Second,
 	}
 	if w.hasLargeEvents = seed%11 == 2 || seed%11 == 4; w.hasLargeEvents {
 		w.config.StageBytes, w.config.CachedBytes = 2000, 2500

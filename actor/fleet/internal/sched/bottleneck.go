@@ -14,18 +14,18 @@ import (
 
 // lead returns how long before a head's turn its other permits are fetched. That leaves time for a few exchanges, so that
 // another head can step in if the first is refused. The fetched starts must not expire meanwhile.
-func (c *Core) lead() time.Duration {
+func (c *Core) permitLeadTime() time.Duration {
 	const least, exchanges = 30 * time.Millisecond, 5
-	return min(max(exchanges*c.latency, least), c.latency+blockLife/2, time.Second)
+	return min(max(exchanges*c.exchangeLatency, least), c.exchangeLatency+blockLifetime/2, time.Second)
 }
 
 // moment returns how long a head that has its turn elsewhere waits for a start of a pool. It waits longer for a total,
 // since its group's permit would otherwise go to less urgent work that does not need the total.
-func (c *Core) moment(p *pool) time.Duration {
+func (c *Core) maxWaitAt(p *pool) time.Duration {
 	if p.Group == "" {
-		return max(c.lead()/3, permit.BlockDuration)
+		return max(c.permitLeadTime()/3, permit.BlockDuration)
 	}
-	return c.lead() / 3
+	return c.permitLeadTime() / 3
 }
 
 // outranks reports whether a pool is a better place to queue than another. Any group can use a permit of a total, and a
@@ -40,7 +40,7 @@ func (p *pool) outranks(other *pool) bool {
 // bottleneck returns the highest-ranking of the gate's pools that are crowded, or nil.
 func (g *gate) bottleneck() (found *pool) {
 	for _, p := range g.pools {
-		if p.crowded && (found == nil || p.outranks(found)) {
+		if p.hasLongWait && (found == nil || p.outranks(found)) {
 			found = p
 		}
 	}
@@ -59,32 +59,32 @@ func (c *Core) isExhausted(p *pool) bool {
 	case p.free(c.now) > 0:
 		return false
 	case !p.IsRate():
-		return p.short || p.contended && p.held > 0
+		return p.limitReached || p.contended && p.held > 0
 	}
-	return p.nextStart(c.now).Sub(c.now) > c.moment(p)
+	return p.earliestTokenTime(c.now).Sub(c.now) > c.maxWaitAt(p)
 }
 
 // waitingPlace chooses among the pools that a head lacks. A head does not queue at its bottleneck while another limit
 // would stop it anyway. If no limit is reached, it asks first for the permit that is cheapest to waste.
-func (c *Core) waitingPlace(g *gate, lacked []*pool) *pool {
+func (c *Core) choosePoolToWaitAt(g *gate, lacking []*pool) *pool {
 	b := g.bottleneck()
-	if i := slices.IndexFunc(lacked, func(p *pool) bool { return p != b && c.isExhausted(p) }); i >= 0 {
-		return lacked[i]
+	if i := slices.IndexFunc(lacking, func(p *pool) bool { return p != b && c.isExhausted(p) }); i >= 0 {
+		return lacking[i]
 	}
-	if slices.Contains(lacked, b) {
+	if slices.Contains(lacking, b) {
 		return b
 	}
-	slices.Reverse(lacked) // Of equal limits, the last is shared most widely.
-	return slices.MinFunc(lacked, func(a, b *pool) int { return cmp.Compare(a.interval, b.interval) })
+	slices.Reverse(lacking) // Of equal limits, the last is shared most widely.
+	return slices.MinFunc(lacking, func(a, b *pool) int { return cmp.Compare(a.interval, b.interval) })
 }
 
 // sendToBottlenecks moves on the heads that have waited for a secondary rate, once that has a start again. If they took
 // the start first, it would expire while they queue.
-func (c *Core) sendToBottlenecks(p *pool) {
+func (c *Core) moveToBottlenecks(p *pool) {
 	if !p.IsRate() || p.hasBlock(c.now) || len(p.woken) > 0 || c.isExhausted(p) {
 		return
 	}
-	for _, g := range slices.Collect(p.front) {
+	for _, g := range slices.Collect(p.firstWaiters) {
 		if g.head.state == throttled && !g.reservesAhead(p) {
 			c.waitAt(g, g.bottleneck(), throttled)
 		}
@@ -93,73 +93,73 @@ func (c *Core) sendToBottlenecks(p *pool) {
 
 // expected returns how many permits a pool will probably have for its waiters within the lead. d is the definition of
 // the first waiter.
-func (c *Core) expected(p *pool, d *definition) int {
+func (c *Core) expectedPermits(p *pool, d *definition) int {
 	if p.IsRate() {
-		return p.dueBy(c.now, c.now.Add(c.lead())) - len(p.woken) - len(p.reserved)
+		return p.dueBy(c.now, c.now.Add(c.permitLeadTime())) - len(p.woken) - len(p.reserved)
 	}
-	isOverdue := c.now.Sub(p.lentAt) > time.Duration(d.tempo)+c.lead() // The present handlers are slower than usual.
-	if d.tempo == 0 || isOverdue {
+	isOverdue := c.now.Sub(p.lentAt) > time.Duration(d.meanRunTime)+c.permitLeadTime() // The present handlers are slower than usual.
+	if d.meanRunTime == 0 || isOverdue {
 		return 0
 	}
-	runsPerLead := float64(c.lead()) / float64(max(time.Duration(d.tempo), time.Millisecond))
+	runsPerLead := float64(c.permitLeadTime()) / float64(max(time.Duration(d.meanRunTime), time.Millisecond))
 	return int(math.Round(float64(p.usable()) * runsPerLead))
 }
 
 // callNext lets the heads whose turn at a pool is near fetch their other permits, so that they can start on time.
-func (c *Core) callNext(p *pool) {
-	var called []*gate
-	likely := 0 // to start
-	for g := range p.front {
-		if likely >= c.expected(p, g.def) {
+func (c *Core) updateNextUp(p *pool) {
+	var nextUp []*gate
+	likelyStarts := 0 // to start
+	for g := range p.firstWaiters {
+		if likelyStarts >= c.expectedPermits(p, g.def) {
 			break
 		}
-		isStopped := slices.ContainsFunc(g.pools, func(other *pool) bool { return other != p && c.isExhausted(other) })
-		if !isStopped {
-			likely++
+		isBlockedElsewhere := slices.ContainsFunc(g.pools, func(other *pool) bool { return other != p && c.isExhausted(other) })
+		if !isBlockedElsewhere {
+			likelyStarts++
 		}
-		if len(g.pools) > 1 && c.mayStart(g.def) && (g.isCalled || !isStopped) {
-			called = append(called, g)
+		if len(g.pools) > 1 && c.mayStart(g.def) && (g.isNextUp || !isBlockedElsewhere) {
+			nextUp = append(nextUp, g)
 		}
 	}
-	for _, g := range slices.Clone(p.called) {
-		c.setCalled(g, slices.Contains(called, g))
+	for _, g := range slices.Clone(p.nextUp) {
+		c.setNextUp(g, slices.Contains(nextUp, g))
 	}
-	for _, g := range called {
-		c.setCalled(g, true)
+	for _, g := range nextUp {
+		c.setNextUp(g, true)
 	}
 }
 
 // isPrecious reports whether a rate is so slow, like a daily quota, that its starts are fetched only for a head whose turn
 // has come. The return of an unused start can fail.
-func (p *pool) isPrecious() bool { return p.interval > time.Second }
+func (p *pool) isSlowRate() bool { return p.interval > time.Second }
 
 // plentiful returns how many starts of a rate the process can count on getting at once. That is a small part of the burst
 // that was left at the last exchange.
-func (p *pool) plentiful(now time.Time) int {
+func (p *pool) safeBurstTokens(now time.Time) int {
 	const parts = 16 // Other processes and groups fetch their parts at the same time.
-	if p.freeAt.IsZero() {
+	if p.firstUnreservedAt.IsZero() {
 		return 0
 	}
-	saved := int64(now.Sub(p.freeAt) / p.interval)
+	saved := int64(now.Sub(p.firstUnreservedAt) / p.interval)
 	return int(max(0, min(saved, int64(p.Burst)))) / parts
 }
 
 // setCalled notes whether the other pools of a waiting head have to fetch permits for it.
-func (c *Core) setCalled(g *gate, isCalled bool) {
-	if g.isCalled == isCalled {
+func (c *Core) setNextUp(g *gate, isNextUp bool) {
+	if g.isNextUp == isNextUp {
 		return
 	}
-	g.isCalled = isCalled
+	g.isNextUp = isNextUp
 	for _, p := range g.pools {
-		gates := &p.called
-		if p != g.lacks {
-			if p.isPrecious() && isCalled {
+		gates := &p.nextUp
+		if p != g.blockedOn {
+			if p.isSlowRate() && isNextUp {
 				continue
 			}
-			gates = &p.coming
-			c.touch(p)
+			gates = &p.nextUpElsewhere
+			c.schedulePoolUpdate(p)
 		}
-		if isCalled {
+		if isNextUp {
 			*gates = append(*gates, g)
 		} else {
 			*gates = without(*gates, g)
@@ -168,25 +168,25 @@ func (c *Core) setCalled(g *gate, isCalled bool) {
 }
 
 // demand returns how many permits of a pool the gate could use, given its other limits.
-func (c *Core) demand(g *gate, of *pool) int {
+func (c *Core) gateDemand(g *gate, of *pool) int {
 	n := 1 + g.queue.len
-	if of.isPrecious() && g.hasSeveralRates() {
-		freeWorkers := min(c.cfg.Workers-c.workers, g.def.concurrency()-g.def.workers())
-		n = min(n, of.plentiful(c.now), 1+freeWorkers)
+	if of.isSlowRate() && g.hasSeveralRates() {
+		freeWorkers := min(c.cfg.Workers-c.busyWorkers, g.def.maxWorkers()-g.def.busyWorkers())
+		n = min(n, of.safeBurstTokens(c.now), 1+freeWorkers)
 	}
 	for _, p := range g.pools {
 		switch {
 		case p == of:
-		case p.crowded && p.outranks(of): // The gate gets only its share of these permits.
+		case p.hasLongWait && p.outranks(of): // The gate gets only its share of these permits.
 			rivals := max(1, p.waiters.len()+len(p.woken)+len(p.reserved))
-			supply := p.starts + p.held - p.used
+			supply := p.tokens + p.held - p.used
 			if of.IsRate() && !p.IsRate() { // Short handlers use a permit several times, and need a start each time.
-				supply += c.expected(p, g.def)
+				supply += c.expectedPermits(p, g.def)
 			}
 			n = min(n, (supply+rivals-1)/rivals)
 		case p.IsRate(): // On average, half of a block is left when the gate has its turn.
-			n = min(n, max(p.starts, 1+int(permit.BlockDuration/2/p.interval), p.plentiful(c.now)))
-		case p.short:
+			n = min(n, max(p.tokens, 1+int(permit.BlockDuration/2/p.interval), p.safeBurstTokens(c.now)))
+		case p.limitReached:
 			n = min(n, p.free(c.now))
 		default:
 			n = min(n, p.running-p.used)

@@ -48,13 +48,13 @@ func TestNewcomersGetEveryOtherStart(t *testing.T) {
 	for i, id := range "abcXYZ" {
 		g := &gate{def: &definition{}, ticket: uint64(1 + i)}
 		if id >= 'a' {
-			g.startedAt = 1
+			g.lastStartAt = 1
 		}
 		g.head = &mailbox{id: string(id), gate: g}
 		p.waiters.push(g.head)
 	}
 	order := ""
-	for g := p.first(); g != nil; g = p.first() {
+	for g := p.firstWaiter(); g != nil; g = p.firstWaiter() {
 		order += g.head.id
 		g.head.unlink()
 		p.waiters.charge(g)

@@ -15,19 +15,19 @@ type Branch struct {
 // Fork adds a branch to a task. It reports whether the branch has to wait. If so, Admit follows, unless [Core.Join] comes
 // first.
 func (c *Core) Fork(t *Task, b *Branch) (waits bool) {
-	u := &c.cpu
+	cpu := &c.cpu
 	if t.right != revoked {
-		u.leave(t.mailbox)
+		cpu.endHandler(t.mailbox)
 	}
 	b.def = t.Slot.def
 	b.def.branches++
-	a := applicant{branch: b}
-	if u.floor == 0 || len(u.waiting) == 0 && c.hasCPU(a) {
-		u.countBranch(b, 1)
+	w := cpuWaiter{branch: b}
+	if cpu.minHandlers == 0 || len(cpu.waiters) == 0 && c.hasCPU(w) {
+		cpu.countBranch(b, 1)
 		return false
 	}
 	b.awaitsCPU = true
-	u.waiting = append(u.waiting, a)
+	cpu.waiters = append(cpu.waiters, w)
 	return true
 }
 
@@ -42,7 +42,7 @@ func (c *Core) Join(b *Branch) {
 }
 
 // countBranch notes that a branch begins to run, or with -1 that it has ended.
-func (u *cpu) countBranch(b *Branch, n int) {
+func (cpu *cpuControl) countBranch(b *Branch, n int) {
 	b.def.runningBranches += n
-	u.count(b.def, n)
+	cpu.countHandlers(b.def, n)
 }

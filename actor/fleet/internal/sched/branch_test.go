@@ -27,8 +27,8 @@ func TestRunsPassTheHeldBackStepsOfAnother(t *testing.T) {
 	m.steps = 0
 	m.enqueue("order", 3, computing)
 	m.run(5 * time.Second)
-	if len(m.order) != 4 || len(m.cpu.kept) == 0 || m.longestQueue > 24 {
-		t.Errorf("%d of 4 runs have begun, %d steps are held back, and %d computed at once", len(m.order), len(m.cpu.kept), m.longestQueue)
+	if len(m.order) != 4 || len(m.cpu.deferredWaiters) == 0 || m.longestQueue > 24 {
+		t.Errorf("%d of 4 runs have begun, %d steps are held back, and %d computed at once", len(m.order), len(m.cpu.deferredWaiters), m.longestQueue)
 	}
 }
 
@@ -72,7 +72,7 @@ func TestBranchesThatStopWaitingAreForgotten(t *testing.T) {
 	if cancelled == 0 || m.finished["order"] != 100-cancelled {
 		t.Errorf("%d steps were cancelled, and %d finished", cancelled, m.finished["order"])
 	}
-	if d.branches != 0 || m.cpu.handlers != 0 || len(m.cpu.kept) != 0 {
-		t.Errorf("%d branches, %d handlers and %d kept applicants are left", d.branches, m.cpu.handlers, len(m.cpu.kept))
+	if d.branches != 0 || m.cpu.handlers != 0 || len(m.cpu.deferredWaiters) != 0 {
+		t.Errorf("%d branches, %d handlers and %d kept applicants are left", d.branches, m.cpu.handlers, len(m.cpu.deferredWaiters))
 	}
 }

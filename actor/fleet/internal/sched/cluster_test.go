@@ -57,7 +57,7 @@ type cluster struct {
 	t       *testing.T
 	random  *rand.Rand
 	now     time.Time
-	agenda  deadlines[*appointment]
+	agenda  deadlineHeap[*appointment]
 	made    uint64
 	members []*member
 	rows    map[permit.Key]permit.Row
@@ -97,7 +97,7 @@ func (l load) runFor(t *testing.T, duration time.Duration, seed uint64) *cluster
 		c.join()
 	}
 	end := c.now.Add(duration)
-	for c.agenda.due(end) {
+	for c.agenda.hasDue(end) {
 		next := c.agenda[0]
 		c.agenda.remove(next)
 		c.now = next.deadline
@@ -145,7 +145,7 @@ func (m *member) enqueue(b backlog) {
 
 func (c *cluster) after(wait time.Duration, do func()) *appointment {
 	c.made++
-	a := &appointment{alarm{number: c.made}, do}
+	a := &appointment{alarm{id: c.made}, do}
 	c.agenda.set(a, c.now.Add(wait))
 	return a
 }

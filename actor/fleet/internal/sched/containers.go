@@ -13,7 +13,7 @@ type list struct {
 	first, last *mailbox
 	len         int
 	// unsorted is the first that has joined out of order since the list was sorted, or nil.
-	unsorted *mailbox
+	firstUnsorted *mailbox
 }
 
 func (l *list) all(yield func(*mailbox) bool) {
@@ -24,7 +24,7 @@ func (l *list) all(yield func(*mailbox) bool) {
 }
 
 type link struct {
-	in         *list
+	list       *list
 	prev, next *mailbox
 }
 
@@ -32,7 +32,7 @@ func (l *list) push(m *mailbox) { l.insert(m, nil) }
 
 // insert puts a mailbox before another, or last if that is nil.
 func (l *list) insert(m, next *mailbox) {
-	m.link = link{in: l, next: next}
+	m.link = link{list: l, next: next}
 	if next == nil {
 		m.prev, l.last = l.last, m
 	} else {
@@ -47,12 +47,12 @@ func (l *list) insert(m, next *mailbox) {
 }
 
 func (m *mailbox) unlink() {
-	l := m.in
+	l := m.list
 	if l == nil {
 		return
 	}
-	if l.unsorted == m {
-		l.unsorted = m.next
+	if l.firstUnsorted == m {
+		l.firstUnsorted = m.next
 	}
 	if m.prev == nil {
 		l.first = m.next
@@ -70,65 +70,65 @@ func (m *mailbox) unlink() {
 
 // alarm is a place among deadlines.
 type alarm struct {
-	deadline time.Time
-	number   uint64 // orders equal deadlines
-	heapAt   int    // from 1 on
+	deadline  time.Time
+	id        uint64 // orders equal deadlines
+	heapIndex int    // from 1 on
 }
 
 func (a *alarm) ownAlarm() *alarm { return a }
 
 // deadlines is a heap of what waits for a time.
-type deadlines[T interface{ ownAlarm() *alarm }] []T
+type deadlineHeap[T interface{ ownAlarm() *alarm }] []T
 
-func (d *deadlines[T]) set(x T, t time.Time) {
+func (d *deadlineHeap[T]) set(x T, t time.Time) {
 	a := x.ownAlarm()
 	a.deadline = t
-	if a.heapAt == 0 {
+	if a.heapIndex == 0 {
 		heap.Push(d, x)
 	} else {
-		heap.Fix(d, a.heapAt-1)
+		heap.Fix(d, a.heapIndex-1)
 	}
 }
 
-func (d *deadlines[T]) remove(x T) {
-	if at := x.ownAlarm().heapAt; at > 0 {
+func (d *deadlineHeap[T]) remove(x T) {
+	if at := x.ownAlarm().heapIndex; at > 0 {
 		heap.Remove(d, at-1)
 	}
 }
 
-func (d deadlines[T]) due(now time.Time) bool {
+func (d deadlineHeap[T]) hasDue(now time.Time) bool {
 	return len(d) > 0 && !d[0].ownAlarm().deadline.After(now)
 }
 
 // before returns the first deadline, or t if that is earlier.
-func (d deadlines[T]) before(t time.Time) time.Time {
-	if d.due(t) {
+func (d deadlineHeap[T]) earliest(t time.Time) time.Time {
+	if d.hasDue(t) {
 		return d[0].ownAlarm().deadline
 	}
 	return t
 }
 
-func (d deadlines[T]) Len() int { return len(d) }
+func (d deadlineHeap[T]) Len() int { return len(d) }
 
-func (d deadlines[T]) Less(i, j int) bool {
+func (d deadlineHeap[T]) Less(i, j int) bool {
 	a, b := d[i].ownAlarm(), d[j].ownAlarm()
-	return cmp.Or(a.deadline.Compare(b.deadline), cmp.Compare(a.number, b.number)) < 0
+	return cmp.Or(a.deadline.Compare(b.deadline), cmp.Compare(a.id, b.id)) < 0
 }
 
-func (d deadlines[T]) Swap(i, j int) {
+func (d deadlineHeap[T]) Swap(i, j int) {
 	d[i], d[j] = d[j], d[i]
-	d[i].ownAlarm().heapAt, d[j].ownAlarm().heapAt = i+1, j+1
+	d[i].ownAlarm().heapIndex, d[j].ownAlarm().heapIndex = i+1, j+1
 }
 
-func (d *deadlines[T]) Push(x any) {
+func (d *deadlineHeap[T]) Push(x any) {
 	*d = append(*d, x.(T))
-	x.(T).ownAlarm().heapAt = len(*d)
+	x.(T).ownAlarm().heapIndex = len(*d)
 }
 
-func (d *deadlines[T]) Pop() any {
+func (d *deadlineHeap[T]) Pop() any {
 	last := len(*d) - 1
 	x := (*d)[last]
-	x.ownAlarm().heapAt = 0
+	x.ownAlarm().heapIndex = 0
 	*d = slices.Delete(*d, last, last+1)
 	return x
 }

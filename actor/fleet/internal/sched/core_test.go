@@ -94,9 +94,9 @@ func (r *rig) ready(definition string, priority, n int) {
 		id := fmt.Sprint(r.seq)
 		r.send(event(r.seq, definition, id))
 		m := r.mailbox(definition, id)
-		r.enter(m, closed)
+		r.setState(m, unscheduled)
 		m.cache.State = &store.Execution{Priority: priority}
-		r.review(m)
+		r.updateState(m)
 	}
 }
 
@@ -212,8 +212,8 @@ func TestLongMailboxIsReadAgain(t *testing.T) {
 			sink{r.Core}.Put(&e, false)
 		}
 	}
-	if n := r.mailbox("order", "a").events.Len(); n != events || r.bytes > r.cfg.Bytes+2*overhead {
-		t.Errorf("%d events take %d bytes", n, r.bytes)
+	if n := r.mailbox("order", "a").events.Len(); n != events || r.eventBytes > r.cfg.Bytes+2*itemOverhead {
+		t.Errorf("%d events take %d bytes", n, r.eventBytes)
 	}
 }
 
@@ -231,17 +231,17 @@ func TestTimerSetAgainDuringARead(t *testing.T) {
 	}
 	r.send(r.timer(1, time.Second))
 	m := r.mailbox("order", "a")
-	r.settle(m, &Result{StoppedTimers: []string{"tick"}, SentEventIDs: []string{"1"}})
+	r.applyResult(m, &Result{StoppedTimers: []string{"tick"}, SentEventIDs: []string{"1"}})
 	r.send(r.timer(2, time.Second))
 	r.holds(t, 1, 2)
-	r.settle(m, &Result{StoppedTimers: []string{"tick"}, SentEventIDs: []string{"2"}})
+	r.applyResult(m, &Result{StoppedTimers: []string{"tick"}, SentEventIDs: []string{"2"}})
 	r.holds(t, 2)
 }
 
 // Events that may have been stopped behind a gap, and those beyond memory, are read before they run.
 func TestEventsWithoutABody(t *testing.T) {
 	r := newRig(t, 1, order)
-	r.cfg.Bytes = 2 * overhead
+	r.cfg.Bytes = 2 * itemOverhead
 	r.send(r.timer(2, 0))
 	r.send(event(1, "order", "a"), event(3, "order", "a"), event(4, "order", "a"))
 	var unread []int64
@@ -263,8 +263,8 @@ func TestManyInBackoff(t *testing.T) {
 		e.RetryAt = r.now.Add(time.Hour)
 		sink{r.Core}.Put(&e, false)
 	}
-	if room := r.room(r.definitions["order"]); room != feed.Plenty || r.bytes > 0 || len(r.flush()) > 0 {
-		t.Errorf("room is %d, they take %d bytes, or one has started", room, r.bytes)
+	if room := r.room(r.definitions["order"]); room != feed.Plenty || r.eventBytes > 0 || len(r.flush()) > 0 {
+		t.Errorf("room is %d, they take %d bytes, or one has started", room, r.eventBytes)
 	}
 }
 
@@ -298,7 +298,7 @@ func TestGroupsTakeTurns(t *testing.T) {
 				return tasks[0]
 			}
 			var grants []permit.Grant
-			for _, p := range r.inFlight {
+			for _, p := range r.requestsInFlight {
 				grants = append(grants, permit.Grant{Status: permit.Granted, Permits: p.Running, Share: p.Running})
 			}
 			r.PermitsExchanged(grants)

@@ -28,7 +28,7 @@ type HeldSend interface {
 }
 
 // directTime is how long a direct call may hold up later sends before its task is cancelled.
-const directTime = time.Second
+const directCallTimeout = time.Second
 
 // StartDirect starts a task for a call, and reports whether it did: only for an execution whose state is cached,
 // that has nothing else to do, and that needs neither a permit nor a lock.
@@ -42,7 +42,7 @@ func (c *Core) StartDirect(call *DirectCall) bool {
 		return false
 	}
 	d, m := s.def, s.mailboxes[e.ExecutionID]
-	cached := m != nil && m.cache.State != nil && !m.shared
+	cached := m != nil && m.cache.State != nil && !m.needsLock
 	if !cached || !m.isQuiet(c.now) {
 		return false
 	}
@@ -52,10 +52,10 @@ func (c *Core) StartDirect(call *DirectCall) bool {
 	}
 	e.Seq, call.DeliveredUpTo = math.MaxInt64, c.feed.DeliveredUpTo(s.id) // it comes after all that is stored
 	t := &Task{Definition: d.Name, Execution: m.id, Slot: s, Class: inboxrow.Plain, Cache: m.cache, Direct: call, mailbox: m}
-	t.right = byLease
-	t.giveWayAt = c.now.Add(directTime)
-	s.tasks++
-	d.started++
+	t.right = underSlotLease
+	t.directDeadline = c.now.Add(directCallTimeout)
+	s.leasedTasks++
+	d.tasksStarted++
 	c.launch(t, preparing)
 	return true
 }

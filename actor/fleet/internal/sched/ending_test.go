@@ -20,9 +20,9 @@ func (r *rig) cancel(n int) {
 
 func TestErrandsAreBounded(t *testing.T) {
 	r := newRig(t, 0, order)
-	r.cancel(maxErrands + 10)
+	r.cancel(maxHousekeepingTasks + 10)
 	tasks := r.flush()
-	if len(tasks) != maxErrands || !tasks[0].Housekeeping {
+	if len(tasks) != maxHousekeepingTasks || !tasks[0].Housekeeping {
 		t.Fatalf("%d errands have begun", len(tasks))
 	}
 	r.Finish(tasks[0], &Result{Gone: []int64{tasks[0].Events[0].Seq}})

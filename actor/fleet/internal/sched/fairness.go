@@ -14,20 +14,20 @@ const Priorities = inboxrow.MaxPriority + 1
 // fairness lets definitions take turns, and the executions of one, so that none waits behind the
 // backlog of another.
 type fairness struct {
-	turns [closingLevel + 1][]*definition // that had ready mailboxes when they were last looked at
+	rotations [cleanupLevel + 1][]*definition // that had ready mailboxes when they were last looked at
 	// wait is how far off the next turn of each priority is. The nearest goes first, and of equal ones the higher.
-	wait [Priorities]int
+	turnDistance [Priorities]int
 	// closedLast tells that the last turn was that of a mailbox which is closing.
-	closedLast bool
+	cleanupWentLast bool
 }
 
 // level returns the priority at which a mailbox without a task competes.
 func (m *mailbox) level() int {
 	if m.ending == Closing {
-		return closingLevel
+		return cleanupLevel
 	}
-	level := m.slot.def.Priority + int(m.raise)
-	if m.raise != 0 {
+	level := m.slot.def.Priority + int(m.priorityOffset)
+	if m.priorityOffset != 0 {
 		return level
 	}
 	if x := m.cache.State; x != nil {
@@ -37,29 +37,29 @@ func (m *mailbox) level() int {
 }
 
 // lanesToJoin returns the lanes of a definition at a priority, and sees to it that they get turns.
-func (f *fairness) lanesToJoin(d *definition, level int) *lanes {
-	if d.ready[level].len() == 0 && !slices.Contains(f.turns[level], d) {
-		f.turns[level] = append(f.turns[level], d)
+func (f *fairness) readyQueueToJoin(d *definition, level int) *readyQueue {
+	if d.readyQueues[level].len() == 0 && !slices.Contains(f.rotations[level], d) {
+		f.rotations[level] = append(f.rotations[level], d)
 	}
-	return &d.ready[level]
+	return &d.readyQueues[level]
 }
 
 func (f *fairness) enqueue(m *mailbox) {
-	l := f.lanesToJoin(m.slot.def, m.level())
+	l := f.readyQueueToJoin(m.slot.def, m.level())
 	if m.gate == nil {
-		l.free.join(m)
+		l.ungated.pushRanked(m)
 	} else {
-		l.gated.join(m)
+		l.gated.pushRanked(m)
 	}
 }
 
 func (f *fairness) enqueueResuming(m *mailbox) {
-	l := f.lanesToJoin(m.slot.def, m.task.level)
+	l := f.readyQueueToJoin(m.slot.def, m.task.level)
 	l.resuming = append(l.resuming, m)
 }
 
 func (*fairness) dequeueResuming(m *mailbox) {
-	l := &m.slot.def.ready[m.task.level]
+	l := &m.slot.def.readyQueues[m.task.level]
 	if l.resuming[0] == m { // as it mostly is, and then nothing has to move
 		l.resuming[0] = nil
 		l.resuming = l.resuming[1:]
@@ -69,23 +69,25 @@ func (*fairness) dequeueResuming(m *mailbox) {
 }
 
 // lanes are the mailboxes that wait for a worker. The head of a gate stands for many, so such heads get every other turn.
-type lanes struct {
+type readyQueue struct {
 	// resuming go first. They are no list, since they are in that of the busy ones.
 	resuming []*mailbox
 	// soon are the first ones without a gate, which were loaded ahead if they need it. free are the rest.
-	soon, free list
-	gated      list
-	gatedNext  bool
+	prefetched, ungated list
+	gated               list
+	ungatedWentLast     bool
 }
 
-func (l *lanes) len() int { return len(l.resuming) + l.soon.len + l.free.len + l.gated.len }
+func (l *readyQueue) len() int {
+	return len(l.resuming) + l.prefetched.len + l.ungated.len + l.gated.len
+}
 
-func (l *lanes) next() *mailbox {
+func (l *readyQueue) next() *mailbox {
 	if len(l.resuming) > 0 {
 		return l.resuming[0]
 	}
-	ungated := cmp.Or(l.soon.first, l.free.first)
-	if l.gatedNext = !l.gatedNext; l.gatedNext {
+	ungated := cmp.Or(l.prefetched.first, l.ungated.first)
+	if l.ungatedWentLast = !l.ungatedWentLast; l.ungatedWentLast {
 		return cmp.Or(ungated, l.gated.first)
 	}
 	return cmp.Or(l.gated.first, ungated)
@@ -93,60 +95,60 @@ func (l *lanes) next() *mailbox {
 
 // pick returns the next mailbox to get a worker, or nil. Of the priorities that have one, each gets twice as
 // many starts as the one below it.
-func (c *Core) pick() *mailbox {
+func (c *Core) pickNextMailbox() *mailbox {
 	best, bestAt, rivals := -1, 0, 0
 	for level := Priorities - 1; level >= 0; level-- {
-		at := c.nextAt(level)
+		at := c.firstStartable(level)
 		if at < 0 {
 			continue
 		}
 		rivals++
-		if best < 0 || c.wait[level] < c.wait[best] {
+		if best < 0 || c.turnDistance[level] < c.turnDistance[best] {
 			best, bestAt = level, at
 		}
 	}
-	if at := c.nextAt(closingLevel); at >= 0 && (best < 0 || !c.closedLast) {
-		return c.takeTurn(closingLevel, at)
+	if at := c.firstStartable(cleanupLevel); at >= 0 && (best < 0 || !c.cleanupWentLast) {
+		return c.takeTurn(cleanupLevel, at)
 	}
 	if best < 0 {
 		return nil
 	}
 	// A start that passes nobody must not use up the turns by which a full definition divides its own workers.
-	if rivals == 1 && c.hasFullQueue() {
+	if rivals == 1 && c.hasFullDefinition() {
 		return c.takeTurn(best, bestAt)
 	}
-	passed := c.wait[best]
-	for level := range c.wait {
-		c.wait[level] = max(0, c.wait[level]-passed) // a priority that rests saves no turns
+	advance := c.turnDistance[best]
+	for level := range c.turnDistance {
+		c.turnDistance[level] = max(0, c.turnDistance[level]-advance) // a priority that rests saves no turns
 	}
-	c.wait[best] = stride(best)
+	c.turnDistance[best] = stride(best)
 	return c.takeTurn(best, bestAt)
 }
 
 // hasFullQueue reports whether mailboxes wait at the concurrency of their definition.
-func (c *Core) hasFullQueue() bool {
-	return slices.ContainsFunc(c.turns[:], func(turns []*definition) bool { return slices.ContainsFunc(turns, (*definition).isFull) })
+func (c *Core) hasFullDefinition() bool {
+	return slices.ContainsFunc(c.rotations[:], func(rotation []*definition) bool { return slices.ContainsFunc(rotation, (*definition).isFull) })
 }
 
 // nextAt returns where the first definition of a level is that can start a mailbox, or -1.
-func (c *Core) nextAt(level int) int {
-	if len(c.turns[level]) == 0 {
+func (c *Core) firstStartable(level int) int {
+	if len(c.rotations[level]) == 0 {
 		return -1
 	}
-	c.turns[level] = slices.DeleteFunc(c.turns[level], func(d *definition) bool { return d.ready[level].len() == 0 })
-	return slices.IndexFunc(c.turns[level], c.mayStart)
+	c.rotations[level] = slices.DeleteFunc(c.rotations[level], func(d *definition) bool { return d.readyQueues[level].len() == 0 })
+	return slices.IndexFunc(c.rotations[level], c.mayStart)
 }
 
 // takeTurn returns the next mailbox of that definition, which then goes last.
 func (c *Core) takeTurn(level, at int) *mailbox {
-	d := c.turns[level][at]
-	c.turns[level] = append(slices.Delete(c.turns[level], at, at+1), d)
-	c.closedLast = level == closingLevel
-	if !c.inLine(d) {
-		return d.ready[level].next()
+	d := c.rotations[level][at]
+	c.rotations[level] = append(slices.Delete(c.rotations[level], at, at+1), d)
+	c.cleanupWentLast = level == cleanupLevel
+	if !c.usesSharedQueue(d) {
+		return d.readyQueues[level].next()
 	}
-	d.ready[level].sort()
-	m := d.ready[level].next()
+	d.readyQueues[level].sort()
+	m := d.readyQueues[level].next()
 	if g := m.gate; g != nil {
 		c.sortGate(g)
 		return g.head
@@ -160,20 +162,20 @@ func stride(level int) int { return 1 << (Priorities - 1 - level) }
 // returnTurn takes back a turn that a definition could not use.
 func (f *fairness) returnTurn(d *definition, level int) {
 	if level < Priorities {
-		f.wait[level] = max(0, f.wait[level]-stride(level))
+		f.turnDistance[level] = max(0, f.turnDistance[level]-stride(level))
 	}
-	if at := slices.Index(f.turns[level], d); at > 0 {
-		f.turns[level] = slices.Insert(slices.Delete(f.turns[level], at, at+1), 0, d)
+	if at := slices.Index(f.rotations[level], d); at > 0 {
+		f.rotations[level] = slices.Insert(slices.Delete(f.rotations[level], at, at+1), 0, d)
 	}
 }
 
 func (c *Core) hasWorker(d *definition) bool {
-	inFleet := d.OwnWorkers || c.workers < c.cfg.Workers
+	inFleet := d.OwnWorkers || c.busyWorkers < c.cfg.Workers
 	return inFleet && !d.isFull()
 }
 
 // concurrency returns how many workers a definition may have at the moment, apart from the process's limit.
-func (d *definition) concurrency() int {
+func (d *definition) maxWorkers() int {
 	most := math.MaxInt
 	if d.Workers > 0 {
 		most = d.Workers
@@ -185,6 +187,8 @@ func (d *definition) concurrency() int {
 }
 
 // isFull reports whether the definition uses all the workers that it may have.
-func (d *definition) isFull() bool { return d.workers() >= d.concurrency() }
+func (d *definition) isFull() bool { return d.busyWorkers() >= d.maxWorkers() }
 
-func (d *definition) workers() int { return d.count[asking] + d.count[preparing] + d.count[running] }
+func (d *definition) busyWorkers() int {
+	return d.inState[requestingPermit] + d.inState[preparing] + d.inState[running]
+}

@@ -73,14 +73,14 @@ func TestPassedFloodIsStillRead(t *testing.T) {
 	const size = 20_000
 	r := newRig(t, 1, order, Definition{Name: "other", Priority: 1})
 	r.readUntil(t, size, func() bool {
-		return r.definitions["order"].mailboxes() == size && r.feed.IsCurrent(r.now, store.Slot("order", ""))
+		return r.definitions["order"].mailboxCount() == size && r.feed.IsCurrent(r.now, store.Slot("order", ""))
 	})
 }
 
 func TestFloodBesideItsEqualsCostsNoFurtherReads(t *testing.T) {
 	r := newRig(t, 1, order, other)
 	r.readUntil(t, 10_000, func() bool { return r.mailbox("other", "a") != nil })
-	if n := r.definitions["order"].mailboxes(); n != 10_000 {
+	if n := r.definitions["order"].mailboxCount(); n != 10_000 {
 		t.Errorf("the flood was set aside after %d events", n)
 	}
 }

@@ -15,14 +15,14 @@ import (
 
 const (
 	// frontSearch bounds the mailboxes of a queue that are looked at.
-	frontSearch = 512
+	maxFrontSearch = 512
 	// maxFronts is how many fronts of one queue may be on offer, as when older events have come before the first.
 	// Each further queue adds one, up to the number of priorities.
 	maxFronts = 4
 	// topUpsPerRun is how often at least, while a typical handler runs, an owner with a backlog looks what is left of its front.
 	topUpsPerRun = 3
 	// turnSlack is how much older than its mailbox's place an offer may seem to others.
-	turnSlack = 100 * time.Millisecond
+	maxAgeError = 100 * time.Millisecond
 )
 
 // staysWithOwner reports whether an offer would change what an event means. A delegated timer does not give way to the
@@ -39,7 +39,7 @@ func (d *definition) staysWithOwner(e *store.InboxEntry) bool {
 
 // goesByDueTime reports whether that decides how an event is handled, as with the timeouts of workflows. A job's start
 // without it costs at most one more run of a unique job.
-func (d *definition) goesByDueTime(e *store.InboxEntry) bool {
+func (d *definition) dependsOnDueTime(e *store.InboxEntry) bool {
 	startsJob := d.Job && e.Name == ""
 	return e.At.After(inboxrow.DelegatedAt) && !startsJob
 }
@@ -49,56 +49,56 @@ func (c *Core) AllowTimerOffers(definition string) { c.definitions[definition].o
 
 // mayBeOffered reports whether the first event of a waiting mailbox can run elsewhere, and is not delegated yet.
 func (m *mailbox) mayBeOffered(head *item) bool {
-	b := &head.Value
+	info := &head.Value
 	isHeld := m.hold.seq == head.Seq && (m.hold.reason == Suspended || m.hold.reason == Delegated)
-	stays := b.staysWithOwner || b.hasDueTime && !m.slot.def.offersTimers
-	return b.crashes == 0 && !b.delegated && !isHeld && !stays
+	stays := info.staysWithOwner || info.dependsOnDueTime && !m.slot.def.offersTimers
+	return info.crashScore == 0 && !info.delegated && !isHeld && !stays
 }
 
 // offerFronts tops up the offers of all definitions in the line.
 func (c *Core) offerFronts() {
-	for _, d := range c.ordered {
-		if !c.inLine(d) {
+	for _, d := range c.sortedDefinitions {
+		if !c.usesSharedQueue(d) {
 			continue
 		}
 		d.pruneOffers()
 		var chosen []*mailbox
-		hasMore, fronts := false, maxFronts-1
-		for queue := range c.queues(d) {
-			front, more := c.frontOf(d, queue)
+		hasMore, frontCount := false, maxFronts-1
+		for queue := range c.shareableQueues(d) {
+			front, more := c.offerCandidates(d, queue)
 			chosen, hasMore = append(chosen, front...), hasMore || more
-			fronts++
+			frontCount++
 		}
-		room := max(0, d.slots+min(fronts, maxFronts+Priorities)*c.frontLen(d)-len(d.offers))
+		room := max(0, d.ownedSlots+min(frontCount, maxFronts+Priorities)*c.offersPerQueue(d)-len(d.offers))
 		chosen = chosen[:min(len(chosen), room)]
-		c.offerAll(d, chosen)
+		c.startOfferTasks(d, chosen)
 		if len(chosen) > 0 && hasMore { // idle workers would take them at once, and then need more
-			c.feed.SweepDelegatedAt(c.now.Add(c.lookInterval(d)))
+			c.feed.SweepDelegatedAt(c.now.Add(c.offerPollInterval(d)))
 		} else if hasMore { // larger processes may use up the front long before a handler returns here
-			c.feed.SweepDelegated(c.typicalRun(d) / topUpsPerRun)
+			c.feed.SweepDelegated(c.typicalRunTime(d) / topUpsPerRun)
 		}
 	}
-	c.line.stirred = false
+	c.sharedQueue.offersAreStale = false
 }
 
 // frontLen is a little more than the fleet takes from an owner between two of its looks.
-func (c *Core) frontLen(d *definition) int { return c.places(d) + 2 }
+func (c *Core) offersPerQueue(d *definition) int { return c.maxConcurrent(d) + 2 }
 
 // frontOf returns the mailboxes at the front of a queue that are not on offer yet, and whether more wait behind those.
-func (c *Core) frontOf(d *definition, queue iter.Seq[*mailbox]) (front []*mailbox, more bool) {
+func (c *Core) offerCandidates(d *definition, queue iter.Seq[*mailbox]) (front []*mailbox, more bool) {
 	seen, onOffer, isBehindGuest := 0, 0, false
 	for m := range queue {
 		seen++
-		if seen > frontSearch || onOffer == c.frontLen(d) {
+		if seen > maxFrontSearch || onOffer == c.offersPerQueue(d) {
 			return front, true
 		}
 		head := m.events.Head()
 		// Others cannot tell that the execution has just had a turn, and would let it go before those that wait for theirs.
-		seemsOlder := m.place.since-sinceOf(head) > turnSlack.Microseconds()
+		seemsOlder := m.position.since-waitingSince(head) > maxAgeError.Microseconds()
 		switch {
-		case m.slot.guest:
+		case m.slot.isGuest:
 			isBehindGuest = true
-		case head.Value.delegated && head.Value.crashes == 0: // otherwise it is taken, and only waits here for a try of its lock
+		case head.Value.delegated && head.Value.crashScore == 0: // otherwise it is taken, and only waits here for a try of its lock
 			onOffer++
 		case m.mayBeOffered(head) && !(seemsOlder && isBehindGuest):
 			front = append(front, m)
@@ -110,21 +110,21 @@ func (c *Core) frontOf(d *definition, queue iter.Seq[*mailbox]) (front []*mailbo
 
 // queues yields, each in order, the queues whose mailboxes another process could start sooner. That is not so at a rate
 // which is reached, or at a group's limit.
-func (c *Core) queues(d *definition) iter.Seq[iter.Seq[*mailbox]] {
+func (c *Core) shareableQueues(d *definition) iter.Seq[iter.Seq[*mailbox]] {
 	return func(yield func(iter.Seq[*mailbox]) bool) {
-		for level := closingLevel; level >= 0; level-- {
-			l := &d.ready[level]
+		for level := cleanupLevel; level >= 0; level-- {
+			l := &d.readyQueues[level]
 			l.sort()
-			if l.free.len > 0 && !yield(l.free.all) {
+			if l.ungated.len > 0 && !yield(l.ungated.all) {
 				return
 			}
-			if d.Grouped && l.gated.len > 0 && !yield(atGates(l.gated.gates())) {
+			if d.Grouped && l.gated.len > 0 && !yield(mailboxesAtGates(l.gated.firstGates())) {
 				return
 			}
 		}
-		for _, g := range d.commonGates {
+		for _, g := range d.ungroupedGates {
 			c.sortGate(g)
-			if !yield(atGates([]*gate{g})) {
+			if !yield(mailboxesAtGates([]*gate{g})) {
 				return
 			}
 		}
@@ -132,18 +132,18 @@ func (c *Core) queues(d *definition) iter.Seq[iter.Seq[*mailbox]] {
 }
 
 // gates returns those of the first heads in a list.
-func (l *list) gates() (gates []*gate) {
-	for m := l.first; m != nil && len(gates) < frontSearch; m = m.next {
-		gates = append(gates, m.gate)
+func (l *list) firstGates() (firstGates []*gate) {
+	for m := l.first; m != nil && len(firstGates) < maxFrontSearch; m = m.next {
+		firstGates = append(firstGates, m.gate)
 	}
-	return gates
+	return firstGates
 }
 
 // atGates yields the heads of gates, and then their queues.
-func atGates(gates []*gate) iter.Seq[*mailbox] {
+func mailboxesAtGates(gates []*gate) iter.Seq[*mailbox] {
 	gates = slices.DeleteFunc(gates, func(g *gate) bool {
-		isReached := slices.ContainsFunc(g.pools, func(p *pool) bool { return p.short && !p.isCommonBound() })
-		return isReached || g.head == nil || g.head.state == asking
+		isReached := slices.ContainsFunc(g.pools, func(p *pool) bool { return p.limitReached && !p.isTotalConcurrency() })
+		return isReached || g.head == nil || g.head.state == requestingPermit
 	})
 	return func(yield func(*mailbox) bool) {
 		for _, g := range gates {

@@ -29,13 +29,13 @@ func (n *Needs) equal(other *Needs) bool {
 
 // gateKey names a gate. Definitions that share limits have gates of their own, since the head of one may lack a worker.
 type gateKey struct {
-	def   *definition
-	raise int8
-	keys  [MaxLimits]permit.Key
+	def            *definition
+	priorityOffset int8
+	keys           [MaxLimits]permit.Key
 }
 
-func (n *Needs) key(d *definition, raise int8) gateKey {
-	k := gateKey{def: d, raise: raise}
+func (n *Needs) gateKey(d *definition, priorityOffset int8) gateKey {
+	k := gateKey{def: d, priorityOffset: priorityOffset}
 	copy(k.keys[:], n.Keys)
 	return k
 }
@@ -43,50 +43,50 @@ func (n *Needs) key(d *definition, raise int8) gateKey {
 // gate queues the mailboxes whose first events have the same needs and priority. Only its head competes for
 // workers and permits, so groups take turns however long their queues are.
 type gate struct {
-	def   *definition
-	raise int8 // of its mailboxes
-	needs *Needs
-	pools []*pool
-	head  *mailbox
-	queue list
+	def            *definition
+	priorityOffset int8 // of its mailboxes
+	needs          *Needs
+	pools          []*pool
+	head           *mailbox
+	queue          list
 	// ticket orders the heads of all gates by age.
 	ticket uint64
 	// served is the ticket of the last start of its groups. isNew tells that the head waits as a newcomer: see waitlist.
-	served uint64
-	isNew  bool
+	lastStartTicket uint64
+	isNewcomer      bool
 	// startedAt is the time of its last start, in microseconds since 1970.
-	startedAt int64
+	lastStartAt int64
 	// lacks is the pool that the head waits for, while the head's state is asking or throttled.
-	lacks *pool
+	blockedOn *pool
 	// isCalled tells that the head's turn at that pool is near.
-	isCalled bool
+	isNextUp bool
 	// woken tells that the pool has woken the head, and the head has not tried again yet.
-	woken bool
+	isWoken bool
 	// reserved are the pools that keep a permit for the head while it is asking or insists.
 	reserved []*pool
 	// passed are the pools at which the head has had its turn. It does not yield to other waiters there again.
-	passed []*pool
+	hadTurnAt []*pool
 	// hadTurnAt is the pool that has woken the head since it was last throttled, or nil.
-	hadTurnAt *pool
+	wokenBy *pool
 	// setbacks counts the turns that the head could not use.
 	setbacks int
 }
 
 // leads puts a mailbox at the gate of its needs, and reports whether the mailbox is the head there. A mailbox without
 // needs has no gate, and always leads.
-func (c *Core) leads(m *mailbox, needs *Needs) bool {
+func (c *Core) joinGate(m *mailbox, needs *Needs) bool {
 	if m.gate != nil && !m.gate.needs.equal(needs) {
-		c.enter(m, closed)
+		c.setState(m, unscheduled)
 	}
 	if needs == nil {
 		return true
 	}
 	if m.gate == nil {
 		if m.state == ready { // it moves to the other lane
-			c.enter(m, closed)
+			c.setState(m, unscheduled)
 		}
-		m.gate = c.gateOf(m.slot.def, m.raise, needs)
-		m.gate.count(1)
+		m.gate = c.gateOf(m.slot.def, m.priorityOffset, needs)
+		m.gate.countMailboxes(1)
 	}
 	g := m.gate
 	if g.head == nil && (g.queue.len == 0 || g.queue.first == m) {
@@ -96,25 +96,25 @@ func (c *Core) leads(m *mailbox, needs *Needs) bool {
 }
 
 func (c *Core) nextTicket() uint64 {
-	c.tickets++
-	return c.tickets
+	c.lastTicket++
+	return c.lastTicket
 }
 
-func (c *Core) gateOf(d *definition, raise int8, needs *Needs) *gate {
-	if g := c.lastGate; g != nil && g.def == d && g.raise == raise && g.needs.equal(needs) {
+func (c *Core) gateOf(d *definition, priorityOffset int8, needs *Needs) *gate {
+	if g := c.lastGate; g != nil && g.def == d && g.priorityOffset == priorityOffset && g.needs.equal(needs) {
 		return g
 	}
-	g := c.gates[needs.key(d, raise)]
+	g := c.gates[needs.gateKey(d, priorityOffset)]
 	if g == nil {
-		g = &gate{def: d, raise: raise, needs: needs, served: *c.lastServed(needs)}
+		g = &gate{def: d, priorityOffset: priorityOffset, needs: needs, lastStartTicket: *c.lastStartTicketOf(needs)}
 		for _, key := range needs.Keys {
 			g.pools = append(g.pools, c.poolOf(key))
 		}
 		g.register(1)
-		c.gates[needs.key(d, raise)] = g
+		c.gates[needs.gateKey(d, priorityOffset)] = g
 		if !d.Grouped {
-			d.commonGates = append(d.commonGates, g)
-			slices.SortStableFunc(d.commonGates, func(a, b *gate) int { return int(b.raise - a.raise) })
+			d.ungroupedGates = append(d.ungroupedGates, g)
+			slices.SortStableFunc(d.ungroupedGates, func(a, b *gate) int { return int(b.priorityOffset - a.priorityOffset) })
 		}
 	}
 	c.lastGate = g
@@ -123,15 +123,15 @@ func (c *Core) gateOf(d *definition, raise int8, needs *Needs) *gate {
 
 // lastServed returns where the ticket of a group's last start is kept while the group has no gate. If two groups share
 // that place, one of them may wait for a regular turn although it has been idle.
-func (c *Core) lastServed(needs *Needs) *uint64 {
+func (c *Core) lastStartTicketOf(needs *Needs) *uint64 {
 	var hash uint32
 	for _, key := range needs.Keys {
 		hash = crc32.Update(hash, crc32.IEEETable, []byte(key.Group))
 	}
-	return &c.served[hash%uint32(len(c.served))]
+	return &c.lastStartTickets[hash%uint32(len(c.lastStartTickets))]
 }
 
-func (g *gate) level() int { return g.def.Priority + int(g.raise) }
+func (g *gate) level() int { return g.def.Priority + int(g.priorityOffset) }
 
 func (g *gate) hasSeveralRates() bool {
 	return len(g.pools) > 1 && g.pools[len(g.pools)-2].IsRate() // Rates come last.
@@ -140,93 +140,93 @@ func (g *gate) hasSeveralRates() bool {
 // register notes at its limits that the gate was made, or with -1 that it is gone.
 func (g *gate) register(n int) {
 	for _, p := range g.pools {
-		p.gates += n
-		p.waiters.gates[g.level()] += n
+		p.gateCount += n
+		p.waiters.gateCounts[g.level()] += n
 	}
 }
 
 // charge counts a start against the share of the gate's priority at all of its limits.
-func (c *Core) charge(g *gate) {
-	g.served = c.nextTicket()
+func (c *Core) chargeStart(g *gate) {
+	g.lastStartTicket = c.nextTicket()
 	for _, p := range g.pools {
 		p.waiters.charge(g)
 	}
 }
 
 // count notes mailboxes that come to the gate, or leave it.
-func (g *gate) count(n int) {
+func (g *gate) countMailboxes(n int) {
 	for _, p := range g.pools {
-		p.waiting += n
+		p.mailboxCount += n
 	}
 }
 
 func (c *Core) leaveGate(m *mailbox) {
 	c.setPrefetch(m, nil)
 	g := m.gate
-	g.count(-1)
+	g.countMailboxes(-1)
 	m.gate = nil
 	if g.head == m {
-		g.head, g.hadTurnAt = nil, nil
+		g.head, g.wokenBy = nil, nil
 		c.unreserve(g)
-		g.passed, g.setbacks, g.isNew = g.passed[:0], 0, false
+		g.hadTurnAt, g.setbacks, g.isNewcomer = g.hadTurnAt[:0], 0, false
 	}
 	switch {
 	case g.head != nil:
 	case g.queue.len > 0:
 		c.deadlines.set(g.queue.first, c.now)
 	default:
-		delete(c.gates, g.needs.key(g.def, g.raise))
-		g.def.commonGates = without(g.def.commonGates, g)
+		delete(c.gates, g.needs.gateKey(g.def, g.priorityOffset))
+		g.def.ungroupedGates = without(g.def.ungroupedGates, g)
 		c.lastGate = nil
-		served := c.lastServed(g.needs)
-		*served = max(*served, g.served)
+		served := c.lastStartTicketOf(g.needs)
+		*served = max(*served, g.lastStartTicket)
 		g.register(-1)
 		for _, p := range g.pools {
-			c.touch(p)
+			c.schedulePoolUpdate(p)
 		}
 	}
 }
 
 // admit returns how many events of a gate's head may start now, up to limit. If none may, the mailbox waits for one of
 // the pools that have no permit for it.
-func (c *Core) admit(m *mailbox, limit int) int {
+func (c *Core) admitAtGate(m *mailbox, limit int) int {
 	g := m.gate
-	if g.woken {
+	if g.isWoken {
 		c.clearWoken(g)
 	}
-	lacked := make([]*pool, 0, MaxLimits)
+	lacking := make([]*pool, 0, MaxLimits)
 	for _, p := range g.pools {
-		p.combined, p.secondary = len(g.pools) > 1, g.isSecondary(p)
-		p.amongRates = g.hasSeveralRates()
-		c.dropLate(p)
+		p.withOtherLimits, p.secondary = len(g.pools) > 1, g.isSecondary(p)
+		p.withOtherRates = g.hasSeveralRates()
+		c.dropLateTokens(p)
 		free := p.free(c.now)
-		if p.keeper == g {
+		if p.pinnedFor == g {
 			free = min(free+1, p.unused(c.now))
 		}
 		// The heads that already wait for the pool go first. Otherwise a group whose own permit comes back together
 		// with a shared permit would always take both.
-		mustYield := free <= len(p.woken)+p.waiters.len() && !slices.Contains(g.passed, p)
+		mustYield := free <= len(p.woken)+p.waiters.len() && !slices.Contains(g.hadTurnAt, p)
 		if free <= 0 || mustYield {
-			lacked = append(lacked, p)
+			lacking = append(lacking, p)
 		} else if p.IsRate() { // Later events of a batch may never run, so they take only the starts that nobody waits for.
 			limit = min(limit, max(1, free-g.queue.len-p.waiters.len()))
 		}
 	}
-	if len(lacked) == 0 {
+	if len(lacking) == 0 {
 		return limit
 	}
-	p := c.waitingPlace(g, lacked)
+	p := c.choosePoolToWaitAt(g, lacking)
 	// An asking head reserves permits, and two heads must not each reserve what the other waits for.
-	othersGoFirst := len(p.reserved) > 0 && p.short || len(p.woken) > 0 || p.free(c.now) > 0
+	othersGoFirst := len(p.reserved) > 0 && p.limitReached || len(p.woken) > 0 || p.free(c.now) > 0
 	// A head whose start has expired must be able to ask for another, or it would lose its worker again and again.
-	hasQueue := p.crowded && p.waiters.len() > 0 && !slices.Contains(g.passed, p)
+	hasQueue := p.hasLongWait && p.waiters.len() > 0 && !slices.Contains(g.hadTurnAt, p)
 	if othersGoFirst || hasQueue || c.isExhausted(p) {
 		c.throttle(g, p)
 		return 0
 	}
-	c.waitAt(g, p, asking)
+	c.waitAt(g, p, requestingPermit)
 	for _, other := range g.pools {
-		if other.keeper != g && !slices.Contains(lacked, other) {
+		if other.pinnedFor != g && !slices.Contains(lacking, other) {
 			g.reserve(other)
 		}
 	}
@@ -235,36 +235,36 @@ func (c *Core) admit(m *mailbox, limit int) int {
 
 // waitAt makes the head wait for a pool, as asking or throttled.
 func (c *Core) waitAt(g *gate, p *pool, s state) {
-	c.enter(g.head, queued)
-	if p.keeper == g { // The permit that it kept is gone.
+	c.setState(g.head, queuedAtGate)
+	if p.pinnedFor == g { // The permit that it kept is gone.
 		c.unreserveAt(g, p)
 	}
-	g.lacks = p
-	c.enter(g.head, s)
+	g.blockedOn = p
+	c.setState(g.head, s)
 	for _, p := range g.pools { // What it has not taken is for others.
-		c.touch(p)
+		c.schedulePoolUpdate(p)
 	}
 }
 
 // pass notes that the head has had its turn at a pool.
-func (g *gate) pass(p *pool) {
-	if !slices.Contains(g.passed, p) {
-		g.passed = append(g.passed, p)
+func (g *gate) recordTurnAt(p *pool) {
+	if !slices.Contains(g.hadTurnAt, p) {
+		g.hadTurnAt = append(g.hadTurnAt, p)
 	}
 }
 
 // clearWoken notes that a woken head no longer claims a permit of the pool that woke it, so the pool can wake the next
 // waiter.
 func (c *Core) clearWoken(g *gate) {
-	p := g.lacks
-	g.woken, p.woken = false, without(p.woken, g)
-	if p.waiters.len()+len(p.coming) > 0 {
-		c.touch(p)
+	p := g.blockedOn
+	g.isWoken, p.woken = false, without(p.woken, g)
+	if p.waiters.len()+len(p.nextUpElsewhere) > 0 {
+		c.schedulePoolUpdate(p)
 	}
 }
 
 func (g *gate) reserve(p *pool) {
-	g.pass(p)
+	g.recordTurnAt(p)
 	p.reserved, g.reserved = append(p.reserved, g), append(g.reserved, p)
 }
 
@@ -274,7 +274,7 @@ func (g *gate) lacksOnlyOne() bool { return len(g.reserved) == len(g.pools)-1 }
 // unreserve frees the permits that a head has reserved. Those that it insists on stay until it leaves the gate.
 func (c *Core) unreserve(g *gate) {
 	for _, p := range slices.Backward(g.reserved) {
-		if p.keeper != g || g.head == nil {
+		if p.pinnedFor != g || g.head == nil {
 			c.unreserveAt(g, p)
 		}
 	}
@@ -282,10 +282,10 @@ func (c *Core) unreserve(g *gate) {
 
 func (c *Core) unreserveAt(g *gate, p *pool) {
 	p.reserved, g.reserved = without(p.reserved, g), without(g.reserved, p)
-	if p.keeper == g {
-		p.stopKeeping(c.now)
+	if p.pinnedFor == g {
+		p.unpin(c.now)
 	}
-	c.touch(p)
+	c.schedulePoolUpdate(p)
 }
 
 func without[T comparable](all []T, one T) []T {

@@ -12,54 +12,54 @@ import (
 
 const (
 	// inheritAfter is how long a mailbox has to wait to be worth that read.
-	inheritAfter = 500 * time.Millisecond
-	inheritBatch = 100
+	priorityLookupDelay = 500 * time.Millisecond
+	maxPriorityLookups  = 100
 )
 
 // inheritance is what a mailbox knows of the priority of its run.
-type inheritance struct {
-	isAsked  bool // the priority is known, or the mailbox is among the heirs
-	priority record.Priority
+type runPriority struct {
+	isRequested bool // the priority is known, or the mailbox is among the heirs
+	priority    record.Priority
 }
 
 // heirs are the mailboxes that have yet to learn it.
-type heirs struct {
-	waiting []heir
+type priorityLookups struct {
+	waiting []priorityLookup
 	reading []*mailbox
 }
 
-type heir struct {
+type priorityLookup struct {
 	*mailbox
 	readAt time.Time
 }
 
 // noteHeir takes a mailbox that was just reviewed. head may be nil.
-func (c *Core) noteHeir(m *mailbox, head *item) {
-	if m.slot.def.Workflow && m.isInQueue() && !head.Value.tellsPriority && !m.inherited.isAsked {
-		m.inherited.isAsked = true
-		c.heirs.waiting = append(c.heirs.waiting, heir{m, c.now.Add(inheritAfter)})
+func (c *Core) planPriorityLookup(m *mailbox, head *item) {
+	if m.slot.def.Workflow && m.isInQueue() && !head.Value.definesPriority && !m.runPriority.isRequested {
+		m.runPriority.isRequested = true
+		c.priorityLookups.waiting = append(c.priorityLookups.waiting, priorityLookup{m, c.now.Add(priorityLookupDelay)})
 	}
 }
 
 // readPriorities begins the next read if one is due. Otherwise it returns when that is, or zero.
 func (c *Core) readPriorities() (next time.Time) {
-	h := &c.heirs
-	if len(h.reading) > 0 {
+	lookups := &c.priorityLookups
+	if len(lookups.reading) > 0 {
 		return time.Time{}
 	}
 	var ids []string
-	for len(h.waiting) > 0 && len(ids) < inheritBatch {
-		switch first := h.waiting[0]; {
+	for len(lookups.waiting) > 0 && len(ids) < maxPriorityLookups {
+		switch first := lookups.waiting[0]; {
 		case !first.isInQueue():
-			first.inherited.isAsked = false
+			first.runPriority.isRequested = false
 		case len(ids) == 0 && first.readAt.After(c.now):
 			return first.readAt
 		default:
-			h.reading = append(h.reading, first.mailbox)
+			lookups.reading = append(lookups.reading, first.mailbox)
 			ids = append(ids, first.id)
 		}
-		h.waiting[0] = heir{}
-		h.waiting = h.waiting[1:]
+		lookups.waiting[0] = priorityLookup{}
+		lookups.waiting = lookups.waiting[1:]
 	}
 	if len(ids) > 0 {
 		c.emit(Effect{Action: ReadPriorities, Executions: ids})
@@ -69,14 +69,14 @@ func (c *Core) readPriorities() (next time.Time) {
 
 // PrioritiesRead takes the result of ReadPriorities, in the order of its executions.
 func (c *Core) PrioritiesRead(priorities []record.Priority) {
-	for i, m := range c.heirs.reading {
-		if !m.inherited.isAsked { // the id may have begun another run
+	for i, m := range c.priorityLookups.reading {
+		if !m.runPriority.isRequested { // the id may have begun another run
 			continue
 		}
-		m.inherited.priority = priorities[i]
+		m.runPriority.priority = priorities[i]
 		if m.isInQueue() {
-			c.review(m)
+			c.updateState(m)
 		}
 	}
-	c.heirs.reading = nil
+	c.priorityLookups.reading = nil
 }

@@ -24,62 +24,62 @@ import (
 // release that has no line: to such a process, these offers are like those of stealing.
 const (
 	// fewWorkers is up to how many a process's own order is too coarse.
-	fewWorkers = 16
+	maxSharedQueueWorkers = 16
 	// A claim holds a worker for five round trips. So handlers have to take lineRun, and lineTrips round trips.
-	lineRun   = time.Second
-	lineTrips = 40
+	minSharedRunTime    = time.Second
+	minSharedRoundTrips = 40
 	// maxDelegated bounds the rows of a look. They include all stolen events that run, and some in backoff: see recall.go.
 	maxDelegated = 1000
 
 	// lookPatience is how long a worker waits for a look.
-	lookPatience = 500 * time.Millisecond
+	offerPollTimeout = 500 * time.Millisecond
 	// An idle process looks so many times while a typical handler runs, within bounds, for lineLinger after it has last
 	// seen work in the line.
-	looksPerRun                      = 16
-	minLookInterval, maxLookInterval = 100 * time.Millisecond, time.Second
-	lineLinger                       = time.Minute
+	offerPollsPerRun                           = 16
+	minOfferPollInterval, maxOfferPollInterval = 100 * time.Millisecond, time.Second
+	idlePollingPeriod                          = time.Minute
 )
 
 // line is the Core's part in it.
-type line struct {
-	tempo   tempo // of all handlers that share the process's workers
-	stirred bool  // a mailbox of the line has changed its state since the last offers
+type sharedQueueState struct {
+	meanRunTime    movingMean // of all handlers that share the process's workers
+	offersAreStale bool       // a mailbox of the line has changed its state since the last offers
 
-	lookUntil time.Time  // workers wait for a look until then
-	idleUntil time.Time  // idle workers look until then
-	listing   int64      // the feed's, when the guests were last pruned
-	listed    []*mailbox // guests that the feed has delivered to the line
+	pollDeadline     time.Time  // workers wait for a look until then
+	idlePollingUntil time.Time  // idle workers look until then
+	lastListing      int64      // the feed's, when the guests were last pruned
+	guests           []*mailbox // guests that the feed has delivered to the line
 }
 
 // tempo is the moving mean of how long handlers take, or 0 before the first.
-type tempo time.Duration
+type movingMean time.Duration
 
 // longestSample keeps one long handler from outweighing many quick ones.
-const longestSample = 30 * time.Second
+const maxRunTimeSample = 30 * time.Second
 
-func (t *tempo) add(took time.Duration) {
-	sample := tempo(max(1, min(took, longestSample)))
-	if *t == 0 {
-		*t = sample
+func (mean *movingMean) add(took time.Duration) {
+	sample := movingMean(max(1, min(took, maxRunTimeSample)))
+	if *mean == 0 {
+		*mean = sample
 	}
-	*t += (sample - *t) / 8
+	*mean += (sample - *mean) / 8
 }
 
 // typicalRun returns how long the workers are held that a definition waits for, or 0 if those are many.
-func (c *Core) typicalRun(d *definition) time.Duration {
+func (c *Core) typicalRunTime(d *definition) time.Duration {
 	switch {
-	case c.cfg.Workers <= fewWorkers:
-		return time.Duration(max(d.tempo, c.line.tempo))
-	case c.places(d) <= fewWorkers:
-		return time.Duration(d.tempo)
+	case c.cfg.Workers <= maxSharedQueueWorkers:
+		return time.Duration(max(d.meanRunTime, c.sharedQueue.meanRunTime))
+	case c.maxConcurrent(d) <= maxSharedQueueWorkers:
+		return time.Duration(d.meanRunTime)
 	}
 	return 0
 }
 
 // places returns how many handlers of a definition the process can run at once.
-func (c *Core) places(d *definition) int {
+func (c *Core) maxConcurrent(d *definition) int {
 	n := c.cfg.Workers
-	for _, bound := range [...]int{d.Workers, d.permits} {
+	for _, bound := range [...]int{d.Workers, d.totalLimit} {
 		if bound > 0 {
 			n = min(n, bound)
 		}
@@ -87,106 +87,106 @@ func (c *Core) places(d *definition) int {
 	return n
 }
 
-func (c *Core) inLine(d *definition) bool {
-	run := c.typicalRun(d)
-	return run >= lineRun && d.hasPeers() && run >= lineTrips*c.feed.RoundTrip() && c.feed.DelegatedCount() <= maxDelegated
+func (c *Core) usesSharedQueue(d *definition) bool {
+	run := c.typicalRunTime(d)
+	return run >= minSharedRunTime && d.hasPeers() && run >= minSharedRoundTrips*c.feed.RoundTrip() && c.feed.DelegatedCount() <= maxDelegated
 }
 
 // noteRun follows a task whose handlers have returned. It still has its permits.
-func (c *Core) noteRun(t *Task) {
+func (c *Core) recordRunTime(t *Task) {
 	d, took := t.Slot.def, c.now.Sub(t.began)
-	d.tempo.add(took)
+	d.meanRunTime.add(took)
 	if !d.OwnWorkers {
-		c.line.tempo.add(took)
+		c.sharedQueue.meanRunTime.add(took)
 	}
-	d.permits = 0
+	d.totalLimit = 0
 	for _, l := range t.loans {
-		if l.isCommonBound() && (d.permits == 0 || l.running < d.permits) {
-			d.permits = l.running
+		if l.isTotalConcurrency() && (d.totalLimit == 0 || l.running < d.totalLimit) {
+			d.totalLimit = l.running
 		}
 	}
-	if took >= slowRun && c.inLine(d) {
-		c.look()
+	if took >= slowRunTime && c.usesSharedQueue(d) {
+		c.pollOffers()
 	}
 }
 
 // isCommonBound reports whether a pool bounds the running handlers of all groups.
-func (p *pool) isCommonBound() bool { return !p.IsRate() && p.Group == "" }
+func (p *pool) isTotalConcurrency() bool { return !p.IsRate() && p.Group == "" }
 
 // noteStall lets handlers count that have not returned yet, if they hold all the workers that a definition waits for.
-func (c *Core) noteStall(d *definition) {
-	if c.places(d) > fewWorkers {
+func (c *Core) recordUnfinishedRunTime(d *definition) {
+	if c.maxConcurrent(d) > maxSharedQueueWorkers {
 		return
 	}
-	holders, their := c.ordered, &c.line.tempo
+	holders, mean := c.sortedDefinitions, &c.sharedQueue.meanRunTime
 	if d.isFull() {
-		holders, their = []*definition{d}, &d.tempo
-	} else if c.workers < c.cfg.Workers {
+		holders, mean = []*definition{d}, &d.meanRunTime
+	} else if c.busyWorkers < c.cfg.Workers {
 		return
 	}
-	shortest := longestSample
+	shortest := maxRunTimeSample
 	for _, holder := range holders {
 		if holder.OwnWorkers {
 			continue
 		}
-		if holder.workers() > holder.count[running] {
+		if holder.busyWorkers() > holder.inState[running] {
 			return
 		}
-		for m := holder.busy.first; m != nil; m = m.next {
+		for m := holder.withTask.first; m != nil; m = m.next {
 			if m.state == running {
 				shortest = min(shortest, c.now.Sub(m.task.began))
 			}
 		}
 	}
-	*their = max(*their, tempo(shortest))
+	*mean = max(*mean, movingMean(shortest))
 }
 
 // look reads the offers. Nothing of the line starts meanwhile, unless the last look is too recent for another.
-func (c *Core) look() {
-	c.line.idleUntil = c.now.Add(lineLinger)
-	if !c.isLooking() && c.feed.SweepDelegatedAt(c.now) {
-		c.line.lookUntil = c.now.Add(lookPatience)
+func (c *Core) pollOffers() {
+	c.sharedQueue.idlePollingUntil = c.now.Add(idlePollingPeriod)
+	if !c.isPollingOffers() && c.feed.SweepDelegatedAt(c.now) {
+		c.sharedQueue.pollDeadline = c.now.Add(offerPollTimeout)
 	}
 }
 
-func (c *Core) isLooking() bool { return c.now.Before(c.line.lookUntil) }
+func (c *Core) isPollingOffers() bool { return c.now.Before(c.sharedQueue.pollDeadline) }
 
 // mayStart reports whether a definition can start a mailbox now.
 func (c *Core) mayStart(d *definition) bool {
-	return c.hasWorker(d) && c.hasRoomToCommit(d) && !(c.isLooking() && c.inLine(d))
+	return c.hasWorker(d) && c.hasRoomToCommit(d) && !(c.isPollingOffers() && c.usesSharedQueue(d))
 }
 
-func (c *Core) lookInterval(d *definition) time.Duration {
-	return min(max(c.typicalRun(d)/looksPerRun, minLookInterval), maxLookInterval)
+func (c *Core) offerPollInterval(d *definition) time.Duration {
+	return min(max(c.typicalRunTime(d)/offerPollsPerRun, minOfferPollInterval), maxOfferPollInterval)
 }
 
 // lookWhileIdle keeps a look planned while a worker of the line is idle. New events are polled for as often, also by a busy
 // process, since only their owner can offer them.
-func (c *Core) lookWhileIdle() {
-	if !c.now.Before(c.line.idleUntil) {
+func (c *Core) planIdleOfferPolls() {
+	if !c.now.Before(c.sharedQueue.idlePollingUntil) {
 		return
 	}
-	shortest := maxLookInterval
-	for _, d := range c.ordered {
-		if !c.inLine(d) {
+	shortest := maxOfferPollInterval
+	for _, d := range c.sortedDefinitions {
+		if !c.usesSharedQueue(d) {
 			continue
 		}
-		shortest = min(shortest, c.lookInterval(d))
-		if c.isIdle(d) {
-			c.feed.SweepDelegated(c.lookInterval(d))
+		shortest = min(shortest, c.offerPollInterval(d))
+		if c.hasSpareWorker(d) {
+			c.feed.SweepDelegated(c.offerPollInterval(d))
 		}
 	}
-	c.feed.PollEvery(shortest, c.line.idleUntil)
+	c.feed.PollEvery(shortest, c.sharedQueue.idlePollingUntil)
 }
 
 // isTaken reports whether a delegated row tells that a handler has begun. That may have crashed since.
-func (c *Core) isTaken(e *store.InboxEntry) bool {
+func (c *Core) hasStarted(e *store.InboxEntry) bool {
 	_, note := inboxrow.SplitNote(e.Error)
 	return e.Crashes > 0 || inboxrow.SaysRunning(note, c.now)
 }
 
 // isVouchedFor reports whether a row has a note that says so, and that lapses after a crash.
-func (c *Core) isVouchedFor(e *store.InboxEntry) bool {
+func (c *Core) hasLiveRunningNote(e *store.InboxEntry) bool {
 	_, note := inboxrow.SplitNote(e.Error)
 	return strings.Contains(note, inboxrow.UntilMark) && inboxrow.SaysRunning(note, c.now)
 }
@@ -194,26 +194,26 @@ func (c *Core) isVouchedFor(e *store.InboxEntry) bool {
 // fileGuest takes a delegated event of another process's slot into the line, if it can begin now. Otherwise a later
 // look finds it again. The owner sees to an offer whose thief has died. A retry may be of a kind that the owner does not
 // know, so it is left alone only while its note lasts.
-func (c *Core) fileGuest(d *definition, e *store.InboxEntry) {
+func (c *Core) enqueueGuest(d *definition, e *store.InboxEntry) {
 	isRetry := e.Attempts > 0 || !e.RetryAt.IsZero()
-	runsElsewhere := feed.IsOffer(e) && c.isTaken(e) || isRetry && c.isVouchedFor(e)
+	runsElsewhere := feed.IsOffer(e) && c.hasStarted(e) || isRetry && c.hasLiveRunningNote(e)
 	if runsElsewhere || !feed.RowOf(e).Due(c.now) {
 		return
 	}
-	c.put(d.guests, e, false)
+	c.deliver(d.guests, e, false)
 	m := d.guests.mailboxes[e.ExecutionID]
-	if m.listedBy == 0 {
-		c.line.listed = append(c.line.listed, m)
+	if m.listedByRead == 0 {
+		c.sharedQueue.guests = append(c.sharedQueue.guests, m)
 	}
-	m.listedBy = c.feed.ReadCount()
+	m.listedByRead = c.feed.ReadCount()
 	if feed.IsOffer(e) {
-		c.line.idleUntil = c.now.Add(lineLinger)
+		c.sharedQueue.idlePollingUntil = c.now.Add(idlePollingPeriod)
 	}
 }
 
 // noteTaken holds a mailbox whose first event runs elsewhere, or ends that hold, as its row has just shown. The hold is not
 // renewed, since only a try for the lock finds out that the other process has died.
-func (c *Core) noteTaken(m *mailbox, e *store.InboxEntry) {
+func (c *Core) updateElsewhereHold(m *mailbox, e *store.InboxEntry) {
 	if m.task != nil || m.events.Head().Seq != e.Seq {
 		return
 	}
@@ -221,33 +221,33 @@ func (c *Core) noteTaken(m *mailbox, e *store.InboxEntry) {
 	if m.hold.seq == e.Seq {
 		held = m.hold.reason
 	}
-	switch isTaken := c.isTaken(e); {
-	case held == RunningElsewhere && !isTaken:
+	switch hasStarted := c.hasStarted(e); {
+	case held == RunningElsewhere && !hasStarted:
 		m.hold = hold{}
-	case held != RunningElsewhere && held != Delegated && isTaken && c.inLine(m.slot.def):
-		c.giveWay(m)
+	case held != RunningElsewhere && held != Delegated && hasStarted && c.usesSharedQueue(m.slot.def):
+		c.swapHeadWithNext(m)
 		m.setHold(c.now, RunningElsewhere, e.Seq)
 	}
 }
 
 // reviewListing ends a look once the feed has listed all delegated events, and drops the guests that were not among them.
-func (c *Core) reviewListing() {
+func (c *Core) finishOfferPoll() {
 	listing := c.feed.LastDelegatedListing()
-	if listing == c.line.listing {
+	if listing == c.sharedQueue.lastListing {
 		return
 	}
-	c.line.listing, c.line.lookUntil = listing, time.Time{}
-	c.line.listed = slices.DeleteFunc(c.line.listed, func(m *mailbox) bool {
-		if m.state != closed && m.task == nil && m.listedBy < listing {
-			c.giveWay(m)
-			c.drop(m)
+	c.sharedQueue.lastListing, c.sharedQueue.pollDeadline = listing, time.Time{}
+	c.sharedQueue.guests = slices.DeleteFunc(c.sharedQueue.guests, func(m *mailbox) bool {
+		if m.state != unscheduled && m.task == nil && m.listedByRead < listing {
+			c.swapHeadWithNext(m)
+			c.dropMailbox(m)
 		}
-		return m.state == closed
+		return m.state == unscheduled
 	})
 }
 
 // settleClaim returns why the event of a claim has to wait. A claim that came to nothing does not count as a turn.
-func (c *Core) settleClaim(t *Task, hold HoldReason) HoldReason {
+func (c *Core) holdAfterSharedTask(t *Task, hold HoldReason) HoldReason {
 	if t.began.IsZero() {
 		c.returnTurn(t.Slot.def, t.level)
 	}

@@ -20,8 +20,8 @@ func TestListIsSortedWhateverJoinsAndLeaves(t *testing.T) {
 	for step := range int64(2000) {
 		switch op := random.IntN(10); {
 		case op < 5:
-			m := &mailbox{place: place{step - random.Int64N(100), step}}
-			l.join(m)
+			m := &mailbox{position: queuePosition{step - random.Int64N(100), step}}
+			l.pushRanked(m)
 			want = append(want, m)
 		case op < 9 && len(want) > 0:
 			at := random.IntN(len(want))
@@ -29,7 +29,7 @@ func TestListIsSortedWhateverJoinsAndLeaves(t *testing.T) {
 			want = slices.Delete(want, at, at+1)
 		default:
 			l.sort()
-			slices.SortFunc(want, byRank)
+			slices.SortFunc(want, compareRanks)
 			if !slices.Equal(slices.Collect(l.all), want) || l.len != len(want) {
 				t.Fatalf("step %d: the list of %d is not sorted", step, len(want))
 			}
@@ -43,9 +43,9 @@ func newLine(t *testing.T, workers int, takes time.Duration, definitions ...Defi
 		definitions[i].HasHandler = func(string) bool { return true }
 	}
 	r := newRig(t, workers, definitions...)
-	for _, d := range r.ordered {
-		d.slots--
-		d.tempo.add(takes)
+	for _, d := range r.sortedDefinitions {
+		d.ownedSlots--
+		d.meanRunTime.add(takes)
 	}
 	return r
 }
@@ -105,7 +105,7 @@ func TestWorkerDoesNotWaitLongForALook(t *testing.T) {
 	if len(r.flush()) > 0 || r.read == nil {
 		t.Fatal("the worker does not look first")
 	}
-	r.Tick(r.now.Add(lookPatience))
+	r.Tick(r.now.Add(offerPollTimeout))
 	if len(r.flush()) != 1 {
 		t.Error("it still waits")
 	}
@@ -144,7 +144,7 @@ func TestWhatStaysWithItsOwner(t *testing.T) {
 		if got := d.staysWithOwner(&e); got != c.always {
 			t.Errorf("%s: it stays: %t, want %t", name, got, c.always)
 		}
-		if got := d.goesByDueTime(&e); got != c.besideOldWorkers {
+		if got := d.dependsOnDueTime(&e); got != c.besideOldWorkers {
 			t.Errorf("%s: it goes by its due time: %t, want %t", name, got, c.besideOldWorkers)
 		}
 	}

@@ -56,7 +56,7 @@ func newMachine(t *testing.T, definitions ...Definition) *machine {
 
 func (m *machine) setCores(n int) {
 	m.cores = n
-	m.cpu = cpu{floor: n * HandlersPerCore, window: burst * n * HandlersPerCore}
+	m.cpu = cpuControl{minHandlers: n * HandlersPerCore, window: unmeasuredLoadFactor * n * HandlersPerCore}
 }
 
 func (m *machine) enqueue(definition string, n int, w work) {
@@ -212,8 +212,8 @@ func (m *machine) dispatch() (busyCores int) {
 func (m *machine) observe(busyCores int) {
 	m.longestQueue = max(m.longestQueue, m.computing)
 	m.longestLag = max(m.longestLag, time.Duration(m.computing/m.cores)*timeSlice)
-	couldStart := func(d *definition) bool { return d.count[ready] > 0 && m.workers < m.cfg.Workers }
-	holdsBack := len(m.cpu.waiting)+len(m.cpu.kept) > 0 || slices.ContainsFunc(m.ordered, couldStart)
+	couldStart := func(d *definition) bool { return d.inState[ready] > 0 && m.busyWorkers < m.cfg.Workers }
+	holdsBack := len(m.cpu.waiters)+len(m.cpu.deferredWaiters) > 0 || slices.ContainsFunc(m.sortedDefinitions, couldStart)
 	if holdsBack && busyCores < m.cores {
 		m.wasted += timeSlice
 	} else {

@@ -21,7 +21,7 @@ type Cache struct {
 }
 
 // overhead is about what an event or a state takes besides its text.
-const overhead = 1000
+const itemOverhead = 1000
 
 // StateSize returns the size of an execution's texts. x may be nil.
 func StateSize(x *store.Execution) int {
@@ -31,29 +31,31 @@ func StateSize(x *store.Execution) int {
 	return len(x.Context.Raw()) + len(x.Children.Raw()) + len(x.History.Raw())
 }
 
-func (c Cache) size() int { return overhead + StateSize(c.State) + c.LoadedBytes }
+func (c Cache) size() int { return itemOverhead + StateSize(c.State) + c.LoadedBytes }
 
-func (b body) size() int {
+func (b eventInfo) size() int {
 	if b.entry == nil {
 		return 0
 	}
-	return overhead + feed.SizeOf(b.entry)
+	return itemOverhead + feed.SizeOf(b.entry)
 }
 
 // usage is a definition's part of the memory.
-type usage struct {
+type memoryUsage struct {
 	eventBytes, commitBytes int
 	// stateSize is the size of its largest recent state. It stands for the states that are not loaded yet.
 	stateSize int
 }
 
 // stateMemory is for about how many tasks the size of a state counts.
-const stateMemory = 1024
+const stateSizeDecay = 1024
 
-func (u *usage) noteState(size int) { u.stateSize = max(size, u.stateSize-u.stateSize/stateMemory) }
+func (u *memoryUsage) recordStateSize(size int) {
+	u.stateSize = max(size, u.stateSize-u.stateSize/stateSizeDecay)
+}
 
-func (c *Core) countEvents(m *mailbox, bytes int) {
-	c.bytes += bytes
+func (c *Core) countEventBytes(m *mailbox, bytes int) {
+	c.eventBytes += bytes
 	m.slot.def.eventBytes += bytes
 }
 
@@ -61,19 +63,19 @@ func (c *Core) countEvents(m *mailbox, bytes int) {
 const batchesPerStage = 8
 
 // batchOf returns the most events that the next task of a mailbox may have.
-func (c *Core) batchOf(m *mailbox) int {
+func (c *Core) maxBatchOf(m *mailbox) int {
 	fitting := c.cfg.StageBytes / batchesPerStage / max(1, int(m.largestEvent))
-	return min(m.batch, max(1, fitting))
+	return min(m.maxBatch, max(1, fitting))
 }
 
 // weigh returns what a task counts for that keeps its events and so many other bytes. It takes several tasks to fill a
 // stage, so that a single commit which waits for a lock does not stop its definition.
-func (c *Core) weigh(t *Task, bytes int) int {
+func (c *Core) taskWeight(t *Task, bytes int) int {
 	return min(bytes+len(t.Events)*int(t.mailbox.largestEvent), c.cfg.StageBytes/4)
 }
 
 // countCommit sets what a task counts for among the commits.
-func (c *Core) countCommit(t *Task, weight int) {
+func (c *Core) setCommitWeight(t *Task, weight int) {
 	c.commitBytes += weight - t.commitWeight
 	t.Slot.def.commitBytes += weight - t.commitWeight
 	t.commitWeight = weight
@@ -82,11 +84,11 @@ func (c *Core) countCommit(t *Task, weight int) {
 // hasRoomToCommit reports whether a definition may start a task, which will end in a commit. It may always use an equal
 // share of the limits, so that the blocked commits of others do not stop it. That at most doubles the total.
 func (c *Core) hasRoomToCommit(d *definition) bool {
-	if c.commits < c.cfg.Commits && c.commitBytes < c.cfg.StageBytes {
+	if c.pendingCommits < c.cfg.Commits && c.commitBytes < c.cfg.StageBytes {
 		return true
 	}
-	shares := len(c.ordered)
-	return d.count[committing] < c.cfg.Commits/shares && d.commitBytes < c.cfg.StageBytes/shares
+	shares := len(c.sortedDefinitions)
+	return d.inState[committing] < c.cfg.Commits/shares && d.commitBytes < c.cfg.StageBytes/shares
 }
 
 // isWaiting reports whether a mailbox in this state has events, but no task.
@@ -107,22 +109,24 @@ func (c *Core) trimState(m *mailbox) {
 
 // runnable counts the mailboxes that only wait for a worker. Those at a gate do not count if events
 // behind them could overtake: of other groups, or while a limit is reached.
-func (d *definition) runnable() int {
-	if d.Grouped || d.count[throttled] > 0 {
-		return d.count[ready]
+func (d *definition) runnableCount() int {
+	if d.Grouped || d.inState[throttled] > 0 {
+		return d.inState[ready]
 	}
-	return d.count[ready] + d.count[queued]
+	return d.inState[ready] + d.inState[queuedAtGate]
 }
 
 // active counts the mailboxes that make progress. Those that wait must not keep others out.
-func (d *definition) active() int { return d.runnable() + d.workers() + d.storing() }
+func (d *definition) activeCount() int { return d.runnableCount() + d.busyWorkers() + d.storingCount() }
 
 // storing counts the tasks that have given their workers back.
-func (d *definition) storing() int { return d.count[committing] + d.count[yielded] + d.count[resuming] }
+func (d *definition) storingCount() int {
+	return d.inState[committing] + d.inState[yielded] + d.inState[resuming]
+}
 
 // mailboxes counts those that have events.
-func (d *definition) mailboxes() (n int) {
-	for _, count := range d.count[blocked:] {
+func (d *definition) mailboxCount() (n int) {
+	for _, count := range d.inState[blocked:] {
 		n += count
 	}
 	return n
@@ -133,11 +137,11 @@ func (c *Core) room(d *definition) feed.Room {
 	startsInOrder := d.Job && !d.Grouped
 	// Each priority gets a share of the starts, but the feed can only search for jobs that were sent with one above 0.
 	// So all other unread jobs must have the priority of a job that is already waiting.
-	hidesNoPriority := d.Priority == 0 && (d.ready[0].len() > 0 || d.count[ready] == 0)
-	hasReadEnough := startsInOrder && hidesNoPriority && d.eventBytes >= c.cfg.StageBytes && d.runnable() >= c.places(d)
-	busy := d.runnable() >= c.cfg.ReadAhead || hasReadEnough
+	hidesNoPriority := d.Priority == 0 && (d.readyQueues[0].len() > 0 || d.inState[ready] == 0)
+	hasReadEnough := startsInOrder && hidesNoPriority && d.eventBytes >= c.cfg.StageBytes && d.runnableCount() >= c.maxConcurrent(d)
+	busy := d.runnableCount() >= c.cfg.ReadAhead || hasReadEnough
 	switch {
-	case d.active() >= c.cfg.Active, d.mailboxes() >= c.cfg.Mailboxes, busy && c.bytes >= c.cfg.Bytes:
+	case d.activeCount() >= c.cfg.Active, d.mailboxCount() >= c.cfg.Mailboxes, busy && c.eventBytes >= c.cfg.Bytes:
 		return feed.Full
 	case busy:
 		return feed.Busy
@@ -146,16 +150,16 @@ func (c *Core) room(d *definition) feed.Room {
 }
 
 // shed brings memory back within its limits.
-func (c *Core) shed() {
-	for c.cache.len > c.cfg.Cached || c.cache.len > 0 && c.cachedBytes+c.waitingBytes > c.cfg.CachedBytes {
-		c.drop(c.cache.first)
+func (c *Core) enforceMemoryLimits() {
+	for c.idleMailboxes.len > c.cfg.Cached || c.idleMailboxes.len > 0 && c.cachedBytes+c.waitingBytes > c.cfg.CachedBytes {
+		c.dropMailbox(c.idleMailboxes.first)
 	}
-	for _, d := range c.full {
-		d.full = false
+	for _, d := range c.toThrottle {
+		d.awaitsThrottle = false
 		c.feed.Throttle(d.Name)
-		if d.mailboxes() >= c.cfg.Mailboxes {
+		if d.mailboxCount() >= c.cfg.Mailboxes {
 			c.emit(Effect{Action: ReportOverflow, Text: d.Name})
 		}
 	}
-	c.full = c.full[:0]
+	c.toThrottle = c.toThrottle[:0]
 }

@@ -12,7 +12,7 @@ import (
 
 // pile holds plain events without their bodies, by sequence number, in about 6 bytes each. The
 // database has no index of an execution's plain events, so it could not cheaply find them again.
-type pile []chunk
+type packedEvents []chunk
 
 const chunkLen = 256
 
@@ -86,7 +86,7 @@ func (c *chunk) all(yield func(item) bool) {
 
 func (c *chunk) items() []item { return slices.AppendSeq(make([]item, 0, c.len), c.all) }
 
-func (p pile) len() (n int) {
+func (p packedEvents) len() (n int) {
 	for i := range p {
 		n += p[i].len
 	}
@@ -94,11 +94,11 @@ func (p pile) len() (n int) {
 }
 
 // chunkOf returns the first chunk that does not end before a number, or len(p).
-func (p pile) chunkOf(seq int64) int {
+func (p packedEvents) chunkOf(seq int64) int {
 	return sort.Search(len(p), func(i int) bool { return p[i].last >= seq })
 }
 
-func (p pile) has(seq int64) bool {
+func (p packedEvents) has(seq int64) bool {
 	if i := p.chunkOf(seq); i < len(p) {
 		for it := range p[i].all {
 			if it.Seq >= seq {
@@ -109,16 +109,16 @@ func (p pile) has(seq int64) bool {
 	return false
 }
 
-func placeOf(items []item, seq int64) int {
+func indexOfSeq(items []item, seq int64) int {
 	at, _ := slices.BinarySearchFunc(items, seq, func(it item, seq int64) int { return cmp.Compare(it.Seq, seq) })
 	return at
 }
 
-func (p *pile) add(it item) {
+func (p *packedEvents) add(it item) {
 	i := p.chunkOf(it.Seq)
 	if i < len(*p) { // its number became visible late
 		items := (*p)[i].items()
-		p.replace(i, slices.Insert(items, placeOf(items, it.Seq), it))
+		p.replace(i, slices.Insert(items, indexOfSeq(items, it.Seq), it))
 		return
 	}
 	if i == 0 || (*p)[i-1].len == chunkLen {
@@ -127,20 +127,20 @@ func (p *pile) add(it item) {
 	(*p)[len(*p)-1].append(it)
 }
 
-func (p *pile) remove(seq int64) (item, bool) {
+func (p *packedEvents) remove(seq int64) (item, bool) {
 	if !p.has(seq) {
 		return item{}, false
 	}
 	i := p.chunkOf(seq)
 	items := (*p)[i].items()
-	at := placeOf(items, seq)
+	at := indexOfSeq(items, seq)
 	it := items[at]
 	p.replace(i, slices.Delete(items, at, at+1))
 	return it, true
 }
 
 // replace puts any number of events in the place of a chunk.
-func (p *pile) replace(i int, items []item) {
+func (p *packedEvents) replace(i int, items []item) {
 	if i == 0 && len(items) == 0 { // the usual case, which must not move all others
 		(*p)[0] = chunk{}
 		if *p = (*p)[1:]; len(*p) == 0 {

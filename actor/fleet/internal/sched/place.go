@@ -6,7 +6,7 @@ import (
 )
 
 // place is where a mailbox stands in the line: see line.go.
-type place struct {
+type queuePosition struct {
 	// since is in microseconds since 1970. It is when the first event came, fell due or ended its backoff, unless the
 	// execution has had a turn after that.
 	since int64
@@ -14,46 +14,46 @@ type place struct {
 }
 
 // takePlace gives a mailbox the place of its first event, unless it is in a queue already. head may be nil.
-func (c *Core) takePlace(m *mailbox, head *item) {
+func (c *Core) updatePosition(m *mailbox, head *item) {
 	if m.isInQueue() || head == nil || !head.Due(c.now) {
 		return
 	}
-	since := min(sinceOf(head), c.now.UnixMicro()) // the sender's clock may be ahead
-	m.place = place{max(m.place.since, since), head.Seq}
+	since := min(waitingSince(head), c.now.UnixMicro()) // the sender's clock may be ahead
+	m.position = queuePosition{max(m.position.since, since), head.Seq}
 }
 
-func (m *mailbox) isInQueue() bool { return m.state >= queued && m.state <= ready }
+func (m *mailbox) isInQueue() bool { return m.state >= queuedAtGate && m.state <= ready }
 
 // leaveLostPlace takes a mailbox out of its queue if another process has tried its first event meanwhile.
-func (c *Core) leaveLostPlace(m *mailbox) {
-	if m.isInQueue() && m.events.Head().NotBefore > m.place.since {
-		c.giveWay(m)
-		c.enter(m, closed)
+func (c *Core) leaveQueueIfRetried(m *mailbox) {
+	if m.isInQueue() && m.events.Head().NotBefore > m.position.since {
+		c.swapHeadWithNext(m)
+		c.setState(m, unscheduled)
 	}
 }
 
 // sinceOf returns from when an event has waited, as any process can tell from its row.
-func sinceOf(it *item) int64 { return max(it.Since, it.NotBefore) }
+func waitingSince(it *item) int64 { return max(it.Since, it.NotBefore) }
 
 // rank returns the place by which a mailbox is sorted. Gates take turns, so a head has waited since its gate's last start
 // at most.
-func (m *mailbox) rank() place {
+func (m *mailbox) rank() queuePosition {
 	if g := m.gate; g != nil && g.head == m {
-		return place{max(m.place.since, g.startedAt), m.place.seq}
+		return queuePosition{max(m.position.since, g.lastStartAt), m.position.seq}
 	}
-	return m.place
+	return m.position
 }
 
-func (p place) compare(other place) int {
+func (p queuePosition) compare(other queuePosition) int {
 	return cmp.Or(cmp.Compare(p.since, other.since), cmp.Compare(p.seq, other.seq))
 }
 
-func byRank(a, b *mailbox) int { return a.rank().compare(b.rank()) }
+func compareRanks(a, b *mailbox) int { return a.rank().compare(b.rank()) }
 
 // join puts a mailbox last in a list that may have to be sorted.
-func (l *list) join(m *mailbox) {
-	if l.unsorted == nil && l.last != nil && byRank(m, l.last) < 0 {
-		l.unsorted = m
+func (l *list) pushRanked(m *mailbox) {
+	if l.firstUnsorted == nil && l.last != nil && compareRanks(m, l.last) < 0 {
+		l.firstUnsorted = m
 	}
 	l.push(m)
 }
@@ -62,18 +62,18 @@ func (l *list) join(m *mailbox) {
 // what joins out of order is an offer, and belongs near the front.
 func (l *list) sort() {
 	var late []*mailbox
-	for l.unsorted != nil {
-		late = append(late, l.unsorted)
-		l.unsorted.unlink()
+	for l.firstUnsorted != nil {
+		late = append(late, l.firstUnsorted)
+		l.firstUnsorted.unlink()
 	}
-	slices.SortStableFunc(late, byRank)
+	slices.SortStableFunc(late, compareRanks)
 	next := l.first
 	for _, m := range late {
-		if l.last == nil || byRank(l.last, m) <= 0 {
+		if l.last == nil || compareRanks(l.last, m) <= 0 {
 			l.push(m)
 			continue
 		}
-		for byRank(next, m) <= 0 {
+		for compareRanks(next, m) <= 0 {
 			next = next.next
 		}
 		l.insert(m, next)
@@ -81,47 +81,47 @@ func (l *list) sort() {
 }
 
 // sort orders the lanes by rank. Nothing is loaded ahead in the line, so soon stays empty.
-func (l *lanes) sort() {
-	for l.soon.len > 0 {
-		m := l.soon.first
+func (l *readyQueue) sort() {
+	for l.prefetched.len > 0 {
+		m := l.prefetched.first
 		m.unlink()
-		l.free.join(m)
+		l.ungated.pushRanked(m)
 	}
-	l.free.sort()
+	l.ungated.sort()
 	l.gated.sort()
 }
 
 // sortGate makes the oldest mailbox at a gate its head.
 func (c *Core) sortGate(g *gate) {
 	g.queue.sort()
-	if g.head != nil && g.queue.len > 0 && g.queue.first.place.compare(g.head.place) < 0 {
-		c.giveWay(g.head)
+	if g.head != nil && g.queue.len > 0 && g.queue.first.position.compare(g.head.position) < 0 {
+		c.swapHeadWithNext(g.head)
 	}
 }
 
 // giveWay lets the head of a gate change places with the next mailbox there. So the gate keeps its turn for a worker or
 // a permit, even if that head then leaves.
-func (c *Core) giveWay(m *mailbox) {
+func (c *Core) swapHeadWithNext(m *mailbox) {
 	g := m.gate
 	if g == nil || g.head != m || g.queue.len == 0 {
 		return
 	}
 	next := g.queue.first
-	mayComeToTrial := m.state == quarantined || c.defendant == m || next.crashes() >= IsolateAtScore
+	mayComeToTrial := m.state == awaitingIsolation || c.isolated == m || next.crashScore() >= IsolateAtScore
 	if mayComeToTrial || m.level() != next.level() {
 		return
 	}
 	next.unlink()
-	m.in.insert(next, m)
+	m.list.insert(next, m)
 	m.unlink()
 	g.head = next
-	next.state, m.state = m.state, queued // so all counts stay as they are
-	g.queue.join(m)
+	next.state, m.state = m.state, queuedAtGate // so all counts stay as they are
+	g.queue.pushRanked(m)
 }
 
-func (m *mailbox) crashes() uint8 {
+func (m *mailbox) crashScore() uint8 {
 	if head := m.events.Head(); head != nil {
-		return head.Value.crashes
+		return head.Value.crashScore
 	}
 	return 0
 }

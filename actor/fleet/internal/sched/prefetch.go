@@ -30,19 +30,19 @@ type Prefetch struct {
 const (
 	maxGatePrefetches = 256
 	// prefetchLife is how long the other ones may be used.
-	prefetchLife = time.Second
+	prefetchLifetime = time.Second
 	// stallTime is how much longer than two round trips a response may take before it counts as stalled.
 	stallTime = 50 * time.Millisecond
 )
 
 // notStored returns what a read that began at a time has found out about all of its new executions.
-func notStored(began time.Time) *Prefetch {
+func notStoredPrefetch(began time.Time) *Prefetch {
 	return &Prefetch{began: began, Await: func() (*store.Execution, error) { return nil, store.ErrNotFound }}
 }
 
 // isUsable reports whether a task may start with it. p may be nil.
 func (p *Prefetch) isUsable(now time.Time) bool {
-	return p != nil && (p.atGate || now.Sub(p.began) < prefetchLife)
+	return p != nil && (p.atGate || now.Sub(p.began) < prefetchLifetime)
 }
 
 // setPrefetch replaces that of a mailbox. p may be nil.
@@ -65,12 +65,12 @@ func (c *Core) countPrefetch(p *Prefetch, n int) {
 // hasRoomToPrefetch reports whether another state of a definition may be loaded ahead. The limits on their number are
 // enough for small states.
 func (c *Core) hasRoomToPrefetch(d *definition) bool {
-	return d.stateSize <= overhead || c.prefetchBytes < c.cfg.StageBytes
+	return d.stateSize <= itemOverhead || c.prefetchBytes < c.cfg.StageBytes
 }
 
 // changedHere tells that this process has changed an execution. The feed may deliver the wake event much later, since
 // it keeps the order of events.
-func (c *Core) changedHere(definition, id string) {
+func (c *Core) recordLocalChange(definition, id string) {
 	c.feed.MarkWritten(c.now, definition, id)
 	s := c.slots[store.Slot(definition, id)]
 	if s == nil || s.mailboxes[id] == nil {
@@ -79,31 +79,31 @@ func (c *Core) changedHere(definition, id string) {
 	m := s.mailboxes[id]
 	c.setPrefetch(m, nil)
 	if m.task != nil {
-		m.task.hasNews = true
+		m.task.hasUrgentEvent = true
 		c.supervise(m.task)
 	}
 }
 
 // noteNotStored gives a mailbox what the last read has found out, unless its turn may be far off.
-func (c *Core) noteNotStored(m *mailbox) {
+func (c *Core) recordNotStored(m *mailbox) {
 	d := m.slot.def
 	isNext := m.state == ready && m.gate == nil
-	fleetHasRoom := c.workers+d.count[ready] <= c.cfg.Workers
-	definitionHasRoom := d.workers()+d.count[ready] <= d.concurrency()
+	fleetHasRoom := c.busyWorkers+d.inState[ready] <= c.cfg.Workers
+	definitionHasRoom := d.busyWorkers()+d.inState[ready] <= d.maxWorkers()
 	// An operator may have stopped the execution during a stall, and the wake event would arrive after the start.
 	hasStalled := c.now.Sub(c.notStored.began) > 2*c.feed.RoundTrip()+stallTime
 	switch {
 	case isNext && fleetHasRoom && definitionHasRoom && !hasStalled:
 		c.setPrefetch(m, c.notStored)
-	case d.turnover.recent(c.now) > 0:
+	case d.quickReturns.recent(c.now) > 0:
 		c.setPrefetch(m, c.notStored)
-		c.feed.ExpectWakes(c.now.Add(prefetchLife))
+		c.feed.ExpectWakes(c.now.Add(prefetchLifetime))
 	}
 }
 
 // needsPrefetch reports whether a mailbox's task would have to load, if it started after a while.
 func (c *Core) needsPrefetch(m *mailbox, after time.Duration) bool {
-	usesNone := m.cache.State != nil || m.shared || m.slot.guest || m.slot.def.OwnWorkers
+	usesNone := m.cache.State != nil || m.needsLock || m.slot.isGuest || m.slot.def.OwnWorkers
 	return !usesNone && !m.prefetch.isUsable(c.now.Add(after))
 }
 
@@ -115,20 +115,20 @@ func (c *Core) beginPrefetch(m *mailbox, atGate bool) {
 // prefetchReady loads the mailboxes that will soon get a worker, going by how many have lately had one. So nothing
 // is loaded long before its turn where handlers are slow.
 func (c *Core) prefetchReady() {
-	for level, turns := range c.turns {
-		for _, d := range turns {
-			if c.inLine(d) {
+	for level, rotation := range c.rotations {
+		for _, d := range rotation {
+			if c.usesSharedQueue(d) {
 				continue
 			}
-			l := &d.ready[level]
-			soon := min(d.turnover.recent(c.now), c.cfg.Commits)
-			for l.soon.len < soon && l.free.len > 0 && c.hasRoomToPrefetch(d) {
-				m := l.free.first
+			l := &d.readyQueues[level]
+			soon := min(d.quickReturns.recent(c.now), c.cfg.Commits)
+			for l.prefetched.len < soon && l.ungated.len > 0 && c.hasRoomToPrefetch(d) {
+				m := l.ungated.first
 				m.unlink()
-				l.soon.push(m)
-				if c.needsPrefetch(m, turnoverWindow) {
+				l.prefetched.push(m)
+				if c.needsPrefetch(m, quickReturnPeriod) {
 					c.beginPrefetch(m, false)
-					c.feed.ExpectWakes(c.now.Add(prefetchLife))
+					c.feed.ExpectWakes(c.now.Add(prefetchLifetime))
 				}
 			}
 		}
@@ -140,12 +140,12 @@ func (c *Core) prefetchReady() {
 func (c *Core) prefetchAtGate(g *gate) {
 	ahead := 0
 	for _, p := range g.pools {
-		if p.Running > 0 && p.short {
+		if p.Running > 0 && p.limitReached {
 			ahead = min(p.held, maxGatePrefetches/2)
 		}
 	}
 	for m, loads := g.queue.first, 2; m != nil && ahead > 0 && loads > 0; m, ahead = m.next, ahead-1 {
-		if !c.needsPrefetch(m, turnoverWindow) {
+		if !c.needsPrefetch(m, quickReturnPeriod) {
 			continue
 		}
 		if c.gatePrefetches >= maxGatePrefetches || !c.hasRoomToPrefetch(g.def) {

@@ -7,32 +7,32 @@ import (
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 )
 
-type item = inboxrow.Item[body]
+type item = inboxrow.Item[eventInfo]
 
 // queue holds the events of a mailbox. Plain events for whose bodies there was no room go onto a
 // pile, and so do all later ones. At least one plain event stays before the pile, so Head is right,
 // but All yields only what is unpacked.
-type queue struct {
-	inboxrow.Queue[body]
-	pile pile
+type eventQueue struct {
+	inboxrow.Queue[eventInfo]
+	packed packedEvents
 	// stamped tells that one of the events under a limit has named its transaction.
-	stamped bool
+	hasTransactionIDs bool
 }
 
 // Len returns the number of events.
-func (q *queue) Len() int { return q.Queue.Len() + q.pile.len() }
+func (q *eventQueue) Len() int { return q.Queue.Len() + q.packed.len() }
 
 // Has reports whether an event is in the queue.
-func (q *queue) Has(seq int64) bool { return q.Queue.Has(seq) || q.pile.has(seq) }
+func (q *eventQueue) Has(seq int64) bool { return q.Queue.Has(seq) || q.packed.has(seq) }
 
 // Add adds an event that is not in the queue, and returns the change in the size of its bodies.
-func (q *queue) Add(it item) (bytes int) {
+func (q *eventQueue) Add(it item) (bytes int) {
 	plain := q.Plain()
 	goesLast := it.Class == inboxrow.Plain && len(plain) > 0 && it.Seq > plain[len(plain)-1].Seq
-	if goesLast && (it.Value.entry == nil || len(q.pile) > 0) {
-		chunks := len(q.pile)
-		q.pile.add(it)
-		if chunks == 1 && len(q.pile) == 2 {
+	if goesLast && (it.Value.entry == nil || len(q.packed) > 0) {
+		chunks := len(q.packed)
+		q.packed.add(it)
+		if chunks == 1 && len(q.packed) == 2 {
 			return -q.pack() // this far behind, bodies save few reads and take the room of others
 		}
 		return 0
@@ -42,30 +42,30 @@ func (q *queue) Add(it item) (bytes int) {
 }
 
 // Remove removes an event and returns it, if it is there.
-func (q *queue) Remove(seq int64) (item, bool) {
+func (q *eventQueue) Remove(seq int64) (item, bool) {
 	it, found := q.Queue.Remove(seq)
 	if !found {
-		return q.pile.remove(seq)
+		return q.packed.remove(seq)
 	}
 	q.unpack(1)
 	return it, true
 }
 
 // unpack lets All yield the first n events.
-func (q *queue) unpack(n int) {
-	for len(q.pile) > 0 && len(q.Plain()) < n {
-		items := q.pile[0].items()
+func (q *eventQueue) unpack(n int) {
+	for len(q.packed) > 0 && len(q.Plain()) < n {
+		items := q.packed[0].items()
 		taken := min(len(items), n-len(q.Plain()))
 		for _, it := range items[:taken] {
 			q.Queue.Add(it)
 		}
-		q.pile.replace(0, items[taken:])
+		q.packed.replace(0, items[taken:])
 	}
 }
 
 // pack puts all plain events but the first onto the pile, and returns the size of the bodies that it
 // has dropped.
-func (q *queue) pack() (bytes int) {
+func (q *eventQueue) pack() (bytes int) {
 	if len(q.Plain()) <= 1 {
 		return 0
 	}
@@ -73,18 +73,18 @@ func (q *queue) pack() (bytes int) {
 	for _, it := range items {
 		bytes += it.Value.size()
 	}
-	if len(q.pile) == 0 {
-		q.pile = make(pile, 1)
+	if len(q.packed) == 0 {
+		q.packed = make(packedEvents, 1)
 	}
-	q.pile.replace(0, slices.Concat(items, q.pile[0].items()))
+	q.packed.replace(0, slices.Concat(items, q.packed[0].items()))
 	q.KeepPlain(1)
 	return bytes
 }
 
 // withdraw exempts the events up to a number from limits, since no handler will run for them. An event that the
 // snapshot misses does run, so it keeps its needs, and so does each one that might be such an event.
-func (q *queue) withdraw(upto int64, at record.Snapshot) {
-	needsBody := q.stamped && at != ""
+func (q *eventQueue) withdraw(upto int64, at record.Snapshot) {
+	needsBody := q.hasTransactionIDs && at != ""
 	for it := range q.All {
 		mayRun := needsBody && (it.Value.entry == nil || at.Misses(&it.Value.entry.Event))
 		if it.Seq <= upto && !mayRun {
@@ -94,7 +94,7 @@ func (q *queue) withdraw(upto int64, at record.Snapshot) {
 	if needsBody {
 		return
 	}
-	for i, c := range q.pile {
+	for i, c := range q.packed {
 		if c.first > upto || len(c.needs) == 0 {
 			continue
 		}
@@ -102,6 +102,6 @@ func (q *queue) withdraw(upto int64, at record.Snapshot) {
 		for k := 0; k < len(items) && items[k].Seq <= upto; k++ {
 			items[k].Value.needs = nil
 		}
-		q.pile.replace(i, items)
+		q.packed.replace(i, items)
 	}
 }

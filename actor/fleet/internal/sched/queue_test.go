@@ -17,8 +17,8 @@ import (
 func TestAPileChangesNoOrder(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 3))
 	needs := []*Needs{nil, {Keys: make([]permit.Key, 1)}, {Keys: make([]permit.Key, 2)}}
-	var q queue
-	var model inboxrow.Queue[body]
+	var q eventQueue
+	var model inboxrow.Queue[eventInfo]
 	var bytes, chunks int
 	remove := func(seq int64) {
 		it, found := q.Remove(seq)
@@ -62,7 +62,7 @@ func TestAPileChangesNoOrder(t *testing.T) {
 			if op < 10 {
 				row.At = row.Created
 			}
-			it := item{Row: row.Row(), Value: body{digest: uint16(r.Uint32()), needs: needs[r.IntN(3)]}}
+			it := item{Row: row.Row(), Value: eventInfo{digest: uint16(r.Uint32()), needs: needs[r.IntN(3)]}}
 			if r.IntN(2) == 0 {
 				it.Value.entry = &store.InboxEntry{}
 			}
@@ -71,10 +71,10 @@ func TestAPileChangesNoOrder(t *testing.T) {
 			q.Advance(row.Created)
 			model.Advance(row.Created)
 		}
-		chunks = max(chunks, len(q.pile))
+		chunks = max(chunks, len(q.packed))
 	}
-	if bytes != 0 || q.pile != nil || chunks < 4 {
-		t.Errorf("%d bytes and %d of at most %d chunks are left", bytes, len(q.pile), chunks)
+	if bytes != 0 || q.packed != nil || chunks < 4 {
+		t.Errorf("%d bytes and %d of at most %d chunks are left", bytes, len(q.packed), chunks)
 	}
 }
 
@@ -132,7 +132,7 @@ func TestTimersAreNotReadLongBeforeTheirTurn(t *testing.T) {
 		return started
 	}
 	at(due.Add(-time.Second))
-	if n := r.definitions["order"].mailboxes(); n != 3 {
+	if n := r.definitions["order"].mailboxCount(); n != 3 {
 		t.Errorf("%d timers wait in memory, want 3", n)
 	}
 	if n := at(due); n != len(timers) {

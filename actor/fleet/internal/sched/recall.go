@@ -12,20 +12,20 @@ import (
 const maxRecalls = 32
 
 // recall begins that for a delegated row that has just been read, if it is such a one.
-func (c *Core) recall(m *mailbox, e *store.InboxEntry) {
+func (c *Core) recallIfNeeded(m *mailbox, e *store.InboxEntry) {
 	d, head := m.slot.def, m.events.Head()
-	awaitsRetry := head != nil && head.Seq == e.Seq && head.Class == inboxrow.Started && !e.RetryAt.IsZero() && !c.isTaken(e)
-	mayRunHere := !m.slot.guest && d.HasHandler(e.Event.Kind) && m.hold.reason != Delegated
-	isWorthIt := c.feed.DelegatedCount() > c.cfg.RecallAbove && c.errands.underWay < maxRecalls
+	awaitsRetry := head != nil && head.Seq == e.Seq && head.Class == inboxrow.Started && !e.RetryAt.IsZero() && !c.hasStarted(e)
+	mayRunHere := !m.slot.isGuest && d.HasHandler(e.Event.Kind) && m.hold.reason != Delegated
+	isWorthIt := c.feed.DelegatedCount() > c.cfg.RecallAbove && c.housekeeping.running < maxRecalls
 	if !awaitsRetry || !mayRunHere || !isWorthIt || m.task != nil || m.slot.state != owned {
 		return
 	}
-	isOfferedSinceFailure := head.NotBefore == m.offeredFor
-	if isOfferedSinceFailure || m.state == asking {
+	isOfferedSinceFailure := head.NotBefore == m.offeredNotBefore
+	if isOfferedSinceFailure || m.state == requestingPermit {
 		return
 	}
-	c.giveWay(m)
+	c.swapHeadWithNext(m)
 	t := c.newTask(m, 1)
 	t.Events, t.Recall = append(t.Events[:0], Reread(e)), true // it need not be due
-	c.launch(t, errand)
+	c.launch(t, housekeeping)
 }

@@ -14,30 +14,30 @@ const (
 	// maxSetbacks is after how many setbacks a head of the highest priority at its pools insists.
 	maxSetbacks = 8
 	// keepTime is how long a head may keep a permit for running handlers. It covers the usual wait for a reserved start.
-	keepTime = 3 * time.Second
+	maxPinTime = 3 * time.Second
 	// keepRest bounds the time that permits stay idle. After a pool has kept one, it keeps none for this many times as long.
-	keepRest = 7
+	pinCooldownFactor = 7
 )
 
 // keeping is the permit that a pool keeps for a head that insists.
-type keeping struct {
-	keeper               *gate
-	insistence           int // of the last keeper
-	keptSince, keptUntil time.Time
-	restUntil            time.Time
+type pinnedPermit struct {
+	pinnedFor                *gate
+	pinnedLevel              int // of the last keeper
+	pinnedSince, pinnedUntil time.Time
+	cooldownUntil            time.Time
 }
 
 // mayKeep reports whether a permit can be kept for a head. A head that insists more than the last keeper need not wait
 // for the rest to end, or others could always come before it.
-func (k *keeping) mayKeep(g *gate, now time.Time) bool {
-	return k.keeper == nil && (!now.Before(k.restUntil) || g.insistence() > k.insistence)
+func (pin *pinnedPermit) mayPin(g *gate, now time.Time) bool {
+	return pin.pinnedFor == nil && (!now.Before(pin.cooldownUntil) || g.starvationLevel() > pin.pinnedLevel)
 }
 
 // insistence returns how many times the head has run out of patience. Higher priorities are meant to overtake it, so
 // it is more patient beside them.
-func (g *gate) insistence() int {
+func (g *gate) starvationLevel() int {
 	for level := Priorities - 1; level > g.level(); level-- {
-		if g.pools[0].waiters.gates[level] > 0 {
+		if g.pools[0].waiters.gateCounts[level] > 0 {
 			return g.setbacks / (maxSetbacks << (level - g.level()))
 		}
 	}
@@ -45,13 +45,13 @@ func (g *gate) insistence() int {
 }
 
 // reservesAhead reports whether the head queues with other processes for future starts of a rate.
-func (g *gate) reservesAhead(p *pool) bool { return !g.isSecondary(p) || g.insistence() > 0 }
+func (g *gate) reservesAhead(p *pool) bool { return !g.isSecondary(p) || g.starvationLevel() > 0 }
 
 // hold returns how much longer than usual the head's next start of a rate should stay valid. The rate gives out no other
 // start for that time, so the limit is kept even if the head starts late. The time grows until the head succeeds. It
 // grows first at the slowest rate, where it costs the fewest starts.
-func (g *gate) hold(p *pool) time.Duration {
-	slowest, steps := permit.BlockDuration, g.insistence()
+func (g *gate) extraValidity(p *pool) time.Duration {
+	slowest, steps := permit.BlockDuration, g.starvationLevel()
 	for _, other := range g.pools {
 		if other != p {
 			slowest = max(slowest, other.interval)
@@ -65,52 +65,52 @@ func (g *gate) hold(p *pool) time.Duration {
 }
 
 // setBack notes that a head has had its turn at one pool, and has to wait at another.
-func (c *Core) setBack(g *gate, from, to *pool) {
+func (c *Core) recordSetback(g *gate, from, to *pool) {
 	g.setbacks++
-	isBackInTime := to.IsRate() && to.nextStart(c.now).Before(from.freeAt)
+	isBackInTime := to.IsRate() && to.earliestTokenTime(c.now).Before(from.firstUnreservedAt)
 	if isBackInTime {
-		from.hold = max(from.hold, g.hold(from))
+		from.extraValidity = max(from.extraValidity, g.extraValidity(from))
 	}
-	c.linger(from, to)
+	c.retainIfTurnIsNear(from, to)
 }
 
 // throttle lets a head wait for a pool without a worker.
 func (c *Core) throttle(g *gate, at *pool) {
 	c.waitAt(g, at, throttled)
-	if g.hadTurnAt != nil && g.hadTurnAt != at {
-		c.setBack(g, g.hadTurnAt, at)
+	if g.wokenBy != nil && g.wokenBy != at {
+		c.recordSetback(g, g.wokenBy, at)
 	}
-	g.hadTurnAt = nil
-	if g.insistence() == 0 {
+	g.wokenBy = nil
+	if g.starvationLevel() == 0 {
 		return
 	}
 	for _, p := range g.pools {
-		until := c.now.Add(keepTime)
+		until := c.now.Add(maxPinTime)
 		if p.IsRate() {
-			until = p.expires
+			until = p.blockExpiresAt
 		}
-		if p != at && p.mayKeep(g, c.now) && p.free(c.now) > 0 && at.nextStart(c.now).Before(until) {
-			p.keeping = keeping{keeper: g, insistence: g.insistence(), keptSince: c.now, keptUntil: until}
+		if p != at && p.mayPin(g, c.now) && p.free(c.now) > 0 && at.earliestTokenTime(c.now).Before(until) {
+			p.pinnedPermit = pinnedPermit{pinnedFor: g, pinnedLevel: g.starvationLevel(), pinnedSince: c.now, pinnedUntil: until}
 			g.reserve(p)
 		}
 	}
 }
 
 // stopKeeping ends the keeping of a permit.
-func (k *keeping) stopKeeping(now time.Time) {
-	k.keeper, k.restUntil = nil, now.Add(keepRest*now.Sub(k.keptSince))
+func (pin *pinnedPermit) unpin(now time.Time) {
+	pin.pinnedFor, pin.cooldownUntil = nil, now.Add(pinCooldownFactor*now.Sub(pin.pinnedSince))
 }
 
 // isKeeping reports whether the head keeps a permit while it waits.
-func (g *gate) isKeeping() bool { return g.head.state == throttled && len(g.reserved) > 0 }
+func (g *gate) hasPinnedPermit() bool { return g.head.state == throttled && len(g.reserved) > 0 }
 
 // linger lets the process retain a permit for which it has queued with other processes, if the head will soon have its
 // turn at the next pool. With few groups, their permits would otherwise spend most of the time moving between processes.
-func (c *Core) linger(p, next *pool) {
+func (c *Core) retainIfTurnIsNear(p, next *pool) {
 	const fewGroups = 3
 	until := c.now.Add(time.Second)
-	isNear := next.waiters.len() <= fewGroups*p.gates && next.freeAt.Before(until)
+	isNear := next.waiters.len() <= fewGroups*p.gateCount && next.firstUnreservedAt.Before(until)
 	if p.contended && next.outranks(p) && isNear {
-		p.lingerUntil = until
+		p.retainUntil = until
 	}
 }

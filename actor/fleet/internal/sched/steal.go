@@ -22,30 +22,30 @@ import (
 // that has just finished a slow handler looks for offers at once. A stolen event takes six more writes.
 const (
 	// slowRun is how long a handler has to take for stealing to be worth its requests.
-	slowRun       = 100 * time.Millisecond
-	offerInterval = 200 * time.Millisecond
-	offerSearch   = 4096 // mailboxes
+	slowRunTime    = 100 * time.Millisecond
+	offerInterval  = 200 * time.Millisecond
+	maxOfferSearch = 4096 // mailboxes
 	// An idle worker looks for offers this soon after the last look, if there probably are some or not.
-	eagerLook, casualLook = 10 * time.Millisecond, 500 * time.Millisecond
+	eagerPollGap, casualPollGap = 10 * time.Millisecond, 500 * time.Millisecond
 )
 
 // offering is a definition's part in it.
-type offering struct {
-	offers       []*mailbox // that may not be taken yet
-	startedThen  int64      // its tasks at the last round of offers
-	offersTimers bool
+type offerState struct {
+	offers             []*mailbox // that may not be taken yet
+	startedAtLastRound int64      // its tasks at the last round of offers
+	offersTimers       bool
 }
 
 // hasPeers reports whether other processes may run the definition's handlers.
 func (d *definition) hasPeers() bool {
-	return d.slots < store.Slots && !d.OwnWorkers && d.guests != nil
+	return d.ownedSlots < store.Slots && !d.OwnWorkers && d.guests != nil
 }
 
 // starved yields the definitions that have peers, and mailboxes that wait for a worker.
-func (c *Core) starved(yield func(*definition) bool) {
-	for _, turns := range c.turns {
-		for _, d := range turns {
-			if d.count[ready] > 0 && d.hasPeers() && !yield(d) {
+func (c *Core) definitionsLackingWorkers(yield func(*definition) bool) {
+	for _, rotation := range c.rotations {
+		for _, d := range rotation {
+			if d.inState[ready] > 0 && d.hasPeers() && !yield(d) {
 				return
 			}
 		}
@@ -54,42 +54,42 @@ func (c *Core) starved(yield func(*definition) bool) {
 
 // planOffers keeps a round of offers planned while mailboxes wait for workers.
 func (c *Core) planOffers() {
-	if !c.offerAt.IsZero() {
+	if !c.nextOffersAt.IsZero() {
 		return
 	}
-	for d := range c.starved {
-		c.offerAt, d.startedThen = c.now.Add(offerInterval), d.started
+	for d := range c.definitionsLackingWorkers {
+		c.nextOffersAt, d.startedAtLastRound = c.now.Add(offerInterval), d.tasksStarted
 	}
 }
 
 func (c *Core) makeOffers() {
-	c.offerAt = time.Time{}
-	for _, d := range slices.Collect(c.starved) {
-		c.noteStall(d)
-		if c.inLine(d) {
-			c.line.stirred = true
-		} else if c.isSlow(d) {
-			c.offer(d)
+	c.nextOffersAt = time.Time{}
+	for _, d := range slices.Collect(c.definitionsLackingWorkers) {
+		c.recordUnfinishedRunTime(d)
+		if c.usesSharedQueue(d) {
+			c.sharedQueue.offersAreStale = true
+		} else if c.waitsBehindSlowHandlers(d) {
+			c.offerFromBack(d)
 		}
 	}
 }
 
 // isSlow reports whether slow handlers have at least half of the workers that a definition waits for.
-func (c *Core) isSlow(d *definition) bool {
+func (c *Core) waitsBehindSlowHandlers(d *definition) bool {
 	if d.isFull() {
-		return 2*d.slowTasks(c.now) >= d.concurrency()
+		return 2*d.slowTaskCount(c.now) >= d.maxWorkers()
 	}
 	slow := 0
 	for _, other := range c.definitions {
 		if !other.OwnWorkers {
-			slow += other.slowTasks(c.now)
+			slow += other.slowTaskCount(c.now)
 		}
 	}
 	return 2*slow >= c.cfg.Workers
 }
 
-func (d *definition) slowTasks(now time.Time) (n int) {
-	for m := d.busy.first; m != nil; m = m.next {
+func (d *definition) slowTaskCount(now time.Time) (n int) {
+	for m := d.withTask.first; m != nil; m = m.next {
 		if m.state == running && m.task.isSlow(now) {
 			n++
 		}
@@ -97,53 +97,55 @@ func (d *definition) slowTasks(now time.Time) (n int) {
 	return n
 }
 
-func (t *Task) isSlow(now time.Time) bool { return !t.began.IsZero() && now.Sub(t.began) >= slowRun }
+func (t *Task) isSlow(now time.Time) bool {
+	return !t.began.IsZero() && now.Sub(t.began) >= slowRunTime
+}
 
 // offer tops up a definition's open offers. They go by its slots, so their sum over all processes, which
 // each of them reads, hardly grows with the fleet.
-func (c *Core) offer(d *definition) {
+func (c *Core) offerFromBack(d *definition) {
 	d.pruneOffers()
-	soon := int(d.started - d.startedThen) // as many get a worker here before the next round
-	var ahead [closingLevel + 1]int        // the open offers of each level or above, since lower ones must not keep it out
+	startingSoon := int(d.tasksStarted - d.startedAtLastRound) // as many get a worker here before the next round
+	var offersAtOrAbove [cleanupLevel + 1]int                  // the open offers of each level or above, since lower ones must not keep it out
 	for _, m := range d.offers {
 		for level := range m.level() + 1 {
-			ahead[level]++
+			offersAtOrAbove[level]++
 		}
 	}
 	var chosen []*mailbox
-	for m := range d.lastWaiting(min(d.count[ready]+d.count[queued]-soon, offerSearch)) {
-		hasRoom := ahead[m.level()]+len(chosen) < max(2, d.slots)
-		if hasRoom && !m.slot.guest && m.mayBeOffered(m.events.Head()) {
+	for m := range d.lastInQueues(min(d.inState[ready]+d.inState[queuedAtGate]-startingSoon, maxOfferSearch)) {
+		hasRoom := offersAtOrAbove[m.level()]+len(chosen) < max(2, d.ownedSlots)
+		if hasRoom && !m.slot.isGuest && m.mayBeOffered(m.events.Head()) {
 			chosen = append(chosen, m)
 		}
 	}
-	c.offerAll(d, chosen)
+	c.startOfferTasks(d, chosen)
 }
 
 // pruneOffers forgets those that are taken.
 func (d *definition) pruneOffers() {
 	d.offers = slices.DeleteFunc(d.offers, func(m *mailbox) bool {
 		head := m.events.Head()
-		if m.state == errand {
+		if m.state == housekeeping {
 			return false
 		}
-		headIsOffer := head != nil && head.Value.delegated && head.Value.crashes == 0
+		headIsOffer := head != nil && head.Value.delegated && head.Value.crashScore == 0
 		return !headIsOffer || m.task != nil || m.state == blocked
 	})
 }
 
 // offerAll delegates the first event of each mailbox.
-func (c *Core) offerAll(d *definition, chosen []*mailbox) {
+func (c *Core) startOfferTasks(d *definition, chosen []*mailbox) {
 	for _, m := range chosen {
 		m.events.Advance(c.now) // a timer may go first now
 		if head := m.events.Head(); !head.Due(c.now) || !m.mayBeOffered(head) {
 			continue
 		}
-		c.giveWay(m)
+		c.swapHeadWithNext(m)
 		t := c.newTask(m, 1)
 		t.Offer = true
-		c.launch(t, errand)
-		m.offeredFor = m.events.Head().NotBefore
+		c.launch(t, housekeeping)
+		m.offeredNotBefore = m.events.Head().NotBefore
 		d.offers = append(d.offers, m)
 		c.expectOffers(d) // its row shows when it is taken
 	}
@@ -151,26 +153,26 @@ func (c *Core) offerAll(d *definition, chosen []*mailbox) {
 
 // expectOffers polls often for them, unless the line's looks will do.
 func (c *Core) expectOffers(d *definition) {
-	if !c.inLine(d) {
+	if !c.usesSharedQueue(d) {
 		c.feed.ExpectDelegated(c.now)
 	}
 }
 
 // lastWaiting yields up to n mailboxes that lack nothing but a worker, from the ends of the queues.
-func (d *definition) lastWaiting(n int) iter.Seq[*mailbox] {
+func (d *definition) lastInQueues(n int) iter.Seq[*mailbox] {
 	return func(yield func(*mailbox) bool) {
-		one := func(m *mailbox) bool { n--; return n >= 0 && yield(m) }
-		all := func(l *list) bool {
+		yieldOne := func(m *mailbox) bool { n--; return n >= 0 && yield(m) }
+		yieldBackward := func(l *list) bool {
 			m := l.last
-			for m != nil && one(m) {
+			for m != nil && yieldOne(m) {
 				m = m.prev
 			}
 			return m == nil
 		}
-		for level := closingLevel; level >= 0 && all(&d.ready[level].free) && all(&d.ready[level].soon); level-- {
-			for head := d.ready[level].gated.last; head != nil; head = head.prev {
-				reached := slices.ContainsFunc(head.gate.pools, func(p *pool) bool { return p.short })
-				if !reached && !(all(&head.gate.queue) && one(head)) {
+		for level := cleanupLevel; level >= 0 && yieldBackward(&d.readyQueues[level].ungated) && yieldBackward(&d.readyQueues[level].prefetched); level-- {
+			for head := d.readyQueues[level].gated.last; head != nil; head = head.prev {
+				reached := slices.ContainsFunc(head.gate.pools, func(p *pool) bool { return p.limitReached })
+				if !reached && !(yieldBackward(&head.gate.queue) && yieldOne(head)) {
 					return
 				}
 			}
@@ -179,31 +181,31 @@ func (d *definition) lastWaiting(n int) iter.Seq[*mailbox] {
 }
 
 // isIdle reports whether a worker would be left for a definition if all of its mailboxes started.
-func (c *Core) isIdle(d *definition) bool {
-	waiting := d.count[ready] + d.count[queued]
-	inFleet := d.OwnWorkers || c.workers+waiting < c.cfg.Workers
-	return inFleet && d.workers()+waiting < d.concurrency()
+func (c *Core) hasSpareWorker(d *definition) bool {
+	waiting := d.inState[ready] + d.inState[queuedAtGate]
+	inFleet := d.OwnWorkers || c.busyWorkers+waiting < c.cfg.Workers
+	return inFleet && d.busyWorkers()+waiting < d.maxWorkers()
 }
 
 // takes reports whether this process competes for a delegated event of another one's slot. An offer
 // whose start is recorded has a thief, and if that dies the owner takes over.
-func (c *Core) takes(d *definition, e *store.InboxEntry) bool {
+func (c *Core) competesFor(d *definition, e *store.InboxEntry) bool {
 	if !feed.IsOffer(e) {
 		return true
 	}
-	return e.Crashes == 0 && (c.isIdle(d) || c.passesQueue(d, e))
+	return e.Crashes == 0 && (c.hasSpareWorker(d) || c.outranksWaitingWork(d, e))
 }
 
 // passesQueue reports whether an event is more urgent than some that wait for the same workers here.
-func (c *Core) passesQueue(d *definition, e *store.InboxEntry) bool {
+func (c *Core) outranksWaitingWork(d *definition, e *store.InboxEntry) bool {
 	level := record.PriorityOf(&e.Event).Or(d.Priority)
 	if isCleanup(e) {
-		level = closingLevel
+		level = cleanupLevel
 	}
-	for lower, turns := range c.turns[:level] {
-		for _, other := range turns {
+	for lower, rotation := range c.rotations[:level] {
+		for _, other := range rotation {
 			sharesWorkers := other == d || !d.isFull() && !other.isFull()
-			if sharesWorkers && other.ready[lower].len() > 0 {
+			if sharesWorkers && other.readyQueues[lower].len() > 0 {
 				return true
 			}
 		}
@@ -212,12 +214,12 @@ func (c *Core) passesQueue(d *definition, e *store.InboxEntry) bool {
 }
 
 // lookForOffers follows the end of a task that suggests that others may have too much to do.
-func (c *Core) lookForOffers(t *Task) {
+func (c *Core) pollOffersAfterTask(t *Task) {
 	switch d := t.Slot.def; {
-	case !d.hasPeers() || !c.isIdle(d) || c.inLine(d):
+	case !d.hasPeers() || !c.hasSpareWorker(d) || c.usesSharedQueue(d):
 	case t.NeedsLock:
-		c.feed.SweepDelegated(eagerLook)
+		c.feed.SweepDelegated(eagerPollGap)
 	case t.isSlow(c.now):
-		c.feed.SweepDelegated(casualLook)
+		c.feed.SweepDelegated(casualPollGap)
 	}
 }

@@ -11,7 +11,7 @@ import (
 func TestSuspendedExecutionsDoNotHideACrashingEvent(t *testing.T) {
 	r := newRig(t, 1, Definition{Name: "order"})
 	slot := store.Slot("order", "poison")
-	r.slots[slot].suspects = r.cfg.StartsToRecord
+	r.slots[slot].startsLeftToRecord = r.cfg.StartsToRecord
 	for i := 0; r.seq < int64(r.cfg.StartsToRecord); i++ {
 		if id := fmt.Sprint(i); store.Slot("order", id) == slot {
 			r.seq++

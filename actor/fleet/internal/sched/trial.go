@@ -12,50 +12,50 @@ const (
 	// longer a handler runs, the more likely its process is killed for other reasons.
 	IsolatedCrashScore = 3
 	// ParkAtScore such a count the event is parked.
-	ParkAtScore = IsolateAtScore + IsolatedCrashScore*(len(probation)+1)
+	ParkAtScore = IsolateAtScore + IsolatedCrashScore*(len(survivalTimes)+1)
 
 	// recess is how long trials wait after a slot of a dead process was gained, whose events may crash
 	// this one before they are on trial themselves.
-	recess = 2 * time.Second
+	isolationPause = 2 * time.Second
 )
 
 // probation is how long a handler has to survive its first trials if others wait for theirs. Then it
 // goes on, and its start does not count. The last trial takes as long as the handler.
-var probation = [...]time.Duration{2 * time.Second, 30 * time.Second}
+var survivalTimes = [...]time.Duration{2 * time.Second, 30 * time.Second}
 
-type trial struct {
-	defendant *mailbox
-	accused   list
-	resumeAt  time.Time
+type isolation struct {
+	isolated             *mailbox
+	isolationQueue       list
+	isolationPausedUntil time.Time
 }
 
 // adjourn begins a recess. The current trial no longer counts.
-func (c *Core) adjourn() {
-	c.resumeAt = c.now.Add(recess)
-	if m := c.defendant; m != nil && m.task != nil {
-		m.task.acquitAt = c.now
+func (c *Core) pauseIsolation() {
+	c.isolationPausedUntil = c.now.Add(isolationPause)
+	if m := c.isolated; m != nil && m.task != nil {
+		m.task.resetScoreAt = c.now
 		c.supervise(m.task)
 	}
 }
 
 // nextTrial begins a trial, for the event with the most crashes, or plans the end of the current one.
-func (c *Core) nextTrial() {
-	for c.accused.len > 0 && c.defendant == nil {
-		next := c.accused.first
+func (c *Core) advanceIsolation() {
+	for c.isolationQueue.len > 0 && c.isolated == nil {
+		next := c.isolationQueue.first
 		for m := next.next; m != nil; m = m.next {
-			if m.events.Head().Value.crashes > next.events.Head().Value.crashes {
+			if m.events.Head().Value.crashScore > next.events.Head().Value.crashScore {
 				next = m
 			}
 		}
-		c.defendant = next
-		c.review(next)
+		c.isolated = next
+		c.updateState(next)
 	}
-	if c.accused.len == 0 || c.defendant.state != running {
+	if c.isolationQueue.len == 0 || c.isolated.state != running {
 		return
 	}
-	t := c.defendant.task
-	if n := max(0, int(t.crashes)-IsolateAtScore) / IsolatedCrashScore; n < len(probation) && t.acquitAt.IsZero() && !t.inChore {
-		t.acquitAt = t.began.Add(probation[n])
+	t := c.isolated.task
+	if n := max(0, int(t.crashScore)-IsolateAtScore) / IsolatedCrashScore; n < len(survivalTimes) && t.resetScoreAt.IsZero() && !t.inSideAction {
+		t.resetScoreAt = t.began.Add(survivalTimes[n])
 		c.supervise(t)
 	}
 }

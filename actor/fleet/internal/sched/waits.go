@@ -16,7 +16,7 @@ func (c *Core) Waits(atLeast time.Duration) map[string]record.Waits {
 	}
 	reports := make(map[string]record.Waits)
 	for d, own := range slots {
-		if d.mailboxes() == 0 {
+		if d.mailboxCount() == 0 {
 			continue
 		}
 		var w record.Waits
@@ -25,8 +25,8 @@ func (c *Core) Waits(atLeast time.Duration) map[string]record.Waits {
 				c.addWait(&w, m)
 			}
 		}
-		for m := range d.busy.all {
-			if m.slot.state != owned || m.slot.guest { // its owner takes the handler for healthy
+		for m := range d.withTask.all {
+			if m.slot.state != owned || m.slot.isGuest { // its owner takes the handler for healthy
 				c.addWait(&w, m)
 			}
 		}
@@ -44,7 +44,7 @@ func (c *Core) addWait(w *record.Waits, m *mailbox) {
 	if head == nil || !head.Due(c.now) || isHeld && m.hold.reason == Suspended {
 		return
 	}
-	since := time.UnixMicro(sinceOf(head))
+	since := time.UnixMicro(waitingSince(head))
 	waited := c.now.Sub(since)
 	runsElsewhere := head.Value.runsElsewhere || isHeld && (m.hold.reason == RunningElsewhere || m.hold.reason == Locked)
 	switch {
@@ -54,11 +54,11 @@ func (c *Core) addWait(w *record.Waits, m *mailbox) {
 		if m.task != nil {
 			w.Active++
 		}
-		behind := m.secondDue(c.now)
+		behind := m.secondDueEvent(c.now)
 		if behind == nil {
 			return
 		}
-		w.HeldBack = max(w.HeldBack, c.now.Sub(time.UnixMicro(sinceOf(behind))))
+		w.HeldBack = max(w.HeldBack, c.now.Sub(time.UnixMicro(waitingSince(behind))))
 	case m.isAtLimit():
 		w.AtLimits++
 		w.HeldBack = max(w.HeldBack, waited)
@@ -75,16 +75,16 @@ func (c *Core) addWait(w *record.Waits, m *mailbox) {
 
 // waitsForWorkerSince leaves out the time before the execution's last turn, and for the head of a gate that before
 // the gate's last start.
-func (m *mailbox) waitsForWorkerSince() int64 { return max(m.rank().since, m.place.since) }
+func (m *mailbox) waitsForWorkerSince() int64 { return max(m.rank().since, m.position.since) }
 
 // isAtLimit reports whether a mailbox waits for a limit that is reached. The head of a gate does not while it is ready.
 func (m *mailbox) isAtLimit() bool {
-	isReached := func(p *pool) bool { return p.short && !p.unsure }
+	isReached := func(p *pool) bool { return p.limitReached && !p.priorWriteUnknown }
 	return m.gate != nil && m.state != ready && slices.ContainsFunc(m.gate.pools, isReached)
 }
 
 // secondDue returns the event behind the first if it is due, or nil.
-func (m *mailbox) secondDue(now time.Time) *item {
+func (m *mailbox) secondDueEvent(now time.Time) *item {
 	m.events.unpack(2)
 	head := m.events.Head()
 	for it := range m.events.All {

@@ -21,40 +21,40 @@ type PendingEvents struct {
 
 // Watch returns the outlook of a task. One Ring follows when that may have changed.
 func (c *Core) Watch(t *Task) PendingEvents {
-	if !t.hasMailbox() {
+	if !t.receivesEvents() {
 		return PendingEvents{}
 	}
-	t.watching = true
-	o, q := PendingEvents{Watched: true, UpTo: c.feed.DeliveredUpTo(t.Slot.id)}, &t.mailbox.events
+	t.isWatching = true
+	pending, q := PendingEvents{Watched: true, UpTo: c.feed.DeliveredUpTo(t.Slot.id)}, &t.mailbox.events
 	q.Advance(c.now)
 	q.unpack(q.Len())
 	for it := range q.All {
 		switch e := it.Value.entry; {
 		case it.Class == inboxrow.Wake, e != nil && e.Name != "":
 		case it.Class == inboxrow.Delayed && !it.Due(c.now):
-			o.Next = time.UnixMicro(it.NotBefore)
-			return o
+			pending.Next = time.UnixMicro(it.NotBefore)
+			return pending
 		default:
-			o.Due = append(o.Due, it.Seq)
+			pending.Due = append(pending.Due, it.Seq)
 		}
 	}
-	return o
+	return pending
 }
 
 // EventsConsumed tells that a task has removed events that waited behind its own.
 func (c *Core) EventsConsumed(t *Task, seqs []int64) {
-	if t.hasMailbox() { // otherwise whoever has it reads the rows again, under the execution's lock
-		c.forget(t.mailbox, seqs)
+	if t.receivesEvents() { // otherwise whoever has it reads the rows again, under the execution's lock
+		c.removeGoneEvents(t.mailbox, seqs)
 	}
 }
 
 // hasMailbox reports whether the events of the task's execution come to its mailbox.
-func (t *Task) hasMailbox() bool { return !t.Guest && !t.outdated && t.right != revoked }
+func (t *Task) receivesEvents() bool { return !t.Guest && !t.eventsCleared && t.right != revoked }
 
 // ring tells a task that watches that its outlook has changed. t may be nil.
-func (c *Core) ring(t *Task) {
-	if t != nil && t.watching {
-		t.watching = false
+func (c *Core) notifyWatcher(t *Task) {
+	if t != nil && t.isWatching {
+		t.isWatching = false
 		c.emit(Effect{Action: NotifyWatcher, Task: t})
 	}
 }

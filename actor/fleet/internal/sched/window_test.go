@@ -153,7 +153,7 @@ func TestAllWorkersReturnAfterAFlood(t *testing.T) {
 	}{
 		"as jobs end":           {0, 5 * time.Second, work{waits: time.Second}},
 		"although none ends":    {0, time.Minute, endless},
-		"at once after a while": {floodMemory, time.Second, endless},
+		"at once after a while": {cautionPeriod, time.Second, endless},
 	} {
 		m := newMachine(t, order)
 		m.enqueue("order", 256, work{waits: time.Second, computes: computing.computes})
@@ -161,7 +161,7 @@ func TestAllWorkersReturnAfterAFlood(t *testing.T) {
 		m.run(c.pause)
 		m.enqueue("order", 256, c.work)
 		m.run(c.within)
-		if len(m.order) != 512 || m.longestLag < floodLag {
+		if len(m.order) != 512 || m.longestLag < overloadLag {
 			t.Errorf("%s: %d of 512 have started, and the lag reached %s", name, len(m.order), m.longestLag)
 		}
 	}

@@ -168,28 +168,28 @@ func (c *Core) setNextUp(g *gate, isNextUp bool) {
 }
 
 // demand returns how many permits of a pool the gate could use, given its other limits.
-func (c *Core) gateDemand(g *gate, of *pool) int {
+func (c *Core) gateDemand(g *gate, target *pool) int {
 	n := 1 + g.queue.len
-	if of.isSlowRate() && g.hasSeveralRates() {
+	if target.isSlowRate() && g.hasSeveralRates() {
 		freeWorkers := min(c.cfg.Workers-c.busyWorkers, g.def.maxWorkers()-g.def.busyWorkers())
-		n = min(n, of.safeBurstTokens(c.now), 1+freeWorkers)
+		n = min(n, target.safeBurstTokens(c.now), 1+freeWorkers)
 	}
-	for _, p := range g.pools {
+	for _, other := range g.pools {
 		switch {
-		case p == of:
-		case p.hasLongWait && p.outranks(of): // The gate gets only its share of these permits.
-			rivals := max(1, p.waiters.len()+len(p.woken)+len(p.reserved))
-			supply := p.tokens + p.held - p.used
-			if of.IsRate() && !p.IsRate() { // Short handlers use a permit several times, and need a start each time.
-				supply += c.expectedPermits(p, g.def)
+		case other == target:
+		case other.hasLongWait && other.outranks(target): // The gate gets only its share of these permits.
+			rivals := max(1, other.waiters.len()+len(other.woken)+len(other.reserved))
+			supply := other.tokens + other.held - other.used
+			if target.IsRate() && !other.IsRate() { // Short handlers use a permit several times, and need a start each time.
+				supply += c.expectedPermits(other, g.def)
 			}
 			n = min(n, (supply+rivals-1)/rivals)
-		case p.IsRate(): // On average, half of a block is left when the gate has its turn.
-			n = min(n, max(p.tokens, 1+int(permit.BlockDuration/2/p.interval), p.safeBurstTokens(c.now)))
-		case p.limitReached:
-			n = min(n, p.free(c.now))
+		case other.IsRate(): // On average, half of a block is left when the gate has its turn.
+			n = min(n, max(other.tokens, 1+int(permit.BlockDuration/2/other.interval), other.safeBurstTokens(c.now)))
+		case other.limitReached:
+			n = min(n, other.free(c.now))
 		default:
-			n = min(n, p.running-p.used)
+			n = min(n, other.maxRunning-other.used)
 		}
 	}
 	return max(1, n)

@@ -19,7 +19,7 @@ type cpuControl struct {
 	handlers           int           // tasks and branches that run the application's code
 	peakHandlers       int           // of the handlers since the last measurement
 	window             int           // the most handlers until the next measurement
-	sharedStartsLeft   int           // how many more handlers may start until then, of the definitions that take turns
+	rationLeft         int           // how many more handlers may start until then, of the definitions that take turns
 	waiters            []cpuWaiter   // for room in the window
 	deferredWaiters    []cpuWaiter   // for lack of a turn, or of room in their definitions' windows, until the next measurement
 	limitedDefinitions []*definition // that have windows
@@ -81,25 +81,25 @@ func (c *Core) isMeasurementOverdue() bool {
 }
 
 // awaitsTurn reports whether the applicant has to wait for a measurement because too many definitions compute.
-func (cpu *cpuControl) lacksSharedStart(w cpuWaiter) bool {
-	return cpu.usesSharedStarts(w.def()) && cpu.sharedStartsLeft <= 0
+func (cpu *cpuControl) lacksRation(w cpuWaiter) bool {
+	return cpu.isRationed(w.def()) && cpu.rationLeft <= 0
 }
 
 // hasCPU reports whether an applicant may start.
 func (c *Core) hasCPU(w cpuWaiter) bool {
-	return c.cpu.handlers < c.cpu.window && !c.isMeasurementOverdue() && !w.exceedsDefinitionWindow() && !c.cpu.lacksSharedStart(w)
+	return c.cpu.handlers < c.cpu.window && !c.isMeasurementOverdue() && !w.exceedsDefinitionWindow() && !c.cpu.lacksRation(w)
 }
 
-func (cpu *cpuControl) countHandlers(d *definition, handlers int) {
-	d.handlers += handlers
-	cpu.handlers += handlers
+func (cpu *cpuControl) countHandlers(d *definition, n int) {
+	d.handlers += n
+	cpu.handlers += n
 	cpu.peakHandlers = max(cpu.peakHandlers, cpu.handlers)
 	cpu.hasChanged = true
-	if handlers < 0 {
+	if n < 0 {
 		d.endedHandlers++
 		d.cpuBoundStreak /= 2
-	} else if cpu.usesSharedStarts(d) {
-		cpu.sharedStartsLeft--
+	} else if cpu.isRationed(d) {
+		cpu.rationLeft--
 	}
 }
 
@@ -168,7 +168,7 @@ func (c *Core) admitCPUWaiters() {
 		case w.wasCancelled():
 		case c.hasCPU(w):
 			c.admitCPUWaiter(w)
-		case !w.exceedsDefinitionWindow() && !cpu.lacksSharedStart(w):
+		case !w.exceedsDefinitionWindow() && !cpu.lacksRation(w):
 			return
 		case w.exceedsDefinitionWindow() && w.mayBeRefused():
 			c.endCPUWait(w.task, Refuse)

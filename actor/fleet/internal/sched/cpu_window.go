@@ -56,35 +56,35 @@ func (d *definition) fillsWindow() bool {
 
 // takesTurns reports whether the definition is held to a few handlers, and those last long. A brief handler is often
 // blamed by mistake, and it would never be cleared if it always started together with those that compute.
-func (cpu *cpuControl) usesSharedStarts(d *definition) bool {
+func (cpu *cpuControl) isRationed(d *definition) bool {
 	return d.window > 0 && d.window <= cpu.minHandlers && d.cpuBoundStreak > 0
 }
 
 // RunQueueMeasured takes the result of a Measure: how many goroutines want a core, and how long they wait for it. It reports
 // whether a shortage of CPU has begun.
-func (c *Core) RunQueueMeasured(runnable int, lag time.Duration) (began bool) {
+func (c *Core) RunQueueMeasured(runnable int, lag time.Duration) (shortageBegan bool) {
 	cpu := &c.cpu
 	cpu.measuring, cpu.measuredAt, cpu.lag = false, c.now, lag
 	// The queue also holds goroutines that have just woken and will wait again at once. Those add nothing to the lag.
 	cores := max(1, cpu.minHandlers/HandlersPerCore)
 	cpuBound, busyDefinitions := c.estimateCPUBound(min(runnable, cores*int(lag.Round(timeSlice)/timeSlice)))
-	isShort := lag >= slowLag && cpuBound > harmlessLoadFactor*cpu.minHandlers
+	isShortOfCPU := lag >= slowLag && cpuBound > harmlessLoadFactor*cpu.minHandlers
 	isOverloaded := lag >= overloadLag && cpuBound > unmeasuredLoadFactor*cpu.minHandlers
 	stillNeeded := min(cpu.window, c.busyWorkers) // All tasks may be loading at the moment.
 	cpu.window = max(stillNeeded, cpu.peakHandlers+unmeasuredLoadFactor*cpu.minHandlers)
-	if isShort {
+	if isShortOfCPU {
 		cpu.window = cpu.handlers + max(cpu.minHandlers, unmeasuredLoadFactor/2*cpu.minHandlers-cpuBound)
-		began = c.now.Sub(cpu.lastShortageAt) > cautionPeriod
+		shortageBegan = c.now.Sub(cpu.lastShortageAt) > cautionPeriod
 		cpu.lastShortageAt = c.now
 	}
 	cpu.peakHandlers = cpu.handlers
 	cpu.waiters, cpu.deferredWaiters = append(cpu.deferredWaiters, cpu.waiters...), nil
 	cpu.limitedDefinitions = cpu.limitedDefinitions[:0]
-	sharedInUse := 0
+	rationInUse := 0
 	for _, d := range c.sortedDefinitions {
 		// Jobs that are queued behind a flood could repeat it as soon as the workers are free.
 		isBehindOverload := isOverloaded && d.handlers == 0 && d.runnableCount() > 0
-		isLikelyCause := isShort && d.estimatedCPUBound > 0 || isBehindOverload
+		isLikelyCause := isShortOfCPU && d.estimatedCPUBound > 0 || isBehindOverload
 		if isLikelyCause && (isOverloaded || c.now.Before(d.cautiousUntil)) {
 			d.cautiousUntil = c.now.Add(cautionPeriod)
 		}
@@ -94,15 +94,15 @@ func (c *Core) RunQueueMeasured(runnable int, lag time.Duration) (began bool) {
 		if d.window > 0 {
 			cpu.limitedDefinitions = append(cpu.limitedDefinitions, d)
 		}
-		if cpu.usesSharedStarts(d) {
-			sharedInUse += d.handlers
+		if cpu.isRationed(d) {
+			rationInUse += d.handlers
 		}
 	}
-	cpu.sharedStartsLeft = probeLoadFactor*cpu.minHandlers - min(sharedInUse, cpu.computing)
+	cpu.rationLeft = probeLoadFactor*cpu.minHandlers - min(rationInUse, cpu.computing)
 	if cpuBound < heavyLoadFactor*cpu.minHandlers && c.now.Sub(cpu.lastProbeAt) >= probeInterval {
 		c.grantProbe()
 	}
-	return began
+	return shortageBegan
 }
 
 // blame updates the suspects. The run queue does not tell whose goroutines it holds, so each definition is charged with
@@ -135,7 +135,7 @@ func (d *definition) expectedRunQueueGrowth() int {
 }
 
 // doubled returns twice as many handlers, but adds at most half a burst.
-func (cpu *cpuControl) doubled(handlers int) int {
+func (cpu *cpuControl) cappedDouble(handlers int) int {
 	return handlers + min(handlers, unmeasuredLoadFactor/2*cpu.minHandlers)
 }
 
@@ -148,9 +148,9 @@ func (c *Core) nextWindow(d *definition, isLikelyCause bool, busyDefinitions int
 		fairWindow = max(fairWindow, d.probeAllowance)
 	}
 	if d.estimatedCPUBound < heavyLoadFactor*cpu.minHandlers { // Otherwise, handlers that compute must not even replace those that have waited.
-		fairWindow += cpu.doubled(waiting)
+		fairWindow += cpu.cappedDouble(waiting)
 	}
-	earnedWindow := min(d.window+d.endedHandlers, cpu.doubled(d.window))
+	earnedWindow := min(d.window+d.endedHandlers, cpu.cappedDouble(d.window))
 	isCautious := c.now.Before(d.cautiousUntil)
 	stillComputes := d.window > 0 && d.estimatedCPUBound > waiting
 	isUntried := d.handlers+max(0, d.endedHandlers-d.measuredHandlers) <= d.window/2

@@ -84,14 +84,14 @@ func (q *eventQueue) pack() (bytes int) {
 // withdraw exempts the events up to a number from limits, since no handler will run for them. An event that the
 // snapshot misses does run, so it keeps its needs, and so does each one that might be such an event.
 func (q *eventQueue) withdraw(upto int64, at record.Snapshot) {
-	needsBody := q.hasTransactionIDs && at != ""
+	dependsOnEntry := q.hasTransactionIDs && at != ""
 	for it := range q.All {
-		mayRun := needsBody && (it.Value.entry == nil || at.Misses(&it.Value.entry.Event))
+		mayRun := dependsOnEntry && (it.Value.entry == nil || at.Misses(&it.Value.entry.Event))
 		if it.Seq <= upto && !mayRun {
 			it.Value.needs = nil
 		}
 	}
-	if needsBody {
+	if dependsOnEntry {
 		return
 	}
 	for i, c := range q.packed {

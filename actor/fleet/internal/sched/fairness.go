@@ -45,27 +45,27 @@ func (f *fairness) readyQueueToJoin(d *definition, level int) *readyQueue {
 }
 
 func (f *fairness) enqueue(m *mailbox) {
-	l := f.readyQueueToJoin(m.slot.def, m.level())
+	q := f.readyQueueToJoin(m.slot.def, m.level())
 	if m.gate == nil {
-		l.ungated.pushRanked(m)
+		q.ungated.pushRanked(m)
 	} else {
-		l.gated.pushRanked(m)
+		q.gated.pushRanked(m)
 	}
 }
 
 func (f *fairness) enqueueResuming(m *mailbox) {
-	l := f.readyQueueToJoin(m.slot.def, m.task.level)
-	l.resuming = append(l.resuming, m)
+	q := f.readyQueueToJoin(m.slot.def, m.task.level)
+	q.resuming = append(q.resuming, m)
 }
 
 func (*fairness) dequeueResuming(m *mailbox) {
-	l := &m.slot.def.readyQueues[m.task.level]
-	if l.resuming[0] == m { // as it mostly is, and then nothing has to move
-		l.resuming[0] = nil
-		l.resuming = l.resuming[1:]
+	q := &m.slot.def.readyQueues[m.task.level]
+	if q.resuming[0] == m { // as it mostly is, and then nothing has to move
+		q.resuming[0] = nil
+		q.resuming = q.resuming[1:]
 		return
 	}
-	l.resuming = slices.DeleteFunc(l.resuming, func(other *mailbox) bool { return other == m })
+	q.resuming = slices.DeleteFunc(q.resuming, func(other *mailbox) bool { return other == m })
 }
 
 // lanes are the mailboxes that wait for a worker. The head of a gate stands for many, so such heads get every other turn.
@@ -78,31 +78,31 @@ type readyQueue struct {
 	ungatedWentLast     bool
 }
 
-func (l *readyQueue) len() int {
-	return len(l.resuming) + l.prefetched.len + l.ungated.len + l.gated.len
+func (q *readyQueue) len() int {
+	return len(q.resuming) + q.prefetched.len + q.ungated.len + q.gated.len
 }
 
-func (l *readyQueue) next() *mailbox {
-	if len(l.resuming) > 0 {
-		return l.resuming[0]
+func (q *readyQueue) next() *mailbox {
+	if len(q.resuming) > 0 {
+		return q.resuming[0]
 	}
-	ungated := cmp.Or(l.prefetched.first, l.ungated.first)
-	if l.ungatedWentLast = !l.ungatedWentLast; l.ungatedWentLast {
-		return cmp.Or(ungated, l.gated.first)
+	ungated := cmp.Or(q.prefetched.first, q.ungated.first)
+	if q.ungatedWentLast = !q.ungatedWentLast; q.ungatedWentLast {
+		return cmp.Or(ungated, q.gated.first)
 	}
-	return cmp.Or(l.gated.first, ungated)
+	return cmp.Or(q.gated.first, ungated)
 }
 
 // pick returns the next mailbox to get a worker, or nil. Of the priorities that have one, each gets twice as
 // many starts as the one below it.
 func (c *Core) pickNextMailbox() *mailbox {
-	best, bestAt, rivals := -1, 0, 0
+	best, bestAt, competingLevels := -1, 0, 0
 	for level := Priorities - 1; level >= 0; level-- {
 		at := c.firstStartable(level)
 		if at < 0 {
 			continue
 		}
-		rivals++
+		competingLevels++
 		if best < 0 || c.turnDistance[level] < c.turnDistance[best] {
 			best, bestAt = level, at
 		}
@@ -114,7 +114,7 @@ func (c *Core) pickNextMailbox() *mailbox {
 		return nil
 	}
 	// A start that passes nobody must not use up the turns by which a full definition divides its own workers.
-	if rivals == 1 && c.hasFullDefinition() {
+	if competingLevels == 1 && c.hasFullDefinition() {
 		return c.takeTurn(best, bestAt)
 	}
 	advance := c.turnDistance[best]
@@ -170,8 +170,8 @@ func (f *fairness) returnTurn(d *definition, level int) {
 }
 
 func (c *Core) hasWorker(d *definition) bool {
-	inFleet := d.OwnWorkers || c.busyWorkers < c.cfg.Workers
-	return inFleet && !d.isFull()
+	processHasRoom := d.OwnWorkers || c.busyWorkers < c.cfg.Workers
+	return processHasRoom && !d.isFull()
 }
 
 // concurrency returns how many workers a definition may have at the moment, apart from the process's limit.

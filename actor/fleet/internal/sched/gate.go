@@ -178,8 +178,8 @@ func (c *Core) leaveGate(m *mailbox) {
 		delete(c.gates, g.needs.gateKey(g.def, g.priorityOffset))
 		g.def.ungroupedGates = without(g.def.ungroupedGates, g)
 		c.lastGate = nil
-		served := c.lastStartTicketOf(g.needs)
-		*served = max(*served, g.lastStartTicket)
+		remembered := c.lastStartTicketOf(g.needs)
+		*remembered = max(*remembered, g.lastStartTicket)
 		g.register(-1)
 		for _, p := range g.pools {
 			c.schedulePoolUpdate(p)
@@ -189,14 +189,14 @@ func (c *Core) leaveGate(m *mailbox) {
 
 // admit returns how many events of a gate's head may start now, up to limit. If none may, the mailbox waits for one of
 // the pools that have no permit for it.
-func (c *Core) admitAtGate(m *mailbox, limit int) int {
+func (c *Core) admitAtGate(m *mailbox, maxEvents int) int {
 	g := m.gate
 	if g.isWoken {
 		c.clearWoken(g)
 	}
 	lacking := make([]*pool, 0, MaxLimits)
 	for _, p := range g.pools {
-		p.withOtherLimits, p.secondary = len(g.pools) > 1, g.isSecondary(p)
+		p.withOtherLimits, p.isSecondary = len(g.pools) > 1, g.isSecondary(p)
 		p.withOtherRates = g.hasSeveralRates()
 		c.dropLateTokens(p)
 		free := p.free(c.now)
@@ -205,15 +205,15 @@ func (c *Core) admitAtGate(m *mailbox, limit int) int {
 		}
 		// The heads that already wait for the pool go first. Otherwise a group whose own permit comes back together
 		// with a shared permit would always take both.
-		mustYield := free <= len(p.woken)+p.waiters.len() && !slices.Contains(g.hadTurnAt, p)
-		if free <= 0 || mustYield {
+		mustLetWaitersGo := free <= len(p.woken)+p.waiters.len() && !slices.Contains(g.hadTurnAt, p)
+		if free <= 0 || mustLetWaitersGo {
 			lacking = append(lacking, p)
 		} else if p.IsRate() { // Later events of a batch may never run, so they take only the starts that nobody waits for.
-			limit = min(limit, max(1, free-g.queue.len-p.waiters.len()))
+			maxEvents = min(maxEvents, max(1, free-g.queue.len-p.waiters.len()))
 		}
 	}
 	if len(lacking) == 0 {
-		return limit
+		return maxEvents
 	}
 	p := c.choosePoolToWaitAt(g, lacking)
 	// An asking head reserves permits, and two heads must not each reserve what the other waits for.

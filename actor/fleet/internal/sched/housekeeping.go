@@ -61,8 +61,8 @@ func (c *Core) wouldWait(m *mailbox) bool {
 }
 
 func (c *Core) mayStartHousekeeping() bool {
-	e := &c.housekeeping
-	return e.waiting.len > 0 && e.running < maxHousekeepingTasks && e.bytes < c.cfg.StageBytes && c.pendingCommits < c.cfg.Commits
+	h := &c.housekeeping
+	return h.waiting.len > 0 && h.running < maxHousekeepingTasks && h.bytes < c.cfg.StageBytes && c.pendingCommits < c.cfg.Commits
 }
 
 func (c *Core) startHousekeeping(m *mailbox) {

@@ -33,11 +33,11 @@ func StateSize(x *store.Execution) int {
 
 func (c Cache) size() int { return itemOverhead + StateSize(c.State) + c.LoadedBytes }
 
-func (b eventInfo) size() int {
-	if b.entry == nil {
+func (info eventInfo) size() int {
+	if info.entry == nil {
 		return 0
 	}
-	return itemOverhead + feed.SizeOf(b.entry)
+	return itemOverhead + feed.SizeOf(info.entry)
 }
 
 // usage is a definition's part of the memory.
@@ -96,7 +96,7 @@ func (s state) isWaiting() bool { return s >= blocked && s <= ready }
 
 // trimState drops the cached state of a mailbox that begins to wait, if there is no room for it. Those that wait for a
 // time leave some room to the executions that are busy.
-func (c *Core) trimState(m *mailbox) {
+func (c *Core) dropStateIfNoRoom(m *mailbox) {
 	limit := c.cfg.CachedBytes
 	if m.state == blocked {
 		limit -= limit / 4

@@ -74,10 +74,10 @@ func (c *chunk) all(yield func(item) bool) {
 		if step&hasPriority != 0 {
 			data, it.Value.priority = data[1:], record.Priority(data[0])
 		}
-		later, n := binary.Varint(data)
+		sinceDelta, n := binary.Varint(data)
 		data, it.Value.digest = data[n+2:], binary.LittleEndian.Uint16(data[n:])
 		it.Seq += int64(step >> flagBits)
-		it.Since += later
+		it.Since += sinceDelta
 		if !yield(it) {
 			return
 		}

@@ -33,9 +33,9 @@ func (c *Core) planPoolUpdate(p *pool) (at time.Time, mustRequest bool) {
 	if !p.IsRate() {
 		isClaimed := p.waiters.len()+len(p.nextUpElsewhere)+len(p.woken)+len(p.reserved) > 0 || c.now.Before(p.retainUntil)
 		isDone := p.keepsNoStock() && !isClaimed
-		surplus := p.held > max(p.usable(), p.used) || isDone && p.held > p.used
+		hasSurplus := p.held > max(p.usable(), p.used) || isDone && p.held > p.used
 		mayGetMore := wantsMore && !p.limitReached && len(p.woken) == 0 // more are of no use until those heads have a worker
-		if !p.priorWriteUnknown && (surplus || mayGetMore) {
+		if !p.priorWriteUnknown && (hasSurplus || mayGetMore) {
 			return c.now, true
 		}
 		return p.nextRequestAt, p.mayBeInLedger || wantsMore || p.used > 0
@@ -61,7 +61,7 @@ func (c *Core) planPoolUpdate(p *pool) (at time.Time, mustRequest bool) {
 }
 
 // keepsNoStock reports whether the pool returns a permit for running handlers as soon as no head claims it.
-func (p *pool) keepsNoStock() bool { return p.secondary || p.contended && p.gateCount == 0 }
+func (p *pool) keepsNoStock() bool { return p.isSecondary || p.contended && p.gateCount == 0 }
 
 func later(a, b time.Time) time.Time {
 	if a.After(b) {
@@ -170,8 +170,8 @@ func (c *Core) fillTokenRequest(p *pool, req *permit.Request) {
 		req.Need = min(c.poolDemand(p), c.maxUsableTokens(p))
 	}
 	// Other limits may prevent the use of starts in stock, which only a fast rate can afford.
-	mayStock := !p.withOtherLimits || p.interval < permit.BlockDuration && !p.secondary
-	if req.Need > 0 && mayStock || p.isInHeavyUse() {
+	mayKeepStock := !p.withOtherLimits || p.interval < permit.BlockDuration && !p.isSecondary
+	if req.Need > 0 && mayKeepStock || p.isInHeavyUse() {
 		req.Desired = 4 * p.tokensTaken
 	}
 	if g := p.firstWaiter(); g != nil && p.mayPin(g, c.now) && !g.lacksOnlyOne() {
@@ -196,11 +196,11 @@ func (c *Core) fillConcurrencyRequest(p *pool, req *permit.Request) {
 	if c.now.Before(p.retainUntil) {
 		p.peakUsed = max(p.peakUsed, min(p.held, p.used+1))
 	}
-	req.Need = min(p.running, max(p.peakUsed, p.used+len(p.reserved)+c.poolDemand(p)))
-	if !p.secondary {
+	req.Need = min(p.maxRunning, max(p.peakUsed, p.used+len(p.reserved)+c.poolDemand(p)))
+	if !p.isSecondary {
 		req.Desired = 2 * req.Need
 	}
-	if p.secondary || p.contended || req.Need == 0 {
+	if p.isSecondary || p.contended || req.Need == 0 {
 		p.held = min(p.held, req.Need)
 	}
 	p.held = min(p.held, max(p.usable(), p.used))
@@ -240,11 +240,11 @@ func (c *Core) PermitsExchanged(grants []permit.Grant) {
 }
 
 func (c *Core) applyConcurrencyGrant(p *pool, g permit.Grant) {
-	p.running, p.nextRequestAt = g.Running, c.nextLedgerPollAt
+	p.maxRunning, p.nextRequestAt = g.Running, c.nextLedgerPollAt
 	p.held, p.share, p.contended = g.Permits, g.Share, g.Contended
 	usable := min(p.held, p.share)
 	p.mayBeInLedger = p.held+p.lastRequest.Need > 0
-	p.limitReached = usable < p.lastRequest.Need || usable >= p.running
+	p.limitReached = usable < p.lastRequest.Need || usable >= p.maxRunning
 	p.hasLongWait = p.limitReached
 }
 
@@ -282,6 +282,6 @@ func (c *Core) storeBlock(p *pool, g permit.Grant, untilLastToken time.Duration)
 	p.tokens, p.nextTokenAt, p.blockEnd = g.Permits, c.now.Add(g.Wait), g.End
 	p.blockExpiresAt = c.now.Add(max(untilLastToken, 0) + lifetime + p.lastRequest.ExtraValidity)
 	p.firstUnreservedAt = c.now.Add(untilLastToken + p.interval + p.lastRequest.ExtraValidity)
-	p.isBlockPunctual = p.withOtherRates && g.Wait > c.exchangeLatency
+	p.dropsLateTokens = p.withOtherRates && g.Wait > c.exchangeLatency
 	p.refusals, p.extraValidity = 0, 0
 }

@@ -32,11 +32,11 @@ func (c *Core) awaitPoll(m *mailbox) {
 
 // reviewPolling lets the mailboxes go on whose poll has ended.
 func (c *Core) releasePollWaiters() {
-	heard := c.feed.PolledUpTo()
-	if heard.Equal(c.pollWaiters.polledUpTo) {
+	polledUpTo := c.feed.PolledUpTo()
+	if polledUpTo.Equal(c.pollWaiters.polledUpTo) {
 		return
 	}
-	c.pollWaiters.polledUpTo = heard
+	c.pollWaiters.polledUpTo = polledUpTo
 	for m := c.pollWaiters.waiting.first; m != nil; {
 		next := m.next
 		c.updateState(m)

@@ -13,8 +13,8 @@ type pool struct {
 	alarm
 	pinnedPermit
 	// running and interval are the numbers of the limit, as a setting may have changed them.
-	running  int
-	interval time.Duration
+	maxRunning int
+	interval   time.Duration
 
 	gateCount         int      // that need it
 	mailboxCount      int      // mailboxes at these, for operators
@@ -29,7 +29,7 @@ type pool struct {
 	hasLongWait     bool // the wait may be so long that a start of another rate would expire
 	withOtherLimits bool // the last head that needed it had other limits too
 	withOtherRates  bool // the last head that needed it had several rates
-	secondary       bool // the last head that needed it had another bottleneck, so it holds no permit in stock
+	isSecondary     bool // the last head that needed it had another bottleneck, so it holds no permit in stock
 
 	hasRequest        bool           // it is in Core.asks, or its ask is in flight
 	lastRequest       permit.Request // the last one
@@ -48,7 +48,7 @@ type pool struct {
 	nextTokenAt, blockExpiresAt time.Time
 	blockEnd                    int64 // of the block in the ledger
 	blockNumber                 int   // counts the exchanges, each of which ends a block
-	isBlockPunctual             bool  // the block was reserved early enough to fetch the starts of its heads' other rates
+	dropsLateTokens             bool  // the block was reserved early enough to fetch the starts of its heads' other rates
 	// spares are starts that have outlived their block.
 	spareTokens    int
 	sparesExpireAt time.Time
@@ -79,7 +79,7 @@ func (c *Core) poolOf(key permit.Key) *pool {
 	p := c.pools[key]
 	if p == nil {
 		c.lastAlarmID++
-		p = &pool{Key: key, running: key.Running, interval: key.Interval, alarm: alarm{id: c.lastAlarmID}}
+		p = &pool{Key: key, maxRunning: key.Running, interval: key.Interval, alarm: alarm{id: c.lastAlarmID}}
 		c.pools[key] = p
 	}
 	return p
@@ -178,7 +178,7 @@ func (c *Core) returnPermits(t *Task, calls int) {
 		default:
 			p.takeTokens(-unused)
 		}
-		if p.waiters.len() > 0 || p.contended || p.secondary || p.heapIndex == 0 {
+		if p.waiters.len() > 0 || p.contended || p.isSecondary || p.heapIndex == 0 {
 			c.schedulePoolUpdate(p)
 		}
 	}
@@ -223,7 +223,7 @@ func (c *Core) updatePool(p *pool) {
 // dropLate gives up the starts of a timed block that other rates have delayed for too long. Used later, they would bunch
 // up with those of the next processes.
 func (c *Core) dropLateTokens(p *pool) {
-	if p.isBlockPunctual && p.hasBlock(c.now) {
+	if p.dropsLateTokens && p.hasBlock(c.now) {
 		slack := max(maxTokenDelay, p.interval, 2*c.exchangeLatency) + p.lastRequest.ExtraValidity
 		late := p.dueInBlock(c.now.Add(-slack))
 		unclaimed := max(0, p.tokens-len(p.reserved))
@@ -265,7 +265,7 @@ func (c *Core) wakeWaiters(p *pool) {
 		g.recordTurnAt(p)
 		if !hasWorker {
 			g.wokenBy = p
-			p.isBlockPunctual = p.isBlockPunctual && c.hasWorker(g.def) // Starts that wait for a worker are not dropped.
+			p.dropsLateTokens = p.dropsLateTokens && c.hasWorker(g.def) // Starts that wait for a worker are not dropped.
 		}
 		if !hasWorker && p.isTotalConcurrency() && c.usesSharedQueue(g.def) {
 			c.pollOffers()

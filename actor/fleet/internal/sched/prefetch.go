@@ -88,12 +88,12 @@ func (c *Core) recordLocalChange(definition, id string) {
 func (c *Core) recordNotStored(m *mailbox) {
 	d := m.slot.def
 	isNext := m.state == ready && m.gate == nil
-	fleetHasRoom := c.busyWorkers+d.inState[ready] <= c.cfg.Workers
+	processHasRoom := c.busyWorkers+d.inState[ready] <= c.cfg.Workers
 	definitionHasRoom := d.busyWorkers()+d.inState[ready] <= d.maxWorkers()
 	// An operator may have stopped the execution during a stall, and the wake event would arrive after the start.
 	hasStalled := c.now.Sub(c.notStored.began) > 2*c.feed.RoundTrip()+stallTime
 	switch {
-	case isNext && fleetHasRoom && definitionHasRoom && !hasStalled:
+	case isNext && processHasRoom && definitionHasRoom && !hasStalled:
 		c.setPrefetch(m, c.notStored)
 	case d.quickReturns.recent(c.now) > 0:
 		c.setPrefetch(m, c.notStored)
@@ -103,8 +103,8 @@ func (c *Core) recordNotStored(m *mailbox) {
 
 // needsPrefetch reports whether a mailbox's task would have to load, if it started after a while.
 func (c *Core) needsPrefetch(m *mailbox, after time.Duration) bool {
-	usesNone := m.cache.State != nil || m.needsLock || m.slot.isGuest || m.slot.def.OwnWorkers
-	return !usesNone && !m.prefetch.isUsable(c.now.Add(after))
+	cannotUsePrefetch := m.cache.State != nil || m.needsLock || m.slot.isGuest || m.slot.def.OwnWorkers
+	return !cannotUsePrefetch && !m.prefetch.isUsable(c.now.Add(after))
 }
 
 func (c *Core) beginPrefetch(m *mailbox, atGate bool) {
@@ -120,12 +120,12 @@ func (c *Core) prefetchReady() {
 			if c.usesSharedQueue(d) {
 				continue
 			}
-			l := &d.readyQueues[level]
+			q := &d.readyQueues[level]
 			soon := min(d.quickReturns.recent(c.now), c.cfg.Commits)
-			for l.prefetched.len < soon && l.ungated.len > 0 && c.hasRoomToPrefetch(d) {
-				m := l.ungated.first
+			for q.prefetched.len < soon && q.ungated.len > 0 && c.hasRoomToPrefetch(d) {
+				m := q.ungated.first
 				m.unlink()
-				l.prefetched.push(m)
+				q.prefetched.push(m)
 				if c.needsPrefetch(m, quickReturnPeriod) {
 					c.beginPrefetch(m, false)
 					c.feed.ExpectWakes(c.now.Add(prefetchLifetime))

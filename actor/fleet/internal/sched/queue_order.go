@@ -81,14 +81,14 @@ func (l *list) sort() {
 }
 
 // sort orders the lanes by rank. Nothing is loaded ahead in the line, so soon stays empty.
-func (l *readyQueue) sort() {
-	for l.prefetched.len > 0 {
-		m := l.prefetched.first
+func (q *readyQueue) sort() {
+	for q.prefetched.len > 0 {
+		m := q.prefetched.first
 		m.unlink()
-		l.ungated.pushRanked(m)
+		q.ungated.pushRanked(m)
 	}
-	l.ungated.sort()
-	l.gated.sort()
+	q.ungated.sort()
+	q.gated.sort()
 }
 
 // sortGate makes the oldest mailbox at a gate its head.
@@ -107,8 +107,8 @@ func (c *Core) swapHeadWithNext(m *mailbox) {
 		return
 	}
 	next := g.queue.first
-	mayComeToTrial := m.state == awaitingIsolation || c.isolated == m || next.crashScore() >= IsolateAtScore
-	if mayComeToTrial || m.level() != next.level() {
+	involvesSuspect := m.state == awaitingIsolation || c.isolated == m || next.crashScore() >= IsolateAtScore
+	if involvesSuspect || m.level() != next.level() {
 		return
 	}
 	next.unlink()

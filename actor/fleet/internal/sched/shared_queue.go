@@ -101,8 +101,8 @@ func (c *Core) recordRunTime(t *Task) {
 	}
 	d.totalLimit = 0
 	for _, l := range t.loans {
-		if l.isTotalConcurrency() && (d.totalLimit == 0 || l.running < d.totalLimit) {
-			d.totalLimit = l.running
+		if l.isTotalConcurrency() && (d.totalLimit == 0 || l.maxRunning < d.totalLimit) {
+			d.totalLimit = l.maxRunning
 		}
 	}
 	if took >= slowRunTime && c.usesSharedQueue(d) {

@@ -113,12 +113,12 @@ func (c *Core) offerCandidates(d *definition, queue iter.Seq[*mailbox]) (front [
 func (c *Core) shareableQueues(d *definition) iter.Seq[iter.Seq[*mailbox]] {
 	return func(yield func(iter.Seq[*mailbox]) bool) {
 		for level := cleanupLevel; level >= 0; level-- {
-			l := &d.readyQueues[level]
-			l.sort()
-			if l.ungated.len > 0 && !yield(l.ungated.all) {
+			q := &d.readyQueues[level]
+			q.sort()
+			if q.ungated.len > 0 && !yield(q.ungated.all) {
 				return
 			}
-			if d.Grouped && l.gated.len > 0 && !yield(mailboxesAtGates(l.gated.firstGates())) {
+			if d.Grouped && q.gated.len > 0 && !yield(mailboxesAtGates(q.gated.gates())) {
 				return
 			}
 		}
@@ -132,11 +132,11 @@ func (c *Core) shareableQueues(d *definition) iter.Seq[iter.Seq[*mailbox]] {
 }
 
 // gates returns those of the first heads in a list.
-func (l *list) firstGates() (firstGates []*gate) {
-	for m := l.first; m != nil && len(firstGates) < maxFrontSearch; m = m.next {
-		firstGates = append(firstGates, m.gate)
+func (l *list) gates() (gates []*gate) {
+	for m := l.first; m != nil && len(gates) < maxFrontSearch; m = m.next {
+		gates = append(gates, m.gate)
 	}
-	return firstGates
+	return gates
 }
 
 // atGates yields the heads of gates, and then their queues.

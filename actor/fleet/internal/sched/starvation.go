@@ -22,7 +22,7 @@ const (
 // keeping is the permit that a pool keeps for a head that insists.
 type pinnedPermit struct {
 	pinnedFor                *gate
-	pinnedLevel              int // of the last keeper
+	pinnedStarvation         int // of the last keeper
 	pinnedSince, pinnedUntil time.Time
 	cooldownUntil            time.Time
 }
@@ -30,12 +30,12 @@ type pinnedPermit struct {
 // mayKeep reports whether a permit can be kept for a head. A head that insists more than the last keeper need not wait
 // for the rest to end, or others could always come before it.
 func (pin *pinnedPermit) mayPin(g *gate, now time.Time) bool {
-	return pin.pinnedFor == nil && (!now.Before(pin.cooldownUntil) || g.starvationLevel() > pin.pinnedLevel)
+	return pin.pinnedFor == nil && (!now.Before(pin.cooldownUntil) || g.starvation() > pin.pinnedStarvation)
 }
 
 // insistence returns how many times the head has run out of patience. Higher priorities are meant to overtake it, so
 // it is more patient beside them.
-func (g *gate) starvationLevel() int {
+func (g *gate) starvation() int {
 	for level := Priorities - 1; level > g.level(); level-- {
 		if g.pools[0].waiters.gateCounts[level] > 0 {
 			return g.setbacks / (maxSetbacks << (level - g.level()))
@@ -45,13 +45,13 @@ func (g *gate) starvationLevel() int {
 }
 
 // reservesAhead reports whether the head queues with other processes for future starts of a rate.
-func (g *gate) reservesAhead(p *pool) bool { return !g.isSecondary(p) || g.starvationLevel() > 0 }
+func (g *gate) reservesAhead(p *pool) bool { return !g.isSecondary(p) || g.starvation() > 0 }
 
 // hold returns how much longer than usual the head's next start of a rate should stay valid. The rate gives out no other
 // start for that time, so the limit is kept even if the head starts late. The time grows until the head succeeds. It
 // grows first at the slowest rate, where it costs the fewest starts.
 func (g *gate) extraValidity(p *pool) time.Duration {
-	slowest, steps := permit.BlockDuration, g.starvationLevel()
+	slowest, steps := permit.BlockDuration, g.starvation()
 	for _, other := range g.pools {
 		if other != p {
 			slowest = max(slowest, other.interval)
@@ -81,7 +81,7 @@ func (c *Core) throttle(g *gate, at *pool) {
 		c.recordSetback(g, g.wokenBy, at)
 	}
 	g.wokenBy = nil
-	if g.starvationLevel() == 0 {
+	if g.starvation() == 0 {
 		return
 	}
 	for _, p := range g.pools {
@@ -90,7 +90,7 @@ func (c *Core) throttle(g *gate, at *pool) {
 			until = p.blockExpiresAt
 		}
 		if p != at && p.mayPin(g, c.now) && p.free(c.now) > 0 && at.earliestTokenTime(c.now).Before(until) {
-			p.pinnedPermit = pinnedPermit{pinnedFor: g, pinnedLevel: g.starvationLevel(), pinnedSince: c.now, pinnedUntil: until}
+			p.pinnedPermit = pinnedPermit{pinnedFor: g, pinnedStarvation: g.starvation(), pinnedSince: c.now, pinnedUntil: until}
 			g.reserve(p)
 		}
 	}

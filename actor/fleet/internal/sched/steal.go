@@ -183,8 +183,8 @@ func (d *definition) lastInQueues(n int) iter.Seq[*mailbox] {
 // isIdle reports whether a worker would be left for a definition if all of its mailboxes started.
 func (c *Core) hasSpareWorker(d *definition) bool {
 	waiting := d.inState[ready] + d.inState[queuedAtGate]
-	inFleet := d.OwnWorkers || c.busyWorkers+waiting < c.cfg.Workers
-	return inFleet && d.busyWorkers()+waiting < d.maxWorkers()
+	processHasRoom := d.OwnWorkers || c.busyWorkers+waiting < c.cfg.Workers
+	return processHasRoom && d.busyWorkers()+waiting < d.maxWorkers()
 }
 
 // takes reports whether this process competes for a delegated event of another one's slot. An offer

@@ -16,26 +16,26 @@ type waitlist struct {
 
 func (w *waitlist) push(m *mailbox) {
 	g := m.gate
-	lists := &w.levels[g.level()]
-	oldest := older(lists.regulars.first, lists.newcomers.first)
+	atLevel := &w.levels[g.level()]
+	oldest := older(atLevel.regulars.first, atLevel.newcomers.first)
 	hasHadTurn := g.lastStartAt != 0 || slices.Contains(g.hadTurnAt, g.blockedOn)
 	g.isNewcomer = !hasHadTurn && (oldest == nil || g.lastStartTicket < oldest.gate.ticket)
-	lane := &lists.regulars
+	target := &atLevel.regulars
 	if g.isNewcomer {
-		lane = &lists.newcomers
+		target = &atLevel.newcomers
 	}
 	// New heads belong near the back and others near the front, so the search begins at both ends.
-	for front, back := lane.first, lane.last; front != nil; front, back = front.next, back.prev {
+	for front, back := target.first, target.last; front != nil; front, back = front.next, back.prev {
 		if back.gate.ticket < m.gate.ticket {
-			lane.insert(m, back.next)
+			target.insert(m, back.next)
 			return
 		}
 		if front.gate.ticket > m.gate.ticket {
-			lane.insert(m, front)
+			target.insert(m, front)
 			return
 		}
 	}
-	lane.push(m)
+	target.push(m)
 }
 
 // older returns the head that came first. Either may be nil.
@@ -65,8 +65,8 @@ func (p *pool) waitersInOrder(yield func(*gate) bool) {
 	}
 	var regular, newcomer [cleanupLevel + 1]*mailbox
 	for level := range p.waiters.levels {
-		lane := &p.waiters.levels[level]
-		regular[level], newcomer[level] = lane.regulars.first, lane.newcomers.first
+		atLevel := &p.waiters.levels[level]
+		regular[level], newcomer[level] = atLevel.regulars.first, atLevel.newcomers.first
 	}
 	for range p.waiters.len() {
 		level := planned.nextLevel(func(level int) bool { return regular[level] != nil || newcomer[level] != nil })
@@ -96,11 +96,11 @@ func (p *pool) firstWaiter() *gate {
 
 // front yields the first gates of inTurn, so that tending a pool takes a bounded time.
 func (p *pool) firstWaiters(yield func(*gate) bool) {
-	const maxFront = 128
+	const maxWaiters = 128
 	n := 0
 	p.waitersInOrder(func(g *gate) bool {
 		n++
-		return yield(g) && n < maxFront
+		return yield(g) && n < maxWaiters
 	})
 }
 

@@ -118,7 +118,7 @@ func (c *Core) shareableQueues(d *definition) iter.Seq[iter.Seq[*mailbox]] {
 			if q.ungated.len > 0 && !yield(q.ungated.all) {
 				return
 			}
-			if d.Grouped && q.gated.len > 0 && !yield(mailboxesAtGates(q.gated.gates())) {
+			if d.Grouped && q.gated.len > 0 && !yield(mailboxesAtGates(q.gated.firstGates())) {
 				return
 			}
 		}
@@ -132,7 +132,7 @@ func (c *Core) shareableQueues(d *definition) iter.Seq[iter.Seq[*mailbox]] {
 }
 
 // gates returns those of the first heads in a list.
-func (l *list) gates() (gates []*gate) {
+func (l *list) firstGates() (gates []*gate) {
 	for m := l.first; m != nil && len(gates) < maxFrontSearch; m = m.next {
 		gates = append(gates, m.gate)
 	}

@@ -9,18 +9,25 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 )
 
-// This file decides at which of its limits a head waits, and when it fetches its other permits. The package comment has
-// the rules.
+// A head with several limits needs all of its permits at the same moment, but tokens expire, and an idle concurrency
+// permit is wasted. This file decides at which pool the head waits, and when its other permits are fetched.
+//
+//   - A head waits at its bottleneck. Among the limits that are reached, a total goes before a group's limit, and then
+//     the slowest rate. If another of its limits is known to have no permit, the head waits there first.
+//   - The process reserves the bottleneck's permits in advance, and chooses the group last. Shortly before a head's
+//     turn, the head is "next up", and the process fetches its other permits if they are free. If they are not, the
+//     next head gets the turn, and the first keeps its position.
+//   - Nothing is fetched for a head that could not get a worker.
 
-// lead returns how long before a head's turn its other permits are fetched. That leaves time for a few exchanges, so that
-// another head can step in if the first is refused. The fetched starts must not expire meanwhile.
+// permitLeadTime returns how long before a head's turn its other permits are fetched. It allows for a few exchanges, so
+// that another head can step in if the first is refused, but is short enough that the fetched tokens do not expire.
 func (c *Core) permitLeadTime() time.Duration {
 	const least, exchanges = 30 * time.Millisecond, 5
 	return min(max(exchanges*c.exchangeLatency, least), c.exchangeLatency+blockLifetime/2, time.Second)
 }
 
-// moment returns how long a head that has its turn elsewhere waits for a start of a pool. It waits longer for a total,
-// since its group's permit would otherwise go to less urgent work that does not need the total.
+// maxWaitAt returns how long a head that has its turn at another pool will wait for a token of p. It waits longer for a
+// total, because its group's permit would otherwise go to less urgent work that does not need the total.
 func (c *Core) maxWaitAt(p *pool) time.Duration {
 	if p.Group == "" {
 		return max(c.permitLeadTime()/3, permit.BlockDuration)
@@ -28,8 +35,8 @@ func (c *Core) maxWaitAt(p *pool) time.Duration {
 	return c.permitLeadTime() / 3
 }
 
-// outranks reports whether a pool is a better place to queue than another. Any group can use a permit of a total, and a
-// start of a slower rate is harder to replace.
+// outranks reports whether p is a better pool to wait at than other. A total outranks a group's limit, because any
+// group can use its permits. Otherwise the slower rate wins, because its tokens are harder to replace.
 func (p *pool) outranks(other *pool) bool {
 	if isTotal := p.Group == ""; isTotal != (other.Group == "") {
 		return isTotal
@@ -37,7 +44,7 @@ func (p *pool) outranks(other *pool) bool {
 	return p.interval > other.interval
 }
 
-// bottleneck returns the highest-ranking of the gate's pools that are crowded, or nil.
+// bottleneck returns the highest-ranking pool of the gate among those with a long wait, or nil.
 func (g *gate) bottleneck() (found *pool) {
 	for _, p := range g.pools {
 		if p.hasLongWait && (found == nil || p.outranks(found)) {
@@ -47,13 +54,15 @@ func (g *gate) bottleneck() (found *pool) {
 	return found
 }
 
-// isSecondary reports whether the gate takes permits of a pool only when it has its turn at a bottleneck.
+// isSecondary reports whether the gate's bottleneck outranks p. The gate then takes permits of p only when it has its
+// turn at the bottleneck.
 func (g *gate) isSecondary(p *pool) bool {
 	b := g.bottleneck()
 	return b != nil && b.outranks(p)
 }
 
-// isExhausted reports whether a pool is known to have no permit now or in a moment.
+// isExhausted reports whether p is known to have no permit, now or within maxWaitAt. A pool that has merely not asked
+// its ledger yet is not exhausted.
 func (c *Core) isExhausted(p *pool) bool {
 	switch {
 	case p.free(c.now) > 0:
@@ -64,8 +73,9 @@ func (c *Core) isExhausted(p *pool) bool {
 	return p.earliestTokenTime(c.now).Sub(c.now) > c.maxWaitAt(p)
 }
 
-// waitingPlace chooses among the pools that a head lacks. A head does not queue at its bottleneck while another limit
-// would stop it anyway. If no limit is reached, it asks first for the permit that is cheapest to waste.
+// choosePoolToWaitAt returns the pool, out of those that the head lacks, at which it should wait. An exhausted pool
+// other than the bottleneck comes first, because the head could not use a turn at the bottleneck anyway. The bottleneck
+// comes next. Otherwise the head first requests the permit that is cheapest to waste.
 func (c *Core) choosePoolToWaitAt(g *gate, lacking []*pool) *pool {
 	b := g.bottleneck()
 	if i := slices.IndexFunc(lacking, func(p *pool) bool { return p != b && c.isExhausted(p) }); i >= 0 {
@@ -74,12 +84,13 @@ func (c *Core) choosePoolToWaitAt(g *gate, lacking []*pool) *pool {
 	if slices.Contains(lacking, b) {
 		return b
 	}
-	slices.Reverse(lacking) // Of equal limits, the last is shared most widely.
+	// Among equal limits, MinFunc should choose the last, which is shared most widely.
+	slices.Reverse(lacking)
 	return slices.MinFunc(lacking, func(a, b *pool) int { return cmp.Compare(a.interval, b.interval) })
 }
 
-// sendToBottlenecks moves on the heads that have waited for a secondary rate, once that has a start again. If they took
-// the start first, it would expire while they queue.
+// moveToBottlenecks moves the heads that wait at the secondary rate p to their bottlenecks, once p could supply a token
+// again. If they took that token first, it would expire while they wait at the bottleneck.
 func (c *Core) moveToBottlenecks(p *pool) {
 	if !p.IsRate() || p.hasBlock(c.now) || len(p.woken) > 0 || c.isExhausted(p) {
 		return
@@ -91,13 +102,15 @@ func (c *Core) moveToBottlenecks(p *pool) {
 	}
 }
 
-// expected returns how many permits a pool will probably have for its waiters within the lead. d is the definition of
-// the first waiter.
+// expectedPermits estimates how many permits p will have for its waiters within permitLeadTime. For a concurrency
+// limit, that is the number of handlers that will return, judging by the mean run time of d, the waiter's definition.
 func (c *Core) expectedPermits(p *pool, d *definition) int {
 	if p.IsRate() {
 		return p.dueBy(c.now, c.now.Add(c.permitLeadTime())) - len(p.woken) - len(p.reserved)
 	}
-	isOverdue := c.now.Sub(p.lentAt) > time.Duration(d.meanRunTime)+c.permitLeadTime() // The present handlers are slower than usual.
+	// If no permit has been lent for this long, the running handlers are slower than usual, and the mean predicts
+	// nothing.
+	isOverdue := c.now.Sub(p.lentAt) > time.Duration(d.meanRunTime)+c.permitLeadTime()
 	if d.meanRunTime == 0 || isOverdue {
 		return 0
 	}
@@ -105,10 +118,12 @@ func (c *Core) expectedPermits(p *pool, d *definition) int {
 	return int(math.Round(float64(p.usable()) * runsPerLead))
 }
 
-// callNext lets the heads whose turn at a pool is near fetch their other permits, so that they can start on time.
+// updateNextUp marks the first waiters of p as next up, as many as p expects permits for. Their other pools then fetch
+// permits for them, so that they can start on time.
 func (c *Core) updateNextUp(p *pool) {
 	var nextUp []*gate
-	likelyStarts := 0 // to start
+	// A waiter that another pool will stop does not count against the expected permits.
+	likelyStarts := 0
 	for g := range p.firstWaiters {
 		if likelyStarts >= c.expectedPermits(p, g.def) {
 			break
@@ -129,12 +144,12 @@ func (c *Core) updateNextUp(p *pool) {
 	}
 }
 
-// isPrecious reports whether a rate is so slow, like a daily quota, that its starts are fetched only for a head whose turn
-// has come. The return of an unused start can fail.
+// isSlowRate reports whether p allows less than one start per second, as a daily quota does. Returning an unused token
+// can fail, so the tokens of such a rate are fetched only for a head whose turn has come.
 func (p *pool) isSlowRate() bool { return p.interval > time.Second }
 
-// plentiful returns how many starts of a rate the process can count on getting at once. That is a small part of the burst
-// that was left at the last exchange.
+// safeBurstTokens returns how many tokens of a rate the process can count on getting at once. That is a small part of
+// the burst that was left at the last exchange, or has built up since.
 func (p *pool) safeBurstTokens(now time.Time) int {
 	const parts = 16 // Other processes and groups fetch their parts at the same time.
 	if p.firstUnreservedAt.IsZero() {
@@ -144,7 +159,8 @@ func (p *pool) safeBurstTokens(now time.Time) int {
 	return int(max(0, min(saved, int64(p.Burst)))) / parts
 }
 
-// setCalled notes whether the other pools of a waiting head have to fetch permits for it.
+// setNextUp marks or unmarks a waiting head as next up, in the pool that it waits for and in its other pools. Slow
+// rates are not told, so they fetch nothing in advance.
 func (c *Core) setNextUp(g *gate, isNextUp bool) {
 	if g.isNextUp == isNextUp {
 		return
@@ -167,7 +183,8 @@ func (c *Core) setNextUp(g *gate, isNextUp bool) {
 	}
 }
 
-// demand returns how many permits of a pool the gate could use, given its other limits.
+// gateDemand estimates how many permits of target the gate could use. That is one for each of its mailboxes, but no
+// more than each of its other limits would let start, and at least 1.
 func (c *Core) gateDemand(g *gate, target *pool) int {
 	n := 1 + g.queue.len
 	if target.isSlowRate() && g.hasSeveralRates() {
@@ -177,14 +194,17 @@ func (c *Core) gateDemand(g *gate, target *pool) int {
 	for _, other := range g.pools {
 		switch {
 		case other == target:
-		case other.hasLongWait && other.outranks(target): // The gate gets only its share of these permits.
+		// The gate gets only its share of the permits of a pool at which it has to queue.
+		case other.hasLongWait && other.outranks(target):
 			rivals := max(1, other.waiters.len()+len(other.woken)+len(other.reserved))
 			supply := other.tokens + other.held - other.used
-			if target.IsRate() && !other.IsRate() { // Short handlers use a permit several times, and need a start each time.
+			// Short handlers use one concurrency permit several times, and need a token each time.
+			if target.IsRate() && !other.IsRate() {
 				supply += c.expectedPermits(other, g.def)
 			}
 			n = min(n, (supply+rivals-1)/rivals)
-		case other.IsRate(): // On average, half of a block is left when the gate has its turn.
+		// On average, half of a block is left when the gate has its turn.
+		case other.IsRate():
 			n = min(n, max(other.tokens, 1+int(permit.BlockDuration/2/other.interval), other.safeBurstTokens(c.now)))
 		case other.limitReached:
 			n = min(n, other.free(c.now))

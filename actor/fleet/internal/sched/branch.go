@@ -1,9 +1,10 @@
 package sched
 
-// One run of a workflow can execute a hundred steps in parallel, so counting tasks would not protect the cores. Each such
-// step therefore counts as a handler in the rules of window.go, in place of its task.
+// One workflow run can execute a hundred steps in parallel, so limiting the number of tasks would not protect the CPU.
+// Each parallel step is therefore a branch, and the CPU control (cpu_window.go) counts the branches as handlers instead
+// of their task.
 
-// Branch is a goroutine that runs the application's code beside others of the same task.
+// Branch is a goroutine that runs application code in parallel with other goroutines of the same task.
 type Branch struct {
 	// Admitted is closed by the driver when a branch that has waited may run.
 	Admitted chan struct{}
@@ -12,8 +13,8 @@ type Branch struct {
 	awaitsCPU bool
 }
 
-// Fork adds a branch to a task. It reports whether the branch has to wait. If so, Admit follows, unless [Core.Join] comes
-// first.
+// Fork adds a branch to a task, and reports whether the branch must wait for CPU. If so, AdmitBranch follows, unless
+// [Core.Join] is called first.
 func (c *Core) Fork(t *Task, b *Branch) (waits bool) {
 	cpu := &c.cpu
 	if t.right != revoked {
@@ -41,7 +42,7 @@ func (c *Core) Join(b *Branch) {
 	}
 }
 
-// countBranch notes that a branch begins to run, or with -1 that it has ended.
+// countBranch counts b as a running handler if n is 1, and stops counting it if n is -1.
 func (cpu *cpuControl) countBranch(b *Branch, n int) {
 	b.def.runningBranches += n
 	cpu.countHandlers(b.def, n)

@@ -7,12 +7,13 @@ import (
 	"time"
 )
 
-// list is a queue of mailboxes that any of them can leave at no cost. A mailbox is in one list at
-// most, which its state decides.
+// list is an intrusive doubly linked list of mailboxes, so any mailbox can leave it in constant time. A mailbox is in
+// at most one list, which its state determines.
 type list struct {
 	first, last *mailbox
 	len         int
-	// unsorted is the first that has joined out of order since the list was sorted, or nil.
+	// firstUnsorted is the first mailbox that was added out of order since the list was last sorted, or nil: see
+	// queue_order.go.
 	firstUnsorted *mailbox
 }
 
@@ -23,6 +24,7 @@ func (l *list) all(yield func(*mailbox) bool) {
 	}
 }
 
+// link is a mailbox's membership in a list.
 type link struct {
 	list       *list
 	prev, next *mailbox
@@ -30,7 +32,7 @@ type link struct {
 
 func (l *list) push(m *mailbox) { l.insert(m, nil) }
 
-// insert puts a mailbox before another, or last if that is nil.
+// insert puts m before next, or at the end if next is nil.
 func (l *list) insert(m, next *mailbox) {
 	m.link = link{list: l, next: next}
 	if next == nil {
@@ -46,6 +48,7 @@ func (l *list) insert(m, next *mailbox) {
 	l.len++
 }
 
+// unlink removes m from its list, if it is in one.
 func (m *mailbox) unlink() {
 	l := m.list
 	if l == nil {
@@ -68,18 +71,19 @@ func (m *mailbox) unlink() {
 	m.link = link{}
 }
 
-// alarm is a place among deadlines.
+// alarm is embedded in a mailbox or pool, and holds its entry in a deadlineHeap.
 type alarm struct {
 	deadline  time.Time
-	id        uint64 // orders equal deadlines
-	heapIndex int    // from 1 on
+	id        uint64 // orders equal deadlines deterministically
+	heapIndex int    // the index in the heap plus 1, or 0 if no deadline is set
 }
 
 func (a *alarm) ownAlarm() *alarm { return a }
 
-// deadlines is a heap of what waits for a time.
+// deadlineHeap is a min-heap of mailboxes or pools, ordered by their deadlines.
 type deadlineHeap[T interface{ ownAlarm() *alarm }] []T
 
+// set sets or replaces the deadline of x.
 func (d *deadlineHeap[T]) set(x T, t time.Time) {
 	a := x.ownAlarm()
 	a.deadline = t
@@ -90,17 +94,19 @@ func (d *deadlineHeap[T]) set(x T, t time.Time) {
 	}
 }
 
+// remove clears the deadline of x, if it has one.
 func (d *deadlineHeap[T]) remove(x T) {
 	if at := x.ownAlarm().heapIndex; at > 0 {
 		heap.Remove(d, at-1)
 	}
 }
 
+// hasDue reports whether the first deadline has been reached.
 func (d deadlineHeap[T]) hasDue(now time.Time) bool {
 	return len(d) > 0 && !d[0].ownAlarm().deadline.After(now)
 }
 
-// before returns the first deadline, or t if that is earlier.
+// earliest returns the first deadline, or t if that is earlier.
 func (d deadlineHeap[T]) earliest(t time.Time) time.Time {
 	if d.hasDue(t) {
 		return d[0].ownAlarm().deadline

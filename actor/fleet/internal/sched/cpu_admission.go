@@ -5,35 +5,40 @@ import (
 	"time"
 )
 
-// This file enforces the windows of window.go. A task that finds the process's window full waits for a measurement, which
-// takes microseconds while handlers only wait. A task above its definition's window ends before its handler starts, so
-// it uses up no attempt, timeout or permit. A task that has taken a start of a quota waits instead, since that start
-// cannot be returned. So does a parallel step of a workflow: see branch.go.
+// This file enforces the windows that cpu_window.go computes. A task asks for CPU just before it calls a handler.
+//
+//   - If the process's window is full, the task waits for the next measurement. That takes only microseconds while
+//     handlers are not computing.
+//   - If its definition's window is full, the task is refused, and its mailbox returns to the queue. The handler has
+//     not started, so this uses up no attempt, timeout or permit.
+//   - A task that has taken a token of a quota is never refused, because that token cannot be returned. It waits
+//     instead, and so does a parallel step of a workflow (branch.go).
 
-// The run queue is measured at the short interval while handlers start or are held back.
+// The run queue is measured at the short interval while handlers are starting or being held back, and otherwise at the
+// long one.
 const shortMeasureInterval, longMeasureInterval = 20 * time.Millisecond, 500 * time.Millisecond
 
-// cpu is the state of the CPU control. Its counts include publishers.
+// cpuControl is the Core's state for limiting the handlers that compute. Its counts include publishers.
 type cpuControl struct {
-	minHandlers        int           // the lowest window, or 0 if the control is off
-	handlers           int           // tasks and branches that run the application's code
-	peakHandlers       int           // of the handlers since the last measurement
-	window             int           // the most handlers until the next measurement
-	rationLeft         int           // how many more handlers may start until then, of the definitions that take turns
-	waiters            []cpuWaiter   // for room in the window
-	deferredWaiters    []cpuWaiter   // for lack of a turn, or of room in their definitions' windows, until the next measurement
-	limitedDefinitions []*definition // that have windows
-	computing          int           // goroutines at the last measurement
-	lag                time.Duration // at the last measurement
+	minHandlers        int           // Config.MinHandlers; 0 turns the control off
+	handlers           int           // the number of tasks and branches that run application code
+	peakHandlers       int           // the highest value of handlers since the last measurement
+	window             int           // the maximum of handlers until the next measurement
+	rationLeft         int           // how many more handlers the rationed definitions may start until then
+	waiters            []cpuWaiter   // the tasks and branches that wait for CPU, in order
+	deferredWaiters    []cpuWaiter   // waiters that their definition's window or the ration stops until then
+	limitedDefinitions []*definition // the definitions that have a window
+	computing          int           // the estimated number of computing goroutines at the last measurement
+	lag                time.Duration // the wait for a core at the last measurement
 
-	measuring      bool
+	measuring      bool      // a measurement is in flight
 	hasChanged     bool      // handlers have started or ended since the last measurement began
 	measuredAt     time.Time // when the last measurement ended, or the current one began
 	lastShortageAt time.Time // when the process was last short of CPU
 	lastProbeAt    time.Time
 }
 
-// applicant is a task or a branch that has asked to run code.
+// cpuWaiter is a task or a branch that has asked to run code. Exactly one field is set.
 type cpuWaiter struct {
 	task   *Task
 	branch *Branch
@@ -46,7 +51,7 @@ func (w cpuWaiter) def() *definition {
 	return w.task.Slot.def
 }
 
-// hasLeft reports whether the applicant has stopped waiting, because it was cancelled.
+// wasCancelled reports whether the task or branch has stopped waiting since it was queued.
 func (w cpuWaiter) wasCancelled() bool {
 	if w.branch != nil {
 		return !w.branch.awaitsCPU
@@ -54,13 +59,14 @@ func (w cpuWaiter) wasCancelled() bool {
 	return !w.task.awaitsCPU
 }
 
-// mayTurnBack reports whether the applicant loses nothing if it returns to its definition's queue.
+// mayBeRefused reports whether the waiter is a task that loses nothing by returning to its definition's queue.
 func (w cpuWaiter) mayBeRefused() bool {
 	return w.branch == nil && !slices.ContainsFunc(w.task.loans, loan.isQuota)
 }
 
-// isHeldBack reports whether the window of the applicant's definition leaves no room for it. Branches do not count
-// against a task, or one run with hundreds of steps would keep all other runs of its workflow from their turns.
+// exceedsDefinitionWindow reports whether the window of the waiter's definition has no room for it. Branches do not
+// count against a task, because one run with hundreds of steps would otherwise keep all other runs of its workflow from
+// starting.
 func (w cpuWaiter) exceedsDefinitionWindow() bool {
 	d := w.def()
 	rivals := d.handlers
@@ -70,26 +76,30 @@ func (w cpuWaiter) exceedsDefinitionWindow() bool {
 	return d.window > 0 && rivals >= d.window
 }
 
-// isQuota reports whether a loan is of a rate that needs over a second to make up for lost starts.
+// isQuota reports whether the loan is from a rate that needs more than a second to refill its burst, so that a wasted
+// token matters.
 func (l loan) isQuota() bool { return l.interval > time.Second/time.Duration(max(1, l.Burst)) }
 
-// isOverdue reports whether the current measurement takes much longer than the last one. Each handler that has begun to
-// compute has delayed it by a time slice, so that happens after about a dozen for each core, however wide the windows are.
+// isMeasurementOverdue reports whether the measurement in flight is taking much longer than the last one, which shows
+// that the run queue has grown. Each handler that has begun to compute delays the measurement by a time slice. So this
+// stops further starts after about a dozen such handlers for each core, however wide the windows are.
 func (c *Core) isMeasurementOverdue() bool {
 	cpu := &c.cpu
 	return cpu.measuring && cpu.handlers >= cpu.minHandlers && c.now.Sub(cpu.measuredAt) > cpu.lag+slowLag
 }
 
-// awaitsTurn reports whether the applicant has to wait for a measurement because too many definitions compute.
+// lacksRation reports whether w must wait for the next measurement because its definition is rationed, and the ration
+// is used up.
 func (cpu *cpuControl) lacksRation(w cpuWaiter) bool {
 	return cpu.isRationed(w.def()) && cpu.rationLeft <= 0
 }
 
-// hasCPU reports whether an applicant may start.
+// hasCPU reports whether w may run code now.
 func (c *Core) hasCPU(w cpuWaiter) bool {
 	return c.cpu.handlers < c.cpu.window && !c.isMeasurementOverdue() && !w.exceedsDefinitionWindow() && !c.cpu.lacksRation(w)
 }
 
+// countHandlers records that a handler of d has begun to run if n is 1, or has stopped if n is -1.
 func (cpu *cpuControl) countHandlers(d *definition, n int) {
 	d.handlers += n
 	cpu.handlers += n
@@ -103,13 +113,13 @@ func (cpu *cpuControl) countHandlers(d *definition, n int) {
 	}
 }
 
-// enter notes that a mailbox's task runs the application's code.
+// beginHandler counts the task of m as running application code.
 func (cpu *cpuControl) beginHandler(m *mailbox) {
 	m.runsCode = true
 	cpu.countHandlers(m.slot.def, 1)
 }
 
-// leave notes that a mailbox's task runs none of the application's code.
+// endHandler stops counting the task of m as running application code. It does nothing if the task is not counted.
 func (cpu *cpuControl) endHandler(m *mailbox) {
 	if m.runsCode {
 		m.runsCode = false
@@ -117,8 +127,9 @@ func (cpu *cpuControl) endHandler(m *mailbox) {
 	}
 }
 
-// AwaitCPU is called before [Core.Begin]. It reports whether the task has to wait. If so, Proceed or Refuse follows.
-// After Proceed, a new task asks again, because those that were admitted with it may have filled the run queue meanwhile.
+// AwaitCPU is called before [Core.Begin], and reports whether the task must wait for CPU. If so, Proceed or Refuse
+// follows. After Proceed, a new task calls AwaitCPU again, because the tasks that were admitted with it may have filled
+// the run queue meanwhile.
 func (c *Core) AwaitCPU(t *Task) (waits bool) {
 	cpu := &c.cpu
 	runsNoCode := t.mailbox.state == housekeeping // That includes offers and recalls.
@@ -139,18 +150,20 @@ func (c *Core) AwaitCPU(t *Task) (waits bool) {
 	return true
 }
 
-// endWait answers a task that waits for the CPU.
+// endCPUWait answers a task that waits for CPU with Proceed or Refuse.
 func (c *Core) endCPUWait(t *Task, answer Action) {
 	t.awaitsCPU = false
 	t.wasRefusedCPU = answer == Refuse
 	c.emit(Effect{Action: answer, Task: t})
 }
 
-// letRun ends an applicant's wait, and counts it as a handler.
+// admitCPUWaiter lets w run, and counts it as a handler.
 func (c *Core) admitCPUWaiter(w cpuWaiter) {
 	if b := w.branch; b != nil {
 		b.awaitsCPU = false
-		c.cpu.window -= 3 // Unlike a task, a branch does not ask again when it gets a core, so it takes four places.
+		// Unlike a task, a branch does not ask again when it gets a core. To be safe, it takes four places in the
+		// window.
+		c.cpu.window -= 3
 		c.cpu.countBranch(b, 1)
 		c.emit(Effect{Action: AdmitBranch, Branch: b})
 		return
@@ -159,7 +172,9 @@ func (c *Core) admitCPUWaiter(w cpuWaiter) {
 	c.endCPUWait(w.task, Proceed)
 }
 
-// admitWaiting answers the applicants in order, until one has to wait for a measurement.
+// admitCPUWaiters answers the waiters in order. It stops at the first one that only the process's window or an overdue
+// measurement holds back, because the same applies to all behind it. A waiter that its own definition holds back is
+// refused or deferred, so that it does not block other definitions.
 func (c *Core) admitCPUWaiters() {
 	cpu := &c.cpu
 	for len(cpu.waiters) > 0 {
@@ -180,8 +195,9 @@ func (c *Core) admitCPUWaiters() {
 	}
 }
 
-// planMeasurement asks for a measurement if one is due. It returns the time of the next one, or wake if that is earlier.
-// A quiet process does not wake to measure. But it measures when it is awake, so that other code's load is known beforehand.
+// planMeasurement starts a measurement if one is due. It returns the time of the next measurement, or wake if that is
+// earlier. A quiet process does not wake up just to measure. It does measure when it is awake anyway, so that the load
+// from other code is known before handlers start.
 func (c *Core) planMeasurement(wake time.Time) time.Time {
 	cpu := &c.cpu
 	isNeeded := len(cpu.waiters)+len(cpu.limitedDefinitions) > 0 || cpu.peakHandlers > cpu.minHandlers
@@ -201,7 +217,8 @@ func (c *Core) planMeasurement(wake time.Time) time.Time {
 	return wake
 }
 
-// NegligibleRunQueue returns the length up to which the run queue's lag does not matter.
+// NegligibleRunQueue returns the length of the run queue up to which the driver need not measure the lag. While a
+// definition has a window, the lag always matters.
 func (c *Core) NegligibleRunQueue() int {
 	if len(c.cpu.limitedDefinitions) > 0 {
 		return 0
@@ -209,7 +226,8 @@ func (c *Core) NegligibleRunQueue() int {
 	return 2 * c.cpu.minHandlers
 }
 
-// keepPlace moves a mailbox whose task was turned back to its old place near the front of its queue.
+// restoreQueuePosition moves a mailbox whose task was refused CPU from the back of its queue to the position that its
+// rank gives it, which is near the front.
 func restoreQueuePosition(m *mailbox) {
 	if m.state != ready && m.state != queuedAtGate {
 		return

@@ -2,75 +2,89 @@ package sched
 
 import "time"
 
-// The default concurrency suits handlers that wait. If that many handlers compute, every goroutine waits seconds for a
-// core, the lease is not renewed in time, and all handlers are cancelled. Nobody knows beforehand what a handler will
-// do, so the scheduler has the driver measure Go's run queue, and starts nothing while a measurement is overdue.
+// The default concurrency suits handlers that wait for I/O. If that many handlers compute instead, every goroutine
+// waits seconds for a core, the lease is not renewed in time, and all handlers are cancelled. The scheduler cannot know
+// in advance what a handler will do. So the driver measures the lag of Go's run queue, which is how long a goroutine
+// waits for a core, and no handler starts while a measurement is overdue.
 //
-// When the queue is slow, each definition that may have caused this gets a window. It has room for twice the handlers
-// that are known to wait, and for a few others. Once most handlers wait, the window doubles with each measurement until
-// it is not needed. The process has a window too, which bounds what all definitions add between two measurements.
-// Dozens of definitions may compute with one handler each, so those also take turns.
+// This file turns the measurements into windows, which limit the number of running handlers. cpu_admission.go enforces
+// them.
 //
-// Handlers that wait first and then compute together defeat this rule, because the queue shows them too late. After such
-// a flood, a definition's window grows with the handlers that end, instead of those that wait.
+//   - When the lag is high, each definition that may have caused it gets a window. The window has room for twice the
+//     handlers that are known to wait, and for a few others. Once most handlers wait, it doubles with each measurement
+//     until it is no longer needed.
+//   - The process has a window too, which limits what all definitions together add between two measurements.
+//   - Dozens of definitions may compute with one handler each, so definitions with small windows also share a ration of
+//     starts.
+//   - Handlers that first wait and then all compute defeat these rules, because the run queue shows them too late.
+//     After such an overload the definition is treated with caution: its window grows with the handlers that end,
+//     instead of those that wait.
+
 const (
 	// HandlersPerCore is a fleet's Config.MinHandlers for each core.
 	HandlersPerCore = 4
 	// timeSlice is how long Go lets a goroutine compute before the next one gets the core.
 	timeSlice = 20 * time.Millisecond
-	// slowLag is the wait for a core from which the run queue is slow. From floodLag, the lease is in danger.
+	// slowLag is the lag from which the process may be short of CPU. From overloadLag, the lease is in danger.
 	slowLag, overloadLag = 250 * time.Millisecond, 2 * time.Second
-	// floodMemory is how long a flood is remembered after the last shortage, so that the next burst does not repeat it.
+	// cautionPeriod is how long an overload is remembered after the last shortage, so that the next burst does not
+	// repeat it.
 	cautionPeriod = 10 * time.Minute
-	// A bonus lasts for half of bonusInterval. A definition with too many suspects gets one only after bonusPause.
+	// probeInterval is the time between two probes (see grantProbe), and a probe lasts for half of it. A definition
+	// with more CPU-bound handlers than its window allows is probed only once per probePause.
 	probeInterval, probePause = 4 * time.Second, time.Minute
 )
 
-// These numbers of handlers are multiples of Config.MinHandlers.
+// These factors are multiplied by Config.MinHandlers to give a number of handlers.
 const (
-	harmlessLoadFactor   = 2  // So many may compute without any consequence.
-	probeLoadFactor      = 4  // So many may start although they are likely to compute.
-	heavyLoadFactor      = 12 // So many cause a lag of a second if they compute.
-	unmeasuredLoadFactor = 16 // So many may start unmeasured. The lease is safe even if all of them compute.
+	harmlessLoadFactor   = 2  // This many may compute without any consequence.
+	probeLoadFactor      = 4  // This many may start although they are likely to compute.
+	heavyLoadFactor      = 12 // This many cause a lag of a second if they compute.
+	unmeasuredLoadFactor = 16 // This many may start unmeasured. The lease is safe even if all of them compute.
 )
 
-// congestion is a definition's part in the CPU control.
+// cpuUsage is a definition's state in the CPU control.
 type cpuUsage struct {
-	window          int // bounds its workers and branches, unless it is 0
-	handlers        int // its tasks and branches that run the application's code
-	branches        int // that run or wait
-	runningBranches int // among the handlers
+	window          int // the maximum of its workers and branches, or 0 for no limit
+	handlers        int // the number of its tasks and branches that run application code
+	branches        int // the number of its branches, running or waiting
+	runningBranches int // the number of branches among the handlers
 
-	measuredHandlers  int // its handlers at the last measurement
-	estimatedCPUBound int // how many of those may have been computing
-	endedHandlers     int // handlers since then
-	cpuBoundStreak    int // measurements at which it had suspects, halved whenever a handler ends
-	probeAllowance    int // suspects that it may have after bonusAt
+	measuredHandlers  int // the value of handlers at the last measurement
+	estimatedCPUBound int // how many of those handlers were probably computing
+	endedHandlers     int // the number of handlers that have ended since that measurement
+	cpuBoundStreak    int // counts measurements with CPU-bound handlers; halved whenever a handler ends
+	probeAllowance    int // how many CPU-bound handlers are allowed during a probe
 	lastProbeAt       time.Time
-	cautiousUntil     time.Time // after a flood
+	cautiousUntil     time.Time // see cautionPeriod
 }
 
+// fillsWindow reports whether the definition has a window and uses all of it.
 func (d *definition) fillsWindow() bool {
 	return d.window > 0 && d.busyWorkers()+d.branches >= d.window
 }
 
-// takesTurns reports whether the definition is held to a few handlers, and those last long. A brief handler is often
-// blamed by mistake, and it would never be cleared if it always started together with those that compute.
+// isRationed reports whether d takes its starts from the ration. That applies if its window is small, and its handlers
+// compute for a long time. Brief handlers are exempt: they are often taken for CPU-bound by mistake, and could never be
+// cleared if they always started together with handlers that compute.
 func (cpu *cpuControl) isRationed(d *definition) bool {
 	return d.window > 0 && d.window <= cpu.minHandlers && d.cpuBoundStreak > 0
 }
 
-// RunQueueMeasured takes the result of a Measure: how many goroutines want a core, and how long they wait for it. It reports
-// whether a shortage of CPU has begun.
+// RunQueueMeasured takes the result of MeasureRunQueue: the number of goroutines that want a core, and how long they
+// wait for one. It sets the windows until the next measurement. It reports whether a new shortage of CPU has begun, so
+// that the driver can warn once.
 func (c *Core) RunQueueMeasured(runnable int, lag time.Duration) (shortageBegan bool) {
 	cpu := &c.cpu
 	cpu.measuring, cpu.measuredAt, cpu.lag = false, c.now, lag
-	// The queue also holds goroutines that have just woken and will wait again at once. Those add nothing to the lag.
+	// The run queue also holds goroutines that have just woken and will wait again at once. They add nothing to the
+	// lag, so the lag caps the number that can be computing.
 	cores := max(1, cpu.minHandlers/HandlersPerCore)
 	cpuBound, busyDefinitions := c.estimateCPUBound(min(runnable, cores*int(lag.Round(timeSlice)/timeSlice)))
 	isShortOfCPU := lag >= slowLag && cpuBound > harmlessLoadFactor*cpu.minHandlers
 	isOverloaded := lag >= overloadLag && cpuBound > unmeasuredLoadFactor*cpu.minHandlers
-	stillNeeded := min(cpu.window, c.busyWorkers) // All tasks may be loading at the moment.
+	// The window does not shrink below the busy workers, whose tasks may all be loading at the moment.
+	stillNeeded := min(cpu.window, c.busyWorkers)
 	cpu.window = max(stillNeeded, cpu.peakHandlers+unmeasuredLoadFactor*cpu.minHandlers)
 	if isShortOfCPU {
 		cpu.window = cpu.handlers + max(cpu.minHandlers, unmeasuredLoadFactor/2*cpu.minHandlers-cpuBound)
@@ -82,7 +96,7 @@ func (c *Core) RunQueueMeasured(runnable int, lag time.Duration) (shortageBegan 
 	cpu.limitedDefinitions = cpu.limitedDefinitions[:0]
 	rationInUse := 0
 	for _, d := range c.sortedDefinitions {
-		// Jobs that are queued behind a flood could repeat it as soon as the workers are free.
+		// Jobs that are queued behind an overload could repeat it as soon as workers are free.
 		isBehindOverload := isOverloaded && d.handlers == 0 && d.runnableCount() > 0
 		isLikelyCause := isShortOfCPU && d.estimatedCPUBound > 0 || isBehindOverload
 		if isLikelyCause && (isOverloaded || c.now.Before(d.cautiousUntil)) {
@@ -105,8 +119,11 @@ func (c *Core) RunQueueMeasured(runnable int, lag time.Duration) (shortageBegan 
 	return shortageBegan
 }
 
-// blame updates the suspects. The run queue does not tell whose goroutines it holds, so each definition is charged with
-// all of its growth that other definitions do not explain.
+// estimateCPUBound updates each definition's estimatedCPUBound, given the number of goroutines that compute. It returns
+// the estimate for all handlers, and the number of definitions with busy workers, which is at least 1.
+//
+// The run queue does not show whose goroutines it holds. So each definition is charged with all of the queue's growth
+// that the other definitions do not explain.
 func (c *Core) estimateCPUBound(computing int) (cpuBound, busyDefinitions int) {
 	unexplained := computing - c.cpu.computing
 	c.cpu.computing = computing
@@ -125,7 +142,9 @@ func (c *Core) estimateCPUBound(computing int) (cpuBound, busyDefinitions int) {
 	return min(cpuBound, computing), max(1, busyDefinitions)
 }
 
-// expectedGrowth returns how much the definition has probably added to the run queue since the last measurement.
+// expectedRunQueueGrowth estimates how much the definition has added to the run queue since the last measurement. New
+// handlers count only if the definition has a window and at least half of its handlers compute. Otherwise it assumes
+// only that the handlers which have ended were the CPU-bound ones.
 func (d *definition) expectedRunQueueGrowth() int {
 	added := d.handlers - d.measuredHandlers
 	if d.window > 0 && 2*d.estimatedCPUBound >= d.measuredHandlers {
@@ -134,25 +153,30 @@ func (d *definition) expectedRunQueueGrowth() int {
 	return max(min(added, 0), -d.estimatedCPUBound)
 }
 
-// doubled returns twice as many handlers, but adds at most half a burst.
+// cappedDouble returns twice the number of handlers, but adds at most half of the number that may start unmeasured.
 func (cpu *cpuControl) cappedDouble(handlers int) int {
 	return handlers + min(handlers, unmeasuredLoadFactor/2*cpu.minHandlers)
 }
 
-// nextWindow returns a definition's window after a measurement.
+// nextWindow returns the window of d after a measurement, or 0 if d needs none. isLikelyCause is true if the process is
+// short of CPU and d may be responsible.
 func (c *Core) nextWindow(d *definition, isLikelyCause bool, busyDefinitions int) int {
 	cpu := &c.cpu
+	// fairWindow is the definition's share of the cores, plus room for twice its handlers that wait.
 	waiting := d.handlers - d.estimatedCPUBound
 	fairWindow := max(1, cpu.minHandlers/busyDefinitions)
 	if c.now.Sub(d.lastProbeAt) < probeInterval/2 {
 		fairWindow = max(fairWindow, d.probeAllowance)
 	}
-	if d.estimatedCPUBound < heavyLoadFactor*cpu.minHandlers { // Otherwise, handlers that compute must not even replace those that have waited.
+	// Under heavy load there is no such room, because handlers that compute might replace those that have waited.
+	if d.estimatedCPUBound < heavyLoadFactor*cpu.minHandlers {
 		fairWindow += cpu.cappedDouble(waiting)
 	}
+	// earnedWindow grows only by the handlers that have ended. It applies after an overload.
 	earnedWindow := min(d.window+d.endedHandlers, cpu.cappedDouble(d.window))
 	isCautious := c.now.Before(d.cautiousUntil)
 	stillComputes := d.window > 0 && d.estimatedCPUBound > waiting
+	// A window of which at most half was used says nothing about what a wider one would do.
 	isUntried := d.handlers+max(0, d.endedHandlers-d.measuredHandlers) <= d.window/2
 	switch {
 	case isCautious && isLikelyCause:
@@ -169,8 +193,8 @@ func (c *Core) nextWindow(d *definition, isLikelyCause bool, busyDefinitions int
 	return 0
 }
 
-// grantBonus lets the definitions with full windows take turns to start a few more handlers. Otherwise, one that is
-// blamed by mistake could never show that its handlers wait.
+// grantProbe widens the full window that has gone longest without a probe, so that its definition can start a few more
+// handlers. Otherwise a definition that was taken for CPU-bound by mistake could never show that its handlers wait.
 func (c *Core) grantProbe() {
 	cpu := &c.cpu
 	var next *definition
@@ -181,7 +205,8 @@ func (c *Core) grantProbe() {
 		}
 	}
 	if next != nil {
-		spareCPU := max(0, cpu.minHandlers-cpu.computing) // A window stays full beside idle cores only after a flood.
+		// A window stays full while cores are idle only after an overload. It can then grow faster.
+		spareCPU := max(0, cpu.minHandlers-cpu.computing)
 		next.window = max(next.window, next.handlers) + max(cpu.minHandlers, probeLoadFactor*spareCPU)
 		next.probeAllowance = next.estimatedCPUBound + cpu.minHandlers
 		next.lastProbeAt, cpu.lastProbeAt = c.now, c.now

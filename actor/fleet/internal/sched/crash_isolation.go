@@ -2,34 +2,48 @@ package sched
 
 import "time"
 
-// A handler that kills its process cannot count its own attempt. So in a slot whose owner died, the
-// start of a handler is recorded in its event's row, and taken back when it returns. That count grows
-// for bystanders too, until their trial tells them apart.
+// A handler that crashes its process cannot record its own failure, so its event would crash one owner after another.
+// The scheduler finds such an event by its crash score, which is stored in the event's row:
+//
+//  1. After taking over a dead process's slot, the owner raises the score of each inherited event before it calls the
+//     handler, and clears the score if the handler returns. It does so until Config.StartsToRecord handlers of that
+//     slot have returned. A healthy fleet records only the starts of delegated events.
+//  2. A crash also raises the scores of innocent events that ran at the same time. An event whose score has reached
+//     IsolateAtScore is therefore only a suspect. A process runs one suspect at a time, alongside its ordinary events,
+//     so that the next crash points to that suspect. This is called an isolated run.
+//  3. At ParkAtScore the event is parked. A replay resets the score.
+//
+// Package attempt writes the scores. This file decides which suspect runs.
+
 const (
-	// IsolateAtScore recorded crashes an event runs without any other that has as many.
+	// IsolateAtScore is the crash score from which an event is a suspect, and runs only in isolation.
 	IsolateAtScore = 2
-	// IsolatedCrashScore is what a crash counts in the first second of a trial. Later it counts once, since the
-	// longer a handler runs, the more likely its process is killed for other reasons.
+	// IsolatedCrashScore is added to the score if the process crashes in the first second of an isolated run. A later
+	// crash adds only 1, because the longer a handler runs, the more likely its process is killed for another reason.
 	IsolatedCrashScore = 3
-	// ParkAtScore such a count the event is parked.
+	// ParkAtScore is the crash score at which an event is parked. The quickest way to reach it is two ordinary crashes,
+	// and then three early crashes in isolated runs.
 	ParkAtScore = IsolateAtScore + IsolatedCrashScore*(len(survivalTimes)+1)
 
-	// recess is how long trials wait after a slot of a dead process was gained, whose events may crash
-	// this one before they are on trial themselves.
+	// isolationPause is how long suspects wait after the process has taken over a dead process's slot. That slot's
+	// events may crash this process before they are suspects themselves, and an isolated suspect would get the blame.
 	isolationPause = 2 * time.Second
 )
 
-// probation is how long a handler has to survive its first trials if others wait for theirs. Then it
-// goes on, and its start does not count. The last trial takes as long as the handler.
+// survivalTimes keeps a slow suspect from holding up the others. If other suspects are waiting, a suspect's first and
+// second isolated runs end after these times: the handler continues, and its start no longer counts. The last isolated
+// run lasts as long as the handler.
 var survivalTimes = [...]time.Duration{2 * time.Second, 30 * time.Second}
 
+// isolation is the Core's state for isolated runs.
 type isolation struct {
-	isolated             *mailbox
-	isolationQueue       list
-	isolationPausedUntil time.Time
+	isolated             *mailbox  // the one suspect that may run, or nil
+	isolationQueue       list      // the mailboxes in the state awaitingIsolation
+	isolationPausedUntil time.Time // see isolationPause
 }
 
-// adjourn begins a recess. The current trial no longer counts.
+// pauseIsolation keeps suspects from starting for isolationPause. If a suspect is running, its recorded start is
+// undone, because a crash would no longer point to it.
 func (c *Core) pauseIsolation() {
 	c.isolationPausedUntil = c.now.Add(isolationPause)
 	if m := c.isolated; m != nil && m.task != nil {
@@ -38,7 +52,8 @@ func (c *Core) pauseIsolation() {
 	}
 }
 
-// nextTrial begins a trial, for the event with the most crashes, or plans the end of the current one.
+// advanceIsolation isolates the waiting suspect with the highest score, if none is isolated. If the isolated suspect is
+// running while others wait, it plans the end of that isolation: see survivalTimes.
 func (c *Core) advanceIsolation() {
 	for c.isolationQueue.len > 0 && c.isolated == nil {
 		next := c.isolationQueue.first

@@ -10,7 +10,10 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// sink is the Core as its feed sees it.
+// This file puts the events that the feed has read into mailboxes, and removes events from them.
+
+// sink implements [feed.Sink], whose methods are documented there. It is a separate type so that they are not part of
+// the Core's API.
 type sink struct{ *Core }
 
 func (c sink) Put(e *store.InboxEntry, stale bool) {
@@ -22,7 +25,8 @@ func (c sink) PutUnstored(e *store.InboxEntry, readBegan time.Time) {
 	if c.notStored == nil || !c.notStored.began.Equal(readBegan) {
 		c.notStored = notStoredPrefetch(readBegan)
 	}
-	// Events that the mailbox has from elsewhere may be younger than the read, and a task may have stored the execution.
+	// The finding holds only if all of the mailbox's events come from this read. Any other event may be newer than the
+	// read, and a task may have stored the execution since.
 	m := s.mailboxes[e.ExecutionID]
 	hasOnlyThisRead := m == nil || m.prefetch == c.notStored
 	c.deliver(s, e, false)
@@ -80,7 +84,8 @@ func (c sink) Reset(why string) {
 	c.emit(Effect{Action: ReportRollback, Text: why})
 }
 
-// put adds an event to its execution's mailbox, unless it is there.
+// deliver adds e to its execution's mailbox in s, and updates the mailbox's state. The feed may deliver an event more
+// than once. stale is true if the row may have changed or gone since it was read.
 func (c *Core) deliver(s *Slot, e *store.InboxEntry, stale bool) {
 	if e.Passed && !s.isGuest {
 		c.dropGuest(s.def, e.ExecutionID)
@@ -91,7 +96,8 @@ func (c *Core) deliver(s *Slot, e *store.InboxEntry, stale bool) {
 		c.lastAlarmID++
 		m = &mailbox{id: e.ExecutionID, alarm: alarm{id: c.lastAlarmID}, slot: s, maxBatch: c.cfg.Batch}
 		s.mailboxes[m.id] = m
-	case e.Passed: // other processes change its attempts and backoff
+	// Other processes change the attempts and backoff of a delegated event, so the new row replaces the old one.
+	case e.Passed:
 		c.removeEvent(m, e.Seq)
 	case m.events.Has(e.Seq):
 		return
@@ -99,6 +105,7 @@ func (c *Core) deliver(s *Slot, e *store.InboxEntry, stale bool) {
 	c.setPrefetch(m, nil)
 	m.needsLock = m.needsLock || e.Passed
 	class := c.addEvent(m, e, stale)
+	// A wake event can name events that are gone, and a stuck handler that an operator wants abandoned.
 	if class == inboxrow.Wake {
 		wake := record.WakeIn(e)
 		c.removeGoneEvents(m, wake.Discarded)
@@ -106,6 +113,7 @@ func (c *Core) deliver(s *Slot, e *store.InboxEntry, stale bool) {
 			m.task.stopAt = c.now
 		}
 	}
+	// The execution may have been ended, so its running task checks that at once.
 	if class <= inboxrow.Cancel && m.task != nil {
 		m.task.checkAt = c.now
 		m.task.hasUrgentEvent = true
@@ -125,8 +133,8 @@ func (c *Core) deliver(s *Slot, e *store.InboxEntry, stale bool) {
 	}
 }
 
-// dropGuest forgets the guest mailbox of an execution that this process now owns. The feed no longer updates that
-// mailbox, so it would keep its place in the line even after another process has tried the event.
+// dropGuest drops the guest mailbox of an execution that this process now owns. The feed no longer updates that
+// mailbox, so it would keep its position in the shared queue even after another process has tried the event.
 func (c *Core) dropGuest(d *definition, id string) {
 	if d.guests == nil {
 		return
@@ -137,6 +145,8 @@ func (c *Core) dropGuest(d *definition, id string) {
 	}
 }
 
+// addEvent adds e to the queue of m, with the facts that scheduling needs, and returns its class. It keeps the row
+// itself only if a task can rely on that copy and there is memory for it.
 func (c *Core) addEvent(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
 	row := feed.RowOf(e)
 	info := eventInfo{generation: m.generation, digest: digestOf(e), crashScore: uint8(min(e.Crashes, math.MaxUint8))}
@@ -146,9 +156,9 @@ func (c *Core) addEvent(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Cl
 	info.definesPriority = info.priority != 0 || e.Name != "" || e.Event.Kind == inboxrow.StartKind
 	info.isCleanup = isCleanup(e)
 	info.dependsOnDueTime = m.slot.def.dependsOnDueTime(e)
-	// A row that was tried is read before each attempt anyway: somebody may have discarded it.
-	// One that was sent for later may go with a cancelled execution, and would then seem to create a new one.
 	info.readAhead = e.At.After(c.now)
+	// An event that was sent for later may be removed when its execution is cancelled, and a kept copy would then seem
+	// to create a new execution. An event that was tried may have been discarded by an operator. Both are read again.
 	sentForLater := e.Name == "" && info.readAhead
 	tried := row.Class == inboxrow.Started || row.Class == inboxrow.Urgent
 	mustReadAgain := stale || sentForLater || tried || feed.IsDataOmitted(e)
@@ -170,13 +180,15 @@ func (c *Core) addEvent(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Cl
 	return row.Class
 }
 
+// removeEvent removes an event from m, and reports whether it was there.
 func (c *Core) removeEvent(m *mailbox, seq int64) bool {
 	it, found := m.events.Remove(seq)
 	c.countEventBytes(m, -it.Value.size())
 	return found
 }
 
-// forget removes events whose rows are gone. That was the execution's turn.
+// removeGoneEvents removes events whose rows have left the inbox. That counts as the execution's turn, so the mailbox's
+// next event queues behind the mailboxes that are already waiting.
 func (c *Core) removeGoneEvents(m *mailbox, seqs []int64) {
 	for _, seq := range seqs {
 		c.feed.MarkGone(seq)
@@ -186,6 +198,7 @@ func (c *Core) removeGoneEvents(m *mailbox, seqs []int64) {
 	}
 }
 
+// clearEvents removes all events from m. Their rows stay in the inbox.
 func (c *Core) clearEvents(m *mailbox) {
 	for it := range m.events.All {
 		c.countEventBytes(m, -it.Value.size())

@@ -9,29 +9,31 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// DirectCall is a call that is handled before it is stored. It never enters a mailbox: either its task starts at once,
-// or it is sent like any event.
+// DirectCall is a call that is handled before it is stored, which saves a write. It never enters a mailbox: either its
+// task starts at once, or it is sent like any other event.
 type DirectCall struct {
 	Entry store.InboxEntry
 	// Send is set by the driver.
 	Send HeldSend
-	// DeliveredUpTo is a number up to which no event waits for the execution. The commit has to look at the rest.
+	// DeliveredUpTo is a sequence number up to which no event waits for the execution. The commit must check that no
+	// event with a higher number waits either.
 	DeliveredUpTo int64
 }
 
-// HeldSend is the send of a direct call, behind which the process's later sends to that execution wait.
+// HeldSend is the postponed send of a direct call. The process's later sends to the same execution wait behind it.
 type HeldSend interface {
-	// Commit stores a step, which is built on base, in place of the event, unless Release came first.
+	// Commit stores step, which is built on base, instead of the event. It stores nothing if Release came first.
 	Commit(ctx context.Context, base *store.Execution, step *store.Commit) (store.Committed, error)
-	// Release sends the event, unless a commit was applied, or may be.
+	// Release sends the event to the inbox, unless a commit was applied or may have been.
 	Release()
 }
 
-// directTime is how long a direct call may hold up later sends before its task is cancelled.
+// directCallTimeout is how long a direct call may hold up later sends before its task is cancelled.
 const directCallTimeout = time.Second
 
-// StartDirect starts a task for a call, and reports whether it did: only for an execution whose state is cached,
-// that has nothing else to do, and that needs neither a permit nor a lock.
+// StartDirect tries to start a task for a call, and reports whether it did. The call must not overtake an event or wait
+// for anything. So the execution's state must be cached, no other event may be due, a worker must be free, and the call
+// must need neither a permit nor a lock.
 func (c *Core) StartDirect(call *DirectCall) bool {
 	e := &call.Entry
 	s := c.slots[store.Slot(e.DefinitionID, e.ExecutionID)]
@@ -50,7 +52,8 @@ func (c *Core) StartDirect(call *DirectCall) bool {
 	if !hasRoom || d.Needs != nil && d.Needs(e) != nil {
 		return false
 	}
-	e.Seq, call.DeliveredUpTo = math.MaxInt64, c.feed.DeliveredUpTo(s.id) // it comes after all that is stored
+	// The call comes after all stored events.
+	e.Seq, call.DeliveredUpTo = math.MaxInt64, c.feed.DeliveredUpTo(s.id)
 	t := &Task{Definition: d.Name, Execution: m.id, Slot: s, Class: inboxrow.Plain, Cache: m.cache, Direct: call, mailbox: m}
 	t.right = underSlotLease
 	t.directDeadline = c.now.Add(directCallTimeout)
@@ -60,7 +63,7 @@ func (c *Core) StartDirect(call *DirectCall) bool {
 	return true
 }
 
-// isQuiet reports whether all that the mailbox has is due later.
+// isQuiet reports whether m has no events, or only delayed events that are not due yet.
 func (m *mailbox) isQuiet(now time.Time) bool {
 	m.events.Advance(now)
 	head := m.events.Head()

@@ -7,15 +7,17 @@ import (
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 )
 
+// item is an event in a mailbox.
 type item = inboxrow.Item[eventInfo]
 
-// queue holds the events of a mailbox. Plain events for whose bodies there was no room go onto a
-// pile, and so do all later ones. At least one plain event stays before the pile, so Head is right,
-// but All yields only what is unpacked.
+// eventQueue holds the events of a mailbox in handling order. To save memory, a plain event whose row is not kept goes
+// into packed, and so do all later plain events. At least one plain event stays unpacked, so Head is always right, but
+// All yields only unpacked events.
 type eventQueue struct {
 	inboxrow.Queue[eventInfo]
 	packed packedEvents
-	// stamped tells that one of the events under a limit has named its transaction.
+	// hasTransactionIDs is true if an event of a definition with limits has named the transaction that sent it: see
+	// withdraw.
 	hasTransactionIDs bool
 }
 
@@ -25,7 +27,8 @@ func (q *eventQueue) Len() int { return q.Queue.Len() + q.packed.len() }
 // Has reports whether an event is in the queue.
 func (q *eventQueue) Has(seq int64) bool { return q.Queue.Has(seq) || q.packed.has(seq) }
 
-// Add adds an event that is not in the queue, and returns the change in the size of its bodies.
+// Add adds an event that is not in the queue yet. It returns the change in the size of the rows in memory, which may be
+// negative.
 func (q *eventQueue) Add(it item) (bytes int) {
 	plain := q.Plain()
 	goesLast := it.Class == inboxrow.Plain && len(plain) > 0 && it.Seq > plain[len(plain)-1].Seq
@@ -33,7 +36,9 @@ func (q *eventQueue) Add(it item) (bytes int) {
 		chunks := len(q.packed)
 		q.packed.add(it)
 		if chunks == 1 && len(q.packed) == 2 {
-			return -q.pack() // this far behind, bodies save few reads and take the room of others
+			// The backlog has outgrown one chunk. In so long a queue, kept rows save few reads, and take memory from
+			// other mailboxes.
+			return -q.pack()
 		}
 		return 0
 	}
@@ -51,7 +56,7 @@ func (q *eventQueue) Remove(seq int64) (item, bool) {
 	return it, true
 }
 
-// unpack lets All yield the first n events.
+// unpack moves events out of packed until n plain events are unpacked, so that All yields at least the first n events.
 func (q *eventQueue) unpack(n int) {
 	for len(q.packed) > 0 && len(q.Plain()) < n {
 		items := q.packed[0].items()
@@ -63,8 +68,7 @@ func (q *eventQueue) unpack(n int) {
 	}
 }
 
-// pack puts all plain events but the first onto the pile, and returns the size of the bodies that it
-// has dropped.
+// pack moves all plain events except the first into packed. It returns the size of the rows that it has dropped.
 func (q *eventQueue) pack() (bytes int) {
 	if len(q.Plain()) <= 1 {
 		return 0
@@ -81,8 +85,11 @@ func (q *eventQueue) pack() (bytes int) {
 	return bytes
 }
 
-// withdraw exempts the events up to a number from limits, since no handler will run for them. An event that the
-// snapshot misses does run, so it keeps its needs, and so does each one that might be such an event.
+// withdraw exempts the events up to the sequence number upto from all limits. They were cancelled with their execution,
+// so no handler will run for them.
+//
+// An event whose transaction had not committed at the snapshot was not cancelled, and still needs its permits. Only the
+// event's row shows that, so if such events are possible, an event without its row keeps its needs too.
 func (q *eventQueue) withdraw(upto int64, at record.Snapshot) {
 	dependsOnEntry := q.hasTransactionIDs && at != ""
 	for it := range q.All {

@@ -8,20 +8,30 @@ import (
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 )
 
+// This file chooses the mailbox that gets the next free worker, in three steps:
+//
+//  1. It chooses a level by stride scheduling: each priority gets twice as many starts as the one below, so none
+//     starves. Cleanups get every other start.
+//  2. The definitions at that level take turns, so that none waits behind the backlog of another.
+//  3. The definition's readyQueue supplies the mailbox.
+
 // Priorities is the number of priorities. A higher one is more urgent.
 const Priorities = inboxrow.MaxPriority + 1
 
-// fairness lets definitions take turns, and the executions of one, so that none waits behind the
-// backlog of another.
+// fairness is the Core's state for dividing workers among levels and definitions.
 type fairness struct {
-	rotations [cleanupLevel + 1][]*definition // that had ready mailboxes when they were last looked at
-	// wait is how far off the next turn of each priority is. The nearest goes first, and of equal ones the higher.
+	// rotations holds, for each level, the definitions with ready mailboxes in the order of their turns. A definition
+	// whose queue has become empty stays until firstStartable removes it.
+	rotations [cleanupLevel + 1][]*definition
+	// turnDistance is how far away the next turn of each priority is. The nearest priority goes next, and the higher
+	// one wins a tie.
 	turnDistance [Priorities]int
-	// closedLast tells that the last turn was that of a mailbox which is closing.
+	// cleanupWentLast is true if the last turn went to cleanupLevel.
 	cleanupWentLast bool
 }
 
-// level returns the priority at which a mailbox without a task competes.
+// level returns the level at which a mailbox without a task competes. If the events do not change the definition's
+// priority, the priority in the execution's state can raise it.
 func (m *mailbox) level() int {
 	if m.ending == Closing {
 		return cleanupLevel
@@ -36,7 +46,7 @@ func (m *mailbox) level() int {
 	return max(level, int(m.statePriority))
 }
 
-// lanesToJoin returns the lanes of a definition at a priority, and sees to it that they get turns.
+// readyQueueToJoin returns the ready queue of d at a level, and makes sure that d is in that level's rotation.
 func (f *fairness) readyQueueToJoin(d *definition, level int) *readyQueue {
 	if d.readyQueues[level].len() == 0 && !slices.Contains(f.rotations[level], d) {
 		f.rotations[level] = append(f.rotations[level], d)
@@ -44,6 +54,7 @@ func (f *fairness) readyQueueToJoin(d *definition, level int) *readyQueue {
 	return &d.readyQueues[level]
 }
 
+// enqueue adds a ready mailbox to the ready queue of its definition and level.
 func (f *fairness) enqueue(m *mailbox) {
 	q := f.readyQueueToJoin(m.slot.def, m.level())
 	if m.gate == nil {
@@ -53,14 +64,17 @@ func (f *fairness) enqueue(m *mailbox) {
 	}
 }
 
+// enqueueResuming adds a mailbox whose task has yielded, and now needs a worker again, to its ready queue.
 func (f *fairness) enqueueResuming(m *mailbox) {
 	q := f.readyQueueToJoin(m.slot.def, m.task.level)
 	q.resuming = append(q.resuming, m)
 }
 
+// dequeueResuming undoes enqueueResuming.
 func (*fairness) dequeueResuming(m *mailbox) {
 	q := &m.slot.def.readyQueues[m.task.level]
-	if q.resuming[0] == m { // as it mostly is, and then nothing has to move
+	// This is the usual case, and it needs no copying.
+	if q.resuming[0] == m {
 		q.resuming[0] = nil
 		q.resuming = q.resuming[1:]
 		return
@@ -68,20 +82,25 @@ func (*fairness) dequeueResuming(m *mailbox) {
 	q.resuming = slices.DeleteFunc(q.resuming, func(other *mailbox) bool { return other == m })
 }
 
-// lanes are the mailboxes that wait for a worker. The head of a gate stands for many, so such heads get every other turn.
+// readyQueue holds the mailboxes of one definition and level that wait for a worker.
 type readyQueue struct {
-	// resuming go first. They are no list, since they are in that of the busy ones.
+	// resuming holds the mailboxes whose tasks have yielded. It is a slice because a mailbox can be in only one list,
+	// and these are in definition.withTask.
 	resuming []*mailbox
-	// soon are the first ones without a gate, which were loaded ahead if they need it. free are the rest.
+	// prefetched and ungated hold the mailboxes that need no permit. prefetchReady moves the first ones from ungated to
+	// prefetched.
 	prefetched, ungated list
-	gated               list
-	ungatedWentLast     bool
+	// gated holds the heads of gates.
+	gated           list
+	ungatedWentLast bool
 }
 
 func (q *readyQueue) len() int {
 	return len(q.resuming) + q.prefetched.len + q.ungated.len + q.gated.len
 }
 
+// next returns the mailbox that gets the next worker, without removing it. Resuming tasks go first. After them, gated
+// and ungated mailboxes alternate, because the head of a gate stands for a whole queue.
 func (q *readyQueue) next() *mailbox {
 	if len(q.resuming) > 0 {
 		return q.resuming[0]
@@ -93,8 +112,8 @@ func (q *readyQueue) next() *mailbox {
 	return cmp.Or(q.gated.first, ungated)
 }
 
-// pick returns the next mailbox to get a worker, or nil. Of the priorities that have one, each gets twice as
-// many starts as the one below it.
+// pickNextMailbox returns the mailbox that gets the next worker, or nil if none can start. It charges the turn to that
+// mailbox's level and definition.
 func (c *Core) pickNextMailbox() *mailbox {
 	best, bestAt, competingLevels := -1, 0, 0
 	for level := Priorities - 1; level >= 0; level-- {
@@ -113,24 +132,27 @@ func (c *Core) pickNextMailbox() *mailbox {
 	if best < 0 {
 		return nil
 	}
-	// A start that passes nobody must not use up the turns by which a full definition divides its own workers.
+	// A start without competition is not charged while a definition is full. That definition divides its own workers by
+	// the same distances, and the starts of other definitions would distort them.
 	if competingLevels == 1 && c.hasFullDefinition() {
 		return c.takeTurn(best, bestAt)
 	}
 	advance := c.turnDistance[best]
 	for level := range c.turnDistance {
-		c.turnDistance[level] = max(0, c.turnDistance[level]-advance) // a priority that rests saves no turns
+		// The distance stops at 0, so a priority without work does not save up turns.
+		c.turnDistance[level] = max(0, c.turnDistance[level]-advance)
 	}
 	c.turnDistance[best] = stride(best)
 	return c.takeTurn(best, bestAt)
 }
 
-// hasFullQueue reports whether mailboxes wait at the concurrency of their definition.
+// hasFullDefinition reports whether a definition with ready mailboxes is using all the workers that it may have.
 func (c *Core) hasFullDefinition() bool {
 	return slices.ContainsFunc(c.rotations[:], func(rotation []*definition) bool { return slices.ContainsFunc(rotation, (*definition).isFull) })
 }
 
-// nextAt returns where the first definition of a level is that can start a mailbox, or -1.
+// firstStartable returns the index of the first definition in a level's rotation that can start a mailbox, or -1. It
+// also removes the definitions that have no ready mailbox at that level.
 func (c *Core) firstStartable(level int) int {
 	if len(c.rotations[level]) == 0 {
 		return -1
@@ -139,7 +161,8 @@ func (c *Core) firstStartable(level int) int {
 	return slices.IndexFunc(c.rotations[level], c.mayStart)
 }
 
-// takeTurn returns the next mailbox of that definition, which then goes last.
+// takeTurn moves the definition at index at to the end of a level's rotation, and returns its next mailbox. In the
+// shared queue it sorts the mailboxes first, so that all processes choose the oldest.
 func (c *Core) takeTurn(level, at int) *mailbox {
 	d := c.rotations[level][at]
 	c.rotations[level] = append(slices.Delete(c.rotations[level], at, at+1), d)
@@ -156,10 +179,10 @@ func (c *Core) takeTurn(level, at int) *mailbox {
 	return m
 }
 
-// stride is how far a turn puts off the next one of its priority.
+// stride returns how far a turn postpones the next turn of a priority. It halves with each higher priority.
 func stride(level int) int { return 1 << (Priorities - 1 - level) }
 
-// returnTurn takes back a turn that a definition could not use.
+// returnTurn undoes takeTurn for a definition that could not use its turn.
 func (f *fairness) returnTurn(d *definition, level int) {
 	if level < Priorities {
 		f.turnDistance[level] = max(0, f.turnDistance[level]-stride(level))
@@ -169,12 +192,14 @@ func (f *fairness) returnTurn(d *definition, level int) {
 	}
 }
 
+// hasWorker reports whether both the process's limit and the definition's limit allow d another worker.
 func (c *Core) hasWorker(d *definition) bool {
 	processHasRoom := d.OwnWorkers || c.busyWorkers < c.cfg.Workers
 	return processHasRoom && !d.isFull()
 }
 
-// concurrency returns how many workers a definition may have at the moment, apart from the process's limit.
+// maxWorkers returns how many workers d may have at the moment, given its concurrency and its CPU window. It ignores
+// the process's limit.
 func (d *definition) maxWorkers() int {
 	most := math.MaxInt
 	if d.Workers > 0 {
@@ -189,6 +214,7 @@ func (d *definition) maxWorkers() int {
 // isFull reports whether the definition uses all the workers that it may have.
 func (d *definition) isFull() bool { return d.busyWorkers() >= d.maxWorkers() }
 
+// busyWorkers returns the number of workers that the definition's mailboxes occupy.
 func (d *definition) busyWorkers() int {
 	return d.inState[requestingPermit] + d.inState[preparing] + d.inState[running]
 }

@@ -7,19 +7,30 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 )
 
-// The head of a gate takes all the permits that it needs at once, or none, and never one for which another gate
-// already waits. At a reached limit on concurrency the next executions are loaded ahead: see prefetch.go.
+// Limits apply across all processes. Each limit has a ledger in the database for each group (package permit), and a
+// pool in each process with the permits that the process has taken from that ledger (pool.go). A concurrency limit
+// bounds the running handlers, and a rate bounds their starts. A limit without groups is called a total.
+//
+// Mailboxes with the same limits and level queue at a gate. Only the gate's first mailbox, its head, competes for
+// permits:
+//
+//  1. A head takes all of its permits at once, and never a permit for which another head already waits. Until then it
+//     waits at one pool and holds nothing, so its other limits cause no requests.
+//  2. bottleneck.go chooses that pool, and fetches the other permits shortly before the head's turn.
+//  3. waitlist.go orders the heads that wait at one pool.
+//  4. starvation.go makes two exceptions to the first rule, so that a head with several limits does not starve.
 
 // MaxLimits is how many limits can apply to one event.
 const MaxLimits = 8
 
-// Needs are the limits that apply to an event. Any two limits are always in the same order,
-// so that processes do not wait for each other in a circle. Rates come last.
+// Needs lists the limits that apply to an event. Any two limits are always in the same order, so that processes do not
+// wait for each other in a circle. Rates come last.
 //
-// Events that are cancelled with a job or another reusable execution need no permit, unless their slot moves to
-// another process at that moment.
+// Events that are cancelled with a job or another reusable execution need no permit, unless their slot moves to another
+// process at that moment.
 type Needs struct{ Keys []permit.Key }
 
+// equal reports whether both list the same limits and groups. Either may be nil.
 func (n *Needs) equal(other *Needs) bool {
 	if n == nil || other == nil {
 		return n == other
@@ -27,7 +38,8 @@ func (n *Needs) equal(other *Needs) bool {
 	return n == other || slices.Equal(n.Keys, other.Keys)
 }
 
-// gateKey names a gate. Definitions that share limits have gates of their own, since the head of one may lack a worker.
+// gateKey identifies a gate. Definitions that share limits have separate gates, because the head of one definition may
+// lack a worker, and must not hold up the others.
 type gateKey struct {
 	def            *definition
 	priorityOffset int8
@@ -40,40 +52,44 @@ func (n *Needs) gateKey(d *definition, priorityOffset int8) gateKey {
 	return k
 }
 
-// gate queues the mailboxes whose first events have the same needs and priority. Only its head competes for
-// workers and permits, so groups take turns however long their queues are.
+// gate queues the mailboxes of one definition whose first events have the same needs and level. Only its head competes
+// for workers and permits, so groups take turns however long their queues are.
 type gate struct {
 	def            *definition
-	priorityOffset int8 // of its mailboxes
+	priorityOffset int8 // the same as that of its mailboxes
 	needs          *Needs
-	pools          []*pool
-	head           *mailbox
-	queue          list
-	// ticket orders the heads of all gates by age.
+	pools          []*pool  // one for each of needs.Keys
+	head           *mailbox // nil from when a head leaves until the next mailbox is updated
+	queue          list     // the mailboxes behind the head
+	// ticket is drawn when a mailbox becomes the head. It orders the heads of all gates by age.
 	ticket uint64
-	// served is the ticket of the last start of its groups. isNew tells that the head waits as a newcomer: see waitlist.
+	// lastStartTicket is the ticket that was drawn at the last start of the gate's groups. With it, waitlist decides
+	// whether the head is a newcomer.
 	lastStartTicket uint64
 	isNewcomer      bool
-	// startedAt is the time of its last start, in microseconds since 1970.
+	// lastStartAt is the time of the gate's last start, in microseconds since 1970, or 0.
 	lastStartAt int64
-	// lacks is the pool that the head waits for, while the head's state is asking or throttled.
+	// blockedOn is the pool for which the head waits while it is requestingPermit or throttled. It stays set while the
+	// head is woken.
 	blockedOn *pool
-	// isCalled tells that the head's turn at that pool is near.
+	// isNextUp is true if the head's turn at blockedOn is near: see updateNextUp.
 	isNextUp bool
-	// woken tells that the pool has woken the head, and the head has not tried again yet.
+	// isWoken is true if blockedOn has made the head ready, and the head has not tried to start yet.
 	isWoken bool
-	// reserved are the pools that keep a permit for the head while it is asking or insists.
+	// reserved lists the pools that set a permit aside for the head, while it is requestingPermit or has a pinned
+	// permit.
 	reserved []*pool
-	// passed are the pools at which the head has had its turn. It does not yield to other waiters there again.
+	// hadTurnAt lists the pools at which the head has had its turn. It does not have to let their waiters go first
+	// again.
 	hadTurnAt []*pool
-	// hadTurnAt is the pool that has woken the head since it was last throttled, or nil.
+	// wokenBy is the pool that has woken the head since it was last throttled, or nil.
 	wokenBy *pool
-	// setbacks counts the turns that the head could not use.
+	// setbacks counts the turns that the head could not use: see starvation.go.
 	setbacks int
 }
 
-// leads puts a mailbox at the gate of its needs, and reports whether the mailbox is the head there. A mailbox without
-// needs has no gate, and always leads.
+// joinGate moves m to the gate for needs, unless it is there already, and makes it the head if it is first. It reports
+// whether m may compete for a worker, which is true if m is the head, or has no needs and thus no gate.
 func (c *Core) joinGate(m *mailbox, needs *Needs) bool {
 	if m.gate != nil && !m.gate.needs.equal(needs) {
 		c.setState(m, unscheduled)
@@ -82,7 +98,8 @@ func (c *Core) joinGate(m *mailbox, needs *Needs) bool {
 		return true
 	}
 	if m.gate == nil {
-		if m.state == ready { // it moves to the other lane
+		// The mailbox must leave the ready queue's list of ungated mailboxes.
+		if m.state == ready {
 			c.setState(m, unscheduled)
 		}
 		m.gate = c.gateOf(m.slot.def, m.priorityOffset, needs)
@@ -95,11 +112,14 @@ func (c *Core) joinGate(m *mailbox, needs *Needs) bool {
 	return g.head == m
 }
 
+// nextTicket returns a number that is higher than all earlier tickets.
 func (c *Core) nextTicket() uint64 {
 	c.lastTicket++
 	return c.lastTicket
 }
 
+// gateOf returns the gate for the given needs, and creates it and its pools if necessary. Consecutive events often have
+// the same gate, so the last result is checked first.
 func (c *Core) gateOf(d *definition, priorityOffset int8, needs *Needs) *gate {
 	if g := c.lastGate; g != nil && g.def == d && g.priorityOffset == priorityOffset && g.needs.equal(needs) {
 		return g
@@ -121,8 +141,8 @@ func (c *Core) gateOf(d *definition, priorityOffset int8, needs *Needs) *gate {
 	return g
 }
 
-// lastServed returns where the ticket of a group's last start is kept while the group has no gate. If two groups share
-// that place, one of them may wait for a regular turn although it has been idle.
+// lastStartTicketOf returns the entry of a hash table that remembers a group's lastStartTicket while the group has no
+// gate. If two groups share an entry, one of them may not count as a newcomer although it has been idle.
 func (c *Core) lastStartTicketOf(needs *Needs) *uint64 {
 	var hash uint32
 	for _, key := range needs.Keys {
@@ -131,13 +151,15 @@ func (c *Core) lastStartTicketOf(needs *Needs) *uint64 {
 	return &c.lastStartTickets[hash%uint32(len(c.lastStartTickets))]
 }
 
+// level returns the level at which the gate's mailboxes compete.
 func (g *gate) level() int { return g.def.Priority + int(g.priorityOffset) }
 
+// hasSeveralRates reports whether at least two of the gate's limits are rates.
 func (g *gate) hasSeveralRates() bool {
-	return len(g.pools) > 1 && g.pools[len(g.pools)-2].IsRate() // Rates come last.
+	return len(g.pools) > 1 && g.pools[len(g.pools)-2].IsRate() // Rates come last, so the second to last pool decides.
 }
 
-// register notes at its limits that the gate was made, or with -1 that it is gone.
+// register adds the gate to the counters of its pools if n is 1, and removes it if n is -1.
 func (g *gate) register(n int) {
 	for _, p := range g.pools {
 		p.gateCount += n
@@ -145,7 +167,7 @@ func (g *gate) register(n int) {
 	}
 }
 
-// charge counts a start against the share of the gate's priority at all of its limits.
+// chargeStart counts a start at g against the share of the gate's level in each of its pools.
 func (c *Core) chargeStart(g *gate) {
 	g.lastStartTicket = c.nextTicket()
 	for _, p := range g.pools {
@@ -153,13 +175,15 @@ func (c *Core) chargeStart(g *gate) {
 	}
 }
 
-// count notes mailboxes that come to the gate, or leave it.
+// countMailboxes adds n to the number of waiting mailboxes in each of the gate's pools.
 func (g *gate) countMailboxes(n int) {
 	for _, p := range g.pools {
 		p.mailboxCount += n
 	}
 }
 
+// leaveGate removes m from its gate. If m was the head, the next mailbox becomes the head in the same Flush. A gate
+// without mailboxes is deleted.
 func (c *Core) leaveGate(m *mailbox) {
 	c.setPrefetch(m, nil)
 	g := m.gate
@@ -187,8 +211,10 @@ func (c *Core) leaveGate(m *mailbox) {
 	}
 }
 
-// admit returns how many events of a gate's head may start now, up to limit. If none may, the mailbox waits for one of
-// the pools that have no permit for it.
+// admitAtGate returns how many events of m, the head of its gate, may start now, up to maxEvents. It takes no permits.
+//
+// If a pool has no permit for m, it returns 0 and makes m wait for one of the lacking pools. If a request will probably
+// bring the permit at once, m keeps its worker and reserves its other permits. Otherwise m is throttled.
 func (c *Core) admitAtGate(m *mailbox, maxEvents int) int {
 	g := m.gate
 	if g.isWoken {
@@ -208,7 +234,7 @@ func (c *Core) admitAtGate(m *mailbox, maxEvents int) int {
 		mustLetWaitersGo := free <= len(p.woken)+p.waiters.len() && !slices.Contains(g.hadTurnAt, p)
 		if free <= 0 || mustLetWaitersGo {
 			lacking = append(lacking, p)
-		} else if p.IsRate() { // Later events of a batch may never run, so they take only the starts that nobody waits for.
+		} else if p.IsRate() { // Later events of a batch may never run, so they take only tokens that nobody waits for.
 			maxEvents = min(maxEvents, max(1, free-g.queue.len-p.waiters.len()))
 		}
 	}
@@ -216,9 +242,10 @@ func (c *Core) admitAtGate(m *mailbox, maxEvents int) int {
 		return maxEvents
 	}
 	p := c.choosePoolToWaitAt(g, lacking)
-	// An asking head reserves permits, and two heads must not each reserve what the other waits for.
+	// A head that keeps its worker also reserves permits, and two heads must not each reserve what the other waits for.
 	othersGoFirst := len(p.reserved) > 0 && p.limitReached || len(p.woken) > 0 || p.free(c.now) > 0
-	// A head whose start has expired must be able to ask for another, or it would lose its worker again and again.
+	// A head that has had its turn skips the queue. If its token has expired, it must be able to request another, or it
+	// would lose its worker again and again.
 	hasQueue := p.hasLongWait && p.waiters.len() > 0 && !slices.Contains(g.hadTurnAt, p)
 	if othersGoFirst || hasQueue || c.isExhausted(p) {
 		c.throttle(g, p)
@@ -233,28 +260,30 @@ func (c *Core) admitAtGate(m *mailbox, maxEvents int) int {
 	return 0
 }
 
-// waitAt makes the head wait for a pool, as asking or throttled.
+// waitAt makes the head of g wait for p in state s, which is requestingPermit or throttled.
 func (c *Core) waitAt(g *gate, p *pool, s state) {
+	// The head may already wait for another pool, and must leave that waitlist before blockedOn changes.
 	c.setState(g.head, queuedAtGate)
-	if p.pinnedFor == g { // The permit that it kept is gone.
+	// The head lacks a permit of p, so the permit that was pinned for it is gone.
+	if p.pinnedFor == g {
 		c.unreserveAt(g, p)
 	}
 	g.blockedOn = p
 	c.setState(g.head, s)
-	for _, p := range g.pools { // What it has not taken is for others.
+	// The permits that the head has not taken can go to other heads.
+	for _, p := range g.pools {
 		c.schedulePoolUpdate(p)
 	}
 }
 
-// pass notes that the head has had its turn at a pool.
+// recordTurnAt records that the head has had its turn at p.
 func (g *gate) recordTurnAt(p *pool) {
 	if !slices.Contains(g.hadTurnAt, p) {
 		g.hadTurnAt = append(g.hadTurnAt, p)
 	}
 }
 
-// clearWoken notes that a woken head no longer claims a permit of the pool that woke it, so the pool can wake the next
-// waiter.
+// clearWoken ends a woken head's claim to a permit of the pool that woke it, so that the pool can wake its next waiter.
 func (c *Core) clearWoken(g *gate) {
 	p := g.blockedOn
 	g.isWoken, p.woken = false, without(p.woken, g)
@@ -263,6 +292,7 @@ func (c *Core) clearWoken(g *gate) {
 	}
 }
 
+// reserve sets a permit of p aside for the head.
 func (g *gate) reserve(p *pool) {
 	g.recordTurnAt(p)
 	p.reserved, g.reserved = append(p.reserved, g), append(g.reserved, p)
@@ -271,7 +301,8 @@ func (g *gate) reserve(p *pool) {
 // lacksOnlyOne reports whether a waiting head has reserved all of its other permits.
 func (g *gate) lacksOnlyOne() bool { return len(g.reserved) == len(g.pools)-1 }
 
-// unreserve frees the permits that a head has reserved. Those that it insists on stay until it leaves the gate.
+// unreserve frees the permits that are set aside for the head of g. A pinned permit stays until the head leaves the
+// gate.
 func (c *Core) unreserve(g *gate) {
 	for _, p := range slices.Backward(g.reserved) {
 		if p.pinnedFor != g || g.head == nil {
@@ -280,6 +311,7 @@ func (c *Core) unreserve(g *gate) {
 	}
 }
 
+// unreserveAt frees the permit of p that is set aside for g, even if it is pinned.
 func (c *Core) unreserveAt(g *gate, p *pool) {
 	p.reserved, g.reserved = without(p.reserved, g), without(g.reserved, p)
 	if p.pinnedFor == g {
@@ -288,6 +320,7 @@ func (c *Core) unreserveAt(g *gate, p *pool) {
 	c.schedulePoolUpdate(p)
 }
 
+// without removes one from all, in place.
 func without[T comparable](all []T, one T) []T {
 	return slices.DeleteFunc(all, func(other T) bool { return other == one })
 }

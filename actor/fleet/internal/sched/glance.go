@@ -2,8 +2,8 @@ package sched
 
 import "time"
 
-// Glanced takes the highest sequence number, as a glance has seen it, and returns the pause before the next glance:
-// see feed/glance.go.
+// Glanced takes the inbox's highest sequence number, as a cheap read has seen it, and returns the pause before the next
+// such read. If the database sends no notifications, the feed uses these glances to decide when to poll.
 func (c *Core) Glanced(last int64) time.Duration {
 	c.feed.Glanced(c.now, last)
 	return c.feed.GlancePause(c.now)

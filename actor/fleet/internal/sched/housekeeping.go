@@ -5,50 +5,54 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// What only ends work does not queue behind work. A wake event, a request to cancel and the events that a cancelled
-// execution has left mostly run no code of the application, but only the executor can tell. So they are first tried in
-// an errand, which has neither a worker nor permits, and stops before any such code.
+// An event that only ends work should not have to queue behind work. Wake events, requests to cancel, and the events
+// that a cancelled execution leaves behind usually run no application code, but only the executor can tell. They are
+// therefore first tried in a housekeeping task, which has no worker and no permits, and stops before any application
+// code.
 //
-// A cleanup that does run code goes before all priorities, and so do OnFailure and the later turns of a run that
-// compensates. Those get every other worker or permit at most, so that cancelling a backlog does not stop urgent work.
+// A cleanup that does run code competes at cleanupLevel, above all priorities. So do OnFailure and the later turns of a
+// run that compensates. That level gets at most every other worker or permit while other work waits, so that cancelling
+// a backlog does not stop urgent work.
 
 // Ending is what a task has found out about the end of its execution.
 type Ending uint8
 
-// The findings.
+// The values of Ending.
 const (
 	EndingUnknown Ending = iota
 	NotEnding
-	Closing // it was asked to end, and needs a worker for that
-	Ended   // it was cancelled, probably with the events that wait
+	Closing // the execution was asked to end, and needs a worker for its cleanup
+	Ended   // the execution was cancelled, probably together with its waiting events
 )
 
 const (
-	// closingLevel is where the mailboxes compete that are closing.
+	// cleanupLevel is the level at which cleanups compete. The levels below it are the priorities.
 	cleanupLevel         = Priorities
 	maxHousekeepingTasks = 256
 )
 
-// isCleanup reports whether a row shows that by itself. A request to cancel is delegated only if it needs a worker.
+// isCleanup reports whether the row alone shows that its event is a cleanup. That is true of an event that goes to
+// OnFailure, and of a delegated request to cancel, since such a request is delegated only if it needs a worker.
 func isCleanup(e *store.InboxEntry) bool {
 	return e.ExhaustedAfter > 0 || e.Passed && e.Event.Kind == inboxrow.CancelKind
 }
 
-// errands has the mailboxes that wait for one.
+// housekeepingState is the Core's state for tasks without a worker.
 type housekeepingState struct {
-	waiting list
-	running int
-	bytes   int // that errands are expected to keep until their tasks end
+	waiting list // the mailboxes in the state awaitingHousekeeping
+	running int  // the number of tasks without a worker, including offers and recalls
+	bytes   int  // the sum of Task.housekeepingWeight
 }
 
-// mayNeedNoWorker reports whether the first event is to be tried in an errand.
+// qualifiesForHousekeeping reports whether head, the first event of m, should be tried in a housekeeping task. It is
+// not tried again once such a task has found that it needs a worker.
 func (m *mailbox) qualifiesForHousekeeping(head *item) bool {
 	onlyEnds := head.Class <= inboxrow.Cancel || m.ending == Ended
 	wasTried := m.hold.reason == NeedsWorker && m.hold.seq == head.Seq
 	return onlyEnds && !wasTried && head.Value.crashScore == 0 && !m.slot.def.OwnWorkers
 }
 
-// isCrowded reports whether the first event of a mailbox lacks a worker, or needs a limit that is reached.
+// wouldWait reports whether the first event of m would have to wait for a worker or a permit in order to run code.
 func (c *Core) wouldWait(m *mailbox) bool {
 	if head := m.events.Head(); head != nil && head.Value.needs != nil {
 		for _, key := range head.Value.needs.Keys {
@@ -60,15 +64,17 @@ func (c *Core) wouldWait(m *mailbox) bool {
 	return !c.hasWorker(m.slot.def)
 }
 
+// mayStartHousekeeping reports whether a mailbox waits for a housekeeping task, and the limits allow another one.
 func (c *Core) mayStartHousekeeping() bool {
 	h := &c.housekeeping
 	return h.waiting.len > 0 && h.running < maxHousekeepingTasks && h.bytes < c.cfg.StageBytes && c.pendingCommits < c.cfg.Commits
 }
 
+// startHousekeeping starts a housekeeping task for the first events of m.
 func (c *Core) startHousekeeping(m *mailbox) {
 	c.updateState(m)
 	if m.state != awaitingHousekeeping {
-		return // the clock was set
+		return // The clock was adjusted.
 	}
 	t := c.newTask(m, c.maxBatchOf(m))
 	t.Housekeeping = true

@@ -5,10 +5,11 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Whatever is limited by a count is also limited in bytes, because an event or a state may have megabytes. Events and
-// cached states are simply not kept beyond their limits, and are read again when their turn comes. Work in progress
-// cannot be dropped, so each of its stages takes no more once it holds Config.StageBytes. An item of any size passes,
-// since only what a stage already holds is compared with that limit.
+// An event or a state may be megabytes in size, so everything that is limited by a count is also limited in bytes.
+// Events and cached states beyond their limits are dropped from memory, and read again when a task needs them.
+//
+// Work in progress cannot be dropped. Instead, each of its stages accepts nothing more once it holds Config.StageBytes.
+// Only what a stage already holds is compared with that limit, so an item of any size can pass.
 
 // Cache is what one task of an execution leaves to the next.
 type Cache struct {
@@ -20,7 +21,7 @@ type Cache struct {
 	LoadedBytes int
 }
 
-// overhead is about what an event or a state takes besides its text.
+// itemOverhead is about how many bytes an event or a state occupies in addition to its text.
 const itemOverhead = 1000
 
 // StateSize returns the size of an execution's texts. x may be nil.
@@ -40,49 +41,54 @@ func (info eventInfo) size() int {
 	return itemOverhead + feed.SizeOf(info.entry)
 }
 
-// usage is a definition's part of the memory.
+// memoryUsage counts the memory of one definition.
 type memoryUsage struct {
 	eventBytes, commitBytes int
-	// stateSize is the size of its largest recent state. It stands for the states that are not loaded yet.
+	// stateSize is the size of the definition's largest recent state. It is the estimate for states that are not loaded
+	// yet.
 	stateSize int
 }
 
-// stateMemory is for about how many tasks the size of a state counts.
+// stateSizeDecay is about the number of samples after which a large state stops dominating stateSize.
 const stateSizeDecay = 1024
 
+// recordStateSize updates stateSize, which rises to a larger sample at once and decays slowly.
 func (u *memoryUsage) recordStateSize(size int) {
 	u.stateSize = max(size, u.stateSize-u.stateSize/stateSizeDecay)
 }
 
+// countEventBytes adds bytes, which may be negative, to the event memory of the process and of m's definition.
 func (c *Core) countEventBytes(m *mailbox, bytes int) {
 	c.eventBytes += bytes
 	m.slot.def.eventBytes += bytes
 }
 
-// batchesPerStage is how many of the largest batches of events make up Config.StageBytes.
+// batchesPerStage limits the size of a task's events: this many full batches fit into Config.StageBytes.
 const batchesPerStage = 8
 
-// batchOf returns the most events that the next task of a mailbox may have.
+// maxBatchOf returns the maximum number of events in the next task of m. It is lower if the events are large.
 func (c *Core) maxBatchOf(m *mailbox) int {
 	fitting := c.cfg.StageBytes / batchesPerStage / max(1, int(m.largestEvent))
 	return min(m.maxBatch, max(1, fitting))
 }
 
-// weigh returns what a task counts for that keeps its events and so many other bytes. It takes several tasks to fill a
-// stage, so that a single commit which waits for a lock does not stop its definition.
+// taskWeight returns how many bytes t counts for in a stage, if it keeps its events and the given number of other
+// bytes. The weight is at most a quarter of a stage, so that a single commit that waits for a lock does not stop its
+// definition.
 func (c *Core) taskWeight(t *Task, bytes int) int {
 	return min(bytes+len(t.Events)*int(t.mailbox.largestEvent), c.cfg.StageBytes/4)
 }
 
-// countCommit sets what a task counts for among the commits.
+// setCommitWeight sets how many bytes t counts for among the pending commits.
 func (c *Core) setCommitWeight(t *Task, weight int) {
 	c.commitBytes += weight - t.commitWeight
 	t.Slot.def.commitBytes += weight - t.commitWeight
 	t.commitWeight = weight
 }
 
-// hasRoomToCommit reports whether a definition may start a task, which will end in a commit. It may always use an equal
-// share of the limits, so that the blocked commits of others do not stop it. That at most doubles the total.
+// hasRoomToCommit reports whether d may start another task, given that the task will end in a commit. A definition may
+// always use an equal share of the limits, so that the blocked commits of other definitions do not stop it. That at
+// most doubles the total.
 func (c *Core) hasRoomToCommit(d *definition) bool {
 	if c.pendingCommits < c.cfg.Commits && c.commitBytes < c.cfg.StageBytes {
 		return true
@@ -94,8 +100,8 @@ func (c *Core) hasRoomToCommit(d *definition) bool {
 // isWaiting reports whether a mailbox in this state has events, but no task.
 func (s state) isWaiting() bool { return s >= blocked && s <= ready }
 
-// trimState drops the cached state of a mailbox that begins to wait, if there is no room for it. Those that wait for a
-// time leave some room to the executions that are busy.
+// dropStateIfNoRoom drops the cached state of a mailbox that begins to wait, if the cache is full. Blocked mailboxes
+// may fill only three quarters of the cache, which leaves room for the executions that are busy.
 func (c *Core) dropStateIfNoRoom(m *mailbox) {
 	limit := c.cfg.CachedBytes
 	if m.state == blocked {
@@ -107,8 +113,8 @@ func (c *Core) dropStateIfNoRoom(m *mailbox) {
 	}
 }
 
-// runnable counts the mailboxes that only wait for a worker. Those at a gate do not count if events
-// behind them could overtake: of other groups, or while a limit is reached.
+// runnableCount returns the number of mailboxes that wait only for a worker. Mailboxes queued at a gate do not count if
+// the definition has groups or a limit is reached, because unread events could then run before them.
 func (d *definition) runnableCount() int {
 	if d.Grouped || d.inState[throttled] > 0 {
 		return d.inState[ready]
@@ -116,15 +122,16 @@ func (d *definition) runnableCount() int {
 	return d.inState[ready] + d.inState[queuedAtGate]
 }
 
-// active counts the mailboxes that make progress. Those that wait must not keep others out.
+// activeCount returns the number of mailboxes that are making progress. Blocked and throttled mailboxes do not count,
+// so that they do not keep other events from being read.
 func (d *definition) activeCount() int { return d.runnableCount() + d.busyWorkers() + d.storingCount() }
 
-// storing counts the tasks that have given their workers back.
+// storingCount returns the number of tasks that have given up their workers for a commit.
 func (d *definition) storingCount() int {
 	return d.inState[committing] + d.inState[yielded] + d.inState[resuming]
 }
 
-// mailboxes counts those that have events.
+// mailboxCount returns the number of the definition's mailboxes that are not idle.
 func (d *definition) mailboxCount() (n int) {
 	for _, count := range d.inState[blocked:] {
 		n += count
@@ -132,8 +139,13 @@ func (d *definition) mailboxCount() (n int) {
 	return n
 }
 
+// room tells the feed how many more events of d it may read.
+//
+// A backlog is normally read until Config.ReadAhead mailboxes are runnable. With large events, reading stops earlier,
+// at Config.StageBytes, but only if no unread event could be the next to run.
 func (c *Core) room(d *definition) feed.Room {
-	// Other definitions take turns between ids or groups, so an event far behind may be the next to run.
+	// Only jobs without groups start in the order of the inbox. Other definitions take turns between ids or groups, so
+	// an event far behind may be the next to run.
 	startsInOrder := d.Job && !d.Grouped
 	// Each priority gets a share of the starts, but the feed can only search for jobs that were sent with one above 0.
 	// So all other unread jobs must have the priority of a job that is already waiting.
@@ -149,7 +161,8 @@ func (c *Core) room(d *definition) feed.Room {
 	return feed.Plenty
 }
 
-// shed brings memory back within its limits.
+// enforceMemoryLimits evicts the least recently used idle mailboxes while the cache is too large, and tells the feed to
+// stop reading the definitions that are full.
 func (c *Core) enforceMemoryLimits() {
 	for c.idleMailboxes.len > c.cfg.Cached || c.idleMailboxes.len > 0 && c.cachedBytes+c.waitingBytes > c.cfg.CachedBytes {
 		c.dropMailbox(c.idleMailboxes.first)

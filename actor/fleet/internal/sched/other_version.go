@@ -5,9 +5,11 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// renewHold spares a task for an event that this process has left to another version of a workflow. Thousands may wait
-// so for days, and a task could only find out that its event is still there. The sweep that has delivered the row
-// shows that for all of them at once. If the row goes, the hold lapses.
+// renewVersionHold extends the hold on an event that this process has left to another version of its workflow. e is the
+// row as the feed has just read it.
+//
+// Thousands of such events may wait for days. Each time a hold expired, a task would only find that the event is still
+// there, and the feed's read has just shown that. Once the row is gone, the hold is no longer renewed and expires.
 func (c *Core) renewVersionHold(m *mailbox, e *store.InboxEntry) {
 	isDeclined := m.hold.reason == Delegated && m.hold.seq == e.Seq
 	if isDeclined && record.WaitsForVersion(e.Error) {

@@ -10,29 +10,36 @@ import (
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 )
 
-// pile holds plain events without their bodies, by sequence number, in about 6 bytes each. The
-// database has no index of an execution's plain events, so it could not cheaply find them again.
+// packedEvents holds plain events without their rows, ordered by sequence number, in about 6 bytes each. The scheduler
+// cannot simply forget these events, because the database has no index of an execution's plain events with which to
+// find them again.
 type packedEvents []chunk
 
 const chunkLen = 256
 
-// The lowest bits of the difference between two numbers.
+// These flags are stored in the lowest bits of an event's first varint: see chunk.
 const (
 	hasNeeds = 1 << iota
 	hasPriority
 	flagBits = iota
 )
 
-// chunk has for each event the differences of its number and time to those of the one before, its
-// digest, and the index of its needs and its priority if it has those, which the lowest bits of the first difference tell.
+// chunk holds up to chunkLen events. Each event is encoded in data as:
+//
+//   - a uvarint with the difference from the previous sequence number, shifted left to make room for the flags
+//   - if hasNeeds is set, a byte with an index into needs
+//   - if hasPriority is set, a byte with the priority
+//   - a varint with the difference from the previous event's Since
+//   - two bytes with the digest
 type chunk struct {
-	first, last int64 // sequence numbers
-	since       int64 // of the last event
+	first, last int64 // the sequence numbers of the first and the last event
+	since       int64 // the Since of the last event
 	len         int
 	needs       []*Needs
 	data        []byte
 }
 
+// append encodes an event at the end of the chunk.
 func (c *chunk) append(it item) {
 	if c.len == 0 {
 		c.first, c.last = it.Seq, it.Seq
@@ -58,10 +65,11 @@ func (c *chunk) append(it item) {
 	c.last, c.since = it.Seq, it.Since
 	c.len++
 	if c.len == chunkLen {
-		c.data = slices.Clone(c.data) // without the room to grow
+		c.data = slices.Clone(c.data) // The chunk is full, so its spare capacity is released.
 	}
 }
 
+// all decodes and yields the chunk's events.
 func (c *chunk) all(yield func(item) bool) {
 	it := item{Row: inboxrow.Columns{Seq: c.first}.Row()}
 	it.Since = 0
@@ -93,7 +101,7 @@ func (p packedEvents) len() (n int) {
 	return n
 }
 
-// chunkOf returns the first chunk that does not end before a number, or len(p).
+// chunkOf returns the index of the first chunk that ends at or after seq, or len(p).
 func (p packedEvents) chunkOf(seq int64) int {
 	return sort.Search(len(p), func(i int) bool { return p[i].last >= seq })
 }
@@ -109,14 +117,17 @@ func (p packedEvents) has(seq int64) bool {
 	return false
 }
 
+// indexOfSeq returns the index at which seq is in the sorted items, or would be inserted.
 func indexOfSeq(items []item, seq int64) int {
 	at, _ := slices.BinarySearchFunc(items, seq, func(it item, seq int64) int { return cmp.Compare(it.Seq, seq) })
 	return at
 }
 
+// add inserts an event in the order of sequence numbers.
 func (p *packedEvents) add(it item) {
 	i := p.chunkOf(it.Seq)
-	if i < len(*p) { // its number became visible late
+	// The event became visible after one with a higher number, so its chunk must be encoded again.
+	if i < len(*p) {
 		items := (*p)[i].items()
 		p.replace(i, slices.Insert(items, indexOfSeq(items, it.Seq), it))
 		return
@@ -139,9 +150,10 @@ func (p *packedEvents) remove(seq int64) (item, bool) {
 	return it, true
 }
 
-// replace puts any number of events in the place of a chunk.
+// replace replaces chunk i with as many chunks as the items need, which may be none.
 func (p *packedEvents) replace(i int, items []item) {
-	if i == 0 && len(items) == 0 { // the usual case, which must not move all others
+	// Removing the first chunk is the usual case, and must not copy all the others.
+	if i == 0 && len(items) == 0 {
 		(*p)[0] = chunk{}
 		if *p = (*p)[1:]; len(*p) == 0 {
 			*p = nil

@@ -8,33 +8,39 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 )
 
+// This file decides when a pool sends a request to its ledger and what it asks for, and applies the grant. The requests
+// of many pools travel together in one exchange, and only one exchange is in flight at a time.
+
 const (
-	// permitPoll is how often a process reads the ledgers of permits that it holds or waits for; less
-	// often if they are many.
+	// permitPollInterval is how often a process reads the ledgers of concurrency permits that it holds or waits for.
+	// With many pools, the interval is permitPollPerPool for each pool instead.
 	permitPollInterval = 100 * time.Millisecond
 	permitPollPerPool  = 500 * time.Microsecond
-	// ratePoll is how often a process that waits for a rate looks whether a start has become free early; less often if
-	// there are many pools.
+	// ratePollInterval is how often a process that waits for a rate checks whether a token has become free early. With
+	// many pools, the interval is ratePollPerPool for each pool instead.
 	ratePollInterval       = 3 * time.Second
 	ratePollPerPool        = 2 * time.Millisecond
 	maxRequestsPerExchange = 500
-	heavyUseTokens         = 64
-	// horizon is how far ahead a process may reserve starts before it has been refused.
+	// heavyUseTokens is the number of tokens taken since the last grant from which a rate is in heavy use.
+	heavyUseTokens = 64
+	// baseLookahead is how far in the future a process may reserve tokens, before any refusals extend that.
 	baseLookahead = 2*time.Second + permit.BlockDuration
-	// maxLate is how long other rates may delay a start of a fast rate that is reached: see dropLate.
+	// maxTokenDelay is how long other rates may delay a token of a fast rate that is reached: see dropLateTokens.
 	maxTokenDelay = 130 * time.Millisecond
-	// blockLife is how long after its last start was due a block can be used.
+	// blockLifetime is how long a block stays usable after its last token was due.
 	blockLifetime = 300 * time.Millisecond
 )
 
-// nextAsk returns when a pool has to be tended again, and whether it asks then.
+// planPoolUpdate returns when p needs its next update, and whether it must send a request to its ledger at that time.
+// The time may have passed already.
 func (c *Core) planPoolUpdate(p *pool) (at time.Time, mustRequest bool) {
 	wantsMore := p.waiters.len() > 0 || min(len(p.nextUpElsewhere), c.maxWorkersUnder(p)) > p.free(c.now)
 	if !p.IsRate() {
 		isClaimed := p.waiters.len()+len(p.nextUpElsewhere)+len(p.woken)+len(p.reserved) > 0 || c.now.Before(p.retainUntil)
 		isDone := p.keepsNoStock() && !isClaimed
 		hasSurplus := p.held > max(p.usable(), p.used) || isDone && p.held > p.used
-		mayGetMore := wantsMore && !p.limitReached && len(p.woken) == 0 // more are of no use until those heads have a worker
+		// More permits are of no use until the woken heads have a worker.
+		mayGetMore := wantsMore && !p.limitReached && len(p.woken) == 0
 		if !p.priorWriteUnknown && (hasSurplus || mayGetMore) {
 			return c.now, true
 		}
@@ -42,10 +48,14 @@ func (c *Core) planPoolUpdate(p *pool) (at time.Time, mustRequest bool) {
 	}
 	due := p.dueInBlock(c.now)
 	switch {
-	case p.tokens > 0 && !p.hasBlock(c.now): // Others may be waiting for the expired starts.
+	// The block has expired. Its tokens are returned, because other processes may be waiting for them.
+	case p.tokens > 0 && !p.hasBlock(c.now):
 		return p.nextRequestAt, true
-	case wantsMore && len(p.woken) > 0: // more starts are of no use until those heads have a worker
+	// More tokens are of no use until the woken heads have a worker.
+	case wantsMore && len(p.woken) > 0:
 		return c.now.Add(permitPollInterval), false
+	// The block has tokens that are not due yet. The pool is updated in time to mark a head as next up, and again when
+	// the next token is due.
 	case wantsMore && p.hasBlock(c.now) && due < p.tokens:
 		at = p.nextTokenAt.Add(time.Duration(due) * p.interval)
 		if nextUpAt := at.Add(-c.permitLeadTime()); nextUpAt.After(c.now) {
@@ -60,9 +70,10 @@ func (c *Core) planPoolUpdate(p *pool) (at time.Time, mustRequest bool) {
 	return p.blockExpiresAt, p.tokens > 0
 }
 
-// keepsNoStock reports whether the pool returns a permit for running handlers as soon as no head claims it.
+// keepsNoStock reports whether the pool returns a concurrency permit to the ledger as soon as no head claims it.
 func (p *pool) keepsNoStock() bool { return p.isSecondary || p.contended && p.gateCount == 0 }
 
+// later returns the later of two times.
 func later(a, b time.Time) time.Time {
 	if a.After(b) {
 		return a
@@ -70,8 +81,9 @@ func later(a, b time.Time) time.Time {
 	return b
 }
 
-// nextChance returns when a rate may give a block. That can be earlier than it last said: an operator may raise a named
-// rate, and a process returns the start of a total that none of its groups can use.
+// nextTokenRequestTime returns when a request for a block of p could next succeed. That is normally when the first
+// unreserved token comes within the lookahead. Some rates are polled before then, because tokens can become free early:
+// an operator may raise a named rate, and a process returns a total's token if none of its groups can use it.
 func (c *Core) nextTokenRequestTime(p *pool) time.Time {
 	at := p.firstUnreservedAt.Add(-c.lookahead(p))
 	pollAt := p.nextRequestAt.Add(max(ratePollInterval, time.Duration(len(c.pools))*ratePollPerPool))
@@ -85,15 +97,16 @@ func (c *Core) nextTokenRequestTime(p *pool) time.Time {
 	return at
 }
 
-// reach returns how far ahead a pool may reserve starts. A process that was refused more often may reserve earlier, or
-// the one nearest to the database would always win.
+// lookahead returns how far in the future p may reserve tokens. It is short unless a waiter reserves ahead. It grows
+// with each refusal, because otherwise the process nearest to the database would always win.
 func (c *Core) lookahead(p *pool) time.Duration {
 	for g := range p.waitersInOrder {
 		if !g.reservesAhead(p) {
 			continue
 		}
 		ahead := baseLookahead + time.Duration(p.refusals)*permit.BlockDuration
-		if g.hasPinnedPermit() { // It goes before the other processes, since its kept permit is idle meanwhile.
+		// The head's pinned permit is idle while it waits, so it may reserve before the other processes.
+		if g.hasPinnedPermit() {
 			ahead += p.interval
 		}
 		return min(ahead, permit.MaxAhead)
@@ -101,13 +114,14 @@ func (c *Core) lookahead(p *pool) time.Duration {
 	return c.maxWaitAt(p)
 }
 
-// flowing reports whether a rate is in heavy use and not reached. Its next block is then fetched early, at the
-// risk that the rest of the present block expires.
+// isInHeavyUse reports whether a rate hands out many tokens without being reached. Its next block is then fetched
+// early, at the risk that the rest of the current block expires.
 func (p *pool) isInHeavyUse() bool {
 	return !p.limitReached && !p.isSlowRate() && p.tokensTaken >= heavyUseTokens
 }
 
-// sendAsks begins an exchange with the ledgers, unless one is in flight.
+// sendPermitRequests starts an exchange for the pools that have an unsent request, unless an exchange is in flight. The
+// requests are filled in only now, so that they reflect the current demand.
 func (c *Core) sendPermitRequests() {
 	if len(c.unsentRequests) == 0 || c.requestsInFlight != nil {
 		return
@@ -129,7 +143,8 @@ func (c *Core) sendPermitRequests() {
 	c.emit(Effect{Action: ExchangePermits, PermitRequests: requests})
 }
 
-// workersFor returns how many handlers under a pool can run in this process.
+// maxWorkersUnder returns how many handlers that need p could run at once in this process. A named limit may serve
+// several definitions, so only the process's limit applies to it.
 func (c *Core) maxWorkersUnder(p *pool) int {
 	if d := c.definitions[p.Definition]; !p.Named && d.Workers > 0 {
 		return min(c.cfg.Workers, d.Workers)
@@ -137,7 +152,8 @@ func (c *Core) maxWorkersUnder(p *pool) int {
 	return c.cfg.Workers
 }
 
-// demandAt returns how many more permits of a pool the process could use.
+// poolDemand estimates how many more permits of p the process could use. It sums the demand of the gates, up to the
+// number of workers or twice the tokens taken since the last grant, whichever is more.
 func (c *Core) poolDemand(p *pool) (n int) {
 	most := max(c.maxWorkersUnder(p), 2*p.tokensTaken)
 	for g := range p.gatesToFetchFor {
@@ -149,7 +165,8 @@ func (c *Core) poolDemand(p *pool) (n int) {
 	return n
 }
 
-// mostStarts returns how many starts of a reached rate the process can use in a row with its permits of a total.
+// maxUsableTokens returns how many tokens of the reached rate p the process can use in a row, if its first waiter also
+// needs a total concurrency limit for which processes compete. Otherwise it returns math.MaxInt.
 func (c *Core) maxUsableTokens(p *pool) int {
 	most := math.MaxInt
 	g := p.firstWaiter()
@@ -164,12 +181,14 @@ func (c *Core) maxUsableTokens(p *pool) int {
 	return most
 }
 
+// fillTokenRequest fills in the request for the next block of a rate. The request also returns the tokens of the
+// current block that the pool will not need, and they are removed from the pool now.
 func (c *Core) fillTokenRequest(p *pool, req *permit.Request) {
 	req.Lookahead = c.lookahead(p)
 	if len(p.woken) == 0 {
 		req.Need = min(c.poolDemand(p), c.maxUsableTokens(p))
 	}
-	// Other limits may prevent the use of starts in stock, which only a fast rate can afford.
+	// Other limits may prevent the use of tokens that are fetched in stock, and only a fast rate can afford that waste.
 	mayKeepStock := !p.withOtherLimits || p.interval < permit.BlockDuration && !p.isSecondary
 	if req.Need > 0 && mayKeepStock || p.isInHeavyUse() {
 		req.Desired = 4 * p.tokensTaken
@@ -177,7 +196,8 @@ func (c *Core) fillTokenRequest(p *pool, req *permit.Request) {
 	if g := p.firstWaiter(); g != nil && p.mayPin(g, c.now) && !g.lacksOnlyOne() {
 		req.ExtraValidity = max(p.extraValidity, g.extraValidity(p))
 	}
-	keep := 0 // for the time of the request
+	// Some tokens are kept for use while the request is in flight.
+	keep := 0
 	if p.hasBlock(c.now) {
 		keep = len(p.reserved) + len(p.nextUpElsewhere)
 	}
@@ -189,6 +209,8 @@ func (c *Core) fillTokenRequest(p *pool, req *permit.Request) {
 	p.tokens, p.blockEnd = keep, p.blockEnd-int64(req.Unused)
 }
 
+// fillConcurrencyRequest fills in the request for a concurrency limit. The pool gives up its surplus permits now,
+// before the request is sent, so that the limit holds even if the response is lost.
 func (c *Core) fillConcurrencyRequest(p *pool, req *permit.Request) {
 	if p.keepsNoStock() {
 		p.peakUsed = 0
@@ -207,7 +229,7 @@ func (c *Core) fillConcurrencyRequest(p *pool, req *permit.Request) {
 	req.Keep, p.peakUsed = p.held, p.used
 }
 
-// PermitsExchanged takes the grants of an Exchange.
+// PermitsExchanged takes the result of ExchangePermits: one grant for each request, in the same order.
 func (c *Core) PermitsExchanged(grants []permit.Grant) {
 	took := c.now.Sub(c.exchangeBeganAt)
 	c.exchangeLatency = max(took, c.exchangeLatency-c.exchangeLatency/4)
@@ -222,7 +244,8 @@ func (c *Core) PermitsExchanged(grants []permit.Grant) {
 			p.nextRequestAt, p.mayBeInLedger, p.limitReached = c.now.Add(retryInterval), true, true
 			p.firstUnreservedAt = p.nextRequestAt
 		case g.Status == permit.Raced:
-			p.mayBeInLedger = true // the write that came first may be a copy of its own
+			// The write that came first may have been a copy of this process's own write.
+			p.mayBeInLedger = true
 		case p.IsRate():
 			c.applyTokenGrant(p, g)
 		default:
@@ -232,13 +255,15 @@ func (c *Core) PermitsExchanged(grants []permit.Grant) {
 	}
 	for _, p := range c.requestsInFlight {
 		c.updatePool(p)
-		for _, g := range p.nextUpElsewhere { // If the head was refused, the next one is called.
+		// If this pool got no permit for the head, another head must become next up at the pool where it waits.
+		for _, g := range p.nextUpElsewhere {
 			c.schedulePoolUpdate(g.blockedOn)
 		}
 	}
 	c.requestsInFlight = nil
 }
 
+// applyConcurrencyGrant updates a concurrency pool from the ledger's answer.
 func (c *Core) applyConcurrencyGrant(p *pool, g permit.Grant) {
 	p.maxRunning, p.nextRequestAt = g.Running, c.nextLedgerPollAt
 	p.held, p.share, p.contended = g.Permits, g.Share, g.Contended
@@ -248,7 +273,11 @@ func (c *Core) applyConcurrencyGrant(p *pool, g permit.Grant) {
 	p.hasLongWait = p.limitReached
 }
 
+// applyTokenGrant updates a rate's pool from the ledger's answer. If the answer has no tokens because other processes
+// reserved them first, it records that, so that this process eventually wins.
 func (c *Core) applyTokenGrant(p *pool, g permit.Grant) {
+	// hadChance is true if the first token that was known to be unreserved lay within the request's lookahead.
+	// wasOvertaken is true if that token has since gone to another process.
 	hadChance := p.firstUnreservedAt.Sub(c.exchangeBeganAt) <= p.lastRequest.Lookahead
 	wasOvertaken := c.now.Add(g.Wait).Sub(p.firstUnreservedAt) > p.interval/2
 	if g.Interval != p.interval {
@@ -263,20 +292,24 @@ func (c *Core) applyTokenGrant(p *pool, g permit.Grant) {
 		c.storeBlock(p, g, untilLastToken)
 	case hadChance && p.lastRequest.Lookahead >= baseLookahead:
 		p.refusals++
-	case !hadChance && p.lastRequest.Lookahead < baseLookahead && wasOvertaken: // Other processes reserve ahead, so a head that waits for a free start never sees one.
+	// Other processes reserve ahead, so a head that only waits for a free token would never see one. After enough
+	// setbacks it reserves ahead too.
+	case !hadChance && p.lastRequest.Lookahead < baseLookahead && wasOvertaken:
 		for waiter := range p.firstWaiters {
 			waiter.setbacks++
 		}
 	}
 }
 
-// takeBlock stores a new block of starts, of which the last is due after the given time.
+// storeBlock replaces the pool's block with the granted one, whose last token is due after untilLastToken. The tokens
+// left in the old block become spares.
 func (c *Core) storeBlock(p *pool, g permit.Grant, untilLastToken time.Duration) {
 	if p.hasBlock(c.now) {
 		p.spareTokens, p.sparesExpireAt = p.tokens, p.blockExpiresAt
 	}
 	lifetime := blockLifetime
-	if p.withOtherLimits { // However slow the database is, a head must have the time to ask its other pools.
+	// However slow the database is, a head must have time to request its other permits before the block expires.
+	if p.withOtherLimits {
 		lifetime = max(lifetime, 3*c.exchangeLatency)
 	}
 	p.tokens, p.nextTokenAt, p.blockEnd = g.Permits, c.now.Add(g.Wait), g.End

@@ -6,31 +6,34 @@ import (
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 )
 
-// A timer or delayed event that was read ahead waits for a poll when it falls due: see feed/heard.go.
+// Timers and delayed events are read before they are due. When one falls due, another process may have sent its
+// execution an earlier event that no poll has found yet. To keep the order, the mailbox waits for the next poll, which
+// the feed brings forward to within 16 ms.
 
-// pollPatience is when such a mailbox is reviewed without a poll, since its slot may have fallen behind meanwhile.
+// pollWaitTimeout is when a waiting mailbox is updated even without a poll. Its slot may have fallen behind meanwhile,
+// and polls do not cover such a slot.
 const pollWaitTimeout = time.Second
 
-// polls has the mailboxes that wait for one.
+// pollWaiters holds the mailboxes in the state awaitingPoll.
 type pollWaiters struct {
 	waiting    list
-	polledUpTo time.Time // the feed's, when they were last reviewed
+	polledUpTo time.Time // the feed's PolledUpTo when the mailboxes were last updated
 }
 
-// awaitsPoll reports whether an event that is due could overtake one which has not been delivered.
+// mustAwaitPoll reports whether a due event could overtake an earlier event that the feed has not delivered yet.
 func (c *Core) mustAwaitPoll(m *mailbox, it *item) bool {
 	wasReadAhead := it.Class == inboxrow.Delayed && it.Value.readAhead
 	return wasReadAhead && !m.slot.isGuest && c.feed.MayMiss(m.slot.id, time.UnixMicro(it.NotBefore))
 }
 
-// awaitPoll lets a mailbox wait.
+// awaitPoll makes m wait for the next poll, and asks the feed to bring that poll forward.
 func (c *Core) awaitPoll(m *mailbox) {
 	c.setState(m, awaitingPoll)
 	c.deadlines.set(m, c.now.Add(pollWaitTimeout))
 	c.feed.AwaitPoll()
 }
 
-// reviewPolling lets the mailboxes go on whose poll has ended.
+// releasePollWaiters updates the mailboxes that wait for a poll, if a poll has ended since the last call.
 func (c *Core) releasePollWaiters() {
 	polledUpTo := c.feed.PolledUpTo()
 	if polledUpTo.Equal(c.pollWaiters.polledUpTo) {

@@ -7,74 +7,93 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 )
 
-// pool holds this process's permits of one limit and group. The permits of a rate are called starts.
+// pool holds this process's permits of one limit and group.
+//
+// A permit of a concurrency limit is lent to a task, and returns to the pool afterwards. The permits of a rate are
+// called tokens, and are used up. The pool gets tokens from the ledger in blocks. A block's tokens fall due one
+// interval apart, and expire soon after the last one is due.
 type pool struct {
 	permit.Key
 	alarm
 	pinnedPermit
-	// running and interval are the numbers of the limit, as a setting may have changed them.
+	// maxRunning and interval are the limit's current numbers. They differ from those in Key if an operator has changed
+	// the limit.
 	maxRunning int
 	interval   time.Duration
 
-	gateCount         int      // that need it
-	mailboxCount      int      // mailboxes at these, for operators
-	waiters           waitlist // heads that lack it
-	waitersWithWorker int      // waiters that keep their workers
-	nextUp            []*gate  // waiters whose turn is near
-	nextUpElsewhere   []*gate  // whose turn is near at another pool
-	reserved          []*gate  // whose heads are asking another pool, or insist
-	woken             []*gate  // whose heads lacked it, and are ready since it has permits for them
+	gateCount         int      // the number of gates that need a permit from this pool
+	mailboxCount      int      // the number of mailboxes at those gates, which is only reported to operators
+	waiters           waitlist // the heads that are blocked on this pool
+	waitersWithWorker int      // the number of waiters in the state requestingPermit
+	// Shortly before a head's turn at one pool, its permits from the other pools are fetched: see bottleneck.go. nextUp
+	// lists the gates whose turn at this pool is near. nextUpElsewhere lists the gates whose turn at another pool is
+	// near, and that need a permit from this pool too.
+	nextUp          []*gate
+	nextUpElsewhere []*gate
+	// reserved lists the gates for which one permit each is set aside while their heads wait for another pool: briefly,
+	// or after repeated setbacks (starvation.go).
+	reserved []*gate
+	// woken lists the gates whose heads were blocked on this pool, have been made ready, and have not tried to start
+	// yet. Each has a claim to one of the free permits.
+	woken []*gate
 
-	limitReached    bool // the last grant did not cover its need at once
-	hasLongWait     bool // the wait may be so long that a start of another rate would expire
-	withOtherLimits bool // the last head that needed it had other limits too
-	withOtherRates  bool // the last head that needed it had several rates
-	isSecondary     bool // the last head that needed it had another bottleneck, so it holds no permit in stock
+	limitReached    bool // the last grant did not cover the need at once, or was the whole limit
+	hasLongWait     bool // the wait may be so long that a token of another rate would expire
+	withOtherLimits bool // the last head that tried to start had other limits too
+	withOtherRates  bool // that head had several rates
+	isSecondary     bool // that head had another bottleneck, so this pool keeps no stock
 
-	hasRequest        bool           // it is in Core.asks, or its ask is in flight
-	lastRequest       permit.Request // the last one
-	nextRequestAt     time.Time
-	mayBeInLedger     bool // the ledger may have an account of it
-	priorWriteUnknown bool
+	hasRequest        bool // a request for this pool is unsent or in flight
+	lastRequest       permit.Request
+	nextRequestAt     time.Time // the earliest time for a routine request
+	mayBeInLedger     bool      // the ledger may have an account for this process
+	priorWriteUnknown bool      // the last request was not granted, and its write may still be applied
 
-	// Of a limit on running handlers.
+	// These fields are for a concurrency limit:
+	//
+	//   - held is the number of permits that the ledger has given to this process.
+	//   - share is how many of them the process may keep using.
+	//   - used is how many are lent to tasks, and peakUsed is the highest such number since the last request.
 	held, share, used, peakUsed int
-	contended                   bool
-	lentAt                      time.Time
-	retainUntil                 time.Time // see linger
+	contended                   bool      // another process lacks permits
+	lentAt                      time.Time // when a permit was last lent
+	retainUntil                 time.Time // see retainIfTurnIsNear
 
-	// Of a rate: starts are left of a block, of which the first is due at next.
+	// The remaining fields are for a rate. tokens is the number of tokens left in the block, and the first of them is
+	// due at nextTokenAt. tokensTaken counts the tokens that were taken since the last grant.
 	tokens, tokensTaken         int
 	nextTokenAt, blockExpiresAt time.Time
-	blockEnd                    int64 // of the block in the ledger
+	blockEnd                    int64 // where the block ends in the ledger's timetable
 	blockNumber                 int   // counts the exchanges, each of which ends a block
-	dropsLateTokens             bool  // the block was reserved early enough to fetch the starts of its heads' other rates
-	// spares are starts that have outlived their block.
+	dropsLateTokens             bool  // the block was reserved early enough to fetch its heads' other tokens in time
+	// spareTokens have outlived their block, and can be used until sparesExpireAt.
 	spareTokens    int
 	sparesExpireAt time.Time
-	// freeAt is the time of the first start that nobody had reserved when the ledger was last read.
+	// firstUnreservedAt is the time of the first token that no process had reserved when the ledger was last read.
 	firstUnreservedAt time.Time
-	// hold is for a head that insists, and will be back for the next block: see gate.hold.
+	// extraValidity is requested with the next block, for a starving head that will be back by then: see
+	// gate.extraValidity.
 	extraValidity time.Duration
-	// refusals counts how often other processes have come first since the last block.
+	// refusals counts how often other processes have reserved the tokens first since this process last got a block.
 	refusals int
 }
 
-// limits is the Core's state for limits over all processes.
+// limitState is the Core's state for the limits that apply across processes.
 type limitState struct {
 	gates            map[gateKey]*gate
-	lastGate         *gate
+	lastGate         *gate // the last result of gateOf, or nil
 	pools            map[permit.Key]*pool
-	poolDeadlines    deadlineHeap[*pool]
-	unsentRequests   []*pool // not sent yet
-	requestsInFlight []*pool
-	nextLedgerPollAt time.Time     // pools poll together
-	exchangeBeganAt  time.Time     // of the exchange in flight
-	exchangeLatency  time.Duration // of the slowest recent exchange
+	poolDeadlines    deadlineHeap[*pool] // the pools that need updatePool at a certain time
+	unsentRequests   []*pool             // the pools that wait for the next exchange
+	requestsInFlight []*pool             // the pools of the exchange in flight, or nil
+	nextLedgerPollAt time.Time           // shared by the concurrency pools, so that they poll in one exchange
+	exchangeBeganAt  time.Time           // when the last exchange began
+	exchangeLatency  time.Duration       // the duration of the slowest recent exchange
 	lastTicket       uint64
-	lastStartTickets [4096]uint64 // see lastServed
+	lastStartTickets [4096]uint64 // see lastStartTicketOf
 }
 
+// poolOf returns the pool of a limit and group, and creates it if necessary.
 func (c *Core) poolOf(key permit.Key) *pool {
 	p := c.pools[key]
 	if p == nil {
@@ -85,12 +104,14 @@ func (c *Core) poolOf(key permit.Key) *pool {
 	return p
 }
 
-// touch has Flush tend a pool.
+// schedulePoolUpdate makes Flush call updatePool for p before it picks the next mailbox.
 func (c *Core) schedulePoolUpdate(p *pool) { c.poolDeadlines.set(p, c.now) }
 
+// free returns the number of permits that can be used now and are not reserved. Woken heads may have a claim to some of
+// them.
 func (p *pool) free(now time.Time) int { return max(0, p.unused(now)-len(p.reserved)) }
 
-// unused returns the permits that are free or reserved.
+// unused returns the number of permits that can be used now, including the reserved ones.
 func (p *pool) unused(now time.Time) int {
 	if p.IsRate() {
 		return p.dueBy(now, now)
@@ -98,8 +119,9 @@ func (p *pool) unused(now time.Time) int {
 	return p.usable() - p.used
 }
 
-// usable returns how many permits for running handlers the process may use. A kept permit stays even if it is another
-// process's turn, or it could always move on before the head has its other permits.
+// usable returns how many permits of a concurrency limit the process may use, including those in use. A pinned permit
+// stays usable even if the process's share has dropped to 0. Otherwise it could always move to another process before
+// the head has its other permits.
 func (p *pool) usable() int {
 	if p.pinnedFor != nil {
 		return min(p.held, max(p.share, 1))
@@ -107,9 +129,11 @@ func (p *pool) usable() int {
 	return min(p.held, p.share)
 }
 
+// hasBlock reports whether the pool has a block with tokens left that has not expired.
 func (p *pool) hasBlock(now time.Time) bool { return p.tokens > 0 && now.Before(p.blockExpiresAt) }
 
-// nextStart returns the earliest time at which a rate can have a start for this process.
+// earliestTokenTime returns the earliest time at which the rate can have an unreserved token for this process, from the
+// current block or from the ledger.
 func (p *pool) earliestTokenTime(now time.Time) time.Time {
 	if p.hasBlock(now) && p.tokens > len(p.reserved) {
 		return p.nextTokenAt
@@ -117,7 +141,7 @@ func (p *pool) earliestTokenTime(now time.Time) time.Time {
 	return p.firstUnreservedAt
 }
 
-// dueBy returns how many of the starts that the pool has now are due by a time.
+// dueBy returns how many of the tokens that the pool has now are due by the time by, including spare tokens.
 func (p *pool) dueBy(now, by time.Time) int {
 	if !p.hasBlock(now) {
 		return p.sparesAt(now)
@@ -125,6 +149,8 @@ func (p *pool) dueBy(now, by time.Time) int {
 	return p.sparesAt(now) + p.dueInBlock(by)
 }
 
+// dueInBlock returns how many of the block's remaining tokens are due by a time. It does not check whether the block
+// has expired.
 func (p *pool) dueInBlock(by time.Time) int {
 	if by.Before(p.nextTokenAt) {
 		return 0
@@ -132,6 +158,7 @@ func (p *pool) dueInBlock(by time.Time) int {
 	return int(min(int64(p.tokens), int64(by.Sub(p.nextTokenAt)/p.interval)+1))
 }
 
+// sparesAt returns the number of spare tokens, or 0 if they have expired.
 func (p *pool) sparesAt(now time.Time) int {
 	if now.Before(p.sparesExpireAt) {
 		return p.spareTokens
@@ -139,14 +166,15 @@ func (p *pool) sparesAt(now time.Time) int {
 	return 0
 }
 
-// loan is what a task has of a pool.
+// loan records what a task has taken from one pool, so that returnPermits can give it back.
 type loan struct {
 	*pool
-	blockNumber int
-	usedSpare   bool
+	blockNumber int  // the pool's blockNumber when the tokens were taken
+	usedSpare   bool // at least one of the tokens was a spare
 }
 
-// lend takes the permits for a task of n events.
+// lend takes the permits for a task of n events: one permit of a concurrency limit, or n tokens of a rate, spare tokens
+// first.
 func (p *pool) lend(now time.Time, n int) loan {
 	spares := min(n, p.sparesAt(now))
 	if p.IsRate() {
@@ -159,11 +187,13 @@ func (p *pool) lend(now time.Time, n int) loan {
 	return loan{p, p.blockNumber, spares > 0}
 }
 
+// takeTokens removes the next n tokens from the block. A negative n puts tokens back.
 func (p *pool) takeTokens(n int) {
 	p.tokensTaken, p.tokens, p.nextTokenAt = p.tokensTaken+n, p.tokens-n, p.nextTokenAt.Add(time.Duration(n)*p.interval)
 }
 
-// giveBack returns a task's permits, and the starts of the handlers that it has not called.
+// returnPermits gives a task's concurrency permits back to their pools. calls is the number of handlers that the task
+// has called, and the tokens for its other events are returned too.
 func (c *Core) returnPermits(t *Task, calls int) {
 	for _, l := range t.loans {
 		p, unused := l.pool, len(t.Events)-calls
@@ -171,8 +201,10 @@ func (c *Core) returnPermits(t *Task, calls int) {
 		switch {
 		case p.Running > 0:
 			p.used--
+		// All tokens were used, or the pool has been deleted.
 		case unused <= 0 || c.pools[p.Key] != p:
 			continue
+		// The tokens cannot go back into their block. One is kept as a spare.
 		case l.usedSpare || blockIsOver:
 			p.spareTokens, p.sparesExpireAt = max(1, p.sparesAt(c.now)), c.now.Add(blockLifetime)
 		default:
@@ -185,7 +217,7 @@ func (c *Core) returnPermits(t *Task, calls int) {
 	t.loans = nil
 }
 
-// giveBackStarts is giveBack for the loans of rates alone.
+// returnUnusedTokens is like returnPermits, but the task keeps its concurrency permits.
 func (c *Core) returnUnusedTokens(t *Task, calls int) {
 	permits := slices.DeleteFunc(slices.Clone(t.loans), func(l loan) bool { return l.Running == 0 })
 	t.loans = slices.DeleteFunc(t.loans, func(l loan) bool { return l.Running > 0 })
@@ -193,7 +225,9 @@ func (c *Core) returnUnusedTokens(t *Task, calls int) {
 	t.loans = permits
 }
 
-// tend wakes waiters of a pool, and decides when it asks its ledger.
+// updatePool brings p up to date after a change or at its deadline. It expires pinned permits and late tokens, and
+// gives free permits to waiters. Then it plans the next update, queues a request to the ledger, or deletes the pool if
+// nothing needs it.
 func (c *Core) updatePool(p *pool) {
 	c.poolDeadlines.remove(p)
 	if p.pinnedFor != nil && !c.now.Before(p.pinnedUntil) {
@@ -220,8 +254,8 @@ func (c *Core) updatePool(p *pool) {
 	}
 }
 
-// dropLate gives up the starts of a timed block that other rates have delayed for too long. Used later, they would bunch
-// up with those of the next processes.
+// dropLateTokens discards tokens that are long overdue because their heads were waiting for other rates. If they were
+// used now, their starts would bunch up with those of the processes that reserved the following tokens.
 func (c *Core) dropLateTokens(p *pool) {
 	if p.dropsLateTokens && p.hasBlock(c.now) {
 		slack := max(maxTokenDelay, p.interval, 2*c.exchangeLatency) + p.lastRequest.ExtraValidity
@@ -231,12 +265,14 @@ func (c *Core) dropLateTokens(p *pool) {
 	}
 }
 
-// freeWorkers lets the heads that ask a pool wait without a worker, unless the answer is near.
+// releaseWaitersWorkers throttles the waiters of p that still keep a worker, unless they can expect a permit at once. A
+// pending request may bring their permits, so it does nothing until that is answered.
 func (c *Core) releaseWaitersWorkers(p *pool) {
 	if p.waitersWithWorker == 0 || p.hasRequest {
 		return
 	}
-	mustWait := c.isExhausted(p) || len(p.woken) > 0 // a woken head may need the worker
+	// A woken head goes first, and may need one of these workers.
+	mustWait := c.isExhausted(p) || len(p.woken) > 0
 	for _, g := range slices.Collect(p.waitersInOrder) {
 		hasOnlyWorker := len(g.reserved) == 0 && p.limitReached && p.hasBlock(c.now)
 		if g.head.state == requestingPermit && (mustWait || hasOnlyWorker) {
@@ -245,10 +281,11 @@ func (c *Core) releaseWaitersWorkers(p *pool) {
 	}
 }
 
-// wakeWaiters makes a head ready for each free permit, and keeps that permit for it.
+// wakeWaiters makes one waiter ready for each free permit, and gives it a claim to that permit. A waiter that has kept
+// its worker starts at once.
 //
-// A named pool keeps no permit for a head whose definition is full, since the other definitions would then wait for that
-// definition's handlers. Such a head tries again when it gets a worker.
+// Several definitions may share a named pool. A head whose definition is full gets no claim there, because the other
+// definitions would then wait for that definition's handlers. Such a head tries again when it gets a worker.
 func (c *Core) wakeWaiters(p *pool) {
 	if p.Named && p.waiters.len() > 0 {
 		for _, g := range slices.Clone(p.woken) {
@@ -265,8 +302,10 @@ func (c *Core) wakeWaiters(p *pool) {
 		g.recordTurnAt(p)
 		if !hasWorker {
 			g.wokenBy = p
-			p.dropsLateTokens = p.dropsLateTokens && c.hasWorker(g.def) // Starts that wait for a worker are not dropped.
+			// Tokens that are late only for lack of a worker are not dropped.
+			p.dropsLateTokens = p.dropsLateTokens && c.hasWorker(g.def)
 		}
+		// Another process may have offered an older event, which should get this permit.
 		if !hasWorker && p.isTotalConcurrency() && c.usesSharedQueue(g.def) {
 			c.pollOffers()
 		}
@@ -281,8 +320,9 @@ func (c *Core) wakeWaiters(p *pool) {
 	}
 }
 
-// LosePermits tells that the lease of the permits has ended. Handlers that hold one are cancelled.
-// The grants of an exchange in flight have to be reported as failed.
+// LosePermits reports that the lease on the process's permits has ended. Other processes may now take them, so the
+// handlers that hold a concurrency permit are cancelled. The driver must report the grants of an exchange in flight as
+// failed.
 func (c *Core) LosePermits() {
 	for _, p := range c.pools {
 		p.held = 0

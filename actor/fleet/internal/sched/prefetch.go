@@ -6,52 +6,59 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A task holds a worker, and its permits, while it loads its execution. With a distant database they would mostly
-// wait. So executions are loaded before their turn, in three ways: the feed tells which are not stored yet,
-// the first ready mailboxes are loaded ahead, and so are the first ones at a limit that is reached.
+// A task holds a worker and its permits while it loads its execution. With a distant database, the workers would spend
+// most of their time waiting for loads. The scheduler avoids that in three ways:
 //
-// What was loaded ahead can be out of date, as a cached state can. An operator's change comes with a wake event, which
-// discards it. If the task is faster than that, its handler runs in vain, and its commit loses. To keep that rare, a
-// change by this process counts at once, the feed looks often for those of others, and nothing is kept for a mailbox
-// that waits behind slow handlers.
+//   - The feed reports executions that are not stored yet, and their tasks skip the load.
+//   - While a definition's handlers take less than slowRunTime, its first ready mailboxes are loaded up to a second
+//     before they get a worker.
+//   - At a reached concurrency limit, the first mailboxes at the gate are loaded before they get a permit.
+//
+// A prefetched state can become outdated, as a cached state can. An operator's change comes with a wake event, which
+// discards the prefetch. If the task starts before that event arrives, its handler runs in vain and its commit fails.
+// Three things keep that rare. A change by this process discards the prefetch at once. Nothing is kept for a mailbox
+// that waits behind slow handlers. And the feed polls often for wake events, so that a busy process learns of a
+// Terminate or Suspend within about 50 ms and three round trips.
 
-// Prefetch is the load of an execution before its task starts. It began after the events of that task were accepted,
-// so even a missing or finished execution counts.
+// Prefetch is the load of an execution before its task starts. The load began after the task's events were stored, so
+// the task can trust it even if it finds the execution missing or finished.
 type Prefetch struct {
 	Execution string
-	// Await is set by the driver.
+	// Await returns the result of the load. The driver sets it.
 	Await func() (*store.Execution, error)
 
 	began  time.Time
-	size   int  // that its state is expected to have
-	atGate bool // it waits for a permit, however long that takes
+	size   int  // the expected size of the state
+	atGate bool // the mailbox waits for a permit, and the prefetch does not expire
 }
 
 const (
 	maxGatePrefetches = 256
-	// prefetchLife is how long the other ones may be used.
+	// prefetchLifetime is how long a prefetch may be used, unless it is for a mailbox at a gate.
 	prefetchLifetime = time.Second
 	// stallTime is how much longer than two round trips a response may take before it counts as stalled.
 	stallTime = 50 * time.Millisecond
 )
 
-// notStored returns what a read that began at a time has found out about all of its new executions.
+// notStoredPrefetch returns a prefetch that reports "not found" without a load. It serves all executions that an inbox
+// read, begun at the given time, found not to be stored.
 func notStoredPrefetch(began time.Time) *Prefetch {
 	return &Prefetch{began: began, Await: func() (*store.Execution, error) { return nil, store.ErrNotFound }}
 }
 
-// isUsable reports whether a task may start with it. p may be nil.
+// isUsable reports whether a task that starts at the given time may use p. p may be nil.
 func (p *Prefetch) isUsable(now time.Time) bool {
 	return p != nil && (p.atGate || now.Sub(p.began) < prefetchLifetime)
 }
 
-// setPrefetch replaces that of a mailbox. p may be nil.
+// setPrefetch replaces the prefetch of m with p, which may be nil, and updates the counters.
 func (c *Core) setPrefetch(m *mailbox, p *Prefetch) {
 	c.countPrefetch(m.prefetch, -1)
 	c.countPrefetch(p, 1)
 	m.prefetch = p
 }
 
+// countPrefetch adds p to the counters if n is 1, and removes it if n is -1. p may be nil.
 func (c *Core) countPrefetch(p *Prefetch, n int) {
 	if p == nil {
 		return
@@ -62,14 +69,15 @@ func (c *Core) countPrefetch(p *Prefetch, n int) {
 	}
 }
 
-// hasRoomToPrefetch reports whether another state of a definition may be loaded ahead. The limits on their number are
-// enough for small states.
+// hasRoomToPrefetch reports whether there is memory to prefetch another state of d. Small states always fit, because
+// the number of prefetches is limited too.
 func (c *Core) hasRoomToPrefetch(d *definition) bool {
 	return d.stateSize <= itemOverhead || c.prefetchBytes < c.cfg.StageBytes
 }
 
-// changedHere tells that this process has changed an execution. The feed may deliver the wake event much later, since
-// it keeps the order of events.
+// recordLocalChange records that this process has changed an execution outside a task, so that no prefetch or running
+// task relies on the old state. It does not wait for the wake event, which the feed may deliver much later because it
+// keeps events in order.
 func (c *Core) recordLocalChange(definition, id string) {
 	c.feed.MarkWritten(c.now, definition, id)
 	s := c.slots[store.Slot(definition, id)]
@@ -84,7 +92,9 @@ func (c *Core) recordLocalChange(definition, id string) {
 	}
 }
 
-// noteNotStored gives a mailbox what the last read has found out, unless its turn may be far off.
+// recordNotStored records that the last inbox read found no stored execution for m, so that m's task can skip its load.
+// That finding can become outdated, so it is recorded only if the task will probably start soon: either a worker is
+// free for it, or the definition's handlers have recently returned quickly.
 func (c *Core) recordNotStored(m *mailbox) {
 	d := m.slot.def
 	isNext := m.state == ready && m.gate == nil
@@ -101,19 +111,20 @@ func (c *Core) recordNotStored(m *mailbox) {
 	}
 }
 
-// needsPrefetch reports whether a mailbox's task would have to load, if it started after a while.
+// needsPrefetch reports whether a new prefetch would save a load for a task of m that starts after the given delay.
 func (c *Core) needsPrefetch(m *mailbox, after time.Duration) bool {
 	cannotUsePrefetch := m.cache.State != nil || m.needsLock || m.slot.isGuest || m.slot.def.OwnWorkers
 	return !cannotUsePrefetch && !m.prefetch.isUsable(c.now.Add(after))
 }
 
+// beginPrefetch tells the driver to load the execution of m.
 func (c *Core) beginPrefetch(m *mailbox, atGate bool) {
 	c.setPrefetch(m, &Prefetch{Execution: m.id, began: c.now, size: m.slot.def.stateSize, atGate: atGate})
 	c.emit(Effect{Action: StartPrefetch, Prefetch: m.prefetch})
 }
 
-// prefetchReady loads the mailboxes that will soon get a worker, going by how many have lately had one. So nothing
-// is loaded long before its turn where handlers are slow.
+// prefetchReady prefetches the ready mailboxes that will soon get a worker. It estimates their number from the
+// definition's recent quick returns, so nothing is loaded long in advance where handlers are slow.
 func (c *Core) prefetchReady() {
 	for level, rotation := range c.rotations {
 		for _, d := range rotation {
@@ -135,8 +146,9 @@ func (c *Core) prefetchReady() {
 	}
 }
 
-// prefetchAtGate follows a start at a gate. It begins two loads, so that they get ahead of the starts, by up
-// to as many as there are permits.
+// prefetchAtGate prefetches mailboxes in the queue of g, if one of its concurrency limits is reached. It is called for
+// each task that starts at g, and begins up to two loads, so that the loads get ahead of the tasks. They stay ahead by
+// at most the number of permits that the process holds.
 func (c *Core) prefetchAtGate(g *gate) {
 	ahead := 0
 	for _, p := range g.pools {

@@ -6,34 +6,37 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 )
 
-// A run keeps the priority of its start, but those who send it a message or mend it do not know that priority. So if such
-// an event has to wait, the priority is read from the stored run. The mailbox keeps its place meanwhile, and a fleet
-// that keeps up reads nothing.
+// A run keeps the priority with which it was started, but whoever sends it a message or mends it does not know that
+// priority. If such an event has to wait, the scheduler therefore reads the priority from the stored run. The mailbox
+// stays in its queue meanwhile. A fleet that keeps up with its work makes no such reads.
 
 const (
-	// inheritAfter is how long a mailbox has to wait to be worth that read.
+	// priorityLookupDelay is how long a mailbox must wait before its priority is worth a read.
 	priorityLookupDelay = 500 * time.Millisecond
-	maxPriorityLookups  = 100
+	// maxPriorityLookups is the maximum number of runs in one read.
+	maxPriorityLookups = 100
 )
 
-// inheritance is what a mailbox knows of the priority of its run.
+// runPriority is what a mailbox knows about the priority of its run.
 type runPriority struct {
-	isRequested bool // the priority is known, or the mailbox is among the heirs
+	isRequested bool // the priority is known, or its lookup is planned or in flight
 	priority    record.Priority
 }
 
-// heirs are the mailboxes that have yet to learn it.
+// priorityLookups holds the mailboxes whose run's priority must still be read.
 type priorityLookups struct {
-	waiting []priorityLookup
-	reading []*mailbox
+	waiting []priorityLookup // the planned lookups, oldest first
+	reading []*mailbox       // the mailboxes of the read in flight
 }
 
+// priorityLookup is a planned lookup, which is due at readAt.
 type priorityLookup struct {
 	*mailbox
 	readAt time.Time
 }
 
-// noteHeir takes a mailbox that was just reviewed. head may be nil.
+// planPriorityLookup plans a lookup if m is a run that waits in a queue, and its first event, head, does not show the
+// run's priority. head may be nil if m is in no queue.
 func (c *Core) planPriorityLookup(m *mailbox, head *item) {
 	if m.slot.def.Workflow && m.isInQueue() && !head.Value.definesPriority && !m.runPriority.isRequested {
 		m.runPriority.isRequested = true
@@ -41,7 +44,8 @@ func (c *Core) planPriorityLookup(m *mailbox, head *item) {
 	}
 }
 
-// readPriorities begins the next read if one is due. Otherwise it returns when that is, or zero.
+// readPriorities starts a read if the oldest lookup is due and no read is in flight. Later lookups join that read. If
+// the oldest lookup is not due yet, it returns when it will be, and otherwise zero.
 func (c *Core) readPriorities() (next time.Time) {
 	lookups := &c.priorityLookups
 	if len(lookups.reading) > 0 {
@@ -67,10 +71,11 @@ func (c *Core) readPriorities() (next time.Time) {
 	return time.Time{}
 }
 
-// PrioritiesRead takes the result of ReadPriorities, in the order of its executions.
+// PrioritiesRead takes the result of ReadPriorities: one priority for each of Effect.Executions, in the same order.
 func (c *Core) PrioritiesRead(priorities []record.Priority) {
 	for i, m := range c.priorityLookups.reading {
-		if !m.runPriority.isRequested { // the id may have begun another run
+		// The id may have begun another run during the read.
+		if !m.runPriority.isRequested {
 			continue
 		}
 		m.runPriority.priority = priorities[i]

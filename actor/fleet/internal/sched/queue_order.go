@@ -5,26 +5,32 @@ import (
 	"slices"
 )
 
-// place is where a mailbox stands in the line: see line.go.
+// In the shared queue (shared_queue.go), all processes must agree on which mailbox is the oldest, although they learn
+// of events in different orders. This file gives each mailbox a position, and sorts queues by it.
+
+// queuePosition orders mailboxes by how long they have waited.
 type queuePosition struct {
-	// since is in microseconds since 1970. It is when the first event came, fell due or ended its backoff, unless the
-	// execution has had a turn after that.
+	// since is when the first event arrived, fell due or ended its backoff, or when the execution last had a turn if
+	// that is later. It is in microseconds since 1970.
 	since int64
-	seq   int64
+	seq   int64 // the first event's sequence number, which breaks ties
 }
 
-// takePlace gives a mailbox the place of its first event, unless it is in a queue already. head may be nil.
+// updatePosition sets the position of m from its first event, head, which may be nil. A mailbox that is already in a
+// queue keeps its position.
 func (c *Core) updatePosition(m *mailbox, head *item) {
 	if m.isInQueue() || head == nil || !head.Due(c.now) {
 		return
 	}
-	since := min(waitingSince(head), c.now.UnixMicro()) // the sender's clock may be ahead
+	since := min(waitingSince(head), c.now.UnixMicro()) // The sender's clock may be ahead.
 	m.position = queuePosition{max(m.position.since, since), head.Seq}
 }
 
+// isInQueue reports whether m waits in a queue for a worker, a permit or an isolated run.
 func (m *mailbox) isInQueue() bool { return m.state >= queuedAtGate && m.state <= ready }
 
-// leaveLostPlace takes a mailbox out of its queue if another process has tried its first event meanwhile.
+// leaveQueueIfRetried takes m out of its queue if another process has tried its first event since m got its position.
+// The event's backoff then determines a new position.
 func (c *Core) leaveQueueIfRetried(m *mailbox) {
 	if m.isInQueue() && m.events.Head().NotBefore > m.position.since {
 		c.swapHeadWithNext(m)
@@ -32,11 +38,12 @@ func (c *Core) leaveQueueIfRetried(m *mailbox) {
 	}
 }
 
-// sinceOf returns from when an event has waited, as any process can tell from its row.
+// waitingSince returns since when an event has been waiting, in microseconds since 1970. It uses only the row, so all
+// processes get the same result.
 func waitingSince(it *item) int64 { return max(it.Since, it.NotBefore) }
 
-// rank returns the place by which a mailbox is sorted. Gates take turns, so a head has waited since its gate's last start
-// at most.
+// rank returns the position by which m is sorted. Gates take turns, so the head of a gate counts as waiting only since
+// the gate's last start.
 func (m *mailbox) rank() queuePosition {
 	if g := m.gate; g != nil && g.head == m {
 		return queuePosition{max(m.position.since, g.lastStartAt), m.position.seq}
@@ -50,7 +57,8 @@ func (p queuePosition) compare(other queuePosition) int {
 
 func compareRanks(a, b *mailbox) int { return a.rank().compare(b.rank()) }
 
-// join puts a mailbox last in a list that may have to be sorted.
+// pushRanked appends m to the list. If that breaks the order of ranks, it records where, so that sort need not examine
+// the whole list.
 func (l *list) pushRanked(m *mailbox) {
 	if l.firstUnsorted == nil && l.last != nil && compareRanks(m, l.last) < 0 {
 		l.firstUnsorted = m
@@ -58,8 +66,8 @@ func (l *list) pushRanked(m *mailbox) {
 	l.push(m)
 }
 
-// sort orders a list by rank. It goes only as far into the sorted part as it has to, which is mostly a few steps:
-// what joins out of order is an offer, and belongs near the front.
+// sort orders the list by rank. It removes the unsorted tail, sorts it, and merges it back in. The merge usually takes
+// only a few steps, because a mailbox that arrives out of order is an offer, and belongs near the front.
 func (l *list) sort() {
 	var late []*mailbox
 	for l.firstUnsorted != nil {
@@ -80,7 +88,8 @@ func (l *list) sort() {
 	}
 }
 
-// sort orders the lanes by rank. Nothing is loaded ahead in the line, so soon stays empty.
+// sort orders the ready queue by rank. Nothing is prefetched in the shared queue, so the prefetched mailboxes return to
+// ungated.
 func (q *readyQueue) sort() {
 	for q.prefetched.len > 0 {
 		m := q.prefetched.first
@@ -91,7 +100,7 @@ func (q *readyQueue) sort() {
 	q.gated.sort()
 }
 
-// sortGate makes the oldest mailbox at a gate its head.
+// sortGate sorts the queue of g, and makes the oldest mailbox the gate's head.
 func (c *Core) sortGate(g *gate) {
 	g.queue.sort()
 	if g.head != nil && g.queue.len > 0 && g.queue.first.position.compare(g.head.position) < 0 {
@@ -99,8 +108,11 @@ func (c *Core) sortGate(g *gate) {
 	}
 }
 
-// giveWay lets the head of a gate change places with the next mailbox there. So the gate keeps its turn for a worker or
-// a permit, even if that head then leaves.
+// swapHeadWithNext makes the next mailbox at m's gate the head, and puts m into the gate's queue. The new head takes
+// over m's state and its place in its list. Callers use this before they take m away, so that the gate does not lose
+// its turn for a worker or a permit.
+//
+// It does nothing if m is not a head, if no mailbox is behind it, or if the two are not interchangeable.
 func (c *Core) swapHeadWithNext(m *mailbox) {
 	g := m.gate
 	if g == nil || g.head != m || g.queue.len == 0 {
@@ -115,10 +127,12 @@ func (c *Core) swapHeadWithNext(m *mailbox) {
 	m.list.insert(next, m)
 	m.unlink()
 	g.head = next
-	next.state, m.state = m.state, queuedAtGate // so all counts stay as they are
+	// The two mailboxes exchange their states, so all counters stay correct without setState.
+	next.state, m.state = m.state, queuedAtGate
 	g.queue.pushRanked(m)
 }
 
+// crashScore returns the crash score of the first event, or 0 if there is none.
 func (m *mailbox) crashScore() uint8 {
 	if head := m.events.Head(); head != nil {
 		return head.Value.crashScore

@@ -5,13 +5,18 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// An offer that has failed or was put off stays delegated, and each look reads its row. So that an outage of what handlers
-// call does not end the line, owners take such rows back once they are many. One is offered again when it is at the front.
+// An offered event stays delegated when its handler fails or postpones it, and every poll for offers reads all
+// delegated rows. If a service that handlers call is down, these rows pile up, and above maxDelegated the processes
+// stop sharing their queue. To prevent that, owners take back delegated events that are waiting for a retry, once more
+// than Config.RecallAbove events are delegated. A recalled event is offered again when it reaches the front of its
+// owner's queue.
 
-// maxRecalls bounds the errands that may be under way when another recall begins. The next look brings the rest again.
+// maxRecalls is the number of running housekeeping tasks at which no further recall starts. The next poll for offers
+// delivers the skipped rows again.
 const maxRecalls = 32
 
-// recall begins that for a delegated row that has just been read, if it is such a one.
+// recallIfNeeded starts a task that ends the delegation of e, a row that the feed has just read. It does so only if too
+// many events are delegated, and e is the mailbox's first event, is waiting for a retry, and can run in this process.
 func (c *Core) recallIfNeeded(m *mailbox, e *store.InboxEntry) {
 	d, head := m.slot.def, m.events.Head()
 	awaitsRetry := head != nil && head.Seq == e.Seq && head.Class == inboxrow.Started && !e.RetryAt.IsZero() && !c.hasStarted(e)
@@ -26,6 +31,7 @@ func (c *Core) recallIfNeeded(m *mailbox, e *store.InboxEntry) {
 	}
 	c.swapHeadWithNext(m)
 	t := c.newTask(m, 1)
-	t.Events, t.Recall = append(t.Events[:0], Reread(e)), true // it need not be due
+	// newTask includes only due events, and this event may still be in backoff.
+	t.Events, t.Recall = append(t.Events[:0], Reread(e)), true
 	c.launch(t, housekeeping)
 }

@@ -10,53 +10,62 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// The line. With few workers and slow handlers, a process's own queue is a poor guess at what the fleet should do next.
-// So all processes serve one line, by the means of work stealing (steal.go):
+// With few workers and slow handlers, a process's own queue is a poor guess at what the fleet should run next: one
+// process may start a new job while a much older one waits in another. In that case all processes serve one shared
+// queue, which is built on work stealing (steal.go):
 //
-//   - An owner offers the front of its queue (front.go).
-//   - Each process files the offers of all among its own mailboxes, by their age (place.go). Priorities, definitions and
-//     groups take turns as always, and now each of them has the same first mailbox everywhere.
-//   - A worker or permit that comes free first waits for a look at the offers. A process with an idle worker looks at
-//     intervals, which go by how long handlers take. So the reads for each event do not grow with the fleet.
-//   - The execution's lock decides who gets an offer. The loser has its turn again.
+//   - Each owner offers the front of its queues (shared_queue_offers.go).
+//   - Each process sorts the offers of all others in among its own mailboxes, by age (queue_order.go). Priorities,
+//     definitions and groups take turns as usual, and each of them now has the same first mailbox in every process.
+//   - When a worker or permit becomes free, the process polls for offers before it starts anything. A process with an
+//     idle worker polls at intervals that depend on how long handlers take, so the reads per event do not grow with the
+//     fleet. An idle worker finds an event within a second, or within 5 s after a quiet minute.
+//   - The execution's lock decides which process gets an offer. A process that loses gets its turn back.
 //
-// Each process decides by itself whether a definition is in line. It does no harm if they disagree, or if one is of a
-// release that has no line: to such a process, these offers are like those of stealing.
+// Each process decides by itself whether a definition uses the shared queue. It does no harm if processes disagree, or
+// if one runs a release without the shared queue, because such a process treats these offers like those of work
+// stealing. Publishers' messages are neither shared nor stolen.
+
 const (
-	// fewWorkers is up to how many a process's own order is too coarse.
+	// maxSharedQueueWorkers is the highest number of concurrent handlers per process at which the shared queue is used.
+	// With more, a process's own order is good enough. The bound may come from the process's workers, a definition's
+	// concurrency, or its concurrency limit.
 	maxSharedQueueWorkers = 16
-	// A claim holds a worker for five round trips. So handlers have to take lineRun, and lineTrips round trips.
+	// Taking an event from the shared queue occupies a worker for five round trips. That pays only if handlers take at
+	// least minSharedRunTime, and at least minSharedRoundTrips round trips.
 	minSharedRunTime    = time.Second
 	minSharedRoundTrips = 40
-	// maxDelegated bounds the rows of a look. They include all stolen events that run, and some in backoff: see recall.go.
+	// maxDelegated is the number of delegated events above which the shared queue is suspended, because each poll for
+	// offers reads them all. They include all stolen events that are running, and some in backoff: see recall.go.
 	maxDelegated = 1000
 
-	// lookPatience is how long a worker waits for a look.
+	// offerPollTimeout is how long a free worker waits for a poll for offers.
 	offerPollTimeout = 500 * time.Millisecond
-	// An idle process looks so many times while a typical handler runs, within bounds, for lineLinger after it has last
-	// seen work in the line.
+	// An idle process polls offerPollsPerRun times during a typical handler's run, within the two bounds. It stops
+	// idlePollingPeriod after it last saw work in the shared queue.
 	offerPollsPerRun                           = 16
 	minOfferPollInterval, maxOfferPollInterval = 100 * time.Millisecond, time.Second
 	idlePollingPeriod                          = time.Minute
 )
 
-// line is the Core's part in it.
+// sharedQueueState is the Core's state for the shared queue.
 type sharedQueueState struct {
-	meanRunTime    movingMean // of all handlers that share the process's workers
-	offersAreStale bool       // a mailbox of the line has changed its state since the last offers
+	meanRunTime    movingMean // covers all handlers that share the process's workers
+	offersAreStale bool       // a mailbox of the shared queue has changed its state since offerFronts
 
-	pollDeadline     time.Time  // workers wait for a look until then
-	idlePollingUntil time.Time  // idle workers look until then
-	lastListing      int64      // the feed's, when the guests were last pruned
-	guests           []*mailbox // guests that the feed has delivered to the line
+	pollDeadline     time.Time  // free workers wait for a poll for offers until this time at most
+	idlePollingUntil time.Time  // idle workers poll for offers until this time
+	lastListing      int64      // the feed's LastDelegatedListing when guests was last pruned
+	guests           []*mailbox // the guest mailboxes in the shared queue
 }
 
-// tempo is the moving mean of how long handlers take, or 0 before the first.
+// movingMean is an exponential moving mean of handlers' run times. It is 0 before the first sample.
 type movingMean time.Duration
 
-// longestSample keeps one long handler from outweighing many quick ones.
+// maxRunTimeSample caps each sample, so that one long handler does not outweigh many quick ones.
 const maxRunTimeSample = 30 * time.Second
 
+// add moves the mean an eighth of the way towards a new sample.
 func (mean *movingMean) add(took time.Duration) {
 	sample := movingMean(max(1, min(took, maxRunTimeSample)))
 	if *mean == 0 {
@@ -65,7 +74,8 @@ func (mean *movingMean) add(took time.Duration) {
 	*mean += (sample - *mean) / 8
 }
 
-// typicalRun returns how long the workers are held that a definition waits for, or 0 if those are many.
+// typicalRunTime returns how long a handler typically occupies one of the workers that d waits for. It returns 0 if
+// there are more than maxSharedQueueWorkers of them.
 func (c *Core) typicalRunTime(d *definition) time.Duration {
 	switch {
 	case c.cfg.Workers <= maxSharedQueueWorkers:
@@ -76,7 +86,8 @@ func (c *Core) typicalRunTime(d *definition) time.Duration {
 	return 0
 }
 
-// places returns how many handlers of a definition the process can run at once.
+// maxConcurrent returns how many handlers of d the process can run at once, given its workers, the definition's
+// concurrency and the definition's total concurrency limit.
 func (c *Core) maxConcurrent(d *definition) int {
 	n := c.cfg.Workers
 	for _, bound := range [...]int{d.Workers, d.totalLimit} {
@@ -87,12 +98,15 @@ func (c *Core) maxConcurrent(d *definition) int {
 	return n
 }
 
+// usesSharedQueue reports whether this process currently serves d from the shared queue. The constants above explain
+// the conditions.
 func (c *Core) usesSharedQueue(d *definition) bool {
 	run := c.typicalRunTime(d)
 	return run >= minSharedRunTime && d.hasPeers() && run >= minSharedRoundTrips*c.feed.RoundTrip() && c.feed.DelegatedCount() <= maxDelegated
 }
 
-// noteRun follows a task whose handlers have returned. It still has its permits.
+// recordRunTime updates the mean run times and totalLimit when the handlers of t have returned. It must be called while
+// t still has its permits. In the shared queue, it also polls for offers, because a worker is about to become free.
 func (c *Core) recordRunTime(t *Task) {
 	d, took := t.Slot.def, c.now.Sub(t.began)
 	d.meanRunTime.add(took)
@@ -110,14 +124,17 @@ func (c *Core) recordRunTime(t *Task) {
 	}
 }
 
-// isCommonBound reports whether a pool bounds the running handlers of all groups.
+// isTotalConcurrency reports whether p is a concurrency limit that covers all groups together.
 func (p *pool) isTotalConcurrency() bool { return !p.IsRate() && p.Group == "" }
 
-// noteStall lets handlers count that have not returned yet, if they hold all the workers that a definition waits for.
+// recordUnfinishedRunTime raises the mean run time if all the workers that d waits for are occupied by handlers that
+// have already run for longer. Otherwise the process would not notice that its handlers are slow until the first one
+// returns.
 func (c *Core) recordUnfinishedRunTime(d *definition) {
 	if c.maxConcurrent(d) > maxSharedQueueWorkers {
 		return
 	}
+	// If d is full, its own handlers occupy those workers. Otherwise the handlers of all definitions do.
 	holders, mean := c.sortedDefinitions, &c.sharedQueue.meanRunTime
 	if d.isFull() {
 		holders, mean = []*definition{d}, &d.meanRunTime
@@ -129,6 +146,7 @@ func (c *Core) recordUnfinishedRunTime(d *definition) {
 		if holder.OwnWorkers {
 			continue
 		}
+		// A task that has not begun its handler may turn out to be quick.
 		if holder.busyWorkers() > holder.inState[running] {
 			return
 		}
@@ -141,7 +159,8 @@ func (c *Core) recordUnfinishedRunTime(d *definition) {
 	*mean = max(*mean, movingMean(shortest))
 }
 
-// look reads the offers. Nothing of the line starts meanwhile, unless the last look is too recent for another.
+// pollOffers asks the feed to read the delegated events now. No mailbox of the shared queue starts until that read ends
+// or times out, because it may find an older event. If the feed must postpone the read, mailboxes do not wait for it.
 func (c *Core) pollOffers() {
 	c.sharedQueue.idlePollingUntil = c.now.Add(idlePollingPeriod)
 	if !c.isPollingOffers() && c.feed.SweepDelegatedAt(c.now) {
@@ -149,19 +168,22 @@ func (c *Core) pollOffers() {
 	}
 }
 
+// isPollingOffers reports whether the shared queue is waiting for a poll for offers.
 func (c *Core) isPollingOffers() bool { return c.now.Before(c.sharedQueue.pollDeadline) }
 
-// mayStart reports whether a definition can start a mailbox now.
+// mayStart reports whether d can start a mailbox now. It needs a worker and room for a commit, and must not be waiting
+// for a poll for offers.
 func (c *Core) mayStart(d *definition) bool {
 	return c.hasWorker(d) && c.hasRoomToCommit(d) && !(c.isPollingOffers() && c.usesSharedQueue(d))
 }
 
+// offerPollInterval returns how often an idle worker of d polls for offers.
 func (c *Core) offerPollInterval(d *definition) time.Duration {
 	return min(max(c.typicalRunTime(d)/offerPollsPerRun, minOfferPollInterval), maxOfferPollInterval)
 }
 
-// lookWhileIdle keeps a look planned while a worker of the line is idle. New events are polled for as often, also by a busy
-// process, since only their owner can offer them.
+// planIdleOfferPolls keeps a poll for offers planned while a definition in the shared queue has a spare worker. Even a
+// busy process polls for new events at the same interval, because only their owner can offer them.
 func (c *Core) planIdleOfferPolls() {
 	if !c.now.Before(c.sharedQueue.idlePollingUntil) {
 		return
@@ -179,22 +201,25 @@ func (c *Core) planIdleOfferPolls() {
 	c.feed.PollEvery(shortest, c.sharedQueue.idlePollingUntil)
 }
 
-// isTaken reports whether a delegated row tells that a handler has begun. That may have crashed since.
+// hasStarted reports whether a delegated row shows that some process has started its handler. That process may have
+// crashed since.
 func (c *Core) hasStarted(e *store.InboxEntry) bool {
 	_, note := inboxrow.SplitNote(e.Error)
 	return e.Crashes > 0 || inboxrow.SaysRunning(note, c.now)
 }
 
-// isVouchedFor reports whether a row has a note that says so, and that lapses after a crash.
+// hasLiveRunningNote reports whether the row has a note that its handler is running, and that note has an expiry time
+// that has not passed. Unlike hasStarted, it becomes false some time after a crash.
 func (c *Core) hasLiveRunningNote(e *store.InboxEntry) bool {
 	_, note := inboxrow.SplitNote(e.Error)
 	return strings.Contains(note, inboxrow.UntilMark) && inboxrow.SaysRunning(note, c.now)
 }
 
-// fileGuest takes a delegated event of another process's slot into the line, if it can begin now. Otherwise a later
-// look finds it again. The owner sees to an offer whose thief has died. A retry may be of a kind that the owner does not
-// know, so it is left alone only while its note lasts.
+// enqueueGuest puts a delegated event of another process's slot into the shared queue, if the event can start now.
+// Otherwise a later poll finds it again.
 func (c *Core) enqueueGuest(d *definition, e *store.InboxEntry) {
+	// An offer that has been started is skipped, because its owner takes over if the process that stole it dies. The
+	// owner may have no handler for a retry, so a retry is skipped only while its running note is live.
 	isRetry := e.Attempts > 0 || !e.RetryAt.IsZero()
 	runsElsewhere := feed.IsOffer(e) && c.hasStarted(e) || isRetry && c.hasLiveRunningNote(e)
 	if runsElsewhere || !feed.RowOf(e).Due(c.now) {
@@ -211,8 +236,9 @@ func (c *Core) enqueueGuest(d *definition, e *store.InboxEntry) {
 	}
 }
 
-// noteTaken holds a mailbox whose first event runs elsewhere, or ends that hold, as its row has just shown. The hold is not
-// renewed, since only a try for the lock finds out that the other process has died.
+// updateElsewhereHold holds m if the row e, which has just been read, shows that m's first event is running in another
+// process. It ends that hold if the row no longer shows this. It never extends the hold, because only an attempt to
+// take the execution's lock can reveal that the other process has died.
 func (c *Core) updateElsewhereHold(m *mailbox, e *store.InboxEntry) {
 	if m.task != nil || m.events.Head().Seq != e.Seq {
 		return
@@ -230,7 +256,9 @@ func (c *Core) updateElsewhereHold(m *mailbox, e *store.InboxEntry) {
 	}
 }
 
-// reviewListing ends a look once the feed has listed all delegated events, and drops the guests that were not among them.
+// finishOfferPoll ends the wait for a poll for offers, once the feed has completed another listing of all delegated
+// events. It drops the guest mailboxes that the listing did not deliver, because their events are gone or cannot start
+// now.
 func (c *Core) finishOfferPoll() {
 	listing := c.feed.LastDelegatedListing()
 	if listing == c.sharedQueue.lastListing {
@@ -246,7 +274,8 @@ func (c *Core) finishOfferPoll() {
 	})
 }
 
-// settleClaim returns why the event of a claim has to wait. A claim that came to nothing does not count as a turn.
+// holdAfterSharedTask returns the hold for the event of a finished task from the shared queue. A lost lock means that
+// another process is running the event. If the task never began its handler, its definition also gets its turn back.
 func (c *Core) holdAfterSharedTask(t *Task, hold HoldReason) HoldReason {
 	if t.began.IsZero() {
 		c.returnTurn(t.Slot.def, t.level)

@@ -10,24 +10,32 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// An owner keeps the first few mailboxes of each queue on offer to the line (line.go). What cannot be offered still keeps
-// its place: it gets the owner's first worker that nothing older waits for.
+// This file decides what an owner offers to the shared queue (shared_queue.go). The owner keeps the first few mailboxes
+// of each of its queues on offer, and these are called the queue's front.
+//
+// Some events are not offered: those at a reached rate or a group's limit, and the few whose meaning an offer would
+// change. They keep their position, and get the owner's first worker for which nothing older is waiting.
 
 const (
-	// frontSearch bounds the mailboxes of a queue that are looked at.
+	// maxFrontSearch is the maximum number of mailboxes that are examined in one queue.
 	maxFrontSearch = 512
-	// maxFronts is how many fronts of one queue may be on offer, as when older events have come before the first.
-	// Each further queue adds one, up to the number of priorities.
+	// maxFronts limits a definition's open offers, in multiples of offersPerQueue. One queue may need several fronts,
+	// because older events can arrive in front of those on offer. Each further queue adds one front, up to the number
+	// of priorities.
 	maxFronts = 4
-	// topUpsPerRun is how often at least, while a typical handler runs, an owner with a backlog looks what is left of its front.
+	// topUpsPerRun is how many times, at least, an owner with a backlog checks what is left of its offers during a
+	// typical handler's run.
 	topUpsPerRun = 3
-	// turnSlack is how much older than its mailbox's place an offer may seem to others.
+	// maxAgeError is how much older than its mailbox's position an offer may appear to other processes.
 	maxAgeError = 100 * time.Millisecond
 )
 
-// staysWithOwner reports whether an offer would change what an event means. A delegated timer does not give way to the
-// event that replaces it. A delegated row is no longer stored as urgent, which only replays and what ends or retries a run
-// can do without.
+// staysWithOwner reports whether e must not be offered, because delegating it would change its meaning. There are two
+// cases:
+//
+//   - A replaceable timer, once delegated, would no longer give way to the event that replaces it.
+//   - An urgent row, once delegated, is no longer stored as urgent. Only replayed events, and events that end or retry
+//     a workflow run, work correctly without that.
 func (d *definition) staysWithOwner(e *store.InboxEntry) bool {
 	if !e.At.Equal(inboxrow.UrgentAt) || e.Replayed {
 		return e.Name != "" && record.IsReplaceable(&e.Event)
@@ -37,17 +45,19 @@ func (d *definition) staysWithOwner(e *store.InboxEntry) bool {
 	return !d.Workflow || !endsOrRetries
 }
 
-// goesByDueTime reports whether that decides how an event is handled, as with the timeouts of workflows. A job's start
-// without it costs at most one more run of a unique job.
+// dependsOnDueTime reports whether the handling of e depends on its due time, as with a workflow's timeout. A job's
+// start event does not count, because losing its due time costs at most one more run of a unique job.
 func (d *definition) dependsOnDueTime(e *store.InboxEntry) bool {
 	startsJob := d.Job && e.Name == ""
 	return e.At.After(inboxrow.DelegatedAt) && !startsJob
 }
 
-// AllowTimerOffers tells that all workers of a definition see the due time of a delegated event. Those of release 0.5 do not.
+// AllowTimerOffers reports that all processes that run a definition can see the due time of a delegated event, so that
+// events which depend on it may be offered. Processes of release 0.5 cannot see it.
 func (c *Core) AllowTimerOffers(definition string) { c.definitions[definition].offersTimers = true }
 
-// mayBeOffered reports whether the first event of a waiting mailbox can run elsewhere, and is not delegated yet.
+// mayBeOffered reports whether head, the first event of the waiting mailbox m, can run in another process and is not
+// delegated yet.
 func (m *mailbox) mayBeOffered(head *item) bool {
 	info := &head.Value
 	isHeld := m.hold.seq == head.Seq && (m.hold.reason == Suspended || m.hold.reason == Delegated)
@@ -55,7 +65,8 @@ func (m *mailbox) mayBeOffered(head *item) bool {
 	return info.crashScore == 0 && !info.delegated && !isHeld && !stays
 }
 
-// offerFronts tops up the offers of all definitions in the line.
+// offerFronts tops up the offers of all definitions that use the shared queue. If more mailboxes wait behind the
+// offers, it plans a poll to learn when the offers have been taken.
 func (c *Core) offerFronts() {
 	for _, d := range c.sortedDefinitions {
 		if !c.usesSharedQueue(d) {
@@ -72,19 +83,23 @@ func (c *Core) offerFronts() {
 		room := max(0, d.ownedSlots+min(frontCount, maxFronts+Priorities)*c.offersPerQueue(d)-len(d.offers))
 		chosen = chosen[:min(len(chosen), room)]
 		c.startOfferTasks(d, chosen)
-		if len(chosen) > 0 && hasMore { // idle workers would take them at once, and then need more
+		// Idle workers may take new offers at once, and then need more, so the poll comes soon. Even without new
+		// offers, larger processes may use up the front long before a handler returns here.
+		if len(chosen) > 0 && hasMore {
 			c.feed.SweepDelegatedAt(c.now.Add(c.offerPollInterval(d)))
-		} else if hasMore { // larger processes may use up the front long before a handler returns here
+		} else if hasMore {
 			c.feed.SweepDelegated(c.typicalRunTime(d) / topUpsPerRun)
 		}
 	}
 	c.sharedQueue.offersAreStale = false
 }
 
-// frontLen is a little more than the fleet takes from an owner between two of its looks.
+// offersPerQueue returns the length of a queue's front. That is a little more than the fleet takes from an owner
+// between two of the owner's polls.
 func (c *Core) offersPerQueue(d *definition) int { return c.maxConcurrent(d) + 2 }
 
-// frontOf returns the mailboxes at the front of a queue that are not on offer yet, and whether more wait behind those.
+// offerCandidates returns the mailboxes that must be offered to fill the front of a queue. It also reports whether more
+// mailboxes wait behind the front.
 func (c *Core) offerCandidates(d *definition, queue iter.Seq[*mailbox]) (front []*mailbox, more bool) {
 	seen, onOffer, isBehindGuest := 0, 0, false
 	for m := range queue {
@@ -93,12 +108,14 @@ func (c *Core) offerCandidates(d *definition, queue iter.Seq[*mailbox]) (front [
 			return front, true
 		}
 		head := m.events.Head()
-		// Others cannot tell that the execution has just had a turn, and would let it go before those that wait for theirs.
+		// Other processes cannot see that an execution has just had a turn. They would let its next event overtake
+		// their own waiting events, so it is not offered while a guest is ahead of it.
 		seemsOlder := m.position.since-waitingSince(head) > maxAgeError.Microseconds()
 		switch {
 		case m.slot.isGuest:
 			isBehindGuest = true
-		case head.Value.delegated && head.Value.crashScore == 0: // otherwise it is taken, and only waits here for a try of its lock
+		// A delegated event with a crash score has been started elsewhere, and is no longer an open offer.
+		case head.Value.delegated && head.Value.crashScore == 0:
 			onOffer++
 		case m.mayBeOffered(head) && !(seemsOlder && isBehindGuest):
 			front = append(front, m)
@@ -108,8 +125,7 @@ func (c *Core) offerCandidates(d *definition, queue iter.Seq[*mailbox]) (front [
 	return front, false
 }
 
-// queues yields, each in order, the queues whose mailboxes another process could start sooner. That is not so at a rate
-// which is reached, or at a group's limit.
+// shareableQueues yields the queues of d whose mailboxes another process could start sooner, each sorted by rank.
 func (c *Core) shareableQueues(d *definition) iter.Seq[iter.Seq[*mailbox]] {
 	return func(yield func(iter.Seq[*mailbox]) bool) {
 		for level := cleanupLevel; level >= 0; level-- {
@@ -131,7 +147,7 @@ func (c *Core) shareableQueues(d *definition) iter.Seq[iter.Seq[*mailbox]] {
 	}
 }
 
-// gates returns those of the first heads in a list.
+// firstGates returns the gates of the first maxFrontSearch mailboxes in a list of heads.
 func (l *list) firstGates() (gates []*gate) {
 	for m := l.first; m != nil && len(gates) < maxFrontSearch; m = m.next {
 		gates = append(gates, m.gate)
@@ -139,7 +155,9 @@ func (l *list) firstGates() (gates []*gate) {
 	return gates
 }
 
-// atGates yields the heads of gates, and then their queues.
+// mailboxesAtGates yields the heads of the gates, and then the mailboxes in their queues. It skips a gate at a reached
+// rate or a reached limit of a group, because another process could not start its mailboxes either. It also skips a
+// gate whose head is missing or about to start.
 func mailboxesAtGates(gates []*gate) iter.Seq[*mailbox] {
 	gates = slices.DeleteFunc(gates, func(g *gate) bool {
 		isReached := slices.ContainsFunc(g.pools, func(p *pool) bool { return p.limitReached && !p.isTotalConcurrency() })

@@ -2,30 +2,36 @@ package sched
 
 import "time"
 
-// Slot is one tenure of a slot. Taking the slot again makes a new Slot, so what answers late for an
-// earlier tenure cannot touch the mailboxes of a later one.
+// Slot is one period of ownership of a slot. It is owned, then draining, and then released. Taking the same slot again
+// creates a new Slot, and the results of a revoked task are ignored, so a late answer cannot affect the mailboxes of a
+// later period.
 type Slot struct {
 	id          int64
 	def         *definition
-	isGuest     bool // it holds the delegated events of all slots that others own
+	isGuest     bool // this is no real slot, but definition.guests
 	state       slotState
 	mailboxes   map[string]*mailbox
-	leasedTasks int // that run under its lease
+	leasedTasks int // the number of tasks that run under the slot's lease
 
-	ownedSince         time.Time
-	startsLeftToRecord int // recorded handlers that have to return before recording ends
+	ownedSince time.Time
+	// startsLeftToRecord is the number of handlers with a recorded start that must still return before the slot stops
+	// recording starts: see crash_isolation.go.
+	startsLeftToRecord int
 }
 
 type slotState uint8
 
 const (
-	owned    slotState = iota // the feed knows whether it is live or catching up
-	draining                  // it starts nothing, and waits until its tasks end or are handed over
+	owned    slotState = iota // the feed reads its events
+	draining                  // starts nothing, and waits until its tasks end or are handed over
 	released
 )
 
-// AddSlot begins a tenure, of those executions of a slot that has selects.
-// abandoned tells that the last owner did not release the slot.
+// AddSlot begins the ownership of a slot. abandoned is true if the previous owner did not release the slot, and so may
+// have crashed.
+//
+// With more than 64 processes, slots are split, and has selects the executions of this process's part. Splitting or
+// merging slots takes up to three seconds.
 func (c *Core) AddSlot(definition string, id int64, has func(execution string) bool, abandoned bool) *Slot {
 	s := &Slot{id: id, def: c.definitions[definition], mailboxes: make(map[string]*mailbox), ownedSince: c.now}
 	if abandoned {
@@ -38,11 +44,12 @@ func (c *Core) AddSlot(definition string, id int64, has func(execution string) b
 	return s
 }
 
-// drainTime is how long a task may take to end by itself before it is handed over, which costs writes.
+// drainTime is how long a task of a draining slot may take to end by itself before it is handed over. A handover costs
+// writes.
 const drainTime = 100 * time.Millisecond
 
-// DrainSlot gives a slot up. Release follows as soon as its handlers have ended or run under locks of
-// their own.
+// DrainSlot begins to give up a slot. The slot's waiting events are left to the next owner. ReleaseSlot follows once
+// each task has ended, or has been handed over to run under its execution's lock.
 func (c *Core) DrainSlot(s *Slot) {
 	if s.state != owned {
 		return
@@ -60,7 +67,8 @@ func (c *Core) DrainSlot(s *Slot) {
 	c.releaseIfDrained(s)
 }
 
-// LoseSlot tells that the lease of a slot is lost. Handlers that run under it are cancelled.
+// LoseSlot reports that the lease of a slot is lost. Another process may own the slot already, so the handlers that run
+// under the lease are cancelled at once.
 func (c *Core) LoseSlot(s *Slot) {
 	c.DrainSlot(s)
 	c.updateTasks(s.def, func(t *Task) {
@@ -70,14 +78,14 @@ func (c *Core) LoseSlot(s *Slot) {
 	})
 }
 
-// OpenDefinition lets the process handle delegated events of a definition.
+// OpenDefinition lets the process handle delegated events of a definition as a guest.
 func (c *Core) OpenDefinition(definition string) {
 	d := c.definitions[definition]
 	d.guests = &Slot{def: d, isGuest: true, mailboxes: make(map[string]*mailbox)}
 }
 
-// StopDefinition ends what Open began, and gives the definition's handlers the grace to finish. Its slots are
-// drained one by one.
+// StopDefinition undoes OpenDefinition, and gives the definition's running handlers Config.Grace to finish. The driver
+// drains the definition's slots separately.
 func (c *Core) StopDefinition(definition string) {
 	d := c.definitions[definition]
 	d.guests.state = released
@@ -86,13 +94,15 @@ func (c *Core) StopDefinition(definition string) {
 	c.updateTasks(d, c.setStopDeadline)
 }
 
+// setStopDeadline plans to cancel t after Config.Grace, unless it already has such a deadline.
 func (c *Core) setStopDeadline(t *Task) {
 	if t.stopAt.IsZero() {
 		t.stopAt = c.now.Add(c.cfg.Grace)
 	}
 }
 
-// vacate forgets the events and states of a slot. Only mailboxes with a task stay.
+// clearSlot removes the events and cached states of a slot from memory. A mailbox with a task stays until the task
+// ends.
 func (c *Core) clearSlot(s *Slot) {
 	for _, m := range s.mailboxes {
 		if m.task == nil {
@@ -105,7 +115,7 @@ func (c *Core) clearSlot(s *Slot) {
 	}
 }
 
-// eachTask changes the tasks of a definition, and has Flush supervise them.
+// updateTasks calls change for each task of d, and makes the next Flush supervise those tasks.
 func (c *Core) updateTasks(d *definition, change func(*Task)) {
 	for m := d.withTask.first; m != nil; m = m.next {
 		change(m.task)
@@ -113,6 +123,7 @@ func (c *Core) updateTasks(d *definition, change func(*Task)) {
 	}
 }
 
+// releaseIfDrained releases a draining slot once no task depends on its lease.
 func (c *Core) releaseIfDrained(s *Slot) {
 	if s.state == draining && s.leasedTasks == 0 {
 		s.state = released

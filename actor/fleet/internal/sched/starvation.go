@@ -6,35 +6,41 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 )
 
-// A head that has its turn at one pool may have to wait at another, and loses the first permit. If other work keeps both
-// pools busy, that could repeat forever. After a few such setbacks the head insists: it reserves starts ahead at all of
-// its rates, and keeps the permits that it gets for a limited time while it waits for the others.
+// A head that has its turn at one pool may have to wait at another, and then loses the first permit. This is a setback.
+// If other work keeps both pools busy, setbacks could repeat forever. After several of them, the head counts as
+// starving. It then reserves tokens ahead at all of its rates, and the permits that it gets are pinned for it while it
+// waits for the others.
+//
+// A process may also retain a scarce permit for a head that is about to have its turn: see retainIfTurnIsNear. Both
+// measures leave permits idle, so both are limited in time.
 
 const (
-	// maxSetbacks is after how many setbacks a head of the highest priority at its pools insists.
+	// maxSetbacks is the number of setbacks after which a head is starving, if no higher priority uses its pools.
 	maxSetbacks = 8
-	// keepTime is how long a head may keep a permit for running handlers. It covers the usual wait for a reserved start.
+	// maxPinTime is how long a concurrency permit may stay pinned. It covers the usual wait for a reserved token.
 	maxPinTime = 3 * time.Second
-	// keepRest bounds the time that permits stay idle. After a pool has kept one, it keeps none for this many times as long.
+	// pinCooldownFactor limits the time for which permits are idle. After a pool has pinned a permit, it pins none for
+	// this many times as long.
 	pinCooldownFactor = 7
 )
 
-// keeping is the permit that a pool keeps for a head that insists.
+// pinnedPermit describes the one permit that a pool may set aside for a starving head.
 type pinnedPermit struct {
-	pinnedFor                *gate
-	pinnedStarvation         int // of the last keeper
+	pinnedFor                *gate // nil if no permit is pinned
+	pinnedStarvation         int   // the starvation of the head for which a permit was last pinned
 	pinnedSince, pinnedUntil time.Time
 	cooldownUntil            time.Time
 }
 
-// mayKeep reports whether a permit can be kept for a head. A head that insists more than the last keeper need not wait
-// for the rest to end, or others could always come before it.
+// mayPin reports whether the pool can pin a permit for the head of g. A head that is starving more than the previous
+// one need not wait for the cooldown, because other heads could otherwise always come first.
 func (pin *pinnedPermit) mayPin(g *gate, now time.Time) bool {
 	return pin.pinnedFor == nil && (!now.Before(pin.cooldownUntil) || g.starvation() > pin.pinnedStarvation)
 }
 
-// insistence returns how many times the head has run out of patience. Higher priorities are meant to overtake it, so
-// it is more patient beside them.
+// starvation returns how badly the head is starving, or 0 if it is not. It grows by 1 for every maxSetbacks setbacks.
+// Higher priorities are meant to overtake the head, so if they use its first pool, it takes twice as many setbacks for
+// each priority of difference.
 func (g *gate) starvation() int {
 	for level := Priorities - 1; level > g.level(); level-- {
 		if g.pools[0].waiters.gateCounts[level] > 0 {
@@ -44,12 +50,13 @@ func (g *gate) starvation() int {
 	return g.setbacks / maxSetbacks
 }
 
-// reservesAhead reports whether the head queues with other processes for future starts of a rate.
+// reservesAhead reports whether the head competes with other processes for future tokens of the rate p. At a secondary
+// rate, only a starving head does.
 func (g *gate) reservesAhead(p *pool) bool { return !g.isSecondary(p) || g.starvation() > 0 }
 
-// hold returns how much longer than usual the head's next start of a rate should stay valid. The rate gives out no other
-// start for that time, so the limit is kept even if the head starts late. The time grows until the head succeeds. It
-// grows first at the slowest rate, where it costs the fewest starts.
+// extraValidity returns how much longer than usual the head's next token of the rate p should stay valid. The ledger
+// gives out no other token for that time, so the limit holds even if the head starts late. The time grows with the
+// head's starvation. It grows first at the slowest rate, where it wastes the fewest tokens.
 func (g *gate) extraValidity(p *pool) time.Duration {
 	slowest, steps := permit.BlockDuration, g.starvation()
 	for _, other := range g.pools {
@@ -64,9 +71,10 @@ func (g *gate) extraValidity(p *pool) time.Duration {
 	return min(time.Duration(steps)*step, permit.MaxAhead)
 }
 
-// setBack notes that a head has had its turn at one pool, and has to wait at another.
+// recordSetback records that the head of g had its turn at the pool from, but must now wait at the pool to.
 func (c *Core) recordSetback(g *gate, from, to *pool) {
 	g.setbacks++
+	// If the head will be back before from has its next token, that token can be made to last longer.
 	isBackInTime := to.IsRate() && to.earliestTokenTime(c.now).Before(from.firstUnreservedAt)
 	if isBackInTime {
 		from.extraValidity = max(from.extraValidity, g.extraValidity(from))
@@ -74,7 +82,9 @@ func (c *Core) recordSetback(g *gate, from, to *pool) {
 	c.retainIfTurnIsNear(from, to)
 }
 
-// throttle lets a head wait for a pool without a worker.
+// throttle makes the head of g wait for the pool at, without a worker. If another pool had woken the head, that is a
+// setback. For a starving head, it pins the free permits of the other pools, if they will last until at can have a
+// permit.
 func (c *Core) throttle(g *gate, at *pool) {
 	c.waitAt(g, at, throttled)
 	if g.wokenBy != nil && g.wokenBy != at {
@@ -96,16 +106,17 @@ func (c *Core) throttle(g *gate, at *pool) {
 	}
 }
 
-// stopKeeping ends the keeping of a permit.
+// unpin ends the pin and starts the cooldown.
 func (pin *pinnedPermit) unpin(now time.Time) {
 	pin.pinnedFor, pin.cooldownUntil = nil, now.Add(pinCooldownFactor*now.Sub(pin.pinnedSince))
 }
 
-// isKeeping reports whether the head keeps a permit while it waits.
+// hasPinnedPermit reports whether a permit is pinned for the head. A throttled head has no other reservations.
 func (g *gate) hasPinnedPermit() bool { return g.head.state == throttled && len(g.reserved) > 0 }
 
-// linger lets the process retain a permit for which it has queued with other processes, if the head will soon have its
-// turn at the next pool. With few groups, their permits would otherwise spend most of the time moving between processes.
+// retainIfTurnIsNear keeps a contended permit of p in this process for a second, if the head that could not use it will
+// soon have its turn at next. With few groups, their permits would otherwise spend most of the time moving between
+// processes.
 func (c *Core) retainIfTurnIsNear(p, next *pool) {
 	const fewGroups = 3
 	until := c.now.Add(time.Second)

@@ -10,38 +10,47 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Work stealing. An owner whose workers are all busy with slow handlers delegates a few events from the
-// end of its queue, and processes with an idle worker take them. The owner offers more only as these are
-// taken, so a fleet that is busy everywhere pays for few. Where workers are few and
-// handlers take seconds, the line takes the place of this: see line.go.
+// Work stealing lets an idle process help a busy one. If an owner has no free worker, and at least half of its workers
+// run slow handlers, it offers a few events from the back of its queues by delegating them. Processes with an idle
+// worker take these offers. Where workers are few and handlers take seconds, the shared queue replaces this: see
+// shared_queue.go.
 //
-// A busy process takes an offer that is more urgent than some of its own queue. Otherwise urgent work would wait for the
-// few workers of a small process, while a large one, which is not in the line, works off its ordinary backlog.
+// The owner tops up its offers five times a second, and only as they are taken, so a fleet that is busy everywhere pays
+// for few offers. A process that has just finished a slow handler polls for offers. A stolen event costs six more
+// writes, and stealing moves at most a few hundred events a second.
 //
-// The owner offers as many events as it has slots, at least two, and tops them up five times a second. A process
-// that has just finished a slow handler looks for offers at once. A stolen event takes six more writes.
+// A busy process steals only an offer that is more urgent than some of its own waiting work. Otherwise urgent work
+// would wait for the few workers of a small process, while a large process, which does not use the shared queue, works
+// off its ordinary backlog.
+
 const (
-	// slowRun is how long a handler has to take for stealing to be worth its requests.
-	slowRunTime    = 100 * time.Millisecond
-	offerInterval  = 200 * time.Millisecond
-	maxOfferSearch = 4096 // mailboxes
-	// An idle worker looks for offers this soon after the last look, if there probably are some or not.
+	// slowRunTime is the run time from which a handler counts as slow. Stealing quicker handlers is not worth the
+	// requests.
+	slowRunTime = 100 * time.Millisecond
+	// offerInterval is the time between two rounds of offers.
+	offerInterval = 200 * time.Millisecond
+	// maxOfferSearch is the maximum number of a definition's mailboxes that are examined in one round.
+	maxOfferSearch = 4096
+	// These are the minimum times between two polls for offers by an idle worker. eagerPollGap applies if there
+	// probably are offers, and casualPollGap otherwise.
 	eagerPollGap, casualPollGap = 10 * time.Millisecond, 500 * time.Millisecond
 )
 
-// offering is a definition's part in it.
+// offerState is a definition's state for offering events to other processes.
 type offerState struct {
-	offers             []*mailbox // that may not be taken yet
-	startedAtLastRound int64      // its tasks at the last round of offers
-	offersTimers       bool
+	offers             []*mailbox // the mailboxes whose offers may still be open
+	startedAtLastRound int64      // tasksStarted when the next round of offers was planned
+	offersTimers       bool       // see AllowTimerOffers
 }
 
-// hasPeers reports whether other processes may run the definition's handlers.
+// hasPeers reports whether the definition can share work with other processes. That requires that this process does not
+// own all of its slots, and that it is open and not a publisher.
 func (d *definition) hasPeers() bool {
 	return d.ownedSlots < store.Slots && !d.OwnWorkers && d.guests != nil
 }
 
-// starved yields the definitions that have peers, and mailboxes that wait for a worker.
+// definitionsLackingWorkers yields the definitions that have peers and ready mailboxes. It yields a definition once for
+// each level in whose rotation it is.
 func (c *Core) definitionsLackingWorkers(yield func(*definition) bool) {
 	for _, rotation := range c.rotations {
 		for _, d := range rotation {
@@ -52,7 +61,7 @@ func (c *Core) definitionsLackingWorkers(yield func(*definition) bool) {
 	}
 }
 
-// planOffers keeps a round of offers planned while mailboxes wait for workers.
+// planOffers plans the next round of offers, if none is planned and mailboxes are waiting for workers.
 func (c *Core) planOffers() {
 	if !c.nextOffersAt.IsZero() {
 		return
@@ -62,6 +71,7 @@ func (c *Core) planOffers() {
 	}
 }
 
+// makeOffers runs a round of offers. A definition in the shared queue is left to offerFronts.
 func (c *Core) makeOffers() {
 	c.nextOffersAt = time.Time{}
 	for _, d := range slices.Collect(c.definitionsLackingWorkers) {
@@ -74,7 +84,8 @@ func (c *Core) makeOffers() {
 	}
 }
 
-// isSlow reports whether slow handlers have at least half of the workers that a definition waits for.
+// waitsBehindSlowHandlers reports whether slow handlers occupy at least half of the workers that d waits for. Those are
+// its own workers if it is full, and otherwise the process's.
 func (c *Core) waitsBehindSlowHandlers(d *definition) bool {
 	if d.isFull() {
 		return 2*d.slowTaskCount(c.now) >= d.maxWorkers()
@@ -88,6 +99,7 @@ func (c *Core) waitsBehindSlowHandlers(d *definition) bool {
 	return 2*slow >= c.cfg.Workers
 }
 
+// slowTaskCount returns the number of the definition's running tasks that are slow.
 func (d *definition) slowTaskCount(now time.Time) (n int) {
 	for m := d.withTask.first; m != nil; m = m.next {
 		if m.state == running && m.task.isSlow(now) {
@@ -97,16 +109,23 @@ func (d *definition) slowTaskCount(now time.Time) (n int) {
 	return n
 }
 
+// isSlow reports whether the task began its handlers at least slowRunTime ago.
 func (t *Task) isSlow(now time.Time) bool {
 	return !t.began.IsZero() && now.Sub(t.began) >= slowRunTime
 }
 
-// offer tops up a definition's open offers. They go by its slots, so their sum over all processes, which
-// each of them reads, hardly grows with the fleet.
+// offerFromBack delegates events from the back of d's queues, so that idle processes can steal them. It keeps one offer
+// open for each slot of d that this process owns, and at least two. Offers of a lower priority do not count against an
+// event.
+//
+// Every process reads all open offers. A definition has a fixed number of slots, so this limit keeps that read small as
+// the fleet grows.
 func (c *Core) offerFromBack(d *definition) {
 	d.pruneOffers()
-	startingSoon := int(d.tasksStarted - d.startedAtLastRound) // as many get a worker here before the next round
-	var offersAtOrAbove [cleanupLevel + 1]int                  // the open offers of each level or above, since lower ones must not keep it out
+	// As many mailboxes as started since the last round will probably start here before the next one, so they are not
+	// offered.
+	startingSoon := int(d.tasksStarted - d.startedAtLastRound)
+	var offersAtOrAbove [cleanupLevel + 1]int
 	for _, m := range d.offers {
 		for level := range m.level() + 1 {
 			offersAtOrAbove[level]++
@@ -122,11 +141,12 @@ func (c *Core) offerFromBack(d *definition) {
 	c.startOfferTasks(d, chosen)
 }
 
-// pruneOffers forgets those that are taken.
+// pruneOffers removes the mailboxes from d.offers whose offers are no longer open, because some process has taken the
+// event or it cannot start now.
 func (d *definition) pruneOffers() {
 	d.offers = slices.DeleteFunc(d.offers, func(m *mailbox) bool {
 		head := m.events.Head()
-		if m.state == housekeeping {
+		if m.state == housekeeping { // The offer may still be being written.
 			return false
 		}
 		headIsOffer := head != nil && head.Value.delegated && head.Value.crashScore == 0
@@ -134,10 +154,11 @@ func (d *definition) pruneOffers() {
 	})
 }
 
-// offerAll delegates the first event of each mailbox.
+// startOfferTasks starts a task for each chosen mailbox that delegates its first event.
 func (c *Core) startOfferTasks(d *definition, chosen []*mailbox) {
 	for _, m := range chosen {
-		m.events.Advance(c.now) // a timer may go first now
+		// A timer may have fallen due and become the first event, so the checks are repeated.
+		m.events.Advance(c.now)
 		if head := m.events.Head(); !head.Due(c.now) || !m.mayBeOffered(head) {
 			continue
 		}
@@ -147,18 +168,20 @@ func (c *Core) startOfferTasks(d *definition, chosen []*mailbox) {
 		c.launch(t, housekeeping)
 		m.offeredNotBefore = m.events.Head().NotBefore
 		d.offers = append(d.offers, m)
-		c.expectOffers(d) // its row shows when it is taken
+		c.expectOffers(d) // The owner learns from the row when the offer is taken.
 	}
 }
 
-// expectOffers polls often for them, unless the line's looks will do.
+// expectOffers makes the feed poll often for delegated events for a while. The shared queue plans its own polls, so it
+// does not need this.
 func (c *Core) expectOffers(d *definition) {
 	if !c.usesSharedQueue(d) {
 		c.feed.ExpectDelegated(c.now)
 	}
 }
 
-// lastWaiting yields up to n mailboxes that lack nothing but a worker, from the ends of the queues.
+// lastInQueues yields up to n mailboxes that lack only a worker. It goes from the highest level to the lowest, and
+// through each queue from the back. It skips the gates at which a limit is reached.
 func (d *definition) lastInQueues(n int) iter.Seq[*mailbox] {
 	return func(yield func(*mailbox) bool) {
 		yieldOne := func(m *mailbox) bool { n--; return n >= 0 && yield(m) }
@@ -180,15 +203,18 @@ func (d *definition) lastInQueues(n int) iter.Seq[*mailbox] {
 	}
 }
 
-// isIdle reports whether a worker would be left for a definition if all of its mailboxes started.
+// hasSpareWorker reports whether a worker would still be free for d if all of its waiting mailboxes started.
 func (c *Core) hasSpareWorker(d *definition) bool {
 	waiting := d.inState[ready] + d.inState[queuedAtGate]
 	processHasRoom := d.OwnWorkers || c.busyWorkers+waiting < c.cfg.Workers
 	return processHasRoom && d.busyWorkers()+waiting < d.maxWorkers()
 }
 
-// takes reports whether this process competes for a delegated event of another one's slot. An offer
-// whose start is recorded has a thief, and if that dies the owner takes over.
+// competesFor reports whether this process should try to run e, a delegated event of another process's slot. It always
+// tries an event that was delegated because another program could not handle it. It tries an offer only if it has a
+// spare worker or less urgent work.
+//
+// An offer with a crash score has already been stolen. If the process that stole it dies, the owner takes over.
 func (c *Core) competesFor(d *definition, e *store.InboxEntry) bool {
 	if !feed.IsOffer(e) {
 		return true
@@ -196,7 +222,8 @@ func (c *Core) competesFor(d *definition, e *store.InboxEntry) bool {
 	return e.Crashes == 0 && (c.hasSpareWorker(d) || c.outranksWaitingWork(d, e))
 }
 
-// passesQueue reports whether an event is more urgent than some that wait for the same workers here.
+// outranksWaitingWork reports whether e is more urgent than some ready mailbox that waits for the same workers in this
+// process.
 func (c *Core) outranksWaitingWork(d *definition, e *store.InboxEntry) bool {
 	level := record.PriorityOf(&e.Event).Or(d.Priority)
 	if isCleanup(e) {
@@ -213,7 +240,8 @@ func (c *Core) outranksWaitingWork(d *definition, e *store.InboxEntry) bool {
 	return false
 }
 
-// lookForOffers follows the end of a task that suggests that others may have too much to do.
+// pollOffersAfterTask polls for offers if t has left a spare worker, and suggests that other processes have too much to
+// do. A task under the execution's lock was probably stolen, which is a strong sign. A slow task is a weaker one.
 func (c *Core) pollOffersAfterTask(t *Task) {
 	switch d := t.Slot.def; {
 	case !d.hasPeers() || !c.hasSpareWorker(d) || c.usesSharedQueue(d):

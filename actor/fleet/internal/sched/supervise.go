@@ -6,45 +6,53 @@ import (
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 )
 
-// right is what entitles a task to run.
+// This file watches running tasks. It plans their side actions, cancels a task that must stop, and abandons a task that
+// ignores the cancellation.
+
+// runRight is what entitles a task to run. A task in an owned slot starts under the slot's lease, and a handover moves
+// it under its execution's lock. A guest's task has only the lock.
 type runRight uint8
 
 const (
-	underSlotLease     runRight = iota // of its slot, which is not released before the task ends
-	underExecutionLock                 // of its execution alone: it is a guest, or was handed over
-	revoked                            // it has finished or was abandoned
+	underSlotLease     runRight = iota // the slot is not released while the task has this right
+	underExecutionLock                 // the task is a guest's, or was handed over
+	revoked                            // the task has finished or was abandoned
 )
 
-// supervision is what happens beside a task that takes long. A zero time means that nothing is planned.
+// supervision holds the deadlines of a task. A zero time means that nothing is planned.
 type supervision struct {
 	right        runRight
-	began        time.Time
-	crashScore   uint8 // of its event
-	inSideAction bool
+	began        time.Time // when Begin let the task call handlers
+	crashScore   uint8     // the first event's score when the task was created
+	inSideAction bool      // the driver is performing a side action
 
+	// These are the times of the side actions: see plannedTimeOf.
 	markRunningAt, checkAt, handOverAt, resetScoreAt time.Time
 	// The task is cancelled at stopAt, or at evictAt if it still runs under its slot's lease.
 	stopAt, evictAt time.Time
-	abandonAt       time.Time // after it was cancelled
-	// A direct call is cancelled at giveWayAt, and goes to the inbox. Its task is not abandoned for that, since the
-	// repetition has to wait until the handler has returned.
+	abandonAt       time.Time // set when the task is cancelled
+	// directDeadline is when a direct call is cancelled and sent to the inbox instead. Its task is not abandoned,
+	// because the second attempt must wait until the handler has returned.
 	directDeadline time.Time
 }
 
 const (
-	// longRun is how long a handler runs before its row says so.
+	// markRunningAfter is how long a handler runs before a note in its event's row says so.
 	markRunningAfter = time.Second
-	// checkInterval is how often a task asks whether its execution has ended, if wake events go to
-	// another process.
+	// checkInterval is how often a task under its execution's lock checks whether the execution has ended. It must
+	// check, because wake events go to the slot's owner.
 	checkInterval = time.Second
+	// retryInterval is the pause after a side action or a permit request has failed.
 	retryInterval = 500 * time.Millisecond
 	// AbandonAfter is how long a handler may take to return after its context was cancelled.
 	AbandonAfter = time.Second
 )
 
-// supervise does what is due for a task, and sets the deadline for what is not.
+// supervise emits the effects that are due for t, and sets the mailbox's deadline to the next time at which one will
+// be.
 func (c *Core) supervise(t *Task) {
 	var next time.Time
+	// due reports whether a planned time has come. It also records the earliest future time in next.
 	due := func(at time.Time) bool {
 		if at.IsZero() {
 			return false
@@ -84,7 +92,8 @@ func (c *Core) supervise(t *Task) {
 		return
 	}
 	inHandler := m.state >= running && m.state <= stuck
-	if inHandler && t.abandonAt.IsZero() && t.Direct == nil { // Chores need a row, which a direct call lacks.
+	// Side actions need the event's row, which a direct call does not have.
+	if inHandler && t.abandonAt.IsZero() && t.Direct == nil {
 		for _, action := range [...]Action{HandOver, CancelIfEnded, ResetCrashScore, MarkRunning} {
 			if at := t.plannedTimeOf(action); !t.inSideAction && due(*at) {
 				*at, t.inSideAction = time.Time{}, true
@@ -99,6 +108,7 @@ func (c *Core) supervise(t *Task) {
 	}
 }
 
+// plannedTimeOf returns the field that holds the time of a side action.
 func (s *supervision) plannedTimeOf(action Action) *time.Time {
 	switch action {
 	case HandOver:
@@ -111,7 +121,7 @@ func (s *supervision) plannedTimeOf(action Action) *time.Time {
 	return &s.markRunningAt
 }
 
-// SideActionDone takes the result of a chore. One that has failed is tried again.
+// SideActionDone takes the result of a side action. A failed action is tried again after retryInterval.
 func (c *Core) SideActionDone(t *Task, action Action, ok bool) {
 	if t.right == revoked {
 		return
@@ -133,7 +143,8 @@ func (c *Core) SideActionDone(t *Task, action Action, ok bool) {
 	c.supervise(t)
 }
 
-// nextCheck returns when tasks check next. They do so together, and can then share their requests.
+// nextCheckTime returns the time of the next CancelIfEnded. All tasks check at the same time, so that their reads can
+// share a request.
 func (c *Core) nextCheckTime() time.Time {
 	if !c.nextCheckAt.After(c.now) {
 		c.nextCheckAt = c.now.Add(checkInterval)
@@ -141,6 +152,7 @@ func (c *Core) nextCheckTime() time.Time {
 	return c.nextCheckAt
 }
 
+// setRight changes what entitles t to run. If t was the last task under a draining slot's lease, the slot is released.
 func (c *Core) setRight(t *Task, r runRight) {
 	if t.right == underSlotLease {
 		t.Slot.leasedTasks--

@@ -2,18 +2,21 @@ package sched
 
 import "slices"
 
-// waitlist has the heads of gates that lack a pool. It has a lane for each priority, and one for cleanups.
+// waitlist holds the heads that are blocked on one pool, and decides whose turn it is. Each priority gets twice as many
+// starts as the one below, and within a level the oldest head goes first.
 //
-// A head that is woken may find that it lacks another pool. That must not cost it its turn, so each lane is ordered by
-// age, and a priority is charged only when one of its heads starts.
+// A woken head may find that it lacks another pool, and that must not cost it its turn. So each list is ordered by the
+// heads' tickets, and a level is charged only when one of its heads starts.
 //
-// A newcomer is a head whose group has had no start since the oldest head of its lane came. Newcomers get every other
-// start ahead of their turn. A group that pauses for less than a round is no newcomer, so pausing gains it nothing.
+// As in fq_codel, a group that has been idle goes first once. A head is a newcomer if its group has had no start since
+// the oldest head of its level arrived. Newcomers get at most every other start ahead of their turn. A group that
+// pauses for less than a round is not a newcomer, so pausing gains it nothing.
 type waitlist struct {
 	levels [cleanupLevel + 1]struct{ regulars, newcomers list }
 	priorityShares
 }
 
+// push adds the head m to the waitlist in the order of tickets, and decides whether it is a newcomer.
 func (w *waitlist) push(m *mailbox) {
 	g := m.gate
 	atLevel := &w.levels[g.level()]
@@ -38,7 +41,7 @@ func (w *waitlist) push(m *mailbox) {
 	target.push(m)
 }
 
-// older returns the head that came first. Either may be nil.
+// older returns the head with the lower ticket. Either may be nil.
 func older(a, b *mailbox) *mailbox {
 	if a == nil || b != nil && b.gate.ticket < a.gate.ticket {
 		return b
@@ -53,8 +56,8 @@ func (w *waitlist) len() (n int) {
 	return n
 }
 
-// inTurn yields the gates of a pool's waiters in the order in which they get permits. The heads that already have a
-// permit count as if they had started.
+// waitersInOrder yields the gates of the pool's waiters in the order in which they will get permits. It simulates their
+// turns on a copy of the shares. Heads that have a reserved permit or are woken count as if they had started.
 func (p *pool) waitersInOrder(yield func(*gate) bool) {
 	planned := p.waiters.priorityShares
 	for _, g := range p.reserved {
@@ -86,7 +89,7 @@ func (p *pool) waitersInOrder(yield func(*gate) bool) {
 	}
 }
 
-// first returns the gate that gets the next permit, or nil.
+// firstWaiter returns the gate that gets the next permit, or nil.
 func (p *pool) firstWaiter() *gate {
 	for g := range p.waitersInOrder {
 		return g
@@ -94,7 +97,7 @@ func (p *pool) firstWaiter() *gate {
 	return nil
 }
 
-// front yields the first gates of inTurn, so that tending a pool takes a bounded time.
+// firstWaiters is like waitersInOrder, but stops early, so that updating a pool takes a bounded time.
 func (p *pool) firstWaiters(yield func(*gate) bool) {
 	const maxWaiters = 128
 	n := 0
@@ -104,7 +107,8 @@ func (p *pool) firstWaiters(yield func(*gate) bool) {
 	})
 }
 
-// claimants yields the gates for which the pool fetches permits.
+// gatesToFetchFor yields the gates for which the pool requests permits: those that are next up at another pool, and
+// then its own waiters.
 func (p *pool) gatesToFetchFor(yield func(*gate) bool) {
 	for _, g := range p.nextUpElsewhere {
 		if !yield(g) {
@@ -114,21 +118,22 @@ func (p *pool) gatesToFetchFor(yield func(*gate) bool) {
 	p.waitersInOrder(yield)
 }
 
-// shares divides the permits of a limit among the priorities and cleanups, as fairness divides workers.
+// priorityShares divides the permits of a limit among the levels, as fairness divides workers.
 type priorityShares struct {
-	// gates counts the gates of each priority that need the limit, wherever their heads wait.
+	// gateCounts counts the gates of each level that need the limit, wherever their heads wait.
 	gateCounts [cleanupLevel + 1]int
-	// wait and closedLast are as in fairness.
+	// turnDistance and cleanupWentLast have the same meaning as in fairness.
 	turnDistance    [Priorities]int
 	cleanupWentLast bool
-	// newLast tells for each level that a newcomer has had its last start.
+	// newcomerWentLast is true for a level whose last start went to a newcomer.
 	newcomerWentLast [cleanupLevel + 1]bool
 }
 
-// maxCredit bounds what a priority saves up while other limits hold it back. It is four starts at the lowest priority.
+// maxCredit limits how many turns a priority saves up while other limits hold it back. It equals four starts at the
+// lowest priority.
 const maxCredit = 4 << (Priorities - 1)
 
-// next returns the level whose turn it is, of those that compete, or -1 if none does.
+// nextLevel returns the level whose turn it is, among those that compete, or -1 if none does.
 func (s *priorityShares) nextLevel(competes func(level int) bool) int {
 	best := -1
 	for level := Priorities - 1; level >= 0; level-- {
@@ -142,7 +147,8 @@ func (s *priorityShares) nextLevel(competes func(level int) bool) int {
 	return best
 }
 
-// promise counts a start that is only planned. It is for a copy of the shares.
+// chargePlanned is a simpler form of charge for a start that has not happened yet. It must be called only on a copy of
+// the shares.
 func (s *priorityShares) chargePlanned(g *gate) {
 	level := g.level()
 	s.newcomerWentLast[level] = g.isNewcomer
@@ -152,7 +158,8 @@ func (s *priorityShares) chargePlanned(g *gate) {
 	}
 }
 
-// charge puts off the next turn of a priority that has had a start.
+// charge records a start at g, which postpones the next turn of the gate's level. It also reduces all distances by the
+// smallest one, so that they stay small.
 func (s *priorityShares) charge(g *gate) {
 	started := g.level()
 	s.newcomerWentLast[started] = g.isNewcomer
@@ -162,7 +169,8 @@ func (s *priorityShares) charge(g *gate) {
 	}
 	advance := s.turnDistance[started]
 	for level, distance := range s.turnDistance {
-		if s.gateCounts[level] > 0 { // a priority without work saves no turns
+		// Only priorities with work keep their lead, so a priority without work does not save up turns.
+		if s.gateCounts[level] > 0 {
 			advance = min(advance, distance)
 		}
 	}

@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 )
 
-// Waits tells why the due events of each definition wait, if one of them has done so for some time. It goes through
-// all mailboxes.
+// Waits reports to operators why due events are waiting. It includes each definition that has an event which has been
+// due for atLeast. It visits every mailbox, so it should be called rarely.
 func (c *Core) Waits(atLeast time.Duration) map[string]record.Waits {
 	slots := make(map[*definition][]*Slot)
 	for _, s := range c.slots {
@@ -26,7 +26,8 @@ func (c *Core) Waits(atLeast time.Duration) map[string]record.Waits {
 			}
 		}
 		for m := range d.withTask.all {
-			if m.slot.state != owned || m.slot.isGuest { // its owner takes the handler for healthy
+			// The owner of these executions assumes that their handlers are healthy, so this process must report them.
+			if m.slot.state != owned || m.slot.isGuest {
 				c.addWait(&w, m)
 			}
 		}
@@ -37,7 +38,8 @@ func (c *Core) Waits(atLeast time.Duration) map[string]record.Waits {
 	return reports
 }
 
-// addWait counts a mailbox.
+// addWait adds the wait of m's first event to w, under the cause of that wait. If the first event is being handled, the
+// wait of the event behind it counts instead. Events that are not due and suspended executions are left out.
 func (c *Core) addWait(w *record.Waits, m *mailbox) {
 	head := m.events.Head()
 	isHeld := m.state == blocked && head != nil && m.hold.seq == head.Seq
@@ -65,7 +67,7 @@ func (c *Core) addWait(w *record.Waits, m *mailbox) {
 	case m.isInQueue():
 		w.Active++
 		w.ForWorker = max(w.ForWorker, c.now.Sub(time.UnixMicro(m.waitsForWorkerSince())))
-	default: // such as an event that no program knows
+	default: // For example, no program knows the kind of event.
 		w.ForWorker = max(w.ForWorker, waited)
 	}
 	if w.Oldest.IsZero() || since.Before(w.Oldest) {
@@ -73,17 +75,17 @@ func (c *Core) addWait(w *record.Waits, m *mailbox) {
 	}
 }
 
-// waitsForWorkerSince leaves out the time before the execution's last turn, and for the head of a gate that before
-// the gate's last start.
+// waitsForWorkerSince returns since when m has waited for a worker, in microseconds since 1970. It leaves out the time
+// before the execution's last turn and, for the head of a gate, before the gate's last start.
 func (m *mailbox) waitsForWorkerSince() int64 { return max(m.rank().since, m.position.since) }
 
-// isAtLimit reports whether a mailbox waits for a limit that is reached. The head of a gate does not while it is ready.
+// isAtLimit reports whether m waits for a limit that is reached. A head that is ready waits for a worker instead.
 func (m *mailbox) isAtLimit() bool {
 	isReached := func(p *pool) bool { return p.limitReached && !p.priorWriteUnknown }
 	return m.gate != nil && m.state != ready && slices.ContainsFunc(m.gate.pools, isReached)
 }
 
-// secondDue returns the event behind the first if it is due, or nil.
+// secondDueEvent returns the event behind the first if it is due, or nil.
 func (m *mailbox) secondDueEvent(now time.Time) *item {
 	m.events.unpack(2)
 	head := m.events.Head()

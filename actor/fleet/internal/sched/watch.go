@@ -6,20 +6,22 @@ import (
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 )
 
-// A task that runs for long may take events that wait behind its own.
+// A long-running task can consume events that wait behind its own, without ending first. This file tells the task which
+// events are waiting, and when that changes.
 
-// PendingEvents is what a process knows of the events of a task's execution.
+// PendingEvents is what the process knows about the events of a task's execution.
 type PendingEvents struct {
-	// Watched tells that it learns of new ones. Otherwise the rest is zero.
+	// Watched is true if the process learns of the execution's new events. Otherwise the other fields are zero.
 	Watched bool
-	// Due are in handling order, without wake events and most timers. Next is when another falls due, or zero.
+	// Due lists the due events in handling order, without wake events and most timers. Next is when another event falls
+	// due, or zero.
 	Due  []int64
 	Next time.Time
-	// UpTo is a number up to which no plain event is missing.
+	// UpTo is a sequence number up to which no plain event is missing from Due.
 	UpTo int64
 }
 
-// Watch returns the outlook of a task. One Ring follows when that may have changed.
+// Watch returns the pending events of a task's execution. One NotifyWatcher effect follows when they may have changed.
 func (c *Core) Watch(t *Task) PendingEvents {
 	if !t.receivesEvents() {
 		return PendingEvents{}
@@ -41,17 +43,18 @@ func (c *Core) Watch(t *Task) PendingEvents {
 	return pending
 }
 
-// EventsConsumed tells that a task has removed events that waited behind its own.
+// EventsConsumed reports that a task has removed events from the inbox that waited behind its own.
 func (c *Core) EventsConsumed(t *Task, seqs []int64) {
-	if t.receivesEvents() { // otherwise whoever has it reads the rows again, under the execution's lock
+	// Otherwise another mailbox has the events, and its task reads their rows again under the execution's lock.
+	if t.receivesEvents() {
 		c.removeGoneEvents(t.mailbox, seqs)
 	}
 }
 
-// hasMailbox reports whether the events of the task's execution come to its mailbox.
+// receivesEvents reports whether new events of the task's execution are delivered to the task's mailbox.
 func (t *Task) receivesEvents() bool { return !t.Guest && !t.eventsCleared && t.right != revoked }
 
-// ring tells a task that watches that its outlook has changed. t may be nil.
+// notifyWatcher tells t that its pending events may have changed, if it has called Watch. t may be nil.
 func (c *Core) notifyWatcher(t *Task) {
 	if t != nil && t.isWatching {
 		t.isWatching = false

@@ -2,31 +2,32 @@ package sched
 
 import "time"
 
-// A workflow commits before each step. With a distant database that takes far longer than a quick step, so the turn
-// gives its worker to others meanwhile, and then competes for one again. It goes before those of its definition that
-// have not begun.
+// A workflow commits before each step. With a distant database, that commit takes far longer than a quick step. The
+// task therefore yields its worker during the commit, and competes for a worker again afterwards. It then goes before
+// the mailboxes of its definition and level that have no task yet.
 //
-// That puts more runs under way than there are workers, which is of use only while workers soon come free. So a
-// definition yields no more of them than its turnover. A turn that still gets none in time ends before its step, as a
-// long one does, and its run waits in the inbox.
+// Yielding puts more runs in progress than there are workers, which helps only while workers soon become free. So a
+// definition may have only as many yielded tasks as it has had recent quick returns (quick_returns.go). A task that
+// still gets no worker in time ends before its step, as a long turn does, and the run's event waits in the inbox.
 
 const (
-	// resumePatience is how long a turn waits for a worker.
+	// resumeTimeout is how long a task that has yielded waits for a worker.
 	resumeTimeout = time.Second
-	// yieldPause is how long a definition keeps its workers after one has waited in vain.
+	// yieldPause is how long a definition stops yielding after one of its tasks has reached resumeTimeout.
 	yieldPause = time.Minute
 )
 
-// yielding is a task's part in it.
+// yieldState is a task's state for yielding its worker.
 type yieldState struct {
-	level          int       // the priority at which it competes
-	keptBytes      int       // of what it keeps in memory while it has no worker
-	stepsBeganAt   time.Time // when its last steps began, or zero
-	resumeDeadline time.Time // while it is resuming
-	hasUrgentEvent bool      // a wake event or a request to cancel has come, which its next step must not overtake
+	level          int       // the level at which the task competes for a worker
+	keptBytes      int       // the memory that the task keeps while it has no worker
+	stepsBeganAt   time.Time // when the task last resumed to run steps, or zero
+	resumeDeadline time.Time // when a resuming task stops waiting for a worker
+	hasUrgentEvent bool      // a wake event or a request to cancel has arrived, and must go before the next step
 }
 
-// Yield tells that a task runs no code until [Core.Resume], and keeps so many bytes. It may lose its worker.
+// Yield reports that a task will run no code until [Core.Resume], and keeps size bytes in memory meanwhile. The task
+// may lose its worker.
 func (c *Core) Yield(t *Task, size int) {
 	if t.right == revoked || t.mailbox.state != running {
 		return
@@ -45,9 +46,11 @@ func (c *Core) Yield(t *Task, size int) {
 	}
 }
 
+// mayYield reports whether taking the worker from t is allowed and useful. It is useful only if at least half of the
+// workers are busy, and the definition's code returns quickly.
 func (c *Core) mayYield(t *Task, size int) bool {
 	d := t.Slot.def
-	// A definition's own bound and its limits count whole turns, and a trial watches one.
+	// A definition's concurrency, its limits and an isolated run all apply to a whole turn, including its commits.
 	countsWholeTurn := d.Workers > 0 || len(t.loans) > 0 || t.Isolated
 	workersAreScarce := 2*c.busyWorkers >= c.cfg.Workers
 	hasRoom := c.yieldedTasks < c.cfg.Commits && c.yieldedBytes+size <= c.cfg.StageBytes
@@ -57,7 +60,8 @@ func (c *Core) mayYield(t *Task, size int) bool {
 	return !c.now.Before(d.yieldAgainAt) && d.inState[yielded]+d.inState[resuming] < d.quickReturns.recent(c.now)
 }
 
-// Resume reports whether a task has to wait before it runs code again. If so, Proceed or Refuse follows.
+// Resume is called before a task runs code again after [Core.Yield]. It reports whether the task must wait for a worker
+// or for CPU. If so, Proceed or Refuse follows.
 func (c *Core) Resume(t *Task) (waits bool) {
 	if t.right == revoked || t.mailbox.state != yielded {
 		t.stepsBeganAt = c.now
@@ -69,7 +73,7 @@ func (c *Core) Resume(t *Task) (waits bool) {
 	return true
 }
 
-// proceed gives a resuming task a worker.
+// resumeWithWorker gives a worker to a resuming task. The task may still have to wait for CPU.
 func (c *Core) resumeWithWorker(t *Task) {
 	t.stepsBeganAt = c.now
 	c.setState(t.mailbox, running)
@@ -79,13 +83,13 @@ func (c *Core) resumeWithWorker(t *Task) {
 	}
 }
 
-// mustStayIdle reports whether a resuming task is to start no step, whatever workers there are.
+// mustNotRunCode reports whether a waiting task must end instead of running more code, even if a worker is free.
 func (t *Task) mustNotRunCode() bool {
 	isCancelled := !t.abandonAt.IsZero()
 	return t.hasUrgentEvent || t.eventsCleared || isCancelled
 }
 
-// denyWorker lets a resuming task end without a worker.
+// refuseResume tells a resuming task to end without getting a worker.
 func (c *Core) refuseResume(t *Task) {
 	c.setState(t.mailbox, yielded)
 	c.emit(Effect{Action: Refuse, Task: t})

@@ -225,18 +225,3 @@ func (c *Core) NegligibleRunQueue() int {
 	}
 	return 2 * c.cpu.minHandlers
 }
-
-// restoreQueuePosition moves a mailbox whose task was refused CPU from the back of its queue to the position that its
-// rank gives it, which is near the front.
-func restoreQueuePosition(m *mailbox) {
-	if m.state != ready && m.state != queuedAtGate {
-		return
-	}
-	l := m.list
-	m.unlink()
-	next := l.first
-	for next != nil && compareRanks(next, m) <= 0 {
-		next = next.next
-	}
-	l.insert(m, next)
-}

@@ -42,6 +42,14 @@ type isolation struct {
 	isolationPausedUntil time.Time // see isolationPause
 }
 
+// crashScore returns the crash score of the first event, or 0 if there is none.
+func (m *mailbox) crashScore() uint8 {
+	if head := m.events.Head(); head != nil {
+		return head.Value.crashScore
+	}
+	return 0
+}
+
 // pauseIsolation keeps suspects from starting for isolationPause. If a suspect is running, its recorded start is
 // undone, because a crash would no longer point to it.
 func (c *Core) pauseIsolation() {

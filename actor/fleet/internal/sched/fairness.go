@@ -192,6 +192,12 @@ func (f *fairness) returnTurn(d *definition, level int) {
 	}
 }
 
+// mayStart reports whether d can start a mailbox now. It needs a worker and room for a commit, and must not be waiting
+// for a poll for offers.
+func (c *Core) mayStart(d *definition) bool {
+	return c.hasWorker(d) && c.hasRoomToCommit(d) && !(c.isPollingOffers() && c.usesSharedQueue(d))
+}
+
 // hasWorker reports whether both the process's limit and the definition's limit allow d another worker.
 func (c *Core) hasWorker(d *definition) bool {
 	processHasRoom := d.OwnWorkers || c.busyWorkers < c.cfg.Workers

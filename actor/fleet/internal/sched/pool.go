@@ -104,6 +104,9 @@ func (c *Core) poolOf(key permit.Key) *pool {
 	return p
 }
 
+// isTotalConcurrency reports whether p is a concurrency limit that covers all groups together.
+func (p *pool) isTotalConcurrency() bool { return !p.IsRate() && p.Group == "" }
+
 // schedulePoolUpdate makes Flush call updatePool for p before it picks the next mailbox.
 func (c *Core) schedulePoolUpdate(p *pool) { c.poolDeadlines.set(p, c.now) }
 

@@ -100,6 +100,21 @@ func (q *readyQueue) sort() {
 	q.gated.sort()
 }
 
+// restoreQueuePosition moves a mailbox whose task was refused CPU from the back of its queue to the position that its
+// rank gives it, which is near the front.
+func restoreQueuePosition(m *mailbox) {
+	if m.state != ready && m.state != queuedAtGate {
+		return
+	}
+	l := m.list
+	m.unlink()
+	next := l.first
+	for next != nil && compareRanks(next, m) <= 0 {
+		next = next.next
+	}
+	l.insert(m, next)
+}
+
 // sortGate sorts the queue of g, and makes the oldest mailbox the gate's head.
 func (c *Core) sortGate(g *gate) {
 	g.queue.sort()
@@ -130,12 +145,4 @@ func (c *Core) swapHeadWithNext(m *mailbox) {
 	// The two mailboxes exchange their states, so all counters stay correct without setState.
 	next.state, m.state = m.state, queuedAtGate
 	g.queue.pushRanked(m)
-}
-
-// crashScore returns the crash score of the first event, or 0 if there is none.
-func (m *mailbox) crashScore() uint8 {
-	if head := m.events.Head(); head != nil {
-		return head.Value.crashScore
-	}
-	return 0
 }

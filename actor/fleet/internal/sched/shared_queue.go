@@ -124,9 +124,6 @@ func (c *Core) recordRunTime(t *Task) {
 	}
 }
 
-// isTotalConcurrency reports whether p is a concurrency limit that covers all groups together.
-func (p *pool) isTotalConcurrency() bool { return !p.IsRate() && p.Group == "" }
-
 // recordUnfinishedRunTime raises the mean run time if all the workers that d waits for are occupied by handlers that
 // have already run for longer. Otherwise the process would not notice that its handlers are slow until the first one
 // returns.
@@ -170,12 +167,6 @@ func (c *Core) pollOffers() {
 
 // isPollingOffers reports whether the shared queue is waiting for a poll for offers.
 func (c *Core) isPollingOffers() bool { return c.now.Before(c.sharedQueue.pollDeadline) }
-
-// mayStart reports whether d can start a mailbox now. It needs a worker and room for a commit, and must not be waiting
-// for a poll for offers.
-func (c *Core) mayStart(d *definition) bool {
-	return c.hasWorker(d) && c.hasRoomToCommit(d) && !(c.isPollingOffers() && c.usesSharedQueue(d))
-}
 
 // offerPollInterval returns how often an idle worker of d polls for offers.
 func (c *Core) offerPollInterval(d *definition) time.Duration {

@@ -23,7 +23,7 @@ var faults = []fault{
 	{"numbers that become visible late are skipped", "sched/feed/scan.go", "if !f.Concurrent {", "if true {"},
 	{"mailboxes in backoff take the room of others", "sched/memory.go", "return d.runnableCount() +", "return d.inState[blocked] + d.runnableCount() +"},
 	{"guests take no lock", "sched/attempt/sharing.go", "if !a.Task.NeedsLock && !a.events[0].Passed {", "if true {"},
-	{"no handler runs", "sched/shared_queue.go", "c.hasRoomToCommit(d)", "false"},
+	{"no handler runs", "sched/fairness.go", "c.hasRoomToCommit(d)", "false"},
 	{"a page of large events is taken for the last", "sched/feed/scan.go", "withheld || !res.more", "len(rows) < f.Page"},
 	{"a sweep ends at a page of large events", "sched/feed/sweep.go", "case res.more:", "case len(res.rows) == f.Page:"},
 	{"a handover delegates nothing", "sched/attempt/sharing.go", "row.Passed = true", "row.Passed = false"},

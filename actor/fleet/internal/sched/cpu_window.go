@@ -93,6 +93,17 @@ func (c *Core) RunQueueMeasured(runnable int, lag time.Duration) (shortageBegan 
 	}
 	cpu.peakHandlers = cpu.handlers
 	cpu.waiters, cpu.deferredWaiters = append(cpu.deferredWaiters, cpu.waiters...), nil
+	c.updateDefinitionWindows(isShortOfCPU, isOverloaded, busyDefinitions)
+	if cpuBound < heavyLoadFactor*cpu.minHandlers && c.now.Sub(cpu.lastProbeAt) >= probeInterval {
+		c.grantProbe()
+	}
+	return shortageBegan
+}
+
+// updateDefinitionWindows sets each definition's window after a measurement, and renews the ration. The ration is
+// smaller by the rationed handlers that may still be computing.
+func (c *Core) updateDefinitionWindows(isShortOfCPU, isOverloaded bool, busyDefinitions int) {
+	cpu := &c.cpu
 	cpu.limitedDefinitions = cpu.limitedDefinitions[:0]
 	rationInUse := 0
 	for _, d := range c.sortedDefinitions {
@@ -113,10 +124,6 @@ func (c *Core) RunQueueMeasured(runnable int, lag time.Duration) (shortageBegan 
 		}
 	}
 	cpu.rationLeft = probeLoadFactor*cpu.minHandlers - min(rationInUse, cpu.computing)
-	if cpuBound < heavyLoadFactor*cpu.minHandlers && c.now.Sub(cpu.lastProbeAt) >= probeInterval {
-		c.grantProbe()
-	}
-	return shortageBegan
 }
 
 // estimateCPUBound updates each definition's estimatedCPUBound, given the number of goroutines that compute. It returns

@@ -60,25 +60,39 @@ func (c *Core) pauseIsolation() {
 	}
 }
 
-// advanceIsolation isolates the waiting suspect with the highest score, if none is isolated. If the isolated suspect is
-// running while others wait, it plans the end of that isolation: see survivalTimes.
+// advanceIsolation isolates the next suspect if none is isolated. While further suspects wait, it limits how long the
+// isolated one may keep them waiting.
 func (c *Core) advanceIsolation() {
+	// The loop repeats if updateState finds that the chosen suspect cannot run now, which ends its isolation.
 	for c.isolationQueue.len > 0 && c.isolated == nil {
-		next := c.isolationQueue.first
-		for m := next.next; m != nil; m = m.next {
-			if m.events.Head().Value.crashScore > next.events.Head().Value.crashScore {
-				next = m
-			}
-		}
+		next := c.strongestSuspect()
 		c.isolated = next
 		c.updateState(next)
 	}
-	if c.isolationQueue.len == 0 || c.isolated.state != running {
+	if c.isolationQueue.len > 0 && c.isolated.state == running {
+		c.planEndOfIsolation(c.isolated.task)
+	}
+}
+
+// strongestSuspect returns the first of the waiting suspects with the highest crash score. At least one must be waiting.
+func (c *Core) strongestSuspect() *mailbox {
+	strongest := c.isolationQueue.first
+	for m := strongest.next; m != nil; m = m.next {
+		if m.crashScore() > strongest.crashScore() {
+			strongest = m
+		}
+	}
+	return strongest
+}
+
+// planEndOfIsolation plans to reset the crash score of the isolated task t once its handler has survived for long
+// enough: see survivalTimes.
+func (c *Core) planEndOfIsolation(t *Task) {
+	earlierRuns := max(0, int(t.crashScore)-IsolateAtScore) / IsolatedCrashScore
+	isLastRun := earlierRuns >= len(survivalTimes)
+	if isLastRun || !t.resetScoreAt.IsZero() || t.inSideAction {
 		return
 	}
-	t := c.isolated.task
-	if n := max(0, int(t.crashScore)-IsolateAtScore) / IsolatedCrashScore; n < len(survivalTimes) && t.resetScoreAt.IsZero() && !t.inSideAction {
-		t.resetScoreAt = t.began.Add(survivalTimes[n])
-		c.supervise(t)
-	}
+	t.resetScoreAt = t.began.Add(survivalTimes[earlierRuns])
+	c.supervise(t)
 }

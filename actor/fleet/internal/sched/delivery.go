@@ -105,18 +105,8 @@ func (c *Core) deliver(s *Slot, e *store.InboxEntry, stale bool) {
 	c.setPrefetch(m, nil)
 	m.needsLock = m.needsLock || e.Passed
 	class := c.addEvent(m, e, stale)
-	// A wake event can name events that are gone, and a stuck handler that an operator wants abandoned.
-	if class == inboxrow.Wake {
-		wake := record.WakeIn(e)
-		c.removeGoneEvents(m, wake.Discarded)
-		if m.isStuckOn(wake.GivenUp) {
-			m.task.stopAt = c.now
-		}
-	}
-	// The execution may have been ended, so its running task checks that at once.
-	if class <= inboxrow.Cancel && m.task != nil {
-		m.task.checkAt = c.now
-		m.task.hasUrgentEvent = true
+	if class <= inboxrow.Cancel {
+		c.applyWakeOrCancel(m, e, class)
 	}
 	if e.Passed && !stale {
 		c.leaveQueueIfRetried(m)
@@ -130,6 +120,23 @@ func (c *Core) deliver(s *Slot, e *store.InboxEntry, stale bool) {
 	}
 	if d := s.def; !d.awaitsThrottle && c.room(d) == feed.Full {
 		d.awaitsThrottle, c.toThrottle = true, append(c.toThrottle, d)
+	}
+}
+
+// applyWakeOrCancel does what cannot wait until the wake event or request to cancel e gets its own task. A wake event
+// can name events that are gone, and a stuck handler that an operator wants abandoned. Either kind of event may mean
+// that the execution has ended, so a running task checks that at once.
+func (c *Core) applyWakeOrCancel(m *mailbox, e *store.InboxEntry, class inboxrow.Class) {
+	if class == inboxrow.Wake {
+		wake := record.WakeIn(e)
+		c.removeGoneEvents(m, wake.Discarded)
+		if m.isStuckOn(wake.GivenUp) {
+			m.task.stopAt = c.now
+		}
+	}
+	if m.task != nil {
+		m.task.checkAt = c.now
+		m.task.hasUrgentEvent = true
 	}
 }
 

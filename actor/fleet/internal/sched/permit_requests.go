@@ -35,17 +35,31 @@ const (
 // The time may have passed already.
 func (c *Core) planPoolUpdate(p *pool) (at time.Time, mustRequest bool) {
 	wantsMore := p.waiters.len() > 0 || min(len(p.nextUpElsewhere), c.maxWorkersUnder(p)) > p.free(c.now)
-	if !p.IsRate() {
-		isClaimed := p.waiters.len()+len(p.nextUpElsewhere)+len(p.woken)+len(p.reserved) > 0 || c.now.Before(p.retainUntil)
-		isDone := p.keepsNoStock() && !isClaimed
-		hasSurplus := p.held > max(p.usable(), p.used) || isDone && p.held > p.used
-		// More permits are of no use until the woken heads have a worker.
-		mayGetMore := wantsMore && !p.limitReached && len(p.woken) == 0
-		if !p.priorWriteUnknown && (hasSurplus || mayGetMore) {
-			return c.now, true
-		}
-		return p.nextRequestAt, p.mayBeInLedger || wantsMore || p.used > 0
+	if p.IsRate() {
+		return c.planRateUpdate(p, wantsMore)
 	}
+	return c.planConcurrencyUpdate(p, wantsMore)
+}
+
+// planConcurrencyUpdate is planPoolUpdate for a concurrency limit. The pool sends a request at once if it has permits to
+// return, or if it wants more and the limit is not known to be reached. Otherwise it polls the ledger for as long as it
+// has an account there, or uses or wants permits.
+func (c *Core) planConcurrencyUpdate(p *pool, wantsMore bool) (at time.Time, mustRequest bool) {
+	claims := p.waiters.len() + len(p.nextUpElsewhere) + len(p.woken) + len(p.reserved)
+	isClaimed := claims > 0 || c.now.Before(p.retainUntil)
+	returnsIdlePermits := p.keepsNoStock() && !isClaimed
+	hasSurplus := p.held > max(p.usable(), p.used) || returnsIdlePermits && p.held > p.used
+	// More permits are of no use until the woken heads have a worker.
+	mayGetMore := wantsMore && !p.limitReached && len(p.woken) == 0
+	if !p.priorWriteUnknown && (hasSurplus || mayGetMore) {
+		return c.now, true
+	}
+	return p.nextRequestAt, p.mayBeInLedger || wantsMore || p.used > 0
+}
+
+// planRateUpdate is planPoolUpdate for a rate. A pool that wants more tokens uses up its block before it requests the
+// next one. Any other pool waits until its block expires, unless the rate is in heavy use.
+func (c *Core) planRateUpdate(p *pool, wantsMore bool) (at time.Time, mustRequest bool) {
 	due := p.dueInBlock(c.now)
 	switch {
 	// The block has expired. Its tokens are returned, because other processes may be waiting for them.

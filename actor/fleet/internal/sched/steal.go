@@ -192,10 +192,16 @@ func (d *definition) lastInQueues(n int) iter.Seq[*mailbox] {
 			}
 			return m == nil
 		}
-		for level := cleanupLevel; level >= 0 && yieldBackward(&d.readyQueues[level].ungated) && yieldBackward(&d.readyQueues[level].prefetched); level-- {
-			for head := d.readyQueues[level].gated.last; head != nil; head = head.prev {
-				reached := slices.ContainsFunc(head.gate.pools, func(p *pool) bool { return p.limitReached })
-				if !reached && !(yieldBackward(&head.gate.queue) && yieldOne(head)) {
+		for level := cleanupLevel; level >= 0; level-- {
+			q := &d.readyQueues[level]
+			if !yieldBackward(&q.ungated) || !yieldBackward(&q.prefetched) {
+				return
+			}
+			for head := q.gated.last; head != nil; head = head.prev {
+				if slices.ContainsFunc(head.gate.pools, func(p *pool) bool { return p.limitReached }) {
+					continue
+				}
+				if !yieldBackward(&head.gate.queue) || !yieldOne(head) {
 					return
 				}
 			}

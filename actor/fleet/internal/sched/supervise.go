@@ -48,63 +48,95 @@ const (
 	AbandonAfter = time.Second
 )
 
+// nextDeadline collects the earliest future time among the times that it is asked about.
+type nextDeadline struct{ now, earliest time.Time }
+
+// isDue reports whether the planned time at has come. A zero time is never due.
+func (d *nextDeadline) isDue(at time.Time) bool {
+	if at.IsZero() {
+		return false
+	}
+	if !at.After(d.now) {
+		return true
+	}
+	if d.earliest.IsZero() || at.Before(d.earliest) {
+		d.earliest = at
+	}
+	return false
+}
+
 // supervise emits the effects that are due for t, and sets the mailbox's deadline to the next time at which one will
 // be.
 func (c *Core) supervise(t *Task) {
-	var next time.Time
-	// due reports whether a planned time has come. It also records the earliest future time in next.
-	due := func(at time.Time) bool {
-		if at.IsZero() {
-			return false
-		}
-		if at.After(c.now) && (next.IsZero() || at.Before(next)) {
-			next = at
-		}
-		return !at.After(c.now)
-	}
-	if due(t.directDeadline) {
-		t.directDeadline = time.Time{}
-		c.emit(Effect{Action: Cancel, Task: t})
-	}
-	if t.abandonAt.IsZero() {
-		mustStop := due(t.stopAt) || t.right == underSlotLease && due(t.evictAt)
-		if mustStop {
-			t.abandonAt = c.now.Add(AbandonAfter)
-			c.emit(Effect{Action: Cancel, Task: t})
-		}
-	}
-	if t.awaitsCPU && t.mustNotRunCode() {
-		c.endCPUWait(t, Refuse)
-	}
 	m := t.mailbox
-	switch {
-	case m.state != resuming:
-	case t.mustNotRunCode():
-		c.refuseResume(t)
-	case due(t.resumeDeadline):
-		t.Slot.def.yieldAgainAt = c.now.Add(yieldPause)
-		c.refuseResume(t)
-	}
-	if due(t.abandonAt) {
+	next := &nextDeadline{now: c.now}
+	c.cancelIfDue(t, next)
+	c.refuseIfDue(t, next)
+	if next.isDue(t.abandonAt) {
 		c.emit(Effect{Action: Abandon, Task: t})
-		m.generation++
+		m.generation++ // The task may have changed rows, and will not report which.
 		c.endTask(t)
 		return
 	}
-	inHandler := m.state >= running && m.state <= stuck
-	// Side actions need the event's row, which a direct call does not have.
-	if inHandler && t.abandonAt.IsZero() && t.Direct == nil {
-		for _, action := range [...]Action{HandOver, CancelIfEnded, ResetCrashScore, MarkRunning} {
-			if at := t.plannedTimeOf(action); !t.inSideAction && due(*at) {
-				*at, t.inSideAction = time.Time{}, true
-				c.emit(Effect{Action: action, Task: t})
-			}
-		}
-	}
-	if next.IsZero() {
+	c.startDueSideAction(t, next)
+	if next.earliest.IsZero() {
 		c.deadlines.remove(m)
 	} else {
-		c.deadlines.set(m, next)
+		c.deadlines.set(m, next.earliest)
+	}
+}
+
+// cancelIfDue cancels the handler's context if one of the task's deadlines has passed. Unless that is only the deadline
+// of a direct call, the task is abandoned if it has not finished after AbandonAfter.
+func (c *Core) cancelIfDue(t *Task, next *nextDeadline) {
+	if next.isDue(t.directDeadline) {
+		t.directDeadline = time.Time{}
+		c.emit(Effect{Action: Cancel, Task: t})
+	}
+	if t.isCancelled() {
+		return
+	}
+	if next.isDue(t.stopAt) || t.right == underSlotLease && next.isDue(t.evictAt) {
+		t.abandonAt = c.now.Add(AbandonAfter)
+		c.emit(Effect{Action: Cancel, Task: t})
+	}
+}
+
+// isCancelled reports whether the task was told to stop, and will be abandoned unless it finishes.
+func (s *supervision) isCancelled() bool { return !s.abandonAt.IsZero() }
+
+// refuseIfDue ends a task's wait for CPU or for a worker, if the task must not run more code. It also ends a wait for a
+// worker after resumeTimeout.
+func (c *Core) refuseIfDue(t *Task, next *nextDeadline) {
+	if t.awaitsCPU && t.mustNotRunCode() {
+		c.endCPUWait(t, Refuse)
+	}
+	if t.mailbox.state != resuming {
+		return
+	}
+	switch {
+	case t.mustNotRunCode():
+		c.refuseResume(t)
+	case next.isDue(t.resumeDeadline):
+		t.Slot.def.yieldAgainAt = c.now.Add(yieldPause)
+		c.refuseResume(t)
+	}
+}
+
+// startDueSideAction starts the most important side action that is due, unless one is in progress. Side actions run
+// only while the task is in a handler. They need the event's row, which a direct call does not have.
+func (c *Core) startDueSideAction(t *Task, next *nextDeadline) {
+	inHandler := t.mailbox.state >= running && t.mailbox.state <= stuck
+	if !inHandler || t.isCancelled() || t.Direct != nil || t.inSideAction {
+		return
+	}
+	for _, action := range [...]Action{HandOver, CancelIfEnded, ResetCrashScore, MarkRunning} {
+		if at := t.plannedTimeOf(action); next.isDue(*at) {
+			*at = time.Time{}
+			t.inSideAction = true
+			c.emit(Effect{Action: action, Task: t})
+			return
+		}
 	}
 }
 

@@ -85,8 +85,7 @@ func (c *Core) resumeWithWorker(t *Task) {
 
 // mustNotRunCode reports whether a waiting task must end instead of running more code, even if a worker is free.
 func (t *Task) mustNotRunCode() bool {
-	isCancelled := !t.abandonAt.IsZero()
-	return t.hasUrgentEvent || t.eventsCleared || isCancelled
+	return t.hasUrgentEvent || t.eventsCleared || t.isCancelled()
 }
 
 // refuseResume tells a resuming task to end without getting a worker.

@@ -109,7 +109,7 @@ func TestDefinitionThatWaitsIsToldFromOneThatComputes(t *testing.T) {
 	}
 }
 
-// Each bonus leaves a few more of these handlers running.
+// Each probe leaves a few more of these handlers running.
 func TestLongComputationsDoNotPileUp(t *testing.T) {
 	m := newMachine(t, order, other)
 	m.enqueue("order", 200, work{computes: time.Hour})

@@ -121,8 +121,8 @@ func TestDozensOfComputingDefinitionsTakeTurns(t *testing.T) {
 	}
 }
 
-// The first definition takes all workers, so the other one has run nothing when the flood ends.
-func TestBacklogBehindAFloodDoesNotRepeatIt(t *testing.T) {
+// The first definition takes all workers, so the other one has run nothing when the overload ends.
+func TestBacklogBehindAnOverloadDoesNotRepeatIt(t *testing.T) {
 	flooding := work{waits: time.Second, computes: computing.computes}
 	for name, c := range map[string]struct {
 		work   work
@@ -146,7 +146,7 @@ func TestBacklogBehindAFloodDoesNotRepeatIt(t *testing.T) {
 	}
 }
 
-func TestAllWorkersReturnAfterAFlood(t *testing.T) {
+func TestAllWorkersReturnAfterAnOverload(t *testing.T) {
 	for name, c := range map[string]struct {
 		pause, within time.Duration
 		work          work

@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-func TestAPileChangesNoOrder(t *testing.T) {
+func TestPackingChangesNoOrder(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 3))
 	needs := []*Needs{nil, {Keys: make([]permit.Key, 1)}, {Keys: make([]permit.Key, 2)}}
 	var q eventQueue

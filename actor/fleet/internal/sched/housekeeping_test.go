@@ -18,16 +18,16 @@ func (r *rig) cancel(n int) {
 	}
 }
 
-func TestErrandsAreBounded(t *testing.T) {
+func TestHousekeepingTasksAreBounded(t *testing.T) {
 	r := newRig(t, 0, order)
 	r.cancel(maxHousekeepingTasks + 10)
 	tasks := r.flush()
 	if len(tasks) != maxHousekeepingTasks || !tasks[0].Housekeeping {
-		t.Fatalf("%d errands have begun", len(tasks))
+		t.Fatalf("%d housekeeping tasks have begun", len(tasks))
 	}
 	r.Finish(tasks[0], &Result{Gone: []int64{tasks[0].Events[0].Seq}})
 	if n := len(r.flush()); n != 1 {
-		t.Errorf("%d errands follow one", n)
+		t.Errorf("%d housekeeping tasks follow one", n)
 	}
 }
 

@@ -142,7 +142,7 @@ func TestAJobBetweenTwoEqualRatesDoesNotStarve(t *testing.T) {
 	l.runFor(t, 10*time.Minute, 175).checkNoneStarves()
 }
 
-// The permits move to the other process after each job, unless the head that insists keeps them.
+// The permits move to the other process after each job, unless they are pinned for a starving head.
 func TestAJobWithFourLimitsDoesNotStarve(t *testing.T) {
 	oneEach, two, shared := atATime("tenant permits", 1), atATime("all", 2), every("shared", 1300*time.Millisecond)
 	jobs := []limitedJob{
@@ -153,7 +153,7 @@ func TestAJobWithFourLimitsDoesNotStarve(t *testing.T) {
 	load{processes: 2, tenants: 1, workers: 3, work: 2 * time.Second, jobs: jobs}.runFor(t, 10*time.Minute, 586).checkNoneStarves()
 }
 
-func TestHeadsThatInsistDoNotKeepAPermitFromOtherProcesses(t *testing.T) {
+func TestStarvingHeadsDoNotKeepAPermitFromOtherProcesses(t *testing.T) {
 	one := atATime("one", 1)
 	jobs := []limitedJob{
 		jobUnder(1, atATime("tenant permits", 2), one, every("tenant", time.Second), every("all", time.Second/2)),

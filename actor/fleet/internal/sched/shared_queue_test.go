@@ -58,7 +58,7 @@ func (r *rig) offered(definition string, ago time.Duration) {
 	sink{r.Core}.PutGuest(&e)
 }
 
-func TestOnlySlowHandlersOfFewWorkersFormALine(t *testing.T) {
+func TestOnlySlowHandlersOfFewWorkersUseTheSharedQueue(t *testing.T) {
 	for _, c := range []struct {
 		workers, own int
 		takes        time.Duration
@@ -72,7 +72,7 @@ func TestOnlySlowHandlersOfFewWorkersFormALine(t *testing.T) {
 	}
 }
 
-func TestLostClaimIsNoTurn(t *testing.T) {
+func TestLosingTheLockOfAnOfferCostsNoTurn(t *testing.T) {
 	r := newLine(t, 1, time.Minute, order, Definition{Name: "urgent", Priority: 1})
 	for range 10 {
 		r.offered("order", time.Minute)
@@ -94,7 +94,7 @@ func TestLostClaimIsNoTurn(t *testing.T) {
 	}
 }
 
-func TestWorkerDoesNotWaitLongForALook(t *testing.T) {
+func TestWorkerDoesNotWaitLongForAPollForOffers(t *testing.T) {
 	r := newLine(t, 1, time.Minute, order)
 	r.offered("order", time.Minute)
 	r.offered("order", time.Second)

@@ -32,7 +32,7 @@ func (w *world) chooseJob() job {
 	return job{memo: w.oneIn(3), refused: w.oneIn(10), ticks: pick(&w.loop, 0, 0, 0, 0, 3)}
 }
 
-// memo reads an event's checkpoint, and makes it if there is none. A chore may run meanwhile.
+// memo reads an event's checkpoint, and makes it if there is none. A side action may run meanwhile.
 func (t *task) memo(e *store.InboxEntry) error {
 	w, conn, stored := t.w, connection{t.p, t.worker}, false
 	onRow := func(do func(*row)) error {

@@ -115,7 +115,7 @@ func (p *process) perform(e sched.Effect) {
 	case sched.Proceed, sched.Refuse:
 		t.resumed = append(t.resumed, e.Action)
 	case sched.MarkRunning, sched.HandOver, sched.ResetCrashScore, sched.CancelIfEnded:
-		t.chore(e.Action)
+		t.doSideAction(e.Action)
 	case sched.Cancel:
 		if t.cancelled = true; t.running != nil && !p.stopping && t.entitled() && !w.lossy {
 			w.fail("%s cancels the handler of %s, although it neither stops nor has lost a lease", p.name, t.Execution)

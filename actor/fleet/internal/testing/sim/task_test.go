@@ -62,7 +62,7 @@ func (t *task) forget() {
 	t.p.tasks = slices.DeleteFunc(t.p.tasks, func(other *task) bool { return other == t })
 }
 
-func (t *task) chore(a sched.Action) {
+func (t *task) doSideAction(a sched.Action) {
 	t.inChore = true
 	t.w.spawn(t.p, func(th *thread) {
 		t.choreThread = th
@@ -74,7 +74,7 @@ func (t *task) chore(a sched.Action) {
 	})
 }
 
-// conn is the chore's while there is one: the worker makes no request then.
+// conn is the side action's while there is one: the worker makes no request then.
 func (t *task) conn() connection {
 	if t.choreThread != nil {
 		return connection{t.p, t.choreThread}

@@ -20,15 +20,15 @@ type task struct {
 	tenure  *tenure
 	attempt attempt.Attempt
 
-	worker, choreThread *thread
-	inChore             bool
-	lock                *lease
-	calls               int
-	started             time.Duration
-	holder              *holder // of the permits when it started
-	cancelled           bool
-	first, running      *store.InboxEntry
-	resumed             []sched.Action // the answers to Resume that the handler has not seen
+	worker, sideThread *thread
+	inSideAction       bool
+	lock               *lease
+	calls              int
+	started            time.Duration
+	holder             *holder // of the permits when it started
+	cancelled          bool
+	first, running     *store.InboxEntry
+	resumed            []sched.Action // the answers to Resume that the handler has not seen
 
 	state execution
 	// What Handle has made.
@@ -63,11 +63,11 @@ func (t *task) forget() {
 }
 
 func (t *task) doSideAction(a sched.Action) {
-	t.inChore = true
+	t.inSideAction = true
 	t.w.spawn(t.p, func(th *thread) {
-		t.choreThread = th
+		t.sideThread = th
 		ok := t.attempt.DoSideAction(a)
-		if t.choreThread, t.inChore = nil, false; ok && a == sched.HandOver {
+		if t.sideThread, t.inSideAction = nil, false; ok && a == sched.HandOver {
 			t.w.seen["handover"]++
 		}
 		t.p.input(func() { t.p.core.SideActionDone(t.Task, a, ok) })
@@ -76,8 +76,8 @@ func (t *task) doSideAction(a sched.Action) {
 
 // conn is the side action's while there is one: the worker makes no request then.
 func (t *task) conn() connection {
-	if t.choreThread != nil {
-		return connection{t.p, t.choreThread}
+	if t.sideThread != nil {
+		return connection{t.p, t.sideThread}
 	}
 	return connection{t.p, t.worker}
 }
@@ -187,7 +187,7 @@ func (t *task) Returned() {
 		t.StateBytes, t.CommitBytes = t.w.rand.IntN(1500), t.w.rand.IntN(1500)
 	}
 	t.p.input(func() { t.p.core.Returned(t.Task, t.calls) })
-	for t.inChore {
+	for t.inSideAction {
 		t.worker.sleep(5 * time.Millisecond)
 	}
 }

@@ -212,9 +212,7 @@ func (c *Core) leaveGate(m *mailbox) {
 }
 
 // admitAtGate returns how many events of m, the head of its gate, may start now, up to maxEvents. It takes no permits.
-//
-// If a pool has no permit for m, it returns 0 and makes m wait for one of the lacking pools. If a request will probably
-// bring the permit at once, m keeps its worker and reserves its other permits. Otherwise m is throttled.
+// If a pool has no permit for m, it makes m wait and returns 0.
 func (c *Core) admitAtGate(m *mailbox, maxEvents int) int {
 	g := m.gate
 	if g.isWoken {
@@ -226,7 +224,7 @@ func (c *Core) admitAtGate(m *mailbox, maxEvents int) int {
 		p.withOtherRates = g.hasSeveralRates()
 		c.dropLateTokens(p)
 		free := p.free(c.now)
-		if p.pinnedFor == g {
+		if p.pinnedFor == g { // The pinned permit counts as reserved, but this head may use it.
 			free = min(free+1, p.unused(c.now))
 		}
 		// The heads that already wait for the pool go first. Otherwise a group whose own permit comes back together
@@ -241,6 +239,13 @@ func (c *Core) admitAtGate(m *mailbox, maxEvents int) int {
 	if len(lacking) == 0 {
 		return maxEvents
 	}
+	c.waitForPermit(g, lacking)
+	return 0
+}
+
+// waitForPermit makes the head of g wait for one of the pools that it lacks. If a request will probably bring the
+// permit at once, the head keeps its worker and reserves its other permits. Otherwise it is throttled.
+func (c *Core) waitForPermit(g *gate, lacking []*pool) {
 	p := c.choosePoolToWaitAt(g, lacking)
 	// A head that keeps its worker also reserves permits, and two heads must not each reserve what the other waits for.
 	othersGoFirst := len(p.reserved) > 0 && p.limitReached || len(p.woken) > 0 || p.free(c.now) > 0
@@ -249,7 +254,7 @@ func (c *Core) admitAtGate(m *mailbox, maxEvents int) int {
 	hasQueue := p.hasLongWait && p.waiters.len() > 0 && !slices.Contains(g.hadTurnAt, p)
 	if othersGoFirst || hasQueue || c.isExhausted(p) {
 		c.throttle(g, p)
-		return 0
+		return
 	}
 	c.waitAt(g, p, requestingPermit)
 	for _, other := range g.pools {
@@ -257,7 +262,6 @@ func (c *Core) admitAtGate(m *mailbox, maxEvents int) int {
 			g.reserve(other)
 		}
 	}
-	return 0
 }
 
 // waitAt makes the head of g wait for p in state s, which is requestingPermit or throttled.

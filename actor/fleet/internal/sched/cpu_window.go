@@ -187,14 +187,18 @@ func (c *Core) nextWindow(d *definition, isLikelyCause bool, busyDefinitions int
 	isUntried := d.handlers+max(0, d.endedHandlers-d.measuredHandlers) <= d.window/2
 	switch {
 	case isCautious && isLikelyCause:
+		// The overload continues. The smaller window applies, but a few handlers may always start.
 		return max(1, probeLoadFactor*cpu.minHandlers/busyDefinitions, min(earnedWindow, fairWindow))
 	case isCautious && d.fillsWindow():
+		// The overload is over, and the window grows slowly.
 		return earnedWindow
 	case isLikelyCause, stillComputes && !isCautious:
 		return fairWindow
 	case isCautious, isUntried && cpu.computing > cpu.minHandlers:
+		// Nothing shows yet that a wider window is safe.
 		return d.window
 	case d.fillsWindow():
+		// Most of the handlers wait, and more want to start.
 		return 2 * d.window
 	}
 	return 0

@@ -12,7 +12,7 @@ import (
 func (w *worker) measureCPU(negligible int) {
 	sample := runqueue.Measure(negligible)
 	var becameShort bool
-	w.input(func(c *sched.Core) { becameShort = c.RunQueueMeasured(sample.Runnable, sample.Lag) })
+	w.withCore(func(c *sched.Core) { becameShort = c.RunQueueMeasured(sample.Runnable, sample.Lag) })
 	if becameShort {
 		w.process.Log.Warn("fleet: the process is short of CPU, so it runs fewer jobs at once; set WithConcurrency for jobs that compute",
 			"lag", sample.Lag, "runnable", sample.Runnable, "cores", runtime.GOMAXPROCS(0))
@@ -22,9 +22,9 @@ func (w *worker) measureCPU(negligible int) {
 // Fork waits until the scheduler has room for a further goroutine of the task.
 func (t *task) Fork(ctx context.Context) (join func(), ok bool) {
 	b := &sched.Branch{Admitted: make(chan struct{})}
-	join = func() { t.w.input(func(c *sched.Core) { c.Join(b) }) }
+	join = func() { t.w.withCore(func(c *sched.Core) { c.Join(b) }) }
 	var waits bool
-	t.w.input(func(c *sched.Core) { waits = c.Fork(t.invoker.Scheduled, b) })
+	t.w.withCore(func(c *sched.Core) { waits = c.Fork(t.invoker.Scheduled, b) })
 	if !waits {
 		return join, true
 	}

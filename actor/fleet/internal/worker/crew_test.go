@@ -9,27 +9,27 @@ import (
 )
 
 func TestCrewCallsOneGoroutineWhileItsGateIsLocked(t *testing.T) {
-	c := &crew{gate: new(sync.Mutex)}
+	c := &goroutinePool{entryLock: new(sync.Mutex)}
 	defer c.stop()
 	var left sync.WaitGroup
-	c.gate.Lock()
+	c.entryLock.Lock()
 	for range 100 {
 		left.Add(1)
 		c.run(left.Done)
 		runtime.Gosched()
 	}
 	c.mu.Lock()
-	if c.called != 1 || len(c.queue) != 100 {
-		t.Errorf("%d goroutines are called for %d functions, want 1 for 100", c.called, len(c.queue))
+	if c.starting != 1 || len(c.queue) != 100 {
+		t.Errorf("%d goroutines are called for %d functions, want 1 for 100", c.starting, len(c.queue))
 	}
 	c.mu.Unlock()
-	c.gate.Unlock()
+	c.entryLock.Unlock()
 	left.Wait()
 }
 
 func TestCrewCallsMoreGoroutinesWhileFunctionsBlock(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		c := &crew{gate: new(sync.Mutex)}
+		c := &goroutinePool{entryLock: new(sync.Mutex)}
 		defer c.stop()
 		release := make(chan struct{})
 		defer close(release)
@@ -37,13 +37,13 @@ func TestCrewCallsMoreGoroutinesWhileFunctionsBlock(t *testing.T) {
 			c.run(func() { <-release })
 		}
 		synctest.Wait()
-		c.gate.Lock()
-		defer c.gate.Unlock()
+		c.entryLock.Lock()
+		defer c.entryLock.Unlock()
 		for range 100 {
 			c.run(func() {})
 		}
-		if c.busy != 10 || c.called != 11 {
-			t.Errorf("%d goroutines are busy and %d called, want 10 and 11", c.busy, c.called)
+		if c.busy != 10 || c.starting != 11 {
+			t.Errorf("%d goroutines are busy and %d called, want 10 and 11", c.busy, c.starting)
 		}
 	})
 }
@@ -51,7 +51,7 @@ func TestCrewCallsMoreGoroutinesWhileFunctionsBlock(t *testing.T) {
 // A task that was abandoned may end at any time. The bubble fails the test if a goroutine stays.
 func TestCrewWorksAfterItsStop(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		c := &crew{gate: new(sync.Mutex)}
+		c := &goroutinePool{entryLock: new(sync.Mutex)}
 		var ran atomic.Int32
 		c.run(func() { ran.Add(1) })
 		synctest.Wait()
@@ -59,8 +59,8 @@ func TestCrewWorksAfterItsStop(t *testing.T) {
 		c.run(runtime.Goexit)
 		c.run(func() { ran.Add(1) })
 		synctest.Wait()
-		if ran.Load() != 2 || c.busy != 0 || c.called != 0 {
-			t.Errorf("%d functions have run, and %d goroutines are busy and %d called", ran.Load(), c.busy, c.called)
+		if ran.Load() != 2 || c.busy != 0 || c.starting != 0 {
+			t.Errorf("%d functions have run, and %d goroutines are busy and %d called", ran.Load(), c.busy, c.starting)
 		}
 	})
 }

@@ -20,31 +20,31 @@ import (
 
 // driver gives the scheduler's core a lock, a clock and goroutines. It decides nothing.
 type driver struct {
-	coreMu  sync.Mutex
-	core    *sched.Core
-	timer   *time.Timer     // nil when the driver has stopped
-	alarm   time.Time       // of the timer
-	permits *permitdb.Lease // nil while there is none
-	tenures map[*sched.Slot]tenure
-	active  map[*sched.Task]*task // neither finished nor abandoned
-	toCheck []*task               // guests, among the effects that are being started
+	coreMu        sync.Mutex
+	core          *sched.Core
+	timer         *time.Timer     // nil when the driver has stopped
+	timerDueAt    time.Time       // of the timer
+	permitLease   *permitdb.Lease // nil while there is none
+	ownedSlots    map[*sched.Slot]ownedSlot
+	active        map[*sched.Task]*task // neither finished nor abandoned
+	guestsToCheck []*task               // guests, among the effects that are being started
 
-	sentMu  sync.Mutex
-	unheard [][]store.InboxEntry // sent by this process; the core hears of them before any other input
+	sentMu      sync.Mutex
+	pendingSent [][]store.InboxEntry // sent by this process; the core hears of them before any other input
 
-	endedMu sync.Mutex
-	ended   []*task // of which the core has not heard yet
+	finishedMu sync.Mutex
+	finished   []*task // of which the core has not heard yet
 
-	working sync.WaitGroup // counts the active tasks
-	reads   chan *feed.Read
-	asks    chan []permit.Request
-	endAsks context.CancelFunc
-	crew    *crew
+	activeCount    sync.WaitGroup // counts the active tasks
+	reads          chan *feed.Read
+	permitRequests chan []permit.Request
+	stopExchanges  context.CancelFunc
+	goroutines     *goroutinePool
 
-	slotsMoved chan struct{} // wakes the listener
+	slotsChanged chan struct{} // wakes the listener
 }
 
-type tenure struct {
+type ownedSlot struct {
 	lease    *coordination.Slot
 	released *sync.WaitGroup
 }
@@ -60,58 +60,58 @@ func (w *worker) startDriver(ctx context.Context) {
 	var limited []string
 	limits := make(map[permit.Limit]*permit.Limit)
 	for name, d := range w.definitions {
-		d.labels = pprof.WithLabels(context.Background(), pprof.Labels("definition", name))
+		d.profileLabels = pprof.WithLabels(context.Background(), pprof.Labels("definition", name))
 		definitions = append(definitions, sched.Definition{Name: name, Priority: d.Priority, Workers: d.Workers, OwnWorkers: d.Publisher, Job: d.Job, Workflow: d.Workflow, ReusesIDs: d.Reused, HasHandler: d.Knows})
 		w.applyLimits(d, &definitions[len(definitions)-1], limits)
 		if definitions[len(definitions)-1].Needs != nil {
 			limited = append(limited, name)
 		}
 	}
-	asking, endAsks := context.WithCancel(w.ctx) // handlers hold permits during the grace too
+	exchangeCtx, stopExchanges := context.WithCancel(w.ctx) // handlers hold permits during the grace too
 	w.env.Stopping = ctx
 	w.driver = driver{
-		asks: make(chan []permit.Request, 1), endAsks: endAsks, slotsMoved: make(chan struct{}, 1),
-		core: sched.New(cfg, definitions), tenures: make(map[*sched.Slot]tenure), active: make(map[*sched.Task]*task),
-		reads: make(chan *feed.Read, 1), crew: &crew{gate: &w.coreMu},
-		timer: time.AfterFunc(time.Hour, func() { w.input(func(*sched.Core) {}) }),
+		permitRequests: make(chan []permit.Request, 1), stopExchanges: stopExchanges, slotsChanged: make(chan struct{}, 1),
+		core: sched.New(cfg, definitions), ownedSlots: make(map[*sched.Slot]ownedSlot), active: make(map[*sched.Task]*task),
+		reads: make(chan *feed.Read, 1), goroutines: &goroutinePool{entryLock: &w.coreMu},
+		timer: time.AfterFunc(time.Hour, func() { w.withCore(func(*sched.Core) {}) }),
 	}
-	w.tasks.Go(func() { w.read(ctx) })
-	w.tasks.Go(func() { w.exchange(asking) })
-	w.tasks.Go(func() { w.listen(ctx) })
+	w.background.Go(func() { w.runInboxReads(ctx) })
+	w.background.Go(func() { w.runPermitExchanges(exchangeCtx) })
+	w.background.Go(func() { w.listen(ctx) })
 	if len(limited) > 0 {
-		w.tasks.Go(func() { w.warnOfOtherLimits(ctx, limited) })
+		w.background.Go(func() { w.warnOfOtherLimits(ctx, limited) })
 	}
 }
 
 // stopDriver waits for the last tasks. All slots are released by then, so no new one starts.
 func (w *worker) stopDriver() {
-	w.working.Wait()
-	w.input(func(*sched.Core) {
+	w.activeCount.Wait()
+	w.withCore(func(*sched.Core) {
 		w.timer.Stop()
 		w.timer = nil
 	})
-	w.endAsks()
-	w.crew.stop()
+	w.stopExchanges()
+	w.goroutines.stop()
 }
 
 // input tells the core something, and starts what follows from it.
-func (w *worker) input(tell func(*sched.Core)) {
+func (w *worker) withCore(input func(*sched.Core)) {
 	w.coreMu.Lock()
 	defer w.coreMu.Unlock()
-	w.inputLocked(tell)
+	w.withCoreLocked(input)
 }
 
-func (w *worker) inputLocked(tell func(*sched.Core)) {
+func (w *worker) withCoreLocked(input func(*sched.Core)) {
 	now := time.Now()
 	w.core.Tick(now)
 	w.sentMu.Lock()
-	unheard := w.unheard
-	w.unheard = nil
+	pending := w.pendingSent
+	w.pendingSent = nil
 	w.sentMu.Unlock()
-	for _, sent := range unheard {
+	for _, sent := range pending {
 		w.core.Sent(sent)
 	}
-	tell(w.core)
+	input(w.core)
 	if w.timer == nil {
 		return
 	}
@@ -120,23 +120,23 @@ func (w *worker) inputLocked(tell func(*sched.Core)) {
 		w.perform(e)
 	}
 	clear(effects)
-	if len(w.toCheck) > 0 {
-		go w.checkGuests(w.toCheck)
-		w.toCheck = nil
+	if len(w.guestsToCheck) > 0 {
+		go w.checkGuests(w.guestsToCheck)
+		w.guestsToCheck = nil
 	}
-	if wake.Before(w.alarm) || !w.alarm.After(now) {
-		w.alarm = wake
+	if wake.Before(w.timerDueAt) || !w.timerDueAt.After(now) {
+		w.timerDueAt = wake
 		w.timer.Reset(wake.Sub(now))
 	}
 }
 
 // sent takes events that this process has stored. The store's next batch waits for it, so it leaves the
 // work to the crew. A new goroutine would first have to grow its stack.
-func (w *worker) sent(events []store.InboxEntry) {
+func (w *worker) queueSent(events []store.InboxEntry) {
 	w.sentMu.Lock()
 	defer w.sentMu.Unlock()
-	if w.unheard = append(w.unheard, events); len(w.unheard) == 1 {
-		w.crew.run(func() { w.input(func(*sched.Core) {}) })
+	if w.pendingSent = append(w.pendingSent, events); len(w.pendingSent) == 1 {
+		w.goroutines.run(func() { w.withCore(func(*sched.Core) {}) })
 	}
 }
 
@@ -147,39 +147,39 @@ func (w *worker) perform(e sched.Effect) {
 	case sched.Read:
 		w.reads <- e.Read
 	case sched.ExchangePermits:
-		w.asks <- e.PermitRequests
+		w.permitRequests <- e.PermitRequests
 	case sched.StartPrefetch:
 		// If the store is full, this fails at once, and the task loads for itself.
-		loading := w.unblocking.Load(w.env.Stopping, e.Prefetch.Execution)
+		loading := w.nonBlockingStore.Load(w.env.Stopping, e.Prefetch.Execution)
 		e.Prefetch.Await = func() (*store.Execution, error) { return loading.Await(w.env.Stopping) }
 	case sched.ReadPriorities:
 		ids := e.Executions
-		w.tasks.Go(func() { w.readPriorities(w.env.Stopping, ids) })
+		w.background.Go(func() { w.readPriorities(w.env.Stopping, ids) })
 	case sched.MeasureRunQueue:
 		negligible := w.core.NegligibleRunQueue()
-		w.tasks.Go(func() { w.measureCPU(negligible) })
+		w.background.Go(func() { w.measureCPU(negligible) })
 	case sched.Start:
-		t := newTask(w, e.Task, w.tenures[e.Task.Slot].lease)
-		t.permits, w.active[e.Task] = w.permits, t
-		w.working.Add(1)
-		w.crew.run(t.run)
+		t := newTask(w, e.Task, w.ownedSlots[e.Task.Slot].lease)
+		t.permitLease, w.active[e.Task] = w.permitLease, t
+		w.activeCount.Add(1)
+		w.goroutines.run(t.run)
 	case sched.Proceed, sched.Refuse:
 		t.resumed <- e.Action == sched.Proceed
 	case sched.AdmitBranch:
 		close(e.Branch.Admitted)
 	case sched.MarkRunning, sched.HandOver, sched.ResetCrashScore, sched.CancelIfEnded:
 		if e.Action == sched.CancelIfEnded && e.Task.Guest {
-			t.chores.Add(1)
-			w.toCheck = append(w.toCheck, t)
+			t.sideActions.Add(1)
+			w.guestsToCheck = append(w.guestsToCheck, t)
 			return
 		}
-		t.chores.Go(func() {
+		t.sideActions.Go(func() {
 			ok := t.attempt.DoSideAction(e.Action)
-			w.input(func(c *sched.Core) { c.SideActionDone(e.Task, e.Action, ok) })
+			w.withCore(func(c *sched.Core) { c.SideActionDone(e.Task, e.Action, ok) })
 		})
 	case sched.NotifyWatcher:
 		if t != nil { // the same input may have abandoned it
-			t.ring()
+			t.notifyWatcher()
 		}
 	case sched.Cancel:
 		t.invoker.Cancel()
@@ -189,15 +189,15 @@ func (w *worker) perform(e sched.Effect) {
 	case sched.Abandon:
 		delete(w.active, e.Task)
 		go func() {
-			defer w.working.Done()
+			defer w.activeCount.Done()
 			t.abandon()
 		}()
 	case sched.ReleaseSlot:
-		w.tenures[e.Slot].released.Done()
-		delete(w.tenures, e.Slot)
-		bell.Ring(w.slotsMoved)
+		w.ownedSlots[e.Slot].released.Done()
+		delete(w.ownedSlots, e.Slot)
+		bell.Ring(w.slotsChanged)
 	case sched.ReportRollback:
-		w.tasks.Go(func() {
+		w.background.Go(func() {
 			if e.Text == feed.NewServer {
 				w.process.Log.Info("fleet: the inbox is read again", "reason", e.Text)
 				return
@@ -206,7 +206,7 @@ func (w *worker) perform(e sched.Effect) {
 		})
 	case sched.ReportOverflow:
 		if w.env.News.IsNews("overflow/" + e.Text) {
-			w.tasks.Go(func() {
+			w.background.Go(func() {
 				w.process.Log.Warn("fleet: too many executions have events waiting in this process; events of further executions stay in the database until there is room", "definition", e.Text)
 			})
 		}
@@ -214,51 +214,51 @@ func (w *worker) perform(e sched.Effect) {
 }
 
 // gain hands the slots of a lease to the core. released is done when the core has let them all go.
-func (w *worker) gain(d *Definition, lease *coordination.Slot, numbers []int) (slots []*sched.Slot, released *sync.WaitGroup) {
+func (w *worker) gainSlots(d *Definition, lease *coordination.Slot, numbers []int) (slots []*sched.Slot, released *sync.WaitGroup) {
 	released = new(sync.WaitGroup)
 	released.Add(len(numbers))
-	w.input(func(c *sched.Core) {
+	w.withCore(func(c *sched.Core) {
 		for _, number := range numbers {
-			slot := c.AddSlot(d.Name, slotOf(d.Name, number), lease.Has, lease.Abandoned)
-			w.tenures[slot] = tenure{lease, released}
+			slot := c.AddSlot(d.Name, slotID(d.Name, number), lease.Has, lease.Abandoned)
+			w.ownedSlots[slot] = ownedSlot{lease, released}
 			slots = append(slots, slot)
 		}
 	})
-	bell.Ring(w.slotsMoved)
+	bell.Ring(w.slotsChanged)
 	return slots, released
 }
 
 // finish takes a task that has ended. Those whose commits have shared a request end together, and then share the core's lock.
-func (w *worker) finish(t *task) {
-	w.endedMu.Lock()
-	defer w.endedMu.Unlock()
-	w.ended = append(w.ended, t)
-	if len(w.ended) == 1 {
-		w.crew.run(w.finishEnded)
+func (w *worker) queueFinished(t *task) {
+	w.finishedMu.Lock()
+	defer w.finishedMu.Unlock()
+	w.finished = append(w.finished, t)
+	if len(w.finished) == 1 {
+		w.goroutines.run(w.finishQueued)
 	}
 }
 
-func (w *worker) finishEnded() {
+func (w *worker) finishQueued() {
 	w.coreMu.Lock()
-	w.endedMu.Lock()
-	ended := w.ended
-	w.ended = nil
-	w.endedMu.Unlock()
-	w.inputLocked(func(c *sched.Core) {
-		for _, t := range ended {
+	w.finishedMu.Lock()
+	finished := w.finished
+	w.finished = nil
+	w.finishedMu.Unlock()
+	w.withCoreLocked(func(c *sched.Core) {
+		for _, t := range finished {
 			c.Finish(t.invoker.Scheduled, t.result)
 		}
 	})
 	// They have stayed active until here, since the effects of this input may still have been for them.
-	for _, t := range ended {
+	for _, t := range finished {
 		if w.active[t.invoker.Scheduled] != nil {
 			delete(w.active, t.invoker.Scheduled)
-			w.working.Done()
+			w.activeCount.Done()
 		}
 	}
 	w.coreMu.Unlock()
-	for _, t := range ended {
-		t.answer()
+	for _, t := range finished {
+		t.deliverReplies()
 		t.attempt.Recycle()
 	}
 }

@@ -18,21 +18,21 @@ import (
 
 const (
 	changedInterval = 15 * time.Second
-	changedPage     = 500
+	changedPageSize = 500
 )
 
 // watchChanges wakes the executions whose status other services change, until ctx ends. It runs
 // for each definition whose first slot is owned, and one of these reads for all.
 func (w *worker) watchChanges(ctx context.Context) {
-	for !w.watching.CompareAndSwap(false, true) {
+	for !w.isWatchingChanges.CompareAndSwap(false, true) {
 		if !retry.Sleep(ctx, changedInterval) {
 			return
 		}
 	}
-	defer w.watching.Store(false)
+	defer w.isWatchingChanges.Store(false)
 	for ; ctx.Err() == nil; retry.Sleep(ctx, changedInterval) {
 		n, err := w.wakeChanged(ctx)
-		for err == nil && n == changedPage {
+		for err == nil && n == changedPageSize {
 			n, err = w.wakeChanged(ctx)
 		}
 		if err != nil && ctx.Err() == nil && w.env.News.IsNews("changed executions") {
@@ -48,17 +48,17 @@ func (w *worker) wakeChanged(ctx context.Context) (int, error) {
 	ctx, cancel := context.WithTimeout(ctx, w.process.Store.Sync().TimeLimit())
 	defer cancel()
 	labels := tables.Labels{Store: w.process.Store.Sync()}
-	changed, err := labels.Changed(ctx, slices.Collect(maps.Keys(w.definitions)), changedPage)
+	changed, err := labels.Changed(ctx, slices.Collect(maps.Keys(w.definitions)), changedPageSize)
 	if len(changed) == 0 {
 		return 0, err
 	}
-	var woken []*actor.DoneFuture
+	var wakes []*actor.DoneFuture
 	for _, c := range changed {
 		if c.HasStatus {
-			woken = append(woken, w.process.SendUrgent(ctx, c.Definition, c.ID, record.WakeKind, record.Wake{Outside: true}))
+			wakes = append(wakes, w.process.SendUrgent(ctx, c.Definition, c.ID, record.WakeKind, record.Wake{Outside: true}))
 		}
 	}
-	if _, err := actor.AwaitAll(ctx, woken...); err != nil {
+	if _, err := actor.AwaitAll(ctx, wakes...); err != nil {
 		return 0, err
 	}
 	return labels.RemoveChanged(ctx, changed)

@@ -13,7 +13,7 @@ import (
 
 // glance stands in for notifications on a cluster, until ctx ends: see feed/glance.go. It reports no failure, since
 // the polls go on and report theirs.
-func (w *worker) glance(ctx context.Context) {
+func (w *worker) runGlances(ctx context.Context) {
 	inbox := tables.Inbox{Store: w.process.Store.Sync()}
 	if !inbox.HasCheapGlance() {
 		return
@@ -28,6 +28,6 @@ func (w *worker) glance(ctx context.Context) {
 			pause = feed.GlanceInterval
 			continue
 		}
-		w.input(func(c *sched.Core) { pause = c.Glanced(last) })
+		w.withCore(func(c *sched.Core) { pause = c.Glanced(last) })
 	}
 }

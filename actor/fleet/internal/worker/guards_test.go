@@ -53,11 +53,11 @@ func newRig(t *testing.T, handle func(ctx context.Context) error) *rig {
 	r.slot, end = leased(t, s.Sync().Engine())
 	t.Cleanup(end)
 	r.startDriver(t.Context())
-	owned, _ := r.gain(d, r.slot, []int{0})
+	owned, _ := r.gainSlots(d, r.slot, []int{0})
 	t.Cleanup(func() {
-		r.input(func(c *sched.Core) { c.DrainSlot(owned[0]) })
+		r.withCore(func(c *sched.Core) { c.DrainSlot(owned[0]) })
 		r.stopDriver()
-		r.tasks.Wait()
+		r.background.Wait()
 	})
 	return r
 }
@@ -65,7 +65,7 @@ func newRig(t *testing.T, handle func(ctx context.Context) error) *rig {
 // send sends an event to a new execution of the slot, and leaves time to handle it.
 func (r *rig) send() {
 	id := store.NewID()
-	for store.Slot("order", id) != slotOf("order", r.slot.Number) {
+	for store.Slot("order", id) != slotID("order", r.slot.Number) {
 		id = store.NewID()
 	}
 	_, err := r.process.Send(r.t.Context(), time.Time{}, "", "order", id, "go", nil).Await(r.t.Context())
@@ -97,7 +97,7 @@ func TestNoHandlerRunsAfterTheLeaseOfItsPermits(t *testing.T) {
 		defer p.Close(context.Background())
 		permits, err := permitdb.New(r.process.Store.Sync(), p, 0, nil).Join(t.Context())
 		must(t, err)
-		r.input(func(*sched.Core) { r.permits = permits })
+		r.withCore(func(*sched.Core) { r.permitLease = permits })
 		if r.send(); handled != 1 {
 			t.Fatalf("with the lease, %d events were handled", handled)
 		}

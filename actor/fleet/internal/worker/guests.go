@@ -18,14 +18,14 @@ import (
 // first look together whether anything has happened, and only those check whose execution has news.
 
 // sighting is what the last look has shown of a guest's execution.
-type sighting struct {
+type versionWatch struct {
 	version int64 // 0 if it was not stored
 	// checks is how many are still to follow its last change. The second one is for a handler that had not come far
 	// enough to be told at the first.
-	checks int
+	checksLeft int
 }
 
-const urgentPage = 1000
+const urgentPageSize = 1000
 
 // checkGuests does the chore Check for tasks.
 func (w *worker) checkGuests(guests []*task) {
@@ -35,24 +35,24 @@ func (w *worker) checkGuests(guests []*task) {
 		ids[i] = t.invoker.ID
 		loads[i] = w.process.Store.Load(w.ctx, ids[i])
 	}
-	rows, inboxErr := feed.ReadTimed(source.New(w.ctx, w.process.Store).Inbox, ids, inboxrow.DelegatedAt, urgentPage)
+	rows, inboxErr := feed.ReadTimed(source.New(w.ctx, w.process.Store).Inbox, ids, inboxrow.DelegatedAt, urgentPageSize)
 	givenUp := givenUpIn(rows)
 	for i, t := range guests {
-		isNews := func(e store.InboxEntry) bool {
+		isUrgentForGuest := func(e store.InboxEntry) bool {
 			return e.ExecutionID == ids[i] && feed.RowOf(&e).Class <= inboxrow.Urgent
 		}
-		hasNews := inboxErr != nil || slices.ContainsFunc(rows, isNews)
+		mayHaveUrgentEvent := inboxErr != nil || slices.ContainsFunc(rows, isUrgentForGuest)
 		go func() {
-			defer t.chores.Done()
-			t.seen.note(loads[i].Await(w.ctx))
+			defer t.sideActions.Done()
+			t.versionWatch.update(loads[i].Await(w.ctx))
 			ok := true
-			if hasNews || t.seen.checks > 0 {
+			if mayHaveUrgentEvent || t.versionWatch.checksLeft > 0 {
 				ok = t.attempt.DoSideAction(sched.CancelIfEnded)
 			}
 			if ok {
-				t.seen.checks = max(0, t.seen.checks-1)
+				t.versionWatch.checksLeft = max(0, t.versionWatch.checksLeft-1)
 			}
-			w.input(func(c *sched.Core) {
+			w.withCore(func(c *sched.Core) {
 				for _, seq := range givenUp {
 					c.AbandonIfStuck(t.invoker.Scheduled, seq)
 				}
@@ -73,13 +73,13 @@ func givenUpIn(rows []store.InboxEntry) (seqs []int64) {
 }
 
 // note takes the result of a load.
-func (s *sighting) note(x *store.Execution, err error) {
+func (s *versionWatch) update(x *store.Execution, err error) {
 	var version int64
 	if err == nil {
 		version = x.Version
 	}
 	hasFailed := err != nil && !errors.Is(err, store.ErrNotFound)
 	if hasFailed || version != s.version {
-		*s = sighting{version: version, checks: 2}
+		*s = versionWatch{version: version, checksLeft: 2}
 	}
 }

@@ -23,7 +23,7 @@ type Limit struct {
 
 // rank orders the limits of an event. Starts expire, so they are taken last; and what is shared most
 // widely is held for the shortest time.
-func (l *Limit) rank() (n int) {
+func (l *Limit) acquisitionOrder() (n int) {
 	for _, later := range [...]bool{l.IsRate(), l.By == nil, l.Named || !l.OfHandler, l.Named} {
 		n *= 2
 		if later {
@@ -34,27 +34,27 @@ func (l *Limit) rank() (n int) {
 }
 
 // applied is a limit of a handler, with the one [permit.Limit] that stands for its ledgers in this process.
-type applied struct {
+type appliedLimit struct {
 	*Limit
-	ledgers *permit.Limit
+	canonical *permit.Limit
 }
 
 // compareLimits gives named limits the same order in all definitions, so that none of them waits for another in a circle.
 // The name that the application gave such a limit is in its Definition. Its Name only tells which bound it is.
-func compareLimits(a, b applied) int {
-	if a.rank() != b.rank() || !a.Named {
-		return a.rank() - b.rank()
+func compareLimits(a, b appliedLimit) int {
+	if a.acquisitionOrder() != b.acquisitionOrder() || !a.Named {
+		return a.acquisitionOrder() - b.acquisitionOrder()
 	}
 	return cmp.Compare(a.Definition, b.Definition)
 }
 
 // applyLimits tells the scheduler which limits apply to the events of a definition. known has the limits of the
 // definitions before, and gets those of this one.
-func (w *worker) applyLimits(d *Definition, to *sched.Definition, known map[permit.Limit]*permit.Limit) {
-	byKind := make(map[string][]applied)
+func (w *worker) applyLimits(d *Definition, scheduled *sched.Definition, known map[permit.Limit]*permit.Limit) {
+	byKind := make(map[string][]appliedLimit)
 	hasLimits := false
 	for kind, limits := range d.Kinds {
-		var own []applied
+		var ofKind []appliedLimit
 		for _, l := range limits {
 			if !l.Named {
 				l.Definition = d.Name
@@ -66,23 +66,23 @@ func (w *worker) applyLimits(d *Definition, to *sched.Definition, known map[perm
 			if !slices.Contains(w.limitUses[l.Limit], d.Name) {
 				w.limitUses[l.Limit] = append(w.limitUses[l.Limit], d.Name)
 			}
-			own = append(own, applied{Limit: &l, ledgers: known[l.Limit]})
-			to.Grouped = to.Grouped || l.By != nil
+			ofKind = append(ofKind, appliedLimit{Limit: &l, canonical: known[l.Limit]})
+			scheduled.Grouped = scheduled.Grouped || l.By != nil
 			hasLimits = true
 		}
-		slices.SortStableFunc(own, compareLimits)
-		byKind[kind] = own
+		slices.SortStableFunc(ofKind, compareLimits)
+		byKind[kind] = ofKind
 	}
 	if !hasLimits {
 		return
 	}
 	last := &sched.Needs{} // most events have the needs of the one before
-	to.Needs = func(e *store.InboxEntry) *sched.Needs {
+	scheduled.Needs = func(e *store.InboxEntry) *sched.Needs {
 		keys := make([]permit.Key, 0, sched.MaxLimits)
 		limits, _ := lifecycle.ForKind(byKind, e.Event.Kind)
 		for _, l := range limits {
 			if e.Event.Kind != record.CancelKind || l.OfHandler {
-				keys = append(keys, permit.Key{Limit: l.ledgers, Group: w.groupOf(l.Limit, d.Name, e.ExecutionID)})
+				keys = append(keys, permit.Key{Limit: l.canonical, Group: w.groupOf(l.Limit, d.Name, e.ExecutionID)})
 			}
 		}
 		if len(keys) == 0 {

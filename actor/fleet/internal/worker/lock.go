@@ -19,7 +19,7 @@ import (
 // slot waits for the handler, which is cancelled after the grace.
 
 // lockNames is so few since releases up to 0.5 never delete the rows of these locks. All releases must agree on the names.
-const lockNames = 1 << 20
+const lockCount = 1 << 20
 
 // executionLocks are the locks of executions that several processes may handle.
 type executionLocks struct {
@@ -28,19 +28,19 @@ type executionLocks struct {
 
 	mu sync.Mutex
 	// refused are kept for the next try: a Lock tells a dead holder with a wrong clock by watching it.
-	refused map[string]*coordination.Lock
+	contended map[string]*coordination.Lock
 }
 
-const maxRefused = 10_000
+const maxContendedLocks = 10_000
 
 // try returns nil if somebody else holds the lock.
-func (x *executionLocks) try(ctx context.Context, key string) (held *coordination.Held, err error) {
+func (x *executionLocks) tryAcquire(ctx context.Context, key string) (held *coordination.Held, err error) {
 	x.mu.Lock()
-	lock := x.refused[key]
-	delete(x.refused, key)
+	lock := x.contended[key]
+	delete(x.contended, key)
 	x.mu.Unlock()
 	if lock == nil {
-		name := fmt.Sprintf("%sturn/%d", record.SlotsPrefix, crc32.ChecksumIEEE([]byte(key))%lockNames)
+		name := fmt.Sprintf("%sturn/%d", record.SlotsPrefix, crc32.ChecksumIEEE([]byte(key))%lockCount)
 		if lock, err = x.provider.Lock(name, coordination.LockOptions{Lease: x.lease, KeepAlive: true}); err != nil {
 			return nil, err
 		}
@@ -51,10 +51,10 @@ func (x *executionLocks) try(ctx context.Context, key string) (held *coordinatio
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if x.refused == nil || len(x.refused) == maxRefused {
-		x.refused = make(map[string]*coordination.Lock)
+	if x.contended == nil || len(x.contended) == maxContendedLocks {
+		x.contended = make(map[string]*coordination.Lock)
 	}
-	x.refused[key] = lock
+	x.contended[key] = lock
 	return nil, nil
 }
 
@@ -72,7 +72,7 @@ func (t *task) Lock() (bool, error) {
 			return false, err
 		}
 	}
-	held, err := t.w.locks.try(t.w.ctx, key)
+	held, err := t.w.locks.tryAcquire(t.w.ctx, key)
 	if held == nil {
 		return false, err
 	}

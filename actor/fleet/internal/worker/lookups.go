@@ -26,7 +26,7 @@ func (w *worker) readPriorities(ctx context.Context, ids []string) {
 			priorities[i] = record.CarriedBy(x).Priority
 		}
 	}
-	w.input(func(c *sched.Core) { c.PrioritiesRead(priorities) })
+	w.withCore(func(c *sched.Core) { c.PrioritiesRead(priorities) })
 }
 
 const oldPeersInterval = 10 * time.Second
@@ -37,7 +37,7 @@ func (w *worker) awaitUpgrade(ctx context.Context, definition string) {
 	for {
 		hasOldPeer, err := lookup.HasMemberBefore8(ctx, w.process.Store.Sync(), record.SlotsOf(definition))
 		if err == nil && !hasOldPeer {
-			w.input(func(c *sched.Core) { c.AllowTimerOffers(definition) })
+			w.withCore(func(c *sched.Core) { c.AllowTimerOffers(definition) })
 			return
 		}
 		if !retry.Sleep(ctx, oldPeersInterval) {

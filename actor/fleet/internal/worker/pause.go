@@ -11,7 +11,7 @@ import (
 )
 
 // pauseInterval is the pause between two looks at what is paused.
-const pauseInterval = 5 * time.Second
+const pausePollInterval = 5 * time.Second
 
 var errPaused = errors.New("fleet: the definition is paused")
 
@@ -20,7 +20,7 @@ var errPaused = errors.New("fleet: the definition is paused")
 func (w *worker) serveUnlessPaused(ctx context.Context, serve func(context.Context, *Definition)) {
 	var serving sync.WaitGroup
 	defer serving.Wait()
-	stints := make(map[string]stint) // the latest of each definition
+	periods := make(map[string]servingPeriod) // the latest of each definition
 	for wait := time.Duration(0); retry.Sleep(ctx, wait); {
 		paused, err := w.process.Paused(ctx)
 		if err != nil {
@@ -30,30 +30,30 @@ func (w *worker) serveUnlessPaused(ctx context.Context, serve func(context.Conte
 			}
 			continue
 		}
-		wait = pauseInterval
+		wait = pausePollInterval
 		for name, d := range w.definitions {
 			isPaused := slices.Contains(paused, name)
-			before, hasBegun := stints[name]
-			if hasBegun && before.isPaused == isPaused {
+			previous, hasPrevious := periods[name]
+			if hasPrevious && previous.isPaused == isPaused {
 				continue
 			}
-			if hasBegun {
-				before.stop(errPaused)
+			if hasPrevious {
+				previous.stop(errPaused)
 			}
-			running, stop := context.WithCancelCause(ctx)
+			periodCtx, stop := context.WithCancelCause(ctx)
 			ended := make(chan struct{})
-			stints[name] = stint{isPaused, stop, ended}
+			periods[name] = servingPeriod{isPaused, stop, ended}
 			serving.Go(func() {
 				defer close(ended)
-				if hasBegun {
-					<-before.ended // its handlers have their grace
+				if hasPrevious {
+					<-previous.ended // its handlers have their grace
 				}
 				switch {
-				case running.Err() != nil:
+				case periodCtx.Err() != nil:
 				case !isPaused:
-					serve(running, d)
+					serve(periodCtx, d)
 				case d.Job:
-					w.cancelWhilePaused(running, name)
+					w.cancelWhilePaused(periodCtx, name)
 				}
 			})
 		}
@@ -61,7 +61,7 @@ func (w *worker) serveUnlessPaused(ctx context.Context, serve func(context.Conte
 }
 
 // stint is a time during which a definition is either served or paused.
-type stint struct {
+type servingPeriod struct {
 	isPaused bool
 	stop     context.CancelCauseFunc
 	ended    chan struct{}
@@ -71,7 +71,7 @@ type stint struct {
 func (w *worker) cancelWhilePaused(ctx context.Context, definition string) {
 	// Each look overlaps the one before, since on PostgreSQL a lower number may be committed later.
 	var from, reached int64
-	for retry.Sleep(ctx, pauseInterval) {
+	for retry.Sleep(ctx, pausePollInterval) {
 		upTo, err := w.env.Control.CancelPaused(ctx, definition, from)
 		from, reached = min(reached, upTo), upTo
 		if err != nil && ctx.Err() == nil && w.env.News.IsNews("paused jobs") {

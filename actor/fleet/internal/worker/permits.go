@@ -13,15 +13,15 @@ import (
 
 // exchange performs the scheduler's exchanges of permits until ctx ends. The first one takes a
 // lease, so a fleet without limits has none.
-func (w *worker) exchange(ctx context.Context) {
+func (w *worker) runPermitExchanges(ctx context.Context) {
 	client := permitdb.New(w.process.Store.Sync(), w.locks.provider, w.Lease, w.limitUses)
-	sweep := sync.OnceFunc(func() { w.tasks.Go(func() { permitdb.Sweep(ctx, w.process.Store.Sync(), w.process.Log) }) })
+	startCleanup := sync.OnceFunc(func() { w.background.Go(func() { permitdb.Sweep(ctx, w.process.Store.Sync(), w.process.Log) }) })
 	var lease *permitdb.Lease
 	unwatch := func() bool { return false }
 	for {
-		var asks []permit.Request
+		var requests []permit.Request
 		select {
-		case asks = <-w.asks:
+		case requests = <-w.permitRequests:
 		case <-ctx.Done():
 			if unwatch() {
 				_ = lease.Release(w.ctx) // or else it expires
@@ -33,27 +33,27 @@ func (w *worker) exchange(ctx context.Context) {
 			unwatch()
 			_ = lease.Release(ctx) // or else it expires
 			lease = nil
-			w.input(func(c *sched.Core) { c.PermitsExchanged(make([]permit.Grant, len(asks))) })
+			w.withCore(func(c *sched.Core) { c.PermitsExchanged(make([]permit.Grant, len(requests))) })
 			continue
 		}
 		var err error
 		if lease == nil {
 			if lease, err = client.Join(ctx); err == nil {
-				sweep()
+				startCleanup()
 				joined := lease
-				w.input(func(*sched.Core) { w.permits = joined })
+				w.withCore(func(*sched.Core) { w.permitLease = joined })
 				unwatch = context.AfterFunc(joined.Context(), func() { w.losePermits(joined) })
 			}
 		}
-		grants := make([]permit.Grant, len(asks))
+		grants := make([]permit.Grant, len(requests))
 		if err == nil {
-			grants, err = client.Exchange(ctx, lease, asks)
+			grants, err = client.Exchange(ctx, lease, requests)
 		}
 		if err != nil && ctx.Err() == nil && w.env.News.IsNews("permits") {
 			w.process.Log.Warn("fleet: failed to get permits from the database; events with a limit wait until a retry succeeds", "error", err)
 		}
-		w.input(func(c *sched.Core) {
-			if w.permits == nil {
+		w.withCore(func(c *sched.Core) {
+			if w.permitLease == nil {
 				clear(grants)
 			}
 			c.PermitsExchanged(grants)
@@ -89,9 +89,9 @@ func (w *worker) warnOfOtherLimits(ctx context.Context, definitions []string) {
 }
 
 func (w *worker) losePermits(lease *permitdb.Lease) {
-	w.input(func(c *sched.Core) {
-		if w.permits == lease {
-			w.permits = nil
+	w.withCore(func(c *sched.Core) {
+		if w.permitLease == lease {
+			w.permitLease = nil
 			c.LosePermits()
 		}
 	})

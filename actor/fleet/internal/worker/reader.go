@@ -16,7 +16,7 @@ import (
 )
 
 // read performs the scheduler's reads until ctx ends.
-func (w *worker) read(ctx context.Context) {
+func (w *worker) runInboxReads(ctx context.Context) {
 	src := source.NewProber(source.New(ctx, w.process.Store), w.process.Log)
 	for {
 		select {
@@ -27,7 +27,7 @@ func (w *worker) read(ctx context.Context) {
 			if res.Err != nil && ctx.Err() == nil && w.env.News.IsNews("inbox") {
 				w.process.Log.Warn("fleet: the inbox cannot be read", "error", res.Err)
 			}
-			w.input(func(c *sched.Core) { c.ReadDone(res) })
+			w.withCore(func(c *sched.Core) { c.ReadDone(res) })
 		}
 	}
 }
@@ -36,12 +36,12 @@ func (w *worker) read(ctx context.Context) {
 func (w *worker) listen(ctx context.Context) {
 	n, ok := w.process.Store.Sync().Engine().(engine.Notifier)
 	if !ok {
-		w.glance(ctx)
+		w.runGlances(ctx)
 	}
 	for ok {
 		err := w.listenToSlots(ctx, n)
-		w.input(func(c *sched.Core) { c.Notified(false) })
-		if errors.Is(err, errSlotsMoved) {
+		w.withCore(func(c *sched.Core) { c.Notified(false) })
+		if errors.Is(err, errSlotsChanged) {
 			continue
 		}
 		if errors.Is(err, errors.ErrUnsupported) {
@@ -56,41 +56,41 @@ func (w *worker) listen(ctx context.Context) {
 	}
 }
 
-var errSlotsMoved = errors.New("the process has other slots now")
+var errSlotsChanged = errors.New("the process has other slots now")
 
 // slotsSettle is how long the listener waits for more slots to move, since they do so in groups.
-const slotsSettle = 50 * time.Millisecond
+const slotsDebounce = 50 * time.Millisecond
 
 // listenToSlots listens for the events of the slots that this process has, until those change.
 func (w *worker) listenToSlots(ctx context.Context, n engine.Notifier) error {
-	topics := w.topics()
+	topics := w.ownedTopics()
 	ctx, stop := context.WithCancel(enginectx.WithTopics(ctx, topics))
 	defer stop()
 	ended := make(chan error)
 	go func() {
-		ended <- n.Listen(ctx, store.InboxChannel, func() { w.input(func(c *sched.Core) { c.Notified(true) }) })
+		ended <- n.Listen(ctx, store.InboxChannel, func() { w.withCore(func(c *sched.Core) { c.Notified(true) }) })
 	}()
 	for {
 		select {
 		case err := <-ended:
 			return err
-		case <-w.slotsMoved:
-			if retry.Sleep(ctx, slotsSettle) && !slices.Equal(topics, w.topics()) {
+		case <-w.slotsChanged:
+			if retry.Sleep(ctx, slotsDebounce) && !slices.Equal(topics, w.ownedTopics()) {
 				stop()
 				<-ended
-				return errSlotsMoved
+				return errSlotsChanged
 			}
 		}
 	}
 }
 
 // topics returns those of this process's slots, in order.
-func (w *worker) topics() (topics []topic.Topic) {
-	w.input(func(c *sched.Core) {
+func (w *worker) ownedTopics() (ownedTopics []topic.Topic) {
+	w.withCore(func(c *sched.Core) {
 		for id := range c.Slots() {
-			topics = append(topics, topic.Of(id))
+			ownedTopics = append(ownedTopics, topic.Of(id))
 		}
 	})
-	slices.Sort(topics)
-	return slices.Compact(topics)
+	slices.Sort(ownedTopics)
+	return slices.Compact(ownedTopics)
 }

@@ -3,9 +3,9 @@ package worker
 import "github.com/quorate/quorate/actor/fleet/internal/sched"
 
 // receiver is the worker as the store of its process sees it: see package local.
-type receiver struct{ w *worker }
+type localReceiver struct{ w *worker }
 
-func (r receiver) Owns(definition, id string) bool {
+func (r localReceiver) Owns(definition, id string) bool {
 	d := r.w.definitions[definition]
 	if d == nil {
 		return false
@@ -14,4 +14,4 @@ func (r receiver) Owns(definition, id string) bool {
 	return lease != nil && lease.Valid()
 }
 
-func (r receiver) Poll() { r.w.input((*sched.Core).MayHaveSent) }
+func (r localReceiver) Poll() { r.w.withCore((*sched.Core).MayHaveSent) }

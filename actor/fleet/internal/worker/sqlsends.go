@@ -18,9 +18,9 @@ import (
 const (
 	sqlSendsInterval = 40 * time.Millisecond
 	// unusedInterval spares a database in which nobody has ever called the function.
-	unusedInterval = 15 * time.Second
+	sqlSendsUnusedInterval = 15 * time.Second
 	// failedInterval follows a look that has failed.
-	failedInterval = time.Second
+	sqlSendsRetryInterval = time.Second
 )
 
 // watchSQLSends wakes the fleets for the events of quorate_send, until ctx ends. It runs for each definition whose first
@@ -33,31 +33,31 @@ func (w *worker) watchSQLSends(ctx context.Context) {
 		return
 	}
 	select {
-	case w.sqlSendsTurn <- struct{}{}:
-		defer func() { <-w.sqlSendsTurn }()
+	case w.sqlSendsSemaphore <- struct{}{}:
+		defer func() { <-w.sqlSendsSemaphore }()
 	case <-ctx.Done():
 		return
 	}
 	var commits commitwatch.Watcher
 	defer commits.Close()
 
-	var seen int64
+	var lastCalls int64
 	for pause := time.Duration(0); retry.Sleep(ctx, pause) && !w.cannotListen.Load(); {
 		calls, err := inbox.CallsOfSendFunction(ctx)
 		if err != nil {
 			if ctx.Err() == nil && w.env.News.IsNews("calls of quorate_send") {
 				w.process.Log.Warn("fleet: events of quorate_send wait for the next poll, since its calls cannot be counted", "error", err)
 			}
-			pause = max(pause, failedInterval)
+			pause = max(pause, sqlSendsRetryInterval)
 			continue
 		}
-		if calls != seen {
-			seen = calls
+		if calls != lastCalls {
+			lastCalls = calls
 			commits.Sent(notifier, w.process.Log)
 		}
 		pause = sqlSendsInterval
 		if calls == 0 {
-			pause = unusedInterval
+			pause = sqlSendsUnusedInterval
 		}
 	}
 }

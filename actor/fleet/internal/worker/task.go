@@ -24,20 +24,20 @@ import (
 
 // task is one task of the scheduler in this process. It is the Host of its attempt and of its executor.
 type task struct {
-	invoker invoke.Task // starts and cancels the application's code
-	w       *worker
-	def     *Definition
-	lease   *coordination.Slot // nil for a guest
-	permits *permitdb.Lease    // nil without limits
-	attempt attempt.Attempt
-	result  *sched.Result // nil until the attempt is closed
+	invoker     invoke.Task // starts and cancels the application's code
+	w           *worker
+	def         *Definition
+	lease       *coordination.Slot // nil for a guest
+	permitLease *permitdb.Lease    // nil without limits
+	attempt     attempt.Attempt
+	result      *sched.Result // nil until the attempt is closed
 
-	chores    sync.WaitGroup
-	lock      atomic.Pointer[heldLock]
-	abandoned atomic.Bool
-	seen      sighting  // of a guest; used by its chores
-	ring      func()    // see Watch; under the core's lock
-	resumed   chan bool // ends a wait in Begin or Resume; made when it is first needed
+	sideActions   sync.WaitGroup
+	lock          atomic.Pointer[heldLock]
+	abandoned     atomic.Bool
+	versionWatch  versionWatch // of a guest; used by its chores
+	notifyWatcher func()       // see Watch; under the core's lock
+	resumed       chan bool    // ends a wait in Begin or Resume; made when it is first needed
 }
 
 func newTask(w *worker, st *sched.Task, lease *coordination.Slot) *task {
@@ -48,25 +48,25 @@ func newTask(w *worker, st *sched.Task, lease *coordination.Slot) *task {
 
 // run calls the handlers. While their commit is on its way, the task has no goroutine.
 func (t *task) run() {
-	pprof.SetGoroutineLabels(t.def.labels)
+	pprof.SetGoroutineLabels(t.def.profileLabels)
 	t.attempt = attempt.Attempt{Task: t.invoker.Scheduled, Host: t, Executor: t.def.NewExecutor(&t.invoker)}
-	exited := true // The application's code may end the goroutine.
+	hasExited := true // The application's code may end the goroutine.
 	defer func() {
-		if exited {
+		if hasExited {
 			t.close()
 		}
 	}()
 	t.attempt.Run()
-	exited = false
+	hasExited = false
 	if commit := t.invoker.Submitted; commit != nil {
-		hidden.Of(t.w.process.Store).After(commit, func() { t.w.crew.run(t.conclude) })
+		hidden.Of(t.w.process.Store).After(commit, func() { t.w.goroutines.run(t.conclude) })
 		return
 	}
 	t.conclude()
 }
 
 func (t *task) conclude() {
-	pprof.SetGoroutineLabels(t.def.labels)
+	pprof.SetGoroutineLabels(t.def.profileLabels)
 	defer t.close()
 	t.attempt.Conclude()
 }
@@ -76,7 +76,7 @@ func (t *task) close() {
 		t.attempt.HandlerExited(c.Event, c.End(fault.ErrExited))
 	}
 	t.result = t.attempt.Close()
-	t.w.finish(t)
+	t.w.queueFinished(t)
 }
 
 // Owned reports whether a handler may start at this moment. A process that has stalled finds out
@@ -87,7 +87,7 @@ func (t *task) Owned() bool {
 	case t.invoker.Cancelled(),
 		t.lease != nil && !t.lease.Valid(),
 		lock != nil && !lock.Valid(),
-		t.permits != nil && !t.permits.Valid():
+		t.permitLease != nil && !t.permitLease.Valid():
 		return false
 	}
 	return true
@@ -106,12 +106,12 @@ func (t *task) Entitled() bool {
 func (t *task) Cancelled() bool { return t.invoker.Cancelled() }
 
 func (t *task) Stuck(c *invoke.Call) (stuck bool) {
-	t.w.input(func(core *sched.Core) { stuck = t.invoker.Call() == c && core.Stuck(t.invoker.Scheduled) })
+	t.w.withCore(func(core *sched.Core) { stuck = t.invoker.Call() == c && core.Stuck(t.invoker.Scheduled) })
 	return stuck
 }
 
 func (t *task) Yield(size int) {
-	t.w.input(func(c *sched.Core) { c.Yield(t.invoker.Scheduled, size) })
+	t.w.withCore(func(c *sched.Core) { c.Yield(t.invoker.Scheduled, size) })
 }
 
 func (t *task) Resume() bool {
@@ -119,20 +119,20 @@ func (t *task) Resume() bool {
 		t.resumed = make(chan bool, 1)
 	}
 	var waits bool
-	t.w.input(func(c *sched.Core) { waits = c.Resume(t.invoker.Scheduled) })
+	t.w.withCore(func(c *sched.Core) { waits = c.Resume(t.invoker.Scheduled) })
 	if !waits {
 		return !t.abandoned.Load()
 	}
 	return <-t.resumed && t.Owned()
 }
 
-func (t *task) Watch(ring func()) (o sched.PendingEvents) {
-	t.w.input(func(c *sched.Core) { t.ring, o = ring, c.Watch(t.invoker.Scheduled) })
+func (t *task) Watch(notify func()) (o sched.PendingEvents) {
+	t.w.withCore(func(c *sched.Core) { t.notifyWatcher, o = notify, c.Watch(t.invoker.Scheduled) })
 	return o
 }
 
 func (t *task) Taken(seqs []int64) {
-	t.w.input(func(c *sched.Core) { c.EventsConsumed(t.invoker.Scheduled, seqs) })
+	t.w.withCore(func(c *sched.Core) { c.EventsConsumed(t.invoker.Scheduled, seqs) })
 }
 
 func (t *task) abandon() {
@@ -149,7 +149,7 @@ func (*task) Random() float64 { return rand.Float64() }
 func (t *task) Begin() (ok bool) {
 	for t.Owned() {
 		var waits bool
-		t.w.input(func(c *sched.Core) {
+		t.w.withCore(func(c *sched.Core) {
 			if waits = c.AwaitCPU(t.invoker.Scheduled); waits {
 				t.resumed = make(chan bool, 1)
 			} else {
@@ -164,8 +164,8 @@ func (t *task) Begin() (ok bool) {
 }
 
 func (t *task) Returned() {
-	t.w.input(func(c *sched.Core) { c.Returned(t.invoker.Scheduled, t.invoker.Calls) })
-	t.chores.Wait()
+	t.w.withCore(func(c *sched.Core) { c.Returned(t.invoker.Scheduled, t.invoker.Calls) })
+	t.sideActions.Wait()
 }
 
 func (t *task) Inbox(q store.InboxQuery) ([]store.InboxEntry, error) {
@@ -231,7 +231,7 @@ func (d *Definition) CallDirectly(ctx context.Context, e store.Send) *actor.Done
 		return nil
 	}
 	call, started := &sched.DirectCall{Entry: store.InboxEntry{Send: e}, Send: held}, false
-	w.input(func(c *sched.Core) { started = c.StartDirect(call) })
+	w.withCore(func(c *sched.Core) { started = c.StartDirect(call) })
 	if !started {
 		held.Release()
 	}
@@ -239,7 +239,7 @@ func (d *Definition) CallDirectly(ctx context.Context, e store.Send) *actor.Done
 }
 
 // answer follows the end of a task, so that a caller who goes on at once finds the mailbox free.
-func (t *task) answer() {
+func (t *task) deliverReplies() {
 	if len(t.invoker.Undelivered) > 0 {
 		t.w.process.Replies.Deliver(t.invoker.Undelivered)
 	}

@@ -20,7 +20,7 @@ func (w *worker) reportWaits(ctx context.Context) {
 	waits := tables.Waits{Store: w.process.Store.Sync()}
 	for retry.Sleep(ctx, waitsInterval) {
 		var reports map[string]record.Waits
-		w.input(func(c *sched.Core) { reports = c.Waits(waitsInterval) })
+		w.withCore(func(c *sched.Core) { reports = c.Waits(waitsInterval) })
 		if len(reports) == 0 {
 			continue
 		}

@@ -56,9 +56,9 @@ type Definition struct {
 	// Lead runs while this process owns the first slot.
 	Lead func(context.Context)
 
-	labels   context.Context                                // of its handlers, for profiles
-	tenures  [store.Slots]atomic.Pointer[coordination.Slot] // of the slots that this process owns
-	servedBy atomic.Pointer[worker]                         // nil while it does not run
+	profileLabels context.Context                                // of its handlers, for profiles
+	slotLeases    [store.Slots]atomic.Pointer[coordination.Slot] // of the slots that this process owns
+	servedBy      atomic.Pointer[worker]                         // nil while it does not run
 }
 
 // Knows reports whether the definition has a handler for a kind of event.
@@ -72,7 +72,7 @@ func (d *Definition) Owns(id string) bool { return d.leaseOf(id) != nil }
 
 // leaseOf returns the lease under which this process owns an execution, or nil.
 func (d *Definition) leaseOf(id string) *coordination.Slot {
-	slot := d.tenures[store.Slot(d.Name, id)%store.Slots].Load()
+	slot := d.slotLeases[store.Slot(d.Name, id)%store.Slots].Load()
 	if slot == nil || !slot.Has(id) {
 		return nil
 	}
@@ -90,17 +90,17 @@ type Config struct {
 // worker is one call of Run.
 type worker struct {
 	Config
-	ctx         context.Context // for requests and handlers; it outlives that of Run
-	process     *process.Process
-	unblocking  *actor.Store // the process's store, for calls under the core's lock
-	env         invoke.Env
-	definitions map[string]*Definition
-	limitUses   permitdb.Uses  // applyLimits fills it before any goroutine starts
-	tasks       sync.WaitGroup // background loops
-	locks       executionLocks
-	watching    atomic.Bool // see watchChanges
+	ctx               context.Context // for requests and handlers; it outlives that of Run
+	process           *process.Process
+	nonBlockingStore  *actor.Store // the process's store, for calls under the core's lock
+	env               invoke.Env
+	definitions       map[string]*Definition
+	limitUses         permitdb.Uses  // applyLimits fills it before any goroutine starts
+	background        sync.WaitGroup // background loops
+	locks             executionLocks
+	isWatchingChanges atomic.Bool // see watchChanges
 	// sqlSendsTurn has room for the one call of watchSQLSends that reads.
-	sqlSendsTurn chan struct{}
+	sqlSendsSemaphore chan struct{}
 	// cannotListen tells that notifications never arrive, as behind a pooler.
 	cannotListen atomic.Bool
 	driver
@@ -108,16 +108,16 @@ type worker struct {
 
 func newWorker(ctx context.Context, p *process.Process, leases *coordination.Provider, cfg Config, definitions map[string]*Definition) *worker {
 	return &worker{
-		Config:      cfg,
-		ctx:         process.WithValues(context.WithoutCancel(ctx), store.Object{}),
-		process:     p,
-		unblocking:  p.Store.Try(),
-		env:         invoke.Env{Control: control.Operator{Process: p}},
-		definitions: definitions,
-		limitUses:   make(permitdb.Uses),
-		locks:       executionLocks{provider: leases, lease: cfg.Lease},
+		Config:           cfg,
+		ctx:              process.WithValues(context.WithoutCancel(ctx), store.Object{}),
+		process:          p,
+		nonBlockingStore: p.Store.Try(),
+		env:              invoke.Env{Control: control.Operator{Process: p}},
+		definitions:      definitions,
+		limitUses:        make(permitdb.Uses),
+		locks:            executionLocks{provider: leases, lease: cfg.Lease},
 
-		sqlSendsTurn: make(chan struct{}, 1),
+		sqlSendsSemaphore: make(chan struct{}, 1),
 	}
 }
 
@@ -135,11 +135,11 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	w.startDriver(ctx)
-	defer w.process.Store.WatchSends(w.sent)()
-	defer hidden.Of(w.process.Store).Receivers.Add(receiver{w})()
-	w.tasks.Go(func() { w.reportWaits(ctx) })
+	defer w.process.Store.WatchSends(w.queueSent)()
+	defer hidden.Of(w.process.Store).Receivers.Add(localReceiver{w})()
+	w.background.Go(func() { w.reportWaits(ctx) })
 	for _, loop := range cfg.Beside {
-		w.tasks.Go(func() { loop(ctx) })
+		w.background.Go(func() { loop(ctx) })
 	}
 	w.serveUnlessPaused(ctx, func(ctx context.Context, d *Definition) {
 		err := w.serve(ctx, d, slots[d])
@@ -148,29 +148,29 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 		}
 	})
 	w.stopDriver()
-	w.tasks.Wait()
+	w.background.Wait()
 	return context.Cause(ctx)
 }
 
-func slotOf(definition string, number int) int64 {
+func slotID(definition string, number int) int64 {
 	return store.Slot(definition, "")&^0xff | int64(number)
 }
 
 // serve runs a definition until ctx ends and its slots are released. Handlers may go on after that, for
 // the grace.
 func (w *worker) serve(ctx context.Context, d *Definition, slots *coordination.Slots) error {
-	w.input(func(c *sched.Core) { c.OpenDefinition(d.Name) })
-	w.tasks.Go(func() { w.awaitUpgrade(ctx, d.Name) })
+	w.withCore(func(c *sched.Core) { c.OpenDefinition(d.Name) })
+	w.background.Go(func() { w.awaitUpgrade(ctx, d.Name) })
 	d.servedBy.Store(w)
 	defer d.servedBy.Store(nil)
-	stop := sync.OnceFunc(func() { w.input(func(c *sched.Core) { c.StopDefinition(d.Name) }) })
+	stop := sync.OnceFunc(func() { w.withCore(func(c *sched.Core) { c.StopDefinition(d.Name) }) })
 	defer stop()
 	defer context.AfterFunc(ctx, stop)()
-	return hidden.Of(slots).Run(ctx, func(ctx context.Context, s *coordination.Slot, done func()) { w.own(ctx, d, s, done) })
+	return hidden.Of(slots).Run(ctx, func(ctx context.Context, s *coordination.Slot, done func()) { w.ownSlots(ctx, d, s, done) })
 }
 
 // numbersOf returns the slots that a lease covers. That is a single slot, except in package fleettest.
-func numbersOf(held *coordination.Slot) []int {
+func slotNumbers(held *coordination.Slot) []int {
 	if held.Number != lease.BundleNumber {
 		return []int{held.Number}
 	}
@@ -183,33 +183,33 @@ func numbersOf(held *coordination.Slot) []int {
 
 // own handles the events of a lease's slots until ctx ends, and calls done when the lease may be released. It returns at
 // once, so that an idle slot costs no goroutine.
-func (w *worker) own(ctx context.Context, d *Definition, lease *coordination.Slot, done func()) {
-	numbers := numbersOf(lease)
-	slots, released := w.gain(d, lease, numbers)
-	tellOfEach := func(tell func(*sched.Core, *sched.Slot)) {
-		w.input(func(c *sched.Core) {
+func (w *worker) ownSlots(ctx context.Context, d *Definition, lease *coordination.Slot, done func()) {
+	numbers := slotNumbers(lease)
+	slots, released := w.gainSlots(d, lease, numbers)
+	forEachSlot := func(tell func(*sched.Core, *sched.Slot)) {
+		w.withCore(func(c *sched.Core) {
 			for _, slot := range slots {
 				tell(c, slot)
 			}
 		})
 	}
-	unwatchLease := context.AfterFunc(lease.Lease(), func() { tellOfEach((*sched.Core).LoseSlot) })
+	unwatchLease := context.AfterFunc(lease.Lease(), func() { forEachSlot((*sched.Core).LoseSlot) })
 	if numbers[0] == 0 && lease.Has("") {
-		w.tasks.Go(func() { w.watchChanges(ctx) })
-		w.tasks.Go(func() { w.watchSQLSends(ctx) })
-		w.tasks.Go(func() { d.Lead(ctx) })
+		w.background.Go(func() { w.watchChanges(ctx) })
+		w.background.Go(func() { w.watchSQLSends(ctx) })
+		w.background.Go(func() { d.Lead(ctx) })
 	}
 	for _, number := range numbers {
-		d.tenures[number].Store(lease)
+		d.slotLeases[number].Store(lease)
 	}
 	if ownsSchedule(d, lease) {
 		released.Go(func() { w.schedulePeriodic(ctx, d) })
 	}
 	context.AfterFunc(ctx, func() {
 		for _, number := range numbers {
-			d.tenures[number].CompareAndSwap(lease, nil)
+			d.slotLeases[number].CompareAndSwap(lease, nil)
 		}
-		tellOfEach((*sched.Core).DrainSlot)
+		forEachSlot((*sched.Core).DrainSlot)
 		if errors.Is(context.Cause(ctx), coordination.ErrLost) {
 			w.process.Observer.Lost(d.Name)
 		}
@@ -226,7 +226,7 @@ func ownsSchedule(d *Definition, slot *coordination.Slot) bool {
 	}
 	id := record.PeriodicPrefix + d.Name
 	number := int(store.Slot(d.Name, id) % store.Slots)
-	return slices.Contains(numbersOf(slot), number) && slot.Has(id)
+	return slices.Contains(slotNumbers(slot), number) && slot.Has(id)
 }
 
 // schedulePeriodic lets each new owner of a periodic job store its expression. If each process did

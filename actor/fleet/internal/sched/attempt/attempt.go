@@ -88,21 +88,21 @@ type Attempt struct {
 	Host     Host
 	Executor Executor
 
-	events  []*store.InboxEntry
-	outcome Outcome
-	result  sched.Result
-	ran     bool                // Handle was called
-	marked  []*store.InboxEntry // rows that say that their handlers run, as they are now
-	sharing
+	events          []*store.InboxEntry
+	outcome         Outcome
+	result          sched.Result
+	hasCalledHandle bool                // Handle was called
+	markedRows      []*store.InboxEntry // rows that say that their handlers run, as they are now
+	lockState
 
 	// They spare most tasks an allocation each.
-	one     [1]*store.InboxEntry
-	oneGone [1]int64
+	eventBuffer [1]*store.InboxEntry
+	goneBuffer  [1]int64
 }
 
 // Run handles the task's events, as far as that is possible now, and submits their commit.
 func (a *Attempt) Run() {
-	a.result.Gone = a.oneGone[:0]
+	a.result.Gone = a.goneBuffer[:0]
 	if a.Task.Offer {
 		a.offer()
 		return
@@ -112,21 +112,21 @@ func (a *Attempt) Run() {
 		return
 	}
 	if a.Task.Direct != nil {
-		a.direct()
+		a.handleDirectCall()
 		return
 	}
-	if !a.getReady() {
+	if !a.prepareToHandle() {
 		return
 	}
 	if !a.Host.Begin() {
 		a.result.Hold = sched.Locked // the slot is about to go, or the process is short of CPU
 		return
 	}
-	a.ran = true
+	a.hasCalledHandle = true
 	out := a.Executor.Handle(a.events)
 	if out.Err != nil {
 		failed := a.events[out.Handled]
-		a.Task.FallsBack = a.Executor.Classify(failed, out.Err).exhausts(failed)
+		a.Task.FallsBack = a.Executor.Classify(failed, out.Err).goesToFallback(failed)
 	}
 	a.Host.Returned()
 	a.outcome = out
@@ -137,7 +137,7 @@ func (a *Attempt) Run() {
 
 // Conclude waits for the commit, and records a failure.
 func (a *Attempt) Conclude() {
-	if !a.ran {
+	if !a.hasCalledHandle {
 		return
 	}
 	out := &a.outcome
@@ -150,9 +150,9 @@ func (a *Attempt) Conclude() {
 	switch {
 	case out.NeedsWorker:
 		a.result.Hold = sched.NeedsWorker
-	case out.Handled > 0 && a.handedOver: // with the delegated event gone, the others are the new owner's
+	case out.Handled > 0 && a.isHandedOver: // with the delegated event gone, the others are the new owner's
 	case out.Err != nil:
-		a.fail(a.events[out.Handled], out.Err)
+		a.handleFailure(a.events[out.Handled], out.Err)
 	case out.Suspended:
 		a.result.Hold, a.result.MaxBatch = sched.Suspended, 1
 	case out.Handled < len(a.events): // the handlers are slow, and the rest would be read again each time
@@ -161,23 +161,23 @@ func (a *Attempt) Conclude() {
 }
 
 // getReady does all that goes before the handlers, and reports whether they may run.
-func (a *Attempt) getReady() bool {
+func (a *Attempt) prepareToHandle() bool {
 	switch {
 	case a.Task.FromSharedQueue: // all would be read again under the lock
-		return a.lock(a.Task.Events) && a.recordStart()
-	case !a.prepare(a.Task.Events):
+		return a.lockAndReload(a.Task.Events) && a.recordStart()
+	case !a.loadEventsAndState(a.Task.Events):
 		return false
 	case a.Task.Class == inboxrow.Wake:
-		return a.awaitGuest() && a.endBackoffs()
+		return a.lockIfGivingUp() && a.endBackoffs()
 	}
-	return a.share() && a.recordStart()
+	return a.lockIfShared() && a.recordStart()
 }
 
 // HandlerExited takes the place of the rest of Run and of Conclude after a handler has ended its goroutine.
 func (a *Attempt) HandlerExited(e *store.InboxEntry, err error) {
 	a.Host.Returned()
 	if a.Task.Direct == nil && e == a.events[0] {
-		a.fail(e, err)
+		a.handleFailure(e, err)
 	} else {
 		a.result.MaxBatch = 1 // those before it were not stored
 	}
@@ -185,8 +185,8 @@ func (a *Attempt) HandlerExited(e *store.InboxEntry, err error) {
 
 // Close cleans up, and returns the result.
 func (a *Attempt) Close() *sched.Result {
-	a.unmark()
-	a.unshare()
+	a.clearMarks()
+	a.releaseLock()
 	if !a.result.RowsMayBeStale {
 		a.result.Cache = a.Executor.Cache()
 	}
@@ -207,24 +207,24 @@ func (a *Attempt) Recycle() {
 
 // prepare finds the events that can be handled now and loads the execution. It reports whether there
 // is something to handle.
-func (a *Attempt) prepare(batch []sched.Event) bool {
-	events, ok := a.fetch(batch, a.one[:0])
+func (a *Attempt) loadEventsAndState(batch []sched.Event) bool {
+	events, ok := a.fetchEvents(batch, a.eventBuffer[:0])
 	if !ok || len(events) == 0 {
 		return false
 	}
 	first := events[0]
-	waits := func(e *store.InboxEntry) bool { // as its row says now; another process may have tried it
+	isNotDue := func(e *store.InboxEntry) bool { // as its row says now; another process may have tried it
 		return !(e.At.IsZero() && e.RetryAt.IsZero()) && !feed.RowOf(e).Due(a.Host.Now())
 	}
-	if waits(first) {
+	if isNotDue(first) {
 		a.result.Changed = append(a.result.Changed, first)
 		return false
 	}
-	alone := func(e *store.InboxEntry) bool {
+	mustRunAlone := func(e *store.InboxEntry) bool {
 		tried := e.Attempts > 0 || e.Crashes > 0
-		return tried || e.Passed || waits(e)
+		return tried || e.Passed || isNotDue(e)
 	}
-	if i := slices.IndexFunc(events, alone); i >= 0 {
+	if i := slices.IndexFunc(events, mustRunAlone); i >= 0 {
 		events = events[:max(i, 1)]
 	}
 	a.events = events
@@ -232,9 +232,9 @@ func (a *Attempt) prepare(batch []sched.Event) bool {
 	case errors.Is(err, store.ErrInvalidData):
 		f := a.Executor.Classify(first, err)
 		f.Kind = Unreadable
-		a.record(first, f)
+		a.storeFailure(first, f)
 	case err != nil:
-		a.lost(err)
+		a.retryAfterRequestError(err)
 	case first.Passed && !feed.IsOffer(first) && a.Executor.Declines(first, a.Task.Declined && first.Seq == a.Task.Events[0].Seq):
 		a.result.Hold, a.result.Sharing = sched.Delegated, sched.Shared
 		a.result.Changed = append(a.result.Changed, first)
@@ -245,7 +245,7 @@ func (a *Attempt) prepare(batch []sched.Event) bool {
 }
 
 // fetch appends the events that are still there, reading those that came without an entry.
-func (a *Attempt) fetch(batch []sched.Event, events []*store.InboxEntry) ([]*store.InboxEntry, bool) {
+func (a *Attempt) fetchEvents(batch []sched.Event, events []*store.InboxEntry) ([]*store.InboxEntry, bool) {
 	var unread []int64
 	for _, e := range batch {
 		if e.Entry == nil {
@@ -256,13 +256,13 @@ func (a *Attempt) fetch(batch []sched.Event, events []*store.InboxEntry) ([]*sto
 	if len(unread) > 0 {
 		var err error
 		if rows, err = a.Host.Inbox(store.InboxQuery{Seqs: unread, Limit: len(unread)}); err != nil {
-			a.lost(err)
+			a.retryAfterRequestError(err)
 			return nil, false
 		}
 	}
 	for _, e := range batch {
 		for i := 0; e.Entry == nil && i < len(rows); i++ {
-			if e.Is(&rows[i]) && a.owns(&rows[i]) {
+			if e.Is(&rows[i]) && a.belongsToExecution(&rows[i]) {
 				e.Entry = &rows[i]
 			}
 		}
@@ -275,31 +275,31 @@ func (a *Attempt) fetch(batch []sched.Event, events []*store.InboxEntry) ([]*sto
 	return events, true
 }
 
-func (a *Attempt) owns(e *store.InboxEntry) bool {
+func (a *Attempt) belongsToExecution(e *store.InboxEntry) bool {
 	return e.DefinitionID == a.Task.Definition && e.ExecutionID == a.Task.Execution
 }
 
 // endBackoffs lets events be tried now, if a wake event asks for that. It goes into their rows, so that
 // it reaches a guest and survives a restart.
 func (a *Attempt) endBackoffs() bool {
-	var upTo int64
+	var upToSeq int64
 	for _, wake := range a.events {
 		if w := record.WakeIn(wake); len(w.Discarded) == 0 {
-			upTo = max(upTo, cmp.Or(w.CancelledUpTo, math.MaxInt64))
+			upToSeq = max(upToSeq, cmp.Or(w.CancelledUpTo, math.MaxInt64))
 		}
 	}
-	if upTo == 0 {
+	if upToSeq == 0 {
 		return true
 	}
 	a.result.RowsMayBeStale = true
-	tried, ok := a.fetch(a.Task.MaybeInBackoff, nil)
+	tried, ok := a.fetchEvents(a.Task.MaybeInBackoff, nil)
 	for _, e := range tried {
-		if now := a.Host.Now(); !feed.RowOf(e).Due(now) && (e.Seq <= upTo || e.Replayed) { // a replay gives a new number
+		if now := a.Host.Now(); !feed.RowOf(e).Due(now) && (e.Seq <= upToSeq || e.Replayed) { // a replay gives a new number
 			e.RetryAt = now.Add(-time.Millisecond)
 			if e.Passed {
 				e.RetryAt = time.Time{} // a guest's clock may be behind
 			}
-			if !a.write(e) {
+			if !a.updateRow(e) {
 				return false
 			}
 		}
@@ -311,19 +311,19 @@ func (a *Attempt) endBackoffs() bool {
 // commit stores what the handlers made. If the database refuses it, it may be too much at once, or one
 // event is to blame: so the next task handles fewer.
 func (a *Attempt) commit(events []*store.InboxEntry) bool {
-	stopped, set, err := a.Executor.Commit()
+	stoppedTimers, sentEventIDs, err := a.Executor.Commit()
 	switch {
 	case err == nil:
 		for _, e := range events {
 			a.result.Gone = append(a.result.Gone, e.Seq)
 		}
-		a.result.StoppedTimers, a.result.SentEventIDs = stopped, set
+		a.result.StoppedTimers, a.result.SentEventIDs = stoppedTimers, sentEventIDs
 	case !Refused(err):
-		a.lost(err)
+		a.retryAfterRequestError(err)
 	case len(events) > 1:
 		a.result.MaxBatch = len(events) / 2
 	default:
-		a.fail(events[0], err)
+		a.handleFailure(events[0], err)
 	}
 	return err == nil
 }
@@ -337,7 +337,7 @@ func Refused(err error) bool {
 }
 
 // lost ends the task after a request has failed. No attempt is counted, and the next task reads again.
-func (a *Attempt) lost(err error) {
+func (a *Attempt) retryAfterRequestError(err error) {
 	a.result.RowsMayBeStale, a.result.Hold = true, sched.Conflict
 	if !errors.Is(err, store.ErrConflict) {
 		a.result.Hold = sched.DatabaseUnavailable
@@ -345,21 +345,21 @@ func (a *Attempt) lost(err error) {
 	}
 }
 
-func (a *Attempt) write(e *store.InboxEntry) bool {
+func (a *Attempt) updateRow(e *store.InboxEntry) bool {
 	err := a.Host.Defer(*e)
 	if err != nil {
-		a.lost(err)
+		a.retryAfterRequestError(err)
 	}
 	return err == nil
 }
 
 // direct handles a call that has no row. So it records nothing: unless the commit is stored, the call goes
 // through the inbox, and a failure shows again there.
-func (a *Attempt) direct() {
+func (a *Attempt) handleDirectCall() {
 	if !a.Host.Begin() {
 		return
 	}
-	out := a.Executor.Handle(append(a.one[:0], &a.Task.Direct.Entry))
+	out := a.Executor.Handle(append(a.eventBuffer[:0], &a.Task.Direct.Entry))
 	a.Host.Returned()
 	if out.Handled == 0 || a.Host.Cancelled() {
 		return

@@ -61,34 +61,34 @@ const (
 
 // NextRow returns the row of an event after a failure. random is from 0 up to 1.
 func (f Failure) NextRow(e store.InboxEntry, now time.Time, random float64) store.InboxEntry {
-	before, _ := inboxrow.SplitNote(e.Error)
+	previousError, _ := inboxrow.SplitNote(e.Error)
 	e.Error, e.Crashes, e.RetryAt = inboxrow.Failure(f.Text), 0, time.Time{}
 	switch f.Kind {
 	case Unhandled:
 		e.Passed = true
-		if e.Attempts > 0 && before != "" {
-			e.Error = strings.TrimSuffix(before, "\n"+f.Text) + "\n" + f.Text
+		if e.Attempts > 0 && previousError != "" {
+			e.Error = strings.TrimSuffix(previousError, "\n"+f.Text) + "\n" + f.Text
 		}
 	case Snooze:
 		e.RetryAt = now.Add(f.Backoff)
-		if e.Attempts > 0 && before != "" { // the last failure is what operators want to know
-			e.Error = before
+		if e.Attempts > 0 && previousError != "" { // the last failure is what operators want to know
+			e.Error = previousError
 		}
 	case Unreadable: // it never parks, but shows as failing
 		e.RetryAt, e.Attempts = now.Add(unreadableBackoff), max(1, e.Attempts)
 	case Declined:
 		e.Parked, e.ExhaustedAfter, e.ExhaustedBy = true, 0, ""
 	default:
-		last, exhausts := f.IsLast(&e), f.exhausts(&e)
+		isLast, goesToFallback := f.IsLast(&e), f.goesToFallback(&e)
 		if e.ExhaustedAfter == 0 { // from then on the failures are those of the fallback
 			e.MaxAttempts = f.MaxAttempts
-			e.EarlierErrors = earlierErrors(&e, before)
+			e.EarlierErrors = earlierErrors(&e, previousError)
 		}
 		e.Attempts++
 		switch {
-		case exhausts:
+		case goesToFallback:
 			e.ExhaustedAfter, e.ExhaustedBy = e.Attempts, f.Reason
-		case last:
+		case isLast:
 			e.Parked = true
 		default:
 			e.RetryAt = now.Add(f.backoffAfter(e.Attempts-e.ExhaustedAfter, random))
@@ -98,11 +98,11 @@ func (f Failure) NextRow(e store.InboxEntry, now time.Time, random float64) stor
 }
 
 // earlierErrors returns those of an event that fails again. before is the error that its row has had so far.
-func earlierErrors(e *store.InboxEntry, before string) string {
+func earlierErrors(e *store.InboxEntry, previousError string) string {
 	if e.Attempts == 0 { // the text is not that of a failure
 		return strings.Join(inboxrow.EarlierErrors(e.EarlierErrors), "\n") // a replay may have added one too many
 	}
-	return inboxrow.AddEarlierError(e.EarlierErrors, before)
+	return inboxrow.AddEarlierError(e.EarlierErrors, previousError)
 }
 
 // IsLast reports whether the failure ends the attempts of an event, whose row does not count the failure yet.
@@ -112,7 +112,7 @@ func (f Failure) IsLast(e *store.InboxEntry) bool {
 }
 
 // exhausts reports whether the failure hands such an event to its fallback.
-func (f Failure) exhausts(e *store.InboxEntry) bool {
+func (f Failure) goesToFallback(e *store.InboxEntry) bool {
 	return f.IsLast(e) && f.HasFallback && e.ExhaustedAfter == 0
 }
 
@@ -133,26 +133,26 @@ func (f Failure) backoffAfter(attempt int, random float64) time.Duration {
 
 // fail records the failure of a handler. It does not count if the handler had to stop, if the event is
 // gone, or if somebody else has changed the execution meanwhile.
-func (a *Attempt) fail(e *store.InboxEntry, err error) {
+func (a *Attempt) handleFailure(e *store.InboxEntry, err error) {
 	if a.Host.Cancelled() {
 		a.result.RowsMayBeStale = true
 		return
 	}
 	f := a.Executor.Classify(e, err)
 	if f.Kind == Unreachable {
-		a.lost(err)
+		a.retryAfterRequestError(err)
 		return
 	}
-	if there, _ := a.fetch([]sched.Event{sched.Reread(e)}, nil); len(there) == 0 {
+	if remaining, _ := a.fetchEvents([]sched.Event{sched.Reread(e)}, nil); len(remaining) == 0 {
 		return
 	}
-	switch current, err := a.Executor.IsStateCurrent(); {
+	switch isCurrent, err := a.Executor.IsStateCurrent(); {
 	case err != nil:
-		a.lost(err)
-	case !current:
-		a.lost(store.ErrConflict)
+		a.retryAfterRequestError(err)
+	case !isCurrent:
+		a.retryAfterRequestError(store.ErrConflict)
 	default:
-		a.record(e, f)
+		a.storeFailure(e, f)
 	}
 }
 
@@ -169,20 +169,20 @@ func (a *Attempt) persist(write func() error) error {
 	return write()
 }
 
-func (a *Attempt) record(e *store.InboxEntry, f Failure) {
+func (a *Attempt) storeFailure(e *store.InboxEntry, f Failure) {
 	next := f.NextRow(*e, a.Host.Now(), a.Host.Random())
 	if next.Parked {
 		if err := a.Executor.BeforePark(e, f); err != nil {
-			a.lost(err)
+			a.retryAfterRequestError(err)
 			return
 		}
 	}
 	if f.Kind == Unhandled { // also if the response is lost
 		a.result.Sharing, a.result.Hold = sched.Shared, sched.Delegated
 	}
-	a.marked = slices.DeleteFunc(a.marked, func(row *store.InboxEntry) bool { return row.Seq == e.Seq }) // this write replaces its marks
+	a.markedRows = slices.DeleteFunc(a.markedRows, func(row *store.InboxEntry) bool { return row.Seq == e.Seq }) // this write replaces its marks
 	if err := a.persist(func() error { return a.Host.Defer(next) }); err != nil {
-		a.lost(err)
+		a.retryAfterRequestError(err)
 		next.RetryAt = a.Host.Now() // it keeps its place, and the next task reads what was stored
 		a.result.Changed = append(a.result.Changed, &next)
 		return

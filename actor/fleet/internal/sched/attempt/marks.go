@@ -20,7 +20,7 @@ func (a *Attempt) recordStart() bool {
 	case e.Crashes >= sched.ParkAtScore:
 		f := a.Executor.Classify(e, ErrCrashed)
 		f.Kind = Permanent
-		a.record(e, f)
+		a.storeFailure(e, f)
 		return false
 	case e.Crashes >= sched.IsolateAtScore && !a.Task.Isolated:
 		a.result.Changed = append(a.result.Changed, e)
@@ -30,8 +30,8 @@ func (a *Attempt) recordStart() bool {
 		if e.Crashes >= sched.IsolateAtScore {
 			weight = sched.IsolatedCrashScore
 		}
-		if err := a.mark(e, func(row *store.InboxEntry) { row.Crashes += weight }); err != nil {
-			a.lost(err)
+		if err := a.markRow(e, func(row *store.InboxEntry) { row.Crashes += weight }); err != nil {
+			a.retryAfterRequestError(err)
 			return false
 		}
 	}
@@ -40,41 +40,41 @@ func (a *Attempt) recordStart() bool {
 
 // DoSideAction does a chore of the scheduler, and reports whether it has worked. It is called between the
 // Host's Begin and Returned, one at a time.
-func (a *Attempt) DoSideAction(chore sched.Action) bool {
-	switch chore {
+func (a *Attempt) DoSideAction(action sched.Action) bool {
+	switch action {
 	case sched.HandOver:
 		return a.handOver()
 	case sched.CancelIfEnded:
 		return a.Executor.CancelIfEnded() == nil
 	case sched.ResetCrashScore:
-		return a.mark(a.events[0], func(row *store.InboxEntry) { row.Crashes = a.events[0].Crashes }) == nil
+		return a.markRow(a.events[0], func(row *store.InboxEntry) { row.Crashes = a.events[0].Crashes }) == nil
 	}
 	e, note := a.Executor.Running()
-	return e != nil && a.mark(e, func(row *store.InboxEntry) {
+	return e != nil && a.markRow(e, func(row *store.InboxEntry) {
 		row.Error, row.Crashes = inboxrow.WithNote(row.Error, note), min(row.Crashes, e.Crashes+1)
 	}) == nil
 }
 
-func (a *Attempt) mark(e *store.InboxEntry, change func(*store.InboxEntry)) error {
-	i := slices.IndexFunc(a.marked, func(row *store.InboxEntry) bool { return row.Seq == e.Seq })
+func (a *Attempt) markRow(e *store.InboxEntry, change func(*store.InboxEntry)) error {
+	i := slices.IndexFunc(a.markedRows, func(row *store.InboxEntry) bool { return row.Seq == e.Seq })
 	if i < 0 {
-		i, a.marked = len(a.marked), append(a.marked, new(*e))
+		i, a.markedRows = len(a.markedRows), append(a.markedRows, new(*e))
 	}
-	change(a.marked[i])
-	return a.Host.Defer(*a.marked[i])
+	change(a.markedRows[i])
+	return a.Host.Defer(*a.markedRows[i])
 }
 
 // unmark says in the rows that stay that no handler runs, and that the process has survived.
-func (a *Attempt) unmark() {
-	for _, row := range a.marked {
-		if !a.stays(row.Seq) {
+func (a *Attempt) clearMarks() {
+	for _, row := range a.markedRows {
+		if !a.staysInInbox(row.Seq) {
 			continue
 		}
 		row.Error, row.Crashes = inboxrow.WithNote(row.Error, ""), 0
-		if !a.ran {
+		if !a.hasCalledHandle {
 			row.Crashes = a.events[0].Crashes
 		}
-		if a.write(row) {
+		if a.updateRow(row) {
 			a.result.Changed = append(a.result.Changed, row)
 		}
 	}

@@ -7,7 +7,7 @@ func (a *Attempt) recall() {
 	if !a.tryLock() {
 		return
 	}
-	events, _ := a.fetch(a.Task.Events, a.one[:0])
+	events, _ := a.fetchEvents(a.Task.Events, a.eventBuffer[:0])
 	if len(events) == 0 {
 		return
 	}
@@ -22,7 +22,7 @@ func (a *Attempt) recall() {
 		return
 	}
 	if err := a.Host.Recall(*e); err != nil {
-		a.lost(err)
+		a.retryAfterRequestError(err)
 		return
 	}
 	e.Passed = false

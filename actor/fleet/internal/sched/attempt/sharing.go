@@ -19,18 +19,18 @@ import (
 // which shows it to all processes: by an owner that cannot handle it, has no worker for it, or gives the slot up
 // while the handler runs. From then on every handler of the execution runs under the execution's lock,
 // until the owner holds that and finds nothing delegated.
-type sharing struct {
-	locked     bool
-	handedOver bool
+type lockState struct {
+	holdsLock    bool
+	isHandedOver bool
 	// delegated are the events that were when the lock was taken; complete tells that they are known.
-	delegated []int64
-	complete  bool
+	delegatedSeqs      []int64
+	hasListedDelegated bool
 }
 
-const sharingPage = 1000
+const delegatedPageSize = 1000
 
 // share takes the execution's lock if that is needed, and reports whether the task can go on.
-func (a *Attempt) share() bool {
+func (a *Attempt) lockIfShared() bool {
 	if !a.Task.NeedsLock && !a.events[0].Passed {
 		return true
 	}
@@ -38,17 +38,17 @@ func (a *Attempt) share() bool {
 	for i, e := range a.events {
 		batch[i] = sched.Reread(e)
 	}
-	return a.lock(batch)
+	return a.lockAndReload(batch)
 }
 
 // awaitGuest keeps a request to give up hung code in the inbox while another process may run that code, since a guest
 // finds it only there. It reports whether the task's wake events can be handled.
-func (a *Attempt) awaitGuest() bool {
-	givesUp := func(e *store.InboxEntry) bool {
+func (a *Attempt) lockIfGivingUp() bool {
+	asksToGiveUp := func(e *store.InboxEntry) bool {
 		wake := record.WakeIn(e)
 		return wake.GivenUp > 0 || wake.Hung
 	}
-	if !a.Task.NeedsLock || !slices.ContainsFunc(a.events, givesUp) {
+	if !a.Task.NeedsLock || !slices.ContainsFunc(a.events, asksToGiveUp) {
 		return true
 	}
 	return a.tryLock()
@@ -57,34 +57,36 @@ func (a *Attempt) awaitGuest() bool {
 // tryLock reports whether it has got the execution's lock.
 func (a *Attempt) tryLock() bool {
 	var err error
-	if a.locked, err = a.Host.Lock(); err != nil {
-		a.lost(err)
+	if a.holdsLock, err = a.Host.Lock(); err != nil {
+		a.retryAfterRequestError(err)
 		return false
 	}
-	if !a.locked {
+	if !a.holdsLock {
 		a.result.Hold, a.result.Sharing = sched.Locked, sched.Shared
 	}
-	return a.locked
+	return a.holdsLock
 }
 
 // lock takes the execution's lock, and prepares events as they are then.
-func (a *Attempt) lock(events []sched.Event) bool {
+func (a *Attempt) lockAndReload(events []sched.Event) bool {
 	if !a.tryLock() {
 		return false
 	}
 	a.result.RowsMayBeStale = true // of all that was read without the lock
-	rows, err := feed.ReadTimed(a.Host.Inbox, []string{a.Task.Execution}, inboxrow.DelegatedAt, sharingPage)
+	rows, err := feed.ReadTimed(a.Host.Inbox, []string{a.Task.Execution}, inboxrow.DelegatedAt, delegatedPageSize)
 	if err != nil {
-		a.lost(err)
+		a.retryAfterRequestError(err)
 		return false
 	}
-	rows = slices.DeleteFunc(rows, func(e store.InboxEntry) bool { return !a.owns(&e) || feed.RowOf(&e).Class == inboxrow.Wake })
+	rows = slices.DeleteFunc(rows, func(e store.InboxEntry) bool {
+		return !a.belongsToExecution(&e) || feed.RowOf(&e).Class == inboxrow.Wake
+	})
 	for i := range rows {
 		if rows[i].Passed {
-			a.delegated = append(a.delegated, rows[i].Seq)
+			a.delegatedSeqs = append(a.delegatedSeqs, rows[i].Seq)
 		}
 	}
-	a.complete = true
+	a.hasListedDelegated = true
 	inboxrow.Sort(rows, a.Host.Now(), feed.RowOf)
 	batch := slices.Clone(events)
 	for i := range batch {
@@ -93,7 +95,7 @@ func (a *Attempt) lock(events []sched.Event) bool {
 			batch[i].Entry = &rows[at]
 		}
 	}
-	if !a.prepare(batch) {
+	if !a.loadEventsAndState(batch) {
 		return false
 	}
 	// A guest does not have the whole mailbox, and must let a request to cancel go first.
@@ -107,18 +109,18 @@ func (a *Attempt) lock(events []sched.Event) bool {
 // handOver lets the running handler outlive the lease of its slot. The next owner sees the delegated row
 // before it starts anything of this execution.
 func (a *Attempt) handOver() bool {
-	if !a.locked {
-		if a.locked, _ = a.Host.Lock(); !a.locked {
+	if !a.holdsLock {
+		if a.holdsLock, _ = a.Host.Lock(); !a.holdsLock {
 			return false
 		}
 	}
-	a.handedOver = true
-	return a.mark(a.events[0], func(row *store.InboxEntry) { row.Passed = true }) == nil
+	a.isHandedOver = true
+	return a.markRow(a.events[0], func(row *store.InboxEntry) { row.Passed = true }) == nil
 }
 
 // offer delegates the task's event, for which this process has no worker.
 func (a *Attempt) offer() {
-	events, _ := a.fetch(a.Task.Events, a.one[:0])
+	events, _ := a.fetchEvents(a.Task.Events, a.eventBuffer[:0])
 	if len(events) == 0 {
 		return
 	}
@@ -129,26 +131,26 @@ func (a *Attempt) offer() {
 	offered := *events[0]
 	if !offered.Passed {
 		offered.Passed = true
-		a.write(&offered)
+		a.updateRow(&offered)
 	}
 	a.Host.Returned()
 	a.result.Sharing, a.result.Changed = sched.Shared, append(a.result.Changed, &offered) // also if the response is lost
 }
 
-func (a *Attempt) unshare() {
-	if !a.locked {
+func (a *Attempt) releaseLock() {
+	if !a.holdsLock {
 		return
 	}
 	a.Host.Unlock()
-	if a.result.Sharing == sched.SharingUnknown && a.complete && !slices.ContainsFunc(a.delegated, a.stays) {
+	if a.result.Sharing == sched.SharingUnknown && a.hasListedDelegated && !slices.ContainsFunc(a.delegatedSeqs, a.staysInInbox) {
 		a.result.Sharing = sched.Exclusive
 	} else {
 		a.result.Sharing = sched.Shared
 	}
-	ownedByOther := a.Task.Guest || a.handedOver
-	if ownedByOther && a.ran && len(a.result.Gone) > 0 {
+	ownedByOther := a.Task.Guest || a.isHandedOver
+	if ownedByOther && a.hasCalledHandle && len(a.result.Gone) > 0 {
 		a.Host.TellOwner(a.result.Gone)
 	}
 }
 
-func (a *Attempt) stays(seq int64) bool { return !slices.Contains(a.result.Gone, seq) }
+func (a *Attempt) staysInInbox(seq int64) bool { return !slices.Contains(a.result.Gone, seq) }

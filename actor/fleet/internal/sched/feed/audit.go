@@ -13,29 +13,29 @@ import (
 // It checks the highest number, the rows just below the scan's position and, on PostgreSQL, whether the server is
 // still the same. While events arrive, it also looks through up to 10,000 older rows a minute for one that was
 // missed.
-type audit struct {
-	server     string
-	suspicious bool // until the next audit is done
-	probed     time.Time
-	took       time.Duration // the last read
-	unmarked   int           // rows that scans have read since the last mark
-	audited    time.Time     // the rows just below the live scan
-	roamed     time.Time     // a page of older rows
-	roamAt     int64         // where the next such page begins
-	roamTop    int64         // the highest number then: an idle process does not go through its timers again
+type rollbackAudit struct {
+	server               string
+	suspectsRollback     bool // until the next audit is done
+	lastProbeAt          time.Time
+	lastReadDuration     time.Duration // the last read
+	rowsSinceWriterProbe int           // rows that scans have read since the last mark
+	lastAuditAt          time.Time     // the rows just below the live scan
+	lastDeepAuditAt      time.Time     // a page of older rows
+	deepAuditCursor      int64         // where the next such page begins
+	highestAtDeepAudit   int64         // the highest number then: an idle process does not go through its timers again
 }
 
 const (
 	// failoverTime is less than any failover takes.
-	failoverTime  = 100 * time.Millisecond
-	auditInterval = 2 * time.Second
-	auditWindow   = 256
-	roamInterval  = time.Minute
+	minFailoverTime   = 100 * time.Millisecond
+	auditInterval     = 2 * time.Second
+	auditWindow       = 256
+	deepAuditInterval = time.Minute
 
 	// Polls reread rows until probes have moved the watermark. That is cheaper than a probe while
 	// they are fewer than a hundredth of a page.
-	markInterval      = 20 * time.Millisecond
-	quietMarkInterval = failoverTime - 10*time.Millisecond
+	minWriterProbeInterval = 20 * time.Millisecond
+	serverProbeInterval    = minFailoverTime - 10*time.Millisecond
 )
 
 // NewServer is the reason of a [Sink.Reset] that is only a precaution: nothing shows that commits were lost.
@@ -43,79 +43,79 @@ const NewServer = "the server was restarted or replaced"
 
 // planProbes adds the probes that are due to the read of a scan.
 func (f *Feed) planProbes(now time.Time, r *Read) {
-	r.watches = len(f.stragglers) > 0
-	since := now.Sub(f.probed)
+	r.listsWritersAfter = len(f.slowWriters) > 0
+	sinceProbe := now.Sub(f.lastProbeAt)
 	// A read that ends too long after the last probe would need one behind it, in a request of its own.
-	mark := since+f.took >= quietMarkInterval || f.mayMark(now) && f.unmarked > f.Page/100
-	needsCount := r.scan != &f.live && !r.fallen.counted
-	probeDue := since >= auditInterval || f.Concurrent && mark
-	r.probeBefore = r.peek || needsCount || probeDue
-	if r.scan == &f.live && now.Sub(f.audited) >= auditInterval {
-		done := f.live.done
-		f.audited, r.probeBefore = now, true
-		r.audit = []Span{{max(0, done-auditWindow), done, auditWindow}}
-		if now.Sub(f.roamed) >= roamInterval && (f.roamAt > 0 || f.roamTop != f.top) {
-			f.roamed, f.roamTop = now, f.top
-			r.audit = append(r.audit, Span{f.roamAt, done, f.Page})
+	isWatermarkProbeDue := sinceProbe+f.lastReadDuration >= serverProbeInterval || f.mayListWriters(now) && f.rowsSinceWriterProbe > f.Page/100
+	needsHighestSeq := r.scan != &f.live && !r.overdueCursor.isInitialized
+	isProbeDue := sinceProbe >= auditInterval || f.Concurrent && isWatermarkProbeDue
+	r.probesBefore = r.isPeek || needsHighestSeq || isProbeDue
+	if r.scan == &f.live && now.Sub(f.lastAuditAt) >= auditInterval {
+		deliveredUpTo := f.live.deliveredUpTo
+		f.lastAuditAt, r.probesBefore = now, true
+		r.auditSpans = []Span{{max(0, deliveredUpTo-auditWindow), deliveredUpTo, auditWindow}}
+		if now.Sub(f.lastDeepAuditAt) >= deepAuditInterval && (f.deepAuditCursor > 0 || f.highestAtDeepAudit != f.highestSeq) {
+			f.lastDeepAuditAt, f.highestAtDeepAudit = now, f.highestSeq
+			r.auditSpans = append(r.auditSpans, Span{f.deepAuditCursor, deliveredUpTo, f.Page})
 		}
 	}
-	if r.probeBefore {
-		f.probed, r.marks = now, f.mayMark(now)
+	if r.probesBefore {
+		f.lastProbeAt, r.listsWritersBefore = now, f.mayListWriters(now)
 	}
-	if r.marks {
-		f.unmarked = 0
+	if r.listsWritersBefore {
+		f.rowsSinceWriterProbe = 0
 	}
 	if f.Concurrent {
-		r.trustedUntil = f.probed.Add(failoverTime)
+		r.serverTrustedUntil = f.lastProbeAt.Add(minFailoverTime)
 	}
 }
 
 // suspect lets an audit come before any further event is delivered.
-func (f *Feed) suspect() {
-	f.suspicious, f.demand, f.live.served = true, atOnce, 0
-	f.probed, f.audited = time.Time{}, time.Time{}
+func (f *Feed) suspectRollback() {
+	f.suspectsRollback, f.demand, f.live.lastRead = true, pollAtOnce, 0
+	f.lastProbeAt, f.lastAuditAt = time.Time{}, time.Time{}
 }
 
 // rolledBack reports whether a probe shows a rollback, and starts over if so.
-func (f *Feed) rolledBack(now time.Time, r *Read, res *Result) bool {
-	p := cmp.Or(res.before, res.after)
-	if p == nil {
+func (f *Feed) detectRollback(now time.Time, r *Read, res *Result) bool {
+	probe := cmp.Or(res.probeBefore, res.probeAfter)
+	if probe == nil {
 		return false
 	}
-	why, latest := "", cmp.Or(res.after, p)
-	f.suspicious = f.suspicious && (r.audit == nil || f.audited.IsZero())
+	reason, latest := "", cmp.Or(res.probeAfter, probe)
+	f.suspectsRollback = f.suspectsRollback && (r.auditSpans == nil || f.lastAuditAt.IsZero())
 	switch {
-	case p.LastIsExact && p.Last < r.top:
-		why = "sequence numbers went back"
+	case probe.LastIsExact && probe.Last < r.highestSeq:
+		reason = "sequence numbers went back"
 	case f.server != "" && latest.Server != f.server:
-		why = NewServer
-	case len(f.stragglers) == 0 && slices.ContainsFunc(p.Plain, f.missedAny):
-		why = "an event appeared among those that were read"
+		reason = NewServer
+	case len(f.slowWriters) == 0 && slices.ContainsFunc(probe.Plain, f.hasMissedRow):
+		reason = "an event appeared among those that were read"
 	}
-	f.server, f.top, f.cluttered = latest.Server, max(f.top, p.Last), p.HasManyDeadRows
-	if len(p.Plain) > 1 {
-		f.roamAt = 0
-		if p.Plain[1].Upto < r.audit[1].Upto {
-			f.roamAt = p.Plain[1].Upto
+	f.server, f.highestSeq, f.hasManyDeadRows = latest.Server, max(f.highestSeq, probe.Last), probe.HasManyDeadRows
+	if len(probe.Plain) > 1 {
+		f.deepAuditCursor = 0
+		if probe.Plain[1].Upto < r.auditSpans[1].Upto {
+			f.deepAuditCursor = probe.Plain[1].Upto
 		}
 	}
-	if why == "" {
+	if reason == "" {
 		return false
 	}
-	f.top, f.live, f.backlogs, f.watermark = latest.Last, scan{}, nil, watermark{}
+	f.highestSeq, f.live, f.backlogs, f.watermark = latest.Last, scan{}, nil, watermark{}
 	f.dropKnown()
 	for _, id := range slices.Sorted(maps.Keys(f.slots)) {
-		f.AddSlot(now, f.slots[id].definition, id, f.slots[id].has)
+		f.AddSlot(now, f.slots[id].definition, id, f.slots[id].ownsExecution)
 	}
-	f.sink.Reset(why)
+	f.sink.Reset(reason)
 	return true
 }
 
-func (f *Feed) missedAny(found SpanRows) bool { return slices.ContainsFunc(found.Rows, f.missed) }
+func (f *Feed) hasMissedRow(found SpanRows) bool { return slices.ContainsFunc(found.Rows, f.wasMissed) }
 
 // missed reports whether the live scan has passed a row without delivering it.
-func (f *Feed) missed(row Ref) bool {
-	if _, gone := f.gone[row.Seq]; gone || !f.isLive(f.slotOf(row.Definition, row.Execution)) {
+func (f *Feed) wasMissed(row Ref) bool {
+	if _, gone := f.goneDuringRead[row.Seq]; gone || !f.isLive(f.ownedSlotOf(row.Definition, row.Execution)) {
 		return false
 	}
 	_, has := f.sink.Has(row)

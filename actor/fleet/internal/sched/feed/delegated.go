@@ -9,17 +9,17 @@ import (
 
 // delegation paces the extra sweeps for delegated events. Delegating a row gives it no new number, so
 // no scan finds it.
-type delegation struct {
-	expecting time.Time // more delegated events until then
-	wanted    time.Time // one sweep then, unless it is zero
-	offers    int       // that the last sweep read
+type delegatedSweeps struct {
+	expectDelegatedUntil time.Time // more delegated events until then
+	sweepRequestedAt     time.Time // one sweep then, unless it is zero
+	offersInLastSweep    int       // that the last sweep read
 	// Of the last pass of either sweep: its first read, and how many delegated rows it has found.
-	listing   int64
-	delegated int
+	lastSweepFirstRead int64
+	delegatedCount     int
 }
 
 const (
-	delegatedInterval = 200 * time.Millisecond
+	delegatedSweepInterval = 200 * time.Millisecond
 	// pausePerOffer bounds the rows that a process reads, however many stolen events are running.
 	pausePerOffer = 2 * time.Millisecond
 )
@@ -35,64 +35,66 @@ func IsOffer(e *store.InboxEntry) bool {
 }
 
 // ExpectDelegated polls often for delegated events for a while: where there was one, others follow.
-func (f *Feed) ExpectDelegated(now time.Time) { f.expecting = now.Add(f.Horizon) }
+func (f *Feed) ExpectDelegated(now time.Time) { f.expectDelegatedUntil = now.Add(f.Horizon) }
 
 // SweepDelegated polls for delegated events once, at least gap after the last time.
 func (f *Feed) SweepDelegated(gap time.Duration) {
-	if at := f.urgent.ended.Add(gap + f.pause()); f.wanted.IsZero() || at.Before(f.wanted) {
-		f.wanted = at
+	if at := f.urgentSweep.lastPassEnded.Add(gap + f.offerPause()); f.sweepRequestedAt.IsZero() || at.Before(f.sweepRequestedAt) {
+		f.sweepRequestedAt = at
 	}
 }
 
 // SweepDelegatedAt polls for delegated events once, at a time. It reports false if that has to be later, since the last
 // sweep was long and recent.
 func (f *Feed) SweepDelegatedAt(at time.Time) bool {
-	earliest := f.urgent.ended.Add(f.pause())
+	earliest := f.urgentSweep.lastPassEnded.Add(f.offerPause())
 	isInTime := !earliest.After(at)
 	if !isInTime {
 		at = earliest
 	}
-	if f.wanted.IsZero() || at.Before(f.wanted) {
-		f.wanted = at
+	if f.sweepRequestedAt.IsZero() || at.Before(f.sweepRequestedAt) {
+		f.sweepRequestedAt = at
 	}
 	return isInTime
 }
 
 // ReadCount returns the number of the latest read.
-func (f *Feed) ReadCount() int64 { return f.reads }
+func (f *Feed) ReadCount() int64 { return f.readCount }
 
 // LastDelegatedListing returns the number of a read. All events that were delegated since before it, and still are, were delivered
 // by it or by a later one.
-func (f *Feed) LastDelegatedListing() int64 { return f.listing }
+func (f *Feed) LastDelegatedListing() int64 { return f.lastSweepFirstRead }
 
 // DelegatedCount returns about how many events are delegated in the whole inbox.
-func (f *Feed) DelegatedCount() int { return f.delegated }
+func (f *Feed) DelegatedCount() int { return f.delegatedCount }
 
 // countDelegated takes a page of either sweep, after the sweep has moved on.
-func (d *delegation) countDelegated(w *sweep, rows []store.InboxEntry) {
+func (d *delegatedSweeps) countDelegated(w *sweep, rows []store.InboxEntry) {
 	for i := range rows {
 		if rows[i].Passed {
-			w.delegated++
+			w.delegatedRows++
 		}
 	}
-	if w.after == nil {
-		d.listing, d.delegated = max(d.listing, w.firstRead), w.delegated
+	if w.cursor == nil {
+		d.lastSweepFirstRead, d.delegatedCount = max(d.lastSweepFirstRead, w.firstRead), w.delegatedRows
 	}
 }
 
-func (d *delegation) pause() time.Duration { return time.Duration(d.offers) * pausePerOffer }
+func (d *delegatedSweeps) offerPause() time.Duration {
+	return time.Duration(d.offersInLastSweep) * pausePerOffer
+}
 
 // sweptDelegated takes a page of the urgent sweep.
-func (d *delegation) sweptDelegated(rows []store.InboxEntry, first, last bool) {
-	if first {
-		d.offers = 0
+func (d *delegatedSweeps) noteUrgentPage(rows []store.InboxEntry, isFirstPage, isLastPage bool) {
+	if isFirstPage {
+		d.offersInLastSweep = 0
 	}
-	if last {
-		d.wanted = time.Time{}
+	if isLastPage {
+		d.sweepRequestedAt = time.Time{}
 	}
 	for i := range rows {
 		if IsOffer(&rows[i]) {
-			d.offers++
+			d.offersInLastSweep++
 		}
 	}
 }

@@ -19,18 +19,18 @@ import (
 const (
 	expressInterval = 200 * time.Millisecond
 	// expressPause is how many times as long as a list has taken the next one waits at least.
-	expressPause = 8
+	expressPauseFactor = 8
 	// A fetch is for so many executions. One that has maxStarts waiting is left to the scan.
-	expressBatch, maxStarts = 100, 100
+	maxFetchExecutions, maxFetchStarts = 100, 100
 )
 
 // express is the Feed's part in it.
-type express struct {
-	news   []Ref     // name the executions that are to be fetched
-	nextAt time.Time // of the next list
-	served int64     // its last read
+type expressState struct {
+	toFetch    []Ref     // name the executions that are to be fetched
+	nextListAt time.Time // of the next list
+	lastRead   int64     // its last read
 	// declined are the listed rows of workflows that have to wait for the scan, so that they are fetched only once.
-	declined map[int64]bool
+	leftToScan map[int64]bool
 }
 
 // expressRead is a list of some definitions, or else a fetch of some rows.
@@ -38,30 +38,32 @@ type expressRead struct {
 	definitions []string
 	rows        []Ref
 	ofWorkflows bool            // all of those rows are, or else none
-	reused      map[string]bool // see Config.Reused
+	reusesIDs   map[string]bool // see Config.Reused
 }
 
 // mayPass reports whether any event of a definition can pass a backlog.
-func (f *Feed) mayPass(definition string) bool { return f.Jobs[definition] || f.Workflows[definition] }
+func (f *Feed) canOvertake(definition string) bool {
+	return f.Jobs[definition] || f.Workflows[definition]
+}
 
 // followCancel takes an urgent event of a slot that is behind. A job that it cancels passes too, so that the job's start is
 // dropped now, and its caller hears of that.
-func (f *Feed) followCancel(e *store.InboxEntry) {
-	if f.Jobs[e.DefinitionID] && RowOf(e).Class == inboxrow.Cancel && len(f.express.news) < f.Page {
-		f.express.news = append(f.express.news, Ref{e.Seq, e.DefinitionID, e.ExecutionID})
+func (f *Feed) expediteCancelledJob(e *store.InboxEntry) {
+	if f.Jobs[e.DefinitionID] && RowOf(e).Class == inboxrow.Cancel && len(f.express.toFetch) < f.Page {
+		f.express.toFetch = append(f.express.toFetch, Ref{e.Seq, e.DefinitionID, e.ExecutionID})
 	}
 }
 
 // jobsBehind returns the definitions of jobs and workflows that may have many rows which no scan has read.
-func (f *Feed) jobsBehind() (definitions []string) {
+func (f *Feed) expressDefinitions() (definitions []string) {
 	for _, b := range f.backlogs {
-		if f.mayPass(b.definition) && (b.served > 0 || f.sink.Room(b.definition) != Plenty) {
+		if f.canOvertake(b.definition) && (b.lastRead > 0 || f.sink.Room(b.definition) != Plenty) {
 			definitions = append(definitions, b.definition)
 		}
 	}
-	if f.fullPages >= floodPages {
+	if f.fullPagesInARow >= floodPages {
 		for _, s := range f.live.slots {
-			if f.mayPass(s.definition) {
+			if f.canOvertake(s.definition) {
 				definitions = append(definitions, s.definition)
 			}
 		}
@@ -72,35 +74,35 @@ func (f *Feed) jobsBehind() (definitions []string) {
 
 // expressDue returns when the next such read is due, if one is needed. None is while a rollback is suspected.
 func (f *Feed) expressDue(now time.Time) (at time.Time, isNeeded bool) {
-	if f.suspicious && len(f.live.slots) > 0 {
+	if f.suspectsRollback && len(f.live.slots) > 0 {
 		return now, false
 	}
-	if len(f.express.news) > 0 {
+	if len(f.express.toFetch) > 0 {
 		return now, true
 	}
-	isBehind := f.fullPages >= floodPages || slices.ContainsFunc(f.backlogs, func(b *scan) bool { return f.mayPass(b.definition) })
+	isBehind := f.fullPagesInARow >= floodPages || slices.ContainsFunc(f.backlogs, func(b *scan) bool { return f.canOvertake(b.definition) })
 	if !isBehind || len(f.Jobs)+len(f.Workflows) == 0 {
 		return now, false
 	}
-	return f.express.nextAt, f.express.nextAt.After(now) || len(f.jobsBehind()) > 0
+	return f.express.nextListAt, f.express.nextListAt.After(now) || len(f.expressDefinitions()) > 0
 }
 
-func (f *Feed) expressRead(now time.Time) *Read {
+func (f *Feed) planExpressRead(now time.Time) *Read {
 	x := &f.express
-	x.served = f.reads
-	r := &Read{express: &expressRead{}, query: store.InboxQuery{Limit: f.Page}, siblingsUntil: now.Add(f.Horizon)}
-	if len(x.news) == 0 {
-		r.express.definitions = f.jobsBehind()
+	x.lastRead = f.readCount
+	r := &Read{express: &expressRead{}, query: store.InboxQuery{Limit: f.Page}, timedRowsUntil: now.Add(f.Horizon)}
+	if len(x.toFetch) == 0 {
+		r.express.definitions = f.expressDefinitions()
 		return r
 	}
-	ofWorkflows := f.Workflows[x.news[0].Definition]
+	ofWorkflows := f.Workflows[x.toFetch[0].Definition]
 	n := 1
-	for n < min(len(x.news), expressBatch) && f.Workflows[x.news[n].Definition] == ofWorkflows {
+	for n < min(len(x.toFetch), maxFetchExecutions) && f.Workflows[x.toFetch[n].Definition] == ofWorkflows {
 		n++
 	}
 	r.express.ofWorkflows = ofWorkflows
-	r.express.reused = f.ReusesIDs
-	r.express.rows, x.news = x.news[:n:n], x.news[n:]
+	r.express.reusesIDs = f.ReusesIDs
+	r.express.rows, x.toFetch = x.toFetch[:n:n], x.toFetch[n:]
 	return r
 }
 
@@ -112,17 +114,17 @@ func (x *expressRead) perform(src Source, until time.Time, page int) *Result {
 		return res
 	}
 	if x.ofWorkflows {
-		return x.fetchFirsts(src, page)
+		return x.fetchFirstEvents(src, page)
 	}
-	starts, err := src.PlainStarts(x.rows, maxStarts)
+	starts, err := src.PlainStarts(x.rows, maxFetchStarts)
 	if err != nil {
 		return &Result{Err: err}
 	}
 	var seqs []int64
 	var ids []string
-	for i, ofOne := range starts {
-		if len(ofOne) < maxStarts && len(seqs) < page {
-			seqs, ids = append(seqs, ofOne...), append(ids, x.rows[i].Execution)
+	for i, startsOfExecution := range starts {
+		if len(startsOfExecution) < maxFetchStarts && len(seqs) < page {
+			seqs, ids = append(seqs, startsOfExecution...), append(ids, x.rows[i].Execution)
 			res.prioritized = append(res.prioritized, x.rows[i])
 		}
 	}
@@ -130,13 +132,13 @@ func (x *expressRead) perform(src Source, until time.Time, page int) *Result {
 		res.rows, res.Err = src.Inbox(store.InboxQuery{Seqs: seqs, Limit: len(seqs)})
 	}
 	if res.Err == nil && len(ids) > 0 {
-		res.siblings, res.Err = ReadTimed(src.Inbox, ids, until, page)
+		res.timedRows, res.Err = ReadTimed(src.Inbox, ids, until, page)
 	}
 	return res
 }
 
 // fetchFirsts reads the rows that are the first of their executions. Only urgent events go before those.
-func (x *expressRead) fetchFirsts(src Source, page int) *Result {
+func (x *expressRead) fetchFirstEvents(src Source, page int) *Result {
 	seqs := make([]int64, len(x.rows))
 	for i, row := range x.rows {
 		seqs[i] = row.Seq
@@ -145,64 +147,64 @@ func (x *expressRead) fetchFirsts(src Source, page int) *Result {
 	res := &Result{Err: err}
 	for _, e := range rows {
 		// At a reused id, a start could overtake a message that was meant for the previous run.
-		isOnlyRun := record.ClaimedSubject(&e.Event) && e.At.IsZero() && !x.reused[e.DefinitionID]
+		isOnlyRun := record.ClaimedSubject(&e.Event) && e.At.IsZero() && !x.reusesIDs[e.DefinitionID]
 		if (record.HasNewID(&e.Event) || isOnlyRun) && !e.Replayed {
 			res.rows = append(res.rows, e)
 			res.prioritized = append(res.prioritized, Ref{e.Seq, e.DefinitionID, e.ExecutionID})
 		}
 	}
 	if err == nil && len(res.rows) > 0 {
-		res.siblings, res.Err = ReadTimed(src.Inbox, executionsOf(res.rows), inboxrow.DelegatedAt, page)
+		res.timedRows, res.Err = ReadTimed(src.Inbox, executionsOf(res.rows), inboxrow.DelegatedAt, page)
 	}
 	return res
 }
 
 // expressed takes a list or a fetch.
-func (f *Feed) expressed(now time.Time, r *Read, res *Result) {
+func (f *Feed) finishExpressRead(now time.Time, r *Read, res *Result) {
 	if len(r.express.rows) == 0 {
-		f.takeList(res.prioritized)
-		f.express.nextAt = now.Add(max(expressInterval, expressPause*now.Sub(r.began)))
+		f.queueFetches(res.prioritized)
+		f.express.nextListAt = now.Add(max(expressInterval, expressPauseFactor*now.Sub(r.began)))
 		return
 	}
-	fetched := make(map[execution]bool)
+	fetched := make(map[executionKey]bool)
 	for _, row := range res.prioritized {
-		fetched[execution{row.Definition, row.Execution}] = true
+		fetched[executionKey{row.Definition, row.Execution}] = true
 	}
 	for _, row := range r.express.rows {
 		if r.express.ofWorkflows && !slices.Contains(res.prioritized, row) {
-			f.express.declined[row.Seq] = true
+			f.express.leftToScan[row.Seq] = true
 		}
 	}
 	// What falls due after all that the read has seen may be younger than a plain row that it could not see.
-	seenUpTo := r.began.UnixMicro()
+	latestArrival := r.began.UnixMicro()
 	for i := range res.rows {
-		seenUpTo = max(seenUpTo, res.rows[i].Event.CreatedTime.UnixMicro())
+		latestArrival = max(latestArrival, res.rows[i].Event.CreatedTime.UnixMicro())
 	}
-	isInTurn := func(s *slot, e *store.InboxEntry) bool {
+	isDeliverable := func(s *slot, e *store.InboxEntry) bool {
 		row := RowOf(e)
-		isTooYoung := row.Class == inboxrow.Delayed && row.Since > seenUpTo
-		return s.added < f.reads && fetched[execution{e.DefinitionID, e.ExecutionID}] && !isTooYoung
+		isTooYoung := row.Class == inboxrow.Delayed && row.Since > latestArrival
+		return s.addedAfterRead < f.readCount && fetched[executionKey{e.DefinitionID, e.ExecutionID}] && !isTooYoung
 	}
-	f.deliver(slices.Concat(res.siblings, res.rows), nil, isInTurn)
+	f.deliverRows(slices.Concat(res.timedRows, res.rows), nil, isDeliverable)
 }
 
 // takeList keeps one row of each execution that this process owns, if that row has not been delivered.
-func (f *Feed) takeList(rows []Ref) {
-	listed := make(map[execution]bool)
-	declined := f.express.declined
-	f.express.declined = make(map[int64]bool)
+func (f *Feed) queueFetches(rows []Ref) {
+	listed := make(map[executionKey]bool)
+	previouslyLeft := f.express.leftToScan
+	f.express.leftToScan = make(map[int64]bool)
 	for _, row := range rows {
-		if declined[row.Seq] {
-			f.express.declined[row.Seq] = true
+		if previouslyLeft[row.Seq] {
+			f.express.leftToScan[row.Seq] = true
 			continue
 		}
-		x := execution{row.Definition, row.Execution}
-		if listed[x] || f.slotOf(row.Definition, row.Execution) == nil {
+		key := executionKey{row.Definition, row.Execution}
+		if listed[key] || f.ownedSlotOf(row.Definition, row.Execution) == nil {
 			continue
 		}
 		if _, isDelivered := f.sink.Has(row); !isDelivered {
-			listed[x] = true
-			f.express.news = append(f.express.news, row)
+			listed[key] = true
+			f.express.toFetch = append(f.express.toFetch, row)
 		}
 	}
 }

@@ -14,23 +14,23 @@ import (
 // Such an event must not overtake one of its execution that the scan has yet to read, and only the
 // senders' clocks tell whether there can be one. So it waits for all rows that the backlog began with,
 // among which are those that were tried, and until a tenth of a page in a row has arrived after it fell due.
-type fallen struct {
-	counted bool  // began is known
-	began   int64 // the highest number when the backlog was first read
-	behind  store.InboxEntry
+type overdueCursor struct {
+	isInitialized     bool  // began is known
+	initialHighestSeq int64 // the highest number when the backlog was first read
+	after             store.InboxEntry
 }
 
 // overdue is what a read has found of them.
-type overdue struct {
-	until  time.Time
-	behind store.InboxEntry   // for the next read
-	rows   []store.InboxEntry // all that have a due time, of the executions concerned
+type overdueRows struct {
+	until      time.Time
+	nextCursor store.InboxEntry   // for the next read
+	rows       []store.InboxEntry // all that have a due time, of the executions concerned
 }
 
 // readOverdue reads up to a page of the delayed events that go before the end of a backlog's page. It
 // returns nil if there can be none.
-func (r *Read) readOverdue(src Source, rows []store.InboxEntry) (*overdue, error) {
-	if !r.fallen.counted || len(rows) == 0 || rows[len(rows)-1].Seq <= r.fallen.began {
+func (r *Read) readOverdue(src Source, rows []store.InboxEntry) (*overdueRows, error) {
+	if !r.overdueCursor.isInitialized || len(rows) == 0 || rows[len(rows)-1].Seq <= r.overdueCursor.initialHighestSeq {
 		return nil, nil
 	}
 	until := src.Now()
@@ -39,24 +39,24 @@ func (r *Read) readOverdue(src Source, rows []store.InboxEntry) (*overdue, error
 			until = e.Event.CreatedTime
 		}
 	}
-	if !until.After(r.fallen.behind.At) {
+	if !until.After(r.overdueCursor.after.At) {
 		return nil, nil
 	}
-	page, err := src.Inbox(store.InboxQuery{Delayed: true, Slots: r.query.Slots, Behind: &r.fallen.behind, Until: until, Limit: r.query.Limit})
-	o := &overdue{until: until, behind: store.InboxEntry{Send: store.Send{At: until.Truncate(time.Millisecond)}}}
+	page, err := src.Inbox(store.InboxQuery{Delayed: true, Slots: r.query.Slots, Behind: &r.overdueCursor.after, Until: until, Limit: r.query.Limit})
+	o := &overdueRows{until: until, nextCursor: store.InboxEntry{Send: store.Send{At: until.Truncate(time.Millisecond)}}}
 	if err != nil || len(page) == 0 {
 		return o, err
 	}
 	if len(page) == r.query.Limit {
 		last := page[len(page)-1]
-		o.behind.At, o.behind.Seq = last.At, last.Seq
+		o.nextCursor.At, o.nextCursor.Seq = last.At, last.Seq
 	}
-	o.rows, err = ReadTimed(src.Inbox, executionsOf(page), r.siblingsUntil, r.query.Limit)
+	o.rows, err = ReadTimed(src.Inbox, executionsOf(page), r.timedRowsUntil, r.query.Limit)
 	return o, err
 }
 
 // among returns the rows of a page with the overdue ones in their places.
-func (o *overdue) among(page []store.InboxEntry) (all []store.InboxEntry) {
+func (o *overdueRows) mergeInto(page []store.InboxEntry) (all []store.InboxEntry) {
 	due := slices.DeleteFunc(o.rows, func(e store.InboxEntry) bool {
 		row := RowOf(&e)
 		return row.Class == inboxrow.Delayed && row.Since > o.until.UnixMicro()

@@ -106,73 +106,73 @@ type Feed struct {
 	Config
 	sink Sink
 
-	slots    map[int64]*slot
-	live     scan    // of the slots that have caught up
-	backlogs []*scan // of the others
-	ahead    sweep   // delayed events of live slots
-	urgent   sweep   // urgent events of the other slots, and delegated ones
-	express  express
+	slots       map[int64]*slot
+	live        scan    // of the slots that have caught up
+	backlogs    []*scan // of the others
+	timerSweep  sweep   // delayed events of live slots
+	urgentSweep sweep   // urgent events of the other slots, and delegated ones
+	express     expressState
 	// backlogsServed is the last read of any backlog.
-	backlogsServed int64
+	lastBacklogRead int64
 	// covered is the due time up to which all delayed events of live slots were delivered.
-	covered time.Time
+	timersCoveredUntil time.Time
 	// cluttered is [Probe.HasManyDeadRows].
-	cluttered bool
+	hasManyDeadRows bool
 	// fullPages is how many the live scan has read in a row.
-	fullPages int
+	fullPagesInARow int
 	// caughtUp has the number up to which the last backlog of each definition was read.
-	caughtUp map[string]int64
+	caughtUpTo map[string]int64
 
-	top int64 // the highest sequence number that is known to be given out
-	shortcut
+	highestSeq int64 // the highest sequence number that is known to be given out
+	ownSends
 	watermark
-	audit
-	pace
-	glances
-	hearing
-	delegation
+	rollbackAudit
+	pollTiming
+	glanceState
+	pollProgress
+	delegatedSweeps
 
-	reads     int64 // how many were begun
-	reading   *Read
+	readCount int64 // how many were begun
+	inFlight  *Read
 	roundTrip time.Duration
 	// What changed during the read in flight, whose rows may be older.
-	gone    map[int64]struct{}
-	doubted map[execution]struct{}
-	worked  map[execution]struct{}
+	goneDuringRead    map[int64]struct{}
+	staleDuringRead   map[executionKey]struct{}
+	writtenDuringRead map[executionKey]struct{}
 }
 
-type execution struct{ definition, id string }
+type executionKey struct{ definition, id string }
 
 // slot is live if its scan is the Feed's live one, and catching up otherwise.
 type slot struct {
-	id         int64
-	definition string
-	has        func(execution string) bool // others may own a part of it
-	scan       *scan
-	index      int   // in scan.slots
-	added      int64 // the last read that began before
+	id             int64
+	definition     string
+	ownsExecution  func(execution string) bool // others may own a part of it
+	scan           *scan
+	index          int   // in scan.slots
+	addedAfterRead int64 // the last read that began before
 	// workedAt is the latest time at which this process, or an earlier owner, may have stored one of its executions.
-	workedAt time.Time
+	lastWrittenAt time.Time
 }
 
 // New returns a Feed without slots.
 func New(c Config, sink Sink) *Feed {
 	return &Feed{
-		Config: c, sink: sink, slots: make(map[int64]*slot), gone: make(map[int64]struct{}), doubted: make(map[execution]struct{}),
-		caughtUp: make(map[string]int64),
-		worked:   make(map[execution]struct{}),
-		shortcut: shortcut{known: make(map[int64]*store.InboxEntry)}, pace: pace{interval: minInterval, settle: minSettle},
+		Config: c, sink: sink, slots: make(map[int64]*slot), goneDuringRead: make(map[int64]struct{}), staleDuringRead: make(map[executionKey]struct{}),
+		caughtUpTo:        make(map[string]int64),
+		writtenDuringRead: make(map[executionKey]struct{}),
+		ownSends:          ownSends{known: make(map[int64]*store.InboxEntry)}, pollTiming: pollTiming{pollInterval: minPollInterval, debounce: minDebounce},
 	}
 }
 
 // AddSlot begins to read a slot from its first event.
-func (f *Feed) AddSlot(now time.Time, definition string, id int64, has func(execution string) bool) {
-	s := &slot{has: has, id: id, definition: definition, added: f.reads, workedAt: now}
+func (f *Feed) AddSlot(now time.Time, definition string, id int64, ownsExecution func(execution string) bool) {
+	s := &slot{ownsExecution: ownsExecution, id: id, definition: definition, addedAfterRead: f.readCount, lastWrittenAt: now}
 	f.slots[id] = s
 	i := slices.IndexFunc(f.backlogs, func(b *scan) bool { return b.definition == definition && b.isNew() })
 	if i < 0 {
 		i = len(f.backlogs)
-		f.backlogs = append(f.backlogs, &scan{definition: definition, start: now.Add(minSettle)}) // slots come in groups
+		f.backlogs = append(f.backlogs, &scan{definition: definition, notBefore: now.Add(minDebounce)}) // slots come in groups
 	}
 	f.backlogs[i].add(s)
 }
@@ -187,15 +187,15 @@ func (f *Feed) RemoveSlot(id int64) {
 
 // Throttle leaves new events of a definition in the database until it has room again.
 func (f *Feed) Throttle(definition string) {
-	f.setAside(definition)
+	f.moveToBacklog(definition)
 	for _, b := range f.backlogs {
-		b.eager = b.eager && b.definition != definition
+		b.readsAtFullSpeed = b.readsAtFullSpeed && b.definition != definition
 	}
 }
 
 // setAside gives the live slots of a definition a scan of their own. It returns nil if there are none.
-func (f *Feed) setAside(definition string) *scan {
-	b := &scan{definition: definition, done: f.live.done, at: f.live.done}
+func (f *Feed) moveToBacklog(definition string) *scan {
+	b := &scan{definition: definition, deliveredUpTo: f.live.deliveredUpTo, position: f.live.deliveredUpTo}
 	for _, s := range slices.Backward(f.live.slots) { // A removal moves only a slot that this loop has passed.
 		if s.definition == definition {
 			f.live.remove(s)
@@ -211,11 +211,11 @@ func (f *Feed) setAside(definition string) *scan {
 
 // MarkGone tells that a row was removed or parked.
 func (f *Feed) MarkGone(seq int64) {
-	if seq == f.loneCall {
-		f.answered = true
+	if seq == f.singleCallSeq {
+		f.isSingleCallAnswered = true
 	}
-	if f.reading != nil {
-		f.gone[seq] = struct{}{}
+	if f.inFlight != nil {
+		f.goneDuringRead[seq] = struct{}{}
 	}
 	if f.known[seq] != nil {
 		f.known[seq] = nil
@@ -224,24 +224,24 @@ func (f *Feed) MarkGone(seq int64) {
 
 // MarkStale tells that rows of an execution may have changed, such as timers that were stopped.
 func (f *Feed) MarkStale(definition, id string) {
-	if f.reading != nil {
-		f.doubted[execution{definition, id}] = struct{}{}
+	if f.inFlight != nil {
+		f.staleDuringRead[executionKey{definition, id}] = struct{}{}
 	}
 }
 
 // MarkWritten tells that this process may have stored an execution, as when a task has ended.
 func (f *Feed) MarkWritten(now time.Time, definition, id string) {
 	if s := f.slots[store.Slot(definition, id)]; s != nil {
-		s.workedAt = now
+		s.lastWrittenAt = now
 	}
-	if f.reading != nil {
-		f.worked[execution{definition, id}] = struct{}{}
+	if f.inFlight != nil {
+		f.writtenDuringRead[executionKey{definition, id}] = struct{}{}
 	}
 }
 
 // slotOf returns the slot of an execution, or nil if this process does not own it.
-func (f *Feed) slotOf(definition, id string) *slot {
-	if s := f.slots[store.Slot(definition, id)]; s != nil && s.definition == definition && s.has(id) {
+func (f *Feed) ownedSlotOf(definition, id string) *slot {
+	if s := f.slots[store.Slot(definition, id)]; s != nil && s.definition == definition && s.ownsExecution(id) {
 		return s
 	}
 	return nil
@@ -251,28 +251,28 @@ func (f *Feed) isLive(s *slot) bool { return s != nil && s.scan == &f.live }
 
 // ReadDone takes the result of the read in flight.
 func (f *Feed) ReadDone(now time.Time, res *Result) {
-	r := f.reading
+	r := f.inFlight
 	switch {
 	case res.Err != nil:
 		f.retryAt = now.Add(retryInterval)
-		f.suspect()
-	case f.rolledBack(now, r, res), f.overtaken(now, r, res):
+		f.suspectRollback()
+	case f.detectRollback(now, r, res), f.updateWatermark(now, r, res):
 		f.Notify(now) // the rows do not count
-	case r.peek:
-		f.peeked(now, res.before.Last)
+	case r.isPeek:
+		f.finishPeek(now, res.probeBefore.Last)
 	case r.express != nil:
-		f.expressed(now, r, res)
+		f.finishExpressRead(now, r, res)
 	case r.scan != nil:
-		f.scanned(now, r, res)
+		f.finishScanRead(now, r, res)
 	default:
-		f.swept(now, r, res)
+		f.finishSweepRead(now, r, res)
 	}
-	f.reading = nil
-	clear(f.gone)
-	clear(f.doubted)
-	clear(f.worked)
-	f.took = now.Sub(r.began)
-	f.roundTrip = min(f.took, f.roundTrip+(f.took-f.roundTrip)/8)
+	f.inFlight = nil
+	clear(f.goneDuringRead)
+	clear(f.staleDuringRead)
+	clear(f.writtenDuringRead)
+	f.lastReadDuration = now.Sub(r.began)
+	f.roundTrip = min(f.lastReadDuration, f.roundTrip+(f.lastReadDuration-f.roundTrip)/8)
 }
 
 // RoundTrip returns about how long the quickest of the recent reads took.
@@ -280,20 +280,20 @@ func (f *Feed) RoundTrip() time.Duration { return f.roundTrip }
 
 // deliver hands on the rows of owned slots that are wanted, and offers delegated ones of other slots.
 // unstored is [Page.Unstored], or nil.
-func (f *Feed) deliver(rows []store.InboxEntry, unstored []int64, wanted func(*slot, *store.InboxEntry) bool) {
+func (f *Feed) deliverRows(rows []store.InboxEntry, unstored []int64, isWanted func(*slot, *store.InboxEntry) bool) {
 	for i := range rows {
 		e := &rows[i]
-		f.top = max(f.top, e.Seq)
-		if _, gone := f.gone[e.Seq]; gone {
+		f.highestSeq = max(f.highestSeq, e.Seq)
+		if _, gone := f.goneDuringRead[e.Seq]; gone {
 			continue
 		}
-		switch s := f.slotOf(e.DefinitionID, e.ExecutionID); {
+		switch s := f.ownedSlotOf(e.DefinitionID, e.ExecutionID); {
 		case s == nil && e.Passed:
 			f.sink.PutGuest(e)
-		case s != nil && wanted(s, e):
+		case s != nil && isWanted(s, e):
 			_, wasUnstored := slices.BinarySearch(unstored, e.Seq)
-			f.put(e, wasUnstored)
-			if f.isLive(s) && e.Seq > f.live.done {
+			f.deliverRow(e, wasUnstored)
+			if f.isLive(s) && e.Seq > f.live.deliveredUpTo {
 				f.known[e.Seq] = nil
 			}
 		}
@@ -301,27 +301,27 @@ func (f *Feed) deliver(rows []store.InboxEntry, unstored []int64, wanted func(*s
 }
 
 // put delivers a copy of a row, or one event that waits would keep its whole page.
-func (f *Feed) put(e *store.InboxEntry, wasUnstored bool) {
-	x := execution{e.DefinitionID, e.ExecutionID}
-	_, stale := f.doubted[x]
-	_, worked := f.worked[x]
-	if wasUnstored && !worked && !stale {
-		f.sink.PutUnstored(new(*e), f.reading.began)
+func (f *Feed) deliverRow(e *store.InboxEntry, wasUnstored bool) {
+	key := executionKey{e.DefinitionID, e.ExecutionID}
+	_, isStale := f.staleDuringRead[key]
+	_, wasWritten := f.writtenDuringRead[key]
+	if wasUnstored && !wasWritten && !isStale {
+		f.sink.PutUnstored(new(*e), f.inFlight.began)
 	} else {
-		f.sink.Put(new(*e), stale)
+		f.sink.Put(new(*e), isStale)
 	}
 }
 
 // DeliveredUpTo returns a number up to which all plain rows of an owned slot were delivered.
 func (f *Feed) DeliveredUpTo(id int64) int64 {
-	upTo := f.slots[id].scan.done
-	for _, s := range f.stragglers {
-		upTo = min(upTo, s.after)
+	upTo := f.slots[id].scan.deliveredUpTo
+	for _, s := range f.slowWriters {
+		upTo = min(upTo, s.rowsAbove)
 	}
 	return upTo
 }
 
 // IsCurrent reports whether all that is due in an owned slot was delivered, but for few rows beyond [Feed.DeliveredUpTo].
 func (f *Feed) IsCurrent(now time.Time, id int64) bool {
-	return f.isLive(f.slots[id]) && f.mayAdvance(now) && f.top-f.live.done <= int64(knownPages*f.Page)
+	return f.isLive(f.slots[id]) && f.maySkipPoll(now) && f.highestSeq-f.live.deliveredUpTo <= int64(maxKnownPages*f.Page)
 }

@@ -17,23 +17,23 @@ const (
 )
 
 // glances is what the Feed knows of them.
-type glances struct {
-	glancing bool
-	glanced  int64 // the number that the last one saw
+type glanceState struct {
+	isGlancing     bool
+	lastGlancedSeq int64 // the number that the last one saw
 }
 
 // Glanced takes the highest number, as a glance has seen it. From the first call on, polls are as rare as with notifications.
 func (f *Feed) Glanced(now time.Time, last int64) {
 	// The live scan does not pass the numbers of others' slots at once, so each number counts only once.
-	if last != f.glanced && last > f.live.done {
+	if last != f.lastGlancedSeq && last > f.live.deliveredUpTo {
 		f.Notify(now)
 	}
-	f.glancing, f.glanced = true, last
+	f.isGlancing, f.lastGlancedSeq = true, last
 }
 
 // GlancePause returns the pause before the next glance.
 func (f *Feed) GlancePause(now time.Time) time.Duration {
-	if now.Sub(f.lastNews) < ActivePeriod {
+	if now.Sub(f.lastNewEventAt) < ActivePeriod {
 		return ActiveGlanceInterval
 	}
 	return GlanceInterval

@@ -8,158 +8,158 @@ import (
 )
 
 // pace decides when the next read begins.
-type pace struct {
-	listening bool // the database notifies of new events
-	demand    demand
+type pollTiming struct {
+	isListening bool // the database notifies of new events
+	demand      pollDemand
 	// hasNextPage tells that the last page of the live scan was full. It is no demand, which would outlast the pass and
 	// begin another at once, for as long as an open writer keeps a page of rows above the watermark.
-	hasNextPage bool
-	notified    time.Time // first, since the last poll
-	heldSince   time.Time // see shortcut.held
-	lastPoll    time.Time
-	lastNews    time.Time // of the last poll that found a new event
-	lastSend    time.Time
-	interval    time.Duration // between polls that nothing asked for
+	hasNextPage     bool
+	firstNotifiedAt time.Time // first, since the last poll
+	heldSince       time.Time // see shortcut.held
+	lastPollAt      time.Time
+	lastNewEventAt  time.Time // of the last poll that found a new event
+	lastSendAt      time.Time
+	pollInterval    time.Duration // between polls that nothing asked for
 	// settle is the pause between a notification and its poll. It grows while notifications are only
 	// about this process's own events.
-	settle time.Duration
+	debounce time.Duration
 	// While the process sends much, a poll first peeks at the highest number. Most of the time the
 	// responses to its own sends then account for it, and no row is read back.
-	sends                      int
-	countedSince, sendingUntil time.Time
+	sendCount                        int
+	sendCountSince, busySendingUntil time.Time
 	// ownGapAt is when one of its own responses last closed a gap, as when its batches overtake each other.
-	ownGapAt time.Time
-	peekedAt int64
-	retryAt  time.Time // after a read failed
+	ownGapClosedAt time.Time
+	peekedSeq      int64
+	retryAt        time.Time // after a read failed
 	// loneCall is the number of another process's call if the last poll found nothing else, or 0. Once that is
 	// answered, a pause would probably gather nothing, and only keep its caller's next one waiting.
-	loneCall int64
-	answered bool
+	singleCallSeq        int64
+	isSingleCallAnswered bool
 
-	wakesUntil time.Time // see ExpectWakes
+	expectWakesUntil time.Time // see ExpectWakes
 	// See PollEvery.
-	briskInterval time.Duration
-	briskUntil    time.Time
+	cappedInterval time.Duration
+	cappedUntil    time.Time
 }
 
 // demand is how soon the live scan has to poll.
-type demand uint8
+type pollDemand uint8
 
 const (
-	none demand = iota
-	soon
-	unlessOwn // there are rows up to pace.peekedAt, which may turn out to be this process's own
-	atOnce
+	noPoll pollDemand = iota
+	pollSoon
+	pollUnlessOwnSends // there are rows up to pace.peekedAt, which may turn out to be this process's own
+	pollAtOnce
 )
 
 const (
-	minInterval, maxInterval = 10 * time.Millisecond, 500 * time.Millisecond
-	minSettle, maxSettle     = time.Millisecond, 16 * time.Millisecond
+	minPollInterval, maxPollInterval = 10 * time.Millisecond, 500 * time.Millisecond
+	minDebounce, maxDebounce         = time.Millisecond, 16 * time.Millisecond
 
-	listeningInterval = 2 * time.Second
-	urgentInterval    = time.Second
-	retryInterval     = time.Second
-	wakeInterval      = 50 * time.Millisecond
+	listeningInterval   = 2 * time.Second
+	urgentSweepInterval = time.Second
+	retryInterval       = time.Second
+	wakeInterval        = 50 * time.Millisecond
 )
 
 // Notify tells that there may be new events.
 func (f *Feed) Notify(now time.Time) {
-	if f.demand == none {
-		f.demand, f.notified = soon, now
+	if f.demand == noPoll {
+		f.demand, f.firstNotifiedAt = pollSoon, now
 	}
 }
 
 // ExpectWakes looks often for wake events until a time. Code may start before then without a look at its execution, so
 // only such an event would tell that an operator has stopped it.
-func (f *Feed) ExpectWakes(until time.Time) { f.wakesUntil = until }
+func (f *Feed) ExpectWakes(until time.Time) { f.expectWakesUntil = until }
 
 // PollEvery bounds the interval between polls until a time, if the database sends no notifications.
 func (f *Feed) PollEvery(interval time.Duration, until time.Time) {
-	f.briskInterval, f.briskUntil = interval, until
+	f.cappedInterval, f.cappedUntil = interval, until
 }
 
 // noteLoneCall takes the rows of a poll, which began when top was the highest number known.
-func (p *pace) noteLoneCall(rows []store.InboxEntry, top int64) {
-	p.loneCall, p.answered = 0, false
-	if len(rows) == 1 && rows[0].Seq > top && record.IsCall(&rows[0].Event) {
-		p.loneCall = rows[0].Seq
+func (p *pollTiming) noteSingleCall(rows []store.InboxEntry, highestBefore int64) {
+	p.singleCallSeq, p.isSingleCallAnswered = 0, false
+	if len(rows) == 1 && rows[0].Seq > highestBefore && record.IsCall(&rows[0].Event) {
+		p.singleCallSeq = rows[0].Seq
 	}
 }
 
 // SetListening tells whether Notify is called for the events of other processes.
-func (f *Feed) SetListening(listening bool) { f.listening = listening }
+func (f *Feed) SetListening(listening bool) { f.isListening = listening }
 
-func (p *pace) polled(now time.Time, news, more bool) {
-	p.interval, p.settle = min(2*p.interval, maxInterval), min(2*p.settle, maxSettle)
-	if news {
-		p.interval, p.lastNews = minInterval, now
+func (p *pollTiming) adaptIntervals(now time.Time, foundNewEvent, mustPollAgain bool) {
+	p.pollInterval, p.debounce = min(2*p.pollInterval, maxPollInterval), min(2*p.debounce, maxDebounce)
+	if foundNewEvent {
+		p.pollInterval, p.lastNewEventAt = minPollInterval, now
 	}
-	if news || now.Sub(p.lastPoll) > 100*time.Millisecond {
-		p.settle = minSettle
+	if foundNewEvent || now.Sub(p.lastPollAt) > 100*time.Millisecond {
+		p.debounce = minDebounce
 	}
-	p.lastPoll = now
-	if more {
-		p.demand = atOnce
+	p.lastPollAt = now
+	if mustPollAgain {
+		p.demand = pollAtOnce
 	}
 }
 
 func (f *Feed) countSends(now time.Time, n int) {
-	const many, within, window = 64, 5 * time.Millisecond, 250 * time.Millisecond
-	f.lastSend = now
-	f.sends += n
-	if f.sends >= min(many, f.Page) {
-		if now.Sub(f.countedSince) < within {
-			f.sendingUntil = now.Add(window)
+	const burstSize, burstTime, busyPeriod = 64, 5 * time.Millisecond, 250 * time.Millisecond
+	f.lastSendAt = now
+	f.sendCount += n
+	if f.sendCount >= min(burstSize, f.Page) {
+		if now.Sub(f.sendCountSince) < burstTime {
+			f.busySendingUntil = now.Add(busyPeriod)
 		}
-		f.sends, f.countedSince = 0, now
+		f.sendCount, f.sendCountSince = 0, now
 	}
 }
 
-func (f *Feed) peeked(now time.Time, last int64) {
-	f.lastPoll, f.settle, f.answered = now, min(2*f.settle, maxSettle), false
-	if last > f.live.done {
-		f.demand, f.peekedAt = max(f.demand, unlessOwn), last
+func (f *Feed) finishPeek(now time.Time, last int64) {
+	f.lastPollAt, f.debounce, f.isSingleCallAnswered = now, min(2*f.debounce, maxDebounce), false
+	if last > f.live.deliveredUpTo {
+		f.demand, f.peekedSeq = max(f.demand, pollUnlessOwnSends), last
 	} else {
 		f.endPass()
 	}
-	f.advance(now)
+	f.advanceOverKnown(now)
 }
 
 func (f *Feed) pollDue(now time.Time) time.Time {
-	settled := func(since time.Time) time.Time {
-		if since.Before(f.lastPoll) {
-			since = f.lastPoll
+	afterDebounce := func(since time.Time) time.Time {
+		if since.Before(f.lastPollAt) {
+			since = f.lastPollAt
 		}
-		if now.Before(f.sendingUntil) && now.Sub(f.ownGapAt) < time.Second {
-			return since.Add(3 * maxSettle)
+		if now.Before(f.busySendingUntil) && now.Sub(f.ownGapClosedAt) < time.Second {
+			return since.Add(3 * maxDebounce)
 		}
-		return since.Add(f.settle)
+		return since.Add(f.debounce)
 	}
 	switch {
-	case f.demand == atOnce, f.hasNextPage:
+	case f.demand == pollAtOnce, f.hasNextPage:
 		return now
-	case len(f.held) > 0 && !now.Before(f.sendingUntil): // otherwise the gap is probably a batch of its own
+	case len(f.held) > 0 && !now.Before(f.busySendingUntil): // otherwise the gap is probably a batch of its own
 		return now
 	case len(f.held) > 0:
-		return settled(f.heldSince)
-	case f.awaited && f.demand <= soon:
-		return f.lastPoll.Add(f.settle)
-	case f.demand == soon && f.answered:
+		return afterDebounce(f.heldSince)
+	case f.isPollAwaited && f.demand <= pollSoon:
+		return f.lastPollAt.Add(f.debounce)
+	case f.demand == pollSoon && f.isSingleCallAnswered:
 		return now
-	case f.demand == soon && f.notified.Sub(f.lastPoll) > 4*f.settle && now.Sub(f.lastSend) > time.Second:
+	case f.demand == pollSoon && f.firstNotifiedAt.Sub(f.lastPollAt) > 4*f.debounce && now.Sub(f.lastSendAt) > time.Second:
 		return now // a pause would neither gather more events nor bring a response of its own
-	case f.demand != none:
-		return settled(f.notified)
-	case f.listening:
-		return f.lastPoll.Add(listeningInterval)
-	case now.Before(f.wakesUntil):
-		return f.lastPoll.Add(min(f.interval, wakeInterval))
-	case now.Before(f.briskUntil):
-		return f.lastPoll.Add(min(f.interval, f.briskInterval))
-	case f.glancing && f.interval >= f.GlancePause(now):
-		return f.lastPoll.Add(listeningInterval)
+	case f.demand != noPoll:
+		return afterDebounce(f.firstNotifiedAt)
+	case f.isListening:
+		return f.lastPollAt.Add(listeningInterval)
+	case now.Before(f.expectWakesUntil):
+		return f.lastPollAt.Add(min(f.pollInterval, wakeInterval))
+	case now.Before(f.cappedUntil):
+		return f.lastPollAt.Add(min(f.pollInterval, f.cappedInterval))
+	case f.isGlancing && f.pollInterval >= f.GlancePause(now):
+		return f.lastPollAt.Add(listeningInterval)
 	}
-	return f.lastPoll.Add(f.interval)
+	return f.lastPollAt.Add(f.pollInterval)
 }
 
 // NextRead returns the read to perform now. If there is none, it returns when to ask again, at the
@@ -167,7 +167,7 @@ func (f *Feed) pollDue(now time.Time) time.Time {
 // would wait for a read of each definition that is behind.
 func (f *Feed) NextRead(now time.Time) (*Read, time.Time) {
 	wake := now.Add(f.Horizon)
-	if f.reading != nil {
+	if f.inFlight != nil {
 		return nil, wake
 	}
 	if now.Before(f.retryAt) {
@@ -175,7 +175,7 @@ func (f *Feed) NextRead(now time.Time) (*Read, time.Time) {
 	}
 	var nextScan *scan
 	var nextSweep *sweep
-	oldest := f.reads + 1
+	oldest := f.readCount + 1
 	consider := func(due time.Time, served int64, s *scan, w *sweep) {
 		if !due.After(now) && served < oldest {
 			oldest, nextScan, nextSweep = served, s, w
@@ -184,52 +184,52 @@ func (f *Feed) NextRead(now time.Time) (*Read, time.Time) {
 		}
 	}
 	if len(f.live.slots) > 0 {
-		consider(f.pollDue(now), f.live.served, &f.live, nil)
+		consider(f.pollDue(now), f.live.lastRead, &f.live, nil)
 	}
 	var backlog *scan // that has waited longest for a read
 	behind := false
 	for _, b := range f.backlogs {
 		// Live slots may keep a definition busy for ever, so its backlogs get up to half of its work.
 		room := f.sink.Room(b.definition)
-		hasTurn := b.eager || f.sink.Started(b.definition)-b.started >= int64(2*(f.Page-b.missing)*len(f.backlogs))
+		hasTurn := b.readsAtFullSpeed || f.sink.Started(b.definition)-b.tasksAtLastRead >= int64(2*(f.Page-b.rowsShortOfPage)*len(f.backlogs))
 		plenty := room == Plenty || room == Busy && hasTurn
-		if plenty && (backlog == nil || b.served < backlog.served) {
+		if plenty && (backlog == nil || b.lastRead < backlog.lastRead) {
 			backlog = b
 		}
-		behind = behind || !plenty || b.served > 0
+		behind = behind || !plenty || b.lastRead > 0
 	}
 	if backlog != nil {
-		consider(backlog.start, f.backlogsServed, backlog, nil)
+		consider(backlog.notBefore, f.lastBacklogRead, backlog, nil)
 	}
-	consider(f.ahead.due(now, f.Horizon/2), f.ahead.served, nil, &f.ahead)
-	if now.Before(f.expecting) {
-		consider(f.urgent.due(now, delegatedInterval+f.pause()), f.urgent.served, nil, &f.urgent)
+	consider(f.timerSweep.nextReadAt(now, f.Horizon/2), f.timerSweep.lastRead, nil, &f.timerSweep)
+	if now.Before(f.expectDelegatedUntil) {
+		consider(f.urgentSweep.nextReadAt(now, delegatedSweepInterval+f.offerPause()), f.urgentSweep.lastRead, nil, &f.urgentSweep)
 	}
-	if !f.wanted.IsZero() {
-		consider(f.wanted, f.urgent.served, nil, &f.urgent)
+	if !f.sweepRequestedAt.IsZero() {
+		consider(f.sweepRequestedAt, f.urgentSweep.lastRead, nil, &f.urgentSweep)
 	}
 	if behind {
-		consider(f.urgent.due(now, urgentInterval), f.urgent.served, nil, &f.urgent)
+		consider(f.urgentSweep.nextReadAt(now, urgentSweepInterval), f.urgentSweep.lastRead, nil, &f.urgentSweep)
 	}
 	isIdle := nextScan == nil && nextSweep == nil // so that a backlog is read no slower
-	if behind && isIdle && now.Before(f.wakesUntil) {
-		consider(f.urgent.due(now, wakeInterval+f.pause()), f.urgent.served, nil, &f.urgent)
+	if behind && isIdle && now.Before(f.expectWakesUntil) {
+		consider(f.urgentSweep.nextReadAt(now, wakeInterval+f.offerPause()), f.urgentSweep.lastRead, nil, &f.urgentSweep)
 	}
 	if due, isNeeded := f.expressDue(now); isNeeded {
-		consider(due, f.express.served, nil, nil)
+		consider(due, f.express.lastRead, nil, nil)
 	}
-	if oldest > f.reads {
+	if oldest > f.readCount {
 		return nil, wake
 	}
-	f.reads++
+	f.readCount++
 	switch {
 	case nextScan != nil:
-		f.reading = f.scanRead(now, nextScan)
+		f.inFlight = f.planScanRead(now, nextScan)
 	case nextSweep != nil:
-		f.reading = f.sweepRead(now, nextSweep)
+		f.inFlight = f.planSweepRead(now, nextSweep)
 	default:
-		f.reading = f.expressRead(now)
+		f.inFlight = f.planExpressRead(now)
 	}
-	f.reading.top, f.reading.began = f.top, now
-	return f.reading, wake
+	f.inFlight.highestSeq, f.inFlight.began = f.highestSeq, now
+	return f.inFlight, wake
 }

@@ -14,26 +14,26 @@ import (
 const floodPages = 2
 
 // passFlood takes a page of the live scan.
-func (f *Feed) passFlood(rows []store.InboxEntry, isFull bool) {
+func (f *Feed) detectFlood(rows []store.InboxEntry, isFull bool) {
 	if !isFull {
-		f.fullPages = 0
+		f.fullPagesInARow = 0
 		return
 	}
-	f.fullPages++
-	if f.fullPages < floodPages {
+	f.fullPagesInARow++
+	if f.fullPagesInARow < floodPages {
 		return
 	}
 	flooded := commonestDefinition(rows)
 	// Rows above the watermark are read again. Their scan would catch up at once, and bring the live one back to them.
-	if rows[len(rows)-1].Seq <= f.caughtUp[flooded] {
+	if rows[len(rows)-1].Seq <= f.caughtUpTo[flooded] {
 		return
 	}
 	isMoreUrgent := func(s *slot) bool { return f.Priorities[s.definition] > f.Priorities[flooded] }
 	if !slices.ContainsFunc(f.live.slots, isMoreUrgent) {
 		return
 	}
-	if b := f.setAside(flooded); b != nil {
-		b.eager = true
+	if b := f.moveToBacklog(flooded); b != nil {
+		b.readsAtFullSpeed = true
 	}
 }
 

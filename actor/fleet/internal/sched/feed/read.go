@@ -82,37 +82,37 @@ type Probe struct {
 
 // Read is a page of rows, with the requests around it.
 type Read struct {
-	query       store.InboxQuery
-	probeBefore bool
-	marks       bool // that probe lists the writers
-	watches     bool // a probe lists them afterwards
+	query              store.InboxQuery
+	probesBefore       bool
+	listsWritersBefore bool // that probe lists the writers
+	listsWritersAfter  bool // a probe lists them afterwards
 	// trustedUntil, if set, is when another server could answer than the one that was last probed.
-	trustedUntil time.Time
-	audit        []Span
+	serverTrustedUntil time.Time
+	auditSpans         []Span
 	// siblingsUntil, if set, adds the rows of the page's executions that have a due time up to it.
-	siblingsUntil time.Time
-	withTried     bool    // adds the tried rows of the executions whose siblings have a wake event
-	fallen        fallen  // of a backlog
-	sharers       []*scan // other new backlogs that the page serves
+	timedRowsUntil  time.Time
+	addsTriedRows   bool          // adds the tried rows of the executions whose siblings have a wake event
+	overdueCursor   overdueCursor // of a backlog
+	sharingBacklogs []*scan       // other new backlogs that the page serves
 
-	scan    *scan  // or
-	sweep   *sweep // or
-	express *expressRead
-	peek    bool  // only the probe is made
-	first   bool  // page of the scan's pass
-	top     int64 // the Feed's, when the read began
-	began   time.Time
+	scan        *scan  // or
+	sweep       *sweep // or
+	express     *expressRead
+	isPeek      bool  // only the probe is made
+	isFirstPage bool  // page of the scan's pass
+	highestSeq  int64 // the Feed's, when the read began
+	began       time.Time
 }
 
 // Result is what a Read has found, or why it failed.
 type Result struct {
-	Err            error
-	before, after  *Probe
-	rows, siblings []store.InboxEntry
-	unstored       []int64
-	more           bool // see Page.More
-	overdue        *overdue
-	missingTried   missingTried
+	Err                     error
+	probeBefore, probeAfter *Probe
+	rows, timedRows         []store.InboxEntry
+	unstored                []int64
+	hasMore                 bool // see Page.More
+	overdue                 *overdueRows
+	missingTried            missingTried
 	// prioritized are the rows of a list, or those of a fetch whose executions it has read.
 	prioritized []Ref
 }
@@ -120,47 +120,47 @@ type Result struct {
 // Perform makes the requests of a read. It does not touch the Feed, so it needs no lock.
 func (r *Read) Perform(src Source) *Result {
 	if r.express != nil {
-		return r.express.perform(src, r.siblingsUntil, r.query.Limit)
+		return r.express.perform(src, r.timedRowsUntil, r.query.Limit)
 	}
 	res := &Result{}
-	vouched := r.readRows(src, res)
-	if res.Err == nil && len(res.rows) > 0 && !r.siblingsUntil.IsZero() {
-		res.siblings, res.Err = ReadTimed(src.Inbox, executionsOf(res.rows), r.siblingsUntil, r.query.Limit)
+	isServerKnown := r.readRows(src, res)
+	if res.Err == nil && len(res.rows) > 0 && !r.timedRowsUntil.IsZero() {
+		res.timedRows, res.Err = ReadTimed(src.Inbox, executionsOf(res.rows), r.timedRowsUntil, r.query.Limit)
 	}
-	if res.Err == nil && r.withTried {
-		res.siblings, res.missingTried, res.Err = withTried(src, res.siblings)
+	if res.Err == nil && r.addsTriedRows {
+		res.timedRows, res.missingTried, res.Err = addTriedRows(src, res.timedRows)
 	}
 	if res.Err == nil {
 		res.overdue, res.Err = r.readOverdue(src, res.rows)
 	}
-	vouched = vouched && len(res.siblings) == 0 && res.overdue == nil
-	late := !vouched && !r.trustedUntil.IsZero() && src.Now().After(r.trustedUntil)
-	if res.Err == nil && (r.watches || late) {
-		res.after, res.Err = src.Probe(ProbeQuery{After: r.query.After, Writers: r.watches})
+	isServerKnown = isServerKnown && len(res.timedRows) == 0 && res.overdue == nil
+	mayHaveFailedOver := !isServerKnown && !r.serverTrustedUntil.IsZero() && src.Now().After(r.serverTrustedUntil)
+	if res.Err == nil && (r.listsWritersAfter || mayHaveFailedOver) {
+		res.probeAfter, res.Err = src.Probe(ProbeQuery{After: r.query.After, Writers: r.listsWritersAfter})
 	}
 	return res
 }
 
 // readRows makes the first request. It reports whether that has also told which server has answered.
-func (r *Read) readRows(src Source, res *Result) (vouched bool) {
-	var question *ProbeQuery
-	if r.probeBefore {
-		question = &ProbeQuery{After: r.query.After, Writers: r.marks, Spans: r.audit}
+func (r *Read) readRows(src Source, res *Result) (isServerKnown bool) {
+	var probeQuery *ProbeQuery
+	if r.probesBefore {
+		probeQuery = &ProbeQuery{After: r.query.After, Writers: r.listsWritersBefore, Spans: r.auditSpans}
 	}
-	if r.peek {
-		res.before, res.Err = src.Probe(*question)
+	if r.isPeek {
+		res.probeBefore, res.Err = src.Probe(*probeQuery)
 		return true
 	}
-	page, err := src.Poll(question, r.query)
-	res.before, res.rows, res.unstored, res.Err = page.Probe, page.Rows, page.Unstored, err
-	res.more = page.More
+	page, err := src.Poll(probeQuery, r.query)
+	res.probeBefore, res.rows, res.unstored, res.Err = page.Probe, page.Rows, page.Unstored, err
+	res.hasMore = page.More
 	return page.Together
 }
 
 // PollInTwoRequests is [Source.Poll] in two requests, without Page.Unstored.
-func PollInTwoRequests(src Source, question *ProbeQuery, q store.InboxQuery) (page Page, err error) {
-	if question != nil {
-		page.Probe, err = src.Probe(*question)
+func PollInTwoRequests(src Source, probeQuery *ProbeQuery, q store.InboxQuery) (page Page, err error) {
+	if probeQuery != nil {
+		page.Probe, err = src.Probe(*probeQuery)
 	}
 	if err == nil {
 		page.Rows, err = src.Inbox(q)

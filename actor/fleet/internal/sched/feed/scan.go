@@ -12,21 +12,21 @@ import (
 // scan reads the rows of some slots by sequence number, in passes. Each pass begins after the last
 // number below which no row can appear any more.
 type scan struct {
-	definition string // of a backlog
-	slots      []*slot
-	start      time.Time // of a backlog
-	started    int64     // of a backlog: the tasks of its definition at its last read
-	missing    int       // how many rows its last page lacked because its events were large
-	served     int64     // its last read
-	fallen     fallen    // of a backlog
+	definition      string // of a backlog
+	slots           []*slot
+	notBefore       time.Time     // of a backlog
+	tasksAtLastRead int64         // of a backlog: the tasks of its definition at its last read
+	rowsShortOfPage int           // how many rows its last page lacked because its events were large
+	lastRead        int64         // its last read
+	overdueCursor   overdueCursor // of a backlog
 	// eager tells that a backlog is read as fast as the live scan would have, since its timers wait for that.
-	eager bool
+	readsAtFullSpeed bool
 
-	done int64 // all rows up to here were delivered
-	at   int64 // how far this pass has come; done between passes
+	deliveredUpTo int64 // all rows up to here were delivered
+	position      int64 // how far this pass has come; done between passes
 	// When the pass began: the highest number given out, and the watermark. A row above top may have
 	// been sent after one that an earlier page could not see yet, so only the first page delivers such.
-	top, stable int64
+	passLimit, passWatermark int64
 }
 
 func (s *scan) add(slot *slot) {
@@ -43,17 +43,17 @@ func (s *scan) remove(slot *slot) {
 }
 
 // isNew reports whether a backlog has slots that were just gained, and has not been read yet.
-func (s *scan) isNew() bool { return s.served == 0 && s.done == 0 }
+func (s *scan) isNew() bool { return s.lastRead == 0 && s.deliveredUpTo == 0 }
 
 func (s *scan) rewind(to int64) {
-	s.done = min(s.done, to)
-	s.at = s.done
+	s.deliveredUpTo = min(s.deliveredUpTo, to)
+	s.position = s.deliveredUpTo
 }
 
 // anySlot is the slot of rows that every process reads: those of other services, and delegated ones.
 const anySlot = -1
 
-func slotsOf(scans ...*scan) []int64 {
+func slotIDs(scans ...*scan) []int64 {
 	ids := []int64{anySlot}
 	for _, s := range scans {
 		for _, slot := range s.slots {
@@ -65,12 +65,12 @@ func slotsOf(scans ...*scan) []int64 {
 
 // sharersOf returns the other scans that the next page of s serves. New backlogs share their first page, which is usually
 // their last. With a read for each definition, a distant worker would stand still for seconds whenever it gains slots.
-func (f *Feed) sharersOf(now time.Time, s *scan) (others []*scan) {
+func (f *Feed) backlogsSharingPage(now time.Time, s *scan) (others []*scan) {
 	if s == &f.live || !s.isNew() {
 		return nil
 	}
 	for _, b := range f.backlogs {
-		if b != s && b.isNew() && !b.start.After(now) && f.sink.Room(b.definition) == Plenty {
+		if b != s && b.isNew() && !b.notBefore.After(now) && f.sink.Room(b.definition) == Plenty {
 			others = append(others, b)
 		}
 	}
@@ -78,139 +78,139 @@ func (f *Feed) sharersOf(now time.Time, s *scan) (others []*scan) {
 }
 
 // scanRead prepares the next page of a scan.
-func (f *Feed) scanRead(now time.Time, s *scan) *Read {
-	live := s == &f.live
-	if !live {
-		s.started, f.backlogsServed = f.sink.Started(s.definition), f.reads
+func (f *Feed) planScanRead(now time.Time, s *scan) *Read {
+	isLive := s == &f.live
+	if !isLive {
+		s.tasksAtLastRead, f.lastBacklogRead = f.sink.Started(s.definition), f.readCount
 	}
-	if !live && s.at <= f.stable {
-		s.at = s.done // a new pass settles what this one has read
+	if !isLive && s.position <= f.watermarkSeq {
+		s.position = s.deliveredUpTo // a new pass settles what this one has read
 	}
-	sharers := f.sharersOf(now, s)
-	s.served = f.reads
-	r := &Read{scan: s, fallen: s.fallen, first: s.at == s.done, query: store.InboxQuery{Slots: slotsOf(s), After: s.at, Until: inboxrow.DelegatedAt, Limit: f.Page}}
+	sharers := f.backlogsSharingPage(now, s)
+	s.lastRead = f.readCount
+	r := &Read{scan: s, overdueCursor: s.overdueCursor, isFirstPage: s.position == s.deliveredUpTo, query: store.InboxQuery{Slots: slotIDs(s), After: s.position, Until: inboxrow.DelegatedAt, Limit: f.Page}}
 	if len(sharers) > 0 {
-		r.sharers, r.query.Slots = sharers, slotsOf(append(sharers, s)...)
+		r.sharingBacklogs, r.query.Slots = sharers, slotIDs(append(sharers, s)...)
 	}
 	for _, b := range sharers {
-		b.served, b.started = f.reads, f.sink.Started(b.definition)
+		b.lastRead, b.tasksAtLastRead = f.readCount, f.sink.Started(b.definition)
 	}
-	if live {
+	if isLive {
 		r.query.Until = now.Add(f.Horizon)
-		if r.first {
-			isInNoHurry := f.demand <= soon && !f.hasNextPage && len(f.held) == 0
-			r.peek = isInNoHurry && now.Before(f.sendingUntil)
-			f.demand, f.held = none, f.held[:0]
+		if r.isFirstPage {
+			isInNoHurry := f.demand <= pollSoon && !f.hasNextPage && len(f.held) == 0
+			r.isPeek = isInNoHurry && now.Before(f.busySendingUntil)
+			f.demand, f.held = noPoll, f.held[:0]
 			f.beginPass(now)
 		}
 	}
-	if !live || now.After(f.covered) {
-		r.siblingsUntil = now.Add(f.Horizon)
+	if !isLive || now.After(f.timersCoveredUntil) {
+		r.timedRowsUntil = now.Add(f.Horizon)
 	}
 	f.planProbes(now, r)
 	return r
 }
 
 // scanned takes a page of a scan.
-func (f *Feed) scanned(now time.Time, r *Read, res *Result) {
-	f.unmarked += len(res.rows)
-	f.takePage(now, r.scan, r, res)
-	for _, s := range r.sharers {
+func (f *Feed) finishScanRead(now time.Time, r *Read, res *Result) {
+	f.rowsSinceWriterProbe += len(res.rows)
+	f.applyPage(now, r.scan, r, res)
+	for _, s := range r.sharingBacklogs {
 		hasRows := slices.ContainsFunc(res.rows, func(e store.InboxEntry) bool { return e.DefinitionID == s.definition })
-		if res.more && !hasRows {
-			s.served = 0 // It stays new, so it shares the next page, without the definitions that have filled this one.
+		if res.hasMore && !hasRows {
+			s.lastRead = 0 // It stays new, so it shares the next page, without the definitions that have filled this one.
 			continue
 		}
-		f.takePage(now, s, r, res)
+		f.applyPage(now, s, r, res)
 	}
 }
 
 // takePage delivers the rows of a page that belong to s, and advances s.
-func (f *Feed) takePage(now time.Time, s *scan, r *Read, res *Result) {
+func (f *Feed) applyPage(now time.Time, s *scan, r *Read, res *Result) {
 	rows := res.rows
-	var last int64
+	var lastSeq int64
 	if len(rows) > 0 {
-		last = rows[len(rows)-1].Seq
+		lastSeq = rows[len(rows)-1].Seq
 	}
-	f.top = max(f.top, last)
-	if r.first {
-		s.top, s.stable = max(r.top, last), f.stable
-		if res.before != nil {
-			s.top = max(s.top, res.before.Last)
+	f.highestSeq = max(f.highestSeq, lastSeq)
+	if r.isFirstPage {
+		s.passLimit, s.passWatermark = max(r.highestSeq, lastSeq), f.watermarkSeq
+		if res.probeBefore != nil {
+			s.passLimit = max(s.passLimit, res.probeBefore.Last)
 		}
 		if !f.Concurrent {
-			s.stable = math.MaxInt64
+			s.passWatermark = math.MaxInt64
 		}
 	}
-	withheld := last > s.top
-	if withheld {
-		rows = rows[:slices.IndexFunc(rows, func(e store.InboxEntry) bool { return e.Seq > s.top })]
+	withholdsRows := lastSeq > s.passLimit
+	if withholdsRows {
+		rows = rows[:slices.IndexFunc(rows, func(e store.InboxEntry) bool { return e.Seq > s.passLimit })]
 	}
-	complete := withheld || !res.more
-	s.missing = 0
-	if res.more {
-		s.missing = f.Page - len(res.rows)
+	endsPass := withholdsRows || !res.hasMore
+	s.rowsShortOfPage = 0
+	if res.hasMore {
+		s.rowsShortOfPage = f.Page - len(res.rows)
 	}
-	reached := last
-	if complete {
-		reached = s.top
+	reached := lastSeq
+	if endsPass {
+		reached = s.passLimit
 	}
-	s.done = max(s.done, min(reached, s.stable))
-	s.at = max(s.done, reached)
+	s.deliveredUpTo = max(s.deliveredUpTo, min(reached, s.passWatermark))
+	s.position = max(s.deliveredUpTo, reached)
 
-	if s != &f.live && !s.fallen.counted {
-		s.fallen = fallen{counted: true, began: f.top, behind: store.InboxEntry{Send: store.Send{At: inboxrow.DelegatedAt.Add(time.Millisecond)}}}
+	if s != &f.live && !s.overdueCursor.isInitialized {
+		s.overdueCursor = overdueCursor{isInitialized: true, initialHighestSeq: f.highestSeq, after: store.InboxEntry{Send: store.Send{At: inboxrow.DelegatedAt.Add(time.Millisecond)}}}
 	}
 	page := rows
-	if res.overdue != nil && !withheld {
-		page, s.fallen.behind = res.overdue.among(rows), res.overdue.behind
+	if res.overdue != nil && !withholdsRows {
+		page, s.overdueCursor.after = res.overdue.mergeInto(rows), res.overdue.nextCursor
 	}
-	f.deliver(page, res.unstored, func(slot *slot, _ *store.InboxEntry) bool { return slot.scan == s })
-	if len(res.siblings) > 0 {
+	f.deliverRows(page, res.unstored, func(slot *slot, _ *store.InboxEntry) bool { return slot.scan == s })
+	if len(res.timedRows) > 0 {
 		// Events of the next page may be older than a timer that fell due after those of this one arrived.
-		arrived := int64(math.MinInt64)
+		latestArrival := int64(math.MinInt64)
 		for i := range rows {
-			arrived = max(arrived, rows[i].Event.CreatedTime.UnixMicro())
+			latestArrival = max(latestArrival, rows[i].Event.CreatedTime.UnixMicro())
 		}
-		f.deliver(res.siblings, nil, func(slot *slot, e *store.InboxEntry) bool {
+		f.deliverRows(res.timedRows, nil, func(slot *slot, e *store.InboxEntry) bool {
 			row := RowOf(e)
-			inTurn := complete || row.Class != inboxrow.Delayed || row.Since <= arrived
+			inTurn := endsPass || row.Class != inboxrow.Delayed || row.Since <= latestArrival
 			return slot.scan == s && inTurn
 		})
 	}
-	if complete {
-		s.at = s.done
+	if endsPass {
+		s.position = s.deliveredUpTo
 	}
 	switch {
 	case s == &f.live:
-		if withheld {
+		if withholdsRows {
 			f.endPassBefore(res.rows[len(rows)].Event.CreatedTime)
-		} else if complete {
+		} else if endsPass {
 			f.endPass()
 		}
-		f.hasNextPage = !complete
-		f.polled(now, last > r.top, withheld)
-		f.noteLoneCall(rows, r.top)
-		f.prune()
-		f.advance(now)
-		f.passFlood(res.rows, res.more)
-	case complete && len(s.slots) > 0:
-		f.goLive(now, s)
+		f.hasNextPage = !endsPass
+		f.adaptIntervals(now, lastSeq > r.highestSeq, withholdsRows)
+		f.noteSingleCall(rows, r.highestSeq)
+		f.pruneKnown()
+		f.advanceOverKnown(now)
+		f.detectFlood(res.rows, res.hasMore)
+	case endsPass && len(s.slots) > 0:
+		f.mergeIntoLive(now, s)
 	}
 }
 
 // goLive merges a backlog that has caught up into the live scan, which has skipped its new rows.
-func (f *Feed) goLive(now time.Time, b *scan) {
-	f.caughtUp[b.definition] = b.top
+func (f *Feed) mergeIntoLive(now time.Time, b *scan) {
+	f.caughtUpTo[b.definition] = b.passLimit
 	f.dropKnown()
 	if len(f.live.slots) == 0 {
-		f.live.done = b.done
+		f.live.deliveredUpTo = b.deliveredUpTo
 	}
-	f.live.rewind(b.done)
+	f.live.rewind(b.deliveredUpTo)
 	for _, s := range b.slots {
 		f.live.add(s)
 	}
 	f.backlogs = slices.DeleteFunc(f.backlogs, func(other *scan) bool { return other == b })
-	f.ahead, f.covered, f.heard = sweep{}, time.Time{}, time.Time{}
+	f.timerSweep, f.timersCoveredUntil, f.polledUpTo = sweep{}, time.Time{}, time.Time{}
 	f.Notify(now)
 }

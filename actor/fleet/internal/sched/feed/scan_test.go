@@ -29,9 +29,9 @@ func TestEachOwnedSlotIsInOneScan(t *testing.T) {
 				t.Fatal("a throttled definition still has a live slot")
 			}
 		default:
-			f.goLive(now, s.scan)
+			f.mergeIntoLive(now, s.scan)
 		}
-		scanned := slotsOf(append([]*scan{&f.live}, f.backlogs...)...)[1:]
+		scanned := slotIDs(append([]*scan{&f.live}, f.backlogs...)...)[1:]
 		slices.Sort(scanned)
 		if owned := slices.Sorted(maps.Keys(f.slots)); !slices.Equal(scanned, owned) {
 			t.Fatalf("the scans read the slots %v, want %v", scanned, owned)

@@ -17,7 +17,7 @@ type missingTried struct {
 	// isUnknown is set if the index of tried rows is missing, so that any execution may have some.
 	isUnknown bool
 	// yielding has the numbers of the rows that must not pass the unread rows of their executions: see [inboxrow.Row.Yields].
-	yielding map[execution][]int64
+	yielding map[executionKey][]int64
 }
 
 // mayEndBackoffs reports whether an event is a wake event that does more than report removed rows.
@@ -30,7 +30,7 @@ func mayEndBackoffs(e *store.InboxEntry) bool {
 }
 
 // withTried adds the rows whose backoff the wake events among some rows may end.
-func withTried(src Source, rows []store.InboxEntry) ([]store.InboxEntry, missingTried, error) {
+func addTriedRows(src Source, rows []store.InboxEntry) ([]store.InboxEntry, missingTried, error) {
 	wakes := slices.DeleteFunc(slices.Clone(rows), func(e store.InboxEntry) bool { return !mayEndBackoffs(&e) })
 	if len(wakes) == 0 {
 		return rows, missingTried{}, nil
@@ -40,10 +40,10 @@ func withTried(src Source, rows []store.InboxEntry) ([]store.InboxEntry, missing
 		return rows, missingTried{isUnknown: !hasIndex}, err
 	}
 	tried, err := src.Inbox(store.InboxQuery{Seqs: seqs, Limit: len(seqs)})
-	yielding := make(map[execution][]int64)
+	yielding := make(map[executionKey][]int64)
 	for _, e := range tried {
 		if RowOf(&e).Yields {
-			x := execution{e.DefinitionID, e.ExecutionID}
+			x := executionKey{e.DefinitionID, e.ExecutionID}
 			yielding[x] = append(yielding[x], e.Seq)
 		} else {
 			rows = append(rows, e)
@@ -53,15 +53,15 @@ func withTried(src Source, rows []store.InboxEntry) ([]store.InboxEntry, missing
 }
 
 // mustAwaitScan reports whether an event is a wake event whose mailbox may lack a row in backoff.
-func (f *Feed) mustAwaitScan(e *store.InboxEntry, w missingTried) bool {
+func (f *Feed) mustAwaitScan(e *store.InboxEntry, missing missingTried) bool {
 	if !mayEndBackoffs(e) {
 		return false
 	}
-	if w.isUnknown {
+	if missing.isUnknown {
 		// An ordinary event is delivered only together with the tried rows of its execution, or after them.
 		return !f.sink.HasOrdinary(e.DefinitionID, e.ExecutionID)
 	}
-	return slices.ContainsFunc(w.yielding[execution{e.DefinitionID, e.ExecutionID}], func(seq int64) bool {
+	return slices.ContainsFunc(missing.yielding[executionKey{e.DefinitionID, e.ExecutionID}], func(seq int64) bool {
 		_, isDelivered := f.sink.Has(Ref{seq, e.DefinitionID, e.ExecutionID})
 		return !isDelivered
 	})

@@ -13,72 +13,72 @@ import (
 // watermark. Such a straggler is watched instead, and when it ends the scans go back to where it could
 // have written.
 type watermark struct {
-	stable     int64
-	marks      []mark
-	stragglers []straggler
-	nextMark   time.Time // at the earliest
+	watermarkSeq      int64
+	pendingWatermarks []pendingWatermark
+	slowWriters       []slowWriter
+	nextWriterProbeAt time.Time // at the earliest
 }
 
-type mark struct {
-	seq     int64
-	writers []string
-	set     time.Time
+type pendingWatermark struct {
+	seq       int64
+	writers   []string
+	createdAt time.Time
 }
 
-type straggler struct {
-	writer string
-	after  int64 // its rows are above this number
+type slowWriter struct {
+	name      string
+	rowsAbove int64 // its rows are above this number
 }
 
 // mayMark reports whether it is of use, and not too soon, to list the writers.
-func (f *Feed) mayMark(now time.Time) bool {
-	return f.Concurrent && f.top > f.stable && !now.Before(f.nextMark)
+func (f *Feed) mayListWriters(now time.Time) bool {
+	return f.Concurrent && f.highestSeq > f.watermarkSeq && !now.Before(f.nextWriterProbeAt)
 }
 
 // overtaken moves the watermark, and reports whether a straggler has ended, so that the rows of the
 // read may come after some that it has skipped.
-func (f *Feed) overtaken(now time.Time, r *Read, res *Result) bool {
-	if r.marks {
-		f.mark(now, r.top, res.before)
+func (f *Feed) updateWatermark(now time.Time, r *Read, res *Result) bool {
+	if r.listsWritersBefore {
+		f.advanceWatermark(now, r.highestSeq, res.probeBefore)
 	}
-	if !r.watches {
+	if !r.listsWritersAfter {
 		return false
 	}
-	watched := len(f.stragglers)
-	f.stragglers = slices.DeleteFunc(f.stragglers, func(s straggler) bool {
-		if slices.Contains(res.after.Writers, s.writer) {
+	watched := len(f.slowWriters)
+	f.slowWriters = slices.DeleteFunc(f.slowWriters, func(s slowWriter) bool {
+		if slices.Contains(res.probeAfter.Writers, s.name) {
 			return false
 		}
 		f.dropKnown()
-		f.live.rewind(s.after)
+		f.live.rewind(s.rowsAbove)
 		for _, b := range f.backlogs {
-			b.rewind(s.after)
+			b.rewind(s.rowsAbove)
 		}
 		return true
 	})
-	return len(f.stragglers) < watched
+	return len(f.slowWriters) < watched
 }
 
-func (w *watermark) watches(writer string) bool {
-	return slices.ContainsFunc(w.stragglers, func(s straggler) bool { return s.writer == writer })
+func (w *watermark) isSlowWriter(writer string) bool {
+	return slices.ContainsFunc(w.slowWriters, func(s slowWriter) bool { return s.name == writer })
 }
 
-func (f *Feed) mark(now time.Time, top int64, p *Probe) {
-	f.nextMark = now.Add(max(markInterval, p.Pause))
-	if n := len(f.marks); n == 0 || top > f.marks[n-1].seq {
-		f.marks = append(f.marks, mark{top, p.Writers, now})
+func (f *Feed) advanceWatermark(now time.Time, highestSeq int64, p *Probe) {
+	f.nextWriterProbeAt = now.Add(max(minWriterProbeInterval, p.Pause))
+	if n := len(f.pendingWatermarks); n == 0 || highestSeq > f.pendingWatermarks[n-1].seq {
+		f.pendingWatermarks = append(f.pendingWatermarks, pendingWatermark{highestSeq, p.Writers, now})
 	}
-	for ; len(f.marks) > 0; f.marks = f.marks[1:] {
-		m := f.marks[0]
+	for ; len(f.pendingWatermarks) > 0; f.pendingWatermarks = f.pendingWatermarks[1:] {
+		m := f.pendingWatermarks[0]
 		for _, writer := range m.writers {
-			if !slices.Contains(p.Writers, writer) || f.watches(writer) {
+			if !slices.Contains(p.Writers, writer) || f.isSlowWriter(writer) {
 				continue
 			}
-			if now.Sub(m.set) < f.MaxWriterWait {
+			if now.Sub(m.createdAt) < f.MaxWriterWait {
 				return
 			}
-			f.stragglers = append(f.stragglers, straggler{writer, f.stable})
+			f.slowWriters = append(f.slowWriters, slowWriter{writer, f.watermarkSeq})
 		}
-		f.stable = m.seq
+		f.watermarkSeq = m.seq
 	}
 }

@@ -7,55 +7,55 @@ import (
 
 // Exchange answers asks, each for a different ledger, with one read and at most one write. It returns a grant for each,
 // also with an error.
-func Exchange(t Table, me Holder, asks []Request) ([]Grant, error) {
-	keys, grants := make([]Key, len(asks)), make([]Grant, len(asks))
-	for i := range asks {
-		keys[i] = asks[i].Key
+func Exchange(t Table, me Holder, requests []Request) ([]Grant, error) {
+	keys, grants := make([]Key, len(requests)), make([]Grant, len(requests))
+	for i := range requests {
+		keys[i] = requests[i].Key
 	}
 	rows, now, err := t.Read(keys)
 	if err != nil {
 		return grants, err
 	}
-	var damaged error
+	var rowErr error
 	var writes []Row
-	var written []*Grant
+	var pendingGrants []*Grant
 	for i, row := range rows {
 		if row.Err != nil {
-			damaged = row.Err
+			rowErr = row.Err
 			continue
 		}
 		var changed bool
-		grants[i], changed = row.answer(asks[i], me, now, t.Alive)
+		grants[i], changed = row.applyRequest(requests[i], me, now, t.Alive)
 		if changed {
-			writes, written = append(writes, row), append(written, &grants[i])
+			writes, pendingGrants = append(writes, row), append(pendingGrants, &grants[i])
 		}
 	}
 	if len(writes) == 0 {
-		return grants, damaged
+		return grants, rowErr
 	}
 	won, err := t.Swap(writes)
-	for i, g := range written {
+	for i, g := range pendingGrants {
 		if err != nil {
 			*g = Grant{Status: Failed}
 		} else if !won[i] {
 			*g = Grant{Status: Raced}
 		}
 	}
-	return grants, errors.Join(err, damaged)
+	return grants, errors.Join(err, rowErr)
 }
 
 // answer applies an ask to the row, and reports whether the row has to be written.
-func (r *Row) answer(ask Request, me Holder, now time.Time, alive func(Holder) bool) (g Grant, changed bool) {
-	ask.Limit = ask.with(r.Setting)
-	if ask.IsRate() {
-		g, changed = r.reserve(ask, now)
+func (r *Row) applyRequest(request Request, me Holder, now time.Time, alive func(Holder) bool) (g Grant, changed bool) {
+	request.Limit = request.withSetting(r.Setting)
+	if request.IsRate() {
+		g, changed = r.reserveTokens(request, now)
 	} else {
-		g, changed = r.lease(ask, me, now, alive)
+		g, changed = r.grantConcurrency(request, me, now, alive)
 	}
-	g.Running, g.Interval = ask.Running, ask.Interval
+	g.Running, g.Interval = request.Running, request.Interval
 	if g.Wait <= 0 { // The executions that get the new permits no longer wait.
-		ask.Waiting = max(0, ask.Waiting-(g.Permits-ask.Keep))
+		request.Waiting = max(0, request.Waiting-(g.Permits-request.Keep))
 	}
-	mustStay := r.ExpiresSoon && len(r.Accounts) > 0
-	return g, r.noteQueue(ask.Waiting, me, now, alive, changed) || mustStay
+	mustRefresh := r.ExpiresSoon && len(r.Accounts) > 0
+	return g, r.updateQueue(request.Waiting, me, now, alive, changed) || mustRefresh
 }

@@ -12,10 +12,10 @@ func TestHoldersDoNotPassTurnsToEachOther(t *testing.T) {
 	key := Key{Limit: &Limit{Running: 2}}
 	held := make([]int, 3)
 	poll := func(need int, processes ...int) (writes int) {
-		now = now.Add(turn)
+		now = now.Add(turnDuration)
 		for _, p := range processes {
 			ask := Request{Key: key, Need: need, Keep: held[p]}
-			grant, changed := ledger.lease(ask, Holder{Lock: p}, now, func(Holder) bool { return true })
+			grant, changed := ledger.grantConcurrency(ask, Holder{Lock: p}, now, func(Holder) bool { return true })
 			held[p] = grant.Permits
 			if changed {
 				writes++

@@ -33,7 +33,7 @@ type Setting struct {
 }
 
 // with returns the limit as a setting changes it. A setting cannot change what is bounded.
-func (l *Limit) with(s Setting) *Limit {
+func (l *Limit) withSetting(s Setting) *Limit {
 	switch {
 	case !l.IsRate() && s.Running > 0:
 		changed := *l

@@ -6,7 +6,7 @@ const (
 	// BlockDuration is for how long a process reserves starts at a time.
 	BlockDuration = 100 * time.Millisecond
 	// tolerance is how much of the past can still be used, so that the time of a request is not lost.
-	tolerance = 50 * time.Millisecond
+	minCatchUp = 50 * time.Millisecond
 	// maxSkew is how far ahead another clock may be before what it wrote counts as wrong.
 	maxSkew = time.Minute
 	// MaxAhead bounds both [Ask.Lookahead] and [Ask.ExtraValidity], so that no reservation is mistaken for a wrong clock.
@@ -17,38 +17,38 @@ const (
 func (l *Ledger) HasStart(at time.Time) bool { return l.Next <= at.UnixNano() }
 
 // reserve takes the next block of starts. Each start moves [Ledger.Next] by one interval.
-func (l *Ledger) reserve(ask Request, at time.Time) (g Grant, changed bool) {
-	before, now, interval := l.Next, at.UnixNano(), int64(ask.Interval)
-	l.giveBack(ask, now)
-	if ask.Named && l.Interval > 0 { // After a new setting, the next start follows the last one at the new interval.
-		l.Next += int64(ask.Interval - l.Interval)
+func (l *Ledger) reserveTokens(request Request, at time.Time) (g Grant, changed bool) {
+	previousNext, now, interval := l.Next, at.UnixNano(), int64(request.Interval)
+	l.returnUnusedTokens(request, now)
+	if request.Named && l.Interval > 0 { // After a new setting, the next start follows the last one at the new interval.
+		l.Next += int64(request.Interval - l.Interval)
 	}
-	l.Interval = ask.Interval
+	l.Interval = request.Interval
 	if l.Next > now+interval+int64(maxSkew) { // A clock was wrong, or the limit was raised.
 		l.Next = now + interval
 	}
-	savable := max(int64(ask.Burst-1)*interval, int64(tolerance))
-	first := max(l.Next, now-savable)
+	maxCatchUp := max(int64(request.Burst-1)*interval, int64(minCatchUp))
+	first := max(l.Next, now-maxCatchUp)
 	g.Status, g.Wait = Granted, time.Duration(first-now)
-	if g.Wait <= ask.Lookahead {
-		saved := max(0, now-first) / interval
-		needed := min(int64(ask.Need), saved+1+int64(BlockDuration)/interval)
-		wished := min(int64(ask.Desired), saved/2)
-		g.Permits = int(max(needed, wished))
+	if g.Wait <= request.Lookahead {
+		savedTokens := max(0, now-first) / interval
+		needed := min(int64(request.Need), savedTokens+1+int64(BlockDuration)/interval)
+		desired := min(int64(request.Desired), savedTokens/2)
+		g.Permits = int(max(needed, desired))
 	}
 	if g.Permits > 0 {
-		l.Next = first + int64(g.Permits)*interval + int64(ask.ExtraValidity)
+		l.Next = first + int64(g.Permits)*interval + int64(request.ExtraValidity)
 		g.End = l.Next
 	}
-	return g, g.Permits > 0 || l.Next != before
+	return g, g.Permits > 0 || l.Next != previousNext
 }
 
 // giveBack frees the unused end of a block. If later starts are reserved, it is lost, because their times would be given
 // out twice. The starts of a burst have no times of their own, so they can be returned until the burst is used up.
-func (l *Ledger) giveBack(ask Request, now int64) {
-	isLast := l.Next == ask.End
-	isInBurst := ask.Burst > 1 && l.Next <= now+int64(l.Interval)
-	if ask.UnusedInterval == l.Interval && (isLast || isInBurst) {
-		l.Next -= int64(ask.Unused)
+func (l *Ledger) returnUnusedTokens(request Request, now int64) {
+	isLast := l.Next == request.End
+	isInBurst := request.Burst > 1 && l.Next <= now+int64(l.Interval)
+	if request.UnusedInterval == l.Interval && (isLast || isInBurst) {
+		l.Next -= int64(request.Unused)
 	}
 }

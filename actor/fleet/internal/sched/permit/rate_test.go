@@ -61,7 +61,7 @@ func TestAStartIsReservedOnlyAsFarAheadAsAsked(t *testing.T) {
 	m.exchange(t, ask)
 	ask.Lookahead = BlockDuration
 	g := m.exchange(t, ask)
-	if g.Permits > 0 || g.Wait != time.Second-tolerance {
+	if g.Permits > 0 || g.Wait != time.Second-minCatchUp {
 		t.Fatalf("the early ask: %+v", g)
 	}
 	m.now = m.now.Add(g.Wait - BlockDuration)
@@ -126,12 +126,12 @@ func TestNoRateIsExceeded(t *testing.T) {
 			if len(starts[key]) < 3 {
 				t.Fatalf("seed %d: only %d starts at %+v", seed, len(starts[key]), key.Limit)
 			}
-			savable := max(time.Duration(key.Burst-1)*key.Interval, tolerance)
+			savable := max(time.Duration(key.Burst-1)*key.Interval, minCatchUp)
 			slices.SortFunc(starts[key], time.Time.Compare)
 			var due time.Time
 			for _, at := range starts[key] {
 				early := max(0, due.Sub(at))
-				if early > savable+tolerance+BlockDuration {
+				if early > savable+minCatchUp+BlockDuration {
 					t.Fatalf("seed %d: a start at %+v is %v early", seed, key.Limit, early)
 				}
 				due = at.Add(early + key.Interval)

@@ -8,7 +8,7 @@ import (
 	"testing/synctest"
 )
 
-func TestCrewCallsOneGoroutineWhileItsGateIsLocked(t *testing.T) {
+func TestPoolStartsOneGoroutineWhileItsEntryLockIsHeld(t *testing.T) {
 	c := &goroutinePool{entryLock: new(sync.Mutex)}
 	defer c.stop()
 	var left sync.WaitGroup
@@ -20,14 +20,14 @@ func TestCrewCallsOneGoroutineWhileItsGateIsLocked(t *testing.T) {
 	}
 	c.mu.Lock()
 	if c.starting != 1 || len(c.queue) != 100 {
-		t.Errorf("%d goroutines are called for %d functions, want 1 for 100", c.starting, len(c.queue))
+		t.Errorf("%d goroutines are starting for %d functions, want 1 for 100", c.starting, len(c.queue))
 	}
 	c.mu.Unlock()
 	c.entryLock.Unlock()
 	left.Wait()
 }
 
-func TestCrewCallsMoreGoroutinesWhileFunctionsBlock(t *testing.T) {
+func TestPoolStartsMoreGoroutinesWhileFunctionsBlock(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := &goroutinePool{entryLock: new(sync.Mutex)}
 		defer c.stop()
@@ -43,13 +43,13 @@ func TestCrewCallsMoreGoroutinesWhileFunctionsBlock(t *testing.T) {
 			c.run(func() {})
 		}
 		if c.busy != 10 || c.starting != 11 {
-			t.Errorf("%d goroutines are busy and %d called, want 10 and 11", c.busy, c.starting)
+			t.Errorf("%d goroutines are busy and %d starting, want 10 and 11", c.busy, c.starting)
 		}
 	})
 }
 
 // A task that was abandoned may end at any time. The bubble fails the test if a goroutine stays.
-func TestCrewWorksAfterItsStop(t *testing.T) {
+func TestPoolWorksAfterItsStop(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := &goroutinePool{entryLock: new(sync.Mutex)}
 		var ran atomic.Int32
@@ -60,7 +60,7 @@ func TestCrewWorksAfterItsStop(t *testing.T) {
 		c.run(func() { ran.Add(1) })
 		synctest.Wait()
 		if ran.Load() != 2 || c.busy != 0 || c.starting != 0 {
-			t.Errorf("%d functions have run, and %d goroutines are busy and %d called", ran.Load(), c.busy, c.starting)
+			t.Errorf("%d functions have run, and %d goroutines are busy and %d starting", ran.Load(), c.busy, c.starting)
 		}
 	})
 }

@@ -234,7 +234,7 @@ func (a *Attempt) loadEventsAndState(batch []sched.Event) bool {
 		f.Kind = Unreadable
 		a.storeFailure(first, f)
 	case err != nil:
-		a.retryAfterRequestError(err)
+		a.holdAfterRequestError(err)
 	case first.Passed && !feed.IsOffer(first) && a.Executor.Declines(first, a.Task.Declined && first.Seq == a.Task.Events[0].Seq):
 		a.result.Hold, a.result.Sharing = sched.Delegated, sched.Shared
 		a.result.Changed = append(a.result.Changed, first)
@@ -256,7 +256,7 @@ func (a *Attempt) fetchEvents(batch []sched.Event, events []*store.InboxEntry) (
 	if len(unread) > 0 {
 		var err error
 		if rows, err = a.Host.Inbox(store.InboxQuery{Seqs: unread, Limit: len(unread)}); err != nil {
-			a.retryAfterRequestError(err)
+			a.holdAfterRequestError(err)
 			return nil, false
 		}
 	}
@@ -319,7 +319,7 @@ func (a *Attempt) commit(events []*store.InboxEntry) bool {
 		}
 		a.result.StoppedTimers, a.result.SentEventIDs = stoppedTimers, sentEventIDs
 	case !Refused(err):
-		a.retryAfterRequestError(err)
+		a.holdAfterRequestError(err)
 	case len(events) > 1:
 		a.result.MaxBatch = len(events) / 2
 	default:
@@ -337,7 +337,7 @@ func Refused(err error) bool {
 }
 
 // lost ends the task after a request has failed. No attempt is counted, and the next task reads again.
-func (a *Attempt) retryAfterRequestError(err error) {
+func (a *Attempt) holdAfterRequestError(err error) {
 	a.result.RowsMayBeStale, a.result.Hold = true, sched.Conflict
 	if !errors.Is(err, store.ErrConflict) {
 		a.result.Hold = sched.DatabaseUnavailable
@@ -348,7 +348,7 @@ func (a *Attempt) retryAfterRequestError(err error) {
 func (a *Attempt) updateRow(e *store.InboxEntry) bool {
 	err := a.Host.Defer(*e)
 	if err != nil {
-		a.retryAfterRequestError(err)
+		a.holdAfterRequestError(err)
 	}
 	return err == nil
 }

@@ -140,7 +140,7 @@ func (a *Attempt) handleFailure(e *store.InboxEntry, err error) {
 	}
 	f := a.Executor.Classify(e, err)
 	if f.Kind == Unreachable {
-		a.retryAfterRequestError(err)
+		a.holdAfterRequestError(err)
 		return
 	}
 	if remaining, _ := a.fetchEvents([]sched.Event{sched.Reread(e)}, nil); len(remaining) == 0 {
@@ -148,9 +148,9 @@ func (a *Attempt) handleFailure(e *store.InboxEntry, err error) {
 	}
 	switch isCurrent, err := a.Executor.IsStateCurrent(); {
 	case err != nil:
-		a.retryAfterRequestError(err)
+		a.holdAfterRequestError(err)
 	case !isCurrent:
-		a.retryAfterRequestError(store.ErrConflict)
+		a.holdAfterRequestError(store.ErrConflict)
 	default:
 		a.storeFailure(e, f)
 	}
@@ -173,7 +173,7 @@ func (a *Attempt) storeFailure(e *store.InboxEntry, f Failure) {
 	next := f.NextRow(*e, a.Host.Now(), a.Host.Random())
 	if next.Parked {
 		if err := a.Executor.BeforePark(e, f); err != nil {
-			a.retryAfterRequestError(err)
+			a.holdAfterRequestError(err)
 			return
 		}
 	}
@@ -182,7 +182,7 @@ func (a *Attempt) storeFailure(e *store.InboxEntry, f Failure) {
 	}
 	a.markedRows = slices.DeleteFunc(a.markedRows, func(row *store.InboxEntry) bool { return row.Seq == e.Seq }) // this write replaces its marks
 	if err := a.persist(func() error { return a.Host.Defer(next) }); err != nil {
-		a.retryAfterRequestError(err)
+		a.holdAfterRequestError(err)
 		next.RetryAt = a.Host.Now() // it keeps its place, and the next task reads what was stored
 		a.result.Changed = append(a.result.Changed, &next)
 		return

@@ -31,7 +31,7 @@ func (a *Attempt) recordStart() bool {
 			weight = sched.IsolatedCrashScore
 		}
 		if err := a.markRow(e, func(row *store.InboxEntry) { row.Crashes += weight }); err != nil {
-			a.retryAfterRequestError(err)
+			a.holdAfterRequestError(err)
 			return false
 		}
 	}

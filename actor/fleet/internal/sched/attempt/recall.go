@@ -22,7 +22,7 @@ func (a *Attempt) recall() {
 		return
 	}
 	if err := a.Host.Recall(*e); err != nil {
-		a.retryAfterRequestError(err)
+		a.holdAfterRequestError(err)
 		return
 	}
 	e.Passed = false

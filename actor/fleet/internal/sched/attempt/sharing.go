@@ -58,7 +58,7 @@ func (a *Attempt) lockIfGivingUp() bool {
 func (a *Attempt) tryLock() bool {
 	var err error
 	if a.holdsLock, err = a.Host.Lock(); err != nil {
-		a.retryAfterRequestError(err)
+		a.holdAfterRequestError(err)
 		return false
 	}
 	if !a.holdsLock {
@@ -75,7 +75,7 @@ func (a *Attempt) lockAndReload(events []sched.Event) bool {
 	a.result.RowsMayBeStale = true // of all that was read without the lock
 	rows, err := feed.ReadTimed(a.Host.Inbox, []string{a.Task.Execution}, inboxrow.DelegatedAt, delegatedPageSize)
 	if err != nil {
-		a.retryAfterRequestError(err)
+		a.holdAfterRequestError(err)
 		return false
 	}
 	rows = slices.DeleteFunc(rows, func(e store.InboxEntry) bool {

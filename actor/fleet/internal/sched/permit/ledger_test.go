@@ -12,7 +12,7 @@ func TestHoldersDoNotPassTurnsToEachOther(t *testing.T) {
 	key := Key{Limit: &Limit{Running: 2}}
 	held := make([]int, 3)
 	poll := func(need int, processes ...int) (writes int) {
-		now = now.Add(turnDuration)
+		now = now.Add(timeSlice)
 		for _, p := range processes {
 			ask := Request{Key: key, Need: need, Keep: held[p]}
 			grant, changed := ledger.grantConcurrency(ask, Holder{Lock: p}, now, func(Holder) bool { return true })

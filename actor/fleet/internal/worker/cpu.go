@@ -8,7 +8,8 @@ import (
 	"github.com/quorate/quorate/internal/base/runqueue"
 )
 
-// measureCPU tells the scheduler how long goroutines wait for a core.
+// measureCPU measures Go's run queue, which shows how long goroutines wait for a CPU, and reports the result to the
+// scheduler. negligible is [sched.Core.NegligibleRunQueue].
 func (w *worker) measureCPU(negligible int) {
 	sample := runqueue.Measure(negligible)
 	var becameShort bool
@@ -19,7 +20,9 @@ func (w *worker) measureCPU(negligible int) {
 	}
 }
 
-// Fork waits until the scheduler has room for a further goroutine of the task.
+// Fork waits until the process has enough CPU for the task to run another goroutine. The caller must call join when
+// that goroutine's code has returned. Fork returns false if, while it waits, ctx ends, the worker stops or the task
+// loses its right to run.
 func (t *task) Fork(ctx context.Context) (join func(), ok bool) {
 	b := &sched.Branch{Admitted: make(chan struct{})}
 	join = func() { t.w.withCore(func(c *sched.Core) { c.Join(b) }) }

@@ -18,38 +18,41 @@ import (
 	"github.com/quorate/quorate/store/coordination"
 )
 
-// driver gives the scheduler's core a lock, a clock and goroutines. It decides nothing.
+// driver connects the scheduler's core to the real world, by giving it a lock, a clock and goroutines. It makes no
+// decisions: withCore passes inputs to the core, and perform starts the effects that the core asks for.
 type driver struct {
+	// coreMu guards the core and the other fields of this group.
 	coreMu        sync.Mutex
 	core          *sched.Core
-	timer         *time.Timer     // nil when the driver has stopped
-	timerDueAt    time.Time       // of the timer
-	permitLease   *permitdb.Lease // nil while there is none
-	ownedSlots    map[*sched.Slot]ownedSlot
-	active        map[*sched.Task]*task // neither finished nor abandoned
-	guestsToCheck []*task               // guests, among the effects that are being started
+	timer         *time.Timer               // wakes the core for its next deadline; nil once the driver has stopped
+	timerDueAt    time.Time                 // when timer fires
+	permitLease   *permitdb.Lease           // the lease under which the process holds permits, or nil
+	ownedSlots    map[*sched.Slot]ownedSlot // the slots that the core has not released yet
+	active        map[*sched.Task]*task     // the tasks that have neither finished nor been abandoned
+	guestsToCheck []*task                   // collects the guests of one Flush for a single call of checkGuests
 
 	sentMu      sync.Mutex
-	pendingSent [][]store.InboxEntry // sent by this process; the core hears of them before any other input
+	pendingSent [][]store.InboxEntry // events that this process has stored, and that the core gets before its next input
 
 	finishedMu sync.Mutex
-	finished   []*task // of which the core has not heard yet
+	finished   []*task // tasks that have ended, but have not been reported to the core yet
 
-	activeCount    sync.WaitGroup // counts the active tasks
-	reads          chan *feed.Read
-	permitRequests chan []permit.Request
+	activeCount    sync.WaitGroup        // counts the active tasks
+	reads          chan *feed.Read       // to runInboxReads; never blocks, because only one read is in flight
+	permitRequests chan []permit.Request // to runPermitExchanges; likewise
 	stopExchanges  context.CancelFunc
 	goroutines     *goroutinePool
 
-	slotsChanged chan struct{} // wakes the listener
+	slotsChanged chan struct{} // tells listenToSlots that the process has gained or released a slot
 }
 
+// ownedSlot links one of the core's slots to its lease.
 type ownedSlot struct {
 	lease    *coordination.Slot
-	released *sync.WaitGroup
+	released *sync.WaitGroup // shared by all slots of the lease; done when the core has released them all
 }
 
-// startDriver starts the scheduler, which reads the inbox until ctx ends.
+// startDriver creates the scheduler's core, and starts the goroutines that serve it. The inbox is read until ctx ends.
 func (w *worker) startDriver(ctx context.Context) {
 	cfg := sched.Defaults()
 	cfg.Workers, cfg.Grace = cmp.Or(w.Concurrency, cfg.Workers), w.Grace
@@ -67,7 +70,8 @@ func (w *worker) startDriver(ctx context.Context) {
 			limited = append(limited, name)
 		}
 	}
-	exchangeCtx, stopExchanges := context.WithCancel(w.ctx) // handlers hold permits during the grace too
+	// Exchanges of permits outlive ctx, because handlers still hold permits during the grace period.
+	exchangeCtx, stopExchanges := context.WithCancel(w.ctx)
 	w.env.Stopping = ctx
 	w.driver = driver{
 		permitRequests: make(chan []permit.Request, 1), stopExchanges: stopExchanges, slotsChanged: make(chan struct{}, 1),
@@ -83,7 +87,8 @@ func (w *worker) startDriver(ctx context.Context) {
 	}
 }
 
-// stopDriver waits for the last tasks. All slots are released by then, so no new one starts.
+// stopDriver waits for the remaining tasks, and then stops the driver. All slots must have been released, so that no
+// new task can start.
 func (w *worker) stopDriver() {
 	w.activeCount.Wait()
 	w.withCore(func(*sched.Core) {
@@ -94,13 +99,15 @@ func (w *worker) stopDriver() {
 	w.goroutines.stop()
 }
 
-// input tells the core something, and starts what follows from it.
+// withCore calls input with the core locked and its clock updated, and then starts the effects that result. All inputs
+// reach the core this way. An input that does nothing just lets the core act on the time and on pending sends.
 func (w *worker) withCore(input func(*sched.Core)) {
 	w.coreMu.Lock()
 	defer w.coreMu.Unlock()
 	w.withCoreLocked(input)
 }
 
+// withCoreLocked is withCore for a caller that already holds coreMu.
 func (w *worker) withCoreLocked(input func(*sched.Core)) {
 	now := time.Now()
 	w.core.Tick(now)
@@ -112,7 +119,7 @@ func (w *worker) withCoreLocked(input func(*sched.Core)) {
 		w.core.Sent(sent)
 	}
 	input(w.core)
-	if w.timer == nil {
+	if w.timer == nil { // the driver has stopped
 		return
 	}
 	effects, wake := w.core.Flush()
@@ -124,14 +131,16 @@ func (w *worker) withCoreLocked(input func(*sched.Core)) {
 		go w.checkGuests(w.guestsToCheck)
 		w.guestsToCheck = nil
 	}
+	// A timer that fires too early is harmless, so it is reset only if it would be late or has already fired.
 	if wake.Before(w.timerDueAt) || !w.timerDueAt.After(now) {
 		w.timerDueAt = wake
 		w.timer.Reset(wake.Sub(now))
 	}
 }
 
-// sent takes events that this process has stored. The store's next batch waits for it, so it leaves the
-// work to the crew. A new goroutine would first have to grow its stack.
+// queueSent is called by the store with events that this process has stored. The store's next batch waits for this
+// call, so it only queues the events, and another goroutine passes them to the core. That goroutine comes from the
+// pool, because a new one would first have to grow its stack.
 func (w *worker) queueSent(events []store.InboxEntry) {
 	w.sentMu.Lock()
 	defer w.sentMu.Unlock()
@@ -140,7 +149,8 @@ func (w *worker) queueSent(events []store.InboxEntry) {
 	}
 }
 
-// perform starts an effect. It runs under the lock, so it neither blocks nor calls the application.
+// perform starts an effect that the core has requested. It runs under coreMu, so it must neither block nor call the
+// application's code, which includes the logger.
 func (w *worker) perform(e sched.Effect) {
 	t := w.active[e.Task]
 	switch e.Action {
@@ -149,7 +159,7 @@ func (w *worker) perform(e sched.Effect) {
 	case sched.ExchangePermits:
 		w.permitRequests <- e.PermitRequests
 	case sched.StartPrefetch:
-		// If the store is full, this fails at once, and the task loads for itself.
+		// If the store's queue is full, this load fails at once, and the task loads the execution itself.
 		loading := w.nonBlockingStore.Load(w.env.Stopping, e.Prefetch.Execution)
 		e.Prefetch.Await = func() (*store.Execution, error) { return loading.Await(w.env.Stopping) }
 	case sched.ReadPriorities:
@@ -178,13 +188,13 @@ func (w *worker) perform(e sched.Effect) {
 			w.withCore(func(c *sched.Core) { c.SideActionDone(e.Task, e.Action, ok) })
 		})
 	case sched.NotifyWatcher:
-		if t != nil { // the same input may have abandoned it
+		if t != nil { // an earlier effect of the same Flush may have abandoned the task
 			t.notifyWatcher()
 		}
 	case sched.Cancel:
 		t.invoker.Cancel()
 		if e.Task.Direct != nil {
-			go e.Task.Direct.Send.Release() // the handler may not return
+			go e.Task.Direct.Send.Release() // send the call through the inbox now, because the handler may never return
 		}
 	case sched.Abandon:
 		delete(w.active, e.Task)
@@ -213,7 +223,7 @@ func (w *worker) perform(e sched.Effect) {
 	}
 }
 
-// gain hands the slots of a lease to the core. released is done when the core has let them all go.
+// gainSlots adds the slots of a lease to the core. released is done when the core has released all of them.
 func (w *worker) gainSlots(d *Definition, lease *coordination.Slot, numbers []int) (slots []*sched.Slot, released *sync.WaitGroup) {
 	released = new(sync.WaitGroup)
 	released.Add(len(numbers))
@@ -228,7 +238,8 @@ func (w *worker) gainSlots(d *Definition, lease *coordination.Slot, numbers []in
 	return slots, released
 }
 
-// finish takes a task that has ended. Those whose commits have shared a request end together, and then share the core's lock.
+// queueFinished queues a task that has ended, to be reported to the core. Tasks whose commits shared a request end at
+// the same time, and the queue lets them share one acquisition of coreMu.
 func (w *worker) queueFinished(t *task) {
 	w.finishedMu.Lock()
 	defer w.finishedMu.Unlock()
@@ -238,6 +249,8 @@ func (w *worker) queueFinished(t *task) {
 	}
 }
 
+// finishQueued reports all queued tasks to the core, and then delivers their replies. It takes coreMu before it empties
+// the queue, so that it includes the tasks that ended while it waited for the lock.
 func (w *worker) finishQueued() {
 	w.coreMu.Lock()
 	w.finishedMu.Lock()
@@ -249,7 +262,8 @@ func (w *worker) finishQueued() {
 			c.Finish(t.invoker.Scheduled, t.result)
 		}
 	})
-	// They have stayed active until here, since the effects of this input may still have been for them.
+	// The tasks had to stay in w.active until now, because effects of the input above may still have referred to them.
+	// A task that is missing there was abandoned, and has been counted as done separately.
 	for _, t := range finished {
 		if w.active[t.invoker.Scheduled] != nil {
 			delete(w.active, t.invoker.Scheduled)

@@ -12,17 +12,18 @@ import (
 	"github.com/quorate/quorate/internal/base/retry"
 )
 
-// Another service that changes the status of an execution sends no event. The store's trigger
-// labels the execution with its new version instead. It cannot send the event itself, since it
-// does not know whether any fleet would take it.
+// Another service can change an execution's status directly in the database. That sends no event, so the owner would
+// not notice. A trigger therefore labels the execution with its new version, and a worker turns these labels into wake
+// events. The trigger cannot send the event itself, because it does not know whether any fleet would consume it.
 
 const (
 	changedInterval = 15 * time.Second
 	changedPageSize = 500
 )
 
-// watchChanges wakes the executions whose status other services change, until ctx ends. It runs
-// for each definition whose first slot is owned, and one of these reads for all.
+// watchChanges periodically wakes the executions whose status other services have changed, until ctx ends. It is called
+// for each definition whose first slot this process owns. One call does the work for all definitions, and the others
+// wait to take over from it.
 func (w *worker) watchChanges(ctx context.Context) {
 	for !w.isWatchingChanges.CompareAndSwap(false, true) {
 		if !retry.Sleep(ctx, changedInterval) {
@@ -41,9 +42,9 @@ func (w *worker) watchChanges(ctx context.Context) {
 	}
 }
 
-// wakeChanged wakes a page of them and returns how many labels it removed. A label goes only
-// after its event is stored, and stays if the execution has changed again. One that is left
-// without a known status has to be repaired first, which labels it again.
+// wakeChanged sends wake events for one page of labelled executions, and returns how many labels it removed. A label is
+// removed only after its wake event is stored, and stays if the execution has changed again meanwhile. An execution
+// without a valid status is not woken. It must be repaired first, and the repair labels it again.
 func (w *worker) wakeChanged(ctx context.Context) (int, error) {
 	ctx, cancel := context.WithTimeout(ctx, w.process.Store.Sync().TimeLimit())
 	defer cancel()

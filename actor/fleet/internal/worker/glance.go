@@ -11,8 +11,9 @@ import (
 	"github.com/quorate/quorate/internal/base/retry"
 )
 
-// glance stands in for notifications on a cluster, until ctx ends: see feed/glance.go. It reports no failure, since
-// the polls go on and report theirs.
+// runGlances substitutes for notifications on an rqlite cluster, until ctx ends. It repeatedly reads the highest
+// sequence number and reports it to the scheduler: see feed/glance.go. It stops if the engine rations its requests.
+// Failures are not logged, because the regular polls continue and log their own.
 func (w *worker) runGlances(ctx context.Context) {
 	inbox := tables.Inbox{Store: w.process.Store.Sync()}
 	if !inbox.HasCheapGlance() {

@@ -5,29 +5,32 @@ import (
 	"sync"
 )
 
-// crew runs functions as the go statement would, but lets quick ones share a goroutine. That spares the switches between
-// goroutines, and the stacks that the collector would have to scan.
+// goroutinePool runs functions concurrently, as the go statement would, but lets short functions share a goroutine.
+// That saves switches between goroutines, and stacks that the garbage collector would have to scan.
 //
-// Any function may block. So while one waits in the queue, a goroutine that runs none is always on its way there.
+// Any function may block indefinitely, and must not hold up the others. Therefore, whenever the queue is not empty, at
+// least one goroutine that is not running a function is on its way to the queue.
 type goroutinePool struct {
-	// gate is a lock that all functions need. A goroutine passes it on its way to the queue. Otherwise, whenever the lock is held
-	// for long, each function would get a goroutine only to wait there.
+	// entryLock is a lock that all functions need. A goroutine briefly takes it before it turns to the queue.
+	// Otherwise, whenever the lock is held for long, each function would get its own goroutine, only to block on that
+	// lock.
 	entryLock sync.Locker
 
 	mu        sync.Mutex
-	queue     []func()
+	queue     []func() // the functions that have not started yet
 	isStopped bool
 
-	// Each goroutine is counted in one of these.
-	starting int // It is on its way to the queue.
-	busy     int
-	idle     []chan struct{} // It waits for its channel. The last one has the warmest stack.
+	// Each goroutine is counted in exactly one of these three fields.
+	starting int             // goroutines that are on their way to the queue
+	busy     int             // goroutines that are running a function
+	idle     []chan struct{} // the channels on which idle goroutines wait; the last has the most recently used stack
 }
 
-// maxSpare is how many goroutines wait for work. A new one would have to grow its stack first.
+// maxIdleGoroutines limits the goroutines that wait for work. Reusing one is cheaper than starting a new one, which
+// must first grow its stack.
 const maxIdleGoroutines = 2048
 
-// run has f called soon, also after stop. It does not block.
+// run queues f to be called soon. It does not block, and it also works after stop.
 func (c *goroutinePool) run(f func()) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -35,7 +38,7 @@ func (c *goroutinePool) run(f func()) {
 	c.addGoroutines()
 }
 
-// stop lets each goroutine end as soon as it finds no work.
+// stop makes each goroutine exit as soon as it finds the queue empty.
 func (c *goroutinePool) stop() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -45,14 +48,16 @@ func (c *goroutinePool) stop() {
 	}
 }
 
-// callHelp sends goroutines to the queue. Their number doubles while functions block: in a process that is short of CPU,
-// each may take long to arrive, and calling one after the other would add those times up.
+// addGoroutines sends more goroutines to the queue if it needs them. It allows one more than are busy, so their number
+// doubles while functions block. Adding them one at a time would be too slow in a process that is short of CPU, where
+// each goroutine may wait long before it runs. The caller holds c.mu.
 func (c *goroutinePool) addGoroutines() {
 	for c.starting < min(len(c.queue), c.busy+1) {
 		c.wakeOrSpawn()
 	}
 }
 
+// wakeOrSpawn sends one goroutine to the queue: the most recently idle one, or else a new one. The caller holds c.mu.
 func (c *goroutinePool) wakeOrSpawn() {
 	c.starting++
 	last := len(c.idle) - 1
@@ -64,8 +69,10 @@ func (c *goroutinePool) wakeOrSpawn() {
 	c.idle = c.idle[:last]
 }
 
+// work is the main function of each goroutine.
 func (c *goroutinePool) work() {
-	// The collector halves a stack of which less than a quarter is in use, and the next task would grow it again.
+	// The garbage collector halves a stack of which less than a quarter is in use, and the next task would have to grow
+	// it again. The ballast keeps enough of an idle goroutine's stack in use.
 	var ballast [1280]byte
 	defer runtime.KeepAlive(&ballast)
 	wake := make(chan struct{}, 1)
@@ -74,7 +81,8 @@ func (c *goroutinePool) work() {
 	}
 }
 
-// drain runs functions until the queue is empty, and reports whether the goroutine stays as a spare one.
+// drain runs functions until the queue is empty. It returns true if the goroutine has been registered as idle and must
+// wait on wake, and false if it must exit.
 func (c *goroutinePool) drain(wake chan struct{}) bool {
 	c.entryLock.Lock()
 	c.mu.Lock()
@@ -91,7 +99,8 @@ func (c *goroutinePool) drain(wake chan struct{}) bool {
 	return true
 }
 
-// runFirst releases the lock while it runs the first function, which may end the goroutine.
+// runFirst removes the first function from the queue, and runs it. The caller holds c.mu, which is released while the
+// function runs. It is locked again in a deferred call, because the function may end the goroutine with runtime.Goexit.
 func (c *goroutinePool) runFirst() {
 	f := c.queue[0]
 	c.queue[0] = nil

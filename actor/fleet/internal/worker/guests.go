@@ -13,21 +13,24 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Wake events and requests to cancel go to the owner, so a guest has to check each second whether it must stop. In the
-// line most handlers run as guests, and their checks would be most of a fleet's requests. So the guests of a process
-// first look together whether anything has happened, and only those check whose execution has news.
+// Wake events and requests to cancel are delivered to an execution's owner, so a guest must check every second whether
+// its handler has to stop. With the shared queue most handlers run as guests, and separate checks would make up most of
+// a fleet's requests. The guests of a process therefore first read their executions and urgent rows together. Only a
+// guest whose execution has changed, or has an urgent row, then does the full check.
 
-// sighting is what the last look has shown of a guest's execution.
+// versionWatch tracks the version of a guest's execution, to decide whether the guest needs a full check.
 type versionWatch struct {
-	version int64 // 0 if it was not stored
-	// checks is how many are still to follow its last change. The second one is for a handler that had not come far
-	// enough to be told at the first.
+	version int64 // as of the latest load; 0 if the execution did not exist
+	// checksLeft is how many full checks are still due after the latest change. A change causes two, because at the
+	// first the handler may not have got far enough to be cancelled.
 	checksLeft int
 }
 
+// urgentPageSize is the page size for reading the guests' urgent rows.
 const urgentPageSize = 1000
 
-// checkGuests does the chore Check for tasks.
+// checkGuests performs the side action CancelIfEnded for several guests at once. It also passes on operators' requests
+// to give up their hung handlers. The caller has added one to each guest's sideActions.
 func (w *worker) checkGuests(guests []*task) {
 	ids := make([]string, len(guests))
 	loads := make([]*actor.Future[*store.Execution], len(guests))
@@ -62,7 +65,8 @@ func (w *worker) checkGuests(guests []*task) {
 	}
 }
 
-// givenUpIn returns the events whose hung handlers an operator has asked to call again.
+// givenUpIn returns the sequence numbers of the events whose hung handlers the wake events in rows ask to give up. A
+// wake event without such a request contributes 0, which matches no event.
 func givenUpIn(rows []store.InboxEntry) (seqs []int64) {
 	for i := range rows {
 		if e := &rows[i]; feed.RowOf(e).Class == inboxrow.Wake {
@@ -72,7 +76,7 @@ func givenUpIn(rows []store.InboxEntry) (seqs []int64) {
 	return seqs
 }
 
-// note takes the result of a load.
+// update records the result of loading the execution. A new version or a failed load makes two full checks due.
 func (s *versionWatch) update(x *store.Execution, err error) {
 	var version int64
 	if err == nil {

@@ -13,17 +13,19 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Limit is one of the two bounds of a fleet.Limit. Its Definition and Name together name its ledgers, so they must
-// not change.
+// Limit is one of the two bounds that a fleet.Limit can set: its concurrency or its rate. Definition and Name identify
+// its stored ledgers, so the way in which they are derived must not change.
 type Limit struct {
 	permit.Limit
-	By        func(id string) string
-	OfHandler bool // and not of the whole definition
+	By        func(id string) string // returns an execution's group; nil if the limit has no groups
+	OfHandler bool                   // the limit applies to one handler, not to the whole definition
 }
 
-// rank orders the limits of an event. Starts expire, so they are taken last; and what is shared most
-// widely is held for the shortest time.
+// acquisitionOrder returns a key that sorts an event's limits into the order in which their permits are taken. Rates
+// come last, because their tokens expire. Otherwise, a more widely shared limit comes later, so that its permit is held
+// for the shortest time.
 func (l *Limit) acquisitionOrder() (n int) {
+	// Each condition is one bit of the key, the most significant first.
 	for _, later := range [...]bool{l.IsRate(), l.By == nil, l.Named || !l.OfHandler, l.Named} {
 		n *= 2
 		if later {
@@ -33,14 +35,16 @@ func (l *Limit) acquisitionOrder() (n int) {
 	return n
 }
 
-// applied is a limit of a handler, with the one [permit.Limit] that stands for its ledgers in this process.
+// appliedLimit is a limit as it applies to one handler.
 type appliedLimit struct {
 	*Limit
+	// canonical is shared by all equal limits in this process, because a [permit.Key] compares limits by pointer.
 	canonical *permit.Limit
 }
 
-// compareLimits gives named limits the same order in all definitions, so that none of them waits for another in a circle.
-// The name that the application gave such a limit is in its Definition. Its Name only tells which bound it is.
+// compareLimits sorts limits by acquisitionOrder, and named limits of equal order by their names. All definitions then
+// take named limits in the same order, which prevents them from waiting for each other in a cycle. The name that the
+// application gave such a limit is in Definition; Name only says which of the two bounds it is.
 func compareLimits(a, b appliedLimit) int {
 	if a.acquisitionOrder() != b.acquisitionOrder() || !a.Named {
 		return a.acquisitionOrder() - b.acquisitionOrder()
@@ -48,8 +52,9 @@ func compareLimits(a, b appliedLimit) int {
 	return cmp.Compare(a.Definition, b.Definition)
 }
 
-// applyLimits tells the scheduler which limits apply to the events of a definition. known has the limits of the
-// definitions before, and gets those of this one.
+// applyLimits sets scheduled.Needs and scheduled.Grouped, which tell the scheduler which limits apply to each event of
+// d. It also adds d to w.limitUses. known maps each limit to its canonical pointer, and is shared by the calls for all
+// definitions.
 func (w *worker) applyLimits(d *Definition, scheduled *sched.Definition, known map[permit.Limit]*permit.Limit) {
 	byKind := make(map[string][]appliedLimit)
 	hasLimits := false
@@ -76,11 +81,13 @@ func (w *worker) applyLimits(d *Definition, scheduled *sched.Definition, known m
 	if !hasLimits {
 		return
 	}
-	last := &sched.Needs{} // most events have the needs of the one before
+	// Consecutive events usually have the same limits, so they share one Needs to save memory.
+	last := &sched.Needs{}
 	scheduled.Needs = func(e *store.InboxEntry) *sched.Needs {
 		keys := make([]permit.Key, 0, sched.MaxLimits)
 		limits, _ := lifecycle.ForKind(byKind, e.Event.Kind)
 		for _, l := range limits {
+			// A request to cancel is exempt from the limits of the whole definition.
 			if e.Event.Kind != record.CancelKind || l.OfHandler {
 				keys = append(keys, permit.Key{Limit: l.canonical, Group: w.groupOf(l.Limit, d.Name, e.ExecutionID)})
 			}
@@ -95,11 +102,13 @@ func (w *worker) applyLimits(d *Definition, scheduled *sched.Definition, known m
 	}
 }
 
+// groupOf returns the group of the execution id under the limit l. The group is empty if l has no groups, or if the
+// application's By function panics.
 func (w *worker) groupOf(l *Limit, definition, id string) (group string) {
 	if l.By == nil {
 		return ""
 	}
-	// The scheduler's lock is held, so the log is written beside it.
+	// The caller holds coreMu, and a logger may block, so both messages are logged in new goroutines.
 	const noTenant = "fleet: Limit.By gets a generated id, which names no group; enqueue such work, or its parent, with fleet.Under"
 	if ids.IsUnder(id, "") && w.process.IsNewMistake(definition, noTenant) {
 		go w.process.Log.Warn(noTenant, "definition", definition, "execution", id)

@@ -14,26 +14,30 @@ import (
 	"github.com/quorate/quorate/store/coordination"
 )
 
-// A handler that runs outside its owner holds one of about a million locks, chosen by a hash of the execution's id.
-// Two executions that share one wait for each other. If that, or an unreachable database, prevents a handover, the
-// slot waits for the handler, which is cancelled after the grace.
+// If several processes may handle an execution, its handlers run under the execution's lock: see package attempt. There
+// are about a million locks, and a hash of the execution's id selects one. Two executions with the same lock wait for
+// each other. If such a collision, or an unreachable database, prevents a handover, the slot is not released until the
+// handler ends. The handler is cancelled after the grace period.
 
-// lockNames is so few since releases up to 0.5 never delete the rows of these locks. All releases must agree on the names.
+// lockCount is the number of distinct locks. It is limited because releases up to 0.5 never delete the rows of these
+// locks. It must not change, because all releases must agree on an execution's lock.
 const lockCount = 1 << 20
 
-// executionLocks are the locks of executions that several processes may handle.
+// executionLocks acquires the locks of executions.
 type executionLocks struct {
 	provider *coordination.Provider
 	lease    time.Duration
 
 	mu sync.Mutex
-	// refused are kept for the next try: a Lock tells a dead holder with a wrong clock by watching it.
+	// contended keeps the Lock of each key whose last acquisition failed, for the next try. A Lock can detect a dead
+	// holder with a wrong clock only by observing that holder over several tries.
 	contended map[string]*coordination.Lock
 }
 
+// maxContendedLocks is the size at which executionLocks.contended is emptied.
 const maxContendedLocks = 10_000
 
-// try returns nil if somebody else holds the lock.
+// tryAcquire takes the lock for key without waiting. It returns nil and no error if someone else holds the lock.
 func (x *executionLocks) tryAcquire(ctx context.Context, key string) (held *coordination.Held, err error) {
 	x.mu.Lock()
 	lock := x.contended[key]
@@ -44,7 +48,7 @@ func (x *executionLocks) tryAcquire(ctx context.Context, key string) (held *coor
 		if lock, err = x.provider.Lock(name, coordination.LockOptions{Lease: x.lease, KeepAlive: true}); err != nil {
 			return nil, err
 		}
-		*hidden.Of(lock) = true // it is transient, so its row goes when it is released
+		*hidden.Of(lock) = true // marks the lock as transient, so that releasing it deletes its row
 	}
 	if held, err = lock.TryAcquire(ctx); !errors.Is(err, coordination.ErrWouldBlock) {
 		return held, err
@@ -58,16 +62,21 @@ func (x *executionLocks) tryAcquire(ctx context.Context, key string) (held *coor
 	return nil, nil
 }
 
+// heldLock is an execution's lock while a task holds it.
 type heldLock struct {
 	*coordination.Held
-	unwatch func() bool
+	unwatch func() bool // stops the loss of the lock from cancelling the task
 }
 
+// Lock tries to take the execution's lock, and reports whether it succeeded. If the lock is lost later, the task is
+// cancelled.
 func (t *task) Lock() (bool, error) {
 	key := t.invoker.ID
-	if t.def.Publisher { // its messages do not wait for an execution's handlers
+	// A publisher has its own locks, so that its messages do not wait for the execution's handlers.
+	if t.def.Publisher {
 		key = t.def.Name + "/" + t.invoker.ID
-		// A process of an earlier release would deliver them without the lock.
+		// A process of an old release would publish the messages without the lock, so the lock is useless while one is
+		// running.
 		if old, err := lookup.HasOldMember(t.w.ctx, t.w.process.Store.Sync(), record.SlotsOf(t.def.Name)); old || err != nil {
 			return false, err
 		}
@@ -77,16 +86,19 @@ func (t *task) Lock() (bool, error) {
 		return false, err
 	}
 	t.lock.Store(&heldLock{held, context.AfterFunc(held.Context(), t.invoker.Cancel)})
-	if t.abandoned.Load() { // then nobody would release the lock
+	// If the task was abandoned meanwhile, abandon has already called Unlock, and nothing else may ever release this
+	// lock.
+	if t.abandoned.Load() {
 		t.Unlock()
 		return false, nil
 	}
 	return true, nil
 }
 
+// Unlock releases the execution's lock, if the task holds it.
 func (t *task) Unlock() {
 	if lock := t.lock.Swap(nil); lock != nil {
 		lock.unwatch()
-		_ = lock.Release(t.w.ctx) // or else its lease ends
+		_ = lock.Release(t.w.ctx) // if this fails, the lock's lease expires
 	}
 }

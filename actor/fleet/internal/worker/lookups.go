@@ -12,9 +12,10 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// This file reads what the scheduler has to know besides the inbox.
+// This file reads the facts that the scheduler needs from outside the inbox.
 
-// readPriorities tells the scheduler those of some runs. One that cannot be read waits at its definition's priority.
+// readPriorities loads the runs ids, and reports their priorities to the scheduler. A run that cannot be loaded gets
+// its definition's priority.
 func (w *worker) readPriorities(ctx context.Context, ids []string) {
 	loads := make([]*actor.Future[*store.Execution], len(ids))
 	for i, id := range ids {
@@ -29,10 +30,12 @@ func (w *worker) readPriorities(ctx context.Context, ids []string) {
 	w.withCore(func(c *sched.Core) { c.PrioritiesRead(priorities) })
 }
 
+// oldPeersInterval is the pause between two checks for workers of an old release.
 const oldPeersInterval = 10 * time.Second
 
-// awaitUpgrade lets the scheduler offer a definition's timers once no worker of release 0.5 runs it. Such a worker cannot
-// start again.
+// awaitUpgrade waits until no worker of release 0.5 or earlier runs the definition, and then allows the scheduler to
+// offer the definition's timers to other processes. It need not check again, because such a worker cannot start on the
+// upgraded database.
 func (w *worker) awaitUpgrade(ctx context.Context, definition string) {
 	for {
 		hasOldPeer, err := lookup.HasMemberBefore8(ctx, w.process.Store.Sync(), record.SlotsOf(definition))

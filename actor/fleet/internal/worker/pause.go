@@ -10,17 +10,19 @@ import (
 	"github.com/quorate/quorate/internal/base/retry"
 )
 
-// pauseInterval is the pause between two looks at what is paused.
+// pausePollInterval is the time between two reads of the paused definitions, and between two checks for cancelled jobs
+// of a paused definition.
 const pausePollInterval = 5 * time.Second
 
 var errPaused = errors.New("fleet: the definition is paused")
 
-// serveUnlessPaused calls serve for each definition, with a context that ends when that is paused, and again when it
-// goes on. It returns when ctx and all those calls have ended.
+// serveUnlessPaused calls serve for each definition that is not paused, each in its own goroutine. When an operator
+// pauses a definition, the context of its call ends, and when the operator resumes it, serve is called again.
+// serveUnlessPaused returns when ctx has ended and all calls have returned.
 func (w *worker) serveUnlessPaused(ctx context.Context, serve func(context.Context, *Definition)) {
 	var serving sync.WaitGroup
 	defer serving.Wait()
-	periods := make(map[string]servingPeriod) // the latest of each definition
+	periods := make(map[string]servingPeriod) // the latest period of each definition
 	for wait := time.Duration(0); retry.Sleep(ctx, wait); {
 		paused, err := w.process.Paused(ctx)
 		if err != nil {
@@ -46,10 +48,10 @@ func (w *worker) serveUnlessPaused(ctx context.Context, serve func(context.Conte
 			serving.Go(func() {
 				defer close(ended)
 				if hasPrevious {
-					<-previous.ended // its handlers have their grace
+					<-previous.ended // the previous period may still be waiting for its handlers
 				}
 				switch {
-				case periodCtx.Err() != nil:
+				case periodCtx.Err() != nil: // this period was stopped before it could begin
 				case !isPaused:
 					serve(periodCtx, d)
 				case d.Job:
@@ -60,16 +62,18 @@ func (w *worker) serveUnlessPaused(ctx context.Context, serve func(context.Conte
 	}
 }
 
-// stint is a time during which a definition is either served or paused.
+// servingPeriod is a period during which a definition is either served or paused throughout.
 type servingPeriod struct {
 	isPaused bool
-	stop     context.CancelCauseFunc
-	ended    chan struct{}
+	stop     context.CancelCauseFunc // ends the period
+	ended    chan struct{}           // closed when the period's goroutine has returned
 }
 
-// cancelWhilePaused carries out the requests to cancel jobs of a definition, until ctx ends.
+// cancelWhilePaused carries out requests to cancel the jobs of a paused definition, until ctx ends. No process owns the
+// slots of such a definition, so the requests would otherwise wait until it is resumed.
 func (w *worker) cancelWhilePaused(ctx context.Context, definition string) {
-	// Each look overlaps the one before, since on PostgreSQL a lower number may be committed later.
+	// Each read also repeats the range of the previous one, because on PostgreSQL a row can become visible after a row
+	// with a higher sequence number.
 	var from, reached int64
 	for retry.Sleep(ctx, pausePollInterval) {
 		upTo, err := w.env.Control.CancelPaused(ctx, definition, from)

@@ -11,27 +11,33 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 )
 
-// exchange performs the scheduler's exchanges of permits until ctx ends. The first one takes a
-// lease, so a fleet without limits has none.
+// runPermitExchanges sends the scheduler's permit requests to the database, and returns the grants to the scheduler,
+// until ctx ends.
+//
+// The process holds all of its permits under one lease, so that others can reclaim them if it dies. The lease is taken
+// at the first exchange, so a fleet without limits never has one. If the lease is lost, the next exchange takes a new
+// one.
 func (w *worker) runPermitExchanges(ctx context.Context) {
 	client := permitdb.New(w.process.Store.Sync(), w.locks.provider, w.Lease, w.limitUses)
 	startCleanup := sync.OnceFunc(func() { w.background.Go(func() { permitdb.Sweep(ctx, w.process.Store.Sync(), w.process.Log) }) })
 	var lease *permitdb.Lease
-	unwatch := func() bool { return false }
+	unwatch := func() bool { return false } // stops watching for the loss of lease; returns true if it was still being watched
 	for {
 		var requests []permit.Request
 		select {
 		case requests = <-w.permitRequests:
 		case <-ctx.Done():
 			if unwatch() {
-				_ = lease.Release(w.ctx) // or else it expires
+				_ = lease.Release(w.ctx) // if this fails, the lease expires
 			}
 			return
 		}
-		if lease != nil && !lease.Valid() { // what the asks keep was held under it
+		// The requests count on permits that were held under the lost lease, so they all fail. A zero Grant has the
+		// status Failed.
+		if lease != nil && !lease.Valid() {
 			w.losePermits(lease)
 			unwatch()
-			_ = lease.Release(ctx) // or else it expires
+			_ = lease.Release(ctx) // if this fails, the lease expires
 			lease = nil
 			w.withCore(func(c *sched.Core) { c.PermitsExchanged(make([]permit.Grant, len(requests))) })
 			continue
@@ -53,7 +59,7 @@ func (w *worker) runPermitExchanges(ctx context.Context) {
 			w.process.Log.Warn("fleet: failed to get permits from the database; events with a limit wait until a retry succeeds", "error", err)
 		}
 		w.withCore(func(c *sched.Core) {
-			if w.permitLease == nil {
+			if w.permitLease == nil { // the lease was lost during the exchange, so the grants are void
 				clear(grants)
 			}
 			c.PermitsExchanged(grants)
@@ -61,7 +67,8 @@ func (w *worker) runPermitExchanges(ctx context.Context) {
 	}
 }
 
-// warnOfOtherLimits logs once if some definitions run elsewhere under limits that this process does not give them.
+// warnOfOtherLimits logs one warning if other processes run any of the definitions under limits that this program does
+// not define.
 func (w *worker) warnOfOtherLimits(ctx context.Context, definitions []string) {
 	client := permitdb.New(w.process.Store.Sync(), w.locks.provider, w.Lease, w.limitUses)
 	var found []string
@@ -88,6 +95,8 @@ func (w *worker) warnOfOtherLimits(ctx context.Context, definitions []string) {
 		"limits", strings.Join(found, ", "))
 }
 
+// losePermits tells the scheduler that all permits held under lease are lost. It does nothing if that was already
+// reported.
 func (w *worker) losePermits(lease *permitdb.Lease) {
 	w.withCore(func(c *sched.Core) {
 		if w.permitLease == lease {

@@ -15,7 +15,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// read performs the scheduler's reads until ctx ends.
+// runInboxReads performs the inbox reads that the scheduler requests, and returns their results to it, until ctx ends.
 func (w *worker) runInboxReads(ctx context.Context) {
 	src := source.NewProber(source.New(ctx, w.process.Store), w.process.Log)
 	for {
@@ -32,7 +32,9 @@ func (w *worker) runInboxReads(ctx context.Context) {
 	}
 }
 
-// listen lets the database tell of others' events, if it can. Otherwise the scheduler polls often.
+// listen passes the database's notifications of new events to the scheduler until ctx ends, and listens again after a
+// failure. While it is not listening, the scheduler polls more often. If the engine has no notifications, listen runs
+// glances instead.
 func (w *worker) listen(ctx context.Context) {
 	n, ok := w.process.Store.Sync().Engine().(engine.Notifier)
 	if !ok {
@@ -56,12 +58,15 @@ func (w *worker) listen(ctx context.Context) {
 	}
 }
 
+// errSlotsChanged is returned by listenToSlots when it must be called again with new topics.
 var errSlotsChanged = errors.New("the process has other slots now")
 
-// slotsSettle is how long the listener waits for more slots to move, since they do so in groups.
+// slotsDebounce is how long the listener waits after a change of slots before it compares topics, because slots usually
+// move in groups.
 const slotsDebounce = 50 * time.Millisecond
 
-// listenToSlots listens for the events of the slots that this process has, until those change.
+// listenToSlots listens for notifications on the topics of the slots that this process owns. It returns when listening
+// ends, or with errSlotsChanged when those topics have changed.
 func (w *worker) listenToSlots(ctx context.Context, n engine.Notifier) error {
 	topics := w.ownedTopics()
 	ctx, stop := context.WithCancel(enginectx.WithTopics(ctx, topics))
@@ -84,7 +89,7 @@ func (w *worker) listenToSlots(ctx context.Context, n engine.Notifier) error {
 	}
 }
 
-// topics returns those of this process's slots, in order.
+// ownedTopics returns the notification topics of this process's slots, sorted and without duplicates.
 func (w *worker) ownedTopics() (ownedTopics []topic.Topic) {
 	w.withCore(func(c *sched.Core) {
 		for id := range c.Slots() {

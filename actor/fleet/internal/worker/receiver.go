@@ -2,9 +2,10 @@ package worker
 
 import "github.com/quorate/quorate/actor/fleet/internal/sched"
 
-// receiver is the worker as the store of its process sees it: see package local.
+// localReceiver lets the process's store deliver events to this worker: see package local.
 type localReceiver struct{ w *worker }
 
+// Owns reports whether this process owns the execution under a valid lease.
 func (r localReceiver) Owns(definition, id string) bool {
 	d := r.w.definitions[definition]
 	if d == nil {
@@ -14,4 +15,5 @@ func (r localReceiver) Owns(definition, id string) bool {
 	return lease != nil && lease.Valid()
 }
 
+// Poll makes the scheduler read the inbox soon, as a notification would. It does not wait for the read.
 func (r localReceiver) Poll() { r.w.withCore((*sched.Core).MayHaveSent) }

@@ -10,21 +10,23 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// The function quorate_send notifies nobody, since transactions that notify share no flush. Its caller has no process
-// of ours that could do so after the commit, as that of SendTx has. So a worker watches the function's counter, and
-// takes each move of it for a call of SendTx of its own. If it watches for several definitions, one read serves them all.
-// The reads write nothing, and take about a hundredth of a core.
+// The SQL function quorate_send sends no notification, because transactions that notify cannot share a flush of the
+// log. SendTx avoids that cost by notifying after the commit, but a caller of quorate_send has no Quorate process that
+// could do so. A worker therefore polls a counter of the function's calls, and treats each change as if it had called
+// SendTx itself. These polls write nothing, and use about a hundredth of a core.
 
 const (
+	// sqlSendsInterval is the usual pause between two reads of the counter.
 	sqlSendsInterval = 40 * time.Millisecond
-	// unusedInterval spares a database in which nobody has ever called the function.
+	// sqlSendsUnusedInterval is the pause as long as the function has never been called in this database.
 	sqlSendsUnusedInterval = 15 * time.Second
-	// failedInterval follows a look that has failed.
+	// sqlSendsRetryInterval is the minimum pause after a read has failed.
 	sqlSendsRetryInterval = time.Second
 )
 
-// watchSQLSends wakes the fleets for the events of quorate_send, until ctx ends. It runs for each definition whose first
-// slot is owned, and one of these reads for all.
+// watchSQLSends notifies all fleets of events that were sent with quorate_send, until ctx ends or notifications turn
+// out not to work. It is called for each definition whose first slot this process owns. One call does the work for all
+// definitions, and the others wait to take over from it.
 func (w *worker) watchSQLSends(ctx context.Context) {
 	st := w.process.Store.Sync()
 	inbox := tables.Inbox{Store: st}

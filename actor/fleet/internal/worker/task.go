@@ -22,22 +22,23 @@ import (
 	"github.com/quorate/quorate/store/coordination"
 )
 
-// task is one task of the scheduler in this process. It is the Host of its attempt and of its executor.
+// task runs one [sched.Task] in this process. It implements [attempt.Host] for its attempt and [invoke.Host] for its
+// executor, mostly by passing their calls to the scheduler's core or to the store.
 type task struct {
 	invoker     invoke.Task // starts and cancels the application's code
 	w           *worker
 	def         *Definition
-	lease       *coordination.Slot // nil for a guest
-	permitLease *permitdb.Lease    // nil without limits
+	lease       *coordination.Slot // the lease of the task's slot; nil for a guest
+	permitLease *permitdb.Lease    // the lease of the process's permits when the task started, or nil
 	attempt     attempt.Attempt
 	result      *sched.Result // nil until the attempt is closed
 
-	sideActions   sync.WaitGroup
-	lock          atomic.Pointer[heldLock]
-	abandoned     atomic.Bool
-	versionWatch  versionWatch // of a guest; used by its chores
-	notifyWatcher func()       // see Watch; under the core's lock
-	resumed       chan bool    // ends a wait in Begin or Resume; made when it is first needed
+	sideActions   sync.WaitGroup           // counts the side actions in progress
+	lock          atomic.Pointer[heldLock] // the execution's lock, while the task holds it
+	abandoned     atomic.Bool              // the scheduler no longer waits for the task
+	versionWatch  versionWatch             // used only by checkGuests
+	notifyWatcher func()                   // set by Watch; guarded by coreMu
+	resumed       chan bool                // receives the core's answer while Begin or Resume waits; created on demand
 }
 
 func newTask(w *worker, st *sched.Task, lease *coordination.Slot) *task {
@@ -46,11 +47,13 @@ func newTask(w *worker, st *sched.Task, lease *coordination.Slot) *task {
 	return t
 }
 
-// run calls the handlers. While their commit is on its way, the task has no goroutine.
+// run runs the task's attempt up to its commit. If a commit is in flight, run returns and conclude is called when the
+// commit resolves, so that no goroutine is blocked meanwhile.
 func (t *task) run() {
 	pprof.SetGoroutineLabels(t.def.profileLabels)
 	t.attempt = attempt.Attempt{Task: t.invoker.Scheduled, Host: t, Executor: t.def.NewExecutor(&t.invoker)}
-	hasExited := true // The application's code may end the goroutine.
+	// The application's code may end the goroutine with runtime.Goexit, and the task must be closed even then.
+	hasExited := true
 	defer func() {
 		if hasExited {
 			t.close()
@@ -65,22 +68,25 @@ func (t *task) run() {
 	t.conclude()
 }
 
+// conclude processes the outcome of the task's commit, and closes the task.
 func (t *task) conclude() {
 	pprof.SetGoroutineLabels(t.def.profileLabels)
 	defer t.close()
 	t.attempt.Conclude()
 }
 
+// close ends the attempt, and queues its result for the scheduler.
 func (t *task) close() {
-	if c := t.invoker.Call(); c != nil {
+	if c := t.invoker.Call(); c != nil { // a call that never returned has ended its goroutine
 		t.attempt.HandlerExited(c.Event, c.End(fault.ErrExited))
 	}
 	t.result = t.attempt.Close()
 	t.w.queueFinished(t)
 }
 
-// Owned reports whether a handler may start at this moment. A process that has stalled finds out
-// before any context is cancelled.
+// Owned reports whether a handler may start at this moment: the task is not cancelled, and every lease and lock that it
+// relies on is valid. It checks them directly, because a process that has stalled may resume before their contexts are
+// cancelled.
 func (t *task) Owned() bool {
 	lock := t.lock.Load()
 	switch {
@@ -93,10 +99,12 @@ func (t *task) Owned() bool {
 	return true
 }
 
-// Entitled reports whether a running handler is still the only one of its execution. Unlike
-// Owned, it holds after a handover.
+// Entitled reports whether a running handler is still the only one of its execution. Unlike Owned, it stays true after
+// a handover, when the execution's lock has replaced the slot's lease.
 func (t *task) Entitled() bool {
-	leased := t.lease != nil && t.lease.Valid() // first, since a handover takes the lock before it ends the lease
+	// The lease must be checked before the lock. A handover takes the lock and then ends the lease, so in the other
+	// order both checks could fail.
+	leased := t.lease != nil && t.lease.Valid()
 	if lock := t.lock.Load(); lock != nil {
 		leased = lock.Valid()
 	}
@@ -105,15 +113,18 @@ func (t *task) Entitled() bool {
 
 func (t *task) Cancelled() bool { return t.invoker.Cancelled() }
 
+// Stuck frees the task's worker if the call c is still running after its timeout, and reports whether it did.
 func (t *task) Stuck(c *invoke.Call) (stuck bool) {
 	t.w.withCore(func(core *sched.Core) { stuck = t.invoker.Call() == c && core.Stuck(t.invoker.Scheduled) })
 	return stuck
 }
 
+// Yield frees the task's worker until Resume is called: see [sched.Core.Yield].
 func (t *task) Yield(size int) {
 	t.w.withCore(func(c *sched.Core) { c.Yield(t.invoker.Scheduled, size) })
 }
 
+// Resume waits for a worker after Yield, and reports whether the application's code may run again.
 func (t *task) Resume() bool {
 	if t.resumed == nil {
 		t.resumed = make(chan bool, 1)
@@ -126,15 +137,20 @@ func (t *task) Resume() bool {
 	return <-t.resumed && t.Owned()
 }
 
+// Watch returns the execution's pending events, and arranges for notify to be called once when they may have changed.
+// notify runs under coreMu, so it must not block.
 func (t *task) Watch(notify func()) (o sched.PendingEvents) {
 	t.w.withCore(func(c *sched.Core) { t.notifyWatcher, o = notify, c.Watch(t.invoker.Scheduled) })
 	return o
 }
 
+// Taken tells the scheduler that the task has consumed further events of its mailbox.
 func (t *task) Taken(seqs []int64) {
 	t.w.withCore(func(c *sched.Core) { c.EventsConsumed(t.invoker.Scheduled, seqs) })
 }
 
+// abandon is called when the scheduler stops waiting for the task. It releases the execution's lock, so that the
+// execution can continue elsewhere even though the handler may still be running.
 func (t *task) abandon() {
 	t.abandoned.Store(true)
 	if t.invoker.RunsCode() {
@@ -146,6 +162,8 @@ func (t *task) abandon() {
 func (*task) Now() time.Time  { return time.Now() }
 func (*task) Random() float64 { return rand.Float64() }
 
+// Begin waits until the process has enough CPU for the task, and reports whether the task may call handlers. After each
+// wait it checks its leases and asks again, because the tasks that were admitted with it may have used up the CPU.
 func (t *task) Begin() (ok bool) {
 	for t.Owned() {
 		var waits bool
@@ -163,6 +181,7 @@ func (t *task) Begin() (ok bool) {
 	return ok
 }
 
+// Returned tells the scheduler that the handlers have returned, and waits for any side action in progress.
 func (t *task) Returned() {
 	t.w.withCore(func(c *sched.Core) { c.Returned(t.invoker.Scheduled, t.invoker.Calls) })
 	t.sideActions.Wait()
@@ -181,19 +200,24 @@ func (t *task) Recall(e store.InboxEntry) error {
 	return tables.Inbox{Store: t.w.process.Store.Sync()}.Recall(t.w.ctx, &e)
 }
 
+// TellOwner sends the execution's owner a wake event that lists the events gone.
 func (t *task) TellOwner(gone []int64) {
-	// If the last process stops, a wake event would wait and count as late.
+	// After a handover by a process that is stopping, there may be no next owner. The wake event would then stay in the
+	// inbox and be reported as late, so none is sent.
 	if t.invoker.Scheduled.Guest || t.w.env.Stopping.Err() == nil {
 		t.w.process.SendUrgent(t.w.ctx, t.def.Name, t.invoker.ID, record.WakeKind, record.Wake{Discarded: gone, Handled: true})
 	}
 }
 
+// Unreachable logs that a database request has failed, unless that was logged recently.
 func (t *task) Unreachable(err error) {
 	if t.w.env.News.IsNews("database") {
 		t.w.process.Log.Warn("fleet: a database request failed; the affected events wait until the database answers again", "execution", t.invoker.ID, "error", err)
 	}
 }
 
+// Failed reports a stored failure to the log and the observer. e is the event's updated row. If a call was parked,
+// Failed also prompts any caller in this process to check on it.
 func (t *task) Failed(e *store.InboxEntry, f attempt.Failure) {
 	name := t.def.Name
 	switch f.Kind {
@@ -206,7 +230,7 @@ func (t *task) Failed(e *store.InboxEntry, f attempt.Failure) {
 			t.w.process.Log.Error("fleet: an execution cannot be read, so its events wait", "definition", name, "execution", t.invoker.ID, "error", f.Text)
 		}
 	case attempt.Retry, attempt.Permanent, attempt.Declined:
-		if e.ExhaustedAfter == e.Attempts {
+		if e.ExhaustedAfter == e.Attempts { // this attempt was the last before the fallback
 			t.w.process.Log.Warn("fleet: an event goes to its OnFailure handler", "definition", name, "kind", e.Event.Kind, "execution", t.invoker.ID, "event", e.Event.ID, "attempts", e.Attempts, "error", f.Text)
 		}
 		if e.Parked {
@@ -219,8 +243,9 @@ func (t *task) Failed(e *store.InboxEntry, f attempt.Failure) {
 	}
 }
 
-// CallDirectly lets a call be handled before it is stored, or else sends it. The future is that of a send: it succeeds
-// once the step or the event is stored. It is nil if the caller has to send the event itself.
+// CallDirectly tries to handle the call e in this process without storing it in the inbox first. If the scheduler
+// cannot start it at once, the call is sent as usual. The returned future succeeds once either the handler's commit or
+// the event is stored. If the future is nil, nothing was done, and the caller must send the event itself.
 func (d *Definition) CallDirectly(ctx context.Context, e store.Send) *actor.DoneFuture {
 	w := d.servedBy.Load()
 	if w == nil || !e.At.IsZero() {
@@ -238,7 +263,9 @@ func (d *Definition) CallDirectly(ctx context.Context, e store.Send) *actor.Done
 	return held.Future()
 }
 
-// answer follows the end of a task, so that a caller who goes on at once finds the mailbox free.
+// deliverReplies passes the task's replies to the callers in this process. If the task was a direct call that did not
+// commit, it sends the call through the inbox. It runs after the core has finished the task, so that a caller who calls
+// again at once finds the mailbox free.
 func (t *task) deliverReplies() {
 	if len(t.invoker.Undelivered) > 0 {
 		t.w.process.Replies.Deliver(t.invoker.Undelivered)

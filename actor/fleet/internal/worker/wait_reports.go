@@ -11,10 +11,11 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// waitsInterval is the pause between two reports, and how long an event has to have waited to be worth one.
+// waitsInterval is the pause between two reports, and also how long an event must have waited to be reported.
 const waitsInterval = 15 * time.Second
 
-// reportWaits tells operators why events wait, until ctx ends. A fleet that keeps up writes nothing.
+// reportWaits periodically stores why events are waiting in this process, for operators, until ctx ends. It writes
+// nothing while the process keeps up with its events.
 func (w *worker) reportWaits(ctx context.Context) {
 	process := store.NewID()
 	waits := tables.Waits{Store: w.process.Store.Sync()}
@@ -24,6 +25,7 @@ func (w *worker) reportWaits(ctx context.Context) {
 		if len(reports) == 0 {
 			continue
 		}
-		_ = waits.Note(ctx, process, reports, 2*waitsInterval) // without a report, every wait counts as one for a worker
+		// A failure is ignored. Without a report, operators see every waiting event as waiting for a worker.
+		_ = waits.Note(ctx, process, reports, 2*waitsInterval)
 	}
 }

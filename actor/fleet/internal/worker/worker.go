@@ -1,21 +1,22 @@
-// Package worker runs the definitions of a process: it takes part in the sharing of slots, drives the
-// scheduler, and holds leases, locks and permits. What events mean is up to each definition's executor.
+// Package worker runs the definitions of a process. It acquires a share of their slots, drives the scheduler, and holds
+// the leases, locks and permits that tasks need. What an event means is decided by its definition's executor.
 //
 // # The life of an event
 //
-// A send puts the event into the table quorate_inbox. The process that owns its execution puts it into that
-// execution's mailbox (package sched), and a task calls the handler with the cached state (package attempt). Then one
-// commit stores the new state and all that the handler has asked for, and removes the event's row.
+// A send inserts the event into the table quorate_inbox. The process that owns the event's execution puts the event
+// into that execution's mailbox (package sched). A task then calls the handler with the cached state (package attempt).
+// Finally, one commit stores the new state and all effects that the handler has requested, and removes the event's row.
 //
 // # Ownership
 //
-// A claim for each event would be a write for each event. So the executions of a definition fall by hash into 64
-// slots, which its processes share by leases. An owner caches states, and need not load them. It checks its lease
-// before each call of a handler.
+// Claiming each event separately would cost one write per event. Instead, the executions of a definition are hashed
+// into 64 slots, and each slot is leased to one process, its owner. The owner can cache the states of its executions
+// instead of loading them. It checks its lease before each call of a handler.
 //
-// Leases only make this fast. Correctness comes from the commit, which fails unless the event's row is still there
-// and the execution's version is unchanged. So a process that has stalled and lost its slots can store nothing. If
-// one dies before its commit, nothing has happened, and the next owner handles the event with the same key.
+// Leases only make this efficient. Correctness comes from the commit, which fails unless the event's row still exists
+// and the execution's version is unchanged. A process that has stalled and lost its slots therefore cannot overwrite
+// the new owner's work. If a process dies before its commit, nothing has been stored, and the next owner handles the
+// event with the same idempotency key.
 package worker
 
 import (
@@ -42,23 +43,25 @@ import (
 	"github.com/quorate/quorate/store/coordination"
 )
 
-// Definition is what a worker has to know of one.
+// Definition describes a definition or publisher to the worker.
 type Definition struct {
 	Name              string
 	Priority, Workers int
 	Publisher         bool
 	Periodic          bool
 	Job, Workflow     bool
-	Reused            bool // the workflow has WithReuse
-	// Kinds are those that have a handler, each with its limits.
-	Kinds       map[string][]Limit
+	Reused            bool // the workflow has the option WithReuse
+	// Kinds maps each kind of event that has a handler to that handler's limits.
+	Kinds map[string][]Limit
+	// NewExecutor returns the executor for one task.
 	NewExecutor func(*invoke.Task) attempt.Executor
-	// Lead runs while this process owns the first slot.
+	// Lead runs the background work that only one process should do. It is called when this process gains the
+	// definition's first slot, with a context that ends when it gives that slot up.
 	Lead func(context.Context)
 
-	profileLabels context.Context                                // of its handlers, for profiles
-	slotLeases    [store.Slots]atomic.Pointer[coordination.Slot] // of the slots that this process owns
-	servedBy      atomic.Pointer[worker]                         // nil while it does not run
+	profileLabels context.Context                                // carries the pprof labels for the definition's tasks
+	slotLeases    [store.Slots]atomic.Pointer[coordination.Slot] // by slot number; nil if this process does not own the slot
+	servedBy      atomic.Pointer[worker]                         // the worker that is running the definition, or nil
 }
 
 // Knows reports whether the definition has a handler for a kind of event.
@@ -79,29 +82,30 @@ func (d *Definition) leaseOf(id string) *coordination.Slot {
 	return slot
 }
 
-// Config is the options of a worker.
+// Config holds the options of a worker.
 type Config struct {
 	Lease, Grace time.Duration
 	Concurrency  int
-	// Beside run for as long as the worker.
+	// Beside holds background loops, each of which runs in its own goroutine for as long as the worker runs.
 	Beside []func(context.Context)
 }
 
-// worker is one call of Run.
+// worker holds the state of one call of [Run].
 type worker struct {
 	Config
-	ctx               context.Context // for requests and handlers; it outlives that of Run
+	ctx               context.Context // for requests and handlers; it is not cancelled when Run's context is
 	process           *process.Process
-	nonBlockingStore  *actor.Store // the process's store, for calls under the core's lock
+	nonBlockingStore  *actor.Store // the process's store, but failing instead of blocking; for use under coreMu
 	env               invoke.Env
 	definitions       map[string]*Definition
-	limitUses         permitdb.Uses  // applyLimits fills it before any goroutine starts
-	background        sync.WaitGroup // background loops
+	limitUses         permitdb.Uses  // the definitions that use each limit; read-only once goroutines have started
+	background        sync.WaitGroup // the goroutines that Run waits for, other than tasks
 	locks             executionLocks
-	isWatchingChanges atomic.Bool // see watchChanges
-	// sqlSendsTurn has room for the one call of watchSQLSends that reads.
+	isWatchingChanges atomic.Bool // a call of watchChanges is active
+	// sqlSendsSemaphore has a capacity of 1, so that only one call of watchSQLSends is active.
 	sqlSendsSemaphore chan struct{}
-	// cannotListen tells that notifications never arrive, as behind a pooler.
+	// cannotListen is true if the connection cannot receive notifications, for example because it goes through a
+	// pooler.
 	cannotListen atomic.Bool
 	driver
 }
@@ -121,7 +125,8 @@ func newWorker(ctx context.Context, p *process.Process, leases *coordination.Pro
 	}
 }
 
-// Run handles events until ctx ends, and returns its cause or why it could not go on.
+// Run handles the events of the definitions until ctx ends, and then waits until all tasks have finished or been
+// abandoned. It returns the cause of ctx, or the error that prevented it from continuing.
 func Run(ctx context.Context, p *process.Process, leases *coordination.Provider, cfg Config, definitions map[string]*Definition) (err error) {
 	slots := make(map[*Definition]*coordination.Slots)
 	for name, d := range definitions {
@@ -152,12 +157,14 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 	return context.Cause(ctx)
 }
 
+// slotID returns the id under which the inbox stores the definition's slot with the given number: see [store.Slot].
 func slotID(definition string, number int) int64 {
 	return store.Slot(definition, "")&^0xff | int64(number)
 }
 
-// serve runs a definition until ctx ends and its slots are released. Handlers may go on after that, for
-// the grace.
+// serve takes part in the division of a definition's slots, and handles the events of those that it gets. It returns
+// when ctx has ended and the slots are released. Handlers that were handed over may run beyond that, until the grace
+// period ends.
 func (w *worker) serve(ctx context.Context, d *Definition, slots *coordination.Slots) error {
 	w.withCore(func(c *sched.Core) { c.OpenDefinition(d.Name) })
 	w.background.Go(func() { w.awaitUpgrade(ctx, d.Name) })
@@ -169,7 +176,8 @@ func (w *worker) serve(ctx context.Context, d *Definition, slots *coordination.S
 	return hidden.Of(slots).Run(ctx, func(ctx context.Context, s *coordination.Slot, done func()) { w.ownSlots(ctx, d, s, done) })
 }
 
-// numbersOf returns the slots that a lease covers. That is a single slot, except in package fleettest.
+// slotNumbers returns the numbers of the slots that a lease covers. That is a single slot, except under package
+// fleettest, where one lease can cover all slots of a definition.
 func slotNumbers(held *coordination.Slot) []int {
 	if held.Number != lease.BundleNumber {
 		return []int{held.Number}
@@ -181,8 +189,9 @@ func slotNumbers(held *coordination.Slot) []int {
 	return numbers
 }
 
-// own handles the events of a lease's slots until ctx ends, and calls done when the lease may be released. It returns at
-// once, so that an idle slot costs no goroutine.
+// ownSlots starts handling the events of the slots that lease covers. When ctx ends, it drains the slots, and calls
+// done once the lease may be released. If the lease expires first, the scheduler is told that the slots are lost.
+// ownSlots returns at once, so that an idle slot costs no goroutine.
 func (w *worker) ownSlots(ctx context.Context, d *Definition, lease *coordination.Slot, done func()) {
 	numbers := slotNumbers(lease)
 	slots, released := w.gainSlots(d, lease, numbers)
@@ -194,6 +203,8 @@ func (w *worker) ownSlots(ctx context.Context, d *Definition, lease *coordinatio
 		})
 	}
 	unwatchLease := context.AfterFunc(lease.Lease(), func() { forEachSlot((*sched.Core).LoseSlot) })
+	// Exactly one process owns the first slot, or that part of it which has the empty id. It runs the definition's
+	// background work.
 	if numbers[0] == 0 && lease.Has("") {
 		w.background.Go(func() { w.watchChanges(ctx) })
 		w.background.Go(func() { w.watchSQLSends(ctx) })
@@ -219,7 +230,7 @@ func (w *worker) ownSlots(ctx context.Context, d *Definition, lease *coordinatio
 	})
 }
 
-// ownsSchedule reports whether the definition is a periodic job whose schedule belongs to the slot.
+// ownsSchedule reports whether d is a periodic job, and the execution that holds its schedule belongs to slot.
 func ownsSchedule(d *Definition, slot *coordination.Slot) bool {
 	if !d.Periodic {
 		return false
@@ -229,8 +240,9 @@ func ownsSchedule(d *Definition, slot *coordination.Slot) bool {
 	return slices.Contains(slotNumbers(slot), number) && slot.Has(id)
 }
 
-// schedulePeriodic lets each new owner of a periodic job store its expression. If each process did
-// so at its start, an old one that restarts during a deployment could have the last word.
+// schedulePeriodic sends the event that stores a periodic job's schedule, and retries until that succeeds or ctx ends.
+// Each new owner of the schedule's slot calls it. If every process did so at startup instead, an old version that
+// restarts during a deployment could permanently overwrite the new schedule.
 func (w *worker) schedulePeriodic(ctx context.Context, d *Definition) {
 	for pause := time.Second; ; pause = min(2*pause, time.Minute) {
 		_, err := w.process.Send(ctx, time.Time{}, "", d.Name, record.PeriodicPrefix+d.Name, record.ScheduleKind, nil).Await(ctx)

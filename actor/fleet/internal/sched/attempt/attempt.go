@@ -1,5 +1,15 @@
-// Package attempt carries out one task of the scheduler: events and a cached state go in, a result
-// comes out. It reaches the world only through [Host] and [Executor], so the simulation runs it as it is.
+// Package attempt carries out one task of the scheduler. It takes the task's events and cached state, and returns a
+// [sched.Result]. An ordinary attempt has these steps:
+//
+//   - [Attempt.Run] reads any events that are not in memory, loads the execution, calls the handlers and submits their
+//     commit.
+//   - [Attempt.Conclude] waits for the commit. If a handler failed, it stores the failure in the event's row
+//     (failure.go).
+//   - [Attempt.Close] cleans up and returns the result.
+//
+// An attempt may also need the execution's lock (sharing.go), or record in the event's row that its handler is running
+// (marks.go). It accesses the process and the database only through [Host] and [Executor], so the simulation can run it
+// unchanged.
 package attempt
 
 import (
@@ -17,90 +27,108 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Host is the process and its database, for one task. Methods that return an error block.
+// Host gives one attempt access to its process and the database. Methods that return an error block.
 type Host interface {
 	Now() time.Time
-	// Random returns a number from 0 up to 1.
+	// Random returns a number in [0, 1).
 	Random() float64
+	// Inbox reads rows, like [store.Store.Inbox].
 	Inbox(store.InboxQuery) ([]store.InboxEntry, error)
+	// Defer updates the delivery state of a row, such as its attempts and backoff.
 	Defer(store.InboxEntry) error
-	// Recall gives a delegated row back to its slot.
+	// Recall ends the delegation of a row, so that only the owner of its slot handles it.
 	Recall(store.InboxEntry) error
-	// TellOwner tells the execution's owner which events are gone. It may fail: the owner also polls.
+	// TellOwner notifies the execution's owner that the events gone have left the inbox. The notification may be lost,
+	// because the owner also polls.
 	TellOwner(gone []int64)
-	// Lock takes the execution's lock, unless another task has it. Unlock releases it if it is held.
+	// Lock tries to take the execution's lock, and returns false if another task holds it.
 	Lock() (bool, error)
+	// Unlock releases the execution's lock, if this task holds it.
 	Unlock()
-	// Begin reports whether handlers may run. If so, Returned follows, which waits for chores to end.
+	// Begin reports whether the task may call handlers. If it returns true, the attempt must call Returned afterwards.
 	Begin() bool
+	// Returned reports that the handlers have returned, and waits for any side action to end.
 	Returned()
-	// Cancelled reports whether the task had to stop, which is not its handler's fault.
+	// Cancelled reports whether the process has cancelled the task. An error of the handler then does not count as a
+	// failure.
 	Cancelled() bool
-	// Unreachable and Failed report to operators.
+	// Unreachable reports a failed database request to operators.
 	Unreachable(error)
+	// Failed reports a stored failure to operators. next is the event's updated row.
 	Failed(next *store.InboxEntry, f Failure)
 }
 
-// Executor gives events their meaning: it calls handlers or a publisher.
+// Executor gives events their meaning, by calling handlers, a workflow or a publisher. Each attempt has its own
+// Executor.
 type Executor interface {
-	// Load reads the execution, unless a cached state will do.
+	// Load reads the execution. If cached is true, it may use the task's cached state instead.
 	Load(cached bool) error
-	// Declines reports whether a delegated event is not for this program. before tells that an attempt
-	// has ended that way.
+	// Declines reports whether this program cannot handle the delegated event e. before is true if an earlier attempt
+	// in this process has declined e.
 	Declines(e *store.InboxEntry, before bool) bool
-	// Handle handles the first events, and Commit stores what came of that and removes them. Submit comes between
-	// the two. It may send the write, for whose outcome Commit then waits.
+	// Handle handles the events in order. It may stop before the last one.
 	Handle(events []*store.InboxEntry) Outcome
+	// Submit is called after Handle if any event was handled. It may send the commit, without waiting for the outcome.
 	Submit()
+	// Commit stores the results of the handled events, and removes those events from the inbox. If Submit has sent the
+	// commit, Commit only waits for it. It returns the names of the timers that the commit stopped, and the ids of the
+	// events that it sent.
 	Commit() (stopped, set []string, err error)
-	// IsStateCurrent reports whether the state that a handler failed on is still the stored one.
+	// IsStateCurrent reports whether the state on which a handler failed is still the stored state.
 	IsStateCurrent() (bool, error)
-	// Classify classifies an error of Handle or Commit.
+	// Classify determines what an error of Load, Handle or Commit means for the event e.
 	Classify(e *store.InboxEntry, err error) Failure
-	// BeforePark does what has to be stored before an event is parked.
+	// BeforePark stores whatever must be stored before e is parked, such as the next tick of a schedule.
 	BeforePark(e *store.InboxEntry, f Failure) error
-	// Cache returns what the next task may use.
+	// Cache returns the state that the execution's next task may use instead of loading it.
 	Cache() sched.Cache
 
-	// Running returns the event whose handler runs, or nil, and the note for its row. Interrupt cancels
-	// that handler if the execution has ended. Both are called during Handle, by chores.
+	// Running returns the event whose handler is running, or nil, and the running note for its row. Side actions call
+	// it concurrently with Handle.
 	Running() (*store.InboxEntry, string)
+	// CancelIfEnded cancels the running handler if its execution has ended. Side actions call it concurrently with
+	// Handle.
 	CancelIfEnded() error
 }
 
-// Outcome is how far Handle came.
+// Outcome describes how far [Executor.Handle] got.
 type Outcome struct {
+	// Handled is the number of events that were handled successfully, counted from the first.
 	Handled int
-	// Err is why the next event failed. Suspended tells that it has to wait.
-	Err       error
+	// Err is set if the event after the handled ones failed.
+	Err error
+	// Suspended is true if the event after the handled ones must wait, because the execution is suspended.
 	Suspended bool
-	// NeedsWorker tells that an errand has stopped before its first event, which may run code of the application.
+	// NeedsWorker is true if a housekeeping task stopped before its first event, because that event may run the
+	// application's code.
 	NeedsWorker bool
-	Ending      sched.Ending
-	// Withdrawn and WithdrawnAt are those of [sched.Result], once the commit has succeeded.
+	// Ending is what the task has found out about the end of its execution.
+	Ending sched.Ending
+	// Withdrawn and WithdrawnAt are copied to the [sched.Result] if the commit succeeds.
 	Withdrawn   int64
 	WithdrawnAt record.Snapshot
 }
 
-// Attempt is a task under way. Set the exported fields, and call Run, Conclude and Close.
+// Attempt is a task in progress. Set the exported fields, and then call Run, Conclude and Close in that order.
 type Attempt struct {
 	Task     *sched.Task
 	Host     Host
 	Executor Executor
 
-	events          []*store.InboxEntry
-	outcome         Outcome
-	result          sched.Result
-	hasCalledHandle bool                // Handle was called
-	markedRows      []*store.InboxEntry // rows that say that their handlers run, as they are now
+	events          []*store.InboxEntry // the events that are passed to Executor.Handle
+	outcome         Outcome             // what Executor.Handle returned
+	result          sched.Result        // filled in step by step, and returned by Close
+	hasCalledHandle bool                // Run has passed a.events to Executor.Handle
+	markedRows      []*store.InboxEntry // the rows that markRow has changed, with their latest contents
 	lockState
 
-	// They spare most tasks an allocation each.
+	// Most tasks have a single event. These arrays back events and result.Gone, which saves two allocations.
 	eventBuffer [1]*store.InboxEntry
 	goneBuffer  [1]int64
 }
 
-// Run handles the task's events, as far as that is possible now, and submits their commit.
+// Run handles as many of the task's events as it can now, and submits their commit. Tasks that only offer or recall an
+// event, and direct calls, are completed by Run alone.
 func (a *Attempt) Run() {
 	a.result.Gone = a.goneBuffer[:0]
 	if a.Task.Offer {
@@ -119,11 +147,12 @@ func (a *Attempt) Run() {
 		return
 	}
 	if !a.Host.Begin() {
-		a.result.Hold = sched.Locked // the slot is about to go, or the process is short of CPU
+		a.result.Hold = sched.Locked // the process is about to give up the slot, or is short of CPU
 		return
 	}
 	a.hasCalledHandle = true
 	out := a.Executor.Handle(a.events)
+	// FallsBack must be set before Returned, so that the task keeps its worker for the fallback handler.
 	if out.Err != nil {
 		failed := a.events[out.Handled]
 		a.Task.FallsBack = a.Executor.Classify(failed, out.Err).goesToFallback(failed)
@@ -135,7 +164,8 @@ func (a *Attempt) Run() {
 	}
 }
 
-// Conclude waits for the commit, and records a failure.
+// Conclude waits for the commit that Run has submitted. It then deals with the first event that was not handled, for
+// example by storing its failure.
 func (a *Attempt) Conclude() {
 	if !a.hasCalledHandle {
 		return
@@ -150,20 +180,25 @@ func (a *Attempt) Conclude() {
 	switch {
 	case out.NeedsWorker:
 		a.result.Hold = sched.NeedsWorker
-	case out.Handled > 0 && a.isHandedOver: // with the delegated event gone, the others are the new owner's
+	// The commit has removed the event that was handed over. The remaining events belong to the slot's new owner.
+	case out.Handled > 0 && a.isHandedOver:
 	case out.Err != nil:
 		a.handleFailure(a.events[out.Handled], out.Err)
 	case out.Suspended:
 		a.result.Hold, a.result.MaxBatch = sched.Suspended, 1
-	case out.Handled < len(a.events): // the handlers are slow, and the rest would be read again each time
+	// The handlers were too slow for the whole batch. A smaller batch avoids rereading the remaining events for each
+	// task.
+	case out.Handled < len(a.events):
 		a.result.MaxBatch = 2 * out.Handled
 	}
 }
 
-// getReady does all that goes before the handlers, and reports whether they may run.
+// prepareToHandle does everything that must precede the handlers, and reports whether they may run. Like the steps that
+// it calls, it records the reason in a.result if it returns false.
 func (a *Attempt) prepareToHandle() bool {
 	switch {
-	case a.Task.FromSharedQueue: // all would be read again under the lock
+	// This task certainly needs the lock, and anything that it read before taking the lock would have to be read again.
+	case a.Task.FromSharedQueue:
 		return a.lockAndReload(a.Task.Events) && a.recordStart()
 	case !a.loadEventsAndState(a.Task.Events):
 		return false
@@ -173,17 +208,19 @@ func (a *Attempt) prepareToHandle() bool {
 	return a.lockIfShared() && a.recordStart()
 }
 
-// HandlerExited takes the place of the rest of Run and of Conclude after a handler has ended its goroutine.
+// HandlerExited must be called if the handler of e has ended its goroutine, as runtime.Goexit does. It replaces the
+// rest of Run, and Conclude. If e is the task's first event, err is stored as its failure.
 func (a *Attempt) HandlerExited(e *store.InboxEntry, err error) {
 	a.Host.Returned()
 	if a.Task.Direct == nil && e == a.events[0] {
 		a.handleFailure(e, err)
 	} else {
-		a.result.MaxBatch = 1 // those before it were not stored
+		// The results of any earlier events were not committed. The events are retried one at a time, until e is first.
+		a.result.MaxBatch = 1
 	}
 }
 
-// Close cleans up, and returns the result.
+// Close removes the attempt's marks from the rows that remain, releases the execution's lock, and returns the result.
 func (a *Attempt) Close() *sched.Result {
 	a.clearMarks()
 	a.releaseLock()
@@ -193,33 +230,38 @@ func (a *Attempt) Close() *sched.Result {
 	return &a.result
 }
 
-// Recycler is an Executor whose memory can serve another task.
+// Recycler is implemented by an Executor whose memory can be reused for another task.
 type Recycler interface{ Recycle() }
 
-// Recycle may follow Close, once nothing that the executor has made is in use.
+// Recycle lets the executor's memory be reused. It may be called after Close, once nothing that the executor has
+// produced is still in use.
 func (a *Attempt) Recycle() {
-	hasReturned := a.outcome.Handled > 0 // Otherwise a chore may still be under way.
+	hasReturned := a.outcome.Handled > 0 // otherwise a side action may still be using the executor
 	if r, ok := a.Executor.(Recycler); ok && hasReturned {
 		a.Executor = nil
 		r.Recycle()
 	}
 }
 
-// prepare finds the events that can be handled now and loads the execution. It reports whether there
-// is something to handle.
+// loadEventsAndState sets a.events to the events of batch that can be handled now, and loads the execution. It reports
+// whether there is anything to handle.
 func (a *Attempt) loadEventsAndState(batch []sched.Event) bool {
 	events, ok := a.fetchEvents(batch, a.eventBuffer[:0])
 	if !ok || len(events) == 0 {
 		return false
 	}
 	first := events[0]
-	isNotDue := func(e *store.InboxEntry) bool { // as its row says now; another process may have tried it
+	// The row may be newer than what the scheduler knew, because another process may have tried the event and set a
+	// backoff.
+	isNotDue := func(e *store.InboxEntry) bool {
 		return !(e.At.IsZero() && e.RetryAt.IsZero()) && !feed.RowOf(e).Due(a.Host.Now())
 	}
 	if isNotDue(first) {
 		a.result.Changed = append(a.result.Changed, first)
 		return false
 	}
+	// An event that was tried before, is delegated or is not due never shares a task. The batch ends before such an
+	// event, or after it if it is the first.
 	mustRunAlone := func(e *store.InboxEntry) bool {
 		tried := e.Attempts > 0 || e.Crashes > 0
 		return tried || e.Passed || isNotDue(e)
@@ -235,6 +277,7 @@ func (a *Attempt) loadEventsAndState(batch []sched.Event) bool {
 		a.storeFailure(first, f)
 	case err != nil:
 		a.holdAfterRequestError(err)
+	// The event was delegated for a program that can handle it, and this program cannot.
 	case first.Passed && !feed.IsOffer(first) && a.Executor.Declines(first, a.Task.Declined && first.Seq == a.Task.Events[0].Seq):
 		a.result.Hold, a.result.Sharing = sched.Delegated, sched.Shared
 		a.result.Changed = append(a.result.Changed, first)
@@ -244,7 +287,8 @@ func (a *Attempt) loadEventsAndState(batch []sched.Event) bool {
 	return false
 }
 
-// fetch appends the events that are still there, reading those that came without an entry.
+// fetchEvents appends the entries of batch to events, and reads those that are not in memory. Events whose rows no
+// longer exist are added to the result as gone. It returns false if the read fails.
 func (a *Attempt) fetchEvents(batch []sched.Event, events []*store.InboxEntry) ([]*store.InboxEntry, bool) {
 	var unread []int64
 	for _, e := range batch {
@@ -266,7 +310,7 @@ func (a *Attempt) fetchEvents(batch []sched.Event, events []*store.InboxEntry) (
 				e.Entry = &rows[i]
 			}
 		}
-		if e.Entry == nil { // another process may have handled it
+		if e.Entry == nil { // another process may have handled the event
 			a.result.Gone, a.result.RowsMayBeStale = append(a.result.Gone, e.Seq), true
 		} else {
 			events = append(events, e.Entry)
@@ -275,13 +319,16 @@ func (a *Attempt) fetchEvents(batch []sched.Event, events []*store.InboxEntry) (
 	return events, true
 }
 
+// belongsToExecution reports whether e is an event of the task's execution.
 func (a *Attempt) belongsToExecution(e *store.InboxEntry) bool {
 	return e.DefinitionID == a.Task.Definition && e.ExecutionID == a.Task.Execution
 }
 
-// endBackoffs lets events be tried now, if a wake event asks for that. It goes into their rows, so that
-// it reaches a guest and survives a restart.
+// endBackoffs ends the backoffs of the execution's events, if one of the task's wake events asks for that. The change
+// is written to the events' rows, so that guests see it and it survives a restart. It returns false if a request fails.
 func (a *Attempt) endBackoffs() bool {
+	// A wake event that reports discarded rows ends no backoff. One that follows a request to cancel ends the backoffs
+	// of the events that the request covers. Any other ends all backoffs.
 	var upToSeq int64
 	for _, wake := range a.events {
 		if w := record.WakeIn(wake); len(w.Discarded) == 0 {
@@ -294,10 +341,12 @@ func (a *Attempt) endBackoffs() bool {
 	a.result.RowsMayBeStale = true
 	tried, ok := a.fetchEvents(a.Task.MaybeInBackoff, nil)
 	for _, e := range tried {
-		if now := a.Host.Now(); !feed.RowOf(e).Due(now) && (e.Seq <= upToSeq || e.Replayed) { // a replay gives a new number
+		// A replay gives an event a new sequence number, so a replayed event may be covered although its number is
+		// higher.
+		if now := a.Host.Now(); !feed.RowOf(e).Due(now) && (e.Seq <= upToSeq || e.Replayed) {
 			e.RetryAt = now.Add(-time.Millisecond)
 			if e.Passed {
-				e.RetryAt = time.Time{} // a guest's clock may be behind
+				e.RetryAt = time.Time{} // a guest whose clock is behind could take a recent time for the future
 			}
 			if !a.updateRow(e) {
 				return false
@@ -308,8 +357,9 @@ func (a *Attempt) endBackoffs() bool {
 	return ok
 }
 
-// commit stores what the handlers made. If the database refuses it, it may be too much at once, or one
-// event is to blame: so the next task handles fewer.
+// commit waits for the commit of events, and reports whether it succeeded. If the database refuses a commit of several
+// events, either the commit is too large or one event is at fault, so the next task gets half as many events. If it
+// refuses the commit of a single event, that event has failed.
 func (a *Attempt) commit(events []*store.InboxEntry) bool {
 	stoppedTimers, sentEventIDs, err := a.Executor.Commit()
 	switch {
@@ -328,7 +378,7 @@ func (a *Attempt) commit(events []*store.InboxEntry) bool {
 	return err == nil
 }
 
-// Refused reports whether a commit can never be stored as it is.
+// Refused reports whether err means that a commit can never be stored as it is, so that resending it would not help.
 func Refused(err error) bool {
 	if err == nil || errors.Is(err, store.ErrConflict) || errors.Is(err, store.ErrOutcomeUnknown) {
 		return false
@@ -336,7 +386,8 @@ func Refused(err error) bool {
 	return errors.Is(err, store.ErrInvalid) || errors.Is(err, store.ErrTooLarge) || failure.Refused(err)
 }
 
-// lost ends the task after a request has failed. No attempt is counted, and the next task reads again.
+// holdAfterRequestError records that a database request failed or lost a conflict. That does not count as an attempt of
+// the event. The scheduler holds the mailbox for a while, and the next task reads the rows and the state again.
 func (a *Attempt) holdAfterRequestError(err error) {
 	a.result.RowsMayBeStale, a.result.Hold = true, sched.Conflict
 	if !errors.Is(err, store.ErrConflict) {
@@ -345,6 +396,7 @@ func (a *Attempt) holdAfterRequestError(err error) {
 	}
 }
 
+// updateRow stores the delivery state of e, and reports whether that succeeded.
 func (a *Attempt) updateRow(e *store.InboxEntry) bool {
 	err := a.Host.Defer(*e)
 	if err != nil {
@@ -353,8 +405,8 @@ func (a *Attempt) updateRow(e *store.InboxEntry) bool {
 	return err == nil
 }
 
-// direct handles a call that has no row. So it records nothing: unless the commit is stored, the call goes
-// through the inbox, and a failure shows again there.
+// handleDirectCall handles a call that has not been stored in the inbox. There is no row in which to record a failure.
+// Instead, unless the commit succeeds, the worker sends the call through the inbox, where it is handled again.
 func (a *Attempt) handleDirectCall() {
 	if !a.Host.Begin() {
 		return

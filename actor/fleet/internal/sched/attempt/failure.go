@@ -10,77 +10,84 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// FailureKind is what a failure means for its event.
+// FailureKind determines what happens to an event after a failure.
 type FailureKind uint8
 
-// The kinds.
+// The kinds of failure.
 const (
-	Retry       FailureKind = iota // counts as an attempt
-	Permanent                      // makes this attempt the last
-	Snooze                         // the handler wants it again later
-	Unhandled                      // another program has to handle it
-	Unreadable                     // the execution cannot be read
-	Unreachable                    // the database did not answer
-	Declined                       // the fallback does not take it, so it is parked as if there were none
+	Retry       FailureKind = iota // counts as an attempt, and the event is retried if it has attempts left
+	Permanent                      // counts as the event's last attempt
+	Snooze                         // the handler asked to be called again later; does not count as an attempt
+	Unhandled                      // this program cannot handle the event, so it is delegated
+	Unreadable                     // the execution cannot be decoded; the event waits, and is never parked
+	Unreachable                    // the database did not answer; nothing is stored
+	Declined                       // the fallback handler refused the event, which is parked as if there were no fallback
 )
 
-// Policy is the options of a handler, a publisher or a workflow's step.
+// Policy holds the options of a handler, a publisher or a workflow's step.
 type Policy struct {
 	MaxAttempts      int
 	Backoff, Timeout time.Duration
 	Halt             bool
-	SharedCommit     bool // of a step
-	// Schedule takes the place of doubling Backoff, or is nil.
+	SharedCommit     bool // applies only to steps
+	// Schedule, if not nil, replaces the doubling of Backoff.
 	Schedule Schedule
 }
 
-// Schedule returns the backoff after an attempt, from 1, that has failed with an error. It returns false if it has none.
+// Schedule returns the backoff after an attempt has failed with err. Attempts are numbered from 1. If it returns false,
+// the default backoff applies.
 type Schedule func(attempt int, err error) (time.Duration, bool)
 
-// Failure is why an event was not handled, and what its handler's options say about that.
+// Failure describes why an event was not handled, together with the options of its handler that decide what follows.
 type Failure struct {
 	Kind FailureKind
 	Err  error
-	// Text is stored with the event.
+	// Text is the error text that is stored in the event's row.
 	Text string
-	// Backoff is the wait after the first attempt, or that of a Snooze.
+	// Backoff is the wait after the first attempt. For a Snooze, it is the wait that the handler asked for.
 	Backoff     time.Duration
 	Schedule    Schedule
 	MaxAttempts int
-	// HasFallback tells that after the last attempt the event is not parked but exhausted: its row
-	// keeps Reason, and the Executor calls another handler for it, whose attempts and crashes count anew.
+	// HasFallback is true if the event has a fallback (OnFailure) handler. After its last attempt the event is then
+	// marked as exhausted instead of being parked, and the Executor calls the fallback. The fallback's attempts and
+	// crashes are counted from zero.
 	HasFallback bool
-	Reason      string
+	// Reason is stored in the row as ExhaustedBy when the event goes to its fallback.
+	Reason string
 }
 
 const (
-	// maxBackoff is where doubling ends, unless the first backoff is longer.
-	maxBackoff        = 5 * time.Minute
+	// maxBackoff limits the doubling of a backoff. A first backoff that is longer is used as it is.
+	maxBackoff = 5 * time.Minute
+	// unreadableBackoff is the wait before an unreadable execution is loaded again.
 	unreadableBackoff = 30 * time.Second
 )
 
-// NextRow returns the row of an event after a failure. random is from 0 up to 1.
+// NextRow returns the row e as it must be stored after this failure. random, in [0, 1), determines the jitter of the
+// backoff. The crash score is reset, because the process has survived the attempt.
 func (f Failure) NextRow(e store.InboxEntry, now time.Time, random float64) store.InboxEntry {
 	previousError, _ := inboxrow.SplitNote(e.Error)
 	e.Error, e.Crashes, e.RetryAt = inboxrow.Failure(f.Text), 0, time.Time{}
 	switch f.Kind {
 	case Unhandled:
 		e.Passed = true
+		// Keep the error of the last real attempt, and add this text to it only once.
 		if e.Attempts > 0 && previousError != "" {
 			e.Error = strings.TrimSuffix(previousError, "\n"+f.Text) + "\n" + f.Text
 		}
 	case Snooze:
 		e.RetryAt = now.Add(f.Backoff)
-		if e.Attempts > 0 && previousError != "" { // the last failure is what operators want to know
+		// The error of the last real attempt is more useful to operators than the text of a snooze.
+		if e.Attempts > 0 && previousError != "" {
 			e.Error = previousError
 		}
-	case Unreadable: // it never parks, but shows as failing
+	case Unreadable: // one attempt is counted, so that operators see the event as failing
 		e.RetryAt, e.Attempts = now.Add(unreadableBackoff), max(1, e.Attempts)
 	case Declined:
 		e.Parked, e.ExhaustedAfter, e.ExhaustedBy = true, 0, ""
 	default:
 		isLast, goesToFallback := f.IsLast(&e), f.goesToFallback(&e)
-		if e.ExhaustedAfter == 0 { // from then on the failures are those of the fallback
+		if e.ExhaustedAfter == 0 { // failures of the fallback must not overwrite the history of the original handler
 			e.MaxAttempts = f.MaxAttempts
 			e.EarlierErrors = earlierErrors(&e, previousError)
 		}
@@ -97,27 +104,32 @@ func (f Failure) NextRow(e store.InboxEntry, now time.Time, random float64) stor
 	return e
 }
 
-// earlierErrors returns those of an event that fails again. before is the error that its row has had so far.
+// earlierErrors returns the new value of EarlierErrors for an event that has just failed. previousError is the error
+// text that its row had until now.
 func earlierErrors(e *store.InboxEntry, previousError string) string {
-	if e.Attempts == 0 { // the text is not that of a failure
-		return strings.Join(inboxrow.EarlierErrors(e.EarlierErrors), "\n") // a replay may have added one too many
+	// Without an earlier attempt, previousError does not describe a failure, and is not added. The list is only
+	// trimmed, because a replay may have added one error too many.
+	if e.Attempts == 0 {
+		return strings.Join(inboxrow.EarlierErrors(e.EarlierErrors), "\n")
 	}
 	return inboxrow.AddEarlierError(e.EarlierErrors, previousError)
 }
 
-// IsLast reports whether the failure ends the attempts of an event, whose row does not count the failure yet.
+// IsLast reports whether this failure uses up the last attempt of e. The row e must not include the failure yet.
 func (f Failure) IsLast(e *store.InboxEntry) bool {
 	attempt := e.Attempts - e.ExhaustedAfter + 1
 	return f.Kind == Permanent || f.Kind == Retry && attempt >= f.MaxAttempts
 }
 
-// exhausts reports whether the failure hands such an event to its fallback.
+// goesToFallback reports whether this failure passes e to its fallback handler. The row e must not include the failure
+// yet.
 func (f Failure) goesToFallback(e *store.InboxEntry) bool {
 	return f.IsLast(e) && f.HasFallback && e.ExhaustedAfter == 0
 }
 
-// backoffAfter returns the wait after an attempt. What a schedule says gets no jitter, since a server may have asked
-// for just that time.
+// backoffAfter returns the wait after the given attempt. By default the wait doubles with each attempt, and jitter
+// shortens it by up to half. A wait from a Schedule gets no jitter, because a server may have asked for exactly that
+// time.
 func (f Failure) backoffAfter(attempt int, random float64) time.Duration {
 	if f.Schedule != nil {
 		if wait, ok := f.Schedule(attempt, f.Err); ok {
@@ -131,8 +143,9 @@ func (f Failure) backoffAfter(attempt int, random float64) time.Duration {
 	return wait - time.Duration(random*float64(min(wait, maxBackoff)/2))
 }
 
-// fail records the failure of a handler. It does not count if the handler had to stop, if the event is
-// gone, or if somebody else has changed the execution meanwhile.
+// handleFailure stores err as a failure of the event e, unless the handler may not be at fault. That is the case if the
+// task was cancelled, the database was unreachable, the event no longer exists, or someone else has changed the
+// execution since it was loaded.
 func (a *Attempt) handleFailure(e *store.InboxEntry, err error) {
 	if a.Host.Cancelled() {
 		a.result.RowsMayBeStale = true
@@ -156,12 +169,14 @@ func (a *Attempt) handleFailure(e *store.InboxEntry, err error) {
 	}
 }
 
-// Persister is an Executor that can repeat a write while the database refuses it for reasons of its own. A failure that
-// is not stored would be tried again at once, as the same attempt.
+// Persister is implemented by an Executor that can retry a write while the database is temporarily refusing writes. The
+// attempt uses it to store a failure, because otherwise the event would run again at once, without the attempt being
+// counted.
 type Persister interface {
 	Persist(write func() error) error
 }
 
+// persist calls write, with retries if the executor is a Persister.
 func (a *Attempt) persist(write func() error) error {
 	if p, ok := a.Executor.(Persister); ok {
 		return p.Persist(write)
@@ -169,6 +184,8 @@ func (a *Attempt) persist(write func() error) error {
 	return write()
 }
 
+// storeFailure writes the failure f to the row of e, which may park or delegate the event, and adds the change to the
+// result.
 func (a *Attempt) storeFailure(e *store.InboxEntry, f Failure) {
 	next := f.NextRow(*e, a.Host.Now(), a.Host.Random())
 	if next.Parked {
@@ -177,13 +194,15 @@ func (a *Attempt) storeFailure(e *store.InboxEntry, f Failure) {
 			return
 		}
 	}
-	if f.Kind == Unhandled { // also if the response is lost
+	// The event counts as delegated even if the write fails, because only the response may have been lost.
+	if f.Kind == Unhandled {
 		a.result.Sharing, a.result.Hold = sched.Shared, sched.Delegated
 	}
-	a.markedRows = slices.DeleteFunc(a.markedRows, func(row *store.InboxEntry) bool { return row.Seq == e.Seq }) // this write replaces its marks
+	// This write replaces any marks in the row, so clearMarks must not write the row again.
+	a.markedRows = slices.DeleteFunc(a.markedRows, func(row *store.InboxEntry) bool { return row.Seq == e.Seq })
 	if err := a.persist(func() error { return a.Host.Defer(next) }); err != nil {
 		a.holdAfterRequestError(err)
-		next.RetryAt = a.Host.Now() // it keeps its place, and the next task reads what was stored
+		next.RetryAt = a.Host.Now() // the event keeps its place, and the next task reads whether the write was applied
 		a.result.Changed = append(a.result.Changed, &next)
 		return
 	}

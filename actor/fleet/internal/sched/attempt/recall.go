@@ -2,7 +2,8 @@ package attempt
 
 import "github.com/quorate/quorate/actor/fleet/internal/sched"
 
-// recall ends the delegation of the task's event. The lock shows that no other process runs it.
+// recall ends the delegation of the task's event, without handling the event. It holds the execution's lock meanwhile,
+// which proves that no other process is running the event. An event with a crash score stays delegated.
 func (a *Attempt) recall() {
 	if !a.tryLock() {
 		return
@@ -12,7 +13,7 @@ func (a *Attempt) recall() {
 		return
 	}
 	if !a.Host.Begin() {
-		a.result.Hold = sched.Locked // the slot is about to go
+		a.result.Hold = sched.Locked // the process is about to give up the slot
 		return
 	}
 	defer a.Host.Returned()

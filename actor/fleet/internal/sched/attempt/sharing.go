@@ -10,26 +10,34 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Under an execution's lock, a task first reads the state and the events again. An owner that gives up a slot takes
-// the lock before it delegates the running event, so the next owner waits for it. A process that steals an event
-// records its start in the row, which tells the others that the event is taken. So nobody has to announce idle
-// workers.
+// Normally only the owner of a slot runs the handlers of its executions. This file implements the one exception. An
+// owner can delegate an event, which makes the event visible to all processes. It does so in three cases:
+//
+//   - Its program cannot handle the event: see [Unhandled].
+//   - It has no free worker, and offers the event to other processes.
+//   - It gives up the slot while the event's handler is running, which is called a handover.
+//
+// From then on, every handler of the execution runs under the execution's lock, until the owner holds the lock and
+// finds no delegated event. After taking the lock, a task reads the state and the events again.
+//
+// A process that steals an offered event records the start in the event's row, which shows the other processes that the
+// event is taken. No process therefore has to announce its idle workers.
 
-// sharing is the one mechanism by which a handler runs outside its slot's owner. An event is delegated,
-// which shows it to all processes: by an owner that cannot handle it, has no worker for it, or gives the slot up
-// while the handler runs. From then on every handler of the execution runs under the execution's lock,
-// until the owner holds that and finds nothing delegated.
+// lockState is what an attempt knows about the execution's lock and its delegated events.
 type lockState struct {
 	holdsLock    bool
 	isHandedOver bool
-	// delegated are the events that were when the lock was taken; complete tells that they are known.
+	// delegatedSeqs holds the events that were delegated when the lock was taken. It is valid only if
+	// hasListedDelegated is true.
 	delegatedSeqs      []int64
 	hasListedDelegated bool
 }
 
+// delegatedPageSize is the page size for reading an execution's urgent and delegated rows.
 const delegatedPageSize = 1000
 
-// share takes the execution's lock if that is needed, and reports whether the task can go on.
+// lockIfShared takes the execution's lock and reloads the events, if other processes may handle the execution too. It
+// reports whether the task can continue.
 func (a *Attempt) lockIfShared() bool {
 	if !a.Task.NeedsLock && !a.events[0].Passed {
 		return true
@@ -41,8 +49,9 @@ func (a *Attempt) lockIfShared() bool {
 	return a.lockAndReload(batch)
 }
 
-// awaitGuest keeps a request to give up hung code in the inbox while another process may run that code, since a guest
-// finds it only there. It reports whether the task's wake events can be handled.
+// lockIfGivingUp reports whether the task may consume its wake events now. A wake event can ask to give up a hung
+// handler. If that handler runs in another process, the request must stay in the inbox, because a guest can find it
+// only there. The task therefore consumes such a request only if it can take the execution's lock.
 func (a *Attempt) lockIfGivingUp() bool {
 	asksToGiveUp := func(e *store.InboxEntry) bool {
 		wake := record.WakeIn(e)
@@ -54,7 +63,8 @@ func (a *Attempt) lockIfGivingUp() bool {
 	return a.tryLock()
 }
 
-// tryLock reports whether it has got the execution's lock.
+// tryLock tries to take the execution's lock, and reports whether it succeeded. If not, the result tells the scheduler
+// to try again later.
 func (a *Attempt) tryLock() bool {
 	var err error
 	if a.holdsLock, err = a.Host.Lock(); err != nil {
@@ -67,12 +77,13 @@ func (a *Attempt) tryLock() bool {
 	return a.holdsLock
 }
 
-// lock takes the execution's lock, and prepares events as they are then.
+// lockAndReload takes the execution's lock, and then reads the events and the state again, because another process may
+// have changed them before. It reports whether the task can continue.
 func (a *Attempt) lockAndReload(events []sched.Event) bool {
 	if !a.tryLock() {
 		return false
 	}
-	a.result.RowsMayBeStale = true // of all that was read without the lock
+	a.result.RowsMayBeStale = true // everything that was read without the lock may be outdated
 	rows, err := feed.ReadTimed(a.Host.Inbox, []string{a.Task.Execution}, inboxrow.DelegatedAt, delegatedPageSize)
 	if err != nil {
 		a.holdAfterRequestError(err)
@@ -88,6 +99,7 @@ func (a *Attempt) lockAndReload(events []sched.Event) bool {
 	}
 	a.hasListedDelegated = true
 	inboxrow.Sort(rows, a.Host.Now(), feed.RowOf)
+	// Replace the events' entries with the rows that were just read. loadEventsAndState reads the remaining ones.
 	batch := slices.Clone(events)
 	for i := range batch {
 		batch[i].Entry = nil
@@ -98,7 +110,8 @@ func (a *Attempt) lockAndReload(events []sched.Event) bool {
 	if !a.loadEventsAndState(batch) {
 		return false
 	}
-	// A guest does not have the whole mailbox, and must let a request to cancel go first.
+	// A guest does not see the execution's whole mailbox. It runs its event only if no urgent row, such as a request to
+	// cancel, and no other delegated row precedes it.
 	if a.Task.Guest && (len(rows) == 0 || rows[0].Seq != a.events[0].Seq) {
 		a.result.Hold = sched.Locked
 		return false
@@ -106,8 +119,9 @@ func (a *Attempt) lockAndReload(events []sched.Event) bool {
 	return true
 }
 
-// handOver lets the running handler outlive the lease of its slot. The next owner sees the delegated row
-// before it starts anything of this execution.
+// handOver lets the running handler continue after the process has given up its slot. It takes the execution's lock,
+// and then delegates the event. The next owner sees the delegated row before it starts anything for this execution, and
+// therefore waits for the lock. handOver reports whether both steps succeeded.
 func (a *Attempt) handOver() bool {
 	if !a.holdsLock {
 		if a.holdsLock, _ = a.Host.Lock(); !a.holdsLock {
@@ -118,14 +132,14 @@ func (a *Attempt) handOver() bool {
 	return a.markRow(a.events[0], func(row *store.InboxEntry) { row.Passed = true }) == nil
 }
 
-// offer delegates the task's event, for which this process has no worker.
+// offer delegates the task's event without handling it, so that a process with a free worker can steal it.
 func (a *Attempt) offer() {
 	events, _ := a.fetchEvents(a.Task.Events, a.eventBuffer[:0])
 	if len(events) == 0 {
 		return
 	}
 	if !a.Host.Begin() {
-		a.result.Hold = sched.Locked // the slot is about to go
+		a.result.Hold = sched.Locked // the process is about to give up the slot
 		return
 	}
 	offered := *events[0]
@@ -134,9 +148,13 @@ func (a *Attempt) offer() {
 		a.updateRow(&offered)
 	}
 	a.Host.Returned()
-	a.result.Sharing, a.result.Changed = sched.Shared, append(a.result.Changed, &offered) // also if the response is lost
+	// The event counts as delegated even if the write failed, because only the response may have been lost.
+	a.result.Sharing, a.result.Changed = sched.Shared, append(a.result.Changed, &offered)
 }
 
+// releaseLock releases the execution's lock if the attempt holds it, and records in the result whether the next task
+// needs the lock too. It does not if all delegated events are known to be gone. If another process owns the execution,
+// releaseLock also tells that process which events are gone.
 func (a *Attempt) releaseLock() {
 	if !a.holdsLock {
 		return
@@ -153,4 +171,6 @@ func (a *Attempt) releaseLock() {
 	}
 }
 
+// staysInInbox reports whether the event seq is still waiting in the inbox after this attempt, as far as the attempt
+// knows.
 func (a *Attempt) staysInInbox(seq int64) bool { return !slices.Contains(a.result.Gone, seq) }

@@ -7,46 +7,52 @@ import (
 	"time"
 )
 
-// audit notices that the database was rolled back, by a restore or a failover to an asynchronous
-// standby. Sequence numbers are then given out again, and new rows appear where no scan looks.
+// rollbackAudit detects that the database was rolled back, by a restore or by a failover to an asynchronous standby.
+// The database then assigns sequence numbers a second time, so new rows appear below the scans' positions, where they
+// would never be read.
 //
-// It checks the highest number, the rows just below the scan's position and, on PostgreSQL, whether the server is
-// still the same. While events arrive, it also looks through up to 10,000 older rows a minute for one that was
-// missed.
+// Probes look for three signs: the highest sequence number has decreased, the server has changed (on PostgreSQL), or an
+// undelivered row exists below the live scan's position. For the third sign, a regular audit lists the rows just below
+// that position. While events keep arriving, a deep audit also searches up to 10,000 older rows per minute.
 type rollbackAudit struct {
-	server               string
-	suspectsRollback     bool // until the next audit is done
-	lastProbeAt          time.Time
-	lastReadDuration     time.Duration // the last read
-	rowsSinceWriterProbe int           // rows that scans have read since the last mark
-	lastAuditAt          time.Time     // the rows just below the live scan
-	lastDeepAuditAt      time.Time     // a page of older rows
-	deepAuditCursor      int64         // where the next such page begins
-	highestAtDeepAudit   int64         // the highest number then: an idle process does not go through its timers again
+	server               string        // Probe.Server of the latest probe
+	suspectsRollback     bool          // set by suspectRollback, and cleared by the next audit
+	lastProbeAt          time.Time     // when a scan last planned a probe before its page
+	lastReadDuration     time.Duration // how long the latest read took
+	rowsSinceWriterProbe int           // how many rows the scans have read since the open writers were last listed
+	lastAuditAt          time.Time     // zero if an audit is needed at once
+	lastDeepAuditAt      time.Time
+	deepAuditCursor      int64 // the next deep audit starts after this sequence number
+	highestAtDeepAudit   int64 // Feed.highestSeq at the latest deep audit
 }
 
 const (
-	// failoverTime is less than any failover takes.
-	minFailoverTime   = 100 * time.Millisecond
+	// minFailoverTime is shorter than any real failover. For this long after a probe, no other server can answer.
+	minFailoverTime = 100 * time.Millisecond
+	// auditInterval is the time between regular audits, and auditWindow is how many sequence numbers each of them
+	// checks.
 	auditInterval     = 2 * time.Second
 	auditWindow       = 256
 	deepAuditInterval = time.Minute
 
-	// Polls reread rows until probes have moved the watermark. That is cheaper than a probe while
-	// they are fewer than a hundredth of a page.
+	// minWriterProbeInterval is the minimum time between two probes that list the open writers.
 	minWriterProbeInterval = 20 * time.Millisecond
-	serverProbeInterval    = minFailoverTime - 10*time.Millisecond
+	// serverProbeInterval is how long after a probe a read may be expected to end without needing a new probe. It
+	// leaves a margin below minFailoverTime.
+	serverProbeInterval = minFailoverTime - 10*time.Millisecond
 )
 
-// NewServer is the reason of a [Sink.Reset] that is only a precaution: nothing shows that commits were lost.
+// NewServer is the reason passed to [Sink.Reset] if the server has changed. That reset is only a precaution, because
+// nothing shows that commits were lost.
 const NewServer = "the server was restarted or replaced"
 
-// planProbes adds the probes that are due to the read of a scan.
+// planProbes adds the probes and audits that are due to r, a read of a scan.
 func (f *Feed) planProbes(now time.Time, r *Read) {
 	r.listsWritersAfter = len(f.slowWriters) > 0
 	sinceProbe := now.Sub(f.lastProbeAt)
 	// A read that ends too long after the last probe would need one behind it, in a request of its own.
 	isWatermarkProbeDue := sinceProbe+f.lastReadDuration >= serverProbeInterval || f.mayListWriters(now) && f.rowsSinceWriterProbe > f.Page/100
+	// A backlog's first read needs the highest sequence number for its overdueCursor.
 	needsHighestSeq := r.scan != &f.live && !r.overdueCursor.isInitialized
 	isProbeDue := sinceProbe >= auditInterval || f.Concurrent && isWatermarkProbeDue
 	r.probesBefore = r.isPeek || needsHighestSeq || isProbeDue
@@ -54,6 +60,8 @@ func (f *Feed) planProbes(now time.Time, r *Read) {
 		deliveredUpTo := f.live.deliveredUpTo
 		f.lastAuditAt, r.probesBefore = now, true
 		r.auditSpans = []Span{{max(0, deliveredUpTo-auditWindow), deliveredUpTo, auditWindow}}
+		// A new round of deep audits starts only if events have arrived, so an idle process does not keep searching
+		// through its timers.
 		if now.Sub(f.lastDeepAuditAt) >= deepAuditInterval && (f.deepAuditCursor > 0 || f.highestAtDeepAudit != f.highestSeq) {
 			f.lastDeepAuditAt, f.highestAtDeepAudit = now, f.highestSeq
 			r.auditSpans = append(r.auditSpans, Span{f.deepAuditCursor, deliveredUpTo, f.Page})
@@ -70,29 +78,34 @@ func (f *Feed) planProbes(now time.Time, r *Read) {
 	}
 }
 
-// suspect lets an audit come before any further event is delivered.
+// suspectRollback makes the next read a poll with an audit. Until that audit is done, this process's own sends are not
+// delivered without a read.
 func (f *Feed) suspectRollback() {
 	f.suspectsRollback, f.demand, f.live.lastRead = true, pollAtOnce, 0
 	f.lastProbeAt, f.lastAuditAt = time.Time{}, time.Time{}
 }
 
-// rolledBack reports whether a probe shows a rollback, and starts over if so.
+// detectRollback checks the probes of a read for signs of a rollback, and records what else they have found. After a
+// rollback it resets the Feed and the Sink, so that all slots are read again from the start, and returns true.
 func (f *Feed) detectRollback(now time.Time, r *Read, res *Result) bool {
 	probe := cmp.Or(res.probeBefore, res.probeAfter)
 	if probe == nil {
 		return false
 	}
 	reason, latest := "", cmp.Or(res.probeAfter, probe)
+	// Only an audit that was planned after the suspicion arose can clear it. A later suspicion has reset lastAuditAt.
 	f.suspectsRollback = f.suspectsRollback && (r.auditSpans == nil || f.lastAuditAt.IsZero())
 	switch {
 	case probe.LastIsExact && probe.Last < r.highestSeq:
 		reason = "sequence numbers went back"
 	case f.server != "" && latest.Server != f.server:
 		reason = NewServer
+	// The row of a slow writer can appear below the scan's position without any rollback.
 	case len(f.slowWriters) == 0 && slices.ContainsFunc(probe.Plain, f.hasMissedRow):
 		reason = "an event appeared among those that were read"
 	}
 	f.server, f.highestSeq, f.hasManyDeadRows = latest.Server, max(f.highestSeq, probe.Last), probe.HasManyDeadRows
+	// The second span is the deep audit. It continues where it stopped, or starts over if it has reached the end.
 	if len(probe.Plain) > 1 {
 		f.deepAuditCursor = 0
 		if probe.Plain[1].Upto < r.auditSpans[1].Upto {
@@ -113,7 +126,8 @@ func (f *Feed) detectRollback(now time.Time, r *Read, res *Result) bool {
 
 func (f *Feed) hasMissedRow(found SpanRows) bool { return slices.ContainsFunc(found.Rows, f.wasMissed) }
 
-// missed reports whether the live scan has passed a row without delivering it.
+// wasMissed reports whether row, which an audit has found below the live scan's position, should have been delivered
+// but is not in its mailbox.
 func (f *Feed) wasMissed(row Ref) bool {
 	if _, gone := f.goneDuringRead[row.Seq]; gone || !f.isLive(f.ownedSlotOf(row.Definition, row.Execution)) {
 		return false

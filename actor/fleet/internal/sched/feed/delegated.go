@@ -7,25 +7,28 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// delegation paces the extra sweeps for delegated events. Delegating a row gives it no new number, so
-// no scan finds it.
+// delegatedSweeps schedules extra passes of the urgent sweep, to find delegated events. Delegating a row does not give
+// it a new sequence number, so a scan that has already passed the row never finds it.
 type delegatedSweeps struct {
-	expectDelegatedUntil time.Time // more delegated events until then
-	sweepRequestedAt     time.Time // one sweep then, unless it is zero
-	offersInLastSweep    int       // that the last sweep read
-	// Of the last pass of either sweep: its first read, and how many delegated rows it has found.
+	expectDelegatedUntil time.Time // until this time, passes follow each other at delegatedSweepInterval
+	sweepRequestedAt     time.Time // the time for which a single pass was requested, or zero
+	offersInLastSweep    int       // how many offers the urgent sweep's latest pass has read
+	// Both sweeps read all delegated rows. These fields describe the latest finished pass of either sweep: the number
+	// of its first read, and how many delegated rows it found.
 	lastSweepFirstRead int64
 	delegatedCount     int
 }
 
 const (
+	// delegatedSweepInterval is the pause between passes while more delegated events are expected.
 	delegatedSweepInterval = 200 * time.Millisecond
-	// pausePerOffer bounds the rows that a process reads, however many stolen events are running.
+	// pausePerOffer lengthens the pause for each offer that the previous pass has read. Stolen events stay delegated
+	// while they run, so this limits the rows that a process reads per second, however many of them there are.
 	pausePerOffer = 2 * time.Millisecond
 )
 
-// IsOffer reports whether an event is delegated although no process has failed to handle it. Its owner
-// will see to it if nobody else does.
+// IsOffer reports whether e is an offer: an event that is delegated although no process has failed to handle it. If no
+// other process takes an offer, its owner eventually handles it.
 func IsOffer(e *store.InboxEntry) bool {
 	if !e.Passed || e.Attempts > 0 || !e.RetryAt.IsZero() {
 		return false
@@ -34,18 +37,19 @@ func IsOffer(e *store.InboxEntry) bool {
 	return text == ""
 }
 
-// ExpectDelegated polls often for delegated events for a while: where there was one, others follow.
+// ExpectDelegated makes the Feed sweep frequently for delegated events during the next Config.Horizon. The scheduler
+// calls it when more delegated events are likely to follow.
 func (f *Feed) ExpectDelegated(now time.Time) { f.expectDelegatedUntil = now.Add(f.Horizon) }
 
-// SweepDelegated polls for delegated events once, at least gap after the last time.
+// SweepDelegated requests one sweep for delegated events, at least gap after the previous one ended.
 func (f *Feed) SweepDelegated(gap time.Duration) {
 	if at := f.urgentSweep.lastPassEnded.Add(gap + f.offerPause()); f.sweepRequestedAt.IsZero() || at.Before(f.sweepRequestedAt) {
 		f.sweepRequestedAt = at
 	}
 }
 
-// SweepDelegatedAt polls for delegated events once, at a time. It reports false if that has to be later, since the last
-// sweep was long and recent.
+// SweepDelegatedAt requests one sweep for delegated events at the given time. If the pause after the previous sweep
+// ends later than that, it requests the sweep for the end of the pause, and returns false.
 func (f *Feed) SweepDelegatedAt(at time.Time) bool {
 	earliest := f.urgentSweep.lastPassEnded.Add(f.offerPause())
 	isInTime := !earliest.After(at)
@@ -58,17 +62,18 @@ func (f *Feed) SweepDelegatedAt(at time.Time) bool {
 	return isInTime
 }
 
-// ReadCount returns the number of the latest read.
+// ReadCount returns the number of reads that have begun, which is also the number of the latest read.
 func (f *Feed) ReadCount() int64 { return f.readCount }
 
-// LastDelegatedListing returns the number of a read. All events that were delegated since before it, and still are, were delivered
-// by it or by a later one.
+// LastDelegatedListing returns the number of the read that began the latest complete listing of delegated rows. Every
+// event that has been delegated since before that read was delivered by that read or a later one.
 func (f *Feed) LastDelegatedListing() int64 { return f.lastSweepFirstRead }
 
-// DelegatedCount returns about how many events are delegated in the whole inbox.
+// DelegatedCount returns the approximate number of delegated events in the whole inbox.
 func (f *Feed) DelegatedCount() int { return f.delegatedCount }
 
-// countDelegated takes a page of either sweep, after the sweep has moved on.
+// countDelegated counts the delegated rows in a page of either sweep, and publishes the total at the end of a pass. It
+// must be called after the sweep's cursor has been advanced.
 func (d *delegatedSweeps) countDelegated(w *sweep, rows []store.InboxEntry) {
 	for i := range rows {
 		if rows[i].Passed {
@@ -80,11 +85,13 @@ func (d *delegatedSweeps) countDelegated(w *sweep, rows []store.InboxEntry) {
 	}
 }
 
+// offerPause returns the extra pause before the next sweep for delegated events: see pausePerOffer.
 func (d *delegatedSweeps) offerPause() time.Duration {
 	return time.Duration(d.offersInLastSweep) * pausePerOffer
 }
 
-// sweptDelegated takes a page of the urgent sweep.
+// noteUrgentPage counts the offers in a page of the urgent sweep. The last page of a pass also fulfils any request for
+// a sweep.
 func (d *delegatedSweeps) noteUrgentPage(rows []store.InboxEntry, isFirstPage, isLastPage bool) {
 	if isFirstPage {
 		d.offersInLastSweep = 0

@@ -9,52 +9,60 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A job that was sent with a priority passes the rows that a scan has yet to read. While a scan is behind, the first
-// such jobs are listed at intervals, and those that are news are fetched with all that goes before them. The list has
-// no position, so neither a late commit nor a rollback can get behind it.
+// A scan reads rows in the order of their arrival, so a job with a high priority could wait behind a long backlog
+// before the scheduler even sees it. Express reads let such a job overtake the unread rows. They have two steps:
 //
-// All plain events of jobs are starts, and only those have an index by execution. What goes before an event of a workflow
-// cannot be found, so only a start passes that is known to be the first event of its id.
+//   - While a scan is behind, a list of the first jobs with a priority is read at intervals. The list keeps no cursor,
+//     so neither a late commit nor a rollback can make it miss a row.
+//   - The listed jobs that have not been delivered yet are fetched, together with all earlier events of their
+//     executions.
+//
+// The fetch relies on the index of start events by execution. That index covers all plain events of a job, but not
+// those of a workflow. A workflow's start can therefore overtake only if it is known to be the first event of its id.
 
 const (
+	// expressInterval is the minimum pause between two lists.
 	expressInterval = 200 * time.Millisecond
-	// expressPause is how many times as long as a list has taken the next one waits at least.
+	// expressPauseFactor lengthens the pause after a slow list, to this multiple of the list's duration.
 	expressPauseFactor = 8
-	// A fetch is for so many executions. One that has maxStarts waiting is left to the scan.
+	// One fetch reads at most maxFetchExecutions executions. An execution with maxFetchStarts or more waiting starts is
+	// left to the scan.
 	maxFetchExecutions, maxFetchStarts = 100, 100
 )
 
-// express is the Feed's part in it.
+// expressState is what the Feed remembers between express reads.
 type expressState struct {
-	toFetch    []Ref     // name the executions that are to be fetched
-	nextListAt time.Time // of the next list
-	lastRead   int64     // its last read
-	// declined are the listed rows of workflows that have to wait for the scan, so that they are fetched only once.
+	toFetch    []Ref     // rows whose executions are waiting to be fetched
+	nextListAt time.Time // the earliest time for the next list
+	lastRead   int64     // the number of the latest express read
+	// leftToScan holds the sequence numbers of listed workflow rows that turned out to be unable to overtake.
+	// Remembering them avoids fetching them again after every list.
 	leftToScan map[int64]bool
 }
 
-// expressRead is a list of some definitions, or else a fetch of some rows.
+// expressRead is the plan for one express read. It is a fetch if rows is not empty, and a list otherwise.
 type expressRead struct {
-	definitions []string
-	rows        []Ref
-	ofWorkflows bool            // all of those rows are, or else none
-	reusesIDs   map[string]bool // see Config.Reused
+	definitions []string        // the definitions to list
+	rows        []Ref           // the rows whose executions are fetched
+	ofWorkflows bool            // the rows belong to workflows; one fetch never mixes workflows and jobs
+	reusesIDs   map[string]bool // see Config.ReusesIDs
 }
 
-// mayPass reports whether any event of a definition can pass a backlog.
+// canOvertake reports whether express reads apply to a definition.
 func (f *Feed) canOvertake(definition string) bool {
 	return f.Jobs[definition] || f.Workflows[definition]
 }
 
-// followCancel takes an urgent event of a slot that is behind. A job that it cancels passes too, so that the job's start is
-// dropped now, and its caller hears of that.
+// expediteCancelledJob is called with each new urgent event of a slot in a backlog. If the event cancels a job, the job
+// is queued for a fetch. Its start is then dropped, and its caller is told, without waiting for the backlog.
 func (f *Feed) expediteCancelledJob(e *store.InboxEntry) {
 	if f.Jobs[e.DefinitionID] && RowOf(e).Class == inboxrow.Cancel && len(f.express.toFetch) < f.Page {
 		f.express.toFetch = append(f.express.toFetch, Ref{e.Seq, e.DefinitionID, e.ExecutionID})
 	}
 }
 
-// jobsBehind returns the definitions of jobs and workflows that may have many rows which no scan has read.
+// expressDefinitions returns the job and workflow definitions that may have many unread rows. A backlog counts if its
+// first page was not enough, or if it is waiting for room. Live slots count during a flood.
 func (f *Feed) expressDefinitions() (definitions []string) {
 	for _, b := range f.backlogs {
 		if f.canOvertake(b.definition) && (b.lastRead > 0 || f.sink.Room(b.definition) != Plenty) {
@@ -72,7 +80,8 @@ func (f *Feed) expressDefinitions() (definitions []string) {
 	return slices.Compact(definitions)
 }
 
-// expressDue returns when the next such read is due, if one is needed. None is while a rollback is suspected.
+// expressDue reports whether an express read is needed, and when it is due. While a rollback is suspected, express
+// reads wait for the live scan's audit.
 func (f *Feed) expressDue(now time.Time) (at time.Time, isNeeded bool) {
 	if f.suspectsRollback && len(f.live.slots) > 0 {
 		return now, false
@@ -87,6 +96,7 @@ func (f *Feed) expressDue(now time.Time) (at time.Time, isNeeded bool) {
 	return f.express.nextListAt, f.express.nextListAt.After(now) || len(f.expressDefinitions()) > 0
 }
 
+// planExpressRead returns a fetch of the first rows in toFetch, or a list if there is nothing to fetch.
 func (f *Feed) planExpressRead(now time.Time) *Read {
 	x := &f.express
 	x.lastRead = f.readCount
@@ -96,6 +106,7 @@ func (f *Feed) planExpressRead(now time.Time) *Read {
 		return r
 	}
 	ofWorkflows := f.Workflows[x.toFetch[0].Definition]
+	// Jobs and workflows are fetched differently, so the batch ends where the kind changes.
 	n := 1
 	for n < min(len(x.toFetch), maxFetchExecutions) && f.Workflows[x.toFetch[n].Definition] == ofWorkflows {
 		n++
@@ -106,7 +117,8 @@ func (f *Feed) planExpressRead(now time.Time) *Read {
 	return r
 }
 
-// perform reads the plain rows before those with a due time, so that none of the latter is missing which goes before them.
+// perform sends the requests of a list or a fetch. A fetch of jobs reads their plain starts first, and then their timed
+// rows up to until. In that order it cannot miss a timed row that precedes one of the starts.
 func (x *expressRead) perform(src Source, until time.Time, page int) *Result {
 	res := &Result{}
 	if len(x.rows) == 0 {
@@ -123,6 +135,8 @@ func (x *expressRead) perform(src Source, until time.Time, page int) *Result {
 	var seqs []int64
 	var ids []string
 	for i, startsOfExecution := range starts {
+		// An execution is fetched with all of its starts or not at all, and a list that reached the limit may be
+		// incomplete.
 		if len(startsOfExecution) < maxFetchStarts && len(seqs) < page {
 			seqs, ids = append(seqs, startsOfExecution...), append(ids, x.rows[i].Execution)
 			res.prioritized = append(res.prioritized, x.rows[i])
@@ -137,7 +151,8 @@ func (x *expressRead) perform(src Source, until time.Time, page int) *Result {
 	return res
 }
 
-// fetchFirsts reads the rows that are the first of their executions. Only urgent events go before those.
+// fetchFirstEvents is the fetch for workflows. It reads the requested rows, and keeps those that are known to be the
+// first event of their execution. Only urgent events can precede such a row, so it also reads those.
 func (x *expressRead) fetchFirstEvents(src Source, page int) *Result {
 	seqs := make([]int64, len(x.rows))
 	for i, row := range x.rows {
@@ -146,7 +161,7 @@ func (x *expressRead) fetchFirstEvents(src Source, page int) *Result {
 	rows, err := src.Inbox(store.InboxQuery{Seqs: seqs, Limit: len(seqs)})
 	res := &Result{Err: err}
 	for _, e := range rows {
-		// At a reused id, a start could overtake a message that was meant for the previous run.
+		// If the workflow reuses ids, a start could overtake a message that was meant for the previous run.
 		isOnlyRun := record.ClaimedSubject(&e.Event) && e.At.IsZero() && !x.reusesIDs[e.DefinitionID]
 		if (record.HasNewID(&e.Event) || isOnlyRun) && !e.Replayed {
 			res.rows = append(res.rows, e)
@@ -159,7 +174,8 @@ func (x *expressRead) fetchFirstEvents(src Source, page int) *Result {
 	return res
 }
 
-// expressed takes a list or a fetch.
+// finishExpressRead processes the result of an express read. After a list it queues the fetches, and after a fetch it
+// delivers the rows.
 func (f *Feed) finishExpressRead(now time.Time, r *Read, res *Result) {
 	if len(r.express.rows) == 0 {
 		f.queueFetches(res.prioritized)
@@ -175,7 +191,8 @@ func (f *Feed) finishExpressRead(now time.Time, r *Read, res *Result) {
 			f.express.leftToScan[row.Seq] = true
 		}
 	}
-	// What falls due after all that the read has seen may be younger than a plain row that it could not see.
+	// A plain row may have arrived just after the fetch. A delayed row that falls due later than everything the fetch
+	// has seen could overtake that row, so it is left to the scan.
 	latestArrival := r.began.UnixMicro()
 	for i := range res.rows {
 		latestArrival = max(latestArrival, res.rows[i].Event.CreatedTime.UnixMicro())
@@ -188,7 +205,8 @@ func (f *Feed) finishExpressRead(now time.Time, r *Read, res *Result) {
 	f.deliverRows(slices.Concat(res.timedRows, res.rows), nil, isDeliverable)
 }
 
-// takeList keeps one row of each execution that this process owns, if that row has not been delivered.
+// queueFetches adds the rows of a list to toFetch. It takes one undelivered row for each execution that this process
+// owns. It also drops the rows from leftToScan that are no longer listed.
 func (f *Feed) queueFetches(rows []Ref) {
 	listed := make(map[executionKey]bool)
 	previouslyLeft := f.express.leftToScan

@@ -1,28 +1,43 @@
-// Package feed decides what a process reads from the inbox, and when. It delivers an event only
-// together with, or after, those that go before it.
+// Package feed decides what a process reads from the inbox, and when. It keeps the order of each execution's events: an
+// event is delivered to the scheduler only together with, or after, the events that precede it.
 //
-// A [Feed] has no goroutine, lock, clock or connection. Its caller asks [Feed.NextRead] for a read, has
-// it performed, and reports back to [Feed.ReadDone]. One read is in flight at a time.
+// A [Feed] has no goroutine, lock, clock or connection. Its caller gets a read from [Feed.NextRead], runs it with
+// [Read.Perform], and passes the result to [Feed.ReadDone]. Only one read is in flight at a time.
 //
-// # Reading
+// # The ordinary case
 //
-// A process delivers its own sends without a read where it can (shortcut.go), and otherwise polls. A busy sender
-// first reads only the highest number, and skips the poll if its own sends account for it. Timers are read ahead
-// (sweep.go, heard.go). On PostgreSQL a row may become visible after one with a higher number, so each poll rereads
-// from the watermark (watermark.go). On rqlite, cheap reads of the highest number tell when to poll (glance.go).
+// Each inbox row has a sequence number. The live scan reads the rows of the process's slots in that order, and
+// remembers how far it has come (scan.go). One read of the live scan is called a poll, and poll_timing.go decides when
+// the next poll is due. Events that this process has sent itself are usually delivered without a poll (own_sends.go).
 //
-// A slot that was just gained has a scan of its own until it has caught up. So has a definition that has run out of
-// memory, or is flooded beside a more urgent one (passing.go). Each page of that scan comes with the timers and
-// delegated events of its executions, so the new owner handles them in the order in which the old one would have.
-// Jobs and new runs that were sent with a priority pass what a scan has yet to read (express.go).
+// Timers and delayed events, called delayed rows here, are needed in the order of their due times. The timer sweep
+// reads them shortly before they fall due (sweep.go, poll_progress.go). The term timed rows also includes urgent and
+// delegated rows, because those are stored with the two reserved due times of package inboxrow.
+//
+// # Backlogs
+//
+// A slot that the process has just gained may have many unread rows, which must not delay the new events of other
+// slots. It therefore gets a separate scan, called a backlog, until it has caught up. So do the slots of a definition
+// that has run out of memory, or whose events flood the inbox while a more urgent definition is running (flood.go).
+// Each page of a backlog is read together with the timed rows of its executions, so that a new owner handles events in
+// the same order as the old owner would have.
+//
+// Some rows must not wait for a backlog. The urgent sweep finds urgent and delegated rows (sweep.go, wakes.go), and
+// express reads find jobs and new runs that were sent with a priority (express.go).
+//
+// # Differences between databases
+//
+// On PostgreSQL, a row can become visible after a row with a higher sequence number, so each poll rereads the rows
+// above a watermark (watermark.go). rqlite sends no notifications, so cheap reads of the highest sequence number show
+// when to poll (glance.go). Any database can be rolled back to an earlier state, which audit.go detects.
 //
 // # Dead rows
 //
-// Under an old snapshot of PostgreSQL, a read pays for each removed row in its range, and no LIMIT bounds that. So
-// scans only move forward, and the highest number comes from the sequence. Two reads do go back, as a safety net: the
-// audit for rollbacks, and the sweep for timers. Both read less while the server's statistics count more than 10,000
-// dead rows. The audit then checks 10,000 numbers a minute, and a sweep skips what was due before the previous sweep
-// began, except for delegated rows.
+// While PostgreSQL has an old snapshot open, a read pays for each deleted row in its range, and no LIMIT bounds that
+// cost. Scans therefore only move forward, and the highest sequence number is read from the sequence instead of the
+// table. Two reads do go back, as a safety net: the audit for rollbacks, and the timer sweep. Both read less while the
+// server's statistics count more than 10,000 dead rows. The audit then checks 10,000 sequence numbers per minute, and
+// the sweep skips the rows that were due before its previous pass began, except for delegated rows.
 package feed
 
 import (
@@ -34,65 +49,67 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Config sets up a Feed.
+// Config holds the settings of a Feed.
 type Config struct {
-	// Page is the most rows in one read.
+	// Page is the maximum number of rows in one page.
 	Page int
-	// Horizon is how far ahead delayed events are read.
+	// Horizon is how long before its due time a delayed row may be read.
 	Horizon time.Duration
-	// MaxEarlyEvents bounds the events that a sweep delivers before they are due.
+	// MaxEarlyEvents limits how many events one pass of the timer sweep delivers before they are due.
 	MaxEarlyEvents int
-	// Concurrent tells that transactions run concurrently, so that a sequence number may become
-	// visible after a higher one.
+	// Concurrent is true if the database runs write transactions concurrently, so that a row can become visible after a
+	// row with a higher sequence number.
 	Concurrent bool
-	// MaxWriterWait is how long polls reread rows for the sake of a writer that is still open.
+	// MaxWriterWait is how long an open transaction may hold the watermark back: see watermark.go.
 	MaxWriterWait time.Duration
-	// Priorities has those of the definitions.
+	// Priorities holds the priority of each definition.
 	Priorities map[string]int
-	// Jobs has the definitions whose only plain events are starts, and Workflows those of runs.
+	// Jobs is the set of job definitions, whose only plain events are starts. Workflows is the set of workflow
+	// definitions.
 	Jobs, Workflows map[string]bool
-	// ReusesIDs has the workflows whose ids may have one run after another.
+	// ReusesIDs is true for the workflows that can start a new run under the id of a finished run.
 	ReusesIDs map[string]bool
 }
 
-// Room is how much more a definition can take into memory.
+// Room describes how many more events of a definition the scheduler can keep in memory.
 type Room uint8
 
 // The amounts of room.
 const (
 	Plenty Room = iota
-	Busy        // it has enough to do, so a backlog is read only as it is worked off
-	Full        // even new events stay in the database
+	Busy        // the definition has enough to do, so its backlog is read only as fast as its events are handled
+	Full        // even new events must stay in the database
 )
 
-// Sink takes what a Feed finds.
+// Sink receives the events that a Feed finds, and answers its questions about mailboxes. The scheduler implements it.
 type Sink interface {
-	// Put delivers an event of an owned slot, perhaps again. A stale one may be gone already.
+	// Put delivers an event of an owned slot. The same event may be delivered several times. If stale is true, the row
+	// may have been changed or removed since it was read.
 	Put(e *store.InboxEntry, stale bool)
-	// PutUnstored is Put for an event whose execution was not stored at some moment of the request that began at a time.
-	// No task of that execution has ended since.
+	// PutUnstored is like Put, but also reports that the event's execution did not exist at some moment of the request
+	// that began at readBegan. No task of that execution has ended since, so the scheduler may skip loading it.
 	PutUnstored(e *store.InboxEntry, readBegan time.Time)
 	// PutGuest delivers a delegated event of a slot that this process does not own.
 	PutGuest(e *store.InboxEntry)
-	// Has reports whether the execution has a mailbox, and whether the event is in it.
+	// Has reports whether the row's execution has a mailbox, and whether the row's event is in that mailbox.
 	Has(Ref) (mailbox, event bool)
 	// HasOrdinary reports whether the execution's mailbox has an event that is not urgent.
 	HasOrdinary(definition, id string) bool
-	// Room tells how much more the definition can take.
+	// Room reports how many more events of the definition the scheduler can keep in memory.
 	Room(definition string) Room
-	// Started counts the tasks of the definition.
+	// Started returns the number of tasks that the definition has started so far.
 	Started(definition string) int64
-	// Reset forgets all events and states, since the database may have been rolled back.
+	// Reset discards all events and cached states, because the database may have been rolled back.
 	Reset(why string)
 }
 
-// Ref names a row.
+// Ref identifies an inbox row and its execution.
 type Ref struct {
 	Seq                   int64
 	Definition, Execution string
 }
 
-// RowOf interprets an entry.
+// RowOf returns the class and times that determine an entry's place among the events of its execution.
 func RowOf(e *store.InboxEntry) inboxrow.Row {
 	return inboxrow.Columns{
 		Seq: e.Seq, Kind: e.Event.Kind, Created: e.Event.CreatedTime, At: e.At, RetryAt: e.RetryAt,
@@ -101,29 +118,29 @@ func RowOf(e *store.InboxEntry) inboxrow.Row {
 	}.Row()
 }
 
-// Feed is the reader of one process.
+// Feed tracks which inbox rows one process has read, and plans its next read.
 type Feed struct {
 	Config
 	sink Sink
 
-	slots       map[int64]*slot
-	live        scan    // of the slots that have caught up
-	backlogs    []*scan // of the others
-	timerSweep  sweep   // delayed events of live slots
-	urgentSweep sweep   // urgent events of the other slots, and delegated ones
+	slots       map[int64]*slot // the owned slots, by id
+	live        scan            // the scan of all slots that have caught up
+	backlogs    []*scan         // the scans of the other slots
+	timerSweep  sweep           // reads the delayed rows of live slots
+	urgentSweep sweep           // reads the urgent rows of the other slots, and all delegated rows
 	express     expressState
-	// backlogsServed is the last read of any backlog.
+	// lastBacklogRead is the number of the latest read that served any backlog.
 	lastBacklogRead int64
-	// covered is the due time up to which all delayed events of live slots were delivered.
+	// timersCoveredUntil is the due time up to which all delayed rows of live slots have been delivered.
 	timersCoveredUntil time.Time
-	// cluttered is [Probe.HasManyDeadRows].
+	// hasManyDeadRows is [Probe.HasManyDeadRows] of the latest probe.
 	hasManyDeadRows bool
-	// fullPages is how many the live scan has read in a row.
+	// fullPagesInARow counts the consecutive full pages of the live scan: see flood.go.
 	fullPagesInARow int
-	// caughtUp has the number up to which the last backlog of each definition was read.
+	// caughtUpTo holds, for each definition, the sequence number at which its latest backlog caught up.
 	caughtUpTo map[string]int64
 
-	highestSeq int64 // the highest sequence number that is known to be given out
+	highestSeq int64 // the highest sequence number that the database is known to have assigned
 	ownSends
 	watermark
 	rollbackAudit
@@ -132,26 +149,32 @@ type Feed struct {
 	pollProgress
 	delegatedSweeps
 
-	readCount int64 // how many were begun
-	inFlight  *Read
-	roundTrip time.Duration
-	// What changed during the read in flight, whose rows may be older.
+	// readCount is the number of reads that have begun. Reads are numbered from 1, so it is also the number of the
+	// latest read.
+	readCount int64
+	inFlight  *Read         // nil between reads
+	roundTrip time.Duration // see RoundTrip
+	// The read in flight may return rows as they were before a change that this process has made meanwhile. These sets
+	// record such changes until the read is done: see MarkGone, MarkStale and MarkWritten.
 	goneDuringRead    map[int64]struct{}
 	staleDuringRead   map[executionKey]struct{}
 	writtenDuringRead map[executionKey]struct{}
 }
 
+// executionKey identifies an execution in maps.
 type executionKey struct{ definition, id string }
 
-// slot is live if its scan is the Feed's live one, and catching up otherwise.
+// slot is a slot that this process owns. It is called live if it belongs to the live scan. Otherwise it belongs to a
+// backlog.
 type slot struct {
 	id             int64
 	definition     string
-	ownsExecution  func(execution string) bool // others may own a part of it
-	scan           *scan
-	index          int   // in scan.slots
-	addedAfterRead int64 // the last read that began before
-	// workedAt is the latest time at which this process, or an earlier owner, may have stored one of its executions.
+	ownsExecution  func(execution string) bool // a slot can be split between several processes
+	scan           *scan                       // the scan that reads the slot
+	index          int                         // the slot's position in scan.slots
+	addedAfterRead int64                       // the number of the last read that began before the slot was added
+	// lastWrittenAt is the latest time at which this process, or an earlier owner, may have written an execution of the
+	// slot.
 	lastWrittenAt time.Time
 }
 
@@ -165,14 +188,18 @@ func New(c Config, sink Sink) *Feed {
 	}
 }
 
-// AddSlot begins to read a slot from its first event.
+// AddSlot starts reading a slot from its first event. ownsExecution selects the executions that this process owns, in
+// case the slot is split.
+//
+// A process usually gains several slots at once. The new slots of a definition therefore share one backlog, whose first
+// read waits briefly for more of them.
 func (f *Feed) AddSlot(now time.Time, definition string, id int64, ownsExecution func(execution string) bool) {
 	s := &slot{ownsExecution: ownsExecution, id: id, definition: definition, addedAfterRead: f.readCount, lastWrittenAt: now}
 	f.slots[id] = s
 	i := slices.IndexFunc(f.backlogs, func(b *scan) bool { return b.definition == definition && b.isNew() })
 	if i < 0 {
 		i = len(f.backlogs)
-		f.backlogs = append(f.backlogs, &scan{definition: definition, notBefore: now.Add(minDebounce)}) // slots come in groups
+		f.backlogs = append(f.backlogs, &scan{definition: definition, notBefore: now.Add(minDebounce)})
 	}
 	f.backlogs[i].add(s)
 }
@@ -185,7 +212,8 @@ func (f *Feed) RemoveSlot(id int64) {
 	f.backlogs = slices.DeleteFunc(f.backlogs, func(b *scan) bool { return len(b.slots) == 0 })
 }
 
-// Throttle leaves new events of a definition in the database until it has room again.
+// Throttle leaves the new events of a definition in the database until the definition has room again. It does so by
+// moving the definition's slots to a backlog, because backlogs are read only while there is room.
 func (f *Feed) Throttle(definition string) {
 	f.moveToBacklog(definition)
 	for _, b := range f.backlogs {
@@ -193,10 +221,13 @@ func (f *Feed) Throttle(definition string) {
 	}
 }
 
-// setAside gives the live slots of a definition a scan of their own. It returns nil if there are none.
+// moveToBacklog moves the live slots of a definition to a new backlog, which continues from the live scan's position.
+// It returns that backlog, or nil if the definition has no live slots.
 func (f *Feed) moveToBacklog(definition string) *scan {
 	b := &scan{definition: definition, deliveredUpTo: f.live.deliveredUpTo, position: f.live.deliveredUpTo}
-	for _, s := range slices.Backward(f.live.slots) { // A removal moves only a slot that this loop has passed.
+	// Removing a slot moves the last slot into its place. Going backward ensures that the loop has already seen that
+	// slot.
+	for _, s := range slices.Backward(f.live.slots) {
 		if s.definition == definition {
 			f.live.remove(s)
 			b.add(s)
@@ -209,7 +240,8 @@ func (f *Feed) moveToBacklog(definition string) *scan {
 	return b
 }
 
-// MarkGone tells that a row was removed or parked.
+// MarkGone records that a row was removed or parked, so that neither the read in flight nor a held send delivers it
+// again.
 func (f *Feed) MarkGone(seq int64) {
 	if seq == f.singleCallSeq {
 		f.isSingleCallAnswered = true
@@ -222,14 +254,16 @@ func (f *Feed) MarkGone(seq int64) {
 	}
 }
 
-// MarkStale tells that rows of an execution may have changed, such as timers that were stopped.
+// MarkStale records that rows of an execution may have changed, for example because a commit stopped its timers. If the
+// read in flight returns rows of that execution, they are delivered as stale.
 func (f *Feed) MarkStale(definition, id string) {
 	if f.inFlight != nil {
 		f.staleDuringRead[executionKey{definition, id}] = struct{}{}
 	}
 }
 
-// MarkWritten tells that this process may have stored an execution, as when a task has ended.
+// MarkWritten records that this process may have written an execution, for example because one of its tasks has ended.
+// An earlier request's finding that the execution does not exist is then no longer passed to [Sink.PutUnstored].
 func (f *Feed) MarkWritten(now time.Time, definition, id string) {
 	if s := f.slots[store.Slot(definition, id)]; s != nil {
 		s.lastWrittenAt = now
@@ -239,7 +273,7 @@ func (f *Feed) MarkWritten(now time.Time, definition, id string) {
 	}
 }
 
-// slotOf returns the slot of an execution, or nil if this process does not own it.
+// ownedSlotOf returns the slot of an execution, or nil if this process does not own the execution.
 func (f *Feed) ownedSlotOf(definition, id string) *slot {
 	if s := f.slots[store.Slot(definition, id)]; s != nil && s.definition == definition && s.ownsExecution(id) {
 		return s
@@ -247,17 +281,19 @@ func (f *Feed) ownedSlotOf(definition, id string) *slot {
 	return nil
 }
 
+// isLive reports whether s belongs to the live scan. s may be nil.
 func (f *Feed) isLive(s *slot) bool { return s != nil && s.scan == &f.live }
 
-// ReadDone takes the result of the read in flight.
+// ReadDone processes the result of the read in flight, and delivers its rows to the Sink.
 func (f *Feed) ReadDone(now time.Time, res *Result) {
 	r := f.inFlight
 	switch {
 	case res.Err != nil:
 		f.retryAt = now.Add(retryInterval)
-		f.suspectRollback()
+		f.suspectRollback() // the failure may be part of a failover
 	case f.detectRollback(now, r, res), f.updateWatermark(now, r, res):
-		f.Notify(now) // the rows do not count
+		// The scans have been moved back. The rows of this read could overtake earlier events, so they are read again.
+		f.Notify(now)
 	case r.isPeek:
 		f.finishPeek(now, res.probeBefore.Last)
 	case r.express != nil:
@@ -272,14 +308,15 @@ func (f *Feed) ReadDone(now time.Time, res *Result) {
 	clear(f.staleDuringRead)
 	clear(f.writtenDuringRead)
 	f.lastReadDuration = now.Sub(r.began)
+	// The estimate falls at once, but rises only by an eighth of the difference per read.
 	f.roundTrip = min(f.lastReadDuration, f.roundTrip+(f.lastReadDuration-f.roundTrip)/8)
 }
 
-// RoundTrip returns about how long the quickest of the recent reads took.
+// RoundTrip estimates the time of a round trip to the database, from the quickest recent reads.
 func (f *Feed) RoundTrip() time.Duration { return f.roundTrip }
 
-// deliver hands on the rows of owned slots that are wanted, and offers delegated ones of other slots.
-// unstored is [Page.Unstored], or nil.
+// deliverRows passes rows of the read in flight to the Sink. A row of an owned slot is delivered if isWanted accepts
+// it, and a row of another slot if it is delegated. unstored is [Page.Unstored], or nil.
 func (f *Feed) deliverRows(rows []store.InboxEntry, unstored []int64, isWanted func(*slot, *store.InboxEntry) bool) {
 	for i := range rows {
 		e := &rows[i]
@@ -294,13 +331,14 @@ func (f *Feed) deliverRows(rows []store.InboxEntry, unstored []int64, isWanted f
 			_, wasUnstored := slices.BinarySearch(unstored, e.Seq)
 			f.deliverRow(e, wasUnstored)
 			if f.isLive(s) && e.Seq > f.live.deliveredUpTo {
-				f.known[e.Seq] = nil
+				f.known[e.Seq] = nil // the event must not be delivered again as one of this process's own sends
 			}
 		}
 	}
 }
 
-// put delivers a copy of a row, or one event that waits would keep its whole page.
+// deliverRow passes a row of an owned slot to the Sink. wasUnstored is true if the read found that the row's execution
+// does not exist. The row is copied, because a pointer into the page would keep the whole page in memory.
 func (f *Feed) deliverRow(e *store.InboxEntry, wasUnstored bool) {
 	key := executionKey{e.DefinitionID, e.ExecutionID}
 	_, isStale := f.staleDuringRead[key]
@@ -312,7 +350,7 @@ func (f *Feed) deliverRow(e *store.InboxEntry, wasUnstored bool) {
 	}
 }
 
-// DeliveredUpTo returns a number up to which all plain rows of an owned slot were delivered.
+// DeliveredUpTo returns a sequence number up to which all plain rows of the owned slot id have been delivered.
 func (f *Feed) DeliveredUpTo(id int64) int64 {
 	upTo := f.slots[id].scan.deliveredUpTo
 	for _, s := range f.slowWriters {
@@ -321,7 +359,8 @@ func (f *Feed) DeliveredUpTo(id int64) int64 {
 	return upTo
 }
 
-// IsCurrent reports whether all that is due in an owned slot was delivered, but for few rows beyond [Feed.DeliveredUpTo].
+// IsCurrent reports whether the owned slot id is nearly up to date: all of its due events have been delivered, except
+// possibly for those in a limited range of sequence numbers above [Feed.DeliveredUpTo].
 func (f *Feed) IsCurrent(now time.Time, id int64) bool {
 	return f.isLive(f.slots[id]) && f.maySkipPoll(now) && f.highestSeq-f.live.deliveredUpTo <= int64(maxKnownPages*f.Page)
 }

@@ -6,14 +6,17 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// The live scan reads all definitions by one cursor, so an urgent event would wait until a flood before it has been
-// read. The flood's definition therefore gets a scan of its own, and the live scan passes it. That costs a second
-// request for each page, so it is only done for the sake of a higher priority.
+// The live scan reads all definitions with one cursor. If one definition floods the inbox, a later event of a more
+// urgent definition would have to wait until the whole flood has been read. The flooding definition is therefore moved
+// to a backlog, so that the live scan can skip its rows. A backlog costs a second request for each page, so this is
+// done only if a definition with a higher priority is live.
 
-// floodPages is how many full pages in a row make a flood. A busy fleet often fills one.
+// floodPages is the number of consecutive full pages that count as a flood. One is not enough, because a busy fleet
+// often fills a single page.
 const floodPages = 2
 
-// passFlood takes a page of the live scan.
+// detectFlood is called with each page of the live scan. If the page is part of a flood that delays a more urgent
+// definition, it moves the page's most frequent definition to a backlog.
 func (f *Feed) detectFlood(rows []store.InboxEntry, isFull bool) {
 	if !isFull {
 		f.fullPagesInARow = 0
@@ -24,7 +27,8 @@ func (f *Feed) detectFlood(rows []store.InboxEntry, isFull bool) {
 		return
 	}
 	flooded := commonestDefinition(rows)
-	// Rows above the watermark are read again. Their scan would catch up at once, and bring the live one back to them.
+	// Rows above the watermark are read repeatedly, and must not count as a new flood. Their backlog would catch up at
+	// once, and merging it would rewind the live scan to the same rows.
 	if rows[len(rows)-1].Seq <= f.caughtUpTo[flooded] {
 		return
 	}
@@ -37,6 +41,7 @@ func (f *Feed) detectFlood(rows []store.InboxEntry, isFull bool) {
 	}
 }
 
+// commonestDefinition returns the definition that has the most rows.
 func commonestDefinition(rows []store.InboxEntry) (commonest string) {
 	counts := make(map[string]int)
 	for i := range rows {

@@ -2,29 +2,32 @@ package feed
 
 import "time"
 
-// A cluster sends no notifications, and a poll costs it a round of heartbeats. So the process glances at the highest
-// number, which one node tells by itself, and polls when that has moved. The number is never more than a reason to
-// poll: if it is out of date or wrong, an event waits for the next regular poll.
+// An rqlite cluster sends no notifications, and frequent polls are expensive because each costs the cluster a round of
+// heartbeats. The process therefore glances instead: it reads the highest sequence number from a single node, and polls
+// when that number has changed. A glance only triggers polls. If its result is outdated or wrong, an event just waits
+// for the next regular poll.
 
-// An event of another process waits half of the pause between two glances on average.
+// These constants set the pause between two glances. On average, an event from another process waits for half of it.
 const (
-	// GlanceInterval is the pause of an idle process.
+	// GlanceInterval is the pause while the process is idle.
 	GlanceInterval = 150 * time.Millisecond
-	// ActiveGlanceInterval is the pause for ActivePeriod after a poll has found a new event, since more are likely to come.
+	// ActiveGlanceInterval is the pause after a poll has found a new event, because more events are likely to follow.
 	ActiveGlanceInterval = 40 * time.Millisecond
-	// ActivePeriod is how long a process stays active.
+	// ActivePeriod is how long ActiveGlanceInterval applies after such a poll.
 	ActivePeriod = 30 * time.Second
 )
 
-// glances is what the Feed knows of them.
+// glanceState records the result of the latest glance.
 type glanceState struct {
-	isGlancing     bool
-	lastGlancedSeq int64 // the number that the last one saw
+	isGlancing     bool  // at least one glance has succeeded
+	lastGlancedSeq int64 // the highest sequence number that the latest glance saw
 }
 
-// Glanced takes the highest number, as a glance has seen it. From the first call on, polls are as rare as with notifications.
+// Glanced records the highest sequence number that a glance has seen, and requests a poll if the number is new. After
+// the first call, an idle process polls as rarely as it would with notifications.
 func (f *Feed) Glanced(now time.Time, last int64) {
-	// The live scan does not pass the numbers of others' slots at once, so each number counts only once.
+	// If the number belongs to another process's slot, the live scan may stay below it for a while. Comparing with the
+	// previous glance prevents a poll at every glance during that time.
 	if last != f.lastGlancedSeq && last > f.live.deliveredUpTo {
 		f.Notify(now)
 	}

@@ -7,21 +7,24 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// smallEvent is the size up to which an event is not worth a second read to save memory.
+// maxSmallEventSize is the size in bytes up to which an event's data always stays in memory. Dropping so little data
+// would not be worth reading the row again.
 const maxSmallEventSize = 2 << 10
 
-// omitted is the Err of an outline.
+// omittedData is the Err of an entry whose data was dropped by [WithoutData]. size is the entry's original size.
 type omittedData struct{ size int }
 
 func (*omittedData) Error() string { return "the event's data was left in the database" }
 
-// WithoutData returns a copy of a large entry without its data. That is enough to schedule the event, and its task reads the
-// row again. A small entry is returned as it is, and so is a wake event, whose data is for the scheduler.
+// WithoutData returns a copy of a large entry without its data, to save memory. The copy is enough to schedule the
+// event, and the event's task reads the row again. A small entry is returned unchanged. So is a wake event, because the
+// scheduler itself needs its data.
 func WithoutData(e *store.InboxEntry) *store.InboxEntry {
 	if len(e.Event.Data.Raw()) <= maxSmallEventSize || e.Event.Kind == inboxrow.WakeKind {
 		return e
 	}
-	// Any piece of the event's text would keep all of it in memory. The text of an Object is always valid.
+	// The event's strings are parts of one text, and any of them would keep that whole text in memory, so they are
+	// cloned. Parsing cannot fail, because the text of an Object is always valid.
 	meta, _ := store.ParseObject(strings.Clone(e.Event.Meta.Raw()))
 	stripped := *e
 	stripped.Event = store.Event{ID: strings.Clone(e.Event.ID), Kind: strings.Clone(e.Event.Kind), CreatedTime: e.Event.CreatedTime, Meta: meta}
@@ -29,13 +32,14 @@ func WithoutData(e *store.InboxEntry) *store.InboxEntry {
 	return &stripped
 }
 
-// IsDataOmitted reports whether an entry lacks its data.
+// IsDataOmitted reports whether [WithoutData] has dropped the entry's data.
 func IsDataOmitted(e *store.InboxEntry) bool {
 	_, is := e.Err.(*omittedData)
 	return is
 }
 
-// SizeOf returns the size of an entry's texts. For an outline, it is that of the whole entry.
+// SizeOf returns the total size of an entry's data, metadata and error texts, in bytes. If the data was omitted, it
+// returns the original size.
 func SizeOf(e *store.InboxEntry) int {
 	if o, is := e.Err.(*omittedData); is {
 		return o.size

@@ -8,31 +8,34 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// fallen lets a backlog's scan bring along the delayed events that have fallen due, so that new events
-// cannot keep them waiting for ever.
+// overdueCursor is a backlog's position among the delayed rows that have fallen due. The timer sweep serves only live
+// slots, so if new events kept a backlog from ever catching up, its timers would never fire. Each page of a backlog
+// therefore also fetches overdue rows.
 //
-// Such an event must not overtake one of its execution that the scan has yet to read, and only the
-// senders' clocks tell whether there can be one. So it waits for all rows that the backlog began with,
-// among which are those that were tried, and until a tenth of a page in a row has arrived after it fell due.
+// An overdue row must not overtake an earlier event of its execution that the scan has not read yet, and only the
+// senders' clocks indicate whether such an event can exist. The row therefore waits for two conditions. First, the scan
+// must have read all rows that existed when the backlog began, which include the rows that earlier owners have tried.
+// Second, the last tenth of a page must consist of rows that were sent after the row fell due.
 type overdueCursor struct {
-	isInitialized     bool  // began is known
-	initialHighestSeq int64 // the highest number when the backlog was first read
-	after             store.InboxEntry
+	isInitialized     bool             // the backlog has been read once, which sets the other fields
+	initialHighestSeq int64            // the highest sequence number at that first read
+	after             store.InboxEntry // the next query for overdue rows starts after this entry
 }
 
-// overdue is what a read has found of them.
+// overdueRows is the result of one query for overdue rows.
 type overdueRows struct {
-	until      time.Time
-	nextCursor store.InboxEntry   // for the next read
-	rows       []store.InboxEntry // all that have a due time, of the executions concerned
+	until      time.Time          // rows that were due by this time may be delivered
+	nextCursor store.InboxEntry   // the new value of overdueCursor.after
+	rows       []store.InboxEntry // all timed rows of the executions that have an overdue row
 }
 
-// readOverdue reads up to a page of the delayed events that go before the end of a backlog's page. It
-// returns nil if there can be none.
+// readOverdue reads up to a page of the delayed rows that fell due before the last of rows, a backlog's page, were
+// sent. It returns nil without a request if no delayed row can qualify: see [overdueCursor].
 func (r *Read) readOverdue(src Source, rows []store.InboxEntry) (*overdueRows, error) {
 	if !r.overdueCursor.isInitialized || len(rows) == 0 || rows[len(rows)-1].Seq <= r.overdueCursor.initialHighestSeq {
 		return nil, nil
 	}
+	// Senders' clocks differ, so the limit is the earliest send time in the last tenth of the page.
 	until := src.Now()
 	for _, e := range rows[max(0, len(rows)-1-r.query.Limit/10):] {
 		if e.Event.CreatedTime.Before(until) {
@@ -47,6 +50,7 @@ func (r *Read) readOverdue(src Source, rows []store.InboxEntry) (*overdueRows, e
 	if err != nil || len(page) == 0 {
 		return o, err
 	}
+	// After a full page, more overdue rows may follow, so the next query continues after the last one.
 	if len(page) == r.query.Limit {
 		last := page[len(page)-1]
 		o.nextCursor.At, o.nextCursor.Seq = last.At, last.Seq
@@ -55,7 +59,8 @@ func (r *Read) readOverdue(src Source, rows []store.InboxEntry) (*overdueRows, e
 	return o, err
 }
 
-// among returns the rows of a page with the overdue ones in their places.
+// mergeInto returns the rows of page with the overdue rows inserted, each before the first row that was sent after it
+// fell due. Delayed rows that are due after o.until are left out.
 func (o *overdueRows) mergeInto(page []store.InboxEntry) (all []store.InboxEntry) {
 	due := slices.DeleteFunc(o.rows, func(e store.InboxEntry) bool {
 		row := RowOf(&e)

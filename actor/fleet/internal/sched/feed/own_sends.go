@@ -7,22 +7,24 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// shortcut delivers what this process sends without reading it, as long as no sequence number is
-// missing before it: then nothing that others sent earlier can be unread.
+// ownSends lets a process deliver the events that it has sent itself without reading them back. The response to a send
+// includes the event's sequence number. If that number directly follows the live scan's position, no earlier event can
+// be unread, so the event is delivered at once and the scan advances. Otherwise the event is held until the gap is
+// closed, either by other sends of this process or by a poll.
 type ownSends struct {
-	// known are the numbers after the live scan that need no read, with their event if that is still
-	// to be delivered.
+	// known holds the sequence numbers above the live scan's position that need no read. The value is the held event,
+	// or nil if there is nothing to deliver.
 	known        map[int64]*store.InboxEntry
-	held         []int64 // of those events, the ones that came since the last pass began
-	pollOnlyUpTo int64   // numbers up to this one are left to reads, which may have delivered them
-	// knownBytes is at least the size of the events in known.
+	held         []int64 // the sequence numbers of the events that were held since the live scan's latest pass began
+	pollOnlyUpTo int64   // sends up to this number are left to polls, which may already have delivered them
+	// knownBytes is an upper bound on the total size of the events in known.
 	knownBytes int
 }
 
-// maxKnownBytes is the size of known events beyond which only outlines are kept.
+// maxKnownBytes limits the memory for held events. Beyond it, large events are held without their data.
 const maxKnownBytes = 8 << 20
 
-// hold keeps an event until no number is missing before it.
+// hold keeps a sent event until all lower sequence numbers are accounted for.
 func (s *ownSends) hold(e *store.InboxEntry) {
 	if len(s.known) == 0 {
 		s.knownBytes = 0
@@ -34,10 +36,11 @@ func (s *ownSends) hold(e *store.InboxEntry) {
 	s.known[e.Seq], s.held = e, append(s.held, e.Seq)
 }
 
-// knownPages bounds the known numbers, in pages.
+// maxKnownPages limits the number of entries in ownSends.known, as a multiple of Config.Page.
 const maxKnownPages = 20
 
-// Sent takes events that this process has stored. A number of 0 is not known.
+// Sent records events that this process has stored, and delivers those that need no poll. An event's Seq is 0 if the
+// store did not learn it.
 func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 	f.countSends(now, len(sent))
 	bytes := 0
@@ -47,13 +50,14 @@ func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 	for i := range sent {
 		e := &sent[i]
 		if bytes > maxSmallEventSize {
-			e = new(*e) // An event that waits would otherwise keep its whole write in memory.
+			e = new(*e) // a pointer into sent would keep all of its events in memory
 		}
 		f.highestSeq = max(f.highestSeq, e.Seq)
 		_, isKnown := f.known[e.Seq]
 		isScanned := e.Seq > 0 && e.Seq <= f.live.deliveredUpTo
 		if isKnown || isScanned || len(f.live.slots) == 0 {
-			// A poll may have been faster. If there was none, the number was given out before.
+			// A recent poll may have found the event before the send's response arrived. Without such a poll, the
+			// database must have assigned the same number twice, which suggests a rollback.
 			if len(f.live.slots) > 0 && now.Sub(f.lastPollAt) > minFailoverTime {
 				f.suspectRollback()
 			}
@@ -74,7 +78,7 @@ func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 			}
 			f.hold(e)
 		default:
-			f.known[e.Seq] = nil
+			f.known[e.Seq] = nil // the event is for another scan or process, or is not due soon
 		}
 	}
 	heldBefore := len(f.held)
@@ -84,8 +88,9 @@ func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 	}
 }
 
-// putOwn delivers an event that has just been stored. What its request has seen of the execution spares a load, unless
-// the commit of an earlier event may have come in between.
+// deliverOwnSend delivers an event that this process has just stored. If the send's request found that the execution
+// does not exist, the task can skip its load. That finding is used only if no execution of the slot has been written
+// since, because the commit of an earlier event could have created this one.
 func (f *Feed) deliverOwnSend(e *store.InboxEntry) {
 	unstoredAt := *hidden.Of(e)
 	if unstoredAt != nil && f.ownedSlotOf(e.DefinitionID, e.ExecutionID).lastWrittenAt.Before(*unstoredAt) {
@@ -95,13 +100,15 @@ func (f *Feed) deliverOwnSend(e *store.InboxEntry) {
 	f.sink.Put(e, false)
 }
 
-// mayAdvance reports whether all that could go before a new event was delivered: due timers, rows
-// of transactions that the watermark did not wait for, and rows whose numbers came again.
+// maySkipPoll reports whether consecutive sequence numbers prove that no undelivered event precedes a new one. They do
+// not if numbers may have been reused after a rollback, if a slow writer may still commit a lower number, or if a due
+// timer may be unread.
 func (f *Feed) maySkipPoll(now time.Time) bool {
 	return !f.suspectsRollback && len(f.slowWriters) == 0 && !now.After(f.timersCoveredUntil)
 }
 
-// advance moves the live scan on as far as no number is missing.
+// advanceOverKnown advances the live scan over consecutive known sequence numbers, and delivers the events that were
+// held for them.
 func (f *Feed) advanceOverKnown(now time.Time) {
 	for len(f.known) > 0 && f.maySkipPoll(now) {
 		e, isKnown := f.known[f.live.deliveredUpTo+1]
@@ -111,12 +118,14 @@ func (f *Feed) advanceOverKnown(now time.Time) {
 		f.live.deliveredUpTo++
 		delete(f.known, f.live.deliveredUpTo)
 		if e != nil && f.isLive(f.ownedSlotOf(e.DefinitionID, e.ExecutionID)) {
-			f.sink.Put(e, e.Name != "") // a timer may have been stopped while it was held
+			f.sink.Put(e, e.Name != "") // a timer counts as stale, because it may have been stopped while it was held
 		}
 	}
 	f.live.position = max(f.live.position, f.live.deliveredUpTo)
+	// If all rows that a peek saw are now accounted for, the peek counts as a complete pass. A poll is still requested,
+	// because a notification may have arrived since the peek.
 	if f.demand == pollUnlessOwnSends && f.live.deliveredUpTo >= f.peekedSeq {
-		f.demand = pollSoon // a notification may have come since
+		f.demand = pollSoon
 		f.endPass()
 	}
 	for len(f.held) > 0 && f.known[f.held[0]] == nil {
@@ -130,7 +139,7 @@ func (f *Feed) advanceOverKnown(now time.Time) {
 	}
 }
 
-// prune forgets the numbers that the live scan has passed.
+// pruneKnown forgets the known sequence numbers that the live scan has passed, and recomputes knownBytes.
 func (f *Feed) pruneKnown() {
 	f.knownBytes = 0
 	for seq, e := range f.known {
@@ -142,7 +151,8 @@ func (f *Feed) pruneKnown() {
 	}
 }
 
-// dropKnown leaves all that was sent so far to the next poll.
+// dropKnown forgets all known sequence numbers and held events. Everything that was sent so far is left to the next
+// poll.
 func (f *Feed) dropKnown() {
 	clear(f.known)
 	f.held, f.pollOnlyUpTo = nil, f.highestSeq

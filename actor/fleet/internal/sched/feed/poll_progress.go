@@ -2,35 +2,39 @@ package feed
 
 import "time"
 
-// Delayed events are read ahead of their time. When one falls due, another process may have sent its execution
-// an event that no poll has found yet. That one goes first, so the delayed one waits for a poll.
+// Delayed rows are read before they are due. By the time one falls due, another process may have sent the same
+// execution an event that no poll has found yet. That event must be handled first, so the scheduler holds the delayed
+// event back until a poll has covered its due time. This file tracks up to which time the polls are complete.
 
-// hearing is how far in time the live scan has come.
+// pollProgress is the progress of the live scan, measured in time instead of sequence numbers.
 type pollProgress struct {
-	// passBegan is when the latest pass began, and heard the time before which all rows were delivered.
+	// passBegan is when the live scan's latest pass began. All events that were stored before polledUpTo have been
+	// delivered.
 	passBegan, polledUpTo time.Time
-	// awaited tells that a delayed event waits for the next pass.
+	// isPollAwaited is true if a delayed event is waiting for the next pass.
 	isPollAwaited bool
 }
 
-// PolledUpTo returns a time before which all events of live slots were delivered.
+// PolledUpTo returns a time such that all events that were stored earlier in live slots have been delivered.
 func (f *Feed) PolledUpTo() time.Time { return f.polledUpTo }
 
-// MayMiss reports whether an owned slot may have an event from before a time that the next poll would deliver.
-// A slot that catches up has none: its scan keeps the order by itself.
+// MayMiss reports whether the owned slot id may have an undelivered event that was stored before the given time. It is
+// false for a slot in a backlog, because a backlog delivers delayed and plain rows in the right order by itself.
 func (f *Feed) MayMiss(id int64, before time.Time) bool {
 	return f.isLive(f.slots[id]) && f.polledUpTo.Before(before)
 }
 
-// AwaitPoll brings the next poll forward. All who ask before it begins share it.
+// AwaitPoll requests an early poll, because a delayed event is waiting for one. All calls before that poll begins share
+// it.
 func (f *Feed) AwaitPoll() { f.isPollAwaited = true }
 
+// beginPass records that the live scan begins a pass.
 func (h *pollProgress) beginPass(now time.Time) { h.passBegan, h.isPollAwaited = now, false }
 
-// endPass notes that all has been delivered that was stored when the pass began.
+// endPass records that all events that were stored before the pass began have been delivered.
 func (h *pollProgress) endPass() { h.polledUpTo = h.passBegan }
 
-// endPassBefore is endPass for a pass that has left out a row, which was sent at a time, and all behind it.
+// endPassBefore is like endPass, for a pass that withheld its last rows. sent is when the first withheld row was sent.
 func (h *pollProgress) endPassBefore(sent time.Time) {
 	h.endPass()
 	if sent.Before(h.polledUpTo) {

@@ -7,117 +7,126 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Source is the database, as reads need it. Its methods block.
+// Source is the database from which a [Read] gets its rows. Its methods block.
 type Source interface {
 	Now() time.Time
-	// Inbox is [store.Store.Inbox], but may return an [Outline] in place of a large event.
+	// Inbox is like [store.Store.Inbox], but may omit the data of large events: see [WithoutData].
 	Inbox(store.InboxQuery) ([]store.InboxEntry, error)
-	// Probe tells how the inbox stands.
+	// Probe reads the state of the inbox, such as its highest sequence number, without reading any events.
 	Probe(ProbeQuery) (*Probe, error)
-	// Poll reads a page, which large events cut short. With a question it is a Probe and then a read, which sees all
-	// that was committed before the probe ended.
+	// Poll reads one page of rows. The page may be shorter than the query's limit if its events are large. If a
+	// ProbeQuery is given, Poll probes first, and the page includes everything that was committed before the probe
+	// ended.
 	Poll(*ProbeQuery, store.InboxQuery) (Page, error)
-	// Prioritized lists the first due rows of each definition and priority above 0, the higher priorities first.
+	// Prioritized lists the first due rows for each of the definitions and each priority above 0, highest priority
+	// first.
 	Prioritized(definitions []string, now time.Time, limit int) ([]Ref, error)
-	// PlainStarts returns, for the execution of each row, the numbers of up to limit plain starts.
+	// PlainStarts returns, for the execution of each row, the sequence numbers of up to limit plain start events.
 	PlainStarts(rows []Ref, limit int) ([][]int64, error)
-	// Tried returns the numbers of those rows of some executions that have had a backoff. It finds none without
-	// their index.
+	// Tried returns the sequence numbers of the executions' rows that have had a backoff. If the database lacks the
+	// index of those rows, Tried returns no numbers, and hasIndex is false.
 	Tried(executions []string) (seqs []int64, hasIndex bool, err error)
 }
 
-// Page is what a poll has found.
+// Page is the result of [Source.Poll].
 type Page struct {
-	Probe *Probe // nil without a question
+	Probe *Probe // nil if no probe was requested
 	Rows  []store.InboxEntry
-	// Unstored has, in order, numbers of rows whose executions were not stored when the rows were read.
+	// Unstored holds, in ascending order, sequence numbers of rows whose executions did not exist when the rows were
+	// read.
 	Unstored []int64
-	// Together tells that the probe and the rows came in one request, and so from one server.
+	// Together is true if the probe and the rows came in one request, and therefore from the same server.
 	Together bool
-	// More tells that further rows may follow. Rows is not empty then.
+	// More is true if further rows may follow. Rows is not empty in that case.
 	More bool
 }
 
-// ProbeQuery is what a probe has to find out.
+// ProbeQuery selects what a probe finds out.
 type ProbeQuery struct {
-	// After is the number up to which rows do not matter for Probe.Last.
+	// After lets the probe ignore the rows up to this sequence number when it determines Probe.Last.
 	After int64
-	// Writers asks for Probe.Writers. It is only set with Config.Concurrent.
+	// Writers requests Probe.Writers. It is set only if Config.Concurrent is.
 	Writers bool
-	Spans   []Span
+	// Spans are the ranges whose rows an audit wants listed in Probe.Plain.
+	Spans []Span
 }
 
-// Span selects the first Limit rows whose numbers are above After and at most Upto, and that are
-// neither parked nor have a due time.
+// Span selects the first Limit rows that have a sequence number above After and at most Upto, are not parked, and have
+// no due time.
 type Span struct {
 	After, Upto int64
 	Limit       int
 }
 
-// SpanRows holds all such rows of a Span up to a number. That is the span's end, unless there were too
-// many rows to return or to go through.
+// SpanRows holds all rows that a Span selects up to the sequence number Upto. Upto is the end of the span, unless the
+// span had too many rows to return or to search.
 type SpanRows struct {
 	Rows []Ref
 	Upto int64
 }
 
-// Probe is how the inbox stands.
+// Probe describes the state of the inbox at one moment.
 type Probe struct {
-	// Last is 0 or a sequence number that was given out, and no visible row is above both it and
-	// Question.After. If LastIsExact, no higher number was given out.
+	// Last is 0 or a sequence number that has been assigned. No visible row has a number above both Last and
+	// ProbeQuery.After. If LastIsExact is true, no higher number has been assigned at all.
 	Last        int64
 	LastIsExact bool
-	// Server changes when the server is restarted or replaced. It is empty where that cannot be told.
+	// Server identifies the database server, and changes when the server is restarted or replaced. It is empty if the
+	// engine cannot detect that.
 	Server string
-	// Writers names at least the transactions that took a number before the probe and can still commit
-	// its row after it. The rows of those that are not named can be seen from now on, or never.
+	// Writers includes every transaction that took a sequence number before the probe and can still commit its row
+	// afterwards. The rows of all other transactions that took one are either visible by now, or never will be.
 	Writers []string
-	// Pause is how long to wait before asking for Writers again, since that can be much work.
+	// Pause is how long to wait before requesting Writers again, because listing them can be expensive for the server.
 	Pause time.Duration
-	// HasManyDeadRows tells that many removed rows are still in the way of reads, as under an old snapshot.
+	// HasManyDeadRows is true if many deleted rows still slow down reads, as happens while an old snapshot is open.
 	HasManyDeadRows bool
-	// Plain answers Question.Spans.
+	// Plain holds the rows of each span in ProbeQuery.Spans.
 	Plain []SpanRows
 }
 
-// Read is a page of rows, with the requests around it.
+// Read is the plan for one read of the inbox. It usually consists of one page of rows, and may add probes before and
+// after the page, and queries for related rows.
 type Read struct {
-	query              store.InboxQuery
-	probesBefore       bool
-	listsWritersBefore bool // that probe lists the writers
-	listsWritersAfter  bool // a probe lists them afterwards
-	// trustedUntil, if set, is when another server could answer than the one that was last probed.
+	query              store.InboxQuery // selects the page
+	probesBefore       bool             // a probe precedes the page
+	listsWritersBefore bool             // that probe lists the open writers, to advance the watermark
+	listsWritersAfter  bool             // a probe after the page lists them, to see whether a slow writer has ended
+	// serverTrustedUntil, if set, is the earliest time at which a failover could have replaced the server that was last
+	// probed. A read that ends later must check which server answered.
 	serverTrustedUntil time.Time
-	auditSpans         []Span
-	// siblingsUntil, if set, adds the rows of the page's executions that have a due time up to it.
+	auditSpans         []Span // the ranges that the first probe lists: see audit.go
+	// timedRowsUntil, if set, makes the read also fetch the timed rows of the page's executions, up to this due time.
 	timedRowsUntil  time.Time
-	addsTriedRows   bool          // adds the tried rows of the executions whose siblings have a wake event
-	overdueCursor   overdueCursor // of a backlog
+	addsTriedRows   bool          // also fetch the rows whose backoff a wake event may end: see wakes.go
+	overdueCursor   overdueCursor // a copy of the backlog's cursor: see overdue.go
 	sharingBacklogs []*scan       // other new backlogs that the page serves
 
-	scan        *scan  // or
-	sweep       *sweep // or
+	// Exactly one of scan, sweep and express is set. It is the reader that this read serves.
+	scan        *scan
+	sweep       *sweep
 	express     *expressRead
-	isPeek      bool  // only the probe is made
-	isFirstPage bool  // page of the scan's pass
-	highestSeq  int64 // the Feed's, when the read began
+	isPeek      bool  // the read consists only of a probe: see pollTiming.busySendingUntil
+	isFirstPage bool  // the page is the first of its scan's pass
+	highestSeq  int64 // Feed.highestSeq when the read began
 	began       time.Time
 }
 
-// Result is what a Read has found, or why it failed.
+// Result holds what a Read has found, or why it failed.
 type Result struct {
 	Err                     error
-	probeBefore, probeAfter *Probe
-	rows, timedRows         []store.InboxEntry
-	unstored                []int64
-	hasMore                 bool // see Page.More
+	probeBefore, probeAfter *Probe             // nil if that probe was not made
+	rows, timedRows         []store.InboxEntry // the page, and the timed rows of its executions
+	unstored                []int64            // see Page.Unstored
+	hasMore                 bool               // see Page.More
 	overdue                 *overdueRows
 	missingTried            missingTried
-	// prioritized are the rows of a list, or those of a fetch whose executions it has read.
+	// prioritized is set by express reads. After a list it holds the listed rows, and after a fetch the requested rows
+	// whose executions were actually read.
 	prioritized []Ref
 }
 
-// Perform makes the requests of a read. It does not touch the Feed, so it needs no lock.
+// Perform sends the read's requests to the database. It does not access the Feed, so the caller need not hold a lock.
 func (r *Read) Perform(src Source) *Result {
 	if r.express != nil {
 		return r.express.perform(src, r.timedRowsUntil, r.query.Limit)
@@ -133,6 +142,8 @@ func (r *Read) Perform(src Source) *Result {
 	if res.Err == nil {
 		res.overdue, res.Err = r.readOverdue(src, res.rows)
 	}
+	// Rows from a server that has just taken over must not be delivered before the rollback check has seen that server.
+	// The first probe identifies it only for the rows that came in the same request.
 	isServerKnown = isServerKnown && len(res.timedRows) == 0 && res.overdue == nil
 	mayHaveFailedOver := !isServerKnown && !r.serverTrustedUntil.IsZero() && src.Now().After(r.serverTrustedUntil)
 	if res.Err == nil && (r.listsWritersAfter || mayHaveFailedOver) {
@@ -141,7 +152,8 @@ func (r *Read) Perform(src Source) *Result {
 	return res
 }
 
-// readRows makes the first request. It reports whether that has also told which server has answered.
+// readRows reads the page, and the probe before it, into res. It reports whether a probe has identified the server that
+// returned the rows.
 func (r *Read) readRows(src Source, res *Result) (isServerKnown bool) {
 	var probeQuery *ProbeQuery
 	if r.probesBefore {
@@ -157,7 +169,7 @@ func (r *Read) readRows(src Source, res *Result) (isServerKnown bool) {
 	return page.Together
 }
 
-// PollInTwoRequests is [Source.Poll] in two requests, without Page.Unstored.
+// PollInTwoRequests implements [Source.Poll] with a call of Probe and a call of Inbox. It does not set Page.Unstored.
 func PollInTwoRequests(src Source, probeQuery *ProbeQuery, q store.InboxQuery) (page Page, err error) {
 	if probeQuery != nil {
 		page.Probe, err = src.Probe(*probeQuery)
@@ -169,6 +181,7 @@ func PollInTwoRequests(src Source, probeQuery *ProbeQuery, q store.InboxQuery) (
 	return page, err
 }
 
+// executionsOf returns the distinct execution ids of rows, sorted.
 func executionsOf(rows []store.InboxEntry) []string {
 	ids := make([]string, len(rows))
 	for i := range ids {
@@ -178,7 +191,8 @@ func executionsOf(rows []store.InboxEntry) []string {
 	return slices.Compact(ids)
 }
 
-// ReadTimed reads all rows of some executions that have a due time up to until, page by page.
+// ReadTimed reads all rows of the executions ids that have a due time up to until, in pages of the given size. That
+// includes their urgent and delegated rows.
 func ReadTimed(inbox func(store.InboxQuery) ([]store.InboxEntry, error), ids []string, until time.Time, page int) (all []store.InboxEntry, err error) {
 	for q := (store.InboxQuery{Delayed: true, Executions: ids, Until: until, Limit: page}); ; {
 		rows, err := inbox(q)

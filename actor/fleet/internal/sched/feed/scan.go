@@ -9,23 +9,27 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// scan reads the rows of some slots by sequence number, in passes. Each pass begins after the last
-// number below which no row can appear any more.
+// scan reads the rows of a set of slots in the order of their sequence numbers. It works in passes of one or more
+// pages. Each pass starts after deliveredUpTo, so it rereads any range in which a row could still appear.
+//
+// A Feed has one live scan for all slots that have caught up. Its other scans are backlogs, each of one definition.
 type scan struct {
-	definition      string // of a backlog
+	definition      string // empty for the live scan
 	slots           []*slot
-	notBefore       time.Time     // of a backlog
-	tasksAtLastRead int64         // of a backlog: the tasks of its definition at its last read
-	rowsShortOfPage int           // how many rows its last page lacked because its events were large
-	lastRead        int64         // its last read
-	overdueCursor   overdueCursor // of a backlog
-	// eager tells that a backlog is read as fast as the live scan would have, since its timers wait for that.
+	notBefore       time.Time     // a backlog's first read waits until this time
+	tasksAtLastRead int64         // Sink.Started of a backlog's definition, at the backlog's latest read
+	rowsShortOfPage int           // how many rows the latest page was short of Config.Page, because its events were large
+	lastRead        int64         // the number of the scan's latest read, or 0
+	overdueCursor   overdueCursor // used only by backlogs
+	// readsAtFullSpeed is true for a backlog that was split off because of a flood. It is read even while its
+	// definition is Busy, as the live scan would have been, because its timers wait until it has caught up.
 	readsAtFullSpeed bool
 
-	deliveredUpTo int64 // all rows up to here were delivered
-	position      int64 // how far this pass has come; done between passes
-	// When the pass began: the highest number given out, and the watermark. A row above top may have
-	// been sent after one that an earlier page could not see yet, so only the first page delivers such.
+	deliveredUpTo int64 // all rows up to this sequence number have been delivered, and no more can appear
+	position      int64 // the next page starts after this sequence number; equals deliveredUpTo between passes
+	// The first page of a pass sets passLimit to the highest known sequence number, and passWatermark to the watermark.
+	// Later pages withhold rows above passLimit, because such a row may have been sent after a row that an earlier page
+	// could not see yet. The pass advances deliveredUpTo no further than passWatermark.
 	passLimit, passWatermark int64
 }
 
@@ -34,7 +38,8 @@ func (s *scan) add(slot *slot) {
 	s.slots = append(s.slots, slot)
 }
 
-// remove moves the last slot into the gap. It must take constant time, because a worker that stops removes thousands of slots.
+// remove removes a slot by moving the last slot into its place. It must take constant time, because a worker that stops
+// removes thousands of slots.
 func (s *scan) remove(slot *slot) {
 	last := len(s.slots) - 1
 	moved := s.slots[last]
@@ -42,17 +47,19 @@ func (s *scan) remove(slot *slot) {
 	s.slots = slices.Delete(s.slots, last, last+1)
 }
 
-// isNew reports whether a backlog has slots that were just gained, and has not been read yet.
+// isNew reports whether s is a backlog of newly gained slots that has not been read yet.
 func (s *scan) isNew() bool { return s.lastRead == 0 && s.deliveredUpTo == 0 }
 
+// rewind abandons the current pass, and makes the next pass read at least the rows above the sequence number to.
 func (s *scan) rewind(to int64) {
 	s.deliveredUpTo = min(s.deliveredUpTo, to)
 	s.position = s.deliveredUpTo
 }
 
-// anySlot is the slot of rows that every process reads: those of other services, and delegated ones.
+// anySlot stands for the rows that every process must read: delegated rows, and rows that other services have inserted.
 const anySlot = -1
 
+// slotIDs returns the ids of the scans' slots for a query, preceded by anySlot.
 func slotIDs(scans ...*scan) []int64 {
 	ids := []int64{anySlot}
 	for _, s := range scans {
@@ -63,8 +70,9 @@ func slotIDs(scans ...*scan) []int64 {
 	return ids
 }
 
-// sharersOf returns the other scans that the next page of s serves. New backlogs share their first page, which is usually
-// their last. With a read for each definition, a distant worker would stand still for seconds whenever it gains slots.
+// backlogsSharingPage returns the other backlogs that the next page of s also serves. New backlogs share their first
+// page, which is usually also their last. With a separate read for each definition, a process far from the database
+// would stall for seconds whenever it gains slots.
 func (f *Feed) backlogsSharingPage(now time.Time, s *scan) (others []*scan) {
 	if s == &f.live || !s.isNew() {
 		return nil
@@ -77,14 +85,16 @@ func (f *Feed) backlogsSharingPage(now time.Time, s *scan) (others []*scan) {
 	return others
 }
 
-// scanRead prepares the next page of a scan.
+// planScanRead returns the read for the next page of the scan s.
 func (f *Feed) planScanRead(now time.Time, s *scan) *Read {
 	isLive := s == &f.live
 	if !isLive {
 		s.tasksAtLastRead, f.lastBacklogRead = f.sink.Started(s.definition), f.readCount
 	}
+	// Once the watermark has passed a backlog's position, the backlog starts a new pass. The current pass is bound to
+	// an older watermark, so it could not advance deliveredUpTo over the rows that it has read.
 	if !isLive && s.position <= f.watermarkSeq {
-		s.position = s.deliveredUpTo // a new pass settles what this one has read
+		s.position = s.deliveredUpTo
 	}
 	sharers := f.backlogsSharingPage(now, s)
 	s.lastRead = f.readCount
@@ -98,12 +108,15 @@ func (f *Feed) planScanRead(now time.Time, s *scan) *Read {
 	if isLive {
 		r.query.Until = now.Add(f.Horizon)
 		if r.isFirstPage {
+			// This poll satisfies all requests for a poll so far. A busy sender only peeks, unless rows are known to be
+			// missing.
 			isInNoHurry := f.demand <= pollSoon && !f.hasNextPage && len(f.held) == 0
 			r.isPeek = isInNoHurry && now.Before(f.busySendingUntil)
 			f.demand, f.held = noPoll, f.held[:0]
 			f.beginPass(now)
 		}
 	}
+	// Unless the timer sweep has delivered all due timers of these slots, the page's events could overtake them.
 	if !isLive || now.After(f.timersCoveredUntil) {
 		r.timedRowsUntil = now.Add(f.Horizon)
 	}
@@ -111,14 +124,16 @@ func (f *Feed) planScanRead(now time.Time, s *scan) *Read {
 	return r
 }
 
-// scanned takes a page of a scan.
+// finishScanRead applies a page to the scan that it was read for, and to the backlogs that shared it.
 func (f *Feed) finishScanRead(now time.Time, r *Read, res *Result) {
 	f.rowsSinceWriterProbe += len(res.rows)
 	f.applyPage(now, r.scan, r, res)
 	for _, s := range r.sharingBacklogs {
 		hasRows := slices.ContainsFunc(res.rows, func(e store.InboxEntry) bool { return e.DefinitionID == s.definition })
 		if res.hasMore && !hasRows {
-			s.lastRead = 0 // It stays new, so it shares the next page, without the definitions that have filled this one.
+			// Other definitions have filled the page. This backlog stays new, so that it shares another page without
+			// them.
+			s.lastRead = 0
 			continue
 		}
 		f.applyPage(now, s, r, res)
@@ -199,7 +214,8 @@ func (f *Feed) applyPage(now time.Time, s *scan, r *Read, res *Result) {
 	}
 }
 
-// goLive merges a backlog that has caught up into the live scan, which has skipped its new rows.
+// mergeIntoLive moves the slots of a backlog that has caught up to the live scan. The live scan has skipped the rows of
+// those slots so far, so it goes back to the backlog's position.
 func (f *Feed) mergeIntoLive(now time.Time, b *scan) {
 	f.caughtUpTo[b.definition] = b.passLimit
 	f.dropKnown()
@@ -211,6 +227,7 @@ func (f *Feed) mergeIntoLive(now time.Time, b *scan) {
 		f.live.add(s)
 	}
 	f.backlogs = slices.DeleteFunc(f.backlogs, func(other *scan) bool { return other == b })
+	// Neither the timer sweep nor the polls have covered the new slots, so both start over.
 	f.timerSweep, f.timersCoveredUntil, f.polledUpTo = sweep{}, time.Time{}, time.Time{}
 	f.Notify(now)
 }

@@ -8,30 +8,41 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// sweep reads rows by due time, from the earliest one on, again and again. The sweep ahead leaps over those that fell
-// due earlier if they cost much to read: in a cluttered inbox, or if they fill pages, as scheduled jobs in backoff do.
+// sweep reads timed rows in the order of their due times. It works in passes of one or more pages, and each pass
+// normally starts again at the earliest row. A Feed has two sweeps:
+//
+//   - The timer sweep reads the rows of live slots that fall due within Config.Horizon.
+//   - The urgent sweep reads the delegated rows of all slots, and the urgent rows of the slots in backlogs.
+//
+// Rereading old rows is expensive if the inbox has many dead rows, or if overdue rows fill whole pages, as scheduled
+// jobs in backoff do. A pass of the timer sweep then reads the delegated rows, and skips from there to the time at
+// which the previous pass began.
 type sweep struct {
-	cursor        *store.InboxEntry // the last row of the page before; nil between passes
-	passUntil     time.Time         // of this pass
-	lastPassEnded time.Time         // the last pass
-	lastRead      int64             // its last read
+	cursor        *store.InboxEntry // the row after which the next page starts; nil between passes
+	passUntil     time.Time         // the latest due time that the current pass reads
+	lastPassEnded time.Time         // the next pass is timed from here
+	lastRead      int64             // the number of the sweep's latest read
 
-	firstRead     int64 // of this pass
-	delegatedRows int   // rows of this pass
+	firstRead     int64 // the number of the current pass's first read
+	delegatedRows int   // how many delegated rows the current pass has found
 
-	earlyRows int // rows of this pass that were not due yet
-	// skipped is when the first row is due that this pass, or the last one, left for the next.
+	earlyRows int // how many rows of the current pass were not due yet
+	// firstOmittedAt is the due time of the first row that the current or latest pass did not deliver, because it had
+	// reached Config.MaxEarlyEvents. It is zero if no row was omitted.
 	firstOmittedAt time.Time
 
-	// When this pass and the last complete one began. What was due before that one began has been
-	// delivered by it, or is found by the live scan.
+	// passBegan is when the current pass began, and lastPassBegan when the latest finished pass began. A row that was
+	// due before lastPassBegan was either delivered by that pass, or is found by the live scan.
 	passBegan, lastPassBegan time.Time
-	// leaps tells that this pass is still among the delegated rows, and will go on from settled.
+	// skipsOldRows is true while the current pass reads the delegated rows, if it will then skip to lastPassBegan.
 	skipsOldRows bool
-	// leapsLeft is how many passes will leap: one for each full page that a pass has read again.
+	// skippingPassesLeft is the number of future passes that will skip old rows. Each full page of old rows that a pass
+	// rereads adds one, so that on average a pass rereads about one page.
 	skippingPassesLeft int
 }
 
+// nextReadAt returns when the sweep's next page is due. A pass in progress continues at once. A new pass begins
+// interval after the previous one ended, or earlier if an omitted row falls due.
 func (w *sweep) nextReadAt(now time.Time, interval time.Duration) time.Time {
 	if w.cursor != nil {
 		return now
@@ -47,7 +58,7 @@ func (w *sweep) endPass(now time.Time) {
 	w.cursor, w.lastPassEnded, w.lastPassBegan = nil, now, w.passBegan
 }
 
-// sweepRead prepares the next page of a sweep.
+// planSweepRead returns the read for the next page of the sweep w.
 func (f *Feed) planSweepRead(now time.Time, w *sweep) *Read {
 	w.lastRead = f.readCount
 	if w.cursor == nil {

@@ -8,19 +8,23 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A wake event ends only the backoffs of the rows in its mailbox. If it passed a backlog alone, it would be consumed
-// before the scan has found those rows, and an operator's retry would be lost. So the sweep brings the tried rows along.
-// If it cannot, it leaves the wake event to the scan, which delivers it after them.
+// A wake event can end the backoff of its execution's events, for example when an operator retries a job. It affects
+// only the events that are in the mailbox. If the urgent sweep delivered it alone, ahead of a backlog, it would be
+// consumed before the scan has found those events, and the retry would be lost. The sweep therefore also reads the
+// execution's tried rows, which are the rows that have had a backoff. If it cannot deliver them all, it leaves the wake
+// event to the scan, which delivers it after them.
 
-// missingTried describes the tried rows that a sweep could not bring along with its wake events.
+// missingTried describes the tried rows that the urgent sweep cannot deliver together with its wake events.
 type missingTried struct {
-	// isUnknown is set if the index of tried rows is missing, so that any execution may have some.
+	// isUnknown is true if the database lacks the index of tried rows, so that any execution may have such rows.
 	isUnknown bool
-	// yielding has the numbers of the rows that must not pass the unread rows of their executions: see [inboxrow.Row.Yields].
+	// yielding holds the sequence numbers of the tried rows that must not overtake their execution's unread rows: see
+	// [inboxrow.Row.Yields].
 	yielding map[executionKey][]int64
 }
 
-// mayEndBackoffs reports whether an event is a wake event that does more than report removed rows.
+// mayEndBackoffs reports whether e is a wake event that can end backoffs. A wake event that only reports removed rows
+// cannot.
 func mayEndBackoffs(e *store.InboxEntry) bool {
 	if RowOf(e).Class != inboxrow.Wake {
 		return false
@@ -29,7 +33,8 @@ func mayEndBackoffs(e *store.InboxEntry) bool {
 	return len(wake.Discarded) == 0 && !wake.Deleted
 }
 
-// withTried adds the rows whose backoff the wake events among some rows may end.
+// addTriedRows finds the wake events in rows, and appends the tried rows of their executions. It also returns a
+// description of the tried rows that it could not append.
 func addTriedRows(src Source, rows []store.InboxEntry) ([]store.InboxEntry, missingTried, error) {
 	wakes := slices.DeleteFunc(slices.Clone(rows), func(e store.InboxEntry) bool { return !mayEndBackoffs(&e) })
 	if len(wakes) == 0 {
@@ -52,13 +57,15 @@ func addTriedRows(src Source, rows []store.InboxEntry) ([]store.InboxEntry, miss
 	return rows, missingTried{yielding: yielding}, err
 }
 
-// mustAwaitScan reports whether an event is a wake event whose mailbox may lack a row in backoff.
+// mustAwaitScan reports whether e is a wake event that must be left to the scan, because a tried row of its execution
+// may still be missing from the mailbox.
 func (f *Feed) mustAwaitScan(e *store.InboxEntry, missing missingTried) bool {
 	if !mayEndBackoffs(e) {
 		return false
 	}
 	if missing.isUnknown {
-		// An ordinary event is delivered only together with the tried rows of its execution, or after them.
+		// An ordinary event is delivered only together with the tried rows of its execution, or after them. If the
+		// mailbox has one, no tried row is missing.
 		return !f.sink.HasOrdinary(e.DefinitionID, e.ExecutionID)
 	}
 	return slices.ContainsFunc(missing.yielding[executionKey{e.DefinitionID, e.ExecutionID}], func(seq int64) bool {

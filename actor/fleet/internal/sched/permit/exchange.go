@@ -5,8 +5,9 @@ import (
 	"time"
 )
 
-// Exchange answers asks, each for a different ledger, with one read and at most one write. It returns a grant for each,
-// also with an error.
+// Exchange applies the requests of the process me to their ledgers, with one read and at most one write. Each request
+// must be for a different ledger. Exchange returns one grant for each request even if it also returns an error, because
+// some requests may have succeeded.
 func Exchange(t Table, me Holder, requests []Request) ([]Grant, error) {
 	keys, grants := make([]Key, len(requests)), make([]Grant, len(requests))
 	for i := range requests {
@@ -18,6 +19,7 @@ func Exchange(t Table, me Holder, requests []Request) ([]Grant, error) {
 	}
 	var rowErr error
 	var writes []Row
+	// These grants, one for each of writes, are valid only if their write succeeds.
 	var pendingGrants []*Grant
 	for i, row := range rows {
 		if row.Err != nil {
@@ -44,7 +46,7 @@ func Exchange(t Table, me Holder, requests []Request) ([]Grant, error) {
 	return grants, errors.Join(err, rowErr)
 }
 
-// answer applies an ask to the row, and reports whether the row has to be written.
+// applyRequest applies a request to the row in memory. It returns the grant, and whether the row must be written.
 func (r *Row) applyRequest(request Request, me Holder, now time.Time, alive func(Holder) bool) (g Grant, changed bool) {
 	request.Limit = request.withSetting(r.Setting)
 	if request.IsRate() {
@@ -53,9 +55,10 @@ func (r *Row) applyRequest(request Request, me Holder, now time.Time, alive func
 		g, changed = r.grantConcurrency(request, me, now, alive)
 	}
 	g.Running, g.Interval = request.Running, request.Interval
-	if g.Wait <= 0 { // The executions that get the new permits no longer wait.
+	if g.Wait <= 0 { // executions that can use the new permits at once no longer count as waiting
 		request.Waiting = max(0, request.Waiting-(g.Permits-request.Keep))
 	}
+	// A row that expired would lose its accounts, and their permits would be given out a second time.
 	mustRefresh := r.ExpiresSoon && len(r.Accounts) > 0
 	return g, r.updateQueue(request.Waiting, me, now, alive, changed) || mustRefresh
 }

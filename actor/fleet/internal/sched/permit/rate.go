@@ -3,34 +3,43 @@ package permit
 import "time"
 
 const (
-	// BlockDuration is for how long a process reserves starts at a time.
+	// BlockDuration is the length of time for which a process reserves tokens in one request.
 	BlockDuration = 100 * time.Millisecond
-	// tolerance is how much of the past can still be used, so that the time of a request is not lost.
+	// minCatchUp is how old an unreserved token may be and still be granted, even without a burst. Otherwise the tokens
+	// that pass during each request would be wasted.
 	minCatchUp = 50 * time.Millisecond
-	// maxSkew is how far ahead another clock may be before what it wrote counts as wrong.
+	// maxSkew is how far in the future [Ledger.Next] may be before it is assumed to come from a wrong clock.
 	maxSkew = time.Minute
-	// MaxAhead bounds both [Ask.Lookahead] and [Ask.ExtraValidity], so that no reservation is mistaken for a wrong clock.
+	// MaxAhead is the maximum of both [Request.Lookahead] and [Request.ExtraValidity]. It ensures that no valid
+	// reservation is mistaken for a wrong clock.
 	MaxAhead = maxSkew / 3
 )
 
-// HasStart reports whether a rate has a free start at a time.
+// HasStart reports whether a rate has an unreserved token at the given time.
 func (l *Ledger) HasStart(at time.Time) bool { return l.Next <= at.UnixNano() }
 
-// reserve takes the next block of starts. Each start moves [Ledger.Next] by one interval.
+// reserveTokens applies a request for a rate. It takes back the tokens that the request returns, and reserves a new
+// block if one can begin within the request's Lookahead. Each token advances [Ledger.Next] by one interval. It returns
+// the grant, and whether the ledger must be written.
 func (l *Ledger) reserveTokens(request Request, at time.Time) (g Grant, changed bool) {
 	previousNext, now, interval := l.Next, at.UnixNano(), int64(request.Interval)
 	l.returnUnusedTokens(request, now)
-	if request.Named && l.Interval > 0 { // After a new setting, the next start follows the last one at the new interval.
+	// If an operator has changed the rate, the next token follows the last reserved one at the new interval.
+	if request.Named && l.Interval > 0 {
 		l.Next += int64(request.Interval - l.Interval)
 	}
 	l.Interval = request.Interval
-	if l.Next > now+interval+int64(maxSkew) { // A clock was wrong, or the limit was raised.
+	// Next can be this far ahead only if a clock was wrong, or if the rate used to be much slower.
+	if l.Next > now+interval+int64(maxSkew) {
 		l.Next = now + interval
 	}
+	// Tokens from the recent past are still available, which is how a burst is saved up.
 	maxCatchUp := max(int64(request.Burst-1)*interval, int64(minCatchUp))
 	first := max(l.Next, now-maxCatchUp)
 	g.Status, g.Wait = Granted, time.Duration(first-now)
 	if g.Wait <= request.Lookahead {
+		// A need is met from all saved tokens and those of the next BlockDuration. Tokens that are only desired as
+		// stock are limited to half of the saved ones, which leaves some for other processes.
 		savedTokens := max(0, now-first) / interval
 		needed := min(int64(request.Need), savedTokens+1+int64(BlockDuration)/interval)
 		desired := min(int64(request.Desired), savedTokens/2)
@@ -43,8 +52,10 @@ func (l *Ledger) reserveTokens(request Request, at time.Time) (g Grant, changed 
 	return g, g.Permits > 0 || l.Next != previousNext
 }
 
-// giveBack frees the unused end of a block. If later starts are reserved, it is lost, because their times would be given
-// out twice. The starts of a burst have no times of their own, so they can be returned until the burst is used up.
+// returnUnusedTokens makes the unused end of the process's previous block available again, by moving [Ledger.Next]
+// back. If a later block has been reserved since, the tokens are wasted instead, because the times of that block would
+// be given out twice. A burst is the exception: its tokens are not tied to particular times, so they can be returned
+// until the burst is used up.
 func (l *Ledger) returnUnusedTokens(request Request, now int64) {
 	isLast := l.Next == request.End
 	isInBurst := request.Burst > 1 && l.Next <= now+int64(l.Interval)

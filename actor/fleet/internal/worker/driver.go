@@ -59,25 +59,20 @@ func (w *worker) startDriver(ctx context.Context) {
 	cfg.Active, cfg.Commits = max(cfg.Active, cfg.Workers), max(cfg.Commits, cfg.Workers)
 	cfg.MinHandlers = sched.HandlersPerCore * runtime.GOMAXPROCS(0)
 	cfg.Feed.Concurrent = nature.Interleaves(w.process.Store.Sync().Traits())
-	var definitions []sched.Definition
-	var limited []string
-	limits := make(map[permit.Limit]*permit.Limit)
-	for name, d := range w.definitions {
-		d.profileLabels = pprof.WithLabels(context.Background(), pprof.Labels("definition", name))
-		definitions = append(definitions, sched.Definition{Name: name, Priority: d.Priority, Workers: d.Workers, OwnWorkers: d.Publisher, Job: d.Job, Workflow: d.Workflow, ReusesIDs: d.Reused, HasHandler: d.Knows})
-		w.applyLimits(d, &definitions[len(definitions)-1], limits)
-		if definitions[len(definitions)-1].Needs != nil {
-			limited = append(limited, name)
-		}
-	}
+	definitions, limited := w.scheduledDefinitions()
 	// Exchanges of permits outlive ctx, because handlers still hold permits during the grace period.
 	exchangeCtx, stopExchanges := context.WithCancel(w.ctx)
 	w.env.Stopping = ctx
 	w.driver = driver{
-		permitRequests: make(chan []permit.Request, 1), stopExchanges: stopExchanges, slotsChanged: make(chan struct{}, 1),
-		core: sched.New(cfg, definitions), ownedSlots: make(map[*sched.Slot]ownedSlot), active: make(map[*sched.Task]*task),
-		reads: make(chan *feed.Read, 1), goroutines: &goroutinePool{entryLock: &w.coreMu},
-		timer: time.AfterFunc(time.Hour, func() { w.withCore(func(*sched.Core) {}) }),
+		core:           sched.New(cfg, definitions),
+		ownedSlots:     make(map[*sched.Slot]ownedSlot),
+		active:         make(map[*sched.Task]*task),
+		reads:          make(chan *feed.Read, 1),
+		permitRequests: make(chan []permit.Request, 1),
+		stopExchanges:  stopExchanges,
+		goroutines:     &goroutinePool{entryLock: &w.coreMu},
+		slotsChanged:   make(chan struct{}, 1),
+		timer:          time.AfterFunc(time.Hour, func() { w.withCore(func(*sched.Core) {}) }),
 	}
 	w.background.Go(func() { w.runInboxReads(ctx) })
 	w.background.Go(func() { w.runPermitExchanges(exchangeCtx) })
@@ -85,6 +80,31 @@ func (w *worker) startDriver(ctx context.Context) {
 	if len(limited) > 0 {
 		w.background.Go(func() { w.warnOfOtherLimits(ctx, limited) })
 	}
+}
+
+// scheduledDefinitions returns the worker's definitions in the form that the scheduler needs, and the names of those that
+// have limits. It also sets their profile labels.
+func (w *worker) scheduledDefinitions() (definitions []sched.Definition, limited []string) {
+	limits := make(map[permit.Limit]*permit.Limit)
+	for name, d := range w.definitions {
+		d.profileLabels = pprof.WithLabels(context.Background(), pprof.Labels("definition", name))
+		scheduled := sched.Definition{
+			Name:       name,
+			Priority:   d.Priority,
+			Workers:    d.Workers,
+			OwnWorkers: d.Publisher,
+			Job:        d.Job,
+			Workflow:   d.Workflow,
+			ReusesIDs:  d.Reused,
+			HasHandler: d.Knows,
+		}
+		w.applyLimits(d, &scheduled, limits)
+		definitions = append(definitions, scheduled)
+		if scheduled.Needs != nil {
+			limited = append(limited, name)
+		}
+	}
+	return definitions, limited
 }
 
 // stopDriver waits for the remaining tasks, and then stops the driver. All slots must have been released, so that no

@@ -49,23 +49,12 @@ const NewServer = "the server was restarted or replaced"
 // planProbes adds the probes and audits that are due to r, a read of a scan.
 func (f *Feed) planProbes(now time.Time, r *Read) {
 	r.listsWritersAfter = len(f.slowWriters) > 0
-	sinceProbe := now.Sub(f.lastProbeAt)
-	// A read that ends too long after the last probe would need one behind it, in a request of its own.
-	isWatermarkProbeDue := sinceProbe+f.lastReadDuration >= serverProbeInterval || f.mayListWriters(now) && f.rowsSinceWriterProbe > f.Page/100
 	// A backlog's first read needs the highest sequence number for its overdueCursor.
 	needsHighestSeq := r.scan != &f.live && !r.overdueCursor.isInitialized
-	isProbeDue := sinceProbe >= auditInterval || f.Concurrent && isWatermarkProbeDue
-	r.probesBefore = r.isPeek || needsHighestSeq || isProbeDue
+	r.probesBefore = r.isPeek || needsHighestSeq || f.isProbeDue(now)
 	if r.scan == &f.live && now.Sub(f.lastAuditAt) >= auditInterval {
-		deliveredUpTo := f.live.deliveredUpTo
-		f.lastAuditAt, r.probesBefore = now, true
-		r.auditSpans = []Span{{max(0, deliveredUpTo-auditWindow), deliveredUpTo, auditWindow}}
-		// A new round of deep audits starts only if events have arrived, so an idle process does not keep searching
-		// through its timers.
-		if now.Sub(f.lastDeepAuditAt) >= deepAuditInterval && (f.deepAuditCursor > 0 || f.highestAtDeepAudit != f.highestSeq) {
-			f.lastDeepAuditAt, f.highestAtDeepAudit = now, f.highestSeq
-			r.auditSpans = append(r.auditSpans, Span{f.deepAuditCursor, deliveredUpTo, f.Page})
-		}
+		r.probesBefore = true
+		r.auditSpans = f.beginAudit(now)
 	}
 	if r.probesBefore {
 		f.lastProbeAt, r.listsWritersBefore = now, f.mayListWriters(now)
@@ -76,6 +65,35 @@ func (f *Feed) planProbes(now time.Time, r *Read) {
 	if f.Concurrent {
 		r.serverTrustedUntil = f.lastProbeAt.Add(minFailoverTime)
 	}
+}
+
+// isProbeDue reports whether a read that begins now should start with a probe, even if it does not need one itself.
+func (f *Feed) isProbeDue(now time.Time) bool {
+	sinceProbe := now.Sub(f.lastProbeAt)
+	if sinceProbe >= auditInterval {
+		return true
+	}
+	// A read that ends too long after the last probe needs another probe afterwards, in a separate request. A probe
+	// before the page is cheaper, because it shares the page's request.
+	wouldEndTooLate := sinceProbe+f.lastReadDuration >= serverProbeInterval
+	// Polls reread rows until a probe advances the watermark. Up to a hundredth of a page, that costs less than the probe.
+	rereadsTooMuch := f.mayListWriters(now) && f.rowsSinceWriterProbe > f.Page/100
+	return f.Concurrent && (wouldEndTooLate || rereadsTooMuch)
+}
+
+// beginAudit returns the span of a regular audit, followed by the span of a deep audit if one is due.
+func (f *Feed) beginAudit(now time.Time) []Span {
+	f.lastAuditAt = now
+	upTo := f.live.deliveredUpTo
+	spans := []Span{{After: max(0, upTo-auditWindow), Upto: upTo, Limit: auditWindow}}
+	// A new round of deep audits starts only if events have arrived, so an idle process does not keep searching
+	// through its timers.
+	needsDeepAudit := f.deepAuditCursor > 0 || f.highestAtDeepAudit != f.highestSeq
+	if needsDeepAudit && now.Sub(f.lastDeepAuditAt) >= deepAuditInterval {
+		f.lastDeepAuditAt, f.highestAtDeepAudit = now, f.highestSeq
+		spans = append(spans, Span{After: f.deepAuditCursor, Upto: upTo, Limit: f.Page})
+	}
+	return spans
 }
 
 // suspectRollback makes the next read a poll with an audit. Until that audit is done, this process's own sends are not
@@ -115,13 +133,19 @@ func (f *Feed) detectRollback(now time.Time, r *Read, res *Result) bool {
 	if reason == "" {
 		return false
 	}
-	f.highestSeq, f.live, f.backlogs, f.watermark = latest.Last, scan{}, nil, watermark{}
+	f.startOver(now, latest.Last)
+	f.sink.Reset(reason)
+	return true
+}
+
+// startOver discards the positions of all scans, and adds each slot again as if it had just been gained.
+func (f *Feed) startOver(now time.Time, highestSeq int64) {
+	f.highestSeq, f.watermark = highestSeq, watermark{}
+	f.live, f.backlogs = scan{}, nil
 	f.dropKnown()
 	for _, id := range slices.Sorted(maps.Keys(f.slots)) {
 		f.AddSlot(now, f.slots[id].definition, id, f.slots[id].ownsExecution)
 	}
-	f.sink.Reset(reason)
-	return true
 }
 
 func (f *Feed) hasMissedRow(found SpanRows) bool { return slices.ContainsFunc(found.Rows, f.wasMissed) }

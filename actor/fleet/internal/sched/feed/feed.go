@@ -181,10 +181,15 @@ type slot struct {
 // New returns a Feed without slots.
 func New(c Config, sink Sink) *Feed {
 	return &Feed{
-		Config: c, sink: sink, slots: make(map[int64]*slot), goneDuringRead: make(map[int64]struct{}), staleDuringRead: make(map[executionKey]struct{}),
+		Config:            c,
+		sink:              sink,
+		slots:             make(map[int64]*slot),
 		caughtUpTo:        make(map[string]int64),
+		ownSends:          ownSends{known: make(map[int64]*store.InboxEntry)},
+		pollTiming:        pollTiming{pollInterval: minPollInterval, debounce: minDebounce},
+		goneDuringRead:    make(map[int64]struct{}),
+		staleDuringRead:   make(map[executionKey]struct{}),
 		writtenDuringRead: make(map[executionKey]struct{}),
-		ownSends:          ownSends{known: make(map[int64]*store.InboxEntry)}, pollTiming: pollTiming{pollInterval: minPollInterval, debounce: minDebounce},
 	}
 }
 

@@ -2,74 +2,113 @@ package feed
 
 import "time"
 
-// NextRead returns the read to perform now. If there is none, it returns when to ask again, at the
-// latest. Scans and sweeps that are due take turns. All backlogs share one turn, or a new event
-// would wait for a read of each definition that is behind.
+// NextRead returns the read to perform now, or nil if none is due or one is in flight. It also returns the latest time
+// at which to call it again.
+//
+// The live scan, the backlogs, the two sweeps and the express reads take turns: of those that are due, the one whose
+// last read is oldest goes first. All backlogs share one turn. Otherwise a new event would wait for one read of each
+// definition that is behind.
 func (f *Feed) NextRead(now time.Time) (*Read, time.Time) {
-	wake := now.Add(f.Horizon)
+	choice := readChoice{now: now, lastRead: f.readCount + 1, wake: now.Add(f.Horizon)}
 	if f.inFlight != nil {
-		return nil, wake
+		return nil, choice.wake
 	}
 	if now.Before(f.retryAt) {
 		return nil, f.retryAt
 	}
-	var nextScan *scan
-	var nextSweep *sweep
-	oldest := f.readCount + 1
-	consider := func(due time.Time, served int64, s *scan, w *sweep) {
-		if !due.After(now) && served < oldest {
-			oldest, nextScan, nextSweep = served, s, w
-		} else if due.After(now) && due.Before(wake) {
-			wake = due
-		}
-	}
 	if len(f.live.slots) > 0 {
-		consider(f.pollDue(now), f.live.lastRead, &f.live, nil)
+		choice.consider(f.pollDue(now), f.live.lastRead, &f.live, nil)
 	}
-	var backlog *scan // that has waited longest for a read
-	behind := false
-	for _, b := range f.backlogs {
-		// Live slots may keep a definition busy for ever, so its backlogs get up to half of its work.
-		room := f.sink.Room(b.definition)
-		hasTurn := b.readsAtFullSpeed || f.sink.Started(b.definition)-b.tasksAtLastRead >= int64(2*(f.Page-b.rowsShortOfPage)*len(f.backlogs))
-		plenty := room == Plenty || room == Busy && hasTurn
-		if plenty && (backlog == nil || b.lastRead < backlog.lastRead) {
-			backlog = b
-		}
-		behind = behind || !plenty || b.lastRead > 0
-	}
+	backlog, isBehind := f.nextBacklog()
 	if backlog != nil {
-		consider(backlog.notBefore, f.lastBacklogRead, backlog, nil)
+		choice.consider(backlog.notBefore, f.lastBacklogRead, backlog, nil)
 	}
-	consider(f.timerSweep.nextReadAt(now, f.Horizon/2), f.timerSweep.lastRead, nil, &f.timerSweep)
-	if now.Before(f.expectDelegatedUntil) {
-		consider(f.urgentSweep.nextReadAt(now, delegatedSweepInterval+f.offerPause()), f.urgentSweep.lastRead, nil, &f.urgentSweep)
-	}
-	if !f.sweepRequestedAt.IsZero() {
-		consider(f.sweepRequestedAt, f.urgentSweep.lastRead, nil, &f.urgentSweep)
-	}
-	if behind {
-		consider(f.urgentSweep.nextReadAt(now, urgentSweepInterval), f.urgentSweep.lastRead, nil, &f.urgentSweep)
-	}
-	isIdle := nextScan == nil && nextSweep == nil // so that a backlog is read no slower
-	if behind && isIdle && now.Before(f.expectWakesUntil) {
-		consider(f.urgentSweep.nextReadAt(now, wakeInterval+f.offerPause()), f.urgentSweep.lastRead, nil, &f.urgentSweep)
-	}
+	choice.consider(f.timerSweep.nextReadAt(now, f.Horizon/2), f.timerSweep.lastRead, nil, &f.timerSweep)
+	f.considerUrgentSweep(&choice, isBehind)
 	if due, isNeeded := f.expressDue(now); isNeeded {
-		consider(due, f.express.lastRead, nil, nil)
+		choice.consider(due, f.express.lastRead, nil, nil)
 	}
-	if oldest > f.readCount {
-		return nil, wake
+	if !choice.isMade {
+		return nil, choice.wake
 	}
+
 	f.readCount++
 	switch {
-	case nextScan != nil:
-		f.inFlight = f.planScanRead(now, nextScan)
-	case nextSweep != nil:
-		f.inFlight = f.planSweepRead(now, nextSweep)
+	case choice.scan != nil:
+		f.inFlight = f.planScanRead(now, choice.scan)
+	case choice.sweep != nil:
+		f.inFlight = f.planSweepRead(now, choice.sweep)
 	default:
 		f.inFlight = f.planExpressRead(now)
 	}
 	f.inFlight.highestSeq, f.inFlight.began = f.highestSeq, now
-	return f.inFlight, wake
+	return f.inFlight, choice.wake
+}
+
+// readChoice is the best candidate for the next read among those that have been considered so far.
+type readChoice struct {
+	now    time.Time
+	isMade bool // at least one candidate is due
+	// The chosen candidate is a scan or a sweep. If both are nil, it is an express read.
+	scan     *scan
+	sweep    *sweep
+	lastRead int64     // the number of the chosen candidate's latest read
+	wake     time.Time // the earliest time at which a candidate that is not due yet becomes due
+}
+
+// consider chooses a candidate if it is due and has waited longer for a read than the current choice.
+func (c *readChoice) consider(due time.Time, lastRead int64, s *scan, w *sweep) {
+	isDue := !due.After(c.now)
+	switch {
+	case isDue && lastRead < c.lastRead:
+		c.isMade, c.lastRead = true, lastRead
+		c.scan, c.sweep = s, w
+	case !isDue && due.Before(c.wake):
+		c.wake = due
+	}
+}
+
+// nextBacklog returns the backlog that has waited longest among those that may be read now, or nil. isBehind is true if
+// any backlog is waiting for room, or has needed more than one page.
+func (f *Feed) nextBacklog() (next *scan, isBehind bool) {
+	for _, b := range f.backlogs {
+		mayRead := f.mayReadBacklog(b)
+		if mayRead && (next == nil || b.lastRead < next.lastRead) {
+			next = b
+		}
+		if !mayRead || b.lastRead > 0 {
+			isBehind = true
+		}
+	}
+	return next, isBehind
+}
+
+// mayReadBacklog reports whether the definition of the backlog b has room for another page.
+//
+// The live slots of a definition could keep it Busy forever, which would starve its backlogs. A Busy definition therefore
+// gets another page once it has started enough tasks that the backlogs supply at most half of its work.
+func (f *Feed) mayReadBacklog(b *scan) bool {
+	room := f.sink.Room(b.definition)
+	tasksPerPage := int64(2 * (f.Page - b.rowsShortOfPage) * len(f.backlogs))
+	isPageDue := b.readsAtFullSpeed || f.sink.Started(b.definition)-b.tasksAtLastRead >= tasksPerPage
+	return room == Plenty || room == Busy && isPageDue
+}
+
+// considerUrgentSweep adds the urgent sweep to choice, once for each reason that it has to run. isBehind comes from
+// nextBacklog.
+func (f *Feed) considerUrgentSweep(choice *readChoice, isBehind bool) {
+	w, now := &f.urgentSweep, choice.now
+	if now.Before(f.expectDelegatedUntil) {
+		choice.consider(w.nextReadAt(now, delegatedSweepInterval+f.offerPause()), w.lastRead, nil, w)
+	}
+	if !f.sweepRequestedAt.IsZero() {
+		choice.consider(f.sweepRequestedAt, w.lastRead, nil, w)
+	}
+	if isBehind {
+		choice.consider(w.nextReadAt(now, urgentSweepInterval), w.lastRead, nil, w)
+	}
+	// The frequent sweeps for wake events run only if nothing else is due, so that they do not slow a backlog down.
+	if isBehind && !choice.isMade && now.Before(f.expectWakesUntil) {
+		choice.consider(w.nextReadAt(now, wakeInterval+f.offerPause()), w.lastRead, nil, w)
+	}
 }

@@ -22,6 +22,12 @@ type overdueCursor struct {
 	after             store.InboxEntry // the next query for overdue rows starts after this entry
 }
 
+// newOverdueCursor returns a cursor before the first delayed row, just past the reserved due times.
+func newOverdueCursor(highestSeq int64) overdueCursor {
+	start := store.InboxEntry{Send: store.Send{At: inboxrow.DelegatedAt.Add(time.Millisecond)}}
+	return overdueCursor{isInitialized: true, initialHighestSeq: highestSeq, after: start}
+}
+
 // overdueRows is the result of one query for overdue rows.
 type overdueRows struct {
 	until      time.Time          // rows that were due by this time may be delivered

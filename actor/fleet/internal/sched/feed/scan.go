@@ -98,7 +98,8 @@ func (f *Feed) planScanRead(now time.Time, s *scan) *Read {
 	}
 	sharers := f.backlogsSharingPage(now, s)
 	s.lastRead = f.readCount
-	r := &Read{scan: s, overdueCursor: s.overdueCursor, isFirstPage: s.position == s.deliveredUpTo, query: store.InboxQuery{Slots: slotIDs(s), After: s.position, Until: inboxrow.DelegatedAt, Limit: f.Page}}
+	r := &Read{scan: s, overdueCursor: s.overdueCursor, isFirstPage: s.position == s.deliveredUpTo}
+	r.query = store.InboxQuery{Slots: slotIDs(s), After: s.position, Until: inboxrow.DelegatedAt, Limit: f.Page}
 	if len(sharers) > 0 {
 		r.sharingBacklogs, r.query.Slots = sharers, slotIDs(append(sharers, s)...)
 	}
@@ -140,78 +141,110 @@ func (f *Feed) finishScanRead(now time.Time, r *Read, res *Result) {
 	}
 }
 
-// takePage delivers the rows of a page that belong to s, and advances s.
+// applyPage advances the scan s over a page, and delivers the page's rows that belong to s. A backlog that has reached
+// the end of its pass has caught up, and is merged into the live scan.
 func (f *Feed) applyPage(now time.Time, s *scan, r *Read, res *Result) {
-	rows := res.rows
-	var lastSeq int64
-	if len(rows) > 0 {
-		lastSeq = rows[len(rows)-1].Seq
-	}
-	f.highestSeq = max(f.highestSeq, lastSeq)
-	if r.isFirstPage {
-		s.passLimit, s.passWatermark = max(r.highestSeq, lastSeq), f.watermarkSeq
-		if res.probeBefore != nil {
-			s.passLimit = max(s.passLimit, res.probeBefore.Last)
-		}
-		if !f.Concurrent {
-			s.passWatermark = math.MaxInt64
-		}
-	}
-	withholdsRows := lastSeq > s.passLimit
-	if withholdsRows {
-		rows = rows[:slices.IndexFunc(rows, func(e store.InboxEntry) bool { return e.Seq > s.passLimit })]
-	}
-	endsPass := withholdsRows || !res.hasMore
-	s.rowsShortOfPage = 0
-	if res.hasMore {
-		s.rowsShortOfPage = f.Page - len(res.rows)
-	}
-	reached := lastSeq
-	if endsPass {
-		reached = s.passLimit
-	}
-	s.deliveredUpTo = max(s.deliveredUpTo, min(reached, s.passWatermark))
-	s.position = max(s.deliveredUpTo, reached)
-
-	if s != &f.live && !s.overdueCursor.isInitialized {
-		s.overdueCursor = overdueCursor{isInitialized: true, initialHighestSeq: f.highestSeq, after: store.InboxEntry{Send: store.Send{At: inboxrow.DelegatedAt.Add(time.Millisecond)}}}
-	}
-	page := rows
-	if res.overdue != nil && !withholdsRows {
-		page, s.overdueCursor.after = res.overdue.mergeInto(rows), res.overdue.nextCursor
-	}
-	f.deliverRows(page, res.unstored, func(slot *slot, _ *store.InboxEntry) bool { return slot.scan == s })
-	if len(res.timedRows) > 0 {
-		// Events of the next page may be older than a timer that fell due after those of this one arrived.
-		latestArrival := int64(math.MinInt64)
-		for i := range rows {
-			latestArrival = max(latestArrival, rows[i].Event.CreatedTime.UnixMicro())
-		}
-		f.deliverRows(res.timedRows, nil, func(slot *slot, e *store.InboxEntry) bool {
-			row := RowOf(e)
-			inTurn := endsPass || row.Class != inboxrow.Delayed || row.Since <= latestArrival
-			return slot.scan == s && inTurn
-		})
-	}
-	if endsPass {
+	page := f.advanceScan(s, r, res)
+	f.deliverScanPage(s, page, res)
+	if page.endsPass {
 		s.position = s.deliveredUpTo
 	}
 	switch {
 	case s == &f.live:
-		if withholdsRows {
-			f.endPassBefore(res.rows[len(rows)].Event.CreatedTime)
-		} else if endsPass {
-			f.endPass()
-		}
-		f.hasNextPage = !endsPass
-		f.adaptIntervals(now, lastSeq > r.highestSeq, withholdsRows)
-		f.noteSingleCall(rows, r.highestSeq)
-		f.pruneKnown()
-		f.advanceOverKnown(now)
-		f.detectFlood(res.rows, res.hasMore)
-	case endsPass && len(s.slots) > 0:
+		f.finishPoll(now, page, r, res)
+	case page.endsPass && len(s.slots) > 0: // its slots may have been removed during the read
 		f.mergeIntoLive(now, s)
 	}
+}
+
+// scanPage is a page as one scan uses it.
+type scanPage struct {
+	rows          []store.InboxEntry // the rows up to the scan's passLimit
+	lastSeq       int64              // the sequence number of the last row that was read, or 0
+	withholdsRows bool               // the page also had rows above passLimit, which are left to the next pass
+	endsPass      bool
+}
+
+// advanceScan moves the scan s past the page in res, and returns the part of the page that the current pass may deliver.
+func (f *Feed) advanceScan(s *scan, r *Read, res *Result) scanPage {
+	page := scanPage{rows: res.rows}
+	if len(res.rows) > 0 {
+		page.lastSeq = res.rows[len(res.rows)-1].Seq
+	}
+	f.highestSeq = max(f.highestSeq, page.lastSeq)
+	if r.isFirstPage {
+		s.passLimit, s.passWatermark = max(r.highestSeq, page.lastSeq), f.watermarkSeq
+		if res.probeBefore != nil {
+			s.passLimit = max(s.passLimit, res.probeBefore.Last)
+		}
+		if !f.Concurrent { // rows become visible in order, so no watermark is needed
+			s.passWatermark = math.MaxInt64
+		}
+	}
+	page.withholdsRows = page.lastSeq > s.passLimit
+	if page.withholdsRows {
+		firstWithheld := slices.IndexFunc(res.rows, func(e store.InboxEntry) bool { return e.Seq > s.passLimit })
+		page.rows = res.rows[:firstWithheld]
+	}
+	page.endsPass = page.withholdsRows || !res.hasMore
+
+	s.rowsShortOfPage = 0
+	if res.hasMore {
+		s.rowsShortOfPage = f.Page - len(res.rows)
+	}
+	reached := page.lastSeq
+	if page.endsPass {
+		reached = s.passLimit
+	}
+	s.deliveredUpTo = max(s.deliveredUpTo, min(reached, s.passWatermark))
+	s.position = max(s.deliveredUpTo, reached)
+	return page
+}
+
+// deliverScanPage delivers the rows of page that belong to the scan s, together with the overdue and timed rows that
+// were read with the page.
+func (f *Feed) deliverScanPage(s *scan, page scanPage, res *Result) {
+	if s != &f.live && !s.overdueCursor.isInitialized {
+		s.overdueCursor = newOverdueCursor(f.highestSeq)
+	}
+	rows := page.rows
+	// The overdue rows were selected by the send times at the end of the page, so they could overtake withheld rows.
+	if res.overdue != nil && !page.withholdsRows {
+		rows, s.overdueCursor.after = res.overdue.mergeInto(page.rows), res.overdue.nextCursor
+	}
+	f.deliverRows(rows, res.unstored, func(slot *slot, _ *store.InboxEntry) bool { return slot.scan == s })
+	if len(res.timedRows) == 0 {
+		return
+	}
+
+	// A delayed row that falls due after the page's last arrival could overtake an event on the next page. It is
+	// delivered only if there is no next page.
+	latestArrival := int64(math.MinInt64)
+	for i := range page.rows {
+		latestArrival = max(latestArrival, page.rows[i].Event.CreatedTime.UnixMicro())
+	}
+	f.deliverRows(res.timedRows, nil, func(slot *slot, e *store.InboxEntry) bool {
+		row := RowOf(e)
+		couldOvertake := !page.endsPass && row.Class == inboxrow.Delayed && row.Since > latestArrival
+		return slot.scan == s && !couldOvertake
+	})
+}
+
+// finishPoll updates everything that depends on the live scan, after one of its pages has been delivered.
+func (f *Feed) finishPoll(now time.Time, page scanPage, r *Read, res *Result) {
+	if page.withholdsRows {
+		firstWithheld := &res.rows[len(page.rows)]
+		f.endPassBefore(firstWithheld.Event.CreatedTime)
+	} else if page.endsPass {
+		f.endPass()
+	}
+	f.hasNextPage = !page.endsPass
+	foundNewEvent := page.lastSeq > r.highestSeq
+	f.adaptIntervals(now, foundNewEvent, page.withholdsRows)
+	f.noteSingleCall(page.rows, r.highestSeq)
+	f.pruneKnown()
+	f.advanceOverKnown(now)
+	f.detectFlood(res.rows, res.hasMore)
 }
 
 // mergeIntoLive moves the slots of a backlog that has caught up to the live scan. The live scan has skipped the rows of

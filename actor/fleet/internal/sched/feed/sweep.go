@@ -61,44 +61,69 @@ func (w *sweep) endPass(now time.Time) {
 // planSweepRead returns the read for the next page of the sweep w.
 func (f *Feed) planSweepRead(now time.Time, w *sweep) *Read {
 	w.lastRead = f.readCount
-	if w.cursor == nil {
+	if w.cursor == nil { // a new pass begins
 		w.firstRead, w.delegatedRows = f.readCount, 0
 	}
-	r := &Read{sweep: w, query: store.InboxQuery{Delayed: true, Behind: w.cursor, Limit: f.Page}}
 	if w == &f.timerSweep {
-		if w.cursor == nil {
-			w.passUntil, w.earlyRows, w.firstOmittedAt = now.Add(f.Horizon), 0, time.Time{}
-			w.passBegan, w.skipsOldRows = now, w.skippingPassesLeft > 0 || f.hasManyDeadRows && !w.lastPassBegan.IsZero()
-			w.skippingPassesLeft = max(0, w.skippingPassesLeft-1)
-			if w.skipsOldRows {
-				w.cursor = &store.InboxEntry{Passed: true}
-			}
-		}
-		r.query.Slots, r.query.Behind, r.query.Until = slotIDs(&f.live), w.cursor, w.passUntil
-		if w.skipsOldRows {
-			r.query.Until = inboxrow.DelegatedAt
-		}
-		if w.lastPassBegan.IsZero() {
-			r.timedRowsUntil = now // an earlier owner may have tried a timer that is on a later page
-		}
-		return r
+		return f.planTimerPage(now)
 	}
-	r.query.Slots, r.query.Until = slotIDs(f.backlogs...), inboxrow.DelegatedAt
+	return f.planUrgentPage()
+}
+
+// planTimerPage returns the read for the next page of the timer sweep.
+func (f *Feed) planTimerPage(now time.Time) *Read {
+	w := &f.timerSweep
+	if w.cursor == nil {
+		f.beginTimerPass(now)
+	}
+	r := &Read{sweep: w}
+	r.query = store.InboxQuery{Delayed: true, Slots: slotIDs(&f.live), Behind: w.cursor, Until: w.passUntil, Limit: f.Page}
+	if w.skipsOldRows {
+		r.query.Until = inboxrow.DelegatedAt
+	}
+	// This is the first pass since slots became live. Their previous owner may have tried a timer that is on a later
+	// page, and a tried event must be delivered before the other events of its execution.
+	if w.lastPassBegan.IsZero() {
+		r.timedRowsUntil = now
+	}
+	return r
+}
+
+// beginTimerPass resets the timer sweep for a new pass, and decides whether that pass skips old rows.
+func (f *Feed) beginTimerPass(now time.Time) {
+	w := &f.timerSweep
+	w.passBegan, w.passUntil = now, now.Add(f.Horizon)
+	w.earlyRows, w.firstOmittedAt = 0, time.Time{}
+	hasFinishedPass := !w.lastPassBegan.IsZero()
+	w.skipsOldRows = w.skippingPassesLeft > 0 || f.hasManyDeadRows && hasFinishedPass
+	w.skippingPassesLeft = max(0, w.skippingPassesLeft-1)
+	if w.skipsOldRows {
+		w.cursor = &store.InboxEntry{Passed: true} // sorts just before the first delegated row
+	}
+}
+
+// planUrgentPage returns the read for the next page of the urgent sweep.
+func (f *Feed) planUrgentPage() *Read {
+	w := &f.urgentSweep
+	r := &Read{sweep: w}
+	r.query = store.InboxQuery{Delayed: true, Slots: slotIDs(f.backlogs...), Behind: w.cursor, Until: inboxrow.DelegatedAt, Limit: f.Page}
+	// Before an owner handles an urgent event, it must know whether the execution has a delegated event, and therefore
+	// needs the lock. That row may be on another page.
 	if len(f.backlogs) > 0 {
-		r.timedRowsUntil = inboxrow.DelegatedAt // an owner must know that an execution is delegated
+		r.timedRowsUntil = inboxrow.DelegatedAt
 		r.addsTriedRows = true
 	}
 	return r
 }
 
-// swept takes a page of a sweep.
+// finishSweepRead advances a sweep past the page that it has read, and delivers the page.
 func (f *Feed) finishSweepRead(now time.Time, r *Read, res *Result) {
 	w := r.sweep
 	switch {
 	case res.hasMore:
 		last := res.rows[len(res.rows)-1]
 		w.cursor = &last
-	case w.skipsOldRows:
+	case w.skipsOldRows: // the delegated rows have been read, so the pass now skips ahead
 		w.cursor, w.skipsOldRows = &store.InboxEntry{Send: store.Send{At: w.lastPassBegan}}, false
 	default:
 		w.endPass(now)
@@ -106,11 +131,21 @@ func (f *Feed) finishSweepRead(now time.Time, r *Read, res *Result) {
 	f.countDelegated(w, res.rows)
 	if w == &f.timerSweep {
 		f.deliverTimerPage(now, res.rows)
-		f.deliverRows(res.timedRows, nil, func(s *slot, e *store.InboxEntry) bool { return f.isLive(s) && RowOf(e).Class < inboxrow.Delayed })
+		// Of the executions' other timed rows, only the urgent, tried and delegated ones must come with this page.
+		f.deliverRows(res.timedRows, nil, func(s *slot, e *store.InboxEntry) bool {
+			return f.isLive(s) && RowOf(e).Class < inboxrow.Delayed
+		})
 		return
 	}
 	f.noteUrgentPage(res.rows, r.query.Behind == nil, w.cursor == nil)
-	var fullDefinitions []string // decided beforehand, so that an execution gets all of its rows or none
+	f.deliverUrgentPage(res)
+}
+
+// deliverUrgentPage delivers a page of the urgent sweep. Live slots and guests get the page's delegated rows. Slots in
+// backlogs are served from res.timedRows instead, which has all urgent and delegated rows of the page's executions.
+func (f *Feed) deliverUrgentPage(res *Result) {
+	// Delivering rows can fill a definition up. Room is checked first, so that an execution gets all of its rows or none.
+	var fullDefinitions []string
 	for _, b := range f.backlogs {
 		if f.sink.Room(b.definition) == Full {
 			fullDefinitions = append(fullDefinitions, b.definition)
@@ -118,17 +153,22 @@ func (f *Feed) finishSweepRead(now time.Time, r *Read, res *Result) {
 	}
 	f.deliverRows(res.rows, nil, func(s *slot, e *store.InboxEntry) bool { return f.isLive(s) && e.Passed })
 	f.deliverRows(res.timedRows, nil, func(s *slot, e *store.InboxEntry) bool {
-		mailbox, isKnown := f.sink.Has(Ref{e.Seq, e.DefinitionID, e.ExecutionID})
-		isWanted := s.addedAfterRead < f.readCount && (mailbox || !slices.Contains(fullDefinitions, s.definition)) && !f.mustAwaitScan(e, res.missingTried)
-		if isWanted && !isKnown && !f.isLive(s) {
+		hasMailbox, isDelivered := f.sink.Has(Ref{e.Seq, e.DefinitionID, e.ExecutionID})
+		wasOwnedBeforeRead := s.addedAfterRead < f.readCount
+		hasRoom := hasMailbox || !slices.Contains(fullDefinitions, s.definition)
+		isWanted := wasOwnedBeforeRead && hasRoom && !f.mustAwaitScan(e, res.missingTried)
+		if isWanted && !isDelivered && !f.isLive(s) {
 			f.expediteCancelledJob(e)
 		}
 		return isWanted
 	})
 }
 
-// sweptAhead delivers a page of delayed events. Beyond Config.MaxEarlyEvents it skips executions that have no
-// mailbox. Nothing is covered then, so a scan brings their timers along with any other event.
+// deliverTimerPage delivers a page of the timer sweep, and updates timersCoveredUntil.
+//
+// To bound memory, a pass that has found more than Config.MaxEarlyEvents rows that are not due yet omits further rows,
+// unless their execution already has a mailbox. No time then counts as covered, which makes the live scan read an
+// execution's timers together with its other events.
 func (f *Feed) deliverTimerPage(now time.Time, rows []store.InboxEntry) {
 	w := &f.timerSweep
 	f.deliverRows(rows, nil, func(s *slot, e *store.InboxEntry) bool {
@@ -141,19 +181,21 @@ func (f *Feed) deliverTimerPage(now time.Time, rows []store.InboxEntry) {
 		if w.earlyRows <= f.MaxEarlyEvents {
 			return true
 		}
-		mailbox, _ := f.sink.Has(Ref{e.Seq, e.DefinitionID, e.ExecutionID})
-		if !mailbox && w.firstOmittedAt.IsZero() {
+		hasMailbox, _ := f.sink.Has(Ref{e.Seq, e.DefinitionID, e.ExecutionID})
+		if !hasMailbox && w.firstOmittedAt.IsZero() {
 			w.firstOmittedAt, f.timersCoveredUntil = e.At, time.Time{}
 		}
-		return mailbox
+		return hasMailbox
 	})
-	if w.cursor != nil && !w.skipsOldRows && w.cursor.At.Before(w.lastPassBegan) {
+	isFullOfOldRows := w.cursor != nil && !w.skipsOldRows && w.cursor.At.Before(w.lastPassBegan)
+	if isFullOfOldRows {
 		w.skippingPassesLeft++
 	}
+	hasOmittedRows := !w.firstOmittedAt.IsZero()
 	switch {
-	case w.firstOmittedAt.IsZero() && w.cursor == nil:
+	case !hasOmittedRows && w.cursor == nil: // the pass is complete
 		f.timersCoveredUntil = w.passUntil
-	case !w.firstOmittedAt.IsZero() && !w.firstOmittedAt.After(now):
-		w.endPass(now) // the next pass is due
+	case hasOmittedRows && !w.firstOmittedAt.After(now): // an omitted row has fallen due, and needs a new pass
+		w.endPass(now)
 	}
 }

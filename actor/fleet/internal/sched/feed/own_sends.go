@@ -65,7 +65,7 @@ func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 		}
 		isDeliverable := f.isLive(f.ownedSlotOf(e.DefinitionID, e.ExecutionID)) && (e.At.IsZero() || !e.At.After(now.Add(f.Horizon)))
 		switch {
-		case e.Seq <= f.pollOnlyUpTo:
+		case e.Seq <= f.pollOnlyUpTo: // this includes events whose number is unknown
 			f.Notify(now)
 		case e.Seq == f.live.deliveredUpTo+1 && f.maySkipPoll(now):
 			f.live.deliveredUpTo++
@@ -128,9 +128,11 @@ func (f *Feed) advanceOverKnown(now time.Time) {
 		f.demand = pollSoon
 		f.endPass()
 	}
+	// Events that have been delivered or removed are no longer held.
 	for len(f.held) > 0 && f.known[f.held[0]] == nil {
 		f.held = f.held[1:]
 	}
+	// A gap that stays open must not let known grow without limit, so a poll takes over.
 	if len(f.known) > maxKnownPages*f.Page {
 		if len(f.held) > 0 {
 			f.Notify(now)

@@ -17,11 +17,11 @@ import (
 // retention, and keep an alert on. So the wake event that follows a cancellation removes those starts.
 
 // wakeForParkedStart sends that wake event for a cancelled run, which may end many turns after the request to cancel.
-func (t *Executor) wakeForParkedStart(s *effects.Step) {
-	if !t.def.Workflow || s.Commit.Execution.Status != store.StatusCancelled {
+func (ex *Executor) wakeForParkedStart(s *effects.Step) {
+	if !ex.def.Workflow || s.Commit.Execution.Status != store.StatusCancelled {
 		return
 	}
-	start, err := t.inbox.FindLasting(t.ctx, lifecycle.IsParkedStart)
+	start, err := ex.inbox.FindLasting(ex.ctx, lifecycle.IsParkedStart)
 	s.Check(fault.Unreachable(err))
 	if start != nil {
 		s.WakeAfterCancel(start.Seq)
@@ -30,16 +30,16 @@ func (t *Executor) wakeForParkedStart(s *effects.Step) {
 
 // removeCancelledStart removes only the first such start, since a commit has room for one earlier job. It sends another
 // wake event for the rest.
-func (t *Executor) removeCancelledStart(s *effects.Step) error {
-	hasCancelledJobs := t.def.Job && record.WithdrawnUpTo.In(t.State)
-	isCancelledRun := t.def.Workflow && t.State.Status == store.StatusCancelled
+func (ex *Executor) removeCancelledStart(s *effects.Step) error {
+	hasCancelledJobs := ex.def.Job && record.WithdrawnUpTo.In(ex.Stored)
+	isCancelledRun := ex.def.Workflow && ex.Stored.Status == store.StatusCancelled
 	if !hasCancelledJobs && !isCancelledRun {
 		return nil
 	}
 	var starts []*store.InboxEntry
-	second, err := t.inbox.FindLasting(t.ctx, func(e *store.InboxEntry) bool {
-		isScheduledJob := t.def.Job && lifecycle.IsCancelledAhead(t.State, e, time.Now())
-		if isScheduledJob || lifecycle.IsCancelledParkedStart(t.State, e) {
+	second, err := ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) bool {
+		isScheduledJob := ex.def.Job && lifecycle.IsCancelledAhead(ex.Stored, e, time.Now())
+		if isScheduledJob || lifecycle.IsCancelledParkedStart(ex.Stored, e) {
 			starts = append(starts, e)
 		}
 		return len(starts) == 2
@@ -48,27 +48,27 @@ func (t *Executor) removeCancelledStart(s *effects.Step) error {
 		return fault.Unreachable(err)
 	}
 	if second != nil {
-		s.WakeAfterCancel(record.WithdrawnUpTo.Of(t.State))
+		s.WakeAfterCancel(record.WithdrawnUpTo.Of(ex.Stored))
 	}
 	start := starts[0]
 	if start.Parked {
-		if err := (tables.RemovedStarts{Store: t.store.Sync()}).Note(t.ctx, start.Seq); err != nil {
+		if err := (tables.RemovedStarts{Store: ex.store.Sync()}).Note(ex.ctx, start.Seq); err != nil {
 			return fault.Unreachable(err)
 		}
 	}
-	if err := t.keepWithdrawn(start); err != nil {
+	if err := ex.archiveWithdrawnJob(start); err != nil {
 		return err
 	}
 	var answers []store.Reply
 	if record.IsCall(&start.Event) {
 		answers = append(answers, replies.CallDiscarded.To(&start.Event))
 	}
-	if !t.batch.ran {
-		return fault.Unreachable(t.dropWaiting(starts[:1], answers))
+	if !ex.batch.needsCommit {
+		return fault.Unreachable(ex.dropWaiting(starts[:1], answers))
 	}
-	t.batch.commit.Take(start)
+	ex.batch.commit.Take(start)
 	for _, answer := range answers {
-		replies.Add(&t.batch.commit, &start.Event, answer)
+		replies.Add(&ex.batch.commit, &start.Event, answer)
 	}
 	return nil
 }

@@ -15,67 +15,67 @@ type submission struct {
 	lostTicks []store.InboxEntry
 }
 
-func (t *Executor) Submit() { t.submission = t.submit() }
+func (ex *Executor) Submit() { ex.submission = ex.submit() }
 
-func (t *Executor) submit() submission {
-	if err := t.clearPlaceholder(); err != nil {
+func (ex *Executor) submit() submission {
+	if err := ex.clearPlaceholder(); err != nil {
 		return submission{err: err}
 	}
-	if !t.batch.ran {
-		return submission{err: t.process.DropFor(t.ctx, t.State, t.batch.events, t.batch.commit.Replies)}
+	if !ex.batch.needsCommit {
+		return submission{err: ex.process.DropFor(ex.ctx, ex.Stored, ex.batch.events, ex.batch.commit.Replies)}
 	}
-	if t.def.Trace {
-		if err := t.trace(); err != nil {
+	if ex.def.Trace {
+		if err := ex.addTraceToCommit(); err != nil {
 			return submission{err: err}
 		}
 	}
-	replies.Forward(&t.batch.commit, t.batch.events)
-	if t.needsNoRecord() {
-		return submission{err: t.dropUnrecorded()}
+	replies.Forward(&ex.batch.commit, ex.batch.events)
+	if ex.needsNoRecord() {
+		return submission{err: ex.dropUnrecorded()}
 	}
-	lostTicks, err := t.ticksToLose()
+	lostTicks, err := ex.findLostTicks()
 	if err != nil {
 		return submission{err: err}
 	}
-	if t.batch.restarted {
-		t.keepReplaced(&t.batch.commit)
+	if ex.batch.replacesFinished {
+		ex.archiveReplacedJob(&ex.batch.commit)
 	}
-	if t.task.Scheduled.Direct == nil { // See commitBatch.
-		t.task.SubmitHandled(&t.batch.commit)
+	if ex.task.Scheduled.Direct == nil { // See commitBatch.
+		ex.task.SubmitHandled(&ex.batch.commit)
 	}
 	return submission{hasCommit: true, lostTicks: lostTicks}
 }
 
-func (t *Executor) Commit() (stopped, set []string, err error) {
-	if !t.submission.hasCommit {
-		return nil, nil, t.submission.err
+func (ex *Executor) Commit() (stopped, set []string, err error) {
+	if !ex.submission.hasCommit {
+		return nil, nil, ex.submission.err
 	}
-	committed, err := t.commitBatch()
+	committed, err := ex.awaitCommit()
 	if err != nil {
-		t.reportUnstoredWork(err)
+		ex.reportUnstoredWork(err)
 		return nil, nil, err
 	}
-	t.reportLostTicks(t.submission.lostTicks)
-	if t.batch.restarted {
-		t.countReplacedSuccess()
+	ex.reportLostTicks(ex.submission.lostTicks)
+	if ex.batch.replacesFinished {
+		ex.countReplacedSuccess()
 	}
-	*t.State = *committed.Execution()                                 // steps work on copies, so it is the task's alone
-	if t.def.Job && len(t.batch.commit.Takes) > len(t.batch.events) { // see takeDuplicate
-		t.host.Taken(slices.DeleteFunc(t.batch.commit.Takes, t.batch.hasTaken))
+	*ex.Stored = *committed.Execution()                                  // steps work on copies, so it is the task's alone
+	if ex.def.Job && len(ex.batch.commit.Takes) > len(ex.batch.events) { // see takeDuplicate
+		ex.host.Taken(slices.DeleteFunc(ex.batch.commit.Takes, ex.batch.hasTaken))
 	}
-	if t.batch.failed && t.State.Status == store.StatusFailed {
-		t.log.Warn("fleet: an execution has failed", "definition", t.def.Name, "execution", t.id, "error", t.State.Error)
-		t.trimFailedJobs()
+	if ex.batch.endedAsFailed && ex.Stored.Status == store.StatusFailed {
+		ex.log.Warn("fleet: an execution has failed", "definition", ex.def.Name, "execution", ex.id, "error", ex.Stored.Error)
+		ex.trimFailedJobs()
 	}
-	if t.def.HasDirect {
-		t.task.Undelivered = t.batch.commit.Replies
-	} else if len(t.batch.commit.Replies) > 0 {
-		t.process.Replies.Deliver(t.batch.commit.Replies)
+	if ex.def.HasDirect {
+		ex.task.Undelivered = ex.batch.commit.Replies
+	} else if len(ex.batch.commit.Replies) > 0 {
+		ex.process.Replies.Deliver(ex.batch.commit.Replies)
 	}
-	if len(t.batch.commit.Stops) > 0 {
-		for i := range t.batch.commit.Sends {
-			set = append(set, t.batch.commit.Sends[i].Event.ID)
+	if len(ex.batch.commit.Stops) > 0 {
+		for i := range ex.batch.commit.Sends {
+			set = append(set, ex.batch.commit.Sends[i].Event.ID)
 		}
 	}
-	return t.batch.commit.Stops, set, nil
+	return ex.batch.commit.Stops, set, nil
 }

@@ -54,31 +54,31 @@ type Handler struct {
 	Call       invoke.Func
 	Middleware []invoke.Middleware
 	// Alone tells that it writes while it runs, which should not rest on a state that is not stored.
-	Alone atomic.Bool
+	WritesWhileRunning atomic.Bool
 	// Direct tells that it has no outside effects, and has not needed its event's row so far.
-	Direct atomic.Bool
-	took   atomic.Int64 // how long it ran the last time, in nanoseconds; 0 before
+	Direct      atomic.Bool
+	lastRunTime atomic.Int64 // how long it ran the last time, in nanoseconds; 0 before
 }
 
 // isQuick reports whether what was handled before may wait for this one to share its commit.
 func (h *Handler) isQuick() bool {
-	took := h.took.Load()
-	return took > 0 && took < int64(5*time.Millisecond) && !h.Alone.Load()
+	took := h.lastRunTime.Load()
+	return took > 0 && took < int64(5*time.Millisecond) && !h.WritesWhileRunning.Load()
 }
 
 // handler returns the one for a kind of event, or nil.
-func (d *Definition) handler(kind string) *Handler {
+func (d *Definition) handlerForKind(kind string) *Handler {
 	h, _ := lifecycle.ForKind(d.Handlers, kind)
 	return h
 }
 
 // handlerFor returns the handler whose turn it is for an event, or nil.
-func (d *Definition) handlerFor(e *store.InboxEntry) *Handler {
-	switch h := d.handler(e.Event.Kind); {
+func (d *Definition) handlerForEvent(e *store.InboxEntry) *Handler {
+	switch h := d.handlerForKind(e.Event.Kind); {
 	case h == nil, !lifecycle.IsExhausted(e):
 		return h
 	case d.OnFailure == nil:
-		return declining
+		return decliningOnFailure
 	}
 	return d.OnFailure
 }
@@ -87,7 +87,7 @@ func (d *Definition) handlerFor(e *store.InboxEntry) *Handler {
 var ErrDeclined = errors.New("no OnFailure handler takes the event")
 
 // declining stands in where a newer program has given up an event, and this one has no OnFailure.
-var declining = &Handler{
+var decliningOnFailure = &Handler{
 	Policy: attempt.Policy{MaxAttempts: 1, Timeout: time.Minute},
 	Call:   func(context.Context, *effects.Step) error { return ErrDeclined },
 }

@@ -22,21 +22,21 @@ func (d *Definition) mayRunCode(v lifecycle.Verdict, x *store.Execution) bool {
 		if d.Workflow {
 			return record.IsRun(x)
 		}
-		return d.handler(record.CancelKind) != nil
+		return d.handlerForKind(record.CancelKind) != nil
 	}
 	return true
 }
 
 // ending returns how far a batch that began with an event has brought the end of its execution.
-func (t *Executor) ending(first *store.InboxEntry, out attempt.Outcome) sched.Ending {
-	task, status := t.task.Scheduled, t.batch.commit.Execution.Status
-	wasAsked := first.Event.Kind == record.CancelKind
+func (ex *Executor) endingAfter(first *store.InboxEntry, out attempt.Outcome) sched.Ending {
+	task, status := ex.task.Scheduled, ex.batch.commit.Execution.Status
+	isCancelRequest := first.Event.Kind == record.CancelKind
 	switch {
-	case out.NeedsWorker && wasAsked:
+	case out.NeedsWorker && isCancelRequest:
 		return sched.Closing
 	case !out.NeedsWorker && status == store.StatusCancelled:
 		return sched.Ended
-	case t.def.Workflow && task.Closing && !status.Finished(): // it waits for its children, or compensates
+	case ex.def.Workflow && task.Closing && !status.Finished(): // it waits for its children, or compensates
 		return sched.Closing
 	}
 	return sched.NotEnding

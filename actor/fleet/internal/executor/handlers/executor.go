@@ -37,9 +37,9 @@ type Executor struct {
 	variant Variant
 
 	// State is the execution as it is stored.
-	State *store.Execution
-	memo  string // see effects.Step
-	batch batch
+	Stored *store.Execution
+	memo   string // see effects.Step
+	batch  batch
 
 	submission submission
 	memory     *jobMemory // in which it lies, or nil
@@ -48,7 +48,7 @@ type Executor struct {
 // Variant is what an executor that is built on this one may do in its own way.
 type Variant interface {
 	// Apply carries out the verdict on an event.
-	Apply(v lifecycle.Verdict, e *store.InboxEntry) error
+	ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error
 	// StartCall begins the call of a handler, which has a name for the observer.
 	StartCall(name string, h *Handler, s *effects.Step, e *store.InboxEntry) *invoke.Call
 	// Invoke calls a handler.
@@ -58,162 +58,162 @@ type Variant interface {
 // NewExecutor returns the executor of a task.
 func (d *Definition) NewExecutor(task *invoke.Task) attempt.Executor {
 	if d.Job {
-		m := recycled.Get().(*jobMemory)
+		m := jobMemoryPool.Get().(*jobMemory)
 		m.executor.Init(d, task, &m.executor)
 		m.executor.memory = m
 		return &m.executor
 	}
-	t := new(Executor)
-	t.Init(d, task, t)
-	return t
+	ex := new(Executor)
+	ex.Init(d, task, ex)
+	return ex
 }
 
 // Init prepares an executor for a task.
-func (t *Executor) Init(d *Definition, task *invoke.Task, v Variant) {
+func (ex *Executor) Init(d *Definition, task *invoke.Task, v Variant) {
 	task.Unrecorded = d.Unrecorded
 	task.OwnTransaction = d.OwnTransaction
-	*t = Executor{
+	*ex = Executor{
 		ctx:     task.Ctx,
 		id:      task.ID,
 		def:     d,
 		store:   task.Process.Store,
-		inbox:   task.Events(),
+		inbox:   task.WaitingEvents(),
 		host:    task.Host,
 		log:     task.Process.Log,
 		process: task.Process,
 		task:    task,
 		variant: v,
-		State:   task.Scheduled.Cache.State,
+		Stored:  task.Scheduled.Cache.State,
 		memo:    task.Scheduled.Cache.Memo,
 	}
 }
 
-func (t *Executor) Running() (*store.InboxEntry, string) { return t.task.Running() }
+func (ex *Executor) Running() (*store.InboxEntry, string) { return ex.task.Running() }
 
-func (t *Executor) Load(cached bool) (err error) {
-	if p := t.task.Scheduled.Prefetch; cached && p != nil {
-		if t.State, err = t.loaded(p.Await()); err == nil {
+func (ex *Executor) Load(cached bool) (err error) {
+	if p := ex.task.Scheduled.Prefetch; cached && p != nil {
+		if ex.Stored, err = ex.prepareLoaded(p.Await()); err == nil {
 			return nil
 		}
 	}
-	if !cached || !isRemembered(t.State) {
-		t.State, err = t.load()
+	if !cached || !isCacheable(ex.Stored) {
+		ex.Stored, err = ex.load()
 	}
 	return err
 }
 
 // load returns the execution as it is stored, or a new one.
-func (t *Executor) load() (*store.Execution, error) {
-	return t.loaded(t.store.Load(t.ctx, t.id).Await(t.ctx))
+func (ex *Executor) load() (*store.Execution, error) {
+	return ex.prepareLoaded(ex.store.Load(ex.ctx, ex.id).Await(ex.ctx))
 }
 
 // detachNames replaces the names that are pieces of a loaded document with equal strings. They address the events that
 // the execution sends, so each pending timer would otherwise keep a whole state in memory.
-func (t *Executor) detachNames(x *store.Execution) {
-	x.ID, x.ParentID = t.id, strings.Clone(x.ParentID)
-	if x.DefinitionID == t.def.Name {
-		x.DefinitionID = t.def.Name
+func (ex *Executor) detachNames(x *store.Execution) {
+	x.ID, x.ParentID = ex.id, strings.Clone(x.ParentID)
+	if x.DefinitionID == ex.def.Name {
+		x.DefinitionID = ex.def.Name
 	}
 }
 
-func (t *Executor) loaded(x *store.Execution, err error) (*store.Execution, error) {
+func (ex *Executor) prepareLoaded(x *store.Execution, err error) (*store.Execution, error) {
 	if err == nil {
-		t.detachNames(x)
+		ex.detachNames(x)
 	}
 	switch {
 	case errors.Is(err, store.ErrNotFound):
-		x = record.New(t.def.Name, t.id)
-		x.Priority = t.def.Priority
+		x = record.New(ex.def.Name, ex.id)
+		x.Priority = ex.def.Priority
 		return x, nil
-	case errors.Is(err, store.ErrInvalidData) && t.def.handler(record.CancelKind) == nil:
-		return t.cancelUnreadable(err)
+	case errors.Is(err, store.ErrInvalidData) && ex.def.handlerForKind(record.CancelKind) == nil:
+		return ex.cancelUnreadable(err)
 	}
 	return x, err
 }
 
 // cancelUnreadable ends an execution that cannot be read if a request to cancel waits, since that
 // needs no state. Otherwise it returns broken.
-func (t *Executor) cancelUnreadable(broken error) (*store.Execution, error) {
-	ctx := t.ctx
-	cancel, err := t.inbox.FindLasting(ctx, lifecycle.IsCancelRequest)
+func (ex *Executor) cancelUnreadable(loadErr error) (*store.Execution, error) {
+	ctx := ex.ctx
+	cancel, err := ex.inbox.FindLasting(ctx, lifecycle.IsCancelRequest)
 	if cancel == nil {
-		return nil, cmp.Or(err, broken)
+		return nil, cmp.Or(err, loadErr)
 	}
-	if row, err := lookup.Execution(ctx, t.store.Sync(), t.id); row.Definition != t.def.Name {
-		return nil, cmp.Or(err, broken)
+	if row, err := lookup.Execution(ctx, ex.store.Sync(), ex.id); row.Definition != ex.def.Name {
+		return nil, cmp.Or(err, loadErr)
 	}
-	if err := t.task.Env.Control.EndUnreadable(ctx, t.id, record.Cancelled, cancel.Seq, broken); err != nil {
+	if err := ex.task.Env.Control.EndUnreadable(ctx, ex.id, record.Cancelled, cancel.Seq, loadErr); err != nil {
 		return nil, err
 	}
-	return t.store.Load(ctx, t.id).Await(ctx)
+	return ex.store.Load(ctx, ex.id).Await(ctx)
 }
 
 // isRemembered reports whether a state may serve the next events. Others keep events from being handled,
 // and no commit would find out that they are old.
-func isRemembered(x *store.Execution) bool {
+func isCacheable(x *store.Execution) bool {
 	return x != nil && x.Version > 0 && x.Status == store.StatusRunning
 }
 
-func (t *Executor) Cache() sched.Cache {
-	if !isRemembered(t.State) {
+func (ex *Executor) Cache() sched.Cache {
+	if !isCacheable(ex.Stored) {
 		return sched.Cache{}
 	}
-	contents := hidden.Of(t.store.Sync()).Contents(&store.Commit{Execution: t.State})
-	return sched.Cache{State: t.State, Memo: t.memo, LoadedBytes: contents.LoadedBytes}
+	contents := hidden.Of(ex.store.Sync()).Contents(&store.Commit{Execution: ex.Stored})
+	return sched.Cache{State: ex.Stored, Memo: ex.memo, LoadedBytes: contents.LoadedBytes}
 }
 
-func (t *Executor) Declines(e *store.InboxEntry, before bool) bool {
-	if t.State.Status.Finished() && !t.def.Restarts(t.State, e) {
+func (ex *Executor) Declines(e *store.InboxEntry, declinedBefore bool) bool {
+	if ex.Stored.Status.Finished() && !ex.def.Restarts(ex.Stored, e) {
 		return false
 	}
-	if t.def.handler(e.Event.Kind) == nil {
-		return e.Event.Kind != record.CancelKind && !isUnheard(e)
+	if ex.def.handlerForKind(e.Event.Kind) == nil {
+		return e.Event.Kind != record.CancelKind && !isAbandonedChildEnd(e)
 	}
-	return before
+	return declinedBefore
 }
 
 // isUnheard reports whether the end of a child has waited for so long that there is no program any more
 // that handles it.
-func isUnheard(e *store.InboxEntry) bool {
+func isAbandonedChildEnd(e *store.InboxEntry) bool {
 	isChildEnd := strings.HasPrefix(e.Event.Kind, record.ChildPrefix)
 	nobodyTookIt := e.Passed && e.Attempts == 0
 	return isChildEnd && nobodyTookIt && time.Since(e.Event.CreatedTime) > 5*time.Minute
 }
 
 // dropWaiting is DropFor for events that wait behind the task's own, which the scheduler then has to forget.
-func (t *Executor) dropWaiting(events []*store.InboxEntry, answers []store.Reply) error {
-	err := t.process.DropFor(t.ctx, t.State, events, answers)
+func (ex *Executor) dropWaiting(events []*store.InboxEntry, answers []store.Reply) error {
+	err := ex.process.DropFor(ex.ctx, ex.Stored, events, answers)
 	if err == nil {
-		t.host.Taken(process.Seqs(events))
+		ex.host.Taken(process.Seqs(events))
 	}
 	return err
 }
 
-func (t *Executor) IsStateCurrent() (bool, error) {
-	x, err := t.load()
-	return err == nil && x.Version == t.State.Version, err
+func (ex *Executor) IsStateCurrent() (bool, error) {
+	x, err := ex.load()
+	return err == nil && x.Version == ex.Stored.Version, err
 }
 
-func (t *Executor) CancelIfEnded() error {
-	if t.def.Job {
-		if err := t.interruptJob(); err != nil {
+func (ex *Executor) CancelIfEnded() error {
+	if ex.def.Job {
+		if err := ex.interruptJob(); err != nil {
 			return err
 		}
 	}
-	x, err := t.store.Load(t.ctx, t.id).Await(t.ctx)
-	if err == nil && x.Status.Finished() && x.Version != t.State.Version { // a reused id runs on a finished row
-		t.task.Cancel()
+	x, err := ex.store.Load(ex.ctx, ex.id).Await(ex.ctx)
+	if err == nil && x.Status.Finished() && x.Version != ex.Stored.Version { // a reused id runs on a finished row
+		ex.task.Cancel()
 	}
 	if errors.Is(err, store.ErrNotFound) || err == nil && x.Status.Finished() { // that may be an earlier job's
-		return t.InterruptDeleted()
+		return ex.InterruptDeleted()
 	}
 	return err
 }
 
 // InterruptDeleted cancels a handler whose event was deleted with its execution.
-func (t *Executor) InterruptDeleted() error {
-	c := t.task.Call()
-	wake, err := t.inbox.FindLasting(t.ctx, func(e *store.InboxEntry) bool {
+func (ex *Executor) InterruptDeleted() error {
+	c := ex.task.Call()
+	wake, err := ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) bool {
 		if e.Event.Kind != record.WakeKind {
 			return false
 		}
@@ -221,28 +221,28 @@ func (t *Executor) InterruptDeleted() error {
 		return news.Deleted && (c == nil || slices.Contains(news.Discarded, c.Event.Seq))
 	})
 	if wake != nil {
-		t.task.Cancel()
+		ex.task.Cancel()
 	}
 	return err
 }
 
-var errNoCall = errors.New("the handler has not begun")
+var errHandlerNotStarted = errors.New("the handler has not begun")
 
 // interruptJob cancels a running job if a request to cancel was sent after it. OnFailure may complete.
-func (t *Executor) interruptJob() error {
+func (ex *Executor) interruptJob() error {
 	var job *store.InboxEntry
-	if c := t.task.Call(); c != nil {
+	if c := ex.task.Call(); c != nil {
 		job = c.Event
 	}
 	switch {
-	case job == nil && t.def.OnFailure != nil:
-		return errNoCall // the scheduler asks again
+	case job == nil && ex.def.OnFailure != nil:
+		return errHandlerNotStarted // the scheduler asks again
 	case job != nil && lifecycle.IsExhausted(job):
 		return nil
 	}
-	request, err := t.inbox.FindLasting(t.ctx, func(e *store.InboxEntry) bool { return lifecycle.InterruptsJob(e, job) })
+	request, err := ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) bool { return lifecycle.InterruptsJob(e, job) })
 	if request != nil {
-		t.task.Cancel()
+		ex.task.Cancel()
 	}
 	return err
 }

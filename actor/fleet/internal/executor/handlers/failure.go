@@ -10,9 +10,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-func (t *Executor) Classify(e *store.InboxEntry, err error) attempt.Failure {
-	policy := t.def.Policy
-	if h := t.def.handlerFor(e); h != nil {
+func (ex *Executor) Classify(e *store.InboxEntry, err error) attempt.Failure {
+	policy := ex.def.Policy
+	if h := ex.def.handlerForEvent(e); h != nil {
 		policy = h.Policy
 	}
 	f := fault.Explain(err, policy)
@@ -24,18 +24,18 @@ func (t *Executor) Classify(e *store.InboxEntry, err error) attempt.Failure {
 		}
 	case lifecycle.IsExhausted(e) && (f.Kind == attempt.Retry || f.Kind == attempt.Permanent):
 		f.Text = "OnFailure: " + f.Text + "\nThe event had failed with: " + e.ExhaustedBy
-	case (t.def.OnFailure != nil || t.isNeverParked(e)) && t.reachesHandler(e, err):
+	case (ex.def.OnFailure != nil || ex.isNeverParked(e)) && ex.reachesHandler(e, err):
 		f.HasFallback, f.Reason = true, fault.Text(err)
 	}
 	return f
 }
 
 // reachesHandler reports whether a failed event has a handler, and a state for it to work on.
-func (t *Executor) reachesHandler(e *store.InboxEntry, err error) bool {
-	x := t.State
-	if x == nil || x.DefinitionID != t.def.Name || isStray(err) {
+func (ex *Executor) reachesHandler(e *store.InboxEntry, err error) bool {
+	x := ex.Stored
+	if x == nil || x.DefinitionID != ex.def.Name || isStray(err) {
 		return false
 	}
-	hasHandler := e.Err == nil && e.Event.Kind != record.WakeKind && t.def.handler(e.Event.Kind) != nil
-	return hasHandler && (!x.Status.Finished() || t.def.Restarts(x, e))
+	hasHandler := e.Err == nil && e.Event.Kind != record.WakeKind && ex.def.handlerForKind(e.Event.Kind) != nil
+	return hasHandler && (!x.Status.Finished() || ex.def.Restarts(x, e))
 }

@@ -18,65 +18,65 @@ import (
 const failedJobsKept = 100
 
 // keepReplaced lets a commit that stores the next job of the id keep the finished one.
-func (t *Executor) keepReplaced(c *store.Commit) {
-	if t.def.Job {
-		hidden.Of(t.store.Sync()).KeepEarlierJob(c, record.EarlierJob(t.State, t.def.History))
+func (ex *Executor) archiveReplacedJob(c *store.Commit) {
+	if ex.def.Job {
+		hidden.Of(ex.store.Sync()).KeepEarlierJob(c, record.EarlierJob(ex.Stored, ex.def.History))
 	}
 }
 
 // countReplacedSuccess follows that commit. An id keeps its failed jobs, so without the successes between them a few
 // failures would seem to be all that has ended. A job that can only be parked is spared the report.
-func (t *Executor) countReplacedSuccess() {
-	replaced := t.State
+func (ex *Executor) countReplacedSuccess() {
+	replaced := ex.Stored
 	isRecentSuccess := replaced.Status == store.StatusDone && time.Since(replaced.FinishedAt) < cleanup.Lately
-	mayEndAsFailed := t.def.OnFailure != nil || slices.ContainsFunc(t.batch.events, t.isNeverParked)
-	if t.def.Job && isRecentSuccess && mayEndAsFailed {
-		t.process.Successes.Add(t.def.Name, replaced.FinishedAt)
+	mayEndAsFailed := ex.def.OnFailure != nil || slices.ContainsFunc(ex.batch.events, ex.isNeverParked)
+	if ex.def.Job && isRecentSuccess && mayEndAsFailed {
+		ex.process.Successes.Add(ex.def.Name, replaced.FinishedAt)
 	}
 }
 
 // keepWithdrawn adds a job to the history that was cancelled while it waited. Of the jobs that are cancelled together, the execution
 // has kept only the first, whose start comes here too. A mended job stays also without a history, since it would have as a failed one.
-func (t *Executor) keepWithdrawn(start *store.InboxEntry) error {
-	if start.Err != nil || start.Event.Kind != record.StartKind || !record.StaysIfWithdrawn(&start.Event, t.def.History) {
+func (ex *Executor) archiveWithdrawnJob(start *store.InboxEntry) error {
+	if start.Err != nil || start.Event.Kind != record.StartKind || !record.StaysIfWithdrawn(&start.Event, ex.def.History) {
 		return nil
 	}
-	if last, _ := record.JobOf(t.State); last.Key == start.Event.ID {
+	if last, _ := record.JobOf(ex.Stored); last.Key == start.Event.ID {
 		return nil
 	}
-	kept, err := tables.History{Store: t.store.Sync()}.WithKey(t.ctx, record.IndexedKey(t.id, start.Event.ID))
+	kept, err := tables.History{Store: ex.store.Sync()}.WithKey(ex.ctx, record.IndexedKey(ex.id, start.Event.ID))
 	if kept != nil || err != nil {
 		return fault.Unreachable(err)
 	}
-	job := record.New(t.def.Name, t.id)
+	job := record.New(ex.def.Name, ex.id)
 	record.Adopt(job, start)
 	record.End(job, store.StatusCancelled, record.Cancelled, "")
 	// Only its time tells that it has ended after the stored job, so that must not depend on the clock of whoever ended that one.
-	if earliest := t.State.FinishedAt.Add(time.Millisecond); job.FinishedAt.Before(earliest) {
+	if earliest := ex.Stored.FinishedAt.Add(time.Millisecond); job.FinishedAt.Before(earliest) {
 		job.FinishedAt = earliest
 	}
-	t.keepJob(job, start)
+	ex.recordFinishedJob(job, start)
 
-	s := t.StepFor(start)
-	s.Commit.Execution, t.batch.restarted = t.State.Clone(), false
+	s := ex.NewStep(start)
+	s.Commit.Execution, ex.batch.replacesFinished = ex.Stored.Clone(), false
 	record.KeepAsItIs(s.Commit.Execution)
-	hidden.Of(t.store.Sync()).KeepEarlierJob(&s.Commit, record.RowOfJob(job, t.def.History))
-	return t.Add(s)
+	hidden.Of(ex.store.Sync()).KeepEarlierJob(&s.Commit, record.RowOfJob(job, ex.def.History))
+	return ex.AddStep(s)
 }
 
 // trimFailedJobs follows the commit that has ended a job as failed. Only that adds to their number.
-func (t *Executor) trimFailedJobs() {
-	isFirstOfID := t.State.Version == 1
-	if !t.def.Job || t.def.FailedJobsExpire || isFirstOfID {
+func (ex *Executor) trimFailedJobs() {
+	isFirstOfID := ex.Stored.Version == 1
+	if !ex.def.Job || ex.def.FailedJobsExpire || isFirstOfID {
 		return
 	}
-	kept := max(failedJobsKept, t.def.History)
-	gone, err := tables.History{Store: t.store.Sync()}.TrimFailed(t.ctx, t.id, kept-1) // the last one is in the execution
+	kept := max(failedJobsKept, ex.def.History)
+	gone, err := tables.History{Store: ex.store.Sync()}.TrimFailed(ex.ctx, ex.id, kept-1) // the last one is in the execution
 	switch {
 	case gone > 0:
-		t.log.Warn("fleet: an id has too many failed jobs, so the oldest is removed with its input; WithRetention keeps them by time instead",
-			"definition", t.def.Name, "execution", t.id, "kept", kept, "removed", gone)
-	case err != nil && t.task.Env.News.IsNews("failed jobs"): // the next failure makes up for it
-		t.log.Warn("fleet: the oldest failed jobs of an id may not have been removed", "definition", t.def.Name, "execution", t.id, "error", err)
+		ex.log.Warn("fleet: an id has too many failed jobs, so the oldest is removed with its input; WithRetention keeps them by time instead",
+			"definition", ex.def.Name, "execution", ex.id, "kept", kept, "removed", gone)
+	case err != nil && ex.task.Env.News.IsNews("failed jobs"): // the next failure makes up for it
+		ex.log.Warn("fleet: the oldest failed jobs of an id may not have been removed", "definition", ex.def.Name, "execution", ex.id, "error", err)
 	}
 }

@@ -16,41 +16,41 @@ import (
 )
 
 // keepJob lets an execution that a step has finished keep its start, if it is a job. start may be nil.
-func (t *Executor) keepJob(x *store.Execution, start *store.InboxEntry) {
-	isJob := t.def.Job && start != nil && start.Event.Kind == record.StartKind
+func (ex *Executor) recordFinishedJob(x *store.Execution, start *store.InboxEntry) {
+	isJob := ex.def.Job && start != nil && start.Event.Kind == record.StartKind
 	if !isJob || !x.Status.Finished() {
 		return
 	}
 	end := lifecycle.EndOfJob(x, start)
-	end.WithoutInput = t.def.Unrecorded && x.Status != store.StatusFailed
-	end.WithKey = record.StaysIfWithdrawn(&start.Event, t.def.History) && x.Status == store.StatusCancelled // see keepWithdrawn
-	end.Last = t.batch.attempt
+	end.WithoutInput = ex.def.Unrecorded && x.Status != store.StatusFailed
+	end.WithKey = record.StaysIfWithdrawn(&start.Event, ex.def.History) && x.Status == store.StatusCancelled // see keepWithdrawn
+	end.Last = ex.batch.jobAttempt
 	if end.Last.Began.IsZero() {
-		end.Last = t.def.failedAttempts.last(start.Seq, end.Attempts)
+		end.Last = ex.def.failedAttempts.last(start.Seq, end.Attempts)
 	}
 	end.Stack = cmp.Or(end.Stack, end.Last.Stack)
 	// The other half is left for the rest of the execution's JSON, and for what the job writes with its end.
-	room := hidden.Of(t.store.Sync()).MaxState() / 2
+	room := hidden.Of(ex.store.Sync()).MaxState() / 2
 	record.MarkReusable(x) // as every job is; afterwards that would copy the record
 	record.KeepJob(x, end, room)
 }
 
 // noteAttempt keeps a call of a job's own function for the job's end, and adds it to the definition's sums. One that has put the job
 // off, or that was made to stop, has neither succeeded nor failed.
-func (t *Executor) noteAttempt(e *store.InboxEntry, began time.Time, took time.Duration, err error) {
-	if t.def.Tally == nil || e.Event.Kind != record.StartKind || lifecycle.IsExhausted(e) {
+func (ex *Executor) recordJobAttempt(e *store.InboxEntry, began time.Time, took time.Duration, err error) {
+	if ex.def.Tally == nil || e.Event.Kind != record.StartKind || lifecycle.IsExhausted(e) {
 		return
 	}
-	t.batch.attempt = record.Attempt{Began: began, Took: took, Process: lease.WorkerName()}
+	ex.batch.jobAttempt = record.Attempt{Began: began, Took: took, Process: lease.WorkerName()}
 	if err != nil {
-		t.def.failedAttempts.put(e.Seq, e.Attempts+1, t.batch.attempt)
+		ex.def.failedAttempts.put(e.Seq, e.Attempts+1, ex.batch.jobAttempt)
 	}
 	if panicked, ok := errors.AsType[*actor.PanicError](err); ok { // A later task finds the stack in the event's row.
-		t.batch.attempt.Stack = string(panicked.Stack)
+		ex.batch.jobAttempt.Stack = string(panicked.Stack)
 	}
-	isUndecided := err != nil && (fault.IsAgain(err) || t.task.Cancelled())
+	isUndecided := err != nil && (fault.IsAgain(err) || ex.task.Cancelled())
 	if !isUndecided {
-		t.def.Tally.Count(began.Add(took), took, err == nil)
+		ex.def.Tally.Count(began.Add(took), took, err == nil)
 	}
 }
 
@@ -67,26 +67,26 @@ type numberedAttempt struct {
 }
 
 // recentAttempts is how many are remembered at least.
-const recentAttempts = 2048
+const attemptsPerGeneration = 2048
 
 func (f *failedAttempts) put(seq int64, number int, a record.Attempt) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.recent == nil || len(f.recent) >= recentAttempts {
+	if f.recent == nil || len(f.recent) >= attemptsPerGeneration {
 		f.recent, f.older = make(map[int64]numberedAttempt), f.recent
 	}
 	f.recent[seq] = numberedAttempt{a, number}
 }
 
 // last returns the last attempt of a job of which so many have ended. It is zero if another process has made that one.
-func (f *failedAttempts) last(seq int64, ended int) record.Attempt {
+func (f *failedAttempts) last(seq int64, endedAttempts int) record.Attempt {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	a, found := f.recent[seq]
 	if !found {
 		a = f.older[seq]
 	}
-	if a.number < ended {
+	if a.number < endedAttempts {
 		return record.Attempt{}
 	}
 	return a.Attempt

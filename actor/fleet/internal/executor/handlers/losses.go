@@ -11,27 +11,27 @@ import (
 
 // reportNothingToCancel names an id at which a request to cancel has found nothing, so that the work which was meant goes on.
 // Coming after the end is no mistake, and both a parent's request and a deadline may well come after the retention too.
-func (t *Executor) reportNothingToCancel(request *store.InboxEntry) {
+func (ex *Executor) reportNothingToCancel(request *store.InboxEntry) {
 	isFromCancel := lifecycle.IsCancelRequest(request) && !record.IsSigned(&request.Event)
-	if isFromCancel && t.State.Version == 0 {
-		t.task.Env.Drops.Add(t.log, request, invoke.NothingToCancel)
+	if isFromCancel && ex.Stored.Version == 0 {
+		ex.task.Env.Drops.Add(ex.log, request, invoke.NothingToCancel)
 	}
 }
 
 // reportUnstoredWork follows a commit that has failed. If an operator has come in between, the code has done its work, and is
 // going to do it again. A workflow keeps the outcomes of its steps, and a direct call has no effects.
-func (t *Executor) reportUnstoredWork(err error) {
-	hasWorked := t.task.Calls > 0 && !t.def.Workflow && t.task.Scheduled.Direct == nil
+func (ex *Executor) reportUnstoredWork(err error) {
+	hasWorked := ex.task.Calls > 0 && !ex.def.Workflow && ex.task.Scheduled.Direct == nil
 	eventStays := errors.Is(err, store.ErrConflict) && !errors.Is(err, store.ErrGone)
 	if !hasWorked || !eventStays {
 		return
 	}
-	x, err := t.store.Load(t.ctx, t.id).Await(t.ctx)
+	x, err := ex.store.Load(ex.ctx, ex.id).Await(ex.ctx)
 	if err != nil { // the next task reads again, and reports that
 		return
 	}
 	// A job is stored only with its end, unless it was suspended. It may have been resumed since.
-	if record.PhaseOf(x) == record.Suspended || t.def.Job && record.PhaseOf(x) == record.Queued {
-		t.task.Env.Drops.Add(t.log, t.batch.events[0], invoke.UnstoredWork)
+	if record.PhaseOf(x) == record.Suspended || ex.def.Job && record.PhaseOf(x) == record.Queued {
+		ex.task.Env.Drops.Add(ex.log, ex.batch.events[0], invoke.UnstoredWork)
 	}
 }

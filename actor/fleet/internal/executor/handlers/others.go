@@ -17,40 +17,40 @@ import (
 
 // isNeverParked reports whether an event starts a job that ends as failed where others are parked. Apart from WithoutParking, that
 // is a run's call of a job without OnFailure: the run acts on its error, so no replay may let it take effect later.
-func (t *Executor) isNeverParked(e *store.InboxEntry) bool {
-	if !t.def.Job || e.Event.Kind != record.StartKind {
+func (ex *Executor) isNeverParked(e *store.InboxEntry) bool {
+	if !ex.def.Job || e.Event.Kind != record.StartKind {
 		return false
 	}
 	_, called := record.CallingRunOf(&e.Event)
-	return t.def.WithoutParking || called && t.def.OnFailure == nil
+	return ex.def.WithoutParking || called && ex.def.OnFailure == nil
 }
 
 // failGivenUpJob ends such a job as failed if err is that of its last attempt. Otherwise it returns err.
-func (t *Executor) failGivenUpJob(e *store.InboxEntry, v lifecycle.Verdict, err error) error {
-	hasFailed := err != nil && v == lifecycle.Handle && t.isNeverParked(e)
-	if !hasFailed || t.task.Cancelled() || record.IsCall(&e.Event) && t.process.Rejected(err) != nil {
+func (ex *Executor) failGivenUpJob(e *store.InboxEntry, v lifecycle.Verdict, err error) error {
+	hasFailed := err != nil && v == lifecycle.Handle && ex.isNeverParked(e)
+	if !hasFailed || ex.task.Cancelled() || record.IsCall(&e.Event) && ex.process.Rejected(err) != nil {
 		return err
 	}
-	f := t.Classify(e, err)
+	f := ex.Classify(e, err)
 	isLastAttempt := f.HasFallback && f.IsLast(e)
 	switch {
 	case f.Kind == attempt.Declined: // by OnFailure, or it was given up after a refused commit or a crash
 		err = f.Err
-	case t.def.OnFailure != nil: // it has the first word, and what it has left half done is for an operator
+	case ex.def.OnFailure != nil: // it has the first word, and what it has left half done is for an operator
 		return err
 	case f.Kind != attempt.Retry && f.Kind != attempt.Permanent:
 		return err
 	case !lifecycle.IsExhausted(e) && !isLastAttempt:
 		return err
 	}
-	s := t.StepFor(e)
+	s := ex.NewStep(e)
 	x := s.Commit.Execution
 	record.Begin(x)
 	if record.IsHaltedBy(x, e) {
 		record.GoOn(x)
 	}
 	s.End(store.StatusFailed, record.Failed, fault.Text(err))
-	t.keepJob(x, e)
+	ex.recordFinishedJob(x, e)
 	s.Ended()
 	if record.IsCall(&e.Event) {
 		reply, err := failureReply(&e.Event, err)
@@ -58,10 +58,10 @@ func (t *Executor) failGivenUpJob(e *store.InboxEntry, v lifecycle.Verdict, err 
 		s.Commit.Replies = append(s.Commit.Replies, reply)
 	}
 	if panicked, ok := errors.AsType[*actor.PanicError](err); ok {
-		t.log.Error("fleet: the last attempt of a job has panicked", "definition", t.def.Name, "execution", t.id, "stack", string(panicked.Stack))
+		ex.log.Error("fleet: the last attempt of a job has panicked", "definition", ex.def.Name, "execution", ex.id, "stack", string(panicked.Stack))
 	}
-	t.batch.failed = true
-	return t.Add(s)
+	ex.batch.endedAsFailed = true
+	return ex.AddStep(s)
 }
 
 // failureReply gives a run the error itself, and any other caller what it would get after OnFailure.

@@ -17,11 +17,11 @@ type jobMemory struct {
 
 // stepMemory is a step and its copy of the execution, in one allocation.
 type stepMemory struct {
-	step effects.Step
-	x    store.Execution
+	step      effects.Step
+	execution store.Execution
 }
 
-var recycled = sync.Pool{New: func() any { return new(jobMemory) }}
+var jobMemoryPool = sync.Pool{New: func() any { return new(jobMemory) }}
 
 // takeStep returns the memory for a step. m may be nil.
 func (m *jobMemory) takeStep() *stepMemory {
@@ -33,9 +33,9 @@ func (m *jobMemory) takeStep() *stepMemory {
 }
 
 // Recycle makes the executor an [attempt.Recycler].
-func (t *Executor) Recycle() {
-	if m := t.memory; m != nil {
+func (ex *Executor) Recycle() {
+	if m := ex.memory; m != nil {
 		*m = jobMemory{}
-		recycled.Put(m)
+		jobMemoryPool.Put(m)
 	}
 }

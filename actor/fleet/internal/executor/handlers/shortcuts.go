@@ -16,54 +16,54 @@ func (d *Definition) TakesDirectly(kind string) bool {
 	if !d.HasDirect {
 		return false
 	}
-	h := d.handler(kind)
-	return h != nil && h.Direct.Load() && time.Duration(h.took.Load()) < maxWait
+	h := d.handlerForKind(kind)
+	return h != nil && h.Direct.Load() && time.Duration(h.lastRunTime.Load()) < maxBatchDelay
 }
 
 // commitBatch waits for the batch's commit. That of a direct call is sent only here, in place of its event.
-func (t *Executor) commitBatch() (store.Committed, error) {
-	call := t.task.Scheduled.Direct
+func (ex *Executor) awaitCommit() (store.Committed, error) {
+	call := ex.task.Scheduled.Direct
 	if call == nil {
-		return t.task.AwaitHandled(&t.batch.commit)
+		return ex.task.AwaitHandled(&ex.batch.commit)
 	}
-	c := t.batch.commit
+	c := ex.batch.commit
 	c.Takes, c.Replies = nil, nil // the call has no row, and only this process can ask for its reply
 	hidden.Of(&c).GoAhead(call.DeliveredUpTo, call.Entry.Event.CreatedTime)
-	t.task.ChooseTransaction(&c)
-	return call.Send.Commit(t.ctx, t.State, &c)
+	ex.task.ChooseTransaction(&c)
+	return call.Send.Commit(ex.ctx, ex.Stored, &c)
 }
 
 // Persist makes the executor an [attempt.Persister].
-func (t *Executor) Persist(write func() error) error { return t.task.Persist(write) }
+func (ex *Executor) Persist(write func() error) error { return ex.task.Persist(write) }
 
 // Removing an event is not fenced as a commit is: no version or token tells who has done it. So it takes the place of a
 // commit only where that would store nothing but the job's success, and the reply, which depends on the event's row.
 
 // needsNoRecord reports whether the batch is such a job.
-func (t *Executor) needsNoRecord() bool {
-	x := t.batch.commit.Execution
-	if !t.def.Unrecorded || t.State.Version != 0 {
+func (ex *Executor) needsNoRecord() bool {
+	x := ex.batch.commit.Execution
+	if !ex.def.Unrecorded || ex.Stored.Version != 0 {
 		return false
 	}
 	isPlainSuccess := x.Status == store.StatusDone && x.ParentID == "" && !record.WithdrawnUpTo.In(x)
-	hasEffects := t.batch.hasSQL || len(t.batch.commit.Sends) > 0 || len(t.batch.commit.Labels) > 0
-	return isPlainSuccess && !hasEffects && t.host.Entitled()
+	hasEffects := ex.batch.hasSQL || len(ex.batch.commit.Sends) > 0 || len(ex.batch.commit.Labels) > 0
+	return isPlainSuccess && !hasEffects && ex.host.Entitled()
 }
 
 // dropUnrecorded removes the batch's events, and the one that a unique job stands for.
-func (t *Executor) dropUnrecorded() error {
-	events, d := t.batch.events, t.batch.duplicate
-	takesDuplicate := d != nil && slices.Contains(t.batch.commit.Takes, d.Seq)
+func (ex *Executor) dropUnrecorded() error {
+	events, d := ex.batch.events, ex.batch.duplicate
+	takesDuplicate := d != nil && slices.Contains(ex.batch.commit.Takes, d.Seq)
 	if takesDuplicate {
 		events = append(slices.Clip(events), d)
 	}
 	// The success counts before the removal, whose outcome may stay unknown. A job that runs again counts again.
-	t.process.Successes.Add(t.def.Name, clock.Now(t.store.Sync().Engine()))
-	if err := t.Persist(func() error { return t.process.Drop(t.ctx, events, t.batch.commit.Replies) }); err != nil {
+	ex.process.Successes.Add(ex.def.Name, clock.Now(ex.store.Sync().Engine()))
+	if err := ex.Persist(func() error { return ex.process.Drop(ex.ctx, events, ex.batch.commit.Replies) }); err != nil {
 		return err
 	}
 	if takesDuplicate {
-		t.host.Taken([]int64{d.Seq})
+		ex.host.Taken([]int64{d.Seq})
 	}
 	return nil
 }

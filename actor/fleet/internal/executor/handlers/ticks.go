@@ -13,18 +13,18 @@ import (
 
 // ticksToLose returns the ticks that are parked or overdue, and that the batch's commit removes with their schedule. It
 // reads only if the batch ends or replaces one.
-func (t *Executor) ticksToLose() (lost []store.InboxEntry, err error) {
+func (ex *Executor) findLostTicks() (lost []store.InboxEntry, err error) {
 	hasSchedule := func(timer string) bool {
-		_, found, _ := record.ScheduleOf(t.State, timer)
+		_, found, _ := record.ScheduleOf(ex.Stored, timer)
 		return found
 	}
-	if !slices.ContainsFunc(t.batch.commit.Stops, hasSchedule) {
+	if !slices.ContainsFunc(ex.batch.commit.Stops, hasSchedule) {
 		return nil, nil
 	}
-	_, err = t.inbox.FindLasting(t.ctx, func(e *store.InboxEntry) bool {
-		stopped := record.IsTick(&e.Event) && slices.Contains(t.batch.commit.Stops, strings.TrimPrefix(e.Event.Kind, record.TimerPrefix))
-		owed := e.Parked || record.TickOf(&e.Event).Before(time.Now())
-		if stopped && owed && !t.batch.hasTaken(e.Seq) {
+	_, err = ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) bool {
+		stopped := record.IsTick(&e.Event) && slices.Contains(ex.batch.commit.Stops, strings.TrimPrefix(e.Event.Kind, record.TimerPrefix))
+		isUnhandled := e.Parked || record.TickOf(&e.Event).Before(time.Now())
+		if stopped && isUnhandled && !ex.batch.hasTaken(e.Seq) {
 			lost = append(lost, *e)
 		}
 		return false
@@ -33,15 +33,15 @@ func (t *Executor) ticksToLose() (lost []store.InboxEntry, err error) {
 }
 
 // reportLostTicks names work that will never be done.
-func (t *Executor) reportLostTicks(lost []store.InboxEntry) {
+func (ex *Executor) reportLostTicks(lost []store.InboxEntry) {
 	for _, e := range lost {
-		t.log.Warn("fleet: a tick that was not handled is removed with its schedule", "definition", t.def.Name, "execution", t.id,
+		ex.log.Warn("fleet: a tick that was not handled is removed with its schedule", "definition", ex.def.Name, "execution", ex.id,
 			"timer", strings.TrimPrefix(e.Event.Kind, record.TimerPrefix), "tick", record.TickOf(&e.Event), "parked", e.Parked, "error", e.Error)
 	}
 }
 
 // reportSkippedTicks names the ticks that fell due while the previous one was overdue. next may be nil.
-func (t *Executor) reportSkippedTicks(next *effects.Successor) {
+func (ex *Executor) reportSkippedTicks(next *effects.Successor) {
 	const text = "fleet: ticks were skipped, because an earlier tick ran late"
 	if next == nil {
 		return
@@ -51,8 +51,8 @@ func (t *Executor) reportSkippedTicks(next *effects.Successor) {
 		return
 	}
 	// A handler may have a timer in each of a million executions, so only the first of them is reported.
-	isPeriodic := t.id == record.PeriodicID(t.def.Name)
-	if isPeriodic || t.process.IsNewMistake(t.def.Name, text) {
-		t.log.Warn(text, "definition", t.def.Name, "execution", t.id, "late_tick", next.Last, "first_skipped", first, "next_tick", next.Tick)
+	isPeriodic := ex.id == record.PeriodicID(ex.def.Name)
+	if isPeriodic || ex.process.IsNewMistake(ex.def.Name, text) {
+		ex.log.Warn(text, "definition", ex.def.Name, "execution", ex.id, "late_tick", next.Last, "first_skipped", first, "next_tick", next.Tick)
 	}
 }

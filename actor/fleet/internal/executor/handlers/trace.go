@@ -33,7 +33,7 @@ type tracer struct {
 // isFull ends a batch, which keeps steps small without dropping anything.
 func (tr *tracer) isFull() bool { return tr != nil && tr.bytes > 32<<10 }
 
-func (tr *tracer) begin(e *store.InboxEntry) {
+func (tr *tracer) beginEvent(e *store.InboxEntry) {
 	if tr != nil {
 		tr.current = tracedEvent(e, tr.payloads)
 		tr.current.Began, tr.current.Skipped = time.Now(), true
@@ -41,7 +41,7 @@ func (tr *tracer) begin(e *store.InboxEntry) {
 }
 
 // add records what a step of the current event has asked for.
-func (tr *tracer) add(c *store.Commit) {
+func (tr *tracer) recordEffects(c *store.Commit) {
 	if tr == nil {
 		return
 	}
@@ -69,14 +69,14 @@ func (tr *tracer) addEffect(e timeline.Effect) {
 }
 
 // rejected records a rejection, which takes a call without a step.
-func (tr *tracer) rejected(r *process.Rejection) {
+func (tr *tracer) recordRejection(r *process.Rejection) {
 	if tr != nil {
 		tr.current.Skipped, tr.current.Rejection = false, tracedError(r.Code+": "+r.Message)
 	}
 }
 
 // end keeps the current event, which the commit will take.
-func (tr *tracer) end() {
+func (tr *tracer) endEvent() {
 	if tr != nil {
 		e := tr.current
 		e.Took, e.Began = time.Since(e.Began), e.Began.UTC()
@@ -85,7 +85,7 @@ func (tr *tracer) end() {
 	}
 }
 
-func tracedEvent(e *store.InboxEntry, payload bool) timeline.Event {
+func tracedEvent(e *store.InboxEntry, withPayload bool) timeline.Event {
 	failure, _ := inboxrow.SplitNote(e.Error)
 	if lifecycle.IsExhausted(e) {
 		failure = e.ExhaustedBy
@@ -95,12 +95,12 @@ func tracedEvent(e *store.InboxEntry, payload bool) timeline.Event {
 		traced.Error = tracedError(failure)
 	}
 	// A replay, or a delegation by release 0.5, overwrites the due time, and a timer was created long before that.
-	lost := !e.At.After(inboxrow.DelegatedAt) && strings.HasPrefix(e.Event.Kind, record.TimerPrefix)
-	if due := time.UnixMicro(feed.RowOf(e).Since); !lost && due.After(inboxrow.DelegatedAt) && due.Before(record.LastDue) {
+	isDueTimeLost := !e.At.After(inboxrow.DelegatedAt) && strings.HasPrefix(e.Event.Kind, record.TimerPrefix)
+	if due := time.UnixMicro(feed.RowOf(e).Since); !isDueTimeLost && due.After(inboxrow.DelegatedAt) && due.Before(record.LastDue) {
 		traced.Due = due.UTC()
 	}
 	switch data := e.Event.Data.Raw(); {
-	case !payload || data == "{}":
+	case !withPayload || data == "{}":
 	case len(data) > maxTracedPayload:
 		traced.OmittedBytes = len(data)
 	default:
@@ -126,27 +126,27 @@ func effectOf(s *store.Send) timeline.Effect {
 }
 
 // trace adds a step to what a batch stores.
-func (t *Executor) trace() error {
-	x := t.batch.commit.Execution
-	text, err := store.NewObject(timeline.Step{At: time.Now().UTC(), Handled: t.batch.tracer.handled, Status: x.Status, Error: tracedError(x.Error)})
-	t.batch.commit.Trace = &text
+func (ex *Executor) addTraceToCommit() error {
+	x := ex.batch.commit.Execution
+	text, err := store.NewObject(timeline.Step{At: time.Now().UTC(), Handled: ex.batch.tracer.handled, Status: x.Status, Error: tracedError(x.Error)})
+	ex.batch.commit.Trace = &text
 	return err
 }
 
 // traceParking records why an event is parked, since a replay forgets that. An execution that was never
 // stored gets no step, because nothing would delete it.
-func (t *Executor) traceParking(e *store.InboxEntry, failure string) {
-	isStored := t.State != nil && t.State.Version > 0 && t.State.DefinitionID == t.def.Name
-	if !t.def.Trace || !isStored {
+func (ex *Executor) traceParking(e *store.InboxEntry, failure string) {
+	isStored := ex.Stored != nil && ex.Stored.Version > 0 && ex.Stored.DefinitionID == ex.def.Name
+	if !ex.def.Trace || !isStored {
 		return
 	}
-	parked := tracedEvent(e, t.def.Payloads)
+	parked := tracedEvent(e, ex.def.Payloads)
 	parked.Failed, parked.Error = e.Attempts+1, tracedError(failure)
-	text, err := store.NewObject(timeline.Step{At: time.Now().UTC(), Handled: []timeline.Event{}, Status: t.State.Status, Parked: &parked})
+	text, err := store.NewObject(timeline.Step{At: time.Now().UTC(), Handled: []timeline.Event{}, Status: ex.Stored.Status, Parked: &parked})
 	if err == nil {
-		_, err = t.store.AppendTrace(t.ctx, t.id, text).Await(t.ctx)
+		_, err = ex.store.AppendTrace(ex.ctx, ex.id, text).Await(ex.ctx)
 	}
 	if err != nil {
-		t.log.Warn("fleet: a parked event may be missing from the timeline", "definition", t.def.Name, "execution", t.id, "error", err)
+		ex.log.Warn("fleet: a parked event may be missing from the timeline", "definition", ex.def.Name, "execution", ex.id, "error", err)
 	}
 }

@@ -16,43 +16,43 @@ import (
 )
 
 // Apply carries out the verdict on an event. The event is taken unless that fails, or it has to wait.
-func (t *Executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
-	x := t.batch.commit.Execution
+func (ex *Executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error {
+	x := ex.batch.commit.Execution
 	switch v {
 	case lifecycle.Handle, lifecycle.Collect:
-		s := t.StepFor(e)
-		if err := t.takeDuplicate(s, e); errors.Is(err, errSentAgain) {
+		s := ex.NewStep(e)
+		if err := ex.takeDuplicate(s, e); errors.Is(err, errSentAgain) {
 			return nil
 		} else if err != nil {
 			return err
 		}
-		if err := t.Step(s, e, t.batch.first, v == lifecycle.Collect); err != nil {
+		if err := ex.PerformStep(s, e, ex.batch.isFirstEvent, v == lifecycle.Collect); err != nil {
 			return err
 		}
-		return t.Add(s)
+		return ex.AddStep(s)
 	case lifecycle.Cancel:
-		return t.cancel(e)
+		return ex.handleCancelRequest(e)
 	case lifecycle.Withdraw:
-		return t.withdraw(e)
+		return ex.handleWithdrawal(e)
 	case lifecycle.Complete:
-		return t.completeEnd(e)
+		return ex.announceEnd(e)
 	case lifecycle.TellParent:
 		if x.ParentID != "" {
 			return nil
 		}
-		s := t.StepFor(e)
+		s := ex.NewStep(e)
 		s.TellParent()
-		return t.Add(s)
+		return ex.AddStep(s)
 	case lifecycle.Decline:
-		return t.decline(e)
+		return ex.declineChild(e)
 	case lifecycle.Stray:
-		return t.stray(x, e)
+		return ex.handleStray(x, e)
 	case lifecycle.Ignore:
 		if !record.IsWithdrawn(x, e) {
 			return nil
 		}
-		t.task.Env.Drops.Add(t.log, e, invoke.Withdrawn)
-		return t.keepWithdrawn(e)
+		ex.task.Env.Drops.Add(ex.log, e, invoke.Withdrawn)
+		return ex.archiveWithdrawnJob(e)
 	case lifecycle.Wait:
 		return nil
 	case lifecycle.Unreadable:
@@ -64,19 +64,19 @@ func (t *Executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 }
 
 // Step lets the handler of an event run. first tells that the execution has handled no event yet.
-func (t *Executor) Step(s *effects.Step, e *store.InboxEntry, first, childEnds bool) error {
+func (ex *Executor) PerformStep(s *effects.Step, e *store.InboxEntry, isFirstEvent, isChildEnd bool) error {
 	x, kind := s.Commit.Execution, e.Event.Kind
-	s.First = first
-	if first {
-		x.Priority = t.def.Priority
+	s.First = isFirstEvent
+	if isFirstEvent {
+		x.Priority = ex.def.Priority
 		record.Begin(x)
-		if err := t.leaveEarlierRun(s); err != nil {
+		if err := ex.cleanUpEarlierRun(s); err != nil {
 			return err
 		}
 	}
-	if childEnds {
+	if isChildEnd {
 		// An unknown child changes nothing, but the commit finds out whether this state is the newest.
-		if known, err := s.ChildEnded(&e.Event); err != nil || !known && !t.def.Workflow { // a turn that was cut short may have noted it
+		if known, err := s.ChildEnded(&e.Event); err != nil || !known && !ex.def.Workflow { // a turn that was cut short may have noted it
 			return err
 		}
 	}
@@ -84,9 +84,9 @@ func (t *Executor) Step(s *effects.Step, e *store.InboxEntry, first, childEnds b
 	if err != nil {
 		return err
 	}
-	switch h := t.def.handlerFor(e); {
+	switch h := ex.def.handlerForEvent(e); {
 	case h != nil:
-		err := t.run(h, s, e)
+		err := ex.callHandler(h, s, e)
 		if fault.IsUnreachable(s.Err) {
 			return s.Err
 		}
@@ -94,46 +94,46 @@ func (t *Executor) Step(s *effects.Step, e *store.InboxEntry, first, childEnds b
 			return err
 		}
 	case kind == record.CancelKind:
-		s.Abort(record.Cancelled, first)
-	case !childEnds || !isUnheard(e) && record.Awaits(x, strings.TrimPrefix(kind, record.ChildPrefix)):
+		s.Abort(record.Cancelled, isFirstEvent)
+	case !isChildEnd || !isAbandonedChildEnd(e) && record.Awaits(x, strings.TrimPrefix(kind, record.ChildPrefix)):
 		return record.ErrUnhandled
 	}
 	s.Repeat(nextTick)
-	t.reportSkippedTicks(nextTick)
+	ex.reportSkippedTicks(nextTick)
 	if record.IsHaltedBy(x, e) {
 		record.GoOn(x) // somebody has mended what it needed
 	}
 	if x.Status.Finished() {
-		t.keepJob(x, e)
+		ex.recordFinishedJob(x, e)
 		s.Ended()
-		t.wakeForParkedStart(s)
+		ex.wakeForParkedStart(s)
 	}
 	return s.Err
 }
 
 // run calls a handler.
-func (t *Executor) run(h *Handler, s *effects.Step, e *store.InboxEntry) error {
+func (ex *Executor) callHandler(h *Handler, s *effects.Step, e *store.InboxEntry) error {
 	name := e.Event.Kind
 	if lifecycle.IsExhausted(e) {
 		name = "OnFailure"
-	} else if t.process.Observed && t.def.Handlers[name] == nil {
+	} else if ex.process.Observed && ex.def.Handlers[name] == nil {
 		name = lifecycle.AnyKind
 	}
-	c := t.variant.StartCall(name, h, s, e)
-	err := fault.Safely(func() error { return t.variant.Invoke(c, h, s) })
+	c := ex.variant.StartCall(name, h, s, e)
+	err := fault.Safely(func() error { return ex.variant.Invoke(c, h, s) })
 	if x := s.Commit.Execution; err == nil && s.Err == nil && x.Status == store.StatusFailed {
-		c.Fails(x.Error)
-		t.batch.failed = true
+		c.MarkFailed(x.Error)
+		ex.batch.endedAsFailed = true
 	}
 	if c.HasCheckpoints() {
-		h.Alone.Store(true)
+		h.WritesWhileRunning.Store(true)
 	}
 	if c.LackedRow() {
 		h.Direct.Store(false)
 	}
 	took := time.Since(c.Began)
-	h.took.Store(int64(took) + 1)
-	t.noteAttempt(e, c.Began, took, cmp.Or(err, s.Err))
+	h.lastRunTime.Store(int64(took) + 1)
+	ex.recordJobAttempt(e, c.Began, took, cmp.Or(err, s.Err))
 	return c.End(err)
 }
 
@@ -142,19 +142,19 @@ func (*Executor) Invoke(c *invoke.Call, h *Handler, s *effects.Step) error {
 }
 
 // StartCall begins a call under the values that its event carries.
-func (t *Executor) StartCall(name string, h *Handler, s *effects.Step, e *store.InboxEntry) *invoke.Call {
-	c, _ := t.StartCallUnder(record.Carried{Values: record.ValuesOf(&s.Event)}, name, h, s, e)
+func (ex *Executor) StartCall(name string, h *Handler, s *effects.Step, e *store.InboxEntry) *invoke.Call {
+	c, _ := ex.StartCallWith(record.Carried{Values: record.ValuesOf(&s.Event)}, name, h, s, e)
 	return c
 }
 
 // StartCallUnder begins a call, and returns it with its span. The events that its step sends carry that span.
-func (t *Executor) StartCallUnder(under record.Carried, name string, h *Handler, s *effects.Step, e *store.InboxEntry) (*invoke.Call, record.Span) {
+func (ex *Executor) StartCallWith(carried record.Carried, name string, h *Handler, s *effects.Step, e *store.InboxEntry) (*invoke.Call, record.Span) {
 	x := s.Commit.Execution
-	c := t.task.Start(name, h.Timeout, e, under)
-	c.Creates = x.Version == 0
+	c := ex.task.Start(name, h.Timeout, e, carried)
+	c.IsNewExecution = x.Version == 0
 	c.ChosenBy = record.ChosenBy(x)
 	c.Prefix = record.PrefixOf(x)
-	span := t.process.Observer.Span(c.Ctx)
+	span := ex.process.Observer.Span(c.Ctx)
 	if span.Parent != "" {
 		s.Check(record.SetSpan(&s.Event, span))
 	}
@@ -162,16 +162,16 @@ func (t *Executor) StartCallUnder(under record.Carried, name string, h *Handler,
 }
 
 // stray drops an event whose execution has finished or is not there, or returns the error that parks it.
-func (t *Executor) stray(x *store.Execution, e *store.InboxEntry) error {
+func (ex *Executor) handleStray(x *store.Execution, e *store.InboxEntry) error {
 	facts := lifecycle.StrayEvent{Execution: x}
-	decision, lack := t.def.DecideStray(&facts)
+	decision, lack := ex.def.DecideStray(&facts)
 	if lack == lifecycle.LacksParkedCreator {
-		creator, err := t.inbox.FindLasting(t.ctx, func(other *store.InboxEntry) bool { return t.def.HoldsUpBeginning(x, other) })
+		creator, err := ex.inbox.FindLasting(ex.ctx, func(other *store.InboxEntry) bool { return ex.def.HoldsUpBeginning(x, other) })
 		if err != nil {
 			return fault.Unreachable(err)
 		}
 		facts.ParkedCreator = lifecycle.Known(creator)
-		decision, _ = t.def.DecideStray(&facts)
+		decision, _ = ex.def.DecideStray(&facts)
 	}
 	switch decision {
 	case lifecycle.ParkStray:
@@ -180,10 +180,10 @@ func (t *Executor) stray(x *store.Execution, e *store.InboxEntry) error {
 		return fault.Permanent(record.ErrFirstParked)
 	}
 	loss := invoke.Stray
-	if !t.def.Reuse && record.ClaimedSubject(&e.Event) {
+	if !ex.def.Reuse && record.ClaimedSubject(&e.Event) {
 		loss = invoke.SubjectTaken
 	}
-	t.task.Env.Drops.Add(t.log, e, loss)
+	ex.task.Env.Drops.Add(ex.log, e, loss)
 	return nil
 }
 
@@ -194,14 +194,14 @@ func isStray(err error) bool {
 
 // completeEnd handles a wake event for an execution that has finished: whoever ended it may not have
 // told its parent, or not all of its children.
-func (t *Executor) completeEnd(e *store.InboxEntry) error {
-	if err := t.answerDelayedCalls(); err != nil {
+func (ex *Executor) announceEnd(e *store.InboxEntry) error {
+	if err := ex.answerDelayedCalls(); err != nil {
 		return fault.Unreachable(err)
-	} else if err := t.declineParkedChildren(); err != nil {
+	} else if err := ex.cancelParkedChildren(); err != nil {
 		return err
 	}
-	s := t.StepFor(e)
-	if err := t.removeCancelledStart(s); err != nil {
+	s := ex.NewStep(e)
+	if err := ex.removeCancelledStart(s); err != nil {
 		return err
 	}
 	if record.WakeIn(e).Outside {
@@ -211,12 +211,12 @@ func (t *Executor) completeEnd(e *store.InboxEntry) error {
 	} else {
 		s.AnswerCallers()
 	}
-	if t.def.Periodic && t.id == record.PeriodicPrefix+t.def.Name && s.Commit.Execution.Status == store.StatusCancelled {
-		t.log.Warn("fleet: a periodic job was ended, but its schedule continues; to stop it, pause its definition", "definition", t.def.Name)
-		s.SendAt(time.Time{}, t.def.Name, t.id, record.ScheduleKind, nil)
+	if ex.def.Periodic && ex.id == record.PeriodicPrefix+ex.def.Name && s.Commit.Execution.Status == store.StatusCancelled {
+		ex.log.Warn("fleet: a periodic job was ended, but its schedule continues; to stop it, pause its definition", "definition", ex.def.Name)
+		s.SendAt(time.Time{}, ex.def.Name, ex.id, record.ScheduleKind, nil)
 	}
 	if len(s.Commit.Sends)+len(s.Commit.Replies) == 0 {
 		return s.Err
 	}
-	return t.Add(s)
+	return ex.AddStep(s)
 }

@@ -11,49 +11,49 @@ import (
 )
 
 // withdraw handles a run's withdrawal of its call. No handler runs for that call meanwhile, since this task has the execution.
-func (t *Executor) withdraw(request *store.InboxEntry) error {
-	w := lifecycle.Withdrawal{CallID: record.WithdrawnCall(&request.Event), Execution: t.batch.commit.Execution}
-	decision, err := t.decideWithdrawal(&w)
+func (ex *Executor) handleWithdrawal(request *store.InboxEntry) error {
+	w := lifecycle.Withdrawal{CallID: record.WithdrawnCall(&request.Event), Execution: ex.batch.commit.Execution}
+	decision, err := ex.decideWithdrawal(&w)
 	if err != nil {
 		return fault.Unreachable(err)
 	}
 	if decision.CancelRun {
-		return t.cancel(record.AsCancelRequest(request))
+		return ex.handleCancelRequest(record.AsCancelRequest(request))
 	}
 	call := w.Call.Value
 	if decision.DropCall {
 		discarded := replies.CallDiscarded.To(&call.Event)
-		if err := t.dropWaiting([]*store.InboxEntry{call}, []store.Reply{discarded}); err != nil {
+		if err := ex.dropWaiting([]*store.InboxEntry{call}, []store.Reply{discarded}); err != nil {
 			return fault.Unreachable(err)
 		}
 	}
 	if decision.ResumeRun {
 		news := record.Wake{Discarded: []int64{call.Seq}}
-		if _, err := t.process.Send(t.ctx, time.Time{}, "", t.def.Name, t.id, record.ResumeKind, news).Await(t.ctx); err != nil {
+		if _, err := ex.process.Send(ex.ctx, time.Time{}, "", ex.def.Name, ex.id, record.ResumeKind, news).Await(ex.ctx); err != nil {
 			return fault.Unreachable(err)
 		}
 	}
 	if decision.EndHalt {
-		t.endHalt()
+		ex.endHalt()
 	}
 	return nil
 }
 
 // decideWithdrawal reads what the rule lacks, until that decides.
-func (t *Executor) decideWithdrawal(w *lifecycle.Withdrawal) (lifecycle.WithdrawalDecision, error) {
+func (ex *Executor) decideWithdrawal(w *lifecycle.Withdrawal) (lifecycle.WithdrawalDecision, error) {
 	for {
-		decision, lack := t.def.DecideWithdrawal(w)
+		decision, lack := ex.def.DecideWithdrawal(w)
 		switch lack {
 		case lifecycle.Decided:
 			return decision, nil
 		case lifecycle.LacksCall:
-			call, err := t.inbox.Find(t.ctx, func(e *store.InboxEntry) bool { return lifecycle.IsCallWithID(e, w.CallID) })
+			call, err := ex.inbox.Find(ex.ctx, func(e *store.InboxEntry) bool { return lifecycle.IsCallWithID(e, w.CallID) })
 			if err != nil {
 				return decision, err
 			}
 			w.Call = lifecycle.Known(call)
 		case lifecycle.LacksOtherStart:
-			start, err := t.inbox.Find(t.ctx, func(e *store.InboxEntry) bool { return lifecycle.IsOtherStart(e, w.CallID) })
+			start, err := ex.inbox.Find(ex.ctx, func(e *store.InboxEntry) bool { return lifecycle.IsOtherStart(e, w.CallID) })
 			if err != nil {
 				return decision, err
 			}

@@ -25,20 +25,20 @@ type Call struct {
 	// InRun tells that it is a workflow's turn, which has no checkpoints.
 	InRun bool
 	// Creates tells that nothing is stored under the id of its execution.
-	Creates bool
+	IsNewExecution bool
 	// ChosenBy is [record.ChosenBy] of its execution.
 	ChosenBy string
 	// Prefix is [record.PrefixOf] its execution.
 	Prefix string
 
-	task    *Task
-	cancel  context.CancelCauseFunc
-	shown   *process.Handling // to the observer, if there is one
-	code    Code
-	expired atomic.Bool             // it goes on well after its timeout
-	rowless atomic.Bool             // it has asked for the row that a direct call lacks
-	journal atomic.Pointer[Journal] // nil until the handler uses a checkpoint
-	emitter atomic.Pointer[emitter] // nil until it emits
+	task      *Task
+	cancel    context.CancelCauseFunc
+	observed  *process.Handling // to the observer, if there is one
+	code      Code
+	isHung    atomic.Bool             // it goes on well after its timeout
+	lackedRow atomic.Bool             // it has asked for the row that a direct call lacks
+	journal   atomic.Pointer[Journal] // nil until the handler uses a checkpoint
+	emitter   atomic.Pointer[emitter] // nil until it emits
 
 	mu    sync.Mutex // keeps a restart of the timer from undoing its end
 	timer *time.Timer
@@ -60,7 +60,7 @@ func InHandler(ctx context.Context) bool {
 
 // Start makes the context for a handler that is about to run, whose name is for the observer. Call
 // [Call.End] with its error.
-func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry, under record.Carried) *Call {
+func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry, carried record.Carried) *Call {
 	t.Calls++
 	c := &Call{task: t, Event: e, Began: time.Now(), Timeout: timeout}
 	c.Ctx, c.cancel = context.WithCancelCause(t.Ctx)
@@ -69,41 +69,41 @@ func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry,
 		c.cancel(fault.ErrStopped)
 	}
 	c.timer = time.AfterFunc(timeout, c.expire)
-	if under.Values != (store.Object{}) {
-		c.Ctx = process.WithValues(c.Ctx, under.Values)
+	if carried.Values != (store.Object{}) {
+		c.Ctx = process.WithValues(c.Ctx, carried.Values)
 	}
 	if t.Process.Observed {
-		c.shown = new(t.Handling(&e.Event, e.Attempts+1, nil))
-		c.shown.Handler = handler
-		c.shown.Within = under.Span.Parent
-		c.shown.WithinTracestate = under.Span.State
-		c.shown.First = e.Attempts == 0 && e.RetryAt.IsZero()
-		if since := time.UnixMicro(feed.RowOf(e).Since); c.shown.First && since.After(inboxrow.DelegatedAt) {
-			c.shown.Waited = max(0, c.Began.Sub(since))
+		c.observed = new(t.Handling(&e.Event, e.Attempts+1, nil))
+		c.observed.Handler = handler
+		c.observed.Within = carried.Span.Parent
+		c.observed.WithinTracestate = carried.Span.State
+		c.observed.First = e.Attempts == 0 && e.RetryAt.IsZero()
+		if since := time.UnixMicro(feed.RowOf(e).Since); c.observed.First && since.After(inboxrow.DelegatedAt) {
+			c.observed.Waited = max(0, c.Began.Sub(since))
 		}
-		c.Ctx = t.Process.Observer.Begin(c.Ctx, *c.shown)
+		c.Ctx = t.Process.Observer.Begin(c.Ctx, *c.observed)
 	}
 	return c
 }
 
 // Scope returns Ctx with a way back to the call: see [CallOf].
-func (c *Call) Scope() context.Context { return context.WithValue(c.Ctx, callKey{}, c) }
+func (c *Call) HandlerContext() context.Context { return context.WithValue(c.Ctx, callKey{}, c) }
 
 // HasCheckpoints reports whether the handler has used any.
 func (c *Call) HasCheckpoints() bool { return c.journal.Load() != nil }
 
 // needRow stops a direct call, which then goes through the inbox.
-func (c *Call) needRow() error {
+func (c *Call) stopIfDirect() error {
 	if c.task.Scheduled.Direct == nil {
 		return nil
 	}
-	c.rowless.Store(true)
+	c.lackedRow.Store(true)
 	c.task.Cancel()
 	return fault.ErrStopped
 }
 
 // LackedRow reports whether the handler was stopped because its event is not stored.
-func (c *Call) LackedRow() bool { return c.rowless.Load() }
+func (c *Call) LackedRow() bool { return c.lackedRow.Load() }
 
 // ExpireAfter moves the end of the timeout, unless that has passed.
 func (c *Call) ExpireAfter(d time.Duration) {
@@ -118,7 +118,7 @@ func (c *Call) ExpireAfter(d time.Duration) {
 func (c *Call) expire() {
 	c.cancel(fault.ErrTimeout)
 	time.AfterFunc(sched.AbandonAfter, func() {
-		c.expired.Store(true)
+		c.isHung.Store(true)
 		if t := c.task; t.Host.Stuck(c) {
 			t.Process.Log.Error("fleet: a handler is still running after its context has ended, which blocks its execution; make it return when ctx is done", "definition", t.Scheduled.Definition, "kind", c.Event.Event.Kind, "execution", t.ID)
 		}
@@ -126,9 +126,9 @@ func (c *Call) expire() {
 }
 
 // Fails tells the observer, with the end of the call, that the handler has ended its execution as failed.
-func (c *Call) Fails(reason string) {
-	if c.shown != nil {
-		c.shown.Err, c.shown.Final = errors.New(reason), true
+func (c *Call) MarkFailed(reason string) {
+	if c.observed != nil {
+		c.observed.Err, c.observed.Final = errors.New(reason), true
 	}
 }
 
@@ -139,12 +139,12 @@ func (c *Call) End(err error) error {
 	c.timer.Stop()
 	c.mu.Unlock()
 	err = fault.WithCause(c.Ctx, err)
-	if c.shown != nil {
-		c.shown.Took = time.Since(c.Began)
-		if !c.shown.Final && !fault.IsAgain(err) {
-			c.shown.Err = err
+	if c.observed != nil {
+		c.observed.Took = time.Since(c.Began)
+		if !c.observed.Final && !fault.IsAgain(err) {
+			c.observed.Err = err
 		}
-		c.task.Process.Observer.End(c.Ctx, *c.shown)
+		c.task.Process.Observer.End(c.Ctx, *c.observed)
 	}
 	c.cancel(nil)
 	return err

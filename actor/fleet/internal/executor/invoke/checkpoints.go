@@ -44,18 +44,18 @@ type Journal struct {
 	event store.InboxEntry
 
 	// turn is held to load, and to store a cursor. Waiting for a mutex would stop fake time.
-	turn       chan struct{}
-	superseded bool             // a later attempt stores the cursors
-	links      map[string]int64 // of the cursors that this attempt has used, to what it has asked for
-	recalled   map[string]bool
+	semaphore   chan struct{}
+	superseded  bool             // a later attempt stores the cursors
+	cursorLinks map[string]int64 // of the cursors that this attempt has used, to what it has asked for
+	recalled    map[string]bool
 
-	mu      sync.Mutex
-	stored  map[string]store.Checkpoint // nil until loaded
-	claimed map[string]bool             // by Memo
-	sizes   map[string]int              // of what is stored or on its way
-	bytes   int                         // their sum
-	count   int64                       // the highest of a cursor
-	shelf   *bundles.Shelf
+	mu          sync.Mutex
+	stored      map[string]store.Checkpoint // nil until loaded
+	claimed     map[string]bool             // by Memo
+	sizes       map[string]int              // of what is stored or on its way
+	totalBytes  int                         // their sum
+	cursorCount int64                       // the highest of a cursor
+	shelf       *bundles.Shelf
 }
 
 // JournalOf checks the name of a checkpoint and returns the handler's journal, loaded.
@@ -70,11 +70,11 @@ func JournalOf(ctx context.Context, name string) (*Journal, error) {
 	if err := checkName(name); err != nil {
 		return nil, err
 	}
-	if err := c.needRow(); err != nil {
+	if err := c.stopIfDirect(); err != nil {
 		return nil, err
 	}
 	if c.journal.Load() == nil {
-		c.journal.CompareAndSwap(nil, &Journal{call: c, event: *c.Event, turn: make(chan struct{}, 1)})
+		c.journal.CompareAndSwap(nil, &Journal{call: c, event: *c.Event, semaphore: make(chan struct{}, 1)})
 	}
 	j := c.journal.Load()
 	return j, j.load()
@@ -88,8 +88,8 @@ func checkName(name string) error {
 }
 
 func (j *Journal) load() error {
-	j.turn <- struct{}{}
-	defer func() { <-j.turn }()
+	j.semaphore <- struct{}{}
+	defer func() { <-j.semaphore }()
 	if j.stored != nil {
 		return nil
 	}
@@ -98,19 +98,19 @@ func (j *Journal) load() error {
 		return err
 	}
 	j.stored, j.claimed, j.sizes = make(map[string]store.Checkpoint), make(map[string]bool), make(map[string]int)
-	j.links, j.recalled, j.shelf = make(map[string]int64), make(map[string]bool), shelf
+	j.cursorLinks, j.recalled, j.shelf = make(map[string]int64), make(map[string]bool), shelf
 	for _, c := range rows {
-		j.remember(c)
+		j.noteStored(c)
 	}
-	j.call.code.ledger.Track(shelf.AllItems(), int(j.count))
+	j.call.code.ledger.Track(shelf.AllItems(), int(j.cursorCount))
 	return nil
 }
 
 // read returns the event's checkpoints, and what they keep.
 func (j *Journal) read() (checkpoints []store.Checkpoint, _ *bundles.Shelf, _ error) {
 	t := j.call.task
-	var rows, kept []store.Checkpoint
-	err := j.request(func() (err error) {
+	var rows, bundleRows []store.Checkpoint
+	err := j.retryRequest(func() (err error) {
 		rows, err = t.Process.Store.Sync().Checkpoints(t.Ctx, j.event, "")
 		return err
 	})
@@ -119,12 +119,12 @@ func (j *Journal) read() (checkpoints []store.Checkpoint, _ *bundles.Shelf, _ er
 	}
 	for _, row := range rows {
 		if strings.HasPrefix(row.Name, record.KeptPrefix) {
-			kept = append(kept, row)
+			bundleRows = append(bundleRows, row)
 		} else {
 			checkpoints = append(checkpoints, row)
 		}
 	}
-	shelf, err := bundles.ReadShelf(kept)
+	shelf, err := bundles.ReadShelf(bundleRows)
 	if err != nil {
 		return nil, nil, unreadableRequests(err)
 	}
@@ -133,7 +133,7 @@ func (j *Journal) read() (checkpoints []store.Checkpoint, _ *bundles.Shelf, _ er
 
 // request repeats a request while the handler's context lives. The first try is made even after its
 // end, because a result that has been paid for is worth storing.
-func (j *Journal) request(try func() error) error {
+func (j *Journal) retryRequest(try func() error) error {
 	for pauses := retry.Pauses(); ; {
 		switch err := try(); {
 		case errors.Is(err, store.ErrGone): // it was discarded, or handled elsewhere
@@ -166,11 +166,11 @@ func (j *Journal) LookUp(name string) (store.Checkpoint, bool) {
 	return c, found
 }
 
-func (j *Journal) remember(c store.Checkpoint) {
+func (j *Journal) noteStored(c store.Checkpoint) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	j.stored[c.Name] = c
-	j.count = max(j.count, bundles.CountOf(c.Revision))
+	j.cursorCount = max(j.cursorCount, bundles.CountOf(c.Revision))
 	j.resize(c.Name, len(c.Value))
 }
 
@@ -178,7 +178,7 @@ func (j *Journal) remember(c store.Checkpoint) {
 func (j *Journal) Claim(ctx context.Context, name string) (text string, found bool, err error) {
 	text, found, err = j.claim(ctx, name)
 	if found {
-		j.restoreResult(ctx, store.Checkpoint{Name: name, Value: text})
+		j.restoreResultRequests(ctx, store.Checkpoint{Name: name, Value: text})
 	}
 	return text, found, err
 }
@@ -219,20 +219,20 @@ func (j *Journal) ReleaseUnlessStored(name string) {
 }
 
 // SaveResult returns the result that was stored first. within is the context from [Journal.Enter].
-func (j *Journal) SaveResult(within context.Context, name, text string) (string, error) {
-	kept, err := j.keepForResult(j.call.code.memoOf(within), name, text)
+func (j *Journal) SaveResult(memoCtx context.Context, name, text string) (string, error) {
+	hasRequests, err := j.saveResultRequests(j.call.code.memoOf(memoCtx), name, text)
 	if err != nil {
 		return "", err
 	}
-	first, err := j.save(store.Checkpoint{Name: name, Value: text})
+	winner, err := j.save(store.Checkpoint{Name: name, Value: text})
 	switch {
 	case err != nil:
 		return "", err
-	case first.Revision > 0:
+	case winner.Revision > 0:
 		return "", errNameMixed
-	case first.Value == text:
+	case winner.Value == text:
 		return text, nil
-	case kept: // the step has the requests for a result that has lost, so the next attempt has to begin afresh
+	case hasRequests: // the step has the requests for a result that has lost, so the next attempt has to begin afresh
 		j.call.task.Cancel()
 		return "", fault.ErrStopped
 	}
@@ -244,19 +244,19 @@ func (j *Journal) SaveResult(within context.Context, name, text string) (string,
 	j.mu.Lock()
 	j.shelf.ByName[name] = current.ByName[name]
 	j.mu.Unlock()
-	j.restoreResult(within, first)
-	return first.Value, nil
+	j.restoreResultRequests(memoCtx, winner)
+	return winner.Value, nil
 }
 
 // SaveCursor replaces the cursor of a name.
 func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
-	j.turn <- struct{}{}
-	defer func() { <-j.turn }()
-	if stays, err := j.confirmIfUnmoved(name, text); stays || err != nil {
+	j.semaphore <- struct{}{}
+	defer func() { <-j.semaphore }()
+	if isUnmoved, err := j.confirmIfUnmoved(name, text); isUnmoved || err != nil {
 		return err
 	}
-	ledger, in := &j.call.code.ledger, j.call.code.memoOf(ctx)
-	page, err := ledger.Cover(name, in)
+	ledger, memo := &j.call.code.ledger, j.call.code.memoOf(ctx)
+	page, err := ledger.Cover(name, memo)
 	if err != nil {
 		return err
 	}
@@ -265,13 +265,13 @@ func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
 		if found && last.Revision == 0 {
 			return errNameMixed
 		}
-		link, err := j.keepForCursor(last, name, page)
+		link, err := j.saveCursorRequests(last, name, page)
 		if err != nil {
 			return err
 		}
 		page = nil
 		j.mu.Lock()
-		count := j.count + 1
+		count := j.cursorCount + 1
 		j.mu.Unlock()
 		next := store.Checkpoint{Name: name, Revision: bundles.RevisionOf(link, count), Value: text}
 		stored, err := j.save(next)
@@ -280,7 +280,7 @@ func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
 		}
 		if stored == next {
 			if j.recalled[name] {
-				ledger.Reach(count, in)
+				ledger.Reach(count, memo)
 			}
 			return nil
 		}
@@ -295,7 +295,7 @@ func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
 
 // confirmIfUnmoved reports whether the code has read a cursor, and that has this value already. It lets a retry skip no more
 // than before, so the page goes on. The write only finds out whether the event is still this attempt's. The turn is held.
-func (j *Journal) confirmIfUnmoved(name, text string) (stays bool, err error) {
+func (j *Journal) confirmIfUnmoved(name, text string) (isUnmoved bool, err error) {
 	last, _ := j.LookUp(name)
 	hasValue := last.Revision != 0 && last.Value == text
 	if j.superseded || !j.recalled[name] || !hasValue {
@@ -313,12 +313,12 @@ func (j *Journal) save(c store.Checkpoint) (stored store.Checkpoint, err error) 
 		return stored, err
 	}
 	t := j.call.task
-	err = j.request(func() (err error) {
+	err = j.retryRequest(func() (err error) {
 		stored, err = t.Process.Store.SaveCheckpoint(t.Ctx, j.event, c)
 		return err
 	})
 	if err == nil {
-		j.remember(stored)
+		j.noteStored(stored)
 	}
 	return stored, err
 }
@@ -330,8 +330,8 @@ func (j *Journal) reserve(name string, size int) error {
 		return aboveLimit("size", size, maxCheckpointBytes)
 	case !known && len(j.sizes) >= maxJournalRows:
 		return aboveLimit("number of the event's checkpoints", len(j.sizes)+1, maxJournalRows)
-	case j.bytes-before+size > maxJournalBytes:
-		return aboveLimit("size of the event's checkpoints", j.bytes-before+size, maxJournalBytes)
+	case j.totalBytes-before+size > maxJournalBytes:
+		return aboveLimit("size of the event's checkpoints", j.totalBytes-before+size, maxJournalBytes)
 	}
 	j.resize(name, size)
 	return nil
@@ -342,7 +342,7 @@ func aboveLimit(field string, n, limit int) error {
 }
 
 func (j *Journal) resize(name string, size int) {
-	j.bytes += size - j.sizes[name]
+	j.totalBytes += size - j.sizes[name]
 	j.sizes[name] = size
 }
 

@@ -25,11 +25,11 @@ type Code struct {
 	// Call is that of the handler, or of the step's turn.
 	Call *Call
 
-	name, key string // the name is a step's
-	attempt   int
-	source    source // of what it emits
-	ledger    asked.Ledger
-	sentTo    atomic.Pointer[string] // see NoteSend
+	stepName, key string // the name is a step's
+	attempt       int
+	streamToken   attemptToken // of what it emits
+	ledger        asked.Ledger
+	sentTo        atomic.Pointer[string] // see NoteSend
 
 	// A step's cursors are made when it first uses one.
 	cursorsOnce sync.Once
@@ -67,7 +67,7 @@ func (c *Code) Work() Work {
 	if c.Call.InRun { // not whatever has woken it
 		kind = record.StartKind
 	}
-	return Work{Definition: t.Scheduled.Definition, ID: t.ID, Kind: kind, Step: c.name, Key: c.key, Attempt: c.attempt}
+	return Work{Definition: t.Scheduled.Definition, ID: t.ID, Kind: kind, Step: c.stepName, Key: c.key, Attempt: c.attempt}
 }
 
 // OwnStarts returns the numbers of the starts that end with the job that ctx belongs to: the job's own, and that of a
@@ -92,26 +92,26 @@ func OwnStarts(ctx context.Context, id string) (own, merged int64) {
 type Func func(ctx context.Context, s *effects.Step) error
 
 // RunHandler calls the handler of the call's event within its middleware.
-func (c *Call) RunHandler(around []Middleware, s *effects.Step, do Func) error {
+func (c *Call) RunHandler(middleware []Middleware, s *effects.Step, do Func) error {
 	c.code = Code{Context: c.Ctx, Call: c, key: s.Event.ID, attempt: s.Attempt - c.Event.ExhaustedAfter, step: s}
-	return c.code.run(around, do)
+	return c.code.run(middleware, do)
 }
 
 // RunStep calls one attempt of a workflow's step within its middleware. Several may run at once, each with a step
 // of its own from [effects.Step.Aside]. ctx is derived from [Call.Scope]. If the result is nil, s.Commit holds what the
 // attempt has asked for, to be joined to the commit that stores its outcome.
-func (c *Call) RunStep(ctx context.Context, around []Middleware, name string, attempt int, s *effects.Step, do Func) error {
-	code := &Code{Context: ctx, Call: c, name: name, key: s.Event.ID, attempt: attempt, step: s}
-	if err := code.run(around, do); err != nil {
+func (c *Call) RunStep(ctx context.Context, middleware []Middleware, name string, attempt int, s *effects.Step, do Func) error {
+	code := &Code{Context: ctx, Call: c, stepName: name, key: s.Event.ID, attempt: attempt, step: s}
+	if err := code.run(middleware, do); err != nil {
 		return err
 	}
 	return s.Err
 }
 
-func (c *Code) run(around []Middleware, do Func) error {
+func (c *Code) run(middleware []Middleware, do Func) error {
 	s := c.step
 	s.Ledger = &c.ledger
-	if err := c.call(around, do); err != nil {
+	if err := c.callAndDetach(middleware, do); err != nil {
 		return err
 	}
 	c.warnOfGuesses(s.Settle())
@@ -120,16 +120,16 @@ func (c *Code) run(around []Middleware, do Func) error {
 	return nil
 }
 
-func (c *Code) call(around []Middleware, do Func) error {
+func (c *Code) callAndDetach(middleware []Middleware, do Func) error {
 	defer func() {
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		c.step = nil
 	}()
-	if len(around) == 0 {
-		return c.watchSends(c, do)
+	if len(middleware) == 0 {
+		return c.callAndWarnOfSends(c, do)
 	}
-	return c.through(c, around, do)
+	return c.callMiddleware(c, middleware, do)
 }
 
 var errNoCode = &store.InvalidError{Field: "ctx", Reason: "does not belong to a handler, job or step that runs"}

@@ -23,19 +23,19 @@ import (
 
 // emitter is the stream of an execution, as one call of its handler writes it. The steps of a turn share it.
 type emitter struct {
-	turn chan struct{} // is held to write. Waiting for a mutex would stop fake time
+	semaphore chan struct{} // is held to write. Waiting for a mutex would stop fake time
 	stream.Writer
 }
 
 // source is one attempt of the code that emits.
-type source struct {
-	once    sync.Once
-	attempt string
+type attemptToken struct {
+	once  sync.Once
+	value string
 }
 
-func (s *source) token() string {
-	s.once.Do(func() { s.attempt = stream.NewToken() })
-	return s.attempt
+func (s *attemptToken) token() string {
+	s.once.Do(func() { s.value = stream.NewToken() })
+	return s.value
 }
 
 var errUnrecorded = &store.InvalidError{Field: "ctx", Reason: "belongs to a job with WithoutRecord, which has no stream"}
@@ -49,18 +49,18 @@ func Emit[T any](ctx context.Context, value T) error {
 	if code.Call.task.Unrecorded {
 		return fault.Permanent(fmt.Errorf("emit: %w", errUnrecorded))
 	}
-	if err := code.Call.needRow(); err != nil {
+	if err := code.Call.stopIfDirect(); err != nil {
 		return &engine.Error{Op: "emit", Outcome: engine.NotApplied, Err: err}
 	}
 	from := code.ledger.Emit(code.memoOf(ctx))
-	entry, err := stream.Encode(code.key+from.Suffix, cmp.Or(from.Token, code.source.token()), value)
+	entry, err := stream.Encode(code.key+from.Suffix, cmp.Or(from.Token, code.streamToken.token()), value)
 	if err != nil {
 		return fault.Permanent(fmt.Errorf("emit: %w", err))
 	}
 	t := code.Call.task
 	t.Process.CheckFields(t.Scheduled.Definition, t.ID, value)
 	a := &stream.Append{Entry: entry, Entitled: func() bool { return code.Err() == nil && !code.hasReturned() && t.Host.Entitled() }}
-	if err = code.emit(ctx, a); err == nil {
+	if err = code.appendToStream(ctx, a); err == nil {
 		if from.Opens {
 			text, _ := json.Marshal(value) // it has just been encoded
 			code.ledger.Opened(bundles.DigestOf(string(text)), code.memoOf(ctx))
@@ -75,12 +75,12 @@ func Emit[T any](ctx context.Context, value T) error {
 }
 
 // takeBackLimit bounds the wait of [Call.TakeBack] in an outage.
-const takeBackLimit = 30 * time.Second
+const takeBackTimeout = 30 * time.Second
 
 // TakeBack lets readers drop what steps of the call's turn have emitted. The call may have ended.
 func (c *Call) TakeBack(voids ...stream.Void) {
 	t := c.task
-	ctx, cancel := context.WithTimeout(t.Ctx, takeBackLimit)
+	ctx, cancel := context.WithTimeout(t.Ctx, takeBackTimeout)
 	defer cancel()
 	err := c.takeBack(ctx, voids)
 	if err != nil && t.Ctx.Err() == nil {
@@ -94,10 +94,10 @@ func (c *Call) takeBack(ctx context.Context, voids []stream.Void) error {
 	if err != nil {
 		return err
 	}
-	turn := &Code{Context: ctx, Call: c, step: new(effects.Step)} // the code of the steps has returned
+	writer := &Code{Context: ctx, Call: c, step: new(effects.Step)} // the code of the steps has returned
 	entitled := func() bool { return ctx.Err() == nil && t.Host.Entitled() }
 	for _, key := range shown {
-		if err := turn.emit(ctx, &stream.Append{Entry: stream.EncodeVoid(key), Entitled: entitled}); err != nil {
+		if err := writer.appendToStream(ctx, &stream.Append{Entry: stream.EncodeVoid(key), Entitled: entitled}); err != nil {
 			return err
 		}
 	}
@@ -111,11 +111,11 @@ func (c *Code) hasReturned() bool {
 }
 
 // emit tries until an entry is stored, or one of the two contexts has ended.
-func (c *Code) emit(ctx context.Context, a *stream.Append) error {
+func (c *Code) appendToStream(ctx context.Context, a *stream.Append) error {
 	call, t := c.Call, c.Call.task
 	if call.emitter.Load() == nil {
 		first := &emitter{make(chan struct{}, 1), stream.Writer{Store: t.Process.Store, Hub: &t.Process.Streams, Event: *call.Event, Parent: call.ChosenBy}}
-		if call.Creates && call.Event.Attempts == 0 {
+		if call.IsNewExecution && call.Event.Attempts == 0 {
 			first.ExpectEmpty()
 		}
 		call.emitter.CompareAndSwap(nil, first)
@@ -123,8 +123,8 @@ func (c *Code) emit(ctx context.Context, a *stream.Append) error {
 	e := call.emitter.Load()
 	t.emitter.Store(e)
 	select {
-	case e.turn <- struct{}{}:
-		defer func() { <-e.turn }()
+	case e.semaphore <- struct{}{}:
+		defer func() { <-e.semaphore }()
 	case <-ctx.Done():
 		return retry.Ended(ctx)
 	}
@@ -158,9 +158,9 @@ func (t *Task) SubmitHandled(c *store.Commit) {
 	e, end := t.emitter.Load(), int64(0)
 	if e != nil {
 		select {
-		case e.turn <- struct{}{}:
+		case e.semaphore <- struct{}{}:
 			end = e.End()
-			<-e.turn
+			<-e.semaphore
 		default: // a goroutine that has outlived its handler
 		}
 	}

@@ -29,7 +29,7 @@ const (
 )
 
 // memoIn is the value of memoKey.
-type memoIn struct {
+type memoScope struct {
 	code *Code
 	memo *asked.Memo
 }
@@ -39,24 +39,24 @@ type memoKey struct{}
 // memoOf returns the Memo in whose function ctx is used. It returns nil outside a Memo, or if the Memo belongs to other
 // code than c.
 func (c *Code) memoOf(ctx context.Context) *asked.Memo {
-	if in, _ := ctx.Value(memoKey{}).(memoIn); in.code == c {
+	if in, _ := ctx.Value(memoKey{}).(memoScope); in.code == c {
 		return in.memo
 	}
 	return nil
 }
 
 // Enter returns the context for the function of a Memo. Call leave on the same goroutine when that has ended.
-func (j *Journal) Enter(ctx context.Context, name string) (within context.Context, leave func()) {
+func (j *Journal) Enter(ctx context.Context, name string) (memoCtx context.Context, leave func()) {
 	code := &j.call.code
 	m := code.ledger.Enter(name, stream.NewToken(), code.memoOf(ctx))
-	return context.WithValue(ctx, memoKey{}, memoIn{code, m}), func() { code.ledger.Leave(m) }
+	return context.WithValue(ctx, memoKey{}, memoScope{code, m}), func() { code.ledger.Leave(m) }
 }
 
 // isFallback reports whether the journal is that of OnFailure.
-func (j *Journal) isFallback() bool { return lifecycle.IsExhausted(&j.event) }
+func (j *Journal) isOnFailure() bool { return lifecycle.IsExhausted(&j.event) }
 
 // restoreResult gives back what the function of a Memo has asked for.
-func (j *Journal) restoreResult(ctx context.Context, result store.Checkpoint) {
+func (j *Journal) restoreResultRequests(ctx context.Context, result store.Checkpoint) {
 	j.mu.Lock()
 	stored := j.shelf.OfResult(result)
 	j.mu.Unlock()
@@ -71,36 +71,36 @@ func (j *Journal) restoreResult(ctx context.Context, result store.Checkpoint) {
 // Recall returns the value of the checkpoint with a name, and gives back the requests that the checkpoint keeps.
 // OnFailure gets none of the handler's requests, since the handler has failed for good.
 func (j *Journal) Recall(ctx context.Context, name string) (text string, found bool, err error) {
-	j.turn <- struct{}{}
-	defer func() { <-j.turn }()
+	j.semaphore <- struct{}{}
+	defer func() { <-j.semaphore }()
 	stored, found := j.LookUp(name)
 	var items []asked.Item
-	if _, isUsed := j.links[name]; found && !isUsed {
-		items, err = j.keptBy(stored)
+	if _, isUsed := j.cursorLinks[name]; found && !isUsed {
+		items, err = j.requestsOf(stored)
 		if err != nil {
 			return "", false, fault.Permanent(err)
 		}
 	}
-	ledger, in := &j.call.code.ledger, j.call.code.memoOf(ctx)
-	if ledger.Recall(name, items, in) {
-		j.links[name] = bundles.LinkOf(stored.Revision)
+	ledger, memo := &j.call.code.ledger, j.call.code.memoOf(ctx)
+	if ledger.Recall(name, items, memo) {
+		j.cursorLinks[name] = bundles.LinkOf(stored.Revision)
 	}
 	j.recalled[name] = true
 	switch {
 	case stored.Revision > 0:
-		ledger.Reach(bundles.CountOf(stored.Revision), in)
-	case !found && !j.isFallback():
-		ledger.Miss(name, in)
+		ledger.Reach(bundles.CountOf(stored.Revision), memo)
+	case !found && !j.isOnFailure():
+		ledger.Miss(name, memo)
 	}
 	return stored.Value, found, nil
 }
 
-func (j *Journal) keptBy(c store.Checkpoint) (items []asked.Item, _ error) {
+func (j *Journal) requestsOf(c store.Checkpoint) (items []asked.Item, _ error) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	stored, err := j.shelf.Of(c)
 	for _, b := range stored {
-		if b.Fallback == j.isFallback() {
+		if b.Fallback == j.isOnFailure() {
 			items = append(items, b.Items...)
 		}
 	}
@@ -108,7 +108,7 @@ func (j *Journal) keptBy(c store.Checkpoint) (items []asked.Item, _ error) {
 }
 
 // keepForResult stores what the function of a Memo has asked for, and reports whether there was anything.
-func (j *Journal) keepForResult(m *asked.Memo, name, text string) (kept bool, err error) {
+func (j *Journal) saveResultRequests(m *asked.Memo, name, text string) (kept bool, err error) {
 	items, err := j.call.code.ledger.Keep(m)
 	if err != nil {
 		return false, err
@@ -126,11 +126,11 @@ func (j *Journal) keepForResult(m *asked.Memo, name, text string) (kept bool, er
 
 // keepForCursor stores page, the requests made since the previous cursor, and returns the link for the cursor that
 // replaces last. The caller holds the semaphore j.turn.
-func (j *Journal) keepForCursor(last store.Checkpoint, name string, page []asked.Item) (link int64, err error) {
-	before := j.links[name]
-	j.links[name] = before // from now on Recall has nothing to give back
-	if len(page) == 0 && before >= bundles.LinkOf(last.Revision) {
-		return before, nil
+func (j *Journal) saveCursorRequests(last store.Checkpoint, name string, page []asked.Item) (link int64, err error) {
+	previousLink := j.cursorLinks[name]
+	j.cursorLinks[name] = previousLink // from now on Recall has nothing to give back
+	if len(page) == 0 && previousLink >= bundles.LinkOf(last.Revision) {
+		return previousLink, nil
 	}
 	// The gap makes it unlikely that an attempt which has lost its lease takes the same link.
 	const maxGap = 1 << 10
@@ -138,10 +138,10 @@ func (j *Journal) keepForCursor(last store.Checkpoint, name string, page []asked
 	link = max(j.shelf.LastLink, bundles.LinkOf(last.Revision)) + 1 + rand.Int64N(maxGap)
 	j.shelf.LastLink = link
 	j.mu.Unlock()
-	if err := j.saveBundle(&bundles.Bundle{Name: name, Link: link, Before: before, Items: page}); err != nil {
+	if err := j.saveBundle(&bundles.Bundle{Name: name, Link: link, Before: previousLink, Items: page}); err != nil {
 		return 0, err
 	}
-	j.links[name] = link
+	j.cursorLinks[name] = link
 	j.call.code.ledger.Stored(name)
 	return link, nil
 }
@@ -151,7 +151,7 @@ func (j *Journal) saveBundle(b *bundles.Bundle) error {
 	if err := checkRequests(t.Process.Store.Sync(), b.Items); err != nil {
 		return fault.Permanent(err)
 	}
-	b.Attempt, b.Fallback = j.call.code.ledger.Attempt(), j.isFallback()
+	b.Attempt, b.Fallback = j.call.code.ledger.Attempt(), j.isOnFailure()
 	rows, err := b.Rows(min(maxPartBytes, hidden.Of(t.Process.Store.Sync()).MaxState()/2))
 	if err != nil {
 		return fault.Permanent(err)
@@ -164,7 +164,7 @@ func (j *Journal) saveBundle(b *bundles.Bundle) error {
 		if bytes > maxShelfBytes {
 			return aboveLimit("size of what the event's checkpoints keep", bytes, maxShelfBytes)
 		}
-		err := j.request(func() error {
+		err := j.retryRequest(func() error {
 			_, err := t.Process.Store.SaveCheckpoint(t.Ctx, j.event, row)
 			return err
 		})

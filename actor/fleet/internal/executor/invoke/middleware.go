@@ -25,58 +25,58 @@ var (
 
 // layer is one call of a middleware. Whatever that does, the code within runs at most once, has ended when
 // the layer does, and succeeds only by itself.
-type layer struct {
-	code   *Code
-	within []Middleware
-	do     Func
+type middlewareCall struct {
+	code  *Code
+	inner []Middleware
+	do    Func
 
-	used  atomic.Bool    // next was called, or it is too late for that
-	ended sync.WaitGroup // next, which may be on another goroutine
-	err   error          // of next
+	nextUsed atomic.Bool    // next was called, or it is too late for that
+	nextDone sync.WaitGroup // next, which may be on another goroutine
+	nextErr  error          // of next
 }
 
-func (c *Code) through(ctx context.Context, around []Middleware, do Func) (err error) {
-	l := &layer{code: c, within: around[1:], do: do}
-	l.ended.Add(1)
+func (c *Code) callMiddleware(ctx context.Context, middleware []Middleware, do Func) (err error) {
+	l := &middlewareCall{code: c, inner: middleware[1:], do: do}
+	l.nextDone.Add(1)
 	defer func() {
-		if !l.used.Swap(true) {
+		if !l.nextUsed.Swap(true) {
 			err = cmp.Or(err, errSkipped)
 			return
 		}
-		l.ended.Wait()
-		if err == nil || isFleets(l.err) {
-			err = l.err
+		l.nextDone.Wait()
+		if err == nil || makesEventWait(l.nextErr) {
+			err = l.nextErr
 		}
 	}()
-	return around[0](ctx, l.next)
+	return middleware[0](ctx, l.next)
 }
 
 // isFleets reports whether an error is no failure of the code, but tells the fleet to let the event wait.
-func isFleets(err error) bool {
+func makesEventWait(err error) bool {
 	return err != nil && (fault.IsUnreachable(err) || errors.Is(err, record.ErrUnhandled))
 }
 
-func (l *layer) next(ctx context.Context) error {
-	if l.used.Swap(true) {
+func (l *middlewareCall) next(ctx context.Context) error {
+	if l.nextUsed.Swap(true) {
 		return errCalledAgain
 	}
-	defer l.ended.Done()
-	l.err = fault.ErrExited // unless it returns
-	l.err = fault.Safely(func() error {
+	defer l.nextDone.Done()
+	l.nextErr = fault.ErrExited // unless it returns
+	l.nextErr = fault.Safely(func() error {
 		switch c := l.code; {
 		case ctx == nil || CodeOf(ctx) != c:
 			return errOtherContext
-		case len(l.within) > 0:
-			return c.through(ctx, l.within, l.do)
+		case len(l.inner) > 0:
+			return c.callMiddleware(ctx, l.inner, l.do)
 		default:
-			return c.innermost(ctx, l.do)
+			return c.callInnermost(ctx, l.do)
 		}
 	})
-	return l.err
+	return l.nextErr
 }
 
 // innermost calls the code itself, whose events carry the values that its middleware has left in ctx.
-func (c *Code) innermost(ctx context.Context, do Func) error {
+func (c *Code) callInnermost(ctx context.Context, do Func) error {
 	before, _ := process.ValuesIn(c)
 	if values, err := process.ValuesIn(ctx); err != nil || values != before {
 		if err := Ask(ctx, func(s *effects.Step) {
@@ -86,7 +86,7 @@ func (c *Code) innermost(ctx context.Context, do Func) error {
 			return err
 		}
 	}
-	if err := c.watchSends(ctx, do); err != nil {
+	if err := c.callAndWarnOfSends(ctx, do); err != nil {
 		return err
 	}
 	c.mu.Lock()

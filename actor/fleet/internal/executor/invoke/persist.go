@@ -17,21 +17,21 @@ import (
 
 // persistence is for how long. A task that stores notices no request to cancel, and the fault may be that of its own
 // SQL, such as a table on a disk of its own.
-const persistence = 2 * time.Minute
+const persistTimeout = 2 * time.Minute
 
 // Persist repeats a write that the database refuses for reasons of its own, for as long as the task is
 // entitled to its execution. It returns the last error.
 func (t *Task) Persist(write func() error) error {
-	t.storing.Store(true)
-	defer t.storing.Store(false)
+	t.isWriting.Store(true)
+	defer t.isWriting.Store(false)
 	err := write()
 	if !failure.Passing(err) || t.Scheduled.Direct != nil { // a direct call holds up the sends behind it
 		return err
 	}
 	t.Host.Unreachable(err)
-	ctx, cancel := context.WithTimeout(t.Ctx, persistence)
+	ctx, cancel := context.WithTimeout(t.Ctx, persistTimeout)
 	defer cancel()
-	t.giveUp.Store(&cancel)
+	t.stopRetrying.Store(&cancel)
 	for pauses := retry.Pauses(); failure.Passing(err); err = write() {
 		if !t.Host.Entitled() || !retry.Sleep(ctx, pauses.NextBackOff()) {
 			break

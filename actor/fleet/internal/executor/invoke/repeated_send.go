@@ -19,7 +19,7 @@ func NoteSend(ctx context.Context, definition string) {
 
 // watchSends calls the application's code, and warns if that fails after such a send. Sends are meant for each attempt if
 // they are a middleware's, or if the code asks to run again.
-func (c *Code) watchSends(ctx context.Context, do Func) (err error) {
+func (c *Code) callAndWarnOfSends(ctx context.Context, do Func) (err error) {
 	c.sentTo.Store(nil)
 	err = fault.ErrExited // unless it returns
 	defer func() {

@@ -66,18 +66,18 @@ type Task struct {
 	// Undelivered are replies that the worker hands over when the task has ended.
 	Undelivered []store.Reply
 
-	call      atomic.Pointer[Call]
-	cancelled atomic.Bool
-	storing   atomic.Bool                        // see Persist
-	emitter   atomic.Pointer[emitter]            // of the last call that has emitted
-	giveUp    atomic.Pointer[context.CancelFunc] // ends the pauses of the last write that was repeated
+	call         atomic.Pointer[Call]
+	cancelled    atomic.Bool
+	isWriting    atomic.Bool                        // see Persist
+	emitter      atomic.Pointer[emitter]            // of the last call that has emitted
+	stopRetrying atomic.Pointer[context.CancelFunc] // ends the pauses of the last write that was repeated
 }
 
 // Call returns the handler that runs, or nil.
 func (t *Task) Call() *Call { return t.call.Load() }
 
 // RunsCode reports whether a handler runs, and is not a workflow's turn that waits for its commit.
-func (t *Task) RunsCode() bool { return t.Call() != nil && !t.storing.Load() }
+func (t *Task) RunsCode() bool { return t.Call() != nil && !t.isWriting.Load() }
 
 // Cancel ends the context of the handler that runs, and lets no other one start.
 func (t *Task) Cancel() {
@@ -85,8 +85,8 @@ func (t *Task) Cancel() {
 	if c := t.call.Load(); c != nil {
 		c.cancel(fault.ErrStopped)
 	}
-	if giveUp := t.giveUp.Load(); giveUp != nil {
-		(*giveUp)()
+	if stopRetrying := t.stopRetrying.Load(); stopRetrying != nil {
+		(*stopRetrying)()
 	}
 }
 
@@ -101,14 +101,14 @@ func (t *Task) Running() (*store.InboxEntry, string) {
 	}
 	host, _ := os.Hostname()
 	note := inboxrow.Note(c.Began, os.Getpid(), host)
-	if c.expired.Load() {
+	if c.isHung.Load() {
 		return c.Event, inboxrow.Hung(note)
 	}
 	return c.Event, inboxrow.Vouched(note, time.Now())
 }
 
 // Events selects the events that wait for the execution.
-func (t *Task) Events() lookup.Events { return t.Process.EventsOf(t.Scheduled.Definition, t.ID) }
+func (t *Task) WaitingEvents() lookup.Events { return t.Process.EventsOf(t.Scheduled.Definition, t.ID) }
 
 // Handling describes an attempt to the observer.
 func (t *Task) Handling(e *store.Event, attempt int, err error) process.Handling {

@@ -32,37 +32,37 @@ type message interface {
 
 // Define returns what makes the executors of a publisher.
 func Define[M message](target string, policy attempt.Policy, publish func(context.Context, []M) error) func(*invoke.Task) attempt.Executor {
-	o := &outlet[M]{target: target, policy: policy, publish: publish}
-	return func(task *invoke.Task) attempt.Executor { return &relay[M]{task: task, outlet: o} }
+	pub := &publisher[M]{target: target, policy: policy, publish: publish}
+	return func(task *invoke.Task) attempt.Executor { return &executor[M]{task: task, publisher: pub} }
 }
 
 // relay is the [attempt.Executor] of one task.
-type relay[M message] struct {
+type executor[M message] struct {
 	task      *invoke.Task
-	outlet    *outlet[M]
+	publisher *publisher[M]
 	delivered []*store.InboxEntry
 }
 
-func (*relay[M]) Load(bool) error                                     { return nil }
-func (*relay[M]) Submit()                                             {}
-func (*relay[M]) Cache() sched.Cache                                  { return sched.Cache{} }
-func (*relay[M]) Declines(*store.InboxEntry, bool) bool               { return false }
-func (*relay[M]) IsStateCurrent() (bool, error)                       { return true, nil }
-func (*relay[M]) CancelIfEnded() error                                { return nil }
-func (*relay[M]) BeforePark(*store.InboxEntry, attempt.Failure) error { return nil }
+func (*executor[M]) Load(bool) error                                     { return nil }
+func (*executor[M]) Submit()                                             {}
+func (*executor[M]) Cache() sched.Cache                                  { return sched.Cache{} }
+func (*executor[M]) Declines(*store.InboxEntry, bool) bool               { return false }
+func (*executor[M]) IsStateCurrent() (bool, error)                       { return true, nil }
+func (*executor[M]) CancelIfEnded() error                                { return nil }
+func (*executor[M]) BeforePark(*store.InboxEntry, attempt.Failure) error { return nil }
 
-func (t *relay[M]) Running() (*store.InboxEntry, string) { return t.task.Running() }
+func (ex *executor[M]) Running() (*store.InboxEntry, string) { return ex.task.Running() }
 
-func (t *relay[M]) Classify(_ *store.InboxEntry, err error) attempt.Failure {
-	return fault.Explain(err, t.outlet.policy)
+func (ex *executor[M]) Classify(_ *store.InboxEntry, err error) attempt.Failure {
+	return fault.Explain(err, ex.publisher.policy)
 }
 
-func (t *relay[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
+func (ex *executor[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 	switch first := events[0]; {
 	case first.Err != nil:
 		return attempt.Outcome{Err: fault.Permanent(first.Err)}
 	case first.Event.Kind == record.WakeKind:
-		t.delivered = events[:1]
+		ex.delivered = events[:1]
 		return attempt.Outcome{Handled: 1}
 	}
 	if bad := slices.IndexFunc(events, func(e *store.InboxEntry) bool { return e.Err != nil || e.Event.Kind == record.WakeKind }); bad > 0 {
@@ -70,26 +70,26 @@ func (t *relay[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 	}
 	messages := make([]M, len(events))
 	for i, e := range events {
-		messages[i] = M{ID: e.Event.ID, Execution: t.task.ID, Data: e.Event.Data}
+		messages[i] = M{ID: e.Event.ID, Execution: ex.task.ID, Data: e.Event.Data}
 	}
 	// Each call has its own timeout. This one is for a publisher that ignores it.
 	const year = 365 * 24 * time.Hour
-	c := t.task.Start(t.outlet.target, max(t.outlet.policy.Timeout, slowCall+time.Duration(len(events)+2)*min(t.outlet.policy.Timeout, year)), events[0], record.Carried{})
-	sent, err := t.outlet.deliver(c.Delivery(), messages, events[0].Attempts > 0 || events[0].Crashes > 0)
+	c := ex.task.Start(ex.publisher.target, max(ex.publisher.policy.Timeout, slowCall+time.Duration(len(events)+2)*min(ex.publisher.policy.Timeout, year)), events[0], record.Carried{})
+	sent, err := ex.publisher.deliver(c.PublisherContext(), messages, events[0].Attempts > 0 || events[0].Crashes > 0)
 	err = c.End(err)
 	if sent == len(events) {
 		err = nil
 	}
-	t.delivered = events[:sent]
+	ex.delivered = events[:sent]
 	return attempt.Outcome{Handled: sent, Err: err}
 }
 
 // Persist makes the executor an [attempt.Persister].
-func (t *relay[M]) Persist(write func() error) error { return t.task.Persist(write) }
+func (ex *executor[M]) Persist(write func() error) error { return ex.task.Persist(write) }
 
-func (t *relay[M]) Commit() (_, _ []string, err error) {
-	err = t.Persist(func() error {
-		_, err := t.task.Process.Store.DropEntries(t.task.Ctx, t.delivered...).Await(t.task.Ctx)
+func (ex *executor[M]) Commit() (_, _ []string, err error) {
+	err = ex.Persist(func() error {
+		_, err := ex.task.Process.Store.DropEntries(ex.task.Ctx, ex.delivered...).Await(ex.task.Ctx)
 		return err
 	})
 	if err != nil {

@@ -26,12 +26,12 @@ func (t *runTurn) Ask(key string, add func(*effects.Step)) error {
 	if err := s.Checked(add); err != nil {
 		return err
 	}
-	join(&t.step.Commit, &s.Commit)
+	mergeCommit(&t.step.Commit, &s.Commit)
 	return nil
 }
 
 // join adds what a step from [effects.Step.Aside] has collected.
-func join(c, aside *store.Commit) {
+func mergeCommit(c, aside *store.Commit) {
 	aside.Execution = c.Execution
 	c.Join(aside)
 }
@@ -93,11 +93,11 @@ func (t *runTurn) Answer(e turn.Event, value json.RawMessage) error {
 func (t *runTurn) Reject(e turn.Event, why error) error {
 	rejection := t.executor.process.Rejected(why)
 	if rejection == nil || !record.IsCall(&e.Event) {
-		return refusal(why)
+		return refuseQuestion(why)
 	}
 	r, err := replies.Rejection(&e.Event, rejection.Storable(), why)
 	if e.Seq == t.call.Event.Seq {
-		t.last = append(t.last, r)
+		t.finalReplies = append(t.finalReplies, r)
 	} else {
 		replies.Add(&t.step.Commit, &e.Event, r)
 	}
@@ -105,16 +105,16 @@ func (t *runTurn) Reject(e turn.Event, why error) error {
 }
 
 // refusal parks a question that gets no reply.
-func refusal(why error) error {
+func refuseQuestion(why error) error {
 	return fault.Permanent(fmt.Errorf("%w: %s", record.ErrRefused, fault.Text(why)))
 }
 
 // rejectUnasked is for a question that finds no run.
-func (t *executor) rejectUnasked(e *store.InboxEntry, code, message string) error {
+func (ex *executor) rejectWithoutTurn(e *store.InboxEntry, code, message string) error {
 	if !record.IsCall(&e.Event) {
-		return refusal(errors.New(message))
+		return refuseQuestion(errors.New(message))
 	}
-	return replies.Passing(t.process.Reject(code, message))
+	return replies.Passing(ex.process.Reject(code, message))
 }
 
 func (t *runTurn) Continue(h runlog.Header, entries []*runlog.Entry) error {

@@ -15,17 +15,17 @@ import (
 // inbox, so the run still meets the cancellation before it hears of their ends.
 
 // cancelChildrenEarly follows an errand that has left an event to a worker.
-func (t *executor) cancelChildrenEarly(e *store.InboxEntry) error {
-	x := t.handlers.State
+func (ex *executor) cancelChildrenEarly(e *store.InboxEntry) error {
+	x := ex.handlers.Stored
 	parent, _ := record.ParentOf(x)
-	isCancelled := t.def.Decide(x, false, nil, e) == lifecycle.Cancel && record.Cancels(&e.Event, parent)
+	isCancelled := ex.def.Decide(x, false, nil, e) == lifecycle.Cancel && record.Cancels(&e.Event, parent)
 	if !isCancelled || record.RunningChildren.Of(x) == 0 {
 		return nil
 	}
 	if h, begun, err := runlog.HeaderOf(x); err != nil || !begun || isClosing(h) {
 		return nil
 	}
-	s := effects.New(t.ctx, t.store.Sync(), x.Clone())
+	s := effects.New(ex.ctx, ex.store.Sync(), x.Clone())
 	carried := record.CarriedBy(x)
 	s.Event.Meta = e.Event.Meta
 	s.Priority = carried.Priority
@@ -34,7 +34,7 @@ func (t *executor) cancelChildrenEarly(e *store.InboxEntry) error {
 	if s.Err != nil || len(s.Commit.Sends) == 0 {
 		return nil // the turn meets the same error, and knows what follows from it
 	}
-	if _, err := t.task.Commit(&s.Commit); !attempt.Refused(err) {
+	if _, err := ex.task.Commit(&s.Commit); !attempt.Refused(err) {
 		return fault.Unreachable(err)
 	}
 	return nil

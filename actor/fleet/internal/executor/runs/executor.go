@@ -38,26 +38,26 @@ import (
 // Define makes a definition a workflow, and returns what makes its executors.
 func Define(d *handlers.Definition, takeTurn turn.Handler) func(*invoke.Task) attempt.Executor {
 	h := &handlers.Handler{Policy: d.Policy}
-	h.Alone.Store(true) // a turn commits by itself
+	h.WritesWhileRunning.Store(true) // a turn commits by itself
 	d.Handlers = map[string]*handlers.Handler{record.StartKind: h, record.CancelKind: h, lifecycle.AnyKind: h}
 	d.Workflow, d.Halt, d.CreatedBy = true, true, []string{record.StartKind}
-	sawEarly := new(atomic.Bool)
+	sawEarlyMessage := new(atomic.Bool)
 	return func(task *invoke.Task) attempt.Executor {
-		t := &executor{
-			ctx:      task.Ctx,
-			id:       task.ID,
-			def:      d,
-			store:    task.Process.Store,
-			inbox:    task.Events(),
-			host:     task.Host,
-			log:      task.Process.Log,
-			process:  task.Process,
-			task:     task,
-			takeTurn: takeTurn,
-			sawEarly: sawEarly,
+		ex := &executor{
+			ctx:             task.Ctx,
+			id:              task.ID,
+			def:             d,
+			store:           task.Process.Store,
+			inbox:           task.WaitingEvents(),
+			host:            task.Host,
+			log:             task.Process.Log,
+			process:         task.Process,
+			task:            task,
+			takeTurn:        takeTurn,
+			sawEarlyMessage: sawEarlyMessage,
 		}
-		t.handlers.Init(d, task, t)
-		return t
+		ex.handlers.Init(d, task, ex)
+		return ex
 	}
 }
 
@@ -77,69 +77,69 @@ type executor struct {
 	// handlers does all in which a run is like any execution. It holds the stored state and the next commit.
 	handlers handlers.Executor
 
-	takeTurn turn.Handler
-	sawEarly *atomic.Bool                   // this process has parked a message before the start of a run of the workflow
-	turn     atomic.Pointer[runTurn]        // the one under way
-	start    string                         // of the run that the last turn has written
-	unsaved  []*runlog.Entry                // what a turn has put into its latest commit, until that is stored
-	asked    map[*runlog.Entry]turn.Effects // by steps, with their outcomes
-	blamed   bool                           // what they have asked for may be why a commit was refused
-	others   []int64                        // the events beside its own that a turn's last commit takes
-	closing  bool                           // the last turn has left a cleanup for later ones
-	parking  error                          // why the run is parked for such a refusal
+	takeTurn              turn.Handler
+	sawEarlyMessage       *atomic.Bool                   // this process has parked a message before the start of a run of the workflow
+	currentTurn           atomic.Pointer[runTurn]        // the one under way
+	runStartID            string                         // of the run that the last turn has written
+	unsavedEntries        []*runlog.Entry                // what a turn has put into its latest commit, until that is stored
+	stepEffects           map[*runlog.Entry]turn.Effects // by steps, with their outcomes
+	committedEffectsAlone bool                           // what they have asked for may be why a commit was refused
+	alsoTaken             []int64                        // the events beside its own that a turn's last commit takes
+	cleanupPending        bool                           // the last turn has left a cleanup for later ones
+	parkReason            error                          // why the run is parked for such a refusal
 
-	dispensable omission // in the latest commit of a turn, until that is stored
+	omittable omission // in the latest commit of a turn, until that is stored
 }
 
-func (t *executor) Load(cached bool) error { return t.handlers.Load(cached) }
+func (ex *executor) Load(cached bool) error { return ex.handlers.Load(cached) }
 
-func (t *executor) IsStateCurrent() (bool, error) { return t.handlers.IsStateCurrent() }
+func (ex *executor) IsStateCurrent() (bool, error) { return ex.handlers.IsStateCurrent() }
 
-func (t *executor) Running() (*store.InboxEntry, string) { return t.task.Running() }
+func (ex *executor) Running() (*store.InboxEntry, string) { return ex.task.Running() }
 
-func (t *executor) Classify(e *store.InboxEntry, err error) attempt.Failure {
-	return t.handlers.Classify(e, err)
+func (ex *executor) Classify(e *store.InboxEntry, err error) attempt.Failure {
+	return ex.handlers.Classify(e, err)
 }
 
-func (t *executor) BeforePark(e *store.InboxEntry, f attempt.Failure) error {
-	return t.handlers.BeforePark(e, f)
+func (ex *executor) BeforePark(e *store.InboxEntry, f attempt.Failure) error {
+	return ex.handlers.BeforePark(e, f)
 }
 
-func (t *executor) Handle(events []*store.InboxEntry) attempt.Outcome {
-	out := t.handlers.Handle(events)
-	if out.NeedsWorker && t.task.Scheduled.WouldWait {
-		if err := t.cancelChildrenEarly(events[0]); err != nil {
+func (ex *executor) Handle(events []*store.InboxEntry) attempt.Outcome {
+	out := ex.handlers.Handle(events)
+	if out.NeedsWorker && ex.task.Scheduled.WouldWait {
+		if err := ex.cancelChildrenEarly(events[0]); err != nil {
 			return attempt.Outcome{Err: err}
 		}
 	}
-	if t.closing {
+	if ex.cleanupPending {
 		out.Ending = sched.Closing
 	}
 	if out.Err != nil && out.Handled == 0 && !fault.IsUnreachable(out.Err) {
-		out.Err = t.keepOutcomes(out.Err)
+		out.Err = ex.recoverFromRefusal(out.Err)
 	}
 	return out
 }
 
 // Persist makes the executor an [attempt.Persister].
-func (t *executor) Persist(write func() error) error { return t.task.Persist(write) }
+func (ex *executor) Persist(write func() error) error { return ex.task.Persist(write) }
 
-func (t *executor) Submit() { t.handlers.Submit() }
+func (ex *executor) Submit() { ex.handlers.Submit() }
 
-func (t *executor) Commit() (stopped, set []string, err error) {
-	if stopped, set, err = t.handlers.Commit(); attempt.Refused(err) {
-		err = t.keepOutcomes(err)
+func (ex *executor) Commit() (stopped, set []string, err error) {
+	if stopped, set, err = ex.handlers.Commit(); attempt.Refused(err) {
+		err = ex.recoverFromRefusal(err)
 	} else if errors.Is(err, store.ErrConflict) {
-		t.rescue(nil)
-	} else if err == nil && len(t.others) > 0 {
-		t.host.Taken(t.others)
+		ex.rescueOutcomes(nil)
+	} else if err == nil && len(ex.alsoTaken) > 0 {
+		ex.host.Taken(ex.alsoTaken)
 	}
 	return stopped, set, err
 }
 
 // Cache leaves out a run that sleeps for long.
-func (t *executor) Cache() sched.Cache {
-	c := t.handlers.Cache()
+func (ex *executor) Cache() sched.Cache {
+	c := ex.handlers.Cache()
 	if c.State != nil {
 		if h, _, _ := runlog.HeaderOf(c.State); h.Stamp == "" && h.Wake > time.Now().Add(time.Minute).UnixMicro() {
 			return sched.Cache{}
@@ -148,36 +148,36 @@ func (t *executor) Cache() sched.Cache {
 	return c
 }
 
-var errNoTurn = errors.New("the turn has not begun")
+var errTurnNotStarted = errors.New("the turn has not begun")
 
 // CancelIfEnded tells a turn of a request to cancel or to give up hung steps, and stops it if its execution was terminated.
-func (t *executor) CancelIfEnded() error {
-	now := t.turn.Load()
-	if now == nil {
-		return errNoTurn // the scheduler asks again
+func (ex *executor) CancelIfEnded() error {
+	current := ex.currentTurn.Load()
+	if current == nil {
+		return errTurnNotStarted // the scheduler asks again
 	}
-	x, err := t.store.Load(t.ctx, t.id).Await(t.ctx)
-	if err == nil && x.Status.Finished() && x.Version != now.version {
-		t.task.Cancel()
+	x, err := ex.store.Load(ex.ctx, ex.id).Await(ex.ctx)
+	if err == nil && x.Status.Finished() && x.Version != current.version {
+		ex.task.Cancel()
 		return nil
 	} else if errors.Is(err, store.ErrNotFound) {
-		err = t.handlers.InterruptDeleted()
+		err = ex.handlers.InterruptDeleted()
 	}
 	if err != nil {
 		return err
 	}
-	asked := false
-	_, err = t.inbox.FindLasting(t.ctx, func(e *store.InboxEntry) bool {
-		now.hangs.see(e)
-		asked = asked || lifecycle.InterruptsTurn(e, now.call.Event, now.parent)
+	hasCancelRequest := false
+	_, err = ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) bool {
+		current.hungSteps.giveUpIfRequested(e)
+		hasCancelRequest = hasCancelRequest || lifecycle.InterruptsTurn(e, current.call.Event, current.parent)
 		return false
 	})
-	wasResumed := now.held.Load() && x != nil && x.Status != store.StatusSuspended
-	if asked {
-		now.requested.Store(true)
+	wasResumed := current.maybeSuspended.Load() && x != nil && x.Status != store.StatusSuspended
+	if hasCancelRequest {
+		current.cancelRequested.Store(true)
 	}
-	if asked || wasResumed {
-		now.cancel.Do(func() { close(now.cancelled) })
+	if hasCancelRequest || wasResumed {
+		current.interruptOnce.Do(func() { close(current.interrupted) })
 	}
 	return err
 }

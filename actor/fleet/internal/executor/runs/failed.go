@@ -18,33 +18,33 @@ import (
 
 const (
 	// lateRoom is how many bytes of messages a failed run keeps. Each takes at least minLateBytes of that.
-	lateRoom     = 1 << 20
+	maxLateBytes = 1 << 20
 	minLateBytes = 1 << 10
 )
 
-var errNoLateRoom = fmt.Errorf("%w: the run has failed, and keeps no more messages; replay it once the run is mended", record.ErrRefused)
+var errTooManyLateMessages = fmt.Errorf("%w: the run has failed, and keeps no more messages; replay it once the run is mended", record.ErrRefused)
 
 // missesMessage reports whether a stray is a message that a second try should get. A caller hears that its call is a stray.
-func (t *executor) missesMessage(e *store.InboxEntry) bool {
-	x := t.handlers.Pending().Execution
+func (ex *executor) isLateMessage(e *store.InboxEntry) bool {
+	x := ex.handlers.PendingCommit().Execution
 	mayGoOn := x.Status == store.StatusFailed && record.IsRun(x) && x.ParentID == ""
-	isMessage := !record.IsCall(&e.Event) && t.causeOf(e) == turn.Messaged
-	return mayGoOn && isMessage && !t.def.ParkStrays
+	isMessage := !record.IsCall(&e.Event) && ex.causeOf(e) == turn.Messaged
+	return mayGoOn && isMessage && !ex.def.ParkStrays
 }
 
 // keepLate reports a message as a stray, and adds it to those that the failed run has not received.
-func (t *executor) keepLate(e *store.InboxEntry) error {
-	s := t.handlers.StepFor(e)
+func (ex *executor) storeLateMessage(e *store.InboxEntry) error {
+	s := ex.handlers.NewStep(e)
 	x, value := s.Commit.Execution, json.RawMessage(record.Unpack(e.Event.Data))
 	h, _, err := runlog.HeaderOf(x)
 	if err != nil {
 		return fault.Permanent(err)
 	}
 	h.LateBytes += max(len(e.Event.Kind)+len(value), minLateBytes)
-	if h.LateBytes > lateRoom {
-		return fault.Permanent(errNoLateRoom)
+	if h.LateBytes > maxLateBytes {
+		return fault.Permanent(errTooManyLateMessages)
 	}
-	if err := t.handlers.Apply(lifecycle.Stray, e); err != nil {
+	if err := ex.handlers.ApplyVerdict(lifecycle.Stray, e); err != nil {
 		return err
 	}
 	arrived := min(time.Now().UnixMicro(), max(e.Event.CreatedTime.UnixMicro(), e.At.UnixMicro()))
@@ -54,13 +54,13 @@ func (t *executor) keepLate(e *store.InboxEntry) error {
 	if h.Mail == runlog.MailNone {
 		h.Mail = runlog.MailKept
 	}
-	s.Check(fault.Permanent(runlog.Write(t.store.Sync(), &s.Commit, h, []*runlog.Entry{message}, nil)))
-	return t.handlers.Add(s)
+	s.Check(fault.Permanent(runlog.Write(ex.store.Sync(), &s.Commit, h, []*runlog.Entry{message}, nil)))
+	return ex.handlers.AddStep(s)
 }
 
 // join answers a call that would start a finished run with that run's outcome.
-func (t *executor) join(e *store.InboxEntry) error {
-	s := t.handlers.StepFor(e)
+func (ex *executor) replyWithOutcome(e *store.InboxEntry) error {
+	s := ex.handlers.NewStep(e)
 	x := s.Commit.Execution
 	data, err := effects.OutcomeOfRun(x)
 	if err != nil {
@@ -68,10 +68,10 @@ func (t *executor) join(e *store.InboxEntry) error {
 	}
 	expires := record.ReplyExpiry(&e.Event).Truncate(time.Millisecond) // as it is stored, since a second try finds the row by it
 	reply := store.Reply{CallID: record.CallID(&e.Event), Expires: expires, Data: data}
-	t.handlers.Pending().Replies = append(t.handlers.Pending().Replies, reply)
+	ex.handlers.PendingCommit().Replies = append(ex.handlers.PendingCommit().Replies, reply)
 	if _, byRun := record.CallingRunOf(&e.Event); byRun || !record.NoteTold(x, []store.Reply{reply}) {
 		return nil
 	}
 	record.KeepAsItIs(x)
-	return t.handlers.Add(s)
+	return ex.handlers.AddStep(s)
 }

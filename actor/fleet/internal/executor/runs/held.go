@@ -29,7 +29,7 @@ func (t *runTurn) Held(after time.Time, each func([]turn.Event) error) error {
 		return fault.Unreachable(err)
 	}
 	for len(seqs) > 0 {
-		n := min(len(seqs), chunk)
+		n := min(len(seqs), eventsPerRead)
 		rows, _, err := t.readUnseen(seqs[:n], false)
 		if err != nil {
 			return fault.Unreachable(err)
@@ -51,11 +51,11 @@ func (t *runTurn) Held(after time.Time, each func([]turn.Event) error) error {
 // overtakesHeld reports whether a call's turn might end the backoff for which earlier calls are held, and so answer it before
 // them. The inbox puts it first if it was sent before the backoff's end, however late it is handled.
 func overtakesHeld(h runlog.Header, e *store.InboxEntry) bool {
-	const turnsStart = time.Second // is ample for a turn to come to its step
+	const timeToReachStep = time.Second // is ample for a turn to come to its step
 	until, wake := time.UnixMicro(h.HeldUntil), time.UnixMicro(h.Wake)
 	areHeldForTimer := h.HeldUntil != 0 && until.Sub(wake).Abs() < time.Millisecond
 	isBegun := e.Replayed || h.Holding == e.Event.ID
-	mayEndBackoff := e.At.Before(until) && time.Until(until) < turnsStart
+	mayEndBackoff := e.At.Before(until) && time.Until(until) < timeToReachStep
 	return areHeldForTimer && !isBegun && mayEndBackoff
 }
 
@@ -69,40 +69,40 @@ func holdBehindOthers(s *effects.Step, h runlog.Header, e *store.InboxEntry) {
 // A question that this program has not declared is delegated to those that have. The run's other events wait behind a
 // delegated one, so after offerFor it is held for offerPause, and then offered again.
 const (
-	offerFor   = 2 * time.Second
-	offerPause = 10 * time.Second
+	delegationPeriod = 2 * time.Second
+	delegationPause  = 10 * time.Second
 )
 
 // isForNewerCode reports whether an event is a question that this program has not declared.
-func (t *executor) isForNewerCode(e *store.InboxEntry) bool {
-	return t.causeOf(e) == turn.Asked && !t.process.Questions.Has(t.def.Name, e.Event.Kind)
+func (ex *executor) isForNewerCode(e *store.InboxEntry) bool {
+	return ex.causeOf(e) == turn.Asked && !ex.process.Questions.Has(ex.def.Name, e.Event.Kind)
 }
 
 // wasOfferedInVain reports whether other programs have had their time to take an event.
-func wasOfferedInVain(e *store.InboxEntry) bool {
-	return e.Passed && time.Since(e.Event.CreatedTime) > offerFor && time.Since(record.HeldUntil(&e.Event)) > offerFor
+func delegationHasExpired(e *store.InboxEntry) bool {
+	return e.Passed && time.Since(e.Event.CreatedTime) > delegationPeriod && time.Since(record.HeldUntil(&e.Event)) > delegationPeriod
 }
 
 // markerIsNewFor is well above the time between two looks at a delegated event.
-const markerIsNewFor = 2 * time.Minute
+const newMarkerPeriod = 2 * time.Minute
 
 // Declines takes a question back that no other program has taken, in order to hold it. It also takes back any event once the
 // code has shown another marker, since the run may have been left for lack of that.
-func (t *executor) Declines(e *store.InboxEntry, before bool) bool {
-	if t.isForNewerCode(e) && wasOfferedInVain(e) {
+func (ex *executor) Declines(e *store.InboxEntry, before bool) bool {
+	if ex.isForNewerCode(e) && delegationHasExpired(e) {
 		return false
 	}
-	stillHolds := before && !t.process.NewMarkers.HasWithin(t.def.Name, markerIsNewFor)
-	return t.handlers.Declines(e, stillHolds)
+	stillHolds := before && !ex.process.NewMarkers.HasWithin(ex.def.Name, newMarkerPeriod)
+	return ex.handlers.Declines(e, stillHolds)
 }
 
 // leaveToNewerCode takes the place of such a question's turn.
 func leaveToNewerCode(s *effects.Step, h runlog.Header, e *store.InboxEntry) error {
-	if !wasOfferedInVain(e) {
+	if !delegationHasExpired(e) {
 		return fault.Mismatch(fmt.Errorf("waits for a program that declares the question %.200q", e.Event.Kind))
 	}
 	x := s.Commit.Execution
-	until := time.Now().Add(offerPause).Truncate(time.Millisecond)
+	until := time.Now().Add(delegationPause).Truncate(time.Millisecond)
 	s.Commit.Sends = append(s.Commit.Sends, record.Hold(*e, until))
 	h.HeldUntil = max(h.HeldUntil, until.UnixMicro())
 	h.Stamp = "" // a run that is kept in memory has the header as it was

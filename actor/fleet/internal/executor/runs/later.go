@@ -19,20 +19,20 @@ import (
 
 const (
 	// chunk is how many are read at a time.
-	chunk = 100
+	eventsPerRead = 100
 	// pollInterval is how often a turn asks for events that go to another process's mailbox.
 	pollInterval = time.Second
 )
 
 // listener is what a turn knows of those events.
 type listener struct {
-	bell  chan struct{}
-	next  time.Time      // when to look again although the bell is silent, or zero
-	asked time.Time      // the database, last
-	seen  map[int64]bool // were read by this turn
+	bell     chan struct{}
+	nextPoll time.Time      // when to look again although the bell is silent, or zero
+	lastPoll time.Time      // the database, last
+	seen     map[int64]bool // were read by this turn
 }
 
-func (t *runTurn) Arrived() (<-chan struct{}, time.Time) { return t.bell, t.next }
+func (t *runTurn) Arrived() (<-chan struct{}, time.Time) { return t.bell, t.nextPoll }
 
 func (t *runTurn) Later(look turn.Look) (events []turn.Event, all bool, err error) {
 	t.call.ExpireAfter(time.Until(record.LastDue)) // the store has a time limit of its own
@@ -47,11 +47,11 @@ func (t *runTurn) Later(look turn.Look) (events []turn.Event, all bool, err erro
 			return nil, false, fault.Unreachable(err)
 		} else if err != nil { // no reason to interrupt steps
 			t.executor.host.Unreachable(err)
-			t.next = time.Now().Add(pollInterval)
+			t.nextPoll = time.Now().Add(pollInterval)
 			return nil, false, nil
 		}
 		inboxrow.Sort(rows, time.Now(), feed.RowOf)
-		events, all = t.forRun(rows), all && !more
+		events, all = t.eventsForFunction(rows), all && !more
 	}
 	return events, all, nil
 }
@@ -59,16 +59,16 @@ func (t *runTurn) Later(look turn.Look) (events []turn.Event, all bool, err erro
 // findLater returns the numbers of due events, and whether it has made sure that there are no others.
 func (t *runTurn) findLater(look turn.Look) (seqs []int64, all bool, err error) {
 	if t.bell == nil {
-		t.bell, t.asked = make(chan struct{}, 1), time.Now()
+		t.bell, t.lastPoll = make(chan struct{}, 1), time.Now()
 	}
 	outlook := t.executor.host.Watch(func() { bell.Ring(t.bell) })
-	if look != turn.Glance || !outlook.Watched && time.Since(t.asked) >= pollInterval {
-		t.asked = time.Now()
+	if look != turn.Glance || !outlook.Watched && time.Since(t.lastPoll) >= pollInterval {
+		t.lastPoll = time.Now()
 		seqs, all, err = t.executor.inbox.Later(t.executor.ctx, outlook.UpTo, look == turn.Search)
 	}
-	t.next = outlook.Next
+	t.nextPoll = outlook.Next
 	if !outlook.Watched {
-		t.next = t.asked.Add(pollInterval)
+		t.nextPoll = t.lastPoll.Add(pollInterval)
 	}
 	return append(outlook.Due, seqs...), all, err
 }
@@ -79,7 +79,7 @@ func (t *runTurn) readUnseen(seqs []int64, parked bool) (rows []store.InboxEntry
 	if len(seqs) == 0 {
 		return nil, false, nil
 	}
-	first := seqs[:min(len(seqs), chunk)]
+	first := seqs[:min(len(seqs), eventsPerRead)]
 	if rows, err = t.executor.process.Entries(t.executor.ctx, slices.Compact(slices.Sorted(slices.Values(first))), parked); err != nil {
 		return nil, false, err
 	}
@@ -89,24 +89,24 @@ func (t *runTurn) readUnseen(seqs []int64, parked bool) (rows []store.InboxEntry
 	for _, seq := range first {
 		t.seen[seq] = true
 	}
-	return rows, len(seqs) > chunk, nil
+	return rows, len(seqs) > eventsPerRead, nil
 }
 
 // isNews reports whether the events of a cause are those that a function waits for.
-func isNews(c turn.Cause) bool {
+func isAwaitedCause(c turn.Cause) bool {
 	return c == turn.Messaged || c == turn.ChildEnded || c == turn.Asked || c == turn.Replied
 }
 
 // forRun returns such events among rows. The other events keep their own turns.
-func (t *runTurn) forRun(rows []store.InboxEntry) (events []turn.Event) {
-	task := t.executor
+func (t *runTurn) eventsForFunction(rows []store.InboxEntry) (events []turn.Event) {
+	ex := t.executor
 	for i := range rows {
 		e := &rows[i]
-		isOurs := e.DefinitionID == task.def.Name && e.ExecutionID == task.id
-		cause := task.causeOf(e)
-		isForOthers := task.isForNewerCode(e) || task.def.IsForNextRun(t.step.Commit.Execution, e)
-		if isOurs && isNews(cause) && !isForOthers {
-			switch task.def.Decide(t.step.Commit.Execution, false, nil, e) {
+		isOurs := e.DefinitionID == ex.def.Name && e.ExecutionID == ex.id
+		cause := ex.causeOf(e)
+		isForOthers := ex.isForNewerCode(e) || ex.def.IsForNextRun(t.step.Commit.Execution, e)
+		if isOurs && isAwaitedCause(cause) && !isForOthers {
+			switch ex.def.Decide(t.step.Commit.Execution, false, nil, e) {
 			case lifecycle.Handle, lifecycle.Collect, lifecycle.Early: // early only until the turn's first commit
 				events = append(events, turn.Event{Cause: cause, InboxEntry: e})
 			}

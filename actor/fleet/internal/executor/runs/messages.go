@@ -25,7 +25,7 @@ func (t *runTurn) Early() ([]turn.Event, error) {
 	for more := true; more && err == nil; {
 		var rows []store.InboxEntry
 		rows, more, err = t.readUnseen(slices.Clone(seqs), true)
-		if events := t.forRun(rows); len(events) > 0 {
+		if events := t.eventsForFunction(rows); len(events) > 0 {
 			return events, nil
 		}
 	}
@@ -55,25 +55,25 @@ func (t *runTurn) Return(message *runlog.Entry) {
 }
 
 func (t *runTurn) Stray(message *runlog.Entry) (returned bool) {
-	task := t.executor
-	if task.def.ParkStrays {
+	ex := t.executor
+	if ex.def.ParkStrays {
 		t.Return(message)
 	} else {
 		event := store.Event{ID: message.Event, Kind: message.Name}
-		task.task.Env.Drops.Add(task.log, &store.InboxEntry{Send: store.Send{DefinitionID: task.def.Name, ExecutionID: task.id, Event: event}}, invoke.Stray)
+		ex.task.Env.Drops.Add(ex.log, &store.InboxEntry{Send: store.Send{DefinitionID: ex.def.Name, ExecutionID: ex.id, Event: event}}, invoke.Stray)
 	}
-	return task.def.ParkStrays
+	return ex.def.ParkStrays
 }
 
 // strayUnread reports the messages that a run had not received when it was terminated, which takes no turn.
-func (t *executor) strayUnread(wake *store.InboxEntry) error {
-	h, begun, _ := runlog.HeaderOf(t.handlers.Pending().Execution)
-	if !begun || h.Mail == runlog.MailNone || t.handlers.Pending().Execution.Outcome != record.Terminated {
+func (ex *executor) reportUnreadMessages(wake *store.InboxEntry) error {
+	h, begun, _ := runlog.HeaderOf(ex.handlers.PendingCommit().Execution)
+	if !begun || h.Mail == runlog.MailNone || ex.handlers.PendingCommit().Execution.Outcome != record.Terminated {
 		return nil
 	}
-	s := t.handlers.StepFor(wake)
-	now := &runTurn{executor: t, step: s}
-	entries, err := now.Read(h.Entries)
+	s := ex.handlers.NewStep(wake)
+	current := &runTurn{executor: ex, step: s}
+	entries, err := current.Read(h.Entries)
 	if fault.IsUnreachable(err) { // a broken journal must not keep callers and children from hearing of the end
 		return err
 	}
@@ -82,9 +82,9 @@ func (t *executor) strayUnread(wake *store.InboxEntry) error {
 		return nil
 	}
 	for _, e := range entries {
-		now.Stray(e)
+		current.Stray(e)
 	}
 	h.Mail = runlog.MailNone // so that another wake event does not report them again
 	s.Check(record.SetRunHeader(s.Commit.Execution, h))
-	return t.handlers.Add(s)
+	return ex.handlers.AddStep(s)
 }

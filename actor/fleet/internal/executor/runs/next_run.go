@@ -15,16 +15,16 @@ import (
 // messages behind it. The commit that ends the run gives them their places back.
 
 // putOffFor is when such an event comes back by itself, since an operator or release 0.4 may end the run without that commit.
-const putOffFor = time.Minute
+const nextRunDelay = time.Minute
 
 // putOff sets an event aside for the next run.
-func (t *executor) putOff(e *store.InboxEntry) error {
-	s := t.handlers.StepFor(e)
+func (ex *executor) postponeForNextRun(e *store.InboxEntry) error {
+	s := ex.handlers.NewStep(e)
 	x := s.Commit.Execution
 	record.KeepAsItIs(x)
 	record.MarkNextRunWaits(x)
-	s.Commit.Sends = append(s.Commit.Sends, record.PutOff(*e, time.Now().Add(putOffFor)))
-	return t.handlers.Add(s)
+	s.Commit.Sends = append(s.Commit.Sends, record.PutOff(*e, time.Now().Add(nextRunDelay)))
+	return ex.handlers.AddStep(s)
 }
 
 // releaseNextRun lets the commit that ends a run give the events that were put off their places back.

@@ -25,26 +25,26 @@ func outcomesAmong(entries []*runlog.Entry) []*runlog.Entry {
 func (t *runTurn) Rescue(why error, changed []*runlog.Entry) (mayFinish bool) {
 	t.call.ExpireAfter(time.Until(record.LastDue)) // the store has a time limit of its own
 	defer func() { t.Extend(time.Now()) }()
-	lost := errors.Is(why, store.ErrConflict)
-	t.held.Store(lost) // before the read, or a Resume just after it would go unnoticed
-	status := t.executor.rescue(changed)
-	return status == store.StatusSuspended || status == store.StatusRunning && !lost
+	isConflict := errors.Is(why, store.ErrConflict)
+	t.maybeSuspended.Store(isConflict) // before the read, or a Resume just after it would go unnoticed
+	status := t.executor.rescueOutcomes(changed)
+	return status == store.StatusSuspended || status == store.StatusRunning && !isConflict
 }
 
 // rescue stores the outcomes among changed and in the commit that has failed, and returns the run's status. If that
 // fails, it returns none, and the steps run again.
-func (t *executor) rescue(changed []*runlog.Entry) store.Status {
-	outcomes := outcomesAmong(append(t.unsaved, changed...))
-	t.unsaved = nil
+func (ex *executor) rescueOutcomes(changed []*runlog.Entry) store.Status {
+	outcomes := outcomesAmong(append(ex.unsavedEntries, changed...))
+	ex.unsavedEntries = nil
 	for range 3 { // an operator may act again meanwhile
-		if !t.host.Entitled() { // it would defeat the turn of the process that has taken over
+		if !ex.host.Entitled() { // it would defeat the turn of the process that has taken over
 			break
 		}
-		x, err := t.store.Load(t.ctx, t.id).Await(t.ctx)
+		x, err := ex.store.Load(ex.ctx, ex.id).Await(ex.ctx)
 		if err != nil || x.Status.Finished() {
 			break
 		}
-		if err := t.addOutcomes(x, outcomes); err == nil {
+		if err := ex.storeMatchingOutcomes(x, outcomes); err == nil {
 			return x.Status
 		} else if !errors.Is(err, store.ErrConflict) {
 			break
@@ -54,13 +54,13 @@ func (t *executor) rescue(changed []*runlog.Entry) store.Status {
 }
 
 // addOutcomes commits those whose attempts the stored journal takes for running.
-func (t *executor) addOutcomes(x *store.Execution, outcomes []*runlog.Entry) error {
+func (ex *executor) storeMatchingOutcomes(x *store.Execution, outcomes []*runlog.Entry) error {
 	h, begun, err := runlog.HeaderOf(x)
-	isSameRun := err == nil && begun && h.Start == t.start
+	isSameRun := err == nil && begun && h.Start == ex.runStartID
 	if !isSameRun || len(outcomes) == 0 {
 		return err
 	}
-	stored, err := runlog.Read(t.ctx, t.store.Sync(), x, h.Entries)
+	stored, err := runlog.Read(ex.ctx, ex.store.Sync(), x, h.Entries)
 	outcomes = slices.DeleteFunc(slices.Clone(outcomes), func(e *runlog.Entry) bool {
 		if e.Place >= len(stored) {
 			return true
@@ -76,5 +76,5 @@ func (t *executor) addOutcomes(x *store.Execution, outcomes []*runlog.Entry) err
 	for _, e := range outcomes {
 		e.Clock = 0
 	}
-	return t.storeOutcomes(x, outcomes)
+	return ex.storeOutcomes(x, outcomes)
 }

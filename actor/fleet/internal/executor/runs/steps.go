@@ -49,85 +49,85 @@ func (t *runTurn) hasSessionSQL(c *store.Commit) bool {
 }
 
 func (t *runTurn) Attach(step *runlog.Entry, asked turn.Effects) {
-	if t.executor.asked == nil {
-		t.executor.asked = make(map[*runlog.Entry]turn.Effects)
+	if t.executor.stepEffects == nil {
+		t.executor.stepEffects = make(map[*runlog.Entry]turn.Effects)
 	}
-	t.executor.asked[step] = asked
+	t.executor.stepEffects[step] = asked
 	t.hasSQLOfStep = t.hasSQLOfStep || t.hasSessionSQL(asked.Commit)
-	join(&t.step.Commit, asked.Commit)
+	mergeCommit(&t.step.Commit, asked.Commit)
 }
 
 // outcomesOn returns a commit that adds only the outcomes of steps to a run.
-func (t *executor) outcomesOn(x *store.Execution, outcomes ...*runlog.Entry) (*store.Commit, error) {
+func (ex *executor) outcomesCommit(x *store.Execution, outcomes ...*runlog.Entry) (*store.Commit, error) {
 	c := &store.Commit{Execution: x.Clone()}
 	for _, e := range outcomes {
-		if asked, found := t.asked[e]; found {
-			join(c, asked.Commit)
+		if asked, found := ex.stepEffects[e]; found {
+			mergeCommit(c, asked.Commit)
 		}
 	}
 	h, _, err := runlog.HeaderOf(x) // it counts them, since a commit goes before each step
 	h.Stamp = ""
-	return c, cmp.Or(err, runlog.Write(t.store.Sync(), c, h, outcomes, nil))
+	return c, cmp.Or(err, runlog.Write(ex.store.Sync(), c, h, outcomes, nil))
 }
 
 // keepOutcomes stores only the outcomes of steps from a commit that cannot be stored, so that those steps
 // do not run again. It returns the refusal, unless the database fails or a step may be to blame.
-func (t *executor) keepOutcomes(refusal error) error {
-	outcomes := outcomesAmong(t.unsaved)
-	t.unsaved = nil
-	switch err := t.storeOutcomes(t.handlers.State, outcomes); {
+func (ex *executor) recoverFromRefusal(refusal error) error {
+	outcomes := outcomesAmong(ex.unsavedEntries)
+	ex.unsavedEntries = nil
+	switch err := ex.storeOutcomes(ex.handlers.Stored, outcomes); {
 	case fault.IsUnreachable(err):
 		return err
-	case t.parking != nil:
-		return refused{t.parking}
-	case t.blamed && err == nil:
+	case ex.parkReason != nil:
+		return refusedCommit{ex.parkReason}
+	case ex.committedEffectsAlone && err == nil:
 		return fault.Unreachable(store.ErrConflict) // the turn is taken again, and no attempt of its event is counted
-	case t.dispensable.effects != runlog.NoEffects && attempt.Refused(refusal):
-		return t.omitEffects(refusal)
+	case ex.omittable.effects != runlog.NoEffects && attempt.Refused(refusal):
+		return ex.omitEffects(refusal)
 	}
 	return refusal
 }
 
 // storeOutcomes adds outcomes to a run. Each step that has asked for something gets a commit of its own, and fails if
 // that is refused. The error is another refusal, or one that [fault.IsUnreachable] matches.
-func (t *executor) storeOutcomes(x *store.Execution, outcomes []*runlog.Entry) error {
+func (ex *executor) storeOutcomes(x *store.Execution, outcomes []*runlog.Entry) error {
 	commit := func(outcomes ...*runlog.Entry) error {
-		c, err := t.outcomesOn(x, outcomes...)
+		c, err := ex.outcomesCommit(x, outcomes...)
 		if err != nil {
 			return err
 		}
-		committed, err := t.task.Commit(c)
+		committed, err := ex.task.Commit(c)
 		if attempt.Refused(err) {
 			return err
 		} else if err != nil {
 			return fault.Unreachable(err)
 		}
-		if x.Version == t.handlers.State.Version { // else it has to be noticed that another has changed the run
-			t.handlers.State = committed.Execution()
+		if x.Version == ex.handlers.Stored.Version { // else it has to be noticed that another has changed the run
+			ex.handlers.Stored = committed.Execution()
 		}
 		x = committed.Execution()
 		return nil
 	}
-	var plain, asking []*runlog.Entry
+	var withoutEffects, withEffects []*runlog.Entry
 	for _, e := range outcomes {
-		if _, asks := t.asked[e]; asks {
-			asking = append(asking, e)
+		if _, hasEffects := ex.stepEffects[e]; hasEffects {
+			withEffects = append(withEffects, e)
 		} else {
-			plain = append(plain, e)
+			withoutEffects = append(withoutEffects, e)
 		}
 	}
-	if len(plain) > 0 {
-		if err := commit(plain...); fault.IsUnreachable(err) {
+	if len(withoutEffects) > 0 {
+		if err := commit(withoutEffects...); fault.IsUnreachable(err) {
 			return err
 		}
 	}
-	for _, e := range asking {
+	for _, e := range withEffects {
 		err := commit(e)
-		t.blamed = true
+		ex.committedEffectsAlone = true
 		if attempt.Refused(err) {
-			t.warn("the database refuses what a step has asked for", fmt.Errorf("step %q: %w", e.Name, err))
-			failed, parks := t.asked[e].Refused(err)
-			t.parking, err = cmp.Or(t.parking, parks), commit(failed)
+			ex.warn("the database refuses what a step has asked for", fmt.Errorf("step %q: %w", e.Name, err))
+			failed, parks := ex.stepEffects[e].Refused(err)
+			ex.parkReason, err = cmp.Or(ex.parkReason, parks), commit(failed)
 		}
 		if err != nil {
 			return err
@@ -137,31 +137,31 @@ func (t *executor) storeOutcomes(x *store.Execution, outcomes []*runlog.Entry) e
 }
 
 // refused lets an error count as the database's refusal of a commit.
-type refused struct{ error }
+type refusedCommit struct{ error }
 
-func (r refused) Unwrap() []error { return []error{r.error, store.ErrInvalid} }
+func (r refusedCommit) Unwrap() []error { return []error{r.error, store.ErrInvalid} }
 
 // hangs are the steps of a turn that ignore their timeout.
-type hangs struct {
-	mu      sync.Mutex
-	giveUp  []func()
-	granted int64 // the last request, which stays in the inbox until the turn ends
+type hungSteps struct {
+	mu          sync.Mutex
+	giveUp      []func()
+	lastRequest int64 // the last request, which stays in the inbox until the turn ends
 }
 
 func (t *runTurn) Hangs(giveUp func()) {
-	t.hangs.mu.Lock()
-	defer t.hangs.mu.Unlock()
-	t.hangs.giveUp = append(t.hangs.giveUp, giveUp)
+	t.hungSteps.mu.Lock()
+	defer t.hungSteps.mu.Unlock()
+	t.hungSteps.giveUp = append(t.hungSteps.giveUp, giveUp)
 }
 
 // see gives them up if an event asks for that.
-func (h *hangs) see(e *store.InboxEntry) {
+func (h *hungSteps) giveUpIfRequested(e *store.InboxEntry) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if e.Seq > h.granted && e.Event.Kind == record.WakeKind && record.WakeIn(e).Hung {
+	if e.Seq > h.lastRequest && e.Event.Kind == record.WakeKind && record.WakeIn(e).Hung {
 		for _, giveUp := range h.giveUp {
 			go giveUp()
 		}
-		h.giveUp, h.granted = nil, e.Seq
+		h.giveUp, h.lastRequest = nil, e.Seq
 	}
 }

@@ -27,24 +27,24 @@ import (
 // A turn has two sorts of commit. Save commits at once, and leaves the turn's event in the inbox. Suspend and Finish
 // only fill in the step's commit: executor.Commit sends that one after the turn has returned, and it takes the event.
 type runTurn struct {
-	executor *executor
-	call     *invoke.Call
-	step     *effects.Step // gathers the next commit; it is no step of the workflow
-	version  int64         // of the execution before the turn
-	begun    bool          // the run's header is stored
-	counted  int           // how many entries the stored header counts
-	hadTimer bool
-	timer    int64 // when the run's timer is due, if the timer is surely still set; otherwise 0
-	parent   record.Parent
-	last     []store.Reply // replies that wait for the turn's last commit, since another attempt might answer differently
+	executor      *executor
+	call          *invoke.Call
+	step          *effects.Step // gathers the next commit; it is no step of the workflow
+	version       int64         // of the execution before the turn
+	begun         bool          // the run's header is stored
+	storedEntries int           // how many entries the stored header counts
+	hadTimer      bool
+	timerDue      int64 // when the run's timer is due, if the timer is surely still set; otherwise 0
+	parent        record.Parent
+	finalReplies  []store.Reply // replies that wait for the turn's last commit, since another attempt might answer differently
 
 	hasSQLOfStep bool // the next commit has statements that no others may join
 
-	cancelled chan struct{}
-	cancel    sync.Once
-	requested atomic.Bool // a request to cancel waits
-	held      atomic.Bool // the turn has found its run suspended
-	hangs     hangs
+	interrupted     chan struct{}
+	interruptOnce   sync.Once
+	cancelRequested atomic.Bool // a request to cancel waits
+	maybeSuspended  atomic.Bool // the turn has found its run suspended
+	hungSteps       hungSteps
 	listener
 }
 
@@ -61,30 +61,30 @@ func (t *runTurn) Read(n int) ([]*runlog.Entry, error) {
 }
 
 func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
-	s, task, x := t.step, t.executor, t.step.Commit.Execution
+	s, ex, x := t.step, t.executor, t.step.Commit.Execution
 	// A run's first commit has no version to compare, so it depends on the event still being in the inbox.
-	var needs *store.InboxEntry
+	var requiredEvent *store.InboxEntry
 	if !t.begun {
-		needs = t.call.Event
+		requiredEvent = t.call.Event
 	}
-	s.Check(t.write(h, changed, needs))
+	s.Check(t.writeJournal(h, changed, requiredEvent))
 	if s.Err != nil {
 		return s.Err
 	}
 	if h.Holding == t.call.Event.Event.ID { // no other attempt will decide the question
-		for _, r := range t.last {
+		for _, r := range t.finalReplies {
 			replies.Add(&s.Commit, &t.call.Event.Event, r)
 		}
-		t.last = nil
+		t.finalReplies = nil
 	}
 	s.Family.Apply(s.Changed)
-	task.handlers.SaveFamily(&s.Commit)
+	ex.handlers.SaveFamily(&s.Commit)
 	// Stop the handler's timeout during the commit, for which the store has a time limit of its own.
 	t.call.ExpireAfter(time.Until(record.LastDue))
-	committed, err := task.task.Commit(&s.Commit)
+	committed, err := ex.task.Commit(&s.Commit)
 	t.Extend(time.Now())
 	if err != nil { // the children that have changed must not get into a commit that only parks the run or keeps outcomes
-		*s.Family = effects.NewFamily(task.ctx, task.store.Sync(), task.handlers.State)
+		*s.Family = effects.NewFamily(ex.ctx, ex.store.Sync(), ex.handlers.Stored)
 	}
 	if attempt.Refused(err) {
 		return err
@@ -92,43 +92,43 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 		return fault.Unreachable(err) // also for a conflict: the next attempt reads again
 	}
 	if len(s.Commit.Takes) > 0 {
-		task.host.Taken(s.Commit.Takes)
+		ex.host.Taken(s.Commit.Takes)
 	}
 	if len(s.Commit.Replies) > 0 {
-		task.process.Replies.Deliver(s.Commit.Replies)
+		ex.process.Replies.Deliver(s.Commit.Replies)
 	}
 	for _, e := range changed {
-		delete(task.asked, e)
+		delete(ex.stepEffects, e)
 	}
-	t.begun, t.counted, task.handlers.State, task.unsaved = true, h.Entries, committed.Execution(), nil
-	task.dispensable = omission{}
+	t.begun, t.storedEntries, ex.handlers.Stored, ex.unsavedEntries = true, h.Entries, committed.Execution(), nil
+	ex.omittable = omission{}
 	t.hasSQLOfStep = false
-	*x = *task.handlers.State.Clone() // in place, since the batch holds it
+	*x = *ex.handlers.Stored.Clone() // in place, since the batch holds it
 	s.Commit, s.Changed = store.Commit{Execution: x}, nil
-	*s.Family = effects.NewFamily(task.ctx, task.store.Sync(), task.handlers.State)
+	*s.Family = effects.NewFamily(ex.ctx, ex.store.Sync(), ex.handlers.Stored)
 	return nil
 }
 
 func (t *runTurn) Suspend(h runlog.Header, changed []*runlog.Entry) error {
 	s := t.step
-	t.executor.closing = isClosing(h) && !s.Commit.Execution.Status.Finished()
+	t.executor.cleanupPending = isClosing(h) && !s.Commit.Execution.Status.Finished()
 	switch {
 	case h.Wake == 0 && t.hadTimer:
 		s.Stop(record.RunTimer)
-	case h.Wake != t.timer:
+	case h.Wake != t.timerDue:
 		s.At(record.RunTimer, time.UnixMicro(h.Wake))
 	}
-	return t.write(h, changed, nil)
+	return t.writeJournal(h, changed, nil)
 }
 
 // write adds the header and the changed entries to the step's commit, without sending it.
-func (t *runTurn) write(h runlog.Header, changed []*runlog.Entry, needs *store.InboxEntry) error {
+func (t *runTurn) writeJournal(h runlog.Header, changed []*runlog.Entry, requiredEvent *store.InboxEntry) error {
 	// Remember which entries keepOutcomes could store by themselves if this commit fails. Those are the entries that
 	// the stored header counts, which leaves out steps that began without a commit. changed is in the journal's order.
-	known, _ := slices.BinarySearchFunc(changed, t.counted, func(e *runlog.Entry, place int) int { return e.Place - place })
-	t.executor.start, t.executor.unsaved = h.Start, changed[:known:known]
-	t.executor.dispensable = omission{effects: h.Dispensable, event: t.call.Event.Seq}
-	return fault.Permanent(runlog.Write(t.executor.store.Sync(), &t.step.Commit, h, changed, needs))
+	known, _ := slices.BinarySearchFunc(changed, t.storedEntries, func(e *runlog.Entry, place int) int { return e.Place - place })
+	t.executor.runStartID, t.executor.unsavedEntries = h.Start, changed[:known:known]
+	t.executor.omittable = omission{effects: h.Dispensable, eventSeq: t.call.Event.Seq}
+	return fault.Permanent(runlog.Write(t.executor.store.Sync(), &t.step.Commit, h, changed, requiredEvent))
 }
 
 // failureMember is where the result of a failed run holds its error for the parent.
@@ -215,8 +215,8 @@ func childEnd(c record.Child) turn.ChildEnd {
 	return end
 }
 
-func (t *runTurn) Cancelled() <-chan struct{} { return t.cancelled }
-func (t *runTurn) HasCancelRequest() bool     { return t.requested.Load() }
+func (t *runTurn) Cancelled() <-chan struct{} { return t.interrupted }
+func (t *runTurn) HasCancelRequest() bool     { return t.cancelRequested.Load() }
 func (t *runTurn) Life() context.Context      { return t.executor.task.Env.Stopping }
 func (t *runTurn) Leaving() bool              { return t.Life().Err() != nil || !t.executor.host.Owned() }
 func (t *runTurn) Extend(from time.Time)      { t.call.ExpireAfter(time.Until(from.Add(t.call.Timeout))) }
@@ -237,9 +237,9 @@ func (t *runTurn) LeavesPath(skipped, next, cause string) {
 	t.executor.task.Env.Drops.Add(t.executor.log, t.call.Event, invoke.LeftPath, "skipped", skipped, "next", next, "cause", cause)
 }
 
-func (t *executor) warn(text string, err error) {
-	if t.task.Env.News.IsNews(text + "/" + t.def.Name) {
-		t.log.Warn("flow: "+text, "definition", t.def.Name, "execution", t.id, "error", err)
+func (ex *executor) warn(text string, err error) {
+	if ex.task.Env.News.IsNews(text + "/" + ex.def.Name) {
+		ex.log.Warn("flow: "+text, "definition", ex.def.Name, "execution", ex.id, "error", err)
 	}
 }
 

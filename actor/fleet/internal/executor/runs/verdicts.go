@@ -17,51 +17,51 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-func (t *executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
-	if v == lifecycle.Handle && t.def.IsForNextRun(t.handlers.Pending().Execution, e) {
-		return t.putOff(e)
+func (ex *executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error {
+	if v == lifecycle.Handle && ex.def.IsForNextRun(ex.handlers.PendingCommit().Execution, e) {
+		return ex.postponeForNextRun(e)
 	}
 	if v == lifecycle.Handle || v == lifecycle.Join || v == lifecycle.Ignore {
-		t.warnOfIgnoredInput(e)
+		ex.warnOfIgnoredInput(e)
 	}
 	switch v {
 	case lifecycle.Poke: // not by a commit, which would defeat a turn that the last owner is finishing
-		_, err := t.process.Send(t.ctx, time.Time{}, "", t.def.Name, t.id, record.ResumeKind, e.Event.Data).Await(t.ctx)
+		_, err := ex.process.Send(ex.ctx, time.Time{}, "", ex.def.Name, ex.id, record.ResumeKind, e.Event.Data).Await(ex.ctx)
 		return fault.Unreachable(err)
 	case lifecycle.Retry:
-		return t.retryRun(e)
+		return ex.retryRun(e)
 	case lifecycle.Join:
-		return t.join(e)
+		return ex.replyWithOutcome(e)
 	case lifecycle.Complete:
-		if err := t.strayUnread(e); err != nil {
+		if err := ex.reportUnreadMessages(e); err != nil {
 			return err
 		}
 	case lifecycle.Stray:
-		if t.missesMessage(e) {
-			return t.keepLate(e)
+		if ex.isLateMessage(e) {
+			return ex.storeLateMessage(e)
 		}
-		if t.causeOf(e) == turn.Asked && record.IsCall(&e.Event) {
-			return t.rejectUnasked(e, replies.TooLate, "the run has ended")
+		if ex.causeOf(e) == turn.Asked && record.IsCall(&e.Event) {
+			return ex.rejectWithoutTurn(e, replies.TooLate, "the run has ended")
 		}
 	case lifecycle.Early:
-		if t.causeOf(e) == turn.Asked {
-			return t.rejectUnasked(e, replies.TooEarly, "the run has not started")
+		if ex.causeOf(e) == turn.Asked {
+			return ex.rejectWithoutTurn(e, replies.TooEarly, "the run has not started")
 		}
-		t.sawEarly.Store(true)
+		ex.sawEarlyMessage.Store(true)
 		return fault.Permanent(errNotBegun)
 	case lifecycle.Cancel, lifecycle.Ignore:
-		if lifecycle.CancelsRetries(t.handlers.State, e) {
-			if err := t.withdrawRetry(e); err != nil {
+		if lifecycle.CancelsRetries(ex.handlers.Stored, e) {
+			if err := ex.discardOvertakenRetries(e); err != nil {
 				return err
 			}
 		}
 	}
-	return t.handlers.Apply(v, e)
+	return ex.handlers.ApplyVerdict(v, e)
 }
 
 // retryRun lets a failed run go on. To any other it does nothing, so a request may be repeated.
-func (t *executor) retryRun(e *store.InboxEntry) error {
-	s := t.handlers.StepFor(e)
+func (ex *executor) retryRun(e *store.InboxEntry) error {
+	s := ex.handlers.NewStep(e)
 	x := s.Commit.Execution
 	switch h, begun, err := runlog.HeaderOf(x); {
 	case err != nil:
@@ -74,37 +74,37 @@ func (t *executor) retryRun(e *store.InboxEntry) error {
 	case !begun, x.Status != store.StatusRunning && !record.IsHaltedBy(x, e): // otherwise this event's turn was cut short
 		return nil
 	}
-	if err := t.handlers.Step(s, e, false, false); err != nil {
+	if err := ex.handlers.PerformStep(s, e, false, false); err != nil {
 		return err
 	}
-	return t.handlers.Add(s)
+	return ex.handlers.AddStep(s)
 }
 
 // withdrawRetry discards the requests to retry a failed run that a request to cancel has overtaken.
-func (t *executor) withdrawRetry(cancel *store.InboxEntry) error {
-	seqs, err := t.inbox.Lasting(t.ctx, func(e *store.InboxEntry) bool { return lifecycle.IsOvertakenRetry(e, cancel) })
+func (ex *executor) discardOvertakenRetries(cancel *store.InboxEntry) error {
+	seqs, err := ex.inbox.Lasting(ex.ctx, func(e *store.InboxEntry) bool { return lifecycle.IsOvertakenRetry(e, cancel) })
 	if err == nil {
-		err = t.task.Env.Control.Discard(t.ctx, seqs...)
+		err = ex.task.Env.Control.Discard(ex.ctx, seqs...)
 	}
 	return fault.Unreachable(err)
 }
 
 // StartCall begins a turn. A run keeps the values, the priority and the span of its first turn, and takes all later turns under those.
-func (t *executor) StartCall(name string, h *handlers.Handler, s *effects.Step, e *store.InboxEntry) *invoke.Call {
+func (ex *executor) StartCall(name string, h *handlers.Handler, s *effects.Step, e *store.InboxEntry) *invoke.Call {
 	x := s.Commit.Execution
 	begun := record.IsRun(x)
-	under := record.Carried{Values: record.ValuesOf(&s.Event), Priority: record.PriorityOf(&s.Event)}
+	carried := record.Carried{Values: record.ValuesOf(&s.Event), Priority: record.PriorityOf(&s.Event)}
 	if begun {
-		under = record.CarriedBy(x)
-		record.SetValues(&s.Event, under.Values)
+		carried = record.CarriedBy(x)
+		record.SetValues(&s.Event, carried.Values)
 	}
 	// The scheduler goes by the state's priority for the messages and replies that have none.
-	s.Priority, x.Priority = under.Priority, under.Priority.Or(x.Priority)
-	c, span := t.handlers.StartCallUnder(under, name, h, s, e)
-	isFirstSpan := under.Span.Parent == "" && span.Parent != ""
+	s.Priority, x.Priority = carried.Priority, carried.Priority.Or(x.Priority)
+	c, span := ex.handlers.StartCallWith(carried, name, h, s, e)
+	isFirstSpan := carried.Span.Parent == "" && span.Parent != ""
 	if !begun || isFirstSpan {
-		under.Span = span
-		under.Keep(x)
+		carried.Span = span
+		carried.Keep(x)
 	}
 	return c
 }
@@ -112,8 +112,8 @@ func (t *executor) StartCall(name string, h *handlers.Handler, s *effects.Step, 
 const maxCallers = 1000
 
 // Invoke gives the run a turn.
-func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) error {
-	x, cause := s.Commit.Execution, t.causeOf(c.Event)
+func (ex *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) error {
+	x, cause := s.Commit.Execution, ex.causeOf(c.Event)
 	header, begun, err := runlog.HeaderOf(x)
 	if err != nil {
 		return fault.Permanent(err)
@@ -121,13 +121,13 @@ func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) 
 	parked := record.PhaseOf(x) == record.Halted && !record.IsHaltedBy(x, c.Event)
 	switch {
 	case cause == turn.Cancelled:
-		takesTurn, err := t.prepareCleanup(s, header, c.Event)
+		takesTurn, err := ex.prepareCleanup(s, header, c.Event)
 		if !takesTurn {
 			return err
 		}
 	case !begun && cause != turn.Started:
 		return fault.Permanent(errNotBegun)
-	case t.isForNewerCode(c.Event):
+	case ex.isForNewerCode(c.Event):
 		return leaveToNewerCode(s, header, c.Event)
 	case cause == turn.Asked && overtakesHeld(header, c.Event):
 		holdBehindOthers(s, header, c.Event)
@@ -141,43 +141,43 @@ func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) 
 	// A call that starts a run outlives its event: the commit that ends the run replies.
 	if cause == turn.Started && record.IsCall(&s.Event) {
 		if n, err := record.AddCaller(x, &s.Event); n > maxCallers {
-			return t.process.Reject("too_many_calls", fmt.Sprintf("%d calls wait for the run already; use flow.Result", maxCallers))
+			return ex.process.Reject("too_many_calls", fmt.Sprintf("%d calls wait for the run already; use flow.Result", maxCallers))
 		} else if err != nil {
 			return fault.Permanent(err)
 		}
 	}
-	if t.def.NeedsReuseMark(x, true) {
+	if ex.def.NeedsReuseMark(x, true) {
 		record.MarkReusable(x)
 	}
-	if !begun && t.handlers.State.Status.Finished() { // what is parked was sent to an earlier run
+	if !begun && ex.handlers.Stored.Status.Finished() { // what is parked was sent to an earlier run
 		header.Mail = runlog.MailNone
 	}
-	now := &runTurn{executor: t, call: c, step: s, begun: begun, counted: header.Entries, hadTimer: header.Wake != 0, version: x.Version, cancelled: make(chan struct{})}
-	now.parent, _ = record.ParentOf(x)
-	if isNews(cause) && !c.Event.Replayed {
-		now.timer = header.Wake
+	current := &runTurn{executor: ex, call: c, step: s, begun: begun, storedEntries: header.Entries, hadTimer: header.Wake != 0, version: x.Version, interrupted: make(chan struct{})}
+	current.parent, _ = record.ParentOf(x)
+	if isAwaitedCause(cause) && !c.Event.Replayed {
+		current.timerDue = header.Wake
 	}
 	c.InRun = true
-	t.turn.Store(now)
-	defer t.turn.Store(nil)
-	switch err = t.takeTurn(c.Scope(), now.parts(), turn.Event{Cause: cause, InboxEntry: c.Event, Header: header, Parked: parked, Preceded: !begun && t.sawEarly.Load()}); {
+	ex.currentTurn.Store(current)
+	defer ex.currentTurn.Store(nil)
+	switch err = ex.takeTurn(c.HandlerContext(), current.parts(), turn.Event{Cause: cause, InboxEntry: c.Event, Header: header, Parked: parked, Preceded: !begun && ex.sawEarlyMessage.Load()}); {
 	case errors.Is(err, record.ErrOtherCode), errors.Is(err, record.ErrOtherVersion):
 		return fault.Mismatch(err)
 	case cause == turn.Asked:
-		s.Commit.Replies = append(s.Commit.Replies, now.last...)
+		s.Commit.Replies = append(s.Commit.Replies, current.finalReplies...)
 	case err == nil && cause != turn.Started && record.IsCall(&s.Event):
 		s.Commit.Replies = append(s.Commit.Replies, replies.CallHandled.To(&s.Event))
 	}
 	if err == nil {
-		t.others = s.Commit.Takes
+		ex.alsoTaken = s.Commit.Takes
 	}
 	return err
 }
 
 // prepareCleanup does what comes before the turn of a cancelled run, and reports whether that turn follows.
-func (t *executor) prepareCleanup(s *effects.Step, h runlog.Header, request *store.InboxEntry) (takesTurn bool, _ error) {
+func (ex *executor) prepareCleanup(s *effects.Step, h runlog.Header, request *store.InboxEntry) (takesTurn bool, _ error) {
 	x := s.Commit.Execution
-	if t.def.Reuse && h.Failure != nil { // The header of a failing run does not record the request.
+	if ex.def.Reuse && h.Failure != nil { // The header of a failing run does not record the request.
 		record.MarkCancelledLate(x)
 	}
 	switch lifecycle.DecideRunCleanup(x, h, request, s.Running()) {
@@ -187,7 +187,7 @@ func (t *executor) prepareCleanup(s *effects.Step, h runlog.Header, request *sto
 	case lifecycle.KeepCompensating:
 		return false, nil
 	case lifecycle.ReplayEndsFirst:
-		if err := t.replayEnds(); err != nil {
+		if err := ex.replayEnds(); err != nil {
 			return false, fault.Unreachable(err)
 		}
 	}
@@ -195,7 +195,7 @@ func (t *executor) prepareCleanup(s *effects.Step, h runlog.Header, request *sto
 	return true, nil
 }
 
-func (t *executor) causeOf(e *store.InboxEntry) turn.Cause {
+func (ex *executor) causeOf(e *store.InboxEntry) turn.Cause {
 	switch kind := e.Event.Kind; {
 	case kind == record.StartKind:
 		return turn.Started
@@ -213,19 +213,19 @@ func (t *executor) causeOf(e *store.InboxEntry) turn.Cause {
 		return turn.ChildEnded
 	case record.RepliedCall(&e.Event) != "":
 		return turn.Replied
-	case t.process.Questions.Has(t.def.Name, kind), record.IsQuestion(&e.Event):
+	case ex.process.Questions.Has(ex.def.Name, kind), record.IsQuestion(&e.Event):
 		return turn.Asked
 	}
 	return turn.Messaged
 }
 
 // replayEnds replays the parked ends of children and replies to calls, for which a cancelled run would wait in vain.
-func (t *executor) replayEnds() error {
-	seqs, err := t.inbox.Lasting(t.ctx, func(e *store.InboxEntry) bool {
+func (ex *executor) replayEnds() error {
+	seqs, err := ex.inbox.Lasting(ex.ctx, func(e *store.InboxEntry) bool {
 		return e.Parked && (record.EndedChild(&e.Event) != "" || record.RepliedCall(&e.Event) != "")
 	})
 	if err != nil {
 		return err
 	}
-	return t.task.Env.Control.Replay(t.ctx, seqs...)
+	return ex.task.Env.Control.Replay(ex.ctx, seqs...)
 }

@@ -41,26 +41,26 @@ func (t *runTurn) Withdraw(call *runlog.Entry) error {
 // before the run found no worker: one that comes later handles the request first.
 
 // scanWidth is for how many executions one search goes through a backlog.
-const scanWidth = 250
+const executionsPerScan = 250
 
 func (t *runTurn) DiscardUnserved(calls []*runlog.Entry) error {
 	targets := make(map[string][]string) // the ids of executions, by definition
-	marks := make(map[string]bool)       // the ids of the events that the run has sent them
+	eventIDs := make(map[string]bool)    // the ids of the events that the run has sent them
 	for _, call := range calls {
 		targets[call.Definition] = append(targets[call.Definition], call.Child)
-		marks[call.Event] = true
+		eventIDs[call.Event] = true
 	}
 	for _, row := range t.step.AllRunning() {
 		targets[row.Child.RootPath] = append(targets[row.Child.RootPath], row.ID)
 		if row.Child.Key != "" {
-			marks[row.Child.Key] = true
+			eventIDs[row.Child.Key] = true
 		} else {
-			marks[row.ID] = true
+			eventIDs[row.ID] = true
 		}
 	}
-	task := t.executor
+	ex := t.executor
 	for _, definition := range slices.Sorted(maps.Keys(targets)) {
-		served, err := task.task.Env.Control.HasWorkers(task.ctx, definition)
+		served, err := ex.task.Env.Control.HasWorkers(ex.ctx, definition)
 		if err != nil {
 			return fault.Unreachable(err)
 		}
@@ -68,8 +68,8 @@ func (t *runTurn) DiscardUnserved(calls []*runlog.Entry) error {
 			continue
 		}
 		ids := slices.Compact(slices.Sorted(slices.Values(targets[definition])))
-		for some := range slices.Chunk(ids, scanWidth) {
-			if err := task.discardUnbegun(definition, some, marks); err != nil {
+		for some := range slices.Chunk(ids, executionsPerScan) {
+			if err := ex.discardUnbegun(definition, some, eventIDs); err != nil {
 				return fault.Unreachable(err)
 			}
 		}
@@ -78,26 +78,26 @@ func (t *runTurn) DiscardUnserved(calls []*runlog.Entry) error {
 }
 
 // discardUnbegun discards the events with some ids that have not begun.
-func (t *executor) discardUnbegun(definition string, ids []string, marks map[string]bool) error {
-	refs, err := lookup.OfMany{Store: t.store.Sync(), Definition: definition, IDs: ids}.Find(t.ctx)
+func (ex *executor) discardUnbegun(definition string, ids []string, eventIDs map[string]bool) error {
+	refs, err := lookup.OfMany{Store: ex.store.Sync(), Definition: definition, IDs: ids}.Find(ex.ctx)
 	if err != nil {
 		return err
 	}
 	var sent []int64
-	err = t.process.VisitEntries(t.ctx, refs, func(e *store.InboxEntry) {
-		if marks[e.Event.ID] {
+	err = ex.process.VisitEntries(ex.ctx, refs, func(e *store.InboxEntry) {
+		if eventIDs[e.Event.ID] {
 			sent = append(sent, e.Seq)
 		}
 	})
 	if err != nil {
 		return err
 	}
-	return t.task.Env.Control.DiscardIf(t.ctx, sent, t.isUnbegun)
+	return ex.task.Env.Control.DiscardIf(ex.ctx, sent, ex.isUnbegun)
 }
 
 // isUnbegun reports whether a call or the start of a child can be taken back without a worker.
-func (t *executor) isUnbegun(e *store.InboxEntry, x *store.Execution) bool {
-	u := lifecycle.Unserved{Event: e, Rules: t.process.Rules(e.DefinitionID)}
+func (ex *executor) isUnbegun(e *store.InboxEntry, x *store.Execution) bool {
+	u := lifecycle.Unserved{Event: e, Rules: ex.process.Rules(e.DefinitionID)}
 	if x.Version > 0 && x.DefinitionID == e.DefinitionID {
 		u.Callee = x
 	}

@@ -79,3 +79,6 @@ func (ex *Executor) Commit() (stopped, set []string, err error) {
 	}
 	return ex.batch.commit.Stops, set, nil
 }
+
+// Persist makes the executor an [attempt.Persister].
+func (ex *Executor) Persist(write func() error) error { return ex.task.Persist(write) }

@@ -16,54 +16,68 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// batch is events that one commit handles.
+// batch collects the results of several events of one execution, which are then stored with a single commit.
 type batch struct {
-	commit        store.Commit // what they have made so far
-	events        []*store.InboxEntry
-	isFirstEvent  bool // the execution has handled no event before the current one
-	needsCommit   bool // a handler has; otherwise there is nothing to store
-	endedAsFailed bool // a handler has ended the execution as failed
-	hasSQL        bool // the next handler may want to read what it writes
+	commit store.Commit // the new state and the effects of the events handled so far
+	events []*store.InboxEntry
+	// isFirstEvent is true if the execution has handled no event before the current one.
+	isFirstEvent bool
+	// needsCommit is true once the batch has something to store. Otherwise its events are only removed from the inbox.
+	needsCommit bool
+	// endedAsFailed is true if one of the events has ended the execution as failed.
+	endedAsFailed bool
+	// hasSQL is true if the last step has added SQL of the application. That ends the batch, because the next handler
+	// may want to read what the SQL writes.
+	hasSQL bool
 
-	replacesFinished bool           // the commit's execution replaces the finished one that is stored
-	jobAttempt       record.Attempt // of a job's function, for the current event; or zero
+	// replacesFinished is true if the id is reused, and the commit replaces the finished execution that is stored.
+	replacesFinished bool
+	// jobAttempt describes the call of a job's function for the current event. It is zero if there was no such call.
+	jobAttempt record.Attempt
 
-	duplicate *store.InboxEntry // that the last unique job stands for, or nil
+	// duplicate is the duplicate of a unique job that the commit removes along with the job, or nil: see unique.go.
+	duplicate *store.InboxEntry
 
 	family effects.Family
 	tracer *tracer
 
-	// They spare most tasks an allocation each.
+	// Most batches have one event and at most one reply. These arrays back commit.Takes and commit.Replies, which saves
+	// an allocation for each.
 	takesBuffer   [1]int64
 	repliesBuffer [1]store.Reply
 }
 
-// hasTaken reports whether it has handled the event with a number.
+// hasTaken reports whether the batch has handled the event with the sequence number seq.
 func (b *batch) hasTaken(seq int64) bool {
 	return slices.ContainsFunc(b.events, func(e *store.InboxEntry) bool { return e.Seq == seq })
 }
 
-// maxWait is for how long what a handler made may wait for later ones to share its commit.
+// maxBatchDelay is how long a batch may keep accepting events. It limits how long the result of one handler waits for
+// later handlers to share its commit.
 const maxBatchDelay = 100 * time.Millisecond
 
 // maxBatchBytes ends a batch of large events, whose results would be too much for one commit.
 const maxBatchBytes = 4 << 20
 
-// Handle lets handlers run, each on the state that the one before it has left.
+// Handle handles events in order, and collects their results in one commit, which [Executor.Submit] sends later. Each
+// handler sees the state that the previous one has left. Handle stops at the first event that fails, has to wait, or
+// does not fit into the batch.
 func (ex *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 	ex.batch = batch{events: events[:0:0], commit: store.Commit{Execution: ex.Stored}, family: effects.NewFamily(ex.ctx, ex.store.Sync(), ex.Stored)}
 	ex.batch.commit.Takes, ex.batch.commit.Replies = ex.batch.takesBuffer[:0], ex.batch.repliesBuffer[:0]
 	if ex.def.Trace {
 		ex.batch.tracer = &tracer{payloads: ex.def.Payloads}
 	}
-	if err := ex.prefetchChildren(events); fault.IsUnreachable(err) { // any other error comes again with its event
+	// Only an unreachable database fails the task here. Any other error recurs when its event is handled, and then
+	// counts against that event.
+	if err := ex.prefetchChildren(events); fault.IsUnreachable(err) {
 		return attempt.Outcome{Err: err}
 	}
 	began, bytes, hasStarted := time.Now(), 0, record.HasStarted(ex.Stored)
 	for i, e := range events {
 		x := ex.batch.commit.Execution
 		if i > 0 && !ex.hasRoomFor(e, bytes, began) {
-			break // the others wait for the next commit
+			break // The remaining events wait for the next commit.
 		}
 		bytes += len(e.Event.Data.Raw())
 		if ex.def.Restarts(x, e) { // in memory: nothing of that is stored unless a step succeeds
@@ -114,13 +128,15 @@ func (ex *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 	return out
 }
 
-// hasRoomFor reports whether another event may join a batch that began at a time, and whose events have so many bytes.
+// hasRoomFor reports whether e may join the batch. bytes is the size of the events in the batch, and began is when
+// Handle started on them.
 func (ex *Executor) hasRoomFor(e *store.InboxEntry, bytes int, began time.Time) bool {
 	b := &ex.batch
 	isFull := bytes > maxBatchBytes || b.tracer.isFull() || b.hasSQL
-	// Events are dropped only for an end that is stored.
+	// Events that follow the end of an execution are dropped. That may happen only once the end is stored.
 	hasUnstoredEnd := b.needsCommit && b.commit.Execution.Status.Finished()
-	mayHaveEarlierJob := b.needsCommit && ex.def.Job // a commit has room for one
+	// Another job would move the finished one to the id's history, and a commit can move only one job there.
+	mayHaveEarlierJob := b.needsCommit && ex.def.Job
 	if isFull || hasUnstoredEnd || mayHaveEarlierJob || time.Since(began) > maxBatchDelay {
 		return false
 	}
@@ -128,15 +144,16 @@ func (ex *Executor) hasRoomFor(e *store.InboxEntry, bytes int, began time.Time) 
 	return (h == nil || h.isQuick()) && ex.host.Owned()
 }
 
-// Pending returns the commit that the batch has made so far.
+// PendingCommit returns the commit that the batch has built so far.
 func (ex *Executor) PendingCommit() *store.Commit { return &ex.batch.commit }
 
-// SaveFamily adds the children that have changed to a commit.
+// SaveFamily adds the rows of the execution's children that have changed to c.
 func (ex *Executor) SaveFamily(c *store.Commit) {
 	ex.batch.family.Save(c, func() bool { return ex.process.IsUpgraded(ex.ctx, ex.def.Name) })
 }
 
-// prefetchChildren looks up the children whose ends are among events.
+// prefetchChildren reads the rows of all children whose ends are reported by events, so that they need not be read one
+// by one.
 func (ex *Executor) prefetchChildren(events []*store.InboxEntry) error {
 	var ids []string
 	for _, e := range events {
@@ -150,7 +167,8 @@ func (ex *Executor) prefetchChildren(events []*store.InboxEntry) error {
 	return ex.batch.family.Prefetch(ids...)
 }
 
-// StepFor begins the step for an event, on the state that the batch has reached.
+// NewStep returns an empty step for e. The step works on a copy of the batch's current execution, so it changes nothing
+// unless it is passed to [Executor.AddStep].
 func (ex *Executor) NewStep(e *store.InboxEntry) *effects.Step {
 	memory := ex.memory.takeStep()
 	memory.execution = *ex.batch.commit.Execution
@@ -159,7 +177,8 @@ func (ex *Executor) NewStep(e *store.InboxEntry) *effects.Step {
 	return &memory.step
 }
 
-// Add adds what a step has made, unless it has failed.
+// AddStep adds the state and the effects of s to the batch's commit. If s has failed, AddStep returns its error and
+// adds nothing.
 func (ex *Executor) AddStep(s *effects.Step) error {
 	if s.Err != nil {
 		return s.Err
@@ -171,8 +190,11 @@ func (ex *Executor) AddStep(s *effects.Step) error {
 	return nil
 }
 
-// answer sees to it that a call which the batch takes has a reply, and returns the event's error in place
-// of err. before is the number of replies to earlier events.
+// ensureReply makes sure that the caller gets a reply when the batch removes the call e. err is the result of handling
+// e, and earlierReplies is the number of replies that the commit had before.
+//
+// It returns the error that replaces err. A rejection by the handler becomes a reply, so it does not count as a
+// failure.
 func (ex *Executor) ensureReply(e *store.InboxEntry, verdict lifecycle.Verdict, earlierReplies int, err error) error {
 	ex.process.Answers.Store(true)
 	var r store.Reply
@@ -202,7 +224,8 @@ func (ex *Executor) ensureReply(e *store.InboxEntry, verdict lifecycle.Verdict, 
 	return err
 }
 
-// endHalt lets the execution go on when the event that halted it is taken without a step.
+// endHalt resumes a halted execution. It is needed when the event that caused the halt is removed without a step,
+// because normally that event's step resumes the execution.
 func (ex *Executor) endHalt() {
 	x := ex.batch.commit.Execution.Clone()
 	record.KeepUnstarted(x)

@@ -11,13 +11,15 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// This file carries out a request to cancel. Package lifecycle has the rule, in its file of the same name. The rule
-// does no I/O: it names a fact that it lacks, and is asked again once that fact has been read.
+// This file carries out a request to cancel an execution. The decisions are made in cancel.go of package lifecycle,
+// which does no I/O. If it needs a fact from the database, it names the fact, and this file reads the fact and asks
+// again.
 //
-// A workflow's run comes this way too. Its cleanup is a turn, which Executor.Step reaches through Invoke of package
-// runs, and which package flow begins in machine.cancel.
+// Workflow runs are cancelled here too. The cleanup of a run is a turn: Executor.PerformStep calls Invoke of package
+// runs, which leads to machine.cancel of package flow.
 
-// cancel handles a request that has got the verdict [lifecycle.Cancel].
+// handleCancelRequest finds out whom a request with the verdict [lifecycle.Cancel] is meant for, and cancels that
+// execution, child or job.
 func (ex *Executor) handleCancelRequest(request *store.InboxEntry) error {
 	s := ex.NewStep(request)
 	c := &lifecycle.Cancellation{
@@ -40,7 +42,8 @@ func (ex *Executor) handleCancelRequest(request *store.InboxEntry) error {
 	case lifecycle.CancelExecution:
 		return ex.cancelExecution(s, c)
 	case lifecycle.CancelWaitingChild:
-		return ex.cancelWaitingChild(c.Start.Value) // the request is removed last, so a crash repeats this
+		// The request stays in the inbox until the batch is stored, so this is repeated after a crash.
+		return ex.cancelWaitingChild(c.Start.Value)
 	case lifecycle.CancelChildJob:
 		return ex.cancelChildJob(s, c)
 	case lifecycle.CancelOtherJobs:
@@ -51,7 +54,9 @@ func (ex *Executor) handleCancelRequest(request *store.InboxEntry) error {
 	return nil
 }
 
-// cancelExecution runs the cleanup of an execution, and adds what follows from it.
+// cancelExecution runs the execution's cleanup, which is its OnCancel handler if it has one. It then adds what
+// [lifecycle.Rules.AfterCleanup] asks for to the step: it ends the execution, withdraws earlier events, or ends their
+// backoff.
 func (ex *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) error {
 	if err := ex.PerformStep(s, c.Request, c.First, false); err != nil {
 		return err
@@ -65,9 +70,10 @@ func (ex *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) 
 		ending, lack = ex.def.AfterCleanup(c, time.Now())
 	}
 	if ending.Repeat {
-		// The step is dropped, and an ordinary request follows the events that wait. It is a new event, so the second
-		// cleanup has another Step.Key, and nobody takes it for a repetition of the first. The old event's id only
-		// keeps a second attempt from sending the request twice.
+		// The request has overtaken the execution's first event, which must not run after the last cleanup. So this
+		// step is discarded, and a new request is queued behind the waiting events. The second cleanup then has another
+		// Step.Key, and is not mistaken for a retry of the first. The old event's id serves as the Once key, so that a
+		// retry does not send the new request twice.
 		_, err := ex.process.Send(ex.ctx, time.Time{}, c.Request.Event.ID, ex.def.Name, ex.id, record.CancelKind, nil).Await(ex.ctx)
 		return fault.Unreachable(err)
 	}
@@ -79,7 +85,9 @@ func (ex *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) 
 		s.Ended()
 	}
 	start := c.Creator.Value
-	if ex.def.Job && !c.Creator.IsKnown { // the job was stored before its attempt, as by a mend
+	// A job's record needs its start event. That has not been read yet if the job was stored before its attempt, for
+	// example by a mend.
+	if ex.def.Job && !c.Creator.IsKnown {
 		var err error
 		if start, err = ex.findCreator(c); err != nil {
 			return fault.Unreachable(err)
@@ -95,7 +103,8 @@ func (ex *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) 
 	return ex.AddStep(s)
 }
 
-// cancelChildJob ends a job that is a child at a chosen id, and removes only its own start.
+// cancelChildJob cancels a child job whose id was chosen by its parent. Other jobs may wait at the same id, so only the
+// child's own start event is removed.
 func (ex *Executor) cancelChildJob(s *effects.Step, c *lifecycle.Cancellation) error {
 	if err := ex.PerformStep(s, c.Request, true, false); err != nil {
 		return err
@@ -107,14 +116,15 @@ func (ex *Executor) cancelChildJob(s *effects.Step, c *lifecycle.Cancellation) e
 	return ex.AddStep(s)
 }
 
-// withdrawCovered lets a step cancel the events that were accepted before the request.
+// withdrawEarlierEvents records in the step's execution that the events accepted before the request are cancelled. Each
+// of them is removed when it is handled. An error is stored in s.
 func (ex *Executor) withdrawEarlierEvents(s *effects.Step, c *lifecycle.Cancellation) {
 	err := ex.task.Env.Control.WithdrawBefore(ex.ctx, c.Execution, c.Request)
 	s.Check(fault.Unreachable(err))
 }
 
-// readForCancel reads a fact that the rule lacks. Reading the creator or the parent also gives c.Execution its parent,
-// which has to hear of the end even if the child's start is never handled.
+// readForCancel reads the fact that lack names, and stores it in c. Reading the creator or the parent also sets the
+// parent of c.Execution, because the parent must be told of the end even if the child's start is never handled.
 func (ex *Executor) readForCancel(c *lifecycle.Cancellation, lack lifecycle.Lack) error {
 	x := c.Execution
 	switch lack {
@@ -144,7 +154,8 @@ func (ex *Executor) readForCancel(c *lifecycle.Cancellation, lack lifecycle.Lack
 	return lack.Unexpected()
 }
 
-// findCreator first tries the event that the request names, which saves a search of the backlog.
+// findCreator returns a waiting event that would create the execution and that the request cancels, or nil. It first
+// tries the event that the request names, which saves a search of the backlog.
 func (ex *Executor) findCreator(c *lifecycle.Cancellation) (*store.InboxEntry, error) {
 	snapshot, err := ex.process.SnapshotOf(ex.ctx, c.Request)
 	if err != nil {
@@ -164,7 +175,8 @@ func (ex *Executor) findCreator(c *lifecycle.Cancellation) (*store.InboxEntry, e
 	return ex.inbox.Find(ex.ctx, isCreator)
 }
 
-// findStart first tries the creator, which saves a search of the backlog.
+// findStart returns the waiting start event of the child that the request is for, or nil. It first tries c.Creator,
+// which saves a search of the backlog.
 func (ex *Executor) findStart(c *lifecycle.Cancellation) (*store.InboxEntry, error) {
 	isStart := func(e *store.InboxEntry) bool { return lifecycle.IsStartFor(c.Request, e) && !ex.batch.hasTaken(e.Seq) }
 	if creator := c.Creator.Value; creator != nil && isStart(creator) {
@@ -173,6 +185,8 @@ func (ex *Executor) findStart(c *lifecycle.Cancellation) (*store.InboxEntry, err
 	return ex.inbox.Find(ex.ctx, isStart)
 }
 
+// findFailedJob returns the start event of a job that has used up its attempts and waits for OnFailure, or nil. It
+// searches the backlog only if the event may be one that no index finds.
 func (ex *Executor) findFailedJob(c *lifecycle.Cancellation) (*store.InboxEntry, error) {
 	hasFailed := func(e *store.InboxEntry) bool { return lifecycle.IsFailedJob(c.Execution, e) }
 	if c.FailedJobMayBePlain() {
@@ -181,7 +195,8 @@ func (ex *Executor) findFailedJob(c *lifecycle.Cancellation) (*store.InboxEntry,
 	return ex.inbox.FindLasting(ex.ctx, hasFailed)
 }
 
-// answerDelayedCalls gives the calls that were cancelled with their execution the replies that they would get when they are due.
+// answerDelayedCalls answers the delayed calls of a cancelled execution now. Their callers would otherwise wait until
+// the calls are due, only to get the same replies.
 func (ex *Executor) answerDelayedCalls() error {
 	const page = 500
 	if ex.Stored.Status != store.StatusCancelled {
@@ -199,11 +214,14 @@ func (ex *Executor) answerDelayedCalls() error {
 	return nil
 }
 
+// isCancelledCall reports whether e is a call that is not due yet, and was cancelled with the stored execution.
 func (ex *Executor) isCancelledCall(e *store.InboxEntry) bool {
 	return ex.def.IsCancelledCall(ex.Stored, e, time.Now())
 }
 
-// answerCancelledCalls removes calls with their replies, apart from the batch's commit.
+// answerCancelledCalls removes the calls with the given sequence numbers and stores their replies, in a write of its
+// own. ensureReply appends each reply to the batch's commit, so the replies are taken out of that commit again at the
+// end.
 func (ex *Executor) answerCancelledCalls(seqs []int64) error {
 	entries, err := ex.process.Entries(ex.ctx, seqs, false)
 	if err != nil {
@@ -219,7 +237,7 @@ func (ex *Executor) answerCancelledCalls(seqs []int64) error {
 		verdict := ex.def.Decide(ex.Stored, false, nil, e)
 		earlierReplies := len(ex.batch.commit.Replies)
 		err := ex.variant.ApplyVerdict(verdict, e)
-		// A call that fails here stays, and is parked when it is due.
+		// A call that fails here stays in the inbox, and is parked when it is due.
 		if ex.ensureReply(e, verdict, earlierReplies, err) == nil {
 			answered = append(answered, e)
 		}

@@ -12,11 +12,13 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A cancellation withdraws the jobs that wait at its id, and each is removed when its turn comes. That turn is far off for
-// a scheduled start, and never comes for a parked one. Meanwhile the start would be missing from the history, hold up
-// retention, and keep an alert on. So the wake event that follows a cancellation removes those starts.
+// A cancellation withdraws the jobs that wait at its id, and each start event is removed when it is next handled. That
+// may be far in the future for a scheduled start, and never happens for a parked one. Until then the job would be
+// missing from the history, hold up retention, and keep an alert on. The wake event that follows a cancellation
+// therefore removes these starts.
 
-// wakeForParkedStart sends that wake event for a cancelled run, which may end many turns after the request to cancel.
+// wakeForParkedStart sends a wake event if s ends a workflow run as cancelled while the run's start is parked. A run
+// may end many turns after the request to cancel, so the request's own step cannot send that event.
 func (ex *Executor) wakeForParkedStart(s *effects.Step) {
 	if !ex.def.Workflow || s.Commit.Execution.Status != store.StatusCancelled {
 		return
@@ -28,14 +30,15 @@ func (ex *Executor) wakeForParkedStart(s *effects.Step) {
 	}
 }
 
-// removeCancelledStart removes only the first such start, since a commit has room for one earlier job. It sends another
-// wake event for the rest.
+// removeCancelledStart removes one scheduled or parked start that was cancelled, and moves its job to the history. A
+// commit can move only one job there, so if there are more such starts, s sends another wake event.
 func (ex *Executor) removeCancelledStart(s *effects.Step) error {
 	hasCancelledJobs := ex.def.Job && record.WithdrawnUpTo.In(ex.Stored)
 	isCancelledRun := ex.def.Workflow && ex.Stored.Status == store.StatusCancelled
 	if !hasCancelledJobs && !isCancelledRun {
 		return nil
 	}
+	// The search stops at the second match, which only shows that another wake event is needed.
 	var starts []*store.InboxEntry
 	second, err := ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) bool {
 		isScheduledJob := ex.def.Job && lifecycle.IsCancelledAhead(ex.Stored, e, time.Now())
@@ -51,6 +54,7 @@ func (ex *Executor) removeCancelledStart(s *effects.Step) error {
 		s.WakeAfterCancel(record.WithdrawnUpTo.Of(ex.Stored))
 	}
 	start := starts[0]
+	// An operator may cancel a parked job and then discard its start by number. The note lets that succeed.
 	if start.Parked {
 		if err := (tables.RemovedStarts{Store: ex.store.Sync()}).Note(ex.ctx, start.Seq); err != nil {
 			return fault.Unreachable(err)
@@ -63,6 +67,7 @@ func (ex *Executor) removeCancelledStart(s *effects.Step) error {
 	if record.IsCall(&start.Event) {
 		answers = append(answers, replies.CallDiscarded.To(&start.Event))
 	}
+	// The start is removed by the batch's commit if there is one, and otherwise by a write of its own.
 	if !ex.batch.needsCommit {
 		return fault.Unreachable(ex.dropWaiting(starts[:1], answers))
 	}

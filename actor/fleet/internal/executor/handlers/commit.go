@@ -7,16 +7,21 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// submission is what Submit leaves for Commit.
+// submission is what [Executor.Submit] passes on to [Executor.Commit].
 type submission struct {
-	// hasCommit is false if the events were only removed, or if err has come first.
+	// hasCommit is true if there is a commit to wait for. It is false if the events were only removed, or if Submit
+	// failed with err.
 	hasCommit bool
 	err       error
-	lostTicks []store.InboxEntry
+	lostTicks []store.InboxEntry // the unhandled ticks that the commit removes, to be logged once it succeeds
 }
 
+// Submit starts to store the batch. It sends the commit without waiting for it, and [Executor.Commit] reports the
+// outcome.
 func (ex *Executor) Submit() { ex.submission = ex.submit() }
 
+// submit completes the batch's commit and sends it. If the batch has nothing to store, submit only removes the events,
+// and waits for that.
 func (ex *Executor) submit() submission {
 	if err := ex.clearPlaceholder(); err != nil {
 		return submission{err: err}
@@ -40,12 +45,17 @@ func (ex *Executor) submit() submission {
 	if ex.batch.replacesFinished {
 		ex.archiveReplacedJob(&ex.batch.commit)
 	}
-	if ex.task.Scheduled.Direct == nil { // See commitBatch.
+	// The commit of a direct call is sent by awaitCommit.
+	if ex.task.Scheduled.Direct == nil {
 		ex.task.SubmitHandled(&ex.batch.commit)
 	}
 	return submission{hasCommit: true, lostTicks: lostTicks}
 }
 
+// Commit waits for the commit that Submit has sent. After a success it updates ex.Stored and delivers the replies.
+//
+// stopped names the timers that the commit has stopped. If there are any, set lists the ids of the events that the
+// commit has sent, so that the scheduler can tell a timer that was set again from a stopped one.
 func (ex *Executor) Commit() (stopped, set []string, err error) {
 	if !ex.submission.hasCommit {
 		return nil, nil, ex.submission.err
@@ -59,14 +69,19 @@ func (ex *Executor) Commit() (stopped, set []string, err error) {
 	if ex.batch.replacesFinished {
 		ex.countReplacedSuccess()
 	}
-	*ex.Stored = *committed.Execution()                                  // steps work on copies, so it is the task's alone
-	if ex.def.Job && len(ex.batch.commit.Takes) > len(ex.batch.events) { // see takeDuplicate
+	// Steps work on copies of the execution, so only this task uses ex.Stored, and it can be overwritten in place.
+	*ex.Stored = *committed.Execution()
+	// A job's commit may also remove an event from outside the batch, such as a duplicate (see takeDuplicate). The
+	// scheduler must forget that event.
+	if ex.def.Job && len(ex.batch.commit.Takes) > len(ex.batch.events) {
 		ex.host.Taken(slices.DeleteFunc(ex.batch.commit.Takes, ex.batch.hasTaken))
 	}
 	if ex.batch.endedAsFailed && ex.Stored.Status == store.StatusFailed {
 		ex.log.Warn("fleet: an execution has failed", "definition", ex.def.Name, "execution", ex.id, "error", ex.Stored.Error)
 		ex.trimFailedJobs()
 	}
+	// With direct calls, the worker delivers the replies after the task has ended. A caller that calls again at once
+	// then finds the mailbox free.
 	if ex.def.HasDirect {
 		ex.task.Undelivered = ex.batch.commit.Replies
 	} else if len(ex.batch.commit.Replies) > 0 {
@@ -80,5 +95,5 @@ func (ex *Executor) Commit() (stopped, set []string, err error) {
 	return ex.batch.commit.Stops, set, nil
 }
 
-// Persist makes the executor an [attempt.Persister].
+// Persist calls write, and retries it after a temporary fault of the database. It implements [attempt.Persister].
 func (ex *Executor) Persist(write func() error) error { return ex.task.Persist(write) }

@@ -1,18 +1,29 @@
-// Package handlers is the executor of definitions that have a state. It lets the events of an execution
-// share a commit, asks package lifecycle what each one does, and carries that out.
+// Package handlers is the executor of jobs and of definitions with handlers. It turns the events of one execution into
+// a commit. Package runs builds on it for workflows.
 //
-// The steps that have finished are committed before a slow handler runs: see isQuick. When something goes wrong, this
-// follows:
+// A task takes this path:
 //
-//   - If a handler fails, the steps before it are stored. Its event waits, with the attempt and the error in its row,
-//     and the later events of the execution wait behind it.
-//   - If it has failed on a state that somebody else has changed meanwhile, that does not count. It runs again on the
-//     new state.
-//   - If the store refuses a commit, say for its size, the events are handled again, fewer at a time. One that is
-//     refused alone has failed.
-//   - If the answer to a commit is lost and the store cannot find out the outcome, the rows of the inbox tell.
-//   - After the last failure the row stays, marked as parked. With OnFailure it is marked as exhausted instead, and
-//     its next attempt calls that handler. So timeouts, handover and the count of crashes need no second path.
+//  1. [Executor.Load] reads the execution, unless it is cached.
+//  2. [Executor.Handle] asks package lifecycle for a verdict on each event, and [Executor.ApplyVerdict] carries the
+//     verdict out. For an ordinary event, [Executor.PerformStep] calls the handler, which records its new state and its
+//     effects in an [effects.Step].
+//  3. [Executor.AddStep] adds each successful step to the batch, so that several events share one commit. The batch
+//     ends before a slow handler, so that finished steps do not wait for it.
+//  4. [Executor.Submit] sends the commit, which also removes the events, and [Executor.Commit] waits for it.
+//
+// Failures are handled together with package attempt:
+//
+//   - If a handler fails, the steps before it are stored. Its event waits for a retry, with the number of attempts and
+//     the error in its row. The later events of the execution wait behind it.
+//   - If a handler fails on a state that somebody else has changed meanwhile, the failure does not count. The handler
+//     runs again on the new state.
+//   - If the store refuses a commit, for example because of its size, the events are handled again in smaller batches.
+//     An event whose commit is refused on its own has failed.
+//   - If the response to a commit is lost and the store cannot determine the outcome, the next task reads the inbox.
+//     The events are gone if the commit was applied.
+//   - After the last attempt, the event is parked. If the definition has OnFailure, the event is marked as exhausted
+//     instead, and its next attempt calls OnFailure. Timeouts, handover and crash detection therefore work for
+//     OnFailure as for any handler.
 package handlers
 
 import (
@@ -29,50 +40,58 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Definition is what a process knows of a kind of execution.
+// Definition holds the handlers and the settings of one job, workflow or definition with handlers. All of its tasks in
+// a process share it.
 type Definition struct {
 	lifecycle.Rules
-	Policy          attempt.Policy // of events without a handler
+	Policy          attempt.Policy // the retry policy for events that have no handler
 	Priority        int
 	Periodic        bool
-	Trace, Payloads bool
-	OwnTransaction  bool                // for each commit with SQL
-	HasDirect       bool                // one of its handlers
+	Trace, Payloads bool                // whether a timeline is recorded, and whether it includes the events' data
+	OwnTransaction  bool                // each commit with SQL of the application gets its own transaction
+	HasDirect       bool                // at least one handler accepts direct calls
 	Handlers        map[string]*Handler // by the kind of event
-	OnFailure       *Handler            // or nil
-	AroundSteps     []invoke.Middleware // of a workflow
-	Tally           *jobtally.Tally     // of a job; otherwise nil
-	// WithoutParking lets a job that is given up end as failed. FailedJobsExpire tells that a retention removes those.
+	OnFailure       *Handler            // nil if the definition has none
+	AroundSteps     []invoke.Middleware // the middleware around each step of a workflow
+	Tally           *jobtally.Tally     // counts the attempts of a job; nil for other definitions
+	// WithoutParking is true if a job ends as failed after its last attempt, instead of being parked. FailedJobsExpire
+	// is true if a retention period removes failed jobs.
 	WithoutParking, FailedJobsExpire bool
 
 	failedAttempts failedAttempts
 }
 
-// Handler handles an event: it changes the step's execution and says what else shall happen.
+// Handler is the application's function for one kind of event, with its settings and what the process has observed
+// about it.
 type Handler struct {
 	attempt.Policy
 	Call       invoke.Func
 	Middleware []invoke.Middleware
-	// Alone tells that it writes while it runs, which should not rest on a state that is not stored.
+	// WritesWhileRunning is true if the handler stores something before it returns, as checkpoints and workflow turns
+	// do. Those writes must not be based on a state that is not stored yet, so the handler always starts a new batch.
 	WritesWhileRunning atomic.Bool
-	// Direct tells that it has no outside effects, and has not needed its event's row so far.
-	Direct      atomic.Bool
-	lastRunTime atomic.Int64 // how long it ran the last time, in nanoseconds; 0 before
+	// Direct is true if calls may be handled before they are stored: see direct_calls.go. The application sets it for a
+	// handler without outside effects. It is cleared once the handler turns out to need a stored event.
+	Direct atomic.Bool
+	// lastRunTime is the duration of the handler's latest call in nanoseconds, or 0 before its first call.
+	lastRunTime atomic.Int64
 }
 
-// isQuick reports whether what was handled before may wait for this one to share its commit.
+// isQuick reports whether the handler may join a batch that already has events. Their results wait for it, so its
+// latest call must have been short.
 func (h *Handler) isQuick() bool {
 	took := h.lastRunTime.Load()
 	return took > 0 && took < int64(5*time.Millisecond) && !h.WritesWhileRunning.Load()
 }
 
-// handler returns the one for a kind of event, or nil.
+// handlerForKind returns the handler that is registered for a kind of event, or else the catch-all handler, or nil.
 func (d *Definition) handlerForKind(kind string) *Handler {
 	h, _ := lifecycle.ForKind(d.Handlers, kind)
 	return h
 }
 
-// handlerFor returns the handler whose turn it is for an event, or nil.
+// handlerForEvent returns the handler that e's next attempt calls. That is OnFailure if e has used up its attempts. It
+// returns nil if the definition has no handler for e's kind.
 func (d *Definition) handlerForEvent(e *store.InboxEntry) *Handler {
 	switch h := d.handlerForKind(e.Event.Kind); {
 	case h == nil, !lifecycle.IsExhausted(e):
@@ -83,10 +102,11 @@ func (d *Definition) handlerForEvent(e *store.InboxEntry) *Handler {
 	return d.OnFailure
 }
 
-// ErrDeclined is returned by an OnFailure handler that leaves its event to be parked.
+// ErrDeclined is returned by an OnFailure handler that does not handle its event. The event is then parked.
 var ErrDeclined = errors.New("no OnFailure handler takes the event")
 
-// declining stands in where a newer program has given up an event, and this one has no OnFailure.
+// decliningOnFailure replaces OnFailure in a definition that has none. Such a definition can still meet an exhausted
+// event, for example one that a newer program with OnFailure has marked.
 var decliningOnFailure = &Handler{
 	Policy: attempt.Policy{MaxAttempts: 1, Timeout: time.Minute},
 	Call:   func(context.Context, *effects.Step) error { return ErrDeclined },

@@ -7,8 +7,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// TakesDirectly reports whether a call may be handled before it is stored. A slow handler would gain
-// little, and hold up the sends behind its call.
+// TakesDirectly reports whether a call of this kind may be a direct call. A direct call is handled before its event is
+// stored, and the handler's commit is sent in place of the event, which saves a write. A slow handler is excluded,
+// because it would gain little and would delay the sends that are queued behind the call.
 func (d *Definition) TakesDirectly(kind string) bool {
 	if !d.HasDirect {
 		return false
@@ -17,14 +18,16 @@ func (d *Definition) TakesDirectly(kind string) bool {
 	return h != nil && h.Direct.Load() && time.Duration(h.lastRunTime.Load()) < maxBatchDelay
 }
 
-// commitBatch waits for the batch's commit. That of a direct call is sent only here, in place of its event.
+// awaitCommit waits for the batch's commit. The commit of a direct call has not been sent yet, so awaitCommit first
+// sends it in place of the call's event.
 func (ex *Executor) awaitCommit() (store.Committed, error) {
 	call := ex.task.Scheduled.Direct
 	if call == nil {
 		return ex.task.AwaitHandled(&ex.batch.commit)
 	}
 	c := ex.batch.commit
-	c.Takes, c.Replies = nil, nil // the call has no row, and only this process can ask for its reply
+	// The call has no row to remove. Its reply need not be stored, because only this process can ask for it.
+	c.Takes, c.Replies = nil, nil
 	hidden.Of(&c).GoAhead(call.DeliveredUpTo, call.Entry.Event.CreatedTime)
 	ex.task.ChooseTransaction(&c)
 	return call.Send.Commit(ex.ctx, ex.Stored, &c)

@@ -13,10 +13,12 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// This file answers other executions that would otherwise wait in vain.
+// An event is normally parked after its last attempt. This file ends certain jobs as failed instead, and replies to
+// their callers, who would otherwise keep waiting.
 
-// isNeverParked reports whether an event starts a job that ends as failed where others are parked. Apart from WithoutParking, that
-// is a run's call of a job without OnFailure: the run acts on its error, so no replay may let it take effect later.
+// isNeverParked reports whether e starts a job that ends as failed after its last attempt, instead of being parked.
+// That applies to all jobs with WithoutParking. It also applies if a workflow run has called a job without OnFailure:
+// the run acts on the error, so a replay must not let the job take effect later.
 func (ex *Executor) isNeverParked(e *store.InboxEntry) bool {
 	if !ex.def.Job || e.Event.Kind != record.StartKind {
 		return false
@@ -25,7 +27,8 @@ func (ex *Executor) isNeverParked(e *store.InboxEntry) bool {
 	return ex.def.WithoutParking || called && ex.def.OnFailure == nil
 }
 
-// failGivenUpJob ends such a job as failed if err is that of its last attempt. Otherwise it returns err.
+// failGivenUpJob ends a job that is never parked as failed, if err, the result of handling e, leaves it no further
+// attempt. It then returns the result of adding that step. In all other cases it returns err unchanged.
 func (ex *Executor) failGivenUpJob(e *store.InboxEntry, v lifecycle.Verdict, err error) error {
 	hasFailed := err != nil && v == lifecycle.Handle && ex.isNeverParked(e)
 	if !hasFailed || ex.task.Cancelled() || record.IsCall(&e.Event) && ex.process.Rejected(err) != nil {
@@ -34,10 +37,15 @@ func (ex *Executor) failGivenUpJob(e *store.InboxEntry, v lifecycle.Verdict, err
 	f := ex.Classify(e, err)
 	isLastAttempt := f.HasFallback && f.IsLast(e)
 	switch {
-	case f.Kind == attempt.Declined: // by OnFailure, or it was given up after a refused commit or a crash
+	// OnFailure has declined the job. A job without OnFailure gets here too, through decliningOnFailure, if it was
+	// given up after a refused commit or a crash. Report the original error.
+	case f.Kind == attempt.Declined:
 		err = f.Err
-	case ex.def.OnFailure != nil: // it has the first word, and what it has left half done is for an operator
+	// OnFailure runs before the job may end. If OnFailure itself fails, an operator has to look at what it has left
+	// half done.
+	case ex.def.OnFailure != nil:
 		return err
+	// The error does not count as a failed attempt.
 	case f.Kind != attempt.Retry && f.Kind != attempt.Permanent:
 		return err
 	case !lifecycle.IsExhausted(e) && !isLastAttempt:
@@ -64,7 +72,8 @@ func (ex *Executor) failGivenUpJob(e *store.InboxEntry, v lifecycle.Verdict, err
 	return ex.AddStep(s)
 }
 
-// failureReply gives a run the error itself, and any other caller what it would get after OnFailure.
+// failureReply returns the reply to a call whose job has failed with err. A workflow run gets the encoded error itself.
+// Any other caller gets the error's text, as it would after OnFailure.
 func failureReply(call *store.Event, err error) (store.Reply, error) {
 	if _, byRun := record.CallingRunOf(call); byRun {
 		return replies.CallEnded.Encode(call, runlog.NewError(err))

@@ -12,20 +12,23 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// This file keeps the earlier jobs of an id: see record.EarlierJob.
+// An id has one execution, which the next job with that id replaces. This file moves finished jobs to the id's history,
+// so that they can still be listed: see record.EarlierJob.
 
 // failedJobsKept is how many failed jobs an id keeps if no retention removes them.
 const failedJobsKept = 100
 
-// keepReplaced lets a commit that stores the next job of the id keep the finished one.
+// archiveReplacedJob makes c move the stored, finished job to the history. c is the commit that stores the id's next
+// job.
 func (ex *Executor) archiveReplacedJob(c *store.Commit) {
 	if ex.def.Job {
 		hidden.Of(ex.store.Sync()).KeepEarlierJob(c, record.EarlierJob(ex.Stored, ex.def.History))
 	}
 }
 
-// countReplacedSuccess follows that commit. An id keeps its failed jobs, so without the successes between them a few
-// failures would seem to be all that has ended. A job that can only be parked is spared the report.
+// countReplacedSuccess counts a recently succeeded job that the batch's commit has replaced. An id keeps its failed
+// jobs but may not keep the successful ones, so without this count a few failures would look like a failure rate of 100
+// %. The count is skipped for jobs that are parked on failure, because they never end as failed.
 func (ex *Executor) countReplacedSuccess() {
 	replaced := ex.Stored
 	isRecentSuccess := replaced.Status == store.StatusDone && time.Since(replaced.FinishedAt) < cleanup.Lately
@@ -35,12 +38,17 @@ func (ex *Executor) countReplacedSuccess() {
 	}
 }
 
-// keepWithdrawn adds a job to the history that was cancelled while it waited. Of the jobs that are cancelled together, the execution
-// has kept only the first, whose start comes here too. A mended job stays also without a history, since it would have as a failed one.
+// archiveWithdrawnJob adds a job that was cancelled while it waited to the id's history. When several jobs are
+// cancelled together, the execution records only the first, so the others are added here as their starts are removed.
+//
+// It does nothing if the definition keeps no history, unless the job was mended: a mended job would have been kept as a
+// failed one.
 func (ex *Executor) archiveWithdrawnJob(start *store.InboxEntry) error {
 	if start.Err != nil || start.Event.Kind != record.StartKind || !record.StaysIfWithdrawn(&start.Event, ex.def.History) {
 		return nil
 	}
+	// The start of the first cancelled job comes here too. Skip it, whether it is still in the execution or already in
+	// the history.
 	if last, _ := record.JobOf(ex.Stored); last.Key == start.Event.ID {
 		return nil
 	}
@@ -51,12 +59,14 @@ func (ex *Executor) archiveWithdrawnJob(start *store.InboxEntry) error {
 	job := record.New(ex.def.Name, ex.id)
 	record.Adopt(job, start)
 	record.End(job, store.StatusCancelled, record.Cancelled, "")
-	// Only its time tells that it has ended after the stored job, so that must not depend on the clock of whoever ended that one.
+	// Only FinishedAt shows that this job ended after the stored one. The stored job may have been ended by a process
+	// whose clock is ahead, so the order is enforced here.
 	if earliest := ex.Stored.FinishedAt.Add(time.Millisecond); job.FinishedAt.Before(earliest) {
 		job.FinishedAt = earliest
 	}
 	ex.recordFinishedJob(job, start)
 
+	// The commit only adds the row to the history, and leaves the stored execution as it is.
 	s := ex.NewStep(start)
 	s.Commit.Execution, ex.batch.replacesFinished = ex.Stored.Clone(), false
 	record.KeepAsItIs(s.Commit.Execution)
@@ -64,19 +74,20 @@ func (ex *Executor) archiveWithdrawnJob(start *store.InboxEntry) error {
 	return ex.AddStep(s)
 }
 
-// trimFailedJobs follows the commit that has ended a job as failed. Only that adds to their number.
+// trimFailedJobs removes the id's oldest failed jobs if there are too many and no retention period removes them. It is
+// called after a commit has ended a job as failed, because only that increases their number.
 func (ex *Executor) trimFailedJobs() {
 	isFirstOfID := ex.Stored.Version == 1
 	if !ex.def.Job || ex.def.FailedJobsExpire || isFirstOfID {
 		return
 	}
 	kept := max(failedJobsKept, ex.def.History)
-	gone, err := tables.History{Store: ex.store.Sync()}.TrimFailed(ex.ctx, ex.id, kept-1) // the last one is in the execution
+	gone, err := tables.History{Store: ex.store.Sync()}.TrimFailed(ex.ctx, ex.id, kept-1) // The execution itself holds the latest.
 	switch {
 	case gone > 0:
 		ex.log.Warn("fleet: an id has too many failed jobs, so the oldest is removed with its input; WithRetention keeps them by time instead",
 			"definition", ex.def.Name, "execution", ex.id, "kept", kept, "removed", gone)
-	case err != nil && ex.task.Env.News.IsNews("failed jobs"): // the next failure makes up for it
+	case err != nil && ex.task.Env.News.IsNews("failed jobs"): // The next failure trims them again.
 		ex.log.Warn("fleet: the oldest failed jobs of an id may not have been removed", "definition", ex.def.Name, "execution", ex.id, "error", err)
 	}
 }

@@ -8,9 +8,11 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// This file tells the scheduler what needs no worker, and what goes first for one: see its file of the same name.
+// Events that only end work should not queue behind other work. The scheduler therefore tries them first in a
+// housekeeping task, which has no worker and must not call the application. It also gives priority to executions that
+// are cleaning up. This file supplies the facts for both rules: see housekeeping.go in package sched.
 
-// mayRunCode reports whether carrying out a verdict may call the application.
+// mayRunCode reports whether carrying out the verdict v on x may call the application's code, and so needs a worker.
 func (d *Definition) mayRunCode(v lifecycle.Verdict, x *store.Execution) bool {
 	switch v {
 	case lifecycle.Ignore, lifecycle.Wait, lifecycle.Stray, lifecycle.Complete, lifecycle.TellParent, lifecycle.Decline,
@@ -27,7 +29,8 @@ func (d *Definition) mayRunCode(v lifecycle.Verdict, x *store.Execution) bool {
 	return true
 }
 
-// ending returns how far a batch that began with an event has brought the end of its execution.
+// endingAfter tells the scheduler whether the execution is cleaning up or has been cancelled, now that the batch is
+// handled. first is the task's first event.
 func (ex *Executor) endingAfter(first *store.InboxEntry, out attempt.Outcome) sched.Ending {
 	task, status := ex.task.Scheduled, ex.batch.commit.Execution.Status
 	isCancelRequest := first.Event.Kind == record.CancelKind
@@ -36,7 +39,7 @@ func (ex *Executor) endingAfter(first *store.InboxEntry, out attempt.Outcome) sc
 		return sched.Closing
 	case !out.NeedsWorker && status == store.StatusCancelled:
 		return sched.Ended
-	case ex.def.Workflow && task.Closing && !status.Finished(): // it waits for its children, or compensates
+	case ex.def.Workflow && task.Closing && !status.Finished(): // The run waits for its children, or compensates.
 		return sched.Closing
 	}
 	return sched.NotEnding

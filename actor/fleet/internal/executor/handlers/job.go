@@ -15,7 +15,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// keepJob lets an execution that a step has finished keep its start, if it is a job. start may be nil.
+// recordFinishedJob stores a job's record, with its input and its last attempt, in the execution x. It does nothing
+// unless x has finished and start is the start event of a job. start may be nil.
 func (ex *Executor) recordFinishedJob(x *store.Execution, start *store.InboxEntry) {
 	isJob := ex.def.Job && start != nil && start.Event.Kind == record.StartKind
 	if !isJob || !x.Status.Finished() {
@@ -23,20 +24,24 @@ func (ex *Executor) recordFinishedJob(x *store.Execution, start *store.InboxEntr
 	}
 	end := lifecycle.EndOfJob(x, start)
 	end.WithoutInput = ex.def.Unrecorded && x.Status != store.StatusFailed
-	end.WithKey = record.StaysIfWithdrawn(&start.Event, ex.def.History) && x.Status == store.StatusCancelled // see keepWithdrawn
+	// archiveWithdrawnJob needs the key to recognize that this job is already recorded.
+	end.WithKey = record.StaysIfWithdrawn(&start.Event, ex.def.History) && x.Status == store.StatusCancelled
 	end.Last = ex.batch.jobAttempt
 	if end.Last.Began.IsZero() {
 		end.Last = ex.def.failedAttempts.last(start.Seq, end.Attempts)
 	}
 	end.Stack = cmp.Or(end.Stack, end.Last.Stack)
-	// The other half is left for the rest of the execution's JSON, and for what the job writes with its end.
+	// The record may grow the execution to half of the size limit. The other half is left for the rest of the
+	// execution's JSON, and for what the job writes with its end.
 	room := hidden.Of(ex.store.Sync()).MaxState() / 2
-	record.MarkReusable(x) // as every job is; afterwards that would copy the record
+	// Every job's id is reusable. Setting the mark after the record is added would copy the record.
+	record.MarkReusable(x)
 	record.KeepJob(x, end, room)
 }
 
-// noteAttempt keeps a call of a job's own function for the job's end, and adds it to the definition's sums. One that has put the job
-// off, or that was made to stop, has neither succeeded nor failed.
+// recordJobAttempt remembers a call of a job's function for the job's record, and counts it in the definition's
+// statistics. It ignores calls of other handlers, including OnFailure. An attempt that postponed the job or was
+// cancelled counts as neither a success nor a failure.
 func (ex *Executor) recordJobAttempt(e *store.InboxEntry, began time.Time, took time.Duration, err error) {
 	if ex.def.Tally == nil || e.Event.Kind != record.StartKind || lifecycle.IsExhausted(e) {
 		return
@@ -45,7 +50,8 @@ func (ex *Executor) recordJobAttempt(e *store.InboxEntry, began time.Time, took 
 	if err != nil {
 		ex.def.failedAttempts.put(e.Seq, e.Attempts+1, ex.batch.jobAttempt)
 	}
-	if panicked, ok := errors.AsType[*actor.PanicError](err); ok { // A later task finds the stack in the event's row.
+	// Only this task needs the stack from memory. A later task finds it in the event's row.
+	if panicked, ok := errors.AsType[*actor.PanicError](err); ok {
 		ex.batch.jobAttempt.Stack = string(panicked.Stack)
 	}
 	isUndecided := err != nil && (fault.IsAgain(err) || ex.task.Cancelled())
@@ -54,21 +60,26 @@ func (ex *Executor) recordJobAttempt(e *store.InboxEntry, began time.Time, took 
 	}
 }
 
-// failedAttempts remembers the latest attempts that have not ended their jobs, by the numbers of the starts. OnFailure or a request to
-// cancel ends such a job in a later task, most often at once and in the same process.
+// failedAttempts remembers the latest failed attempt of recent jobs, by the sequence number of the job's start event.
+// When OnFailure or a request to cancel ends such a job in a later task, the job's record needs that attempt. This
+// mostly happens at once and in the same process, so memory is enough.
+//
+// To bound the memory, there are two generations. When recent is full, it replaces older.
 type failedAttempts struct {
 	mu            sync.Mutex
 	recent, older map[int64]numberedAttempt
 }
 
+// numberedAttempt is an attempt with its number among the attempts of its job, counted from 1.
 type numberedAttempt struct {
 	record.Attempt
 	number int
 }
 
-// recentAttempts is how many are remembered at least.
+// attemptsPerGeneration is the capacity of each map in failedAttempts. At least this many attempts are remembered.
 const attemptsPerGeneration = 2048
 
+// put remembers a as the attempt with the given number of the job whose start event is seq.
 func (f *failedAttempts) put(seq int64, number int, a record.Attempt) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -78,7 +89,8 @@ func (f *failedAttempts) put(seq int64, number int, a record.Attempt) {
 	f.recent[seq] = numberedAttempt{a, number}
 }
 
-// last returns the last attempt of a job of which so many have ended. It is zero if another process has made that one.
+// last returns the last attempt of the job whose start event is seq, given how many of its attempts have ended. The
+// result is zero if another process made that attempt, or if it has been forgotten.
 func (f *failedAttempts) last(seq int64, endedAttempts int) record.Attempt {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -11,7 +11,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// BeforePark stores what has to be stored before an event is parked.
+// BeforePark stores what must be stored before e is parked: an entry in the timeline, the next tick of e's schedule,
+// and the change to the execution that [lifecycle.Rules.DecideParking] asks for.
 func (ex *Executor) BeforePark(e *store.InboxEntry, f attempt.Failure) error {
 	ex.traceParking(e, f.Text)
 	if err := ex.scheduleNextTick(e); err != nil {
@@ -31,7 +32,8 @@ func (ex *Executor) BeforePark(e *store.InboxEntry, f attempt.Failure) error {
 	return nil
 }
 
-// parkTick sets the next tick before e is parked. After a crash in between, e gets another attempt.
+// scheduleNextTick sets the next tick if e is the tick of a schedule, so that parking e does not stop the schedule. If
+// the process crashes before e is parked, e gets another attempt.
 func (ex *Executor) scheduleNextTick(e *store.InboxEntry) error {
 	s, err := ex.task.Env.Control.SkipTick(ex.ctx, e)
 	if s == nil || err != nil {
@@ -40,13 +42,13 @@ func (ex *Executor) scheduleNextTick(e *store.InboxEntry) error {
 	return ex.commitBeforeParking(&s.Commit, "fleet: a schedule stands still until its parked tick is replayed or discarded")
 }
 
-// halt suspends x until the event has been handled after all.
+// halt suspends x until the parked event e has been replayed and handled. why is e's error.
 func (ex *Executor) halt(x *store.Execution, e *store.InboxEntry, why error) error {
 	record.Halt(x, e, fault.Text(why))
 	if ex.def.Workflow {
 		record.ParkRun(x, e)
 	}
-	// After Resume the execution counts as begun, and Terminate goes by this mark.
+	// Mark a reusable id now. After Resume the execution counts as begun, and Terminate relies on the mark.
 	if ex.def.NeedsReuseMark(x, true) {
 		record.MarkReusable(x)
 	}
@@ -54,7 +56,8 @@ func (ex *Executor) halt(x *store.Execution, e *store.InboxEntry, why error) err
 	if ex.Stored.Status.Finished() {
 		ex.archiveReplacedJob(&s.Commit)
 	}
-	if !record.HasStarted(x) { // Resume may begin the run without a first step
+	// The first step normally cleans up after an earlier run of the id, but Resume may begin this run without a step.
+	if !record.HasStarted(x) {
 		if err := ex.cleanUpEarlierRun(s); err != nil {
 			return err
 		}
@@ -62,6 +65,8 @@ func (ex *Executor) halt(x *store.Execution, e *store.InboxEntry, why error) err
 	return ex.commitBeforeParking(&s.Commit, "fleet: an event is parked, but its execution cannot be suspended")
 }
 
+// markParkedNextRun records in the finished execution that the parked event e belongs to the id's next run. Readers
+// would otherwise conclude from the timestamps that e is older, and show the finished run's result.
 func (ex *Executor) markParkedNextRun(e *store.InboxEntry) error {
 	x := ex.Stored.Clone()
 	record.KeepAsItIs(x)
@@ -69,6 +74,8 @@ func (ex *Executor) markParkedNextRun(e *store.InboxEntry) error {
 	return ex.commitBeforeParking(&store.Commit{Execution: x}, "fleet: a parked job may be hidden by the result of the one before it")
 }
 
+// storeChildWithParent stores a child whose start event is about to be parked. Only that event names the parent, so
+// without this commit the child would not know its parent if other events let it run.
 func (ex *Executor) storeChildWithParent(start *store.InboxEntry) error {
 	x := ex.Stored.Clone()
 	record.Adopt(x, start)
@@ -76,7 +83,8 @@ func (ex *Executor) storeChildWithParent(start *store.InboxEntry) error {
 	return ex.commitBeforeParking(&store.Commit{Execution: x}, "fleet: a child whose start is parked may not know its parent")
 }
 
-// commitBeforeParking logs the consequence if the database refuses the commit, since the event is parked all the same.
+// commitBeforeParking commits c and updates ex.Stored. If the database refuses c, the event must still be parked, so
+// the function only logs consequence and returns nil.
 func (ex *Executor) commitBeforeParking(c *store.Commit, consequence string) error {
 	done, err := ex.task.Commit(c)
 	if attempt.Refused(err) {

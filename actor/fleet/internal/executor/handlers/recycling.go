@@ -7,8 +7,11 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// jobMemory is what the task of one job hands on to that of another. Only jobs do so, because their code reaches the step
-// by its context alone, and that lets go of it on return. A handler may keep its step, and would then change another's commit.
+// jobMemory holds the executor and the first step of a job's task. It is pooled, which saves their allocations.
+//
+// Only jobs can use the pool. A job's function reaches its step only through its context, which drops the step when the
+// function returns. A handler gets a pointer to its step and might keep it, and would then change another task's
+// commit.
 type jobMemory struct {
 	executor    Executor
 	step        stepMemory
@@ -23,7 +26,7 @@ type stepMemory struct {
 
 var jobMemoryPool = sync.Pool{New: func() any { return new(jobMemory) }}
 
-// takeStep returns the memory for a step. m may be nil.
+// takeStep returns the pooled memory for the task's first step, and new memory for later steps or if m is nil.
 func (m *jobMemory) takeStep() *stepMemory {
 	if m == nil || m.isStepTaken {
 		return new(stepMemory)
@@ -32,7 +35,7 @@ func (m *jobMemory) takeStep() *stepMemory {
 	return &m.step
 }
 
-// Recycle makes the executor an [attempt.Recycler].
+// Recycle returns the memory of a job's executor to the pool. It implements [attempt.Recycler].
 func (ex *Executor) Recycle() {
 	if m := ex.memory; m != nil {
 		*m = jobMemory{}

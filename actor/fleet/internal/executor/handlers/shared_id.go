@@ -10,32 +10,39 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// This file tells parents of children that do not get their ids. Package lifecycle has the rules, in its file of the same name.
+// A parent may choose the id of its child, so the id may be in use already, or be cancelled with all of its jobs. The
+// child then never starts, and this file reports that to the parent as the child's end. The decisions are made in
+// shared_id.go of package lifecycle.
 
-// decline tells a parent that the id of its child is taken, or that the child was cancelled with all jobs of that id.
+// declineChild tells a parent that its child will not start, because the id is taken or the child was cancelled with
+// all jobs of that id.
 func (ex *Executor) declineChild(start *store.InboxEntry) error {
 	s := ex.NewStep(start)
-	// The execution must not adopt that parent, and a restart that no step has followed must not be stored.
+	// NewStep may have given the execution the declined child's parent, so start from a fresh copy. If the batch has no
+	// step yet, also undo a restart in memory, which must not be stored without a step.
 	if ex.batch.needsCommit {
 		s.Commit.Execution = ex.batch.commit.Execution.Clone()
 	} else {
 		s.Commit.Execution, ex.batch.replacesFinished = ex.Stored.Clone(), false
 	}
 	outcome := ex.def.DeclinedAs(ex.Stored, ex.batch.commit.Execution, start)
-	if outcome == record.Taken { // the parent may not be waiting for its child, and would never tell
+	// The parent may never wait for its child, and then nobody would notice.
+	if outcome == record.Taken {
 		ex.log.Warn("fleet: a child does not start, since its id is taken", "definition", ex.def.Name, "execution", ex.id)
 	}
 	s.Decline(start, outcome)
 	if s.Err != nil {
 		return s.Err
 	}
-	if ex.Stored.DefinitionID != ex.def.Name { // a commit would disturb the owner of the other definition
+	// The id belongs to another definition. A commit would change its version, and make its owner's next commit
+	// conflict.
+	if ex.Stored.DefinitionID != ex.def.Name {
 		return ex.sendDeclined(s, start)
 	}
 	return ex.AddStep(s)
 }
 
-// declineWaiting tells a parent that its child is cancelled, and then removes the start.
+// cancelWaitingChild tells a parent that its child is cancelled, and then removes the child's start event.
 func (ex *Executor) cancelWaitingChild(start *store.InboxEntry) error {
 	s := ex.NewStep(start)
 	s.Decline(start, record.Cancelled)
@@ -48,13 +55,15 @@ func (ex *Executor) cancelWaitingChild(start *store.InboxEntry) error {
 	return fault.Unreachable(ex.dropWaiting([]*store.InboxEntry{start}, nil))
 }
 
-// sendDeclined sends, without a commit, the end that [effects.Step.Decline] has made for the parent.
+// sendDeclined sends the parent the event that [effects.Step.Decline] has added to s, without a commit. The start's id
+// is the Once key, so a retry does not send the event twice.
 func (ex *Executor) sendDeclined(s *effects.Step, start *store.InboxEntry) error {
 	_, err := ex.store.SendOnce(ex.ctx, start.Event.ID, s.Commit.Sends[0]).Await(ex.ctx)
 	return fault.Unreachable(err)
 }
 
-// declineParkedChildren tells the parents of the parked children that were cancelled with all jobs of their id.
+// cancelParkedChildren calls cancelWaitingChild for each child whose start is parked, and that was cancelled with all
+// jobs of its id. A parked start is never handled, so its parent would otherwise keep waiting.
 func (ex *Executor) cancelParkedChildren() error {
 	x := ex.Stored
 	if !record.WithdrawnUpTo.In(x) {

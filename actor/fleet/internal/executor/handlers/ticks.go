@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// ticksToLose returns the ticks that are parked or overdue, and that the batch's commit removes with their schedule. It
-// reads only if the batch ends or replaces one.
+// findLostTicks returns the parked or overdue ticks that the batch's commit will remove unhandled, because it stops or
+// replaces their schedule. It reads the inbox only if the commit does that to some schedule.
 func (ex *Executor) findLostTicks() (lost []store.InboxEntry, err error) {
 	hasSchedule := func(timer string) bool {
 		_, found, _ := record.ScheduleOf(ex.Stored, timer)
@@ -32,7 +32,7 @@ func (ex *Executor) findLostTicks() (lost []store.InboxEntry, err error) {
 	return lost, fault.Unreachable(err)
 }
 
-// reportLostTicks names work that will never be done.
+// reportLostTicks logs each tick that a commit has removed unhandled, because that tick's work will never be done.
 func (ex *Executor) reportLostTicks(lost []store.InboxEntry) {
 	for _, e := range lost {
 		ex.log.Warn("fleet: a tick that was not handled is removed with its schedule", "definition", ex.def.Name, "execution", ex.id,
@@ -40,7 +40,8 @@ func (ex *Executor) reportLostTicks(lost []store.InboxEntry) {
 	}
 }
 
-// reportSkippedTicks names the ticks that fell due while the previous one was overdue. next may be nil.
+// reportSkippedTicks warns if the schedule skips ticks, because they fell due while the previous tick was overdue. next
+// may be nil.
 func (ex *Executor) reportSkippedTicks(next *effects.Successor) {
 	const text = "fleet: ticks were skipped, because an earlier tick ran late"
 	if next == nil {
@@ -50,7 +51,8 @@ func (ex *Executor) reportSkippedTicks(next *effects.Successor) {
 	if !hasSkipped {
 		return
 	}
-	// A handler may have a timer in each of a million executions, so only the first of them is reported.
+	// A definition may have a timer in each of a million executions, so it is reported only once. A periodic job has a
+	// single schedule, and is reported every time.
 	isPeriodic := ex.id == record.PeriodicID(ex.def.Name)
 	if isPeriodic || ex.process.IsNewMistake(ex.def.Name, text) {
 		ex.log.Warn(text, "definition", ex.def.Name, "execution", ex.id, "late_tick", next.Last, "first_skipped", first, "next_tick", next.Tick)

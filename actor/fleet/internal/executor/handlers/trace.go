@@ -15,24 +15,28 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// What a trace keeps of one event.
+// These limit what the timeline records for one event: the bytes of its data and of its error, and the number of
+// effects.
 const (
 	maxTracedPayload = 4 << 10
 	maxTracedError   = 500
 	maxTracedEffects = 20
 )
 
-// tracer collects the step of one batch. It is nil without WithTrace.
+// tracer collects the timeline entry for one batch. Without WithTrace the tracer is nil, and the methods that the
+// executor calls do nothing.
 type tracer struct {
-	payloads bool
-	current  timeline.Event
-	handled  []timeline.Event
-	bytes    int // of payloads, errors and effects, roughly
+	payloads bool             // whether the events' data is recorded
+	current  timeline.Event   // the event that is being handled
+	handled  []timeline.Event // the events that the commit removes
+	bytes    int              // the approximate size of the recorded data, errors and effects
 }
 
-// isFull ends a batch, which keeps steps small without dropping anything.
+// isFull reports whether the entry is so large that the batch should end. That keeps entries small without omitting
+// events.
 func (tr *tracer) isFull() bool { return tr != nil && tr.bytes > 32<<10 }
 
+// beginEvent starts to record e. The event counts as skipped until a step or a rejection is recorded for it.
 func (tr *tracer) beginEvent(e *store.InboxEntry) {
 	if tr != nil {
 		tr.current = tracedEvent(e, tr.payloads)
@@ -40,14 +44,14 @@ func (tr *tracer) beginEvent(e *store.InboxEntry) {
 	}
 }
 
-// add records what a step of the current event has asked for.
+// recordEffects adds the timers and sends in c, the commit of a step, to the current event.
 func (tr *tracer) recordEffects(c *store.Commit) {
 	if tr == nil {
 		return
 	}
 	tr.current.Skipped = false
 	for _, name := range c.Stops {
-		// Setting a timer stops it first.
+		// Setting a timer also lists it in Stops. Report it as stopped only if it is not set again.
 		if !slices.ContainsFunc(c.Sends, func(s store.Send) bool { return s.Name == name }) {
 			tr.addEffect(timeline.Effect{Verb: timeline.Stopped, Name: name})
 		}
@@ -59,6 +63,7 @@ func (tr *tracer) recordEffects(c *store.Commit) {
 	}
 }
 
+// addEffect adds e to the current event, or only counts it if that event has maxTracedEffects already.
 func (tr *tracer) addEffect(e timeline.Effect) {
 	if len(tr.current.Effects) == maxTracedEffects {
 		tr.current.OmittedEffects++
@@ -68,14 +73,15 @@ func (tr *tracer) addEffect(e timeline.Effect) {
 	tr.bytes += 64 + len(e.Name) + len(e.Definition) + len(e.ID)
 }
 
-// rejected records a rejection, which takes a call without a step.
+// recordRejection records that the current event is a call that was rejected. A rejected call is removed without a
+// step.
 func (tr *tracer) recordRejection(r *process.Rejection) {
 	if tr != nil {
 		tr.current.Skipped, tr.current.Rejection = false, tracedError(r.Code+": "+r.Message)
 	}
 }
 
-// end keeps the current event, which the commit will take.
+// endEvent adds the current event to those that the commit removes.
 func (tr *tracer) endEvent() {
 	if tr != nil {
 		e := tr.current
@@ -85,6 +91,7 @@ func (tr *tracer) endEvent() {
 	}
 }
 
+// tracedEvent describes e for the timeline, with the error of its last failed attempt.
 func tracedEvent(e *store.InboxEntry, withPayload bool) timeline.Event {
 	failure, _ := inboxrow.SplitNote(e.Error)
 	if lifecycle.IsExhausted(e) {
@@ -94,7 +101,8 @@ func tracedEvent(e *store.InboxEntry, withPayload bool) timeline.Event {
 	if e.Attempts > 0 {
 		traced.Error = tracedError(failure)
 	}
-	// A replay, or a delegation by release 0.5, overwrites the due time, and a timer was created long before that.
+	// A replay, or a delegation by release 0.5, overwrites the row's due time. The time of creation can stand in for
+	// it, but not for a timer, which was created long before it was due.
 	isDueTimeLost := !e.At.After(inboxrow.DelegatedAt) && strings.HasPrefix(e.Event.Kind, record.TimerPrefix)
 	if due := time.UnixMicro(feed.RowOf(e).Since); !isDueTimeLost && due.After(inboxrow.DelegatedAt) && due.Before(record.LastDue) {
 		traced.Due = due.UTC()
@@ -109,10 +117,12 @@ func tracedEvent(e *store.InboxEntry, withPayload bool) timeline.Event {
 	return traced
 }
 
+// tracedError shortens an error's text to what the timeline records.
 func tracedError(text string) string {
 	return errortext.Storable(errortext.FirstLine(text), maxTracedError)
 }
 
+// effectOf describes a send for the timeline: as a timer, a published message, the start of a child, or a plain send.
 func effectOf(s *store.Send) timeline.Effect {
 	switch _, isChild := record.ParentIn(&s.Event); {
 	case s.Name != "":
@@ -125,7 +135,7 @@ func effectOf(s *store.Send) timeline.Effect {
 	return timeline.Effect{Verb: timeline.Sent, Name: s.Event.Kind, Definition: s.DefinitionID, ID: s.ExecutionID, Due: record.DueAt(s.At).UTC()}
 }
 
-// trace adds a step to what a batch stores.
+// addTraceToCommit adds the batch's timeline entry to its commit.
 func (ex *Executor) addTraceToCommit() error {
 	x := ex.batch.commit.Execution
 	text, err := store.NewObject(timeline.Step{At: time.Now().UTC(), Handled: ex.batch.tracer.handled, Status: x.Status, Error: tracedError(x.Error)})
@@ -133,8 +143,8 @@ func (ex *Executor) addTraceToCommit() error {
 	return err
 }
 
-// traceParking records why an event is parked, since a replay forgets that. An execution that was never
-// stored gets no step, because nothing would delete it.
+// traceParking records in the timeline why e is parked, because a replay clears the error in e's row. An execution that
+// was never stored gets no entry, because nothing would ever delete that entry.
 func (ex *Executor) traceParking(e *store.InboxEntry, failure string) {
 	isStored := ex.Stored != nil && ex.Stored.Version > 0 && ex.Stored.DefinitionID == ex.def.Name
 	if !ex.def.Trace || !isStored {

@@ -14,19 +14,23 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// This file merges the duplicates of a unique job. Package lifecycle has the rule and its reasons, in its file of the same name.
+// Every send of a unique job is stored, and the job merges the duplicates that wait when it begins. It removes all but
+// the last at once, and the last with its own commit. unique.go in package lifecycle explains why, and makes the
+// decisions.
 
 const (
+	// duplicatesPerPage is how many duplicates are read and removed at a time.
 	duplicatesPerPage = 500
-	// duplicatesPages keeps senders from putting the job off for ever.
+	// maxDuplicatePages ends the merging, so that a steady stream of sends cannot delay the job forever.
 	maxDuplicatePages = 200
 )
 
-// errSentAgain tells that an event has come before a job that had begun, and has a new row behind that one.
+// errSentAgain means that a job's event was ahead of a job that had already begun, and has been sent again to run after
+// that job. The old row is to be removed without a step.
 var errSentAgain = errors.New("the event was sent again")
 
-// takeDuplicate lets the step of a unique job take the event that it stands for, if there is one. With
-// errSentAgain, the event is done without a step.
+// takeDuplicate merges the duplicates of a unique job, and makes its step s remove the last of them. It does nothing
+// for other events. It returns errSentAgain if the job must not run now.
 func (ex *Executor) takeDuplicate(s *effects.Step, job *store.InboxEntry) error {
 	if !ex.def.Job || !lifecycle.MayStandForOthers(job) {
 		return nil
@@ -37,7 +41,7 @@ func (ex *Executor) takeDuplicate(s *effects.Step, job *store.InboxEntry) error 
 	case errors.Is(err, errSentAgain), attempt.Refused(err):
 		return err
 	case isOutdated:
-		return fault.Unreachable(store.ErrConflict) // the next task reads again
+		return fault.Unreachable(store.ErrConflict) // The next task reads the inbox again.
 	case err != nil:
 		return fault.Unreachable(err)
 	case duplicate != nil:
@@ -47,7 +51,11 @@ func (ex *Executor) takeDuplicate(s *effects.Step, job *store.InboxEntry) error 
 	return nil
 }
 
-// covered returns the event that a job stands for, or nil. The job's first attempt names it in a checkpoint.
+// mergeDuplicates removes all duplicates of job except the last, and returns that one, or nil.
+//
+// Only the first attempt may choose the duplicate, because a retry resumes old work and would not do the work of a
+// newer send. The choice is therefore saved in a checkpoint. If an earlier attempt has saved another choice, that one
+// applies.
 func (ex *Executor) mergeDuplicates(job *store.InboxEntry) (*store.InboxEntry, error) {
 	last, err := ex.dropDuplicatesExceptLast(job)
 	if err != nil {
@@ -57,7 +65,7 @@ func (ex *Executor) mergeDuplicates(job *store.InboxEntry) (*store.InboxEntry, e
 	if last != nil {
 		cover.Seq = last.Seq
 	}
-	value, _ := json.Marshal(cover) // a number cannot fail
+	value, _ := json.Marshal(cover) // Encoding a number cannot fail.
 	stored, err := ex.store.SaveCheckpoint(ex.ctx, *job, store.Checkpoint{Name: record.UniqueCheckpoint, Value: string(value)})
 	if err != nil || stored.Value == string(value) {
 		return last, err
@@ -65,7 +73,8 @@ func (ex *Executor) mergeDuplicates(job *store.InboxEntry) (*store.InboxEntry, e
 	return ex.duplicateFromCheckpoint(job, stored)
 }
 
-// coveredEarlier returns the event that an earlier attempt has named in its checkpoint, if that event still waits.
+// duplicateFromCheckpoint returns the duplicate that an earlier attempt of job has saved in checkpoint. It returns nil
+// if that attempt found none, or if the duplicate no longer waits.
 func (ex *Executor) duplicateFromCheckpoint(job *store.InboxEntry, checkpoint store.Checkpoint) (*store.InboxEntry, error) {
 	var cover record.Cover
 	if json.Unmarshal([]byte(checkpoint.Value), &cover) != nil || cover.Seq == 0 {
@@ -81,7 +90,9 @@ func (ex *Executor) duplicateFromCheckpoint(job *store.InboxEntry, checkpoint st
 	return &sends[0], nil
 }
 
-// dropAllButLast removes the duplicates of a job that has not begun, and returns the one that stays, or nil.
+// dropDuplicatesExceptLast removes the duplicates of a job that has not begun, page by page, and returns the one that
+// stays, or nil. If another job of the id has already begun, it sends job again behind that one, and returns
+// errSentAgain.
 func (ex *Executor) dropDuplicatesExceptLast(job *store.InboxEntry) (last *store.InboxEntry, _ error) {
 	reach := lifecycle.ReachOf(job, time.Now())
 	for range maxDuplicatePages {
@@ -106,7 +117,7 @@ func (ex *Executor) dropDuplicatesExceptLast(job *store.InboxEntry) (last *store
 	return last, nil
 }
 
-// decideMerge reads what the rule lacks, until that decides.
+// decideMerge calls [lifecycle.DecideMerge], and reads each fact that it asks for, until there is a decision.
 func (ex *Executor) decideMerge(m *lifecycle.Merge) (lifecycle.MergeDecision, error) {
 	for {
 		decision, lack := lifecycle.DecideMerge(m)
@@ -131,11 +142,12 @@ func (ex *Executor) decideMerge(m *lifecycle.Merge) (lifecycle.MergeDecision, er
 	}
 }
 
-// sendBehind sends an event again, to be due after a time. It returns errSentAgain if that has worked.
+// resendAfter sends a copy of e that is due just after due, or just after now if that is later. It returns errSentAgain
+// if the send has succeeded.
 func (ex *Executor) resendAfter(e *store.InboxEntry, due time.Time) error {
 	again := *e
 	record.KeepSeq(&again)
-	// Both times were rounded to milliseconds, so one more might not be later.
+	// Both times are rounded to milliseconds, so adding only one millisecond might not give a later time.
 	again.At = time.UnixMilli(max(due.UnixMilli(), time.Now().UnixMilli()) + 2)
 	_, err := ex.store.Send(ex.ctx, again.Send).Await(ex.ctx)
 	return cmp.Or(err, errSentAgain)

@@ -8,10 +8,13 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Removing an event is not fenced as a commit is: no version or token tells who has done it. So it takes the place of a
-// commit only where that would store nothing but the job's success, and the reply, which depends on the event's row.
+// A job with WithoutRecord can end by just removing its event, without a commit. Unlike a commit, a removal is not
+// fenced: no version or token shows which process did it. It therefore replaces the commit only if that would store
+// nothing but the job's success and its reply. The reply is safe, because it is stored only if the event's row still
+// exists.
 
-// needsNoRecord reports whether the batch is such a job.
+// needsNoRecord reports whether the batch is a successful job with WithoutRecord whose commit can be replaced by the
+// removal of its event.
 func (ex *Executor) needsNoRecord() bool {
 	x := ex.batch.commit.Execution
 	if !ex.def.Unrecorded || ex.Stored.Version != 0 {
@@ -22,14 +25,16 @@ func (ex *Executor) needsNoRecord() bool {
 	return isPlainSuccess && !hasEffects && ex.host.Entitled()
 }
 
-// dropUnrecorded removes the batch's events, and the one that a unique job stands for.
+// dropUnrecorded removes the batch's events, and the duplicate of a unique job if there is one. It stores the replies
+// in the same write.
 func (ex *Executor) dropUnrecorded() error {
 	events, d := ex.batch.events, ex.batch.duplicate
 	takesDuplicate := d != nil && slices.Contains(ex.batch.commit.Takes, d.Seq)
 	if takesDuplicate {
 		events = append(slices.Clip(events), d)
 	}
-	// The success counts before the removal, whose outcome may stay unknown. A job that runs again counts again.
+	// Count the success first, because the outcome of the removal may stay unknown. A job that runs again is counted
+	// again.
 	ex.process.Successes.Add(ex.def.Name, clock.Now(ex.store.Sync().Engine()))
 	if err := ex.Persist(func() error { return ex.process.Drop(ex.ctx, events, ex.batch.commit.Replies) }); err != nil {
 		return err

@@ -15,7 +15,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Apply carries out the verdict on an event. The event is taken unless that fails, or it has to wait.
+// ApplyVerdict carries out the verdict v on the event e. If it returns nil, Handle removes e with the batch, unless the
+// verdict is [lifecycle.Wait].
 func (ex *Executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error {
 	x := ex.batch.commit.Execution
 	switch v {
@@ -37,6 +38,7 @@ func (ex *Executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error
 	case lifecycle.Complete:
 		return ex.announceEnd(e)
 	case lifecycle.TellParent:
+		// If the execution knew its parent when it ended, the parent has been told already.
 		if x.ParentID != "" {
 			return nil
 		}
@@ -63,7 +65,10 @@ func (ex *Executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error
 	return fault.Permanent(fmt.Errorf("the verdict %q is not for an event of a handler", v))
 }
 
-// Step lets the handler of an event run. first tells that the execution has handled no event yet.
+// PerformStep calls the handler for e, and records in s what follows from it: the next tick of a schedule, the end of a
+// halt, or the end of the execution. The caller adds s to the batch.
+//
+// isFirstEvent is true if the execution has handled no event yet. isChildEnd is true if e reports the end of a child.
 func (ex *Executor) PerformStep(s *effects.Step, e *store.InboxEntry, isFirstEvent, isChildEnd bool) error {
 	x, kind := s.Commit.Execution, e.Event.Kind
 	s.First = isFirstEvent
@@ -101,7 +106,7 @@ func (ex *Executor) PerformStep(s *effects.Step, e *store.InboxEntry, isFirstEve
 	s.Repeat(nextTick)
 	ex.reportSkippedTicks(nextTick)
 	if record.IsHaltedBy(x, e) {
-		record.GoOn(x) // somebody has mended what it needed
+		record.GoOn(x) // The event that halted the execution has now succeeded.
 	}
 	if x.Status.Finished() {
 		ex.recordFinishedJob(x, e)
@@ -111,8 +116,10 @@ func (ex *Executor) PerformStep(s *effects.Step, e *store.InboxEntry, isFirstEve
 	return s.Err
 }
 
-// run calls a handler.
+// callHandler calls h for e and returns its error, with a panic turned into an error. It also updates what the process
+// knows about h, which decides whether h may share a batch or take direct calls.
 func (ex *Executor) callHandler(h *Handler, s *effects.Step, e *store.InboxEntry) error {
+	// name is what the observer calls the handler.
 	name := e.Event.Kind
 	if lifecycle.IsExhausted(e) {
 		name = "OnFailure"
@@ -132,22 +139,24 @@ func (ex *Executor) callHandler(h *Handler, s *effects.Step, e *store.InboxEntry
 		h.Direct.Store(false)
 	}
 	took := time.Since(c.Began)
-	h.lastRunTime.Store(int64(took) + 1)
+	h.lastRunTime.Store(int64(took) + 1) // 0 would mean that h has never run.
 	ex.recordJobAttempt(e, c.Began, took, cmp.Or(err, s.Err))
 	return c.End(err)
 }
 
+// Invoke calls h inside its middleware. It implements [Variant].
 func (*Executor) Invoke(c *invoke.Call, h *Handler, s *effects.Step) error {
 	return c.RunHandler(h.Middleware, s, h.Call)
 }
 
-// StartCall begins a call under the values that its event carries.
+// StartCall begins a call whose context has the values that its event carries. It implements [Variant].
 func (ex *Executor) StartCall(name string, h *Handler, s *effects.Step, e *store.InboxEntry) *invoke.Call {
 	c, _ := ex.StartCallWith(record.Carried{Values: record.ValuesOf(&s.Event)}, name, h, s, e)
 	return c
 }
 
-// StartCallUnder begins a call, and returns it with its span. The events that its step sends carry that span.
+// StartCallWith begins a call whose context has the values and the parent span in carried. It returns the call and the
+// call's own tracing span. The events that s sends carry that span.
 func (ex *Executor) StartCallWith(carried record.Carried, name string, h *Handler, s *effects.Step, e *store.InboxEntry) (*invoke.Call, record.Span) {
 	x := s.Commit.Execution
 	c := ex.task.Start(name, h.Timeout, e, carried)
@@ -161,7 +170,8 @@ func (ex *Executor) StartCallWith(carried record.Carried, name string, h *Handle
 	return c, span
 }
 
-// stray drops an event whose execution has finished or is not there, or returns the error that parks it.
+// handleStray deals with a stray: an event whose execution has finished or does not exist. It either logs the event and
+// returns nil, so that the event is dropped, or returns the permanent error that parks it.
 func (ex *Executor) handleStray(x *store.Execution, e *store.InboxEntry) error {
 	facts := lifecycle.StrayEvent{Execution: x}
 	decision, lack := ex.def.DecideStray(&facts)
@@ -187,13 +197,14 @@ func (ex *Executor) handleStray(x *store.Execution, e *store.InboxEntry) error {
 	return nil
 }
 
-// isStray reports whether an error is one of those that [Executor.stray] returns.
+// isStray reports whether err is one of the errors with which [Executor.handleStray] parks an event.
 func isStray(err error) bool {
 	return errors.Is(err, record.ErrStray) || errors.Is(err, record.ErrFirstParked)
 }
 
-// completeEnd handles a wake event for an execution that has finished: whoever ended it may not have
-// told its parent, or not all of its children.
+// announceEnd handles a wake event for a finished execution. Whoever ended the execution may not have told its parent,
+// all of its children or its callers, so announceEnd does that. It also removes the delayed and parked events that were
+// cancelled with the execution.
 func (ex *Executor) announceEnd(e *store.InboxEntry) error {
 	if err := ex.answerDelayedCalls(); err != nil {
 		return fault.Unreachable(err)
@@ -204,6 +215,7 @@ func (ex *Executor) announceEnd(e *store.InboxEntry) error {
 	if err := ex.removeCancelledStart(s); err != nil {
 		return err
 	}
+	// If another service has changed the status, nobody has been told yet.
 	if record.WakeIn(e).Outside {
 		s.Ended()
 	} else if effects.HasChildrenToCancel(s.Commit.Execution) {
@@ -211,6 +223,7 @@ func (ex *Executor) announceEnd(e *store.InboxEntry) error {
 	} else {
 		s.AnswerCallers()
 	}
+	// The schedule of a periodic job belongs to its definition, so it is set up again if an operator has ended it.
 	if ex.def.Periodic && ex.id == record.PeriodicPrefix+ex.def.Name && s.Commit.Execution.Status == store.StatusCancelled {
 		ex.log.Warn("fleet: a periodic job was ended, but its schedule continues; to stop it, pause its definition", "definition", ex.def.Name)
 		s.SendAt(time.Time{}, ex.def.Name, ex.id, record.ScheduleKind, nil)

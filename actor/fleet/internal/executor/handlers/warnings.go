@@ -9,8 +9,11 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// reportNothingToCancel names an id at which a request to cancel has found nothing, so that the work which was meant goes on.
-// Coming after the end is no mistake, and both a parent's request and a deadline may well come after the retention too.
+// reportNothingToCancel logs that a call of Cancel found nothing at its id. The caller probably used the wrong id or
+// definition, and the work that it meant continues.
+//
+// It stays silent if the execution is stored, because cancelling too late is no mistake. It also stays silent for a
+// parent's request and for a deadline, which may well arrive after retention has removed the execution.
 func (ex *Executor) reportNothingToCancel(request *store.InboxEntry) {
 	isFromCancel := lifecycle.IsCancelRequest(request) && !record.IsSigned(&request.Event)
 	if isFromCancel && ex.Stored.Version == 0 {
@@ -18,8 +21,9 @@ func (ex *Executor) reportNothingToCancel(request *store.InboxEntry) {
 	}
 }
 
-// reportUnstoredWork follows a commit that has failed. If an operator has come in between, the code has done its work, and is
-// going to do it again. A workflow keeps the outcomes of its steps, and a direct call has no effects.
+// reportUnstoredWork warns if the commit failed with err because an operator suspended the execution meanwhile. The
+// handler has then done its work, and will do it again. Workflows and direct calls need no warning: a workflow keeps
+// the outcomes of its steps, and a direct call has no outside effects.
 func (ex *Executor) reportUnstoredWork(err error) {
 	hasWorked := ex.task.Calls > 0 && !ex.def.Workflow && ex.task.Scheduled.Direct == nil
 	eventStays := errors.Is(err, store.ErrConflict) && !errors.Is(err, store.ErrGone)
@@ -27,10 +31,11 @@ func (ex *Executor) reportUnstoredWork(err error) {
 		return
 	}
 	x, err := ex.store.Load(ex.ctx, ex.id).Await(ex.ctx)
-	if err != nil { // the next task reads again, and reports that
+	if err != nil { // The next task loads the execution again, and reports the error.
 		return
 	}
-	// A job is stored only with its end, unless it was suspended. It may have been resumed since.
+	// A job is normally stored only when it ends. So a stored job that is queued was suspended, and has been resumed
+	// since.
 	if record.PhaseOf(x) == record.Suspended || ex.def.Job && record.PhaseOf(x) == record.Queued {
 		ex.task.Env.Drops.Add(ex.log, ex.batch.events[0], invoke.UnstoredWork)
 	}

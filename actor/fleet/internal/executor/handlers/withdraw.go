@@ -10,7 +10,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// withdraw handles a run's withdrawal of its call. No handler runs for that call meanwhile, since this task has the execution.
+// handleWithdrawal handles a workflow run's request to take back a call that it has made to this execution. The call's
+// handler cannot start meanwhile, because an execution has only one task at a time. withdraw.go in package runs has the
+// caller's side.
 func (ex *Executor) handleWithdrawal(request *store.InboxEntry) error {
 	w := lifecycle.Withdrawal{CallID: record.WithdrawnCall(&request.Event), Execution: ex.batch.commit.Execution}
 	decision, err := ex.decideWithdrawal(&w)
@@ -39,7 +41,8 @@ func (ex *Executor) handleWithdrawal(request *store.InboxEntry) error {
 	return nil
 }
 
-// decideWithdrawal reads what the rule lacks, until that decides.
+// decideWithdrawal calls [lifecycle.Rules.DecideWithdrawal], and reads each fact that it asks for, until there is a
+// decision.
 func (ex *Executor) decideWithdrawal(w *lifecycle.Withdrawal) (lifecycle.WithdrawalDecision, error) {
 	for {
 		decision, lack := ex.def.DecideWithdrawal(w)

@@ -16,55 +16,58 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Call is a handler that runs.
+// Call is one call of a handler, a job's function, a workflow's turn or a publisher. It lasts from [Task.Start] to
+// [Call.End].
 type Call struct {
 	Event   *store.InboxEntry
 	Began   time.Time
 	Timeout time.Duration
 	Ctx     context.Context
-	// InRun tells that it is a workflow's turn, which has no checkpoints.
+	// InRun is true if the call is a turn of a workflow run. A turn cannot use a [Journal].
 	InRun bool
-	// Creates tells that nothing is stored under the id of its execution.
+	// IsNewExecution is true if nothing is stored under the execution's id yet.
 	IsNewExecution bool
-	// ChosenBy is [record.ChosenBy] of its execution.
+	// ChosenBy is the execution's parent if that parent has chosen the id: see [record.ChosenBy].
 	ChosenBy string
-	// Prefix is [record.PrefixOf] its execution.
+	// Prefix is the prefix of the execution's tenant: see [record.PrefixOf].
 	Prefix string
 
 	task      *Task
 	cancel    context.CancelCauseFunc
-	observed  *process.Handling // to the observer, if there is one
-	code      Code
-	isHung    atomic.Bool             // it goes on well after its timeout
-	lackedRow atomic.Bool             // it has asked for the row that a direct call lacks
+	observed  *process.Handling       // what the observer is told; nil without an observer
+	code      Code                    // the handler's attempt; the steps of a turn each have their own
+	isHung    atomic.Bool             // the handler was still running well after its timeout
+	lackedRow atomic.Bool             // a direct call was stopped because it needs its event's row
 	journal   atomic.Pointer[Journal] // nil until the handler uses a checkpoint
-	emitter   atomic.Pointer[emitter] // nil until it emits
+	emitter   atomic.Pointer[emitter] // nil until the handler writes to its stream
 
-	mu    sync.Mutex // keeps a restart of the timer from undoing its end
-	timer *time.Timer
+	mu    sync.Mutex  // keeps ExpireAfter from restarting a timer that End has stopped
+	timer *time.Timer // calls expire at the timeout
 }
 
 type callKey struct{}
 
-// CallOf returns the call of a handler that ctx is derived from, or nil. It may have ended.
+// CallOf returns the call of the handler or turn that ctx is derived from, or nil. The call may have ended.
 func CallOf(ctx context.Context) *Call {
 	c, _ := ctx.Value(callKey{}).(*Call)
 	return c
 }
 
-// InHandler reports whether ctx belongs to a handler that runs.
+// InHandler reports whether ctx belongs to a handler or turn that is still running.
 func InHandler(ctx context.Context) bool {
 	c := CallOf(ctx)
 	return c != nil && c.task.Call() == c
 }
 
-// Start makes the context for a handler that is about to run, whose name is for the observer. Call
-// [Call.End] with its error.
+// Start begins a call for the event e. It creates the call's context with the values in carried, starts the timeout,
+// and tells the observer, which sees the call under the name handler. The caller must then run the application's code,
+// and pass its error to [Call.End].
 func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry, carried record.Carried) *Call {
 	t.Calls++
 	c := &Call{task: t, Event: e, Began: time.Now(), Timeout: timeout}
 	c.Ctx, c.cancel = context.WithCancelCause(t.Ctx)
 	t.call.Store(c)
+	// This check follows the store above, so that a concurrent Cancel either finds the call or is noticed here.
 	if t.Cancelled() {
 		c.cancel(fault.ErrStopped)
 	}
@@ -78,6 +81,7 @@ func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry,
 		c.observed.Within = carried.Span.Parent
 		c.observed.WithinTracestate = carried.Span.State
 		c.observed.First = e.Attempts == 0 && e.RetryAt.IsZero()
+		// The time in the queue is reported only for a first attempt, and only if the row still has its real due time.
 		if since := time.UnixMicro(feed.RowOf(e).Since); c.observed.First && since.After(inboxrow.DelegatedAt) {
 			c.observed.Waited = max(0, c.Began.Sub(since))
 		}
@@ -86,13 +90,15 @@ func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry,
 	return c
 }
 
-// Scope returns Ctx with a way back to the call: see [CallOf].
+// HandlerContext returns a child of c.Ctx in which [CallOf] finds c.
 func (c *Call) HandlerContext() context.Context { return context.WithValue(c.Ctx, callKey{}, c) }
 
-// HasCheckpoints reports whether the handler has used any.
+// HasCheckpoints reports whether the handler has read or written a checkpoint.
 func (c *Call) HasCheckpoints() bool { return c.journal.Load() != nil }
 
-// needRow stops a direct call, which then goes through the inbox.
+// stopIfDirect is called before an operation that needs the event's row in the inbox. A direct call has no row, so
+// stopIfDirect cancels it and returns an error, and the event then goes through the inbox. For any other call it
+// returns nil.
 func (c *Call) stopIfDirect() error {
 	if c.task.Scheduled.Direct == nil {
 		return nil
@@ -102,10 +108,10 @@ func (c *Call) stopIfDirect() error {
 	return fault.ErrStopped
 }
 
-// LackedRow reports whether the handler was stopped because its event is not stored.
+// LackedRow reports whether this is a direct call that was stopped because it needed its event to be stored.
 func (c *Call) LackedRow() bool { return c.lackedRow.Load() }
 
-// ExpireAfter moves the end of the timeout, unless that has passed.
+// ExpireAfter makes the call time out after d from now. It does nothing if the call has already timed out or ended.
 func (c *Call) ExpireAfter(d time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -114,7 +120,8 @@ func (c *Call) ExpireAfter(d time.Duration) {
 	}
 }
 
-// expire cancels a handler's context, and frees its worker if it goes on all the same.
+// expire cancels the call's context at its timeout. If the handler ignores that and is still running after
+// sched.AbandonAfter, its worker is freed for other tasks and an error is logged.
 func (c *Call) expire() {
 	c.cancel(fault.ErrTimeout)
 	time.AfterFunc(sched.AbandonAfter, func() {
@@ -125,14 +132,16 @@ func (c *Call) expire() {
 	})
 }
 
-// Fails tells the observer, with the end of the call, that the handler has ended its execution as failed.
+// MarkFailed records that the handler has ended its execution as failed, although it returned no error. [Call.End]
+// reports that to the observer.
 func (c *Call) MarkFailed(reason string) {
 	if c.observed != nil {
 		c.observed.Err, c.observed.Final = errors.New(reason), true
 	}
 }
 
-// End returns the handler's error, with the reason if its context has ended.
+// End ends the call: it stops the timeout, tells the observer and cancels the context. err is the handler's error. End
+// returns it, with the cause added if the context had already ended.
 func (c *Call) End(err error) error {
 	c.task.call.Store(nil)
 	c.mu.Lock()

@@ -2,14 +2,17 @@ package invoke
 
 import "context"
 
-// This file lets the fleet's own methods find out that the application's code calls them, and for which execution.
+// Some methods of the fleet, such as Erase, must know whether a handler, turn or publisher is calling them, and for
+// which execution. This file finds that out from their context.
 
 type publisherKey struct{}
 
-// Delivery returns the context for a publisher. [Behind] finds the call in it, but it offers nothing that a handler's does.
+// PublisherContext returns the context for a publisher. [Behind] finds the call in it, but [CallOf] does not, so a
+// publisher cannot use the functions that are meant for handlers.
 func (c *Call) PublisherContext() context.Context { return context.WithValue(c.Ctx, publisherKey{}, c) }
 
-// Behind returns the call of the handler, turn or publisher that ctx is derived from, or nil if there is none that still runs.
+// Behind returns the running call of the handler, turn or publisher that ctx is derived from. It returns nil if there
+// is no such call, or if the call has ended.
 func Behind(ctx context.Context) *Call {
 	c := CallOf(ctx)
 	if c == nil {
@@ -21,8 +24,9 @@ func Behind(ctx context.Context) *Call {
 	return c
 }
 
-// Execution returns the definition and the id for which it runs.
+// Execution returns the definition and the id of the call's execution.
 func (c *Call) Execution() (definition, id string) { return c.task.Scheduled.Definition, c.task.ID }
 
-// RequireStoredEvent stops a direct call with an error, after which that goes through the inbox. Other calls get nil.
+// RequireStoredEvent returns nil if the call's event is stored in the inbox. A direct call is stopped with an error
+// instead, and its event then goes through the inbox.
 func (c *Call) RequireStoredEvent() error { return c.stopIfDirect() }

@@ -13,22 +13,27 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A request is an effect that a handler asks its commit for, such as a send, a timer or a label. A later attempt skips
-// the work behind a checkpoint, and would lose the requests of that work. So this file stores the requests with the
-// checkpoint ("keeps" them), and adds them to the attempt that reads the checkpoint ("gives them back"). Package asked
-// has the rules, and package bundles has the stored format: bundles, links and the shelf.
+// A request is an effect that a handler adds to its commit, such as a send, a timer or a label. A retry skips the work
+// that a checkpoint covers, and would lose the requests of that work. This file therefore stores the requests with the
+// checkpoint, and restores them in the attempt that reads the checkpoint. Package asked decides which requests belong
+// to which checkpoint.
 //
-// The requests are not committed with the checkpoint, because that would leave the writes of a job which then fails
-// for good. Those of a workflow's step are kept beside its cursors. Earlier releases ignore both, and lose the
-// requests if they finish the work.
+// Package bundles has the stored format. A bundle holds the requests of one result, or one page of a cursor: the
+// requests made between two saves. A cursor's revision contains a link, which identifies its latest bundle, and each
+// bundle links to the one before it. The shelf is all bundles of an event.
+//
+// The requests do not take effect with the checkpoint, because a job that later fails permanently must leave no writes.
+// The requests of a workflow's step are stored next to its cursors: see step_cursors.go. Earlier releases ignore both
+// formats, and lose the requests if they finish the work.
 
 const (
+	// maxPartBytes limits one row of a bundle. A larger bundle is split into several rows.
 	maxPartBytes = 256 << 10
-	// maxShelfBytes is well above what one commit can carry.
+	// maxShelfBytes limits all bundles of an event. It is well above what one commit can carry.
 	maxShelfBytes = 128 << 20
 )
 
-// memoIn is the value of memoKey.
+// memoScope is the context value that identifies the Memo whose function is running, and the attempt that called it.
 type memoScope struct {
 	code *Code
 	memo *asked.Memo
@@ -45,17 +50,19 @@ func (c *Code) memoOf(ctx context.Context) *asked.Memo {
 	return nil
 }
 
-// Enter returns the context for the function of a Memo. Call leave on the same goroutine when that has ended.
+// Enter begins the function of the Memo name, and returns the context for it. Requests made with that context are
+// stored with the Memo's result. Call leave on the same goroutine when the function has ended.
 func (j *Journal) Enter(ctx context.Context, name string) (memoCtx context.Context, leave func()) {
 	code := &j.call.code
 	m := code.ledger.Enter(name, stream.NewToken(), code.memoOf(ctx))
 	return context.WithValue(ctx, memoKey{}, memoScope{code, m}), func() { code.ledger.Leave(m) }
 }
 
-// isFallback reports whether the journal is that of OnFailure.
+// isOnFailure reports whether the running handler is OnFailure. It shares its event's checkpoints with the handler that
+// has failed.
 func (j *Journal) isOnFailure() bool { return lifecycle.IsExhausted(&j.event) }
 
-// restoreResult gives back what the function of a Memo has asked for.
+// restoreResultRequests adds the requests that are stored with the result of a Memo to this attempt.
 func (j *Journal) restoreResultRequests(ctx context.Context, result store.Checkpoint) {
 	j.mu.Lock()
 	stored := j.shelf.OfResult(result)
@@ -68,8 +75,9 @@ func (j *Journal) restoreResultRequests(ctx context.Context, result store.Checkp
 	code.ledger.Restore(items, code.memoOf(ctx))
 }
 
-// Recall returns the value of the checkpoint with a name, and gives back the requests that the checkpoint keeps.
-// OnFailure gets none of the handler's requests, since the handler has failed for good.
+// Recall returns the value of the checkpoint name. If the attempt has not used that name before, Recall also adds the
+// requests that are stored with the checkpoint to the attempt. OnFailure gets none of the failed handler's requests,
+// because those must not take effect.
 func (j *Journal) Recall(ctx context.Context, name string) (text string, found bool, err error) {
 	j.semaphore <- struct{}{}
 	defer func() { <-j.semaphore }()
@@ -95,6 +103,7 @@ func (j *Journal) Recall(ctx context.Context, name string) (text string, found b
 	return stored.Value, found, nil
 }
 
+// requestsOf returns the requests that are stored with c. OnFailure and the ordinary handler each get only their own.
 func (j *Journal) requestsOf(c store.Checkpoint) (items []asked.Item, _ error) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -107,7 +116,8 @@ func (j *Journal) requestsOf(c store.Checkpoint) (items []asked.Item, _ error) {
 	return items, err
 }
 
-// keepForResult stores what the function of a Memo has asked for, and reports whether there was anything.
+// saveResultRequests stores the requests that the function of the Memo m has made, as the bundle for the result text.
+// It reports whether there were any.
 func (j *Journal) saveResultRequests(m *asked.Memo, name, text string) (kept bool, err error) {
 	items, err := j.call.code.ledger.Keep(m)
 	if err != nil {
@@ -124,15 +134,18 @@ func (j *Journal) saveResultRequests(m *asked.Memo, name, text string) (kept boo
 	return len(items) > 0, j.saveBundle(&bundles.Bundle{Name: name, Digest: bundles.DigestOf(text), Items: items})
 }
 
-// keepForCursor stores page, the requests made since the previous cursor, and returns the link for the cursor that
-// replaces last. The caller holds the semaphore j.turn.
+// saveCursorRequests stores page, the requests made since the previous cursor, as a bundle. It returns the link for the
+// cursor that replaces last. The caller holds j.semaphore.
 func (j *Journal) saveCursorRequests(last store.Checkpoint, name string, page []asked.Item) (link int64, err error) {
 	previousLink := j.cursorLinks[name]
-	j.cursorLinks[name] = previousLink // from now on Recall has nothing to give back
+	// Make sure that the name has an entry. That marks it as used, so a later Recall restores nothing.
+	j.cursorLinks[name] = previousLink
+	// An empty page needs no bundle, unless the stored cursor has a higher link, which the new cursor must exceed.
 	if len(page) == 0 && previousLink >= bundles.LinkOf(last.Revision) {
 		return previousLink, nil
 	}
-	// The gap makes it unlikely that an attempt which has lost its lease takes the same link.
+	// An attempt that has lost its lease may still be writing. The random gap makes it unlikely that both choose the
+	// same link.
 	const maxGap = 1 << 10
 	j.mu.Lock()
 	link = max(j.shelf.LastLink, bundles.LinkOf(last.Revision)) + 1 + rand.Int64N(maxGap)
@@ -146,6 +159,7 @@ func (j *Journal) saveCursorRequests(last store.Checkpoint, name string, page []
 	return link, nil
 }
 
+// saveBundle checks the requests in b, and writes b as one or more rows among the event's checkpoints.
 func (j *Journal) saveBundle(b *bundles.Bundle) error {
 	t := j.call.task
 	if err := checkRequests(t.Process.Store.Sync(), b.Items); err != nil {
@@ -175,8 +189,8 @@ func (j *Journal) saveBundle(b *bundles.Bundle) error {
 	return nil
 }
 
-// checkRequests finds labels and events that the store would refuse. Every later attempt would get such a request back
-// from the checkpoint, so not even corrected code could commit.
+// checkRequests returns an error if the store would refuse one of the labels or events in items. Such a request must
+// not be stored with a checkpoint: every later attempt would restore it, so not even corrected code could commit.
 func checkRequests(s *store.Store, items []asked.Item) error {
 	var labels []store.Label
 	var sends []store.Send

@@ -21,9 +21,13 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Checkpoints are written apart from the step's commit, and only while their event's row exists. A trigger deletes
-// them with that row (store/schema_checkpoints.go), so no code that removes events has to know of them. A handler
-// that reads its checkpoints when the row is gone is stopped, since it would take finished work for undone.
+// A checkpoint lets the retry of a handler skip work that is already done. There are two kinds. A result is written
+// once, by fleet.Memo, and has the revision 0. A cursor is replaced by each call of fleet.Progress, and has a positive
+// revision.
+//
+// Checkpoints are written separately from the step's commit, and only while their event's row exists. A trigger deletes
+// them with that row (store/schema_checkpoints.go), so the code that removes events need not know about them. If the
+// row is gone when a handler reads its checkpoints, the handler is stopped, because it would repeat finished work.
 
 const (
 	maxCheckpointName  = 200
@@ -38,27 +42,31 @@ var (
 	errNameMixed  = fault.Permanent(&store.InvalidError{Field: "name", Reason: "is used by both Memo and Progress"})
 )
 
-// Journal is the checkpoints of an event, as one call of its handler sees them.
+// Journal holds the checkpoints of one event during one call of its handler. It is unrelated to the journal of a
+// workflow run, which is in package runlog.
 type Journal struct {
 	call  *Call
 	event store.InboxEntry
 
-	// turn is held to load, and to store a cursor. Waiting for a mutex would stop fake time.
+	// semaphore is held while the checkpoints are loaded, and while a cursor is read or stored. It guards the three
+	// fields below. It is a channel because it is held during requests, and waiting for a mutex would stop fake time in
+	// tests.
 	semaphore   chan struct{}
-	superseded  bool             // a later attempt stores the cursors
-	cursorLinks map[string]int64 // of the cursors that this attempt has used, to what it has asked for
+	superseded  bool             // a later attempt has taken over, so this one may store no more cursors
+	cursorLinks map[string]int64 // for each cursor that this attempt has used, the link to its stored requests
 	recalled    map[string]bool
 
 	mu          sync.Mutex
-	stored      map[string]store.Checkpoint // nil until loaded
-	claimed     map[string]bool             // by Memo
-	sizes       map[string]int              // of what is stored or on its way
-	totalBytes  int                         // their sum
-	cursorCount int64                       // the highest of a cursor
+	stored      map[string]store.Checkpoint // the checkpoints by name; nil until they are loaded
+	claimed     map[string]bool             // the names that Memo has used in this attempt
+	sizes       map[string]int              // the size of each checkpoint that is stored or being stored
+	totalBytes  int                         // the sum of sizes
+	cursorCount int64                       // the highest count in any cursor's revision: see bundles.CountOf
 	shelf       *bundles.Shelf
 }
 
-// JournalOf checks the name of a checkpoint and returns the handler's journal, loaded.
+// JournalOf returns the checkpoints of the handler that ctx belongs to, and loads them on first use. It fails if name
+// is not a valid name for a checkpoint, or if ctx does not belong to a running handler or job.
 func JournalOf(ctx context.Context, name string) (*Journal, error) {
 	c := CallOf(ctx)
 	if c == nil || c.task.call.Load() != c {
@@ -80,6 +88,7 @@ func JournalOf(ctx context.Context, name string) (*Journal, error) {
 	return j, j.load()
 }
 
+// checkName returns a permanent error unless name is a valid name for a checkpoint of the application.
 func checkName(name string) error {
 	if strings.HasPrefix(name, record.KeptPrefix) {
 		return fault.Permanent(&store.InvalidError{Field: "name", Reason: "is reserved"})
@@ -87,6 +96,8 @@ func checkName(name string) error {
 	return fault.Permanent(names.Check("name", name, maxCheckpointName))
 }
 
+// load reads the event's checkpoints, unless that has been done, and tells the attempt's ledger which requests are
+// stored with them.
 func (j *Journal) load() error {
 	j.semaphore <- struct{}{}
 	defer func() { <-j.semaphore }()
@@ -106,7 +117,8 @@ func (j *Journal) load() error {
 	return nil
 }
 
-// read returns the event's checkpoints, and what they keep.
+// read reads the event's rows from the database. It returns the checkpoints themselves, and a shelf with the requests
+// that are stored with them.
 func (j *Journal) read() (checkpoints []store.Checkpoint, _ *bundles.Shelf, _ error) {
 	t := j.call.task
 	var rows, bundleRows []store.Checkpoint
@@ -131,12 +143,12 @@ func (j *Journal) read() (checkpoints []store.Checkpoint, _ *bundles.Shelf, _ er
 	return checkpoints, shelf, nil
 }
 
-// request repeats a request while the handler's context lives. The first try is made even after its
-// end, because a result that has been paid for is worth storing.
+// retryRequest calls try, a database request, until it succeeds, fails permanently, or the handler's context ends. The
+// first try is made even if the context has already ended, because a result that has been computed is worth storing.
 func (j *Journal) retryRequest(try func() error) error {
 	for pauses := retry.Pauses(); ; {
 		switch err := try(); {
-		case errors.Is(err, store.ErrGone): // it was discarded, or handled elsewhere
+		case errors.Is(err, store.ErrGone): // The event was discarded, or handled by another process.
 			j.call.cancel(fault.ErrStopped)
 			return fmt.Errorf("%w: %w", fault.ErrStopped, err)
 		case errors.Is(err, store.ErrInvalid):
@@ -155,10 +167,10 @@ func (j *Journal) retryRequest(try func() error) error {
 // Key returns the idempotency key of a checkpoint.
 func (j *Journal) Key(name string) string { return j.event.Event.ID + "/" + name }
 
-// RestartTimeout gives the handler its whole timeout again, unless that has passed.
+// RestartTimeout gives the handler its whole timeout again, unless it has already timed out.
 func (j *Journal) RestartTimeout() { j.call.ExpireAfter(j.call.Timeout) }
 
-// LookUp returns what is stored under a name.
+// LookUp returns the checkpoint with the given name from memory.
 func (j *Journal) LookUp(name string) (store.Checkpoint, bool) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -166,6 +178,7 @@ func (j *Journal) LookUp(name string) (store.Checkpoint, bool) {
 	return c, found
 }
 
+// noteStored records in memory that the database has the checkpoint c.
 func (j *Journal) noteStored(c store.Checkpoint) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -174,7 +187,8 @@ func (j *Journal) noteStored(c store.Checkpoint) {
 	j.resize(c.Name, len(c.Value))
 }
 
-// Claim takes a name for Memo, returns its result, and gives back what that keeps. If there is none, the function may run.
+// Claim reserves name for one call of fleet.Memo. If a result is stored under the name, Claim returns it, and adds the
+// requests that were stored with it to this attempt. Otherwise the caller may run the Memo's function.
 func (j *Journal) Claim(ctx context.Context, name string) (text string, found bool, err error) {
 	text, found, err = j.claim(ctx, name)
 	if found {
@@ -183,8 +197,10 @@ func (j *Journal) Claim(ctx context.Context, name string) (text string, found bo
 	return text, found, err
 }
 
+// claim is [Journal.Claim] without restoring the requests.
 func (j *Journal) claim(ctx context.Context, name string) (text string, found bool, err error) {
-	if t := j.call.task; !t.Host.Entitled() { // another process may have stored what this journal lacks
+	// If another process has taken over, it may have stored a result that this journal does not have.
+	if t := j.call.task; !t.Host.Entitled() {
 		t.Cancel()
 		return "", false, fault.ErrStopped
 	}
@@ -199,6 +215,7 @@ func (j *Journal) claim(ctx context.Context, name string) (text string, found bo
 	case !found && ctx.Err() != nil:
 		return "", false, context.Cause(ctx)
 	case !found:
+		// Check the limits before the function does its work. The result's real size is not known yet.
 		if err := j.reserve(name, 1); err != nil {
 			return "", false, err
 		}
@@ -207,7 +224,7 @@ func (j *Journal) claim(ctx context.Context, name string) (text string, found bo
 	return c.Value, found, nil
 }
 
-// ReleaseUnlessStored lets a handler try a name again that has failed.
+// ReleaseUnlessStored undoes [Journal.Claim] if no result was stored, so that the handler can try a failed Memo again.
 func (j *Journal) ReleaseUnlessStored(name string) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -218,7 +235,9 @@ func (j *Journal) ReleaseUnlessStored(name string) {
 	}
 }
 
-// SaveResult returns the result that was stored first. within is the context from [Journal.Enter].
+// SaveResult stores text as the result of the Memo name, together with the requests that the Memo's function has made.
+// The first result to be stored wins, so if another attempt was faster, SaveResult returns that attempt's result.
+// memoCtx is the context from [Journal.Enter].
 func (j *Journal) SaveResult(memoCtx context.Context, name, text string) (string, error) {
 	hasRequests, err := j.saveResultRequests(j.call.code.memoOf(memoCtx), name, text)
 	if err != nil {
@@ -232,13 +251,16 @@ func (j *Journal) SaveResult(memoCtx context.Context, name, text string) (string
 		return "", errNameMixed
 	case winner.Value == text:
 		return text, nil
-	case hasRequests: // the step has the requests for a result that has lost, so the next attempt has to begin afresh
+	// Another attempt's result has won, but the step already has the requests that belong to ours. They cannot be taken
+	// back, so a new attempt has to start over.
+	case hasRequests:
 		j.call.task.Cancel()
 		return "", fault.ErrStopped
 	}
+	// Another attempt's result has won, and ours made no requests. Adopt that result with its requests.
 	_, current, err := j.read()
 	if err != nil {
-		j.call.task.Cancel() // the step lacks what the stored result may keep
+		j.call.task.Cancel() // The step must not commit without those requests.
 		return "", err
 	}
 	j.mu.Lock()
@@ -248,7 +270,8 @@ func (j *Journal) SaveResult(memoCtx context.Context, name, text string) (string
 	return winner.Value, nil
 }
 
-// SaveCursor replaces the cursor of a name.
+// SaveCursor stores text as the cursor name, together with the requests that were made since the previous cursor. It
+// fails with fault.ErrStopped if a later attempt has taken over.
 func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
 	j.semaphore <- struct{}{}
 	defer func() { <-j.semaphore }()
@@ -269,7 +292,7 @@ func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
 		if err != nil {
 			return err
 		}
-		page = nil
+		page = nil // The page is stored now, and must not be stored again in the next round.
 		j.mu.Lock()
 		count := j.cursorCount + 1
 		j.mu.Unlock()
@@ -284,7 +307,9 @@ func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
 			}
 			return nil
 		}
-		// Another attempt has written: an earlier one whose request came late, or this one's successor.
+		// Another attempt has written the cursor. If this task is still entitled to the execution, that was a late
+		// request of an earlier attempt, and the loop tries again with a higher revision. Otherwise a later attempt has
+		// taken over.
 		if t := j.call.task; !t.Host.Entitled() {
 			t.Cancel()
 			j.superseded = true
@@ -293,8 +318,11 @@ func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
 	return fault.ErrStopped
 }
 
-// confirmIfUnmoved reports whether the code has read a cursor, and that has this value already. It lets a retry skip no more
-// than before, so the page goes on. The write only finds out whether the event is still this attempt's. The turn is held.
+// confirmIfUnmoved handles a save that does not move the cursor: the code has read the cursor, and text is its stored
+// value. Such a save lets a retry skip no more work than before, so the requests since the last cursor must not be
+// stored with it. The unchanged cursor is still written, to find out whether this attempt still has the event.
+//
+// It reports whether the save was handled in this way. The caller holds j.semaphore.
 func (j *Journal) confirmIfUnmoved(name, text string) (isUnmoved bool, err error) {
 	last, _ := j.LookUp(name)
 	hasValue := last.Revision != 0 && last.Value == text
@@ -305,6 +333,8 @@ func (j *Journal) confirmIfUnmoved(name, text string) (isUnmoved bool, err error
 	return stored == last, err
 }
 
+// save writes c within the limits, and returns the checkpoint that the database has afterwards. That is not c if
+// another attempt's write has won.
 func (j *Journal) save(c store.Checkpoint) (stored store.Checkpoint, err error) {
 	j.mu.Lock()
 	err = j.reserve(c.Name, len(c.Value))
@@ -323,7 +353,8 @@ func (j *Journal) save(c store.Checkpoint) (stored store.Checkpoint, err error) 
 	return stored, err
 }
 
-// reserve makes room for a value. It is called with mu held, and so is resize.
+// reserve counts a checkpoint of the given size against the event's limits, or fails if it would exceed one. The caller
+// holds j.mu.
 func (j *Journal) reserve(name string, size int) error {
 	switch before, known := j.sizes[name]; {
 	case size > maxCheckpointBytes:
@@ -337,23 +368,27 @@ func (j *Journal) reserve(name string, size int) error {
 	return nil
 }
 
+// aboveLimit returns the permanent error for a size or number n that exceeds its limit.
 func aboveLimit(field string, n, limit int) error {
 	return fault.Permanent(&store.InvalidError{Field: field, Reason: fmt.Sprintf("is %d, above the limit of %d", n, limit), TooLarge: true})
 }
 
+// resize sets the size that is counted for the checkpoint name. The caller holds j.mu.
 func (j *Journal) resize(name string, size int) {
 	j.totalBytes += size - j.sizes[name]
 	j.sizes[name] = size
 }
 
-// Cursors keep how far code has come: in the [Journal] of a handler, or in the entry of a workflow's step.
+// Cursors stores how far the application's code has come, for fleet.Progress and fleet.Recall. A handler's cursors are
+// in its [Journal], and those of a workflow's step are in the step's [StepEntry].
 type Cursors interface {
 	RestartTimeout()
 	SaveCursor(ctx context.Context, name, text string) error
 	Recall(ctx context.Context, name string) (text string, found bool, err error)
 }
 
-// CursorsOf is [JournalOf] that also serves the steps of workflows.
+// CursorsOf returns the cursors of the handler or workflow step that ctx belongs to. It fails if name is not a valid
+// name for a checkpoint.
 func CursorsOf(ctx context.Context, name string) (Cursors, error) {
 	entry, inStep := ctx.Value(StepEntryKey{}).(StepEntry)
 	if !inStep || !CallOf(ctx).InRun {
@@ -367,17 +402,17 @@ func CursorsOf(ctx context.Context, name string) (Cursors, error) {
 	return code.cursors, code.cursorsErr
 }
 
-// EncodeCheckpoint refuses a value that would not decode to the same again.
+// EncodeCheckpoint encodes value as JSON. It refuses a value that would not decode to the same value again.
 func EncodeCheckpoint[T any](value T) (string, error) {
 	text, err := statejson.New(reflect.TypeFor[T]()).Encode("{}", new(string), &value)
 	return text, fault.Permanent(err)
 }
 
-// DecodeCheckpoint returns the value of a stored one.
+// DecodeCheckpoint decodes text, the stored value of the checkpoint name.
 func DecodeCheckpoint[T any](name, text string) (T, error) {
 	var value, zero T
 	var compact bytes.Buffer
-	err := json.Compact(&compact, []byte(text)) // anybody may have written the row
+	err := json.Compact(&compact, []byte(text)) // Another program may have written the row, with any whitespace.
 	if err == nil {
 		err = strictjson.Unmarshal(compact.String(), &value)
 	}
@@ -387,7 +422,7 @@ func DecodeCheckpoint[T any](name, text string) (T, error) {
 	return value, nil
 }
 
-// CheckpointError adds the name to an error.
+// CheckpointError adds the checkpoint's name to err.
 func CheckpointError(name string, err error) error {
 	return fmt.Errorf("checkpoint %.200q: %w", name, err)
 }

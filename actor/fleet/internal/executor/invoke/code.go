@@ -13,35 +13,37 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Work converts to fleet.Work.
+// Work has the same fields as fleet.Work, so that it can be converted to that type.
 type Work struct {
 	Definition, ID, Kind, Step, Key string
 	Attempt                         int
 }
 
-// Code is one attempt of a handler, a job or a workflow's step. It is also the context that the attempt gets.
+// Code is one attempt of the application's code: of a handler, a job's function or a workflow's step. It is also the
+// context that the code receives, which is how functions such as fleet.Exec find the attempt.
 type Code struct {
 	context.Context
-	// Call is that of the handler, or of the step's turn.
+	// Call is the handler's call, or for a workflow's step the call of its turn.
 	Call *Call
 
-	stepName, key string // the name is a step's
+	stepName, key string // the name of a workflow's step, if it is one, and the idempotency key
 	attempt       int
-	streamToken   attemptToken // of what it emits
-	ledger        asked.Ledger
-	sentTo        atomic.Pointer[string] // see NoteSend
+	streamToken   attemptToken           // identifies this attempt in the entries that it emits
+	ledger        asked.Ledger           // the effects that the attempt has requested, for its checkpoints
+	sentTo        atomic.Pointer[string] // the definition of the latest send outside the commit: see NoteSend
 
-	// A step's cursors are made when it first uses one.
+	// The cursors of a workflow's step are created when it first uses one.
 	cursorsOnce sync.Once
 	cursors     *stepCursors
 	cursorsErr  error
 
 	mu   sync.Mutex
-	step *effects.Step // takes what it asks for; nil once it has returned
+	step *effects.Step // collects the effects that the code requests; nil once the code has returned
 }
 
 type codeKey struct{}
 
+// Value implements [context.Context], and lets [CodeOf] and [CallOf] find the attempt and its call.
 func (c *Code) Value(key any) any {
 	switch key {
 	case codeKey{}:
@@ -52,26 +54,28 @@ func (c *Code) Value(key any) any {
 	return c.Context.Value(key)
 }
 
-// CodeOf returns the attempt that ctx is derived from, or nil. It may have returned.
+// CodeOf returns the attempt that ctx is derived from, or nil. The attempt may have returned.
 func CodeOf(ctx context.Context) *Code {
 	c, _ := ctx.Value(codeKey{}).(*Code)
 	return c
 }
 
-// Work describes the attempt. It is zero for nil.
+// Work describes the attempt for fleet.Current. It returns the zero value if c is nil.
 func (c *Code) Work() Work {
 	if c == nil {
 		return Work{}
 	}
 	t, kind := c.Call.task, c.Call.Event.Event.Kind
-	if c.Call.InRun { // not whatever has woken it
+	// A step reports the kind of its run's start, whichever event has caused the turn.
+	if c.Call.InRun {
 		kind = record.StartKind
 	}
 	return Work{Definition: t.Scheduled.Definition, ID: t.ID, Kind: kind, Step: c.stepName, Key: c.key, Attempt: c.attempt}
 }
 
-// OwnStarts returns the numbers of the starts that end with the job that ctx belongs to: the job's own, and that of a
-// unique send which it has merged. Both are 0 unless that job is running at the given id.
+// OwnStarts returns the sequence numbers of the start events that the commit of the job in ctx will remove. own is the
+// job's start, and merged is the duplicate that a unique job has merged, or 0. Both are 0 unless that job is running at
+// the given id.
 func OwnStarts(ctx context.Context, id string) (own, merged int64) {
 	c := CodeOf(ctx)
 	if c == nil {
@@ -88,18 +92,20 @@ func OwnStarts(ctx context.Context, id string) (own, merged int64) {
 	return c.Call.Event.Seq, merged
 }
 
-// Func is the application's code. What it asks for goes into the step.
+// Func is the application's code. It records the effects that it requests in s.
 type Func func(ctx context.Context, s *effects.Step) error
 
-// RunHandler calls the handler of the call's event within its middleware.
+// RunHandler calls do, the handler of the call's event, inside its middleware.
 func (c *Call) RunHandler(middleware []Middleware, s *effects.Step, do Func) error {
 	c.code = Code{Context: c.Ctx, Call: c, key: s.Event.ID, attempt: s.Attempt - c.Event.ExhaustedAfter, step: s}
 	return c.code.run(middleware, do)
 }
 
-// RunStep calls one attempt of a workflow's step within its middleware. Several may run at once, each with a step
-// of its own from [effects.Step.Aside]. ctx is derived from [Call.Scope]. If the result is nil, s.Commit holds what the
-// attempt has asked for, to be joined to the commit that stores its outcome.
+// RunStep calls do, one attempt of a workflow's step, inside its middleware. Several steps may run at once, each with
+// its own s from [effects.Step.Aside]. ctx must be derived from [Call.HandlerContext].
+//
+// If RunStep returns nil, s.Commit holds the effects that the attempt has requested. The caller adds them to the commit
+// that stores the step's outcome.
 func (c *Call) RunStep(ctx context.Context, middleware []Middleware, name string, attempt int, s *effects.Step, do Func) error {
 	code := &Code{Context: ctx, Call: c, stepName: name, key: s.Event.ID, attempt: attempt, step: s}
 	if err := code.run(middleware, do); err != nil {
@@ -108,6 +114,8 @@ func (c *Call) RunStep(ctx context.Context, middleware []Middleware, name string
 	return s.Err
 }
 
+// run calls do inside its middleware. After a success it merges the attempt's requests with those restored from
+// checkpoints, and logs any warnings.
 func (c *Code) run(middleware []Middleware, do Func) error {
 	s := c.step
 	s.Ledger = &c.ledger
@@ -120,6 +128,8 @@ func (c *Code) run(middleware []Middleware, do Func) error {
 	return nil
 }
 
+// callAndDetach calls do inside its middleware, and then detaches the step from c, even after a panic. A goroutine that
+// outlives the code can then no longer change the commit.
 func (c *Code) callAndDetach(middleware []Middleware, do Func) error {
 	defer func() {
 		c.mu.Lock()
@@ -134,8 +144,9 @@ func (c *Code) callAndDetach(middleware []Middleware, do Func) error {
 
 var errNoCode = &store.InvalidError{Field: "ctx", Reason: "does not belong to a handler, job or step that runs"}
 
-// Ask adds to the commit of the code that ctx belongs to. An error also fails that attempt, so that it is
-// not stored without a part.
+// Ask calls add with the step of the running code that ctx belongs to, so that add can request effects. If that fails,
+// the error also fails the attempt, even if the code ignores it. An attempt is therefore never committed with some of
+// its effects missing.
 func Ask(ctx context.Context, add func(*effects.Step)) error {
 	c := CodeOf(ctx)
 	if c == nil {
@@ -151,7 +162,8 @@ func Ask(ctx context.Context, add func(*effects.Step)) error {
 	return c.step.Checked(add)
 }
 
-// Send is Ask for an event that p has made, or has failed to make. once is its key.
+// Send adds the event e to the commit of the running code that ctx belongs to, as [Ask] does. p is the process that has
+// built e, once is e's Once key if it has one, and err is the error from building e.
 func Send(ctx context.Context, p *process.Process, e store.Send, once string, err error) error {
 	return Ask(ctx, func(s *effects.Step) {
 		switch {

@@ -10,10 +10,10 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Loss is a way in which an event, or the work that was done for it, comes to nothing. Its value is what the log says.
+// Loss is a reason why an event, or the work that was done for it, has no effect. Its value is the log message.
 type Loss string
 
-// The losses.
+// The reasons that a [DropLog] reports.
 const (
 	Stray           Loss = "fleet: events are dropped whose executions have finished or were never there; WithStraysParked keeps them"
 	LeftPath        Loss = "flow: a run leaves the path of its journal, and may repeat or miss work; flow.WithVersion prevents that"
@@ -28,8 +28,8 @@ const (
 		"Pause lets running work finish, and an idempotency key makes the repetition harmless"
 )
 
-// DropLog counts every loss: the first one of a definition is logged at once, and those of the following minute in
-// one line.
+// DropLog logs lost events without flooding the log. For each definition and [Loss], the first event is logged at once,
+// and the events of the following minute are logged together in one line.
 type DropLog struct {
 	mu      sync.Mutex
 	windows map[dropKey]*dropWindow
@@ -40,22 +40,24 @@ type dropKey struct {
 	loss       Loss
 }
 
+// dropWindow collects the events with one dropKey during one minute.
 type dropWindow struct {
 	log   *slog.Logger
-	timer *time.Timer
-	seen  map[lostEvent]bool // an event comes again if its removal fails
-	ids   []string           // of the executions of those that are not logged yet
-	kind  string             // of the last one
-	attrs []any              // of the last one
+	timer *time.Timer        // closes the window
+	seen  map[lostEvent]bool // avoids counting an event twice, as when its removal fails
+	ids   []string           // the execution ids of the events that have not been logged yet
+	kind  string             // the kind of the latest event
+	attrs []any              // the log attributes of the latest event
 }
 
-// dropped identifies an event. A message that a run has not received has no number any more.
+// lostEvent identifies an event. The sequence number is not enough, because a message that a run has stored but never
+// received no longer has one.
 type lostEvent struct {
 	seq              int64
 	execution, event string
 }
 
-// Add counts the loss of an event. attrs are further attributes for the log.
+// Add records that e is lost. attrs are further attributes for the log.
 func (d *DropLog) Add(log *slog.Logger, e *store.InboxEntry, loss Loss, attrs ...any) {
 	key := dropKey{e.DefinitionID, loss}
 	d.mu.Lock()
@@ -83,7 +85,7 @@ func (d *DropLog) Add(log *slog.Logger, e *store.InboxEntry, loss Loss, attrs ..
 	}
 }
 
-// Flush logs what is left.
+// Flush logs all losses that have not been logged yet.
 func (d *DropLog) Flush() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -92,7 +94,7 @@ func (d *DropLog) Flush() {
 	}
 }
 
-// end is called with the lock held.
+// closeWindow logs the remaining losses of a window, and removes the window. The caller holds d.mu.
 func (d *DropLog) closeWindow(key dropKey) {
 	if w := d.windows[key]; w != nil {
 		w.timer.Stop()
@@ -101,12 +103,13 @@ func (d *DropLog) closeWindow(key dropKey) {
 	}
 }
 
+// report logs the events that the window has collected since its last report, in one line.
 func (w *dropWindow) report(key dropKey) {
 	if len(w.ids) == 0 {
 		return
 	}
 	level := slog.LevelWarn
-	if key.loss == Withdrawn { // somebody has asked for that
+	if key.loss == Withdrawn { // A cancellation was requested, so this loss is expected.
 		level = slog.LevelInfo
 	}
 	log := w.log.With("definition", key.definition, "kind", w.kind).With(w.attrs...)

@@ -21,13 +21,15 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// emitter is the stream of an execution, as one call of its handler writes it. The steps of a turn share it.
+// emitter writes the execution's stream for one call. All steps of a workflow's turn share it.
 type emitter struct {
-	semaphore chan struct{} // is held to write. Waiting for a mutex would stop fake time
+	// semaphore is held during a write. It is a channel because waiting for a mutex would stop fake time in tests.
+	semaphore chan struct{}
 	stream.Writer
 }
 
-// source is one attempt of the code that emits.
+// attemptToken identifies one attempt in the entries of a stream, so that readers can tell a retry's entries from
+// earlier ones. It is generated on first use.
 type attemptToken struct {
 	once  sync.Once
 	value string
@@ -40,7 +42,7 @@ func (s *attemptToken) token() string {
 
 var errUnrecorded = &store.InvalidError{Field: "ctx", Reason: "belongs to a job with WithoutRecord, which has no stream"}
 
-// Emit is fleet.Emit.
+// Emit implements fleet.Emit. It appends value to the execution's stream at once, without waiting for the commit.
 func Emit[T any](ctx context.Context, value T) error {
 	code := CodeOf(ctx)
 	if code == nil || code.hasReturned() {
@@ -52,6 +54,7 @@ func Emit[T any](ctx context.Context, value T) error {
 	if err := code.Call.stopIfDirect(); err != nil {
 		return &engine.Error{Op: "emit", Outcome: engine.NotApplied, Err: err}
 	}
+	// An entry's key and token depend on the Memo or cursor that the code is working for, which the ledger knows.
 	from := code.ledger.Emit(code.memoOf(ctx))
 	entry, err := stream.Encode(code.key+from.Suffix, cmp.Or(from.Token, code.streamToken.token()), value)
 	if err != nil {
@@ -61,8 +64,9 @@ func Emit[T any](ctx context.Context, value T) error {
 	t.Process.CheckFields(t.Scheduled.Definition, t.ID, value)
 	a := &stream.Append{Entry: entry, Entitled: func() bool { return code.Err() == nil && !code.hasReturned() && t.Host.Entitled() }}
 	if err = code.appendToStream(ctx, a); err == nil {
+		// The first entry after a cursor may be a heading that a retry emits again, so the ledger remembers its digest.
 		if from.Opens {
-			text, _ := json.Marshal(value) // it has just been encoded
+			text, _ := json.Marshal(value) // This cannot fail, because stream.Encode has just encoded the value.
 			code.ledger.Opened(bundles.DigestOf(string(text)), code.memoOf(ctx))
 		}
 		return nil
@@ -74,10 +78,11 @@ func Emit[T any](ctx context.Context, value T) error {
 	return &engine.Error{Op: "emit", Outcome: outcome, Err: failure.Why(err)}
 }
 
-// takeBackLimit bounds the wait of [Call.TakeBack] in an outage.
+// takeBackTimeout limits how long [Call.TakeBack] waits during an outage.
 const takeBackTimeout = 30 * time.Second
 
-// TakeBack lets readers drop what steps of the call's turn have emitted. The call may have ended.
+// TakeBack retracts stream entries that unsuccessful steps of the call's turn have emitted, by appending entries that
+// tell readers to drop them. A failure is only logged. The call may have ended.
 func (c *Call) TakeBack(voids ...stream.Void) {
 	t := c.task
 	ctx, cancel := context.WithTimeout(t.Ctx, takeBackTimeout)
@@ -88,13 +93,15 @@ func (c *Call) TakeBack(voids ...stream.Void) {
 	}
 }
 
+// takeBack appends a retraction for each of voids that readers would still show.
 func (c *Call) takeBack(ctx context.Context, voids []stream.Void) error {
 	t := c.task
 	shown, err := stream.Shown(ctx, t.Process.Store.Sync(), t.ID, voids)
 	if err != nil {
 		return err
 	}
-	writer := &Code{Context: ctx, Call: c, step: new(effects.Step)} // the code of the steps has returned
+	// The attempts of the steps have returned and may no longer write, so a new Code writes the retractions.
+	writer := &Code{Context: ctx, Call: c, step: new(effects.Step)}
 	entitled := func() bool { return ctx.Err() == nil && t.Host.Entitled() }
 	for _, key := range shown {
 		if err := writer.appendToStream(ctx, &stream.Append{Entry: stream.EncodeVoid(key), Entitled: entitled}); err != nil {
@@ -110,9 +117,11 @@ func (c *Code) hasReturned() bool {
 	return c.step == nil
 }
 
-// emit tries until an entry is stored, or one of the two contexts has ended.
+// appendToStream stores the entry a, and retries while the database is unreachable. It gives up when ctx ends or the
+// attempt is over. If the event is gone or another attempt has taken over the stream, it also cancels the task.
 func (c *Code) appendToStream(ctx context.Context, a *stream.Append) error {
 	call, t := c.Call, c.Call.task
+	// The call's first entry creates the emitter. Parallel steps may race to do that.
 	if call.emitter.Load() == nil {
 		first := &emitter{make(chan struct{}, 1), stream.Writer{Store: t.Process.Store, Hub: &t.Process.Streams, Event: *call.Event, Parent: call.ChosenBy}}
 		if call.IsNewExecution && call.Event.Attempts == 0 {
@@ -130,13 +139,13 @@ func (c *Code) appendToStream(ctx context.Context, a *stream.Append) error {
 	}
 	err := e.Try(ctx, a)
 	if err == nil {
-		return nil // without making the pauses
+		return nil // The common case does not allocate a backoff.
 	}
 	for pauses := retry.Pauses(); err != nil; err = e.Try(ctx, a) {
 		switch {
 		case errors.Is(err, stream.ErrSuperseded) && (c.Err() != nil || c.hasReturned()):
 			return cmp.Or(context.Cause(c), fault.ErrStopped)
-		case errors.Is(err, stream.ErrSuperseded), errors.Is(err, store.ErrGone): // it is handled elsewhere, or was removed
+		case errors.Is(err, stream.ErrSuperseded), errors.Is(err, store.ErrGone): // The event is handled elsewhere, or was removed.
 			t.Cancel()
 			return fmt.Errorf("%w: %w", fault.ErrStopped, err)
 		case ctx.Err() != nil:
@@ -152,8 +161,10 @@ func (c *Code) appendToStream(ctx context.Context, a *stream.Append) error {
 	return nil
 }
 
-// SubmitHandled sends what the task's handlers have made. If they have emitted, it is a conflict once another attempt
-// has too: readers take the last attempt for the one that counts, and that one would be cut short.
+// SubmitHandled sends c, the commit of the task's handlers, without waiting for it.
+//
+// If the handlers have emitted, c is made to fail if another attempt has emitted since. Readers take the last attempt
+// in a stream for the one that counts, and this commit would cut that attempt short.
 func (t *Task) SubmitHandled(c *store.Commit) {
 	e, end := t.emitter.Load(), int64(0)
 	if e != nil {
@@ -161,14 +172,16 @@ func (t *Task) SubmitHandled(c *store.Commit) {
 		case e.semaphore <- struct{}{}:
 			end = e.End()
 			<-e.semaphore
-		default: // a goroutine that has outlived its handler
+		default: // A goroutine that has outlived its handler is writing. Do not wait for it.
 		}
 	}
 	hidden.Of(c).StreamEnd = end
 	t.Submitted = t.submit(c)
 }
 
-// AwaitHandled follows SubmitHandled, and returns what [Task.Commit] would.
+// AwaitHandled waits for the commit that [Task.SubmitHandled] has sent, and retries it as [Task.Commit] does. If the
+// commit was refused and another attempt may have emitted, it returns a conflict, so that the refusal does not count as
+// a failure of the event.
 func (t *Task) AwaitHandled(c *store.Commit) (store.Committed, error) {
 	e, end := t.emitter.Load(), hidden.Of(c).StreamEnd
 	committed, err := t.await(t.Submitted, c)

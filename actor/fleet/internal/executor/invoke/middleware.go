@@ -16,25 +16,27 @@ import (
 // Middleware is what fleet.WithMiddleware takes.
 type Middleware = func(ctx context.Context, next func(context.Context) error) error
 
-// The mistakes of a middleware.
+// These errors report a middleware that misuses next.
 var (
 	errSkipped      = fault.Permanent(errors.New("a middleware has returned nil without calling next"))
 	errCalledAgain  = fault.Permanent(errors.New("a middleware has called next twice, or after it returned"))
 	errOtherContext = fault.Permanent(errors.New("a middleware has given next a context that is not derived from its own"))
 )
 
-// layer is one call of a middleware. Whatever that does, the code within runs at most once, has ended when
-// the layer does, and succeeds only by itself.
+// middlewareCall is one call of a middleware. Whatever the middleware does, it guarantees three things: the inner code
+// runs at most once, it has ended when callMiddleware returns, and the attempt succeeds only if the inner code has
+// succeeded.
 type middlewareCall struct {
 	code  *Code
-	inner []Middleware
+	inner []Middleware // the middleware that next still has to call before do
 	do    Func
 
-	nextUsed atomic.Bool    // next was called, or it is too late for that
-	nextDone sync.WaitGroup // next, which may be on another goroutine
-	nextErr  error          // of next
+	nextUsed atomic.Bool    // next was called, or the middleware has returned without calling it
+	nextDone sync.WaitGroup // waits for next, which may run on another goroutine
+	nextErr  error          // the result of next
 }
 
+// callMiddleware calls the first middleware, with a next function that calls the remaining ones and then do.
 func (c *Code) callMiddleware(ctx context.Context, middleware []Middleware, do Func) (err error) {
 	l := &middlewareCall{code: c, inner: middleware[1:], do: do}
 	l.nextDone.Add(1)
@@ -44,6 +46,7 @@ func (c *Code) callMiddleware(ctx context.Context, middleware []Middleware, do F
 			return
 		}
 		l.nextDone.Wait()
+		// A middleware may replace the code's error, but it can neither hide a failure nor turn a wait into one.
 		if err == nil || makesEventWait(l.nextErr) {
 			err = l.nextErr
 		}
@@ -51,17 +54,19 @@ func (c *Code) callMiddleware(ctx context.Context, middleware []Middleware, do F
 	return middleware[0](ctx, l.next)
 }
 
-// isFleets reports whether an error is no failure of the code, but tells the fleet to let the event wait.
+// makesEventWait reports whether err is not a failure of the application's code, but makes the event wait: for the
+// database, or for a program that can handle it.
 func makesEventWait(err error) bool {
 	return err != nil && (fault.IsUnreachable(err) || errors.Is(err, record.ErrUnhandled))
 }
 
+// next is the function that the middleware receives. It calls the next middleware, or else the application's code.
 func (l *middlewareCall) next(ctx context.Context) error {
 	if l.nextUsed.Swap(true) {
 		return errCalledAgain
 	}
 	defer l.nextDone.Done()
-	l.nextErr = fault.ErrExited // unless it returns
+	l.nextErr = fault.ErrExited // This error stays if the code calls runtime.Goexit.
 	l.nextErr = fault.Safely(func() error {
 		switch c := l.code; {
 		case ctx == nil || CodeOf(ctx) != c:
@@ -75,7 +80,9 @@ func (l *middlewareCall) next(ctx context.Context) error {
 	return l.nextErr
 }
 
-// innermost calls the code itself, whose events carry the values that its middleware has left in ctx.
+// callInnermost calls the application's code inside all of its middleware. If the middleware has changed the fleet's
+// values in ctx, the events that the code sends carry the new values. A failed request is returned as an error, so that
+// the middleware sees it.
 func (c *Code) callInnermost(ctx context.Context, do Func) error {
 	before, _ := process.ValuesIn(c)
 	if values, err := process.ValuesIn(ctx); err != nil || values != before {

@@ -11,21 +11,23 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A task that ends without its write loses what the application's code has done, and the next task calls that code
-// again. A full disk refuses a write at once, so the code would run as often as the scheduler tries. Hence a task
-// repeats the write. The scheduler bounds the tasks that store, and starts no more code beyond that.
+// If a task ends without storing its result, the next task runs the application's code again. A full disk rejects a
+// write at once, so the code would run as often as the scheduler retries. A task therefore retries the write itself.
+// The scheduler limits the number of tasks that are writing, and starts no more code while that limit is reached.
 
-// persistence is for how long. A task that stores notices no request to cancel, and the fault may be that of its own
-// SQL, such as a table on a disk of its own.
+// persistTimeout limits how long a write is retried. A limit is needed because a task does not notice a request to
+// cancel while it writes, and because the fault may affect only its own SQL, such as a table on a separate disk.
 const persistTimeout = 2 * time.Minute
 
-// Persist repeats a write that the database refuses for reasons of its own, for as long as the task is
-// entitled to its execution. It returns the last error.
+// Persist calls write, and retries it while the database rejects it for a temporary reason of its own, such as a full
+// disk. It gives up after persistTimeout, or when the task is no longer entitled to its execution, and returns the last
+// error.
 func (t *Task) Persist(write func() error) error {
 	t.isWriting.Store(true)
 	defer t.isWriting.Store(false)
 	err := write()
-	if !failure.Passing(err) || t.Scheduled.Direct != nil { // a direct call holds up the sends behind it
+	// A direct call is not retried, because it delays the sends that are queued behind it.
+	if !failure.Passing(err) || t.Scheduled.Direct != nil {
 		return err
 	}
 	t.Host.Unreachable(err)
@@ -40,22 +42,25 @@ func (t *Task) Persist(write func() error) error {
 	return err
 }
 
-// ChooseTransaction tells a commit whether its statements may share one with those of others.
+// ChooseTransaction gives c a transaction of its own if the definition asks for that. Otherwise c's statements may
+// share a transaction with other commits.
 func (t *Task) ChooseTransaction(c *store.Commit) {
 	if t.OwnTransaction {
 		hidden.Of(t.Process.Store.Sync()).AskForOwnTransaction(c)
 	}
 }
 
-// Commit is [Task.Persist] for a commit.
+// Commit sends c and waits for it. It retries as [Task.Persist] does.
 func (t *Task) Commit(c *store.Commit) (store.Committed, error) { return t.await(nil, c) }
 
+// submit sends c once, without waiting for it.
 func (t *Task) submit(c *store.Commit) *actor.CommitFuture {
 	t.ChooseTransaction(c)
 	return t.Process.Store.Commit(t.Ctx, c)
 }
 
-// await persists a commit. sent is its first try, or nil if that is still to be made.
+// await waits for the commit c, and resends it as [Task.Persist] decides. sent is the future of the first try, or nil
+// if c has not been sent yet.
 func (t *Task) await(sent *actor.CommitFuture, c *store.Commit) (committed store.Committed, err error) {
 	err = t.Persist(func() (err error) {
 		if sent == nil {

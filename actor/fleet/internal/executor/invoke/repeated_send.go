@@ -6,22 +6,25 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 )
 
-// What code sends apart from its commit stays if its attempt fails, and the next attempt sends it again.
+// An event that the application's code sends outside its commit stays sent if the attempt fails, and the retry sends it
+// again. That is usually a mistake, so this file warns of it.
 
-// NoteSend tells the code that ctx belongs to, if any, of such a send to a definition, which has no key against repetitions.
+// NoteSend records that the code that ctx belongs to has sent an event to definition, outside its commit and without a
+// Once key. It does nothing if ctx belongs to no such code.
 func NoteSend(ctx context.Context, definition string) {
 	c := CodeOf(ctx)
-	if c == nil || c.memoOf(ctx) != nil { // the next attempt skips the function of a Memo
+	if c == nil || c.memoOf(ctx) != nil { // A retry skips the function of a Memo.
 		return
 	}
 	c.sentTo.Store(new(definition))
 }
 
-// watchSends calls the application's code, and warns if that fails after such a send. Sends are meant for each attempt if
-// they are a middleware's, or if the code asks to run again.
+// callAndWarnOfSends calls the application's code, and warns if the code fails after a send that [NoteSend] has
+// recorded. It does not warn of a middleware's sends, or if the code asks to run again, because such sends are meant to
+// be repeated. Nor does it warn after a rejection.
 func (c *Code) callAndWarnOfSends(ctx context.Context, do Func) (err error) {
-	c.sentTo.Store(nil)
-	err = fault.ErrExited // unless it returns
+	c.sentTo.Store(nil)   // Forget the sends of the middleware.
+	err = fault.ErrExited // This error stays if the code panics or calls runtime.Goexit.
 	defer func() {
 		to, t := c.sentTo.Load(), c.Call.task
 		if to == nil || err == nil || fault.IsAgain(err) || t.Process.Rejected(err) != nil {

@@ -12,45 +12,50 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// StepEntry is the entry of a workflow's step in its run's journal, where its cursors are.
+// StepEntry is the entry of a workflow's step in the run's journal. It stores the step's cursors. Package flow
+// implements it.
 type StepEntry interface {
-	// Cursor returns the one that is stored under a name.
+	// Cursor returns the cursor that is stored under name.
 	Cursor(name string) (text string, found bool)
-	// Kept returns what was last given to SaveCursor, by an earlier attempt.
+	// Kept returns the value of kept that an earlier attempt last passed to SaveCursor.
 	Kept() json.RawMessage
-	// SaveCursor stores a cursor, and in the same commit what all cursors of the step keep.
+	// SaveCursor stores a cursor. The same commit stores kept, the encoded requests of all of the step's cursors.
 	SaveCursor(name, text string, kept json.RawMessage) error
 }
 
 // StepEntryKey is the key of a step's StepEntry in its context.
 type StepEntryKey struct{}
 
-// maxKeptByStep bounds what a step's cursors keep, since each of them writes all of it again. It leaves room for the
-// cursors in a release that counts both against one limit.
+// maxStepRequestBytes limits the encoded requests of a step's cursors, because every save writes all of them again. It
+// leaves room for the cursors themselves in a release that counts both against one limit.
 const maxStepRequestBytes = 768 << 10
 
-// keptByCursor is a stored format.
+// cursorRequests holds the requests that are stored with one cursor of a step. Its JSON is a stored format.
 type cursorRequests struct {
-	// Count grows with each cursor of any name.
+	// Count orders the saves of all of the step's cursors: each save that moves a cursor gets a higher count.
 	Count int64           `json:"count"`
 	Items json.RawMessage `json:"items,omitempty"`
 }
 
-// stepCursors are the [Cursors] of one attempt of a workflow's step.
+// stepCursors implements [Cursors] for one attempt of a workflow's step. As for a handler, each cursor is stored with
+// the requests of the work that it covers: see checkpoint_requests.go.
 type stepCursors struct {
 	code  *Code
 	entry StepEntry
 
-	// turn guards the rest. Waiting for a mutex would stop fake time.
+	// semaphore guards the fields below. It is a channel because waiting for a mutex would stop fake time in tests. All
+	// maps are keyed by the cursor's name.
 	semaphore       chan struct{}
-	stored          map[string]cursorRequests // as it is stored
-	earlierRequests map[string][]asked.Item   // as it was when the attempt began
-	requests        map[string][]asked.Item   // what this attempt's cursors keep
+	stored          map[string]cursorRequests // the requests that the step's entry has now
+	earlierRequests map[string][]asked.Item   // the requests that earlier attempts have stored
+	requests        map[string][]asked.Item   // the requests that this attempt has restored or covered
 	recalled        map[string]bool
-	oversized       map[string]string // cursors that keep too much
-	cursorCount     int64
+	oversized       map[string]string // the values of cursors that stay in memory, because their requests are too large
+	cursorCount     int64             // the highest cursorRequests.Count so far, and at least 1
 }
 
+// newStepCursors decodes the requests that earlier attempts have stored in entry, and tells the attempt's ledger about
+// them.
 func newStepCursors(code *Code, entry StepEntry) (*stepCursors, error) {
 	c := &stepCursors{
 		code: code, entry: entry, semaphore: make(chan struct{}, 1),
@@ -78,10 +83,11 @@ func newStepCursors(code *Code, entry StepEntry) (*stepCursors, error) {
 	return c, nil
 }
 
-// OpenPage returns the number of the page that no cursor of a step covers yet. kept is that of [StepEntry.Kept].
+// OpenPage returns the number of a step's current page, which is the work that no cursor covers yet. kept is the result
+// of [StepEntry.Kept].
 func OpenPage(kept json.RawMessage) int64 {
 	var cursors map[string]cursorRequests
-	_ = json.Unmarshal(kept, &cursors) // release 0.4 stores none, and then the page is the first
+	_ = json.Unmarshal(kept, &cursors) // Release 0.4 stores nothing here, which means the first page.
 	page := int64(1)
 	for _, c := range cursors {
 		page = max(page, c.Count)
@@ -89,13 +95,16 @@ func OpenPage(kept json.RawMessage) int64 {
 	return page
 }
 
+// unreadableRequests returns the permanent error for stored requests that cannot be decoded.
 func unreadableRequests(err error) error {
 	return fault.Permanent(fmt.Errorf("%w: the requests that checkpoints keep: %v", store.ErrInvalidData, err))
 }
 
-// RestartTimeout does nothing: the context has a deadline, which must not move.
+// RestartTimeout does nothing, because a step's timeout is the deadline of its context, which must not move.
 func (*stepCursors) RestartTimeout() {}
 
+// Recall returns the cursor name. If the attempt has not used that name before, Recall also adds the requests that
+// earlier attempts have stored with the cursor to the attempt.
 func (c *stepCursors) Recall(ctx context.Context, name string) (text string, found bool, err error) {
 	c.semaphore <- struct{}{}
 	defer func() { <-c.semaphore }()
@@ -109,13 +118,15 @@ func (c *stepCursors) Recall(ctx context.Context, name string) (text string, fou
 		text, found = c.entry.Cursor(name)
 	}
 	if found {
-		ledger.Reach(max(c.stored[name].Count, 1), memo) // an earlier release stores no count
+		ledger.Reach(max(c.stored[name].Count, 1), memo) // Earlier releases store no count.
 	} else {
 		ledger.Miss(name, memo)
 	}
 	return text, found, nil
 }
 
+// SaveCursor stores text as the cursor name, together with all requests that the cursor covers. If those are too large,
+// it warns, and from then on keeps that cursor only in memory.
 func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 	c.semaphore <- struct{}{}
 	defer func() { <-c.semaphore }()
@@ -146,7 +157,8 @@ func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 		return fault.Permanent(err)
 	}
 	if len(encoded) > min(maxStepRequestBytes, hidden.Of(t.Process.Store.Sync()).MaxState()/4) && len(c.requests[name]) > 0 {
-		// The step may well succeed. If it does not, the last stored cursor and its requests still agree.
+		// This is no reason to fail the step, which may well succeed. If it does not, the retry resumes from the last
+		// stored cursor, which still matches its stored requests.
 		t.Process.Log.Warn("fleet: a step has requested more effects than its cursor can store, so a retry would resume from an earlier cursor; use several steps, or a job",
 			"definition", t.Scheduled.Definition, "execution", t.ID, "step", c.code.stepName, "cursor", name)
 		c.oversized[name] = text
@@ -162,7 +174,8 @@ func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 	return nil
 }
 
-// isUnmoved is as for [Journal.confirmIfUnmoved].
+// isUnmoved reports whether the code has read the cursor name, and text is its stored value. Saving such a cursor lets
+// a retry skip no more work than before, so it must not cover any new requests.
 func (c *stepCursors) isUnmoved(name, text string) bool {
 	last, found := c.entry.Cursor(name)
 	_, isFull := c.oversized[name]
@@ -170,7 +183,7 @@ func (c *stepCursors) isUnmoved(name, text string) bool {
 	return c.recalled[name] && !isFull && hasValue
 }
 
-// keptWith returns what the step's cursors keep once that of a name is stored.
+// storedWith returns what c.stored becomes once the cursor name is saved, both as a map and encoded.
 func (c *stepCursors) storedWith(name string) (map[string]cursorRequests, json.RawMessage, error) {
 	own := cursorRequests{Count: c.cursorCount}
 	if items := c.requests[name]; len(items) > 0 {

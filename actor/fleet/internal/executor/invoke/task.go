@@ -1,5 +1,13 @@
-// Package invoke calls the application's code for a task of the scheduler: with its timeout, its
-// checkpoints, and word to the observer. It is all that an executor knows of the worker.
+// Package invoke calls the application's code on behalf of an executor. It gives the code its context, enforces its
+// timeout, runs its middleware, stores its checkpoints and stream entries, and reports to the observer. An executor
+// reaches the worker only through this package.
+//
+// Three types are nested in each other:
+//
+//   - A [Task] is the work on some events of one execution.
+//   - A [Call] is one call within a task: of a handler, a job's function, a workflow's turn or a publisher.
+//   - A [Code] is one attempt of the application's function within a call. A handler's call has one, and a turn has one
+//     for each attempt of a step.
 package invoke
 
 import (
@@ -19,67 +27,74 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Env is what the tasks of one call of Run share.
+// Env is shared by all tasks of one call of Fleet.Run.
 type Env struct {
-	News     process.News
+	News     process.News // limits how often a warning is repeated
 	Control  control.Operator
 	Drops    DropLog
-	Stopping context.Context // ends with that of Run
+	Stopping context.Context // ends when the context of Run ends
 }
 
-// Host is the worker's side of a task.
+// Host is what a task needs from the worker that runs it.
 type Host interface {
-	// Owned reports whether a handler may start at this moment.
+	// Owned reports whether a new handler may start now: the task is not cancelled, and its lease, lock and permits are
+	// valid.
 	Owned() bool
-	// Entitled reports whether a running handler is still the only one of its execution.
+	// Entitled reports whether a handler that is already running is still the only one of its execution. Unlike Owned,
+	// it stays true after the slot has been handed over to another process.
 	Entitled() bool
-	// Stuck frees the task's worker if a call still runs, and reports whether it did.
+	// Stuck frees the task's worker if the call is still running, and reports whether it did.
 	Stuck(*Call) bool
-	// Yield is [sched.Core.Yield]. Resume waits for a worker, and reports whether code may run again.
+	// Yield lets other tasks use the task's worker until Resume: see [sched.Core.Yield].
 	Yield(size int)
+	// Resume waits for a worker, and reports whether the application's code may run again.
 	Resume() bool
 	// Fork waits until the CPU has room for code that runs in parallel with other code of the task. Call join when that code
 	// has returned. Fork fails if ctx ends meanwhile, or if the process may start no more code.
 	Fork(ctx context.Context) (join func(), ok bool)
-	// Unreachable tells operators that the database does not answer.
+	// Unreachable logs that a request to the database has failed.
 	Unreachable(error)
-	// Watch is [sched.Core.Watch], whose Ring calls a function that must not block. Taken is [sched.Core.EventsConsumed].
+	// Watch returns the events that wait behind the task's own, and arranges for ring to be called when more arrive.
+	// ring must not block. See [sched.Core.Watch].
 	Watch(ring func()) sched.PendingEvents
+	// Taken makes the scheduler forget waiting events that the task has removed from the inbox.
 	Taken(seqs []int64)
 }
 
-// Task is the work on some events of one execution.
+// Task is the work on some events of one execution. The worker creates it, and passes it to an executor.
 type Task struct {
-	Ctx       context.Context // for requests and handlers; it outlives that of Run
+	Ctx       context.Context // for database requests and handlers; it outlives the context of Run
 	Process   *process.Process
 	Env       *Env
 	Host      Host
 	Scheduled *sched.Task
-	ID        string // of the execution
-	Calls     int    // of handlers
-	// Unrecorded tells that the execution may never be stored, so that nothing would end or remove a stream.
+	ID        string // the execution's id
+	Calls     int    // how many calls have been started
+	// Unrecorded is true for a job with WithoutRecord. Its execution may never be stored, so it cannot have a stream:
+	// nothing would end or remove that stream.
 	Unrecorded bool
-	// OwnTransaction tells that each commit with SQL gets a real transaction.
+	// OwnTransaction is true if each commit with SQL of the application gets a transaction of its own.
 	OwnTransaction bool
-	// Submitted is the future of [Task.SubmitHandled], or nil.
+	// Submitted is the future of the commit that [Task.SubmitHandled] has sent, or nil.
 	Submitted *actor.CommitFuture
-	// Undelivered are replies that the worker hands over when the task has ended.
+	// Undelivered holds replies that the worker delivers once the task has ended.
 	Undelivered []store.Reply
 
-	call         atomic.Pointer[Call]
+	call         atomic.Pointer[Call] // the running call, or nil
 	cancelled    atomic.Bool
-	isWriting    atomic.Bool                        // see Persist
-	emitter      atomic.Pointer[emitter]            // of the last call that has emitted
-	stopRetrying atomic.Pointer[context.CancelFunc] // ends the pauses of the last write that was repeated
+	isWriting    atomic.Bool                        // true while Persist runs
+	emitter      atomic.Pointer[emitter]            // the emitter of the last call that has written to the stream
+	stopRetrying atomic.Pointer[context.CancelFunc] // stops Persist from retrying its latest write
 }
 
-// Call returns the handler that runs, or nil.
+// Call returns the running call, or nil.
 func (t *Task) Call() *Call { return t.call.Load() }
 
-// RunsCode reports whether a handler runs, and is not a workflow's turn that waits for its commit.
+// RunsCode reports whether the application's code may be running. That is so during a call, unless the call is a
+// workflow's turn that is waiting for its commit.
 func (t *Task) RunsCode() bool { return t.Call() != nil && !t.isWriting.Load() }
 
-// Cancel ends the context of the handler that runs, and lets no other one start.
+// Cancel cancels the context of the running call and of any later call. It also stops [Task.Persist] from retrying.
 func (t *Task) Cancel() {
 	t.cancelled.Store(true)
 	if c := t.call.Load(); c != nil {
@@ -93,7 +108,9 @@ func (t *Task) Cancel() {
 // Cancelled reports whether Cancel was called.
 func (t *Task) Cancelled() bool { return t.cancelled.Load() }
 
-// Running is a method of attempt.Executor.
+// Running returns the event of the running call and the running note for the event's row, or nil. The note says since
+// when and in which process the handler runs, and whether it ignores its timeout. Executors use Running to implement
+// attempt.Executor.
 func (t *Task) Running() (*store.InboxEntry, string) {
 	c := t.call.Load()
 	if c == nil {
@@ -107,10 +124,10 @@ func (t *Task) Running() (*store.InboxEntry, string) {
 	return c.Event, inboxrow.Vouched(note, time.Now())
 }
 
-// Events selects the events that wait for the execution.
+// WaitingEvents returns a reader for the execution's events in the inbox.
 func (t *Task) WaitingEvents() lookup.Events { return t.Process.EventsOf(t.Scheduled.Definition, t.ID) }
 
-// Handling describes an attempt to the observer.
+// Handling describes an attempt of the event e for the observer.
 func (t *Task) Handling(e *store.Event, attempt int, err error) process.Handling {
 	sender := record.SpanOf(e)
 	return process.Handling{

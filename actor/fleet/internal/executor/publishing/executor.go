@@ -1,11 +1,11 @@
-// Package publishing is the executor of publishers.
+// Package publishing is the executor of publishers, which deliver the messages that handlers and workflows publish.
 //
-// A published message is an event for an execution that has no state: the target is its
-// definition, and whoever published it gives it its id. So messages have what events have:
-// an owner, their order, pauses after failures, and a place where they are parked.
+// A published message is stored as an ordinary event. Its definition is the publisher's target, and its execution id is
+// the id of the execution that published it. No state is stored for that pair. Messages therefore get what all events
+// get: an owner, a fixed order, backoff after a failure, and parking.
 //
-// They need no relay of their own, and stay when their execution is removed. The table outbox is only for programs
-// that use the store alone.
+// Messages need no separate relay, and stay when the execution that published them is removed. The outbox table is only
+// for programs that use the store without a fleet.
 package publishing
 
 import (
@@ -22,7 +22,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// message is fleet.Message.
+// message matches fleet.Message, which this package cannot import.
 type message interface {
 	~struct {
 		ID, Execution string
@@ -30,18 +30,20 @@ type message interface {
 	}
 }
 
-// Define returns what makes the executors of a publisher.
+// Define returns the function that creates the executor for each task of a publisher.
 func Define[M message](target string, policy attempt.Policy, publish func(context.Context, []M) error) func(*invoke.Task) attempt.Executor {
 	pub := &publisher[M]{target: target, policy: policy, publish: publish}
 	return func(task *invoke.Task) attempt.Executor { return &executor[M]{task: task, publisher: pub} }
 }
 
-// relay is the [attempt.Executor] of one task.
+// executor is the [attempt.Executor] of one task. It delivers the messages of one execution to one target.
 type executor[M message] struct {
 	task      *invoke.Task
 	publisher *publisher[M]
-	delivered []*store.InboxEntry
+	delivered []*store.InboxEntry // the events that Commit removes
 }
+
+// A publisher has no state to load, cache or check, so most methods of [attempt.Executor] have nothing to do.
 
 func (*executor[M]) Load(bool) error                                     { return nil }
 func (*executor[M]) Submit()                                             {}
@@ -57,6 +59,8 @@ func (ex *executor[M]) Classify(_ *store.InboxEntry, err error) attempt.Failure 
 	return fault.Explain(err, ex.publisher.policy)
 }
 
+// Handle passes the first events to the publisher as messages, and reports how many were delivered. An unreadable event
+// or a wake event is no message, so it is handled on its own.
 func (ex *executor[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 	switch first := events[0]; {
 	case first.Err != nil:
@@ -84,9 +88,10 @@ func (ex *executor[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 	return attempt.Outcome{Handled: sent, Err: err}
 }
 
-// Persist makes the executor an [attempt.Persister].
+// Persist implements [attempt.Persister].
 func (ex *executor[M]) Persist(write func() error) error { return ex.task.Persist(write) }
 
+// Commit removes the delivered events from the inbox. If that fails, their messages may be delivered again.
 func (ex *executor[M]) Commit() (_, _ []string, err error) {
 	err = ex.Persist(func() error {
 		_, err := ex.task.Process.Store.DropEntries(ex.task.Ctx, ex.delivered...).Await(ex.task.Ctx)

@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/internal/base/bell"
 )
 
-// Partial is an error of a publisher that has delivered the first N messages.
+// Partial is the error of a publisher that has delivered only the first N of its messages.
 type Partial struct {
 	N   int
 	Err error
@@ -20,30 +20,35 @@ type Partial struct {
 func (p Partial) Error() string { return p.Err.Error() }
 func (p Partial) Unwrap() error { return p.Err }
 
-// outlet gathers the messages for a target behind the call that is under way.
+// publisher calls the application's publish function for one target. It batches the messages of concurrent tasks: while
+// one call is running, new messages wait, and the next call delivers them together.
 type publisher[M message] struct {
 	publish func(context.Context, []M) error
 	target  string
 	policy  attempt.Policy
 
 	mu       sync.Mutex
-	lastCall int  // the number of the last one
-	busy     bool // that is under way, and has not taken long yet
-	waiting  []*submission[M]
+	lastCall int              // the number of the latest batched call
+	busy     bool             // that call is running, and has not yet taken slowCall
+	waiting  []*submission[M] // the submissions for the next call
 }
 
-// parcel is messages of one execution.
+// submission holds the messages of one execution that wait for a batched call, and afterwards their outcome.
 type submission[M message] struct {
 	messages       []M
-	sent           int   // so many of them were delivered
-	err            error // why the next one was not, in the call that was for all
-	wasOnlyMessage bool  // nothing else was in that call
-	done           bool
-	wake           chan struct{} // it is settled, or its turn to call
+	sent           int           // how many of the messages were delivered
+	err            error         // the error of the batched call, unless all messages were delivered
+	wasOnlyMessage bool          // the call had a single message, so err is that message's own
+	done           bool          // the call has ended, and the fields above are set
+	wake           chan struct{} // signals that done is set, or that this task may make the next call
 }
 
-// deliver returns how many of an execution's messages were delivered, in their order, and why
-// the next one was not. What has failed before travels by itself.
+// deliver delivers the messages of one execution in order. It returns how many were delivered, and the error of the
+// next one.
+//
+// It first tries a call that is shared with other executions. If that fails, any of its messages may be the cause, so
+// the remaining ones are sent one by one. If failedBefore is true, they are sent one by one from the start, so that
+// they do not fail the messages of others again.
 func (pub *publisher[M]) deliver(ctx context.Context, messages []M, failedBefore bool) (sent int, err error) {
 	if !failedBefore {
 		s := pub.deliverShared(ctx, messages)
@@ -68,8 +73,8 @@ func (pub *publisher[M]) deliver(ctx context.Context, messages []M, failedBefore
 	return sent, nil
 }
 
-// together delivers messages in one call with those of others. Of those who wait, the first one
-// calls for all.
+// deliverShared queues messages for the next batched call, and waits for their outcome. There is no background
+// goroutine: the first waiting task that finds the publisher free makes the call for all of them.
 func (pub *publisher[M]) deliverShared(ctx context.Context, messages []M) *submission[M] {
 	s := &submission[M]{messages: messages, wake: make(chan struct{}, 1)}
 	pub.mu.Lock()
@@ -87,13 +92,16 @@ func (pub *publisher[M]) deliverShared(ctx context.Context, messages []M) *submi
 		call := pub.lastCall
 		pub.waiting, pub.busy = nil, true
 		pub.mu.Unlock()
-		pub.publishBatch(ctx, batch, call)
+		pub.publishBatch(ctx, batch, call) // This locks pub.mu again.
 	}
 	return s
 }
 
-// callFor delivers a batch. It is called without the lock and returns with it, also if the publisher
-// ends its goroutine.
+// publishBatch delivers batch in one call, stores the outcome in each submission, and wakes their tasks. call is the
+// number of this call.
+//
+// The caller must not hold pub.mu, but holds it afterwards. That is also so if the publish function calls
+// runtime.Goexit, because the caller's deferred Unlock then runs.
 func (pub *publisher[M]) publishBatch(ctx context.Context, batch []*submission[M], call int) {
 	slow := time.AfterFunc(slowCall, func() {
 		pub.mu.Lock()
@@ -104,7 +112,7 @@ func (pub *publisher[M]) publishBatch(ctx context.Context, batch []*submission[M
 	for _, s := range batch {
 		all = append(all, s.messages...)
 	}
-	err := fault.ErrExited
+	err := fault.ErrExited // This error stays if the publish function calls runtime.Goexit.
 	defer func() {
 		slow.Stop()
 		pub.mu.Lock()
@@ -122,14 +130,15 @@ func (pub *publisher[M]) publishBatch(ctx context.Context, batch []*submission[M
 	err = fault.Safely(func() error { return pub.callPublish(ctx, all) })
 }
 
-// send calls the publisher.
+// callPublish calls the application's publish function with its timeout.
 func (pub *publisher[M]) callPublish(ctx context.Context, messages []M) error {
 	ctx, stop := context.WithTimeoutCause(ctx, pub.policy.Timeout, fault.ErrTimeout)
 	defer stop()
 	return fault.WithCause(ctx, pub.publish(ctx, messages))
 }
 
-// delivery returns how many of so many messages a publisher has delivered, and why not all.
+// countDelivered interprets err, the result of publishing total messages. It returns how many were delivered, and an
+// error unless all were.
 func countDelivered(total int, err error) (int, error) {
 	var part Partial
 	switch {
@@ -143,10 +152,11 @@ func countDelivered(total int, err error) (int, error) {
 	return part.N, err
 }
 
-// slowCall is how long a call may take before another one begins beside it.
+// slowCall is how long a call may run before the next one starts alongside it.
 const slowCall = time.Second
 
-// pass lets the next one call, unless somebody has done so. It is called with the lock held.
+// allowNextCall lets the first waiting task make the next batched call. It is called when the call with the given
+// number becomes slow, and when it ends. Only the first of the two has an effect. The caller holds pub.mu.
 func (pub *publisher[M]) allowNextCall(call int) {
 	if pub.lastCall != call || !pub.busy {
 		return

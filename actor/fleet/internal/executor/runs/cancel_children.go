@@ -10,11 +10,13 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// The turn of a cancelled run needs a worker, and its children may hold all of those. That turn would cancel them whatever
-// the function does, so if the turn has to wait, the errand before it does that already. The request stays first in the
-// inbox, so the run still meets the cancellation before it hears of their ends.
+// The turn of a cancelled run needs a worker, but the run's children may occupy all workers. That turn would cancel the
+// children whatever the workflow's function does. So if the turn has to wait, the housekeeping task before it cancels
+// them already. The request to cancel stays first in the inbox, so the run still sees the cancellation before it sees
+// the ends of its children.
 
-// cancelChildrenEarly follows an errand that has left an event to a worker.
+// cancelChildrenEarly cancels the run's children in a commit of its own, if e is a request to cancel the run. It is
+// called by a housekeeping task that has found that e must wait for a worker.
 func (ex *executor) cancelChildrenEarly(e *store.InboxEntry) error {
 	x := ex.handlers.Stored
 	parent, _ := record.ParentOf(x)
@@ -26,13 +28,14 @@ func (ex *executor) cancelChildrenEarly(e *store.InboxEntry) error {
 		return nil
 	}
 	s := effects.New(ex.ctx, ex.store.Sync(), x.Clone())
+	// Give the requests the priority and the values that the run's own turn would give them.
 	carried := record.CarriedBy(x)
 	s.Event.Meta = e.Event.Meta
 	s.Priority = carried.Priority
 	record.SetValues(&s.Event, carried.Values)
 	s.CancelChildren()
 	if s.Err != nil || len(s.Commit.Sends) == 0 {
-		return nil // the turn meets the same error, and knows what follows from it
+		return nil // The turn will meet the same error, and handles it.
 	}
 	if _, err := ex.task.Commit(&s.Commit); !attempt.Refused(err) {
 		return fault.Unreachable(err)
@@ -40,6 +43,7 @@ func (ex *executor) cancelChildrenEarly(e *store.InboxEntry) error {
 	return nil
 }
 
+// CancelChildren implements [turn.Children]. It skips the children that cancelChildrenEarly has already asked to end.
 func (t *runTurn) CancelChildren() {
 	x := t.step.Commit.Execution
 	askedEarly := record.CancelledUpTo.Of(x)
@@ -48,8 +52,9 @@ func (t *runTurn) CancelChildren() {
 			t.step.CancelChild(row)
 		}
 	}
-	record.CancelledUpTo.Delete(x) // Terminate asks those again that still run then.
+	// Remove the mark, so that a later Terminate cancels all children that are still running then.
+	record.CancelledUpTo.Delete(x)
 }
 
-// isClosing reports whether all that is left of a run is its cleanup.
+// isClosing reports whether the run has been cancelled or has failed, so that only its cleanup is left.
 func isClosing(h runlog.Header) bool { return h.Cancelled || h.Failure != nil }

@@ -1,15 +1,15 @@
-// Package runs is the executor of workflows. It carries out the verdicts that only runs get, and takes a turn of
-// package flow in place of each handler. It leaves the rest to an executor of package handlers.
+// Package runs is the executor of workflows. It builds on the executor of package handlers, and differs in two ways: it
+// carries out the verdicts that only runs get, and it calls package flow for a turn instead of calling a handler.
 //
-// A run is an execution, and a turn is the handling of one of its events: the start, a message, its one timer, or a
-// child's end.
+// A run is an execution. A turn is the handling of one of its events, such as the start, a message, the run's single
+// timer, or the end of a child.
 //
-// A commit goes before each step. It stores the previous step's outcome and the next step's start in the journal. A
-// stale worker loses that commit by the execution's version, so it starts no further step. A run's first commit has
-// no version to compare, so it is refused if the event is gone. Checkpoints could not hold a journal: they end with
-// their event, and ignore the version.
+// A turn commits before each step of the workflow. That commit stores the previous step's outcome and the next step's
+// start in the journal. If another process has taken over, the commit conflicts on the execution's version, so the
+// stale worker starts no further step. A run's first commit has no version to compare, so it is refused if the event is
+// gone. Checkpoints could not hold the journal, because they are deleted with their event and ignore the version.
 //
-// The event stays in the inbox until the turn's last commit, and so brings the run back after a crash. Delivering an
+// The event stays in the inbox until the turn's last commit, so that the run is resumed after a crash. Delivering an
 // event to a run a second time must therefore change nothing.
 package runs
 
@@ -35,10 +35,11 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Define makes a definition a workflow, and returns what makes its executors.
+// Define turns d into a workflow whose events are all handled by takeTurn. It returns the function that creates the
+// executor for each task.
 func Define(d *handlers.Definition, takeTurn turn.Handler) func(*invoke.Task) attempt.Executor {
 	h := &handlers.Handler{Policy: d.Policy}
-	h.WritesWhileRunning.Store(true) // a turn commits by itself
+	h.WritesWhileRunning.Store(true) // A turn commits before each step.
 	d.Handlers = map[string]*handlers.Handler{record.StartKind: h, record.CancelKind: h, lifecycle.AnyKind: h}
 	d.Workflow, d.Halt, d.CreatedBy = true, true, []string{record.StartKind}
 	sawEarlyMessage := new(atomic.Bool)
@@ -61,10 +62,11 @@ func Define(d *handlers.Definition, takeTurn turn.Handler) func(*invoke.Task) at
 	}
 }
 
-// executor is the [attempt.Executor] of one task, and the [handlers.Variant] of its own handlers.
+// executor is the [attempt.Executor] of one task of a workflow. It is also the [handlers.Variant] of the executor that
+// it contains.
 type executor struct {
 	ctx context.Context
-	id  string // of the run
+	id  string // the run's id
 	def *handlers.Definition
 
 	store   *actor.Store
@@ -74,22 +76,30 @@ type executor struct {
 	process *process.Process
 	task    *invoke.Task // starts and cancels the turns
 
-	// handlers does all in which a run is like any execution. It holds the stored state and the next commit.
+	// handlers does everything that is the same for runs and other executions. It holds the stored state and the next
+	// commit.
 	handlers handlers.Executor
 
-	takeTurn              turn.Handler
-	sawEarlyMessage       *atomic.Bool                   // this process has parked a message before the start of a run of the workflow
-	currentTurn           atomic.Pointer[runTurn]        // the one under way
-	runStartID            string                         // of the run that the last turn has written
-	unsavedEntries        []*runlog.Entry                // what a turn has put into its latest commit, until that is stored
-	stepEffects           map[*runlog.Entry]turn.Effects // by steps, with their outcomes
-	committedEffectsAlone bool                           // what they have asked for may be why a commit was refused
-	alsoTaken             []int64                        // the events beside its own that a turn's last commit takes
-	cleanupPending        bool                           // the last turn has left a cleanup for later ones
-	parkReason            error                          // why the run is parked for such a refusal
+	takeTurn turn.Handler
+	// sawEarlyMessage is true once this process has parked a message that arrived before the start of its run. All
+	// tasks of the workflow share it.
+	sawEarlyMessage *atomic.Bool
+	// currentTurn is the turn that is running, or nil. CancelIfEnded reads it on another goroutine.
+	currentTurn           atomic.Pointer[runTurn]
+	runStartID            string                         // Header.Start of the run that the last turn has written
+	unsavedEntries        []*runlog.Entry                // the journal entries in the turn's latest commit, until that is stored
+	stepEffects           map[*runlog.Entry]turn.Effects // the effects of each step whose outcome is not stored yet
+	committedEffectsAlone bool                           // a step's effects were tried in a commit of their own
+	// alsoTaken lists the events, other than the turn's own, that the turn's last commit removes.
+	alsoTaken []int64
+	// cleanupPending is true if the last turn left the run cancelled or failed, but not yet finished.
+	cleanupPending bool
+	parkReason     error // why the run must be parked after a step's effects were refused, or nil
 
-	omittable omission // in the latest commit of a turn, until that is stored
+	omittable omission // what the turn's latest commit could leave out, until that is stored
 }
+
+// The next five methods of [attempt.Executor] are the same for runs as for other executions.
 
 func (ex *executor) Load(cached bool) error { return ex.handlers.Load(cached) }
 
@@ -105,6 +115,8 @@ func (ex *executor) BeforePark(e *store.InboxEntry, f attempt.Failure) error {
 	return ex.handlers.BeforePark(e, f)
 }
 
+// Handle handles events as package handlers does. In addition, it cancels the children of a cancelled run that has to
+// wait for a worker, and saves the outcomes of the steps of a turn that has failed.
 func (ex *executor) Handle(events []*store.InboxEntry) attempt.Outcome {
 	out := ex.handlers.Handle(events)
 	if out.NeedsWorker && ex.task.Scheduled.WouldWait {
@@ -121,11 +133,13 @@ func (ex *executor) Handle(events []*store.InboxEntry) attempt.Outcome {
 	return out
 }
 
-// Persist makes the executor an [attempt.Persister].
+// Persist implements [attempt.Persister].
 func (ex *executor) Persist(write func() error) error { return ex.task.Persist(write) }
 
 func (ex *executor) Submit() { ex.handlers.Submit() }
 
+// Commit waits for the turn's last commit. If that is refused or conflicts, Commit stores the outcomes of its steps
+// separately, so that those steps do not run again.
 func (ex *executor) Commit() (stopped, set []string, err error) {
 	if stopped, set, err = ex.handlers.Commit(); attempt.Refused(err) {
 		err = ex.recoverFromRefusal(err)
@@ -137,7 +151,8 @@ func (ex *executor) Commit() (stopped, set []string, err error) {
 	return stopped, set, err
 }
 
-// Cache leaves out a run that sleeps for long.
+// Cache returns the state for the run's next task. It returns nothing for a run whose timer is more than a minute away,
+// unless package flow keeps that run in memory.
 func (ex *executor) Cache() sched.Cache {
 	c := ex.handlers.Cache()
 	if c.State != nil {
@@ -150,11 +165,13 @@ func (ex *executor) Cache() sched.Cache {
 
 var errTurnNotStarted = errors.New("the turn has not begun")
 
-// CancelIfEnded tells a turn of a request to cancel or to give up hung steps, and stops it if its execution was terminated.
+// CancelIfEnded checks, on another goroutine, whether the running turn has to react to something. It cancels the task
+// if the run was terminated or deleted. It interrupts the turn if a request to cancel is waiting, or if the run was
+// suspended and has been resumed. It also passes on an operator's request to give up hung steps.
 func (ex *executor) CancelIfEnded() error {
 	current := ex.currentTurn.Load()
 	if current == nil {
-		return errTurnNotStarted // the scheduler asks again
+		return errTurnNotStarted // After an error the scheduler asks again.
 	}
 	x, err := ex.store.Load(ex.ctx, ex.id).Await(ex.ctx)
 	if err == nil && x.Status.Finished() && x.Version != current.version {

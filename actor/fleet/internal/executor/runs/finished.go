@@ -14,17 +14,23 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A run that has failed may get a second try, unless it is a child. This file keeps what comes meanwhile.
+// This file handles the messages and starts that arrive after a run has finished.
+//
+// An operator may retry a failed run, unless it is a child. The messages that arrive in between are therefore stored in
+// its journal, where the retry finds them.
 
 const (
-	// lateRoom is how many bytes of messages a failed run keeps. Each takes at least minLateBytes of that.
+	// maxLateBytes limits the size of the messages that a failed run stores. Each message counts as at least
+	// minLateBytes, which also limits their number.
 	maxLateBytes = 1 << 20
 	minLateBytes = 1 << 10
 )
 
 var errTooManyLateMessages = fmt.Errorf("%w: the run has failed, and keeps no more messages; replay it once the run is mended", record.ErrRefused)
 
-// missesMessage reports whether a stray is a message that a second try should get. A caller hears that its call is a stray.
+// isLateMessage reports whether the stray event e is a message for a failed run, which a retry of the run should
+// receive. Calls are excluded, because their callers are told that they came too late. With WithStraysParked the
+// message is parked instead.
 func (ex *executor) isLateMessage(e *store.InboxEntry) bool {
 	x := ex.handlers.PendingCommit().Execution
 	mayGoOn := x.Status == store.StatusFailed && record.IsRun(x) && x.ParentID == ""
@@ -32,7 +38,8 @@ func (ex *executor) isLateMessage(e *store.InboxEntry) bool {
 	return mayGoOn && isMessage && !ex.def.ParkStrays
 }
 
-// keepLate reports a message as a stray, and adds it to those that the failed run has not received.
+// storeLateMessage logs the message e as a stray, and appends it to the failed run's journal as not yet received. If
+// the run has stored too many such messages, it returns an error that parks e.
 func (ex *executor) storeLateMessage(e *store.InboxEntry) error {
 	s := ex.handlers.NewStep(e)
 	x, value := s.Commit.Execution, json.RawMessage(record.Unpack(e.Event.Data))
@@ -58,7 +65,7 @@ func (ex *executor) storeLateMessage(e *store.InboxEntry) error {
 	return ex.handlers.AddStep(s)
 }
 
-// join answers a call that would start a finished run with that run's outcome.
+// replyWithOutcome answers a call that would start a run which has already finished. The reply is that run's outcome.
 func (ex *executor) replyWithOutcome(e *store.InboxEntry) error {
 	s := ex.handlers.NewStep(e)
 	x := s.Commit.Execution
@@ -66,9 +73,11 @@ func (ex *executor) replyWithOutcome(e *store.InboxEntry) error {
 	if err != nil {
 		return err
 	}
-	expires := record.ReplyExpiry(&e.Event).Truncate(time.Millisecond) // as it is stored, since a second try finds the row by it
+	// A retry of the run finds the reply's row by its expiry, so use the precision with which that is stored.
+	expires := record.ReplyExpiry(&e.Event).Truncate(time.Millisecond)
 	reply := store.Reply{CallID: record.CallID(&e.Event), Expires: expires, Data: data}
 	ex.handlers.PendingCommit().Replies = append(ex.handlers.PendingCommit().Replies, reply)
+	// If the reply reports a failure, the run remembers it for a later retry. Only that needs a commit.
 	if _, byRun := record.CallingRunOf(&e.Event); byRun || !record.NoteTold(x, []store.Reply{reply}) {
 		return nil
 	}

@@ -12,14 +12,18 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A question that cannot be decided yet is held: one commit takes it and sends it again, due later. So it holds up no
-// other event, and its caller, operators and earlier releases find an ordinary delayed call.
+// A question is an event that the run's function answers. If the run cannot answer it yet, the question is held: one
+// commit removes the event and sends it again with a later due time. A held question therefore blocks no other event,
+// and looks like an ordinary delayed call to its caller, to operators and to earlier releases.
 
+// Hold implements [turn.Questions]. It adds a copy of e that is due at until to the next commit.
 func (t *runTurn) Hold(e turn.Event, until time.Time) {
 	c := &t.step.Commit
 	c.Sends = append(c.Sends, record.Hold(*e.InboxEntry, until))
 }
 
+// Held implements [turn.Questions]. It finds the held questions in the inbox, and reads them in groups of
+// eventsPerRead.
 func (t *runTurn) Held(after time.Time, each func([]turn.Event) error) error {
 	seqs, err := t.executor.inbox.Lasting(t.executor.ctx, func(e *store.InboxEntry) bool {
 		isHeld := !e.Parked && e.At.After(after) && !record.HeldUntil(&e.Event).IsZero()
@@ -48,10 +52,11 @@ func (t *runTurn) Held(after time.Time, each func([]turn.Event) error) error {
 	return nil
 }
 
-// overtakesHeld reports whether a call's turn might end the backoff for which earlier calls are held, and so answer it before
-// them. The inbox puts it first if it was sent before the backoff's end, however late it is handled.
+// overtakesHeld reports whether the question e might be answered before earlier questions that are held until a step's
+// backoff ends. The inbox puts e first if it is due before they are, however late it is handled. If the backoff is over
+// by then, e's turn runs the step, and can answer e first.
 func overtakesHeld(h runlog.Header, e *store.InboxEntry) bool {
-	const timeToReachStep = time.Second // is ample for a turn to come to its step
+	const timeToReachStep = time.Second // a generous estimate of how long a turn takes to get to its step
 	until, wake := time.UnixMicro(h.HeldUntil), time.UnixMicro(h.Wake)
 	areHeldForTimer := h.HeldUntil != 0 && until.Sub(wake).Abs() < time.Millisecond
 	isBegun := e.Replayed || h.Holding == e.Event.ID
@@ -59,35 +64,43 @@ func overtakesHeld(h runlog.Header, e *store.InboxEntry) bool {
 	return areHeldForTimer && !isBegun && mayEndBackoff
 }
 
-// holdBehindOthers takes the place of such a call's turn.
+// holdBehindOthers holds the question e until the other held questions are due, instead of giving the run a turn. That
+// keeps the questions in order: see [overtakesHeld].
 func holdBehindOthers(s *effects.Step, h runlog.Header, e *store.InboxEntry) {
 	x := s.Commit.Execution
 	s.Commit.Sends = append(s.Commit.Sends, record.Hold(*e, time.UnixMicro(h.HeldUntil)))
 	record.Stand(x, record.PositionIn(x))
 }
 
-// A question that this program has not declared is delegated to those that have. The run's other events wait behind a
-// delegated one, so after offerFor it is held for offerPause, and then offered again.
+// A question that this program has not declared is delegated, so that a newer program can answer it. But the run's
+// other events wait behind a delegated event. If nobody has taken the question after delegationPeriod, it is therefore
+// held for delegationPause, and then delegated again.
 const (
 	delegationPeriod = 2 * time.Second
 	delegationPause  = 10 * time.Second
 )
 
-// isForNewerCode reports whether an event is a question that this program has not declared.
+// isForNewerCode reports whether e is a question that this program has not declared.
 func (ex *executor) isForNewerCode(e *store.InboxEntry) bool {
 	return ex.causeOf(e) == turn.Asked && !ex.process.Questions.Has(ex.def.Name, e.Event.Kind)
 }
 
-// wasOfferedInVain reports whether other programs have had their time to take an event.
+// delegationHasExpired reports whether e is delegated, and other programs have had delegationPeriod to take it since it
+// was sent or last held.
 func delegationHasExpired(e *store.InboxEntry) bool {
 	return e.Passed && time.Since(e.Event.CreatedTime) > delegationPeriod && time.Since(record.HeldUntil(&e.Event)) > delegationPeriod
 }
 
-// markerIsNewFor is well above the time between two looks at a delegated event.
+// newMarkerPeriod is how long a marker counts as new in [executor.Declines]. It is well above the time between two
+// checks of a delegated event.
 const newMarkerPeriod = 2 * time.Minute
 
-// Declines takes a question back that no other program has taken, in order to hold it. It also takes back any event once the
-// code has shown another marker, since the run may have been left for lack of that.
+// Declines reports whether this program leaves the delegated event e to other programs. It differs from package
+// handlers in two cases:
+//
+//   - It accepts an undeclared question that no other program has taken, in order to hold it.
+//   - It ignores declinedBefore if the workflow's code has recently reached a marker that this process did not know.
+//     The run may have been declined only because that marker seemed to be missing.
 func (ex *executor) Declines(e *store.InboxEntry, before bool) bool {
 	if ex.isForNewerCode(e) && delegationHasExpired(e) {
 		return false
@@ -96,7 +109,8 @@ func (ex *executor) Declines(e *store.InboxEntry, before bool) bool {
 	return ex.handlers.Declines(e, stillHolds)
 }
 
-// leaveToNewerCode takes the place of such a question's turn.
+// leaveToNewerCode handles a question that this program has not declared, instead of giving the run a turn. At first it
+// returns an error that delegates the question. Once that delegation has expired, it holds the question.
 func leaveToNewerCode(s *effects.Step, h runlog.Header, e *store.InboxEntry) error {
 	if !delegationHasExpired(e) {
 		return fault.Mismatch(fmt.Errorf("waits for a program that declares the question %.200q", e.Event.Kind))
@@ -105,7 +119,8 @@ func leaveToNewerCode(s *effects.Step, h runlog.Header, e *store.InboxEntry) err
 	until := time.Now().Add(delegationPause).Truncate(time.Millisecond)
 	s.Commit.Sends = append(s.Commit.Sends, record.Hold(*e, until))
 	h.HeldUntil = max(h.HeldUntil, until.UnixMicro())
-	h.Stamp = "" // a run that is kept in memory has the header as it was
+	// A copy of the run that is kept in memory has the old header. Clearing the stamp invalidates that copy.
+	h.Stamp = ""
 	record.Stand(x, record.PositionIn(x))
 	return fault.Permanent(record.SetRunHeader(x, h))
 }

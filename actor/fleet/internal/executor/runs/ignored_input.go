@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// warnOfIgnoredInput reports a start that joins a run although its input is not the run's. It is not refused, since a right
-// program may repeat a start with the time in its input.
+// warnOfIgnoredInput warns if the start event e joins an existing run whose input differs, because e's input is then
+// ignored. The start is not refused, because a correct program may repeat a start with the current time in its input.
 func (ex *executor) warnOfIgnoredInput(e *store.InboxEntry) {
 	x := ex.handlers.PendingCommit().Execution
 	if e.Event.Kind != record.StartKind || x.DefinitionID != ex.def.Name || record.IsWithdrawn(x, e) {
@@ -21,7 +21,7 @@ func (ex *executor) warnOfIgnoredInput(e *store.InboxEntry) {
 		return
 	}
 	first, err := runlog.Read(ex.ctx, ex.store.Sync(), x, 1)
-	if err != nil { // a warning is no reason to hold up the event
+	if err != nil { // A warning is not worth delaying the event.
 		return
 	}
 	input := json.RawMessage(record.Unpack(e.Event.Data))

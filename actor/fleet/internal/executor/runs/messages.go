@@ -14,10 +14,12 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// This file has the messages that a run cannot take at once, or never.
+// This file deals with messages that a run cannot receive when they arrive, or never receives.
 
 var errNotBegun = fmt.Errorf("%w; it gets the message after %q was sent", record.ErrNotStarted, record.StartKind)
 
+// Early implements [turn.Inbox]. It returns the next group of messages that were parked because they arrived before the
+// run's start.
 func (t *runTurn) Early() ([]turn.Event, error) {
 	seqs, err := t.executor.inbox.Lasting(t.executor.ctx, func(e *store.InboxEntry) bool {
 		return e.Parked && record.ReasonIn(e.Error) == record.NotStarted && t.executor.causeOf(e) == turn.Messaged
@@ -32,20 +34,25 @@ func (t *runTurn) Early() ([]turn.Event, error) {
 	return nil, fault.Unreachable(err)
 }
 
+// Overtakes implements [turn.Inbox]. It reports whether receiving e would overtake an earlier message of the same name,
+// which was parked because the run had no room for it.
 func (t *runTurn) Overtakes(e turn.Event) (bool, error) {
 	earlier, err := t.executor.inbox.FindLasting(t.executor.ctx, func(other *store.InboxEntry) bool {
 		lackedRoom := other.Parked && other.Event.Kind == e.Event.Kind && record.ReasonIn(other.Error) == record.NoRoom
-		// A replay gives an event a new number, so only the times tell then.
+		// An event that was not replayed comes after all parked ones. For a replayed event, only the times of creation
+		// show the order.
 		isEarlier := !e.Replayed || other.Event.CreatedTime.Before(e.Event.CreatedTime)
 		return lackedRoom && isEarlier
 	})
 	return earlier != nil, fault.Unreachable(err)
 }
 
+// Return implements [turn.Inbox]. It rebuilds the event from the message's journal entry, and adds it to the next
+// commit.
 func (t *runTurn) Return(message *runlog.Entry) {
 	data, err := record.Pack(message.Value)
 	t.step.Check(fault.Permanent(err))
-	// Urgent, so that it does not come after the start of another run with this id.
+	// The event is urgent, so that it is handled before the start of another run with this id.
 	send := store.Send{DefinitionID: t.executor.def.Name, ExecutionID: t.executor.id, At: inboxrow.UrgentAt}
 	send.Event = store.Event{ID: message.Event, Kind: message.Name, Data: data, CreatedTime: time.UnixMicro(message.Began).UTC()}
 	if t.executor.process.Questions.Has(t.executor.def.Name, message.Name) {
@@ -54,6 +61,8 @@ func (t *runTurn) Return(message *runlog.Entry) {
 	t.step.Commit.Sends = append(t.step.Commit.Sends, send)
 }
 
+// Stray implements [turn.Inbox]. With WithStraysParked, the message goes back to the inbox, where it is parked once the
+// run has ended. Otherwise it is logged as dropped.
 func (t *runTurn) Stray(message *runlog.Entry) (returned bool) {
 	ex := t.executor
 	if ex.def.ParkStrays {
@@ -65,7 +74,8 @@ func (t *runTurn) Stray(message *runlog.Entry) (returned bool) {
 	return ex.def.ParkStrays
 }
 
-// strayUnread reports the messages that a run had not received when it was terminated, which takes no turn.
+// reportUnreadMessages treats the messages that a terminated run had stored but not received as strays. A run normally
+// does that in its last turn, but Terminate ends it without one.
 func (ex *executor) reportUnreadMessages(wake *store.InboxEntry) error {
 	h, begun, _ := runlog.HeaderOf(ex.handlers.PendingCommit().Execution)
 	if !begun || h.Mail == runlog.MailNone || ex.handlers.PendingCommit().Execution.Outcome != record.Terminated {
@@ -74,7 +84,9 @@ func (ex *executor) reportUnreadMessages(wake *store.InboxEntry) error {
 	s := ex.handlers.NewStep(wake)
 	current := &runTurn{executor: ex, step: s}
 	entries, err := current.Read(h.Entries)
-	if fault.IsUnreachable(err) { // a broken journal must not keep callers and children from hearing of the end
+	// Other errors are ignored, because an unreadable journal must not keep callers and children from being told of the
+	// end.
+	if fault.IsUnreachable(err) {
 		return err
 	}
 	entries = slices.DeleteFunc(entries, func(e *runlog.Entry) bool { return e.Kind != runlog.Message || !e.Open() })
@@ -84,7 +96,7 @@ func (ex *executor) reportUnreadMessages(wake *store.InboxEntry) error {
 	for _, e := range entries {
 		current.Stray(e)
 	}
-	h.Mail = runlog.MailNone // so that another wake event does not report them again
+	h.Mail = runlog.MailNone // Another wake event must not report them again.
 	s.Check(record.SetRunHeader(s.Commit.Execution, h))
 	return ex.handlers.AddStep(s)
 }

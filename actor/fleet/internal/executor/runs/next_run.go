@@ -10,14 +10,16 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A cancelled run may take several turns to end, and a start that comes meanwhile is for the next run of its id. If that
-// start waited in the inbox, it would hold up the events that the run needs. So it is sent again for later, and so are the
-// messages behind it. The commit that ends the run gives them their places back.
+// A cancelled run may take several turns to end, and a start that arrives meanwhile is meant for the next run of its
+// id. If that start waited in the inbox, it would block the events that the cancelled run needs. It is therefore sent
+// again with a later due time, and so are the messages behind it. The commit that ends the run makes them due again, in
+// their original order.
 
-// putOffFor is when such an event comes back by itself, since an operator or release 0.4 may end the run without that commit.
+// nextRunDelay is how far such an event is postponed. The delay must be finite, because an operator or release 0.4 may
+// end the run without making the event due again.
 const nextRunDelay = time.Minute
 
-// putOff sets an event aside for the next run.
+// postponeForNextRun replaces e with a copy that is due later, and records in the execution that such events exist.
 func (ex *executor) postponeForNextRun(e *store.InboxEntry) error {
 	s := ex.handlers.NewStep(e)
 	x := s.Commit.Execution
@@ -27,7 +29,8 @@ func (ex *executor) postponeForNextRun(e *store.InboxEntry) error {
 	return ex.handlers.AddStep(s)
 }
 
-// releaseNextRun lets the commit that ends a run give the events that were put off their places back.
+// releaseNextRun makes the events that were postponed for the next run due again. It adds that to the commit that ends
+// this run.
 func (t *runTurn) releaseNextRun() error {
 	c := &t.step.Commit
 	if !record.NextRunWaits(c.Execution) {
@@ -43,7 +46,8 @@ func (t *runTurn) releaseNextRun() error {
 	if err != nil {
 		return fault.Unreachable(err)
 	}
-	// The clocks of the senders may differ, so the numbers tell the order, and all events get the time of the first.
+	// The senders' clocks may differ, so the events are ordered by their original sequence numbers, and all get the due
+	// time of the first.
 	slices.SortFunc(events, func(a, b store.InboxEntry) int { return cmp.Compare(record.SeqOf(&a), record.SeqOf(&b)) })
 	for _, e := range events {
 		c.Take(&e)

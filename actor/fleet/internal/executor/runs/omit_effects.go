@@ -11,13 +11,15 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// omission is what a cancelled run can do without if the database refuses its commit.
+// omission describes the effects that a cancelled run can leave out if the database refuses its commit.
 type omission struct {
 	effects  runlog.Effects
-	eventSeq int64 // of the turn
+	eventSeq int64 // the sequence number of the turn's event
 }
 
-// omitEffects notes in a cancelled run that it has to go on without the SQL that was refused, and has the turn taken again.
+// omitEffects lets a cancelled run end although the database refuses its SQL. It records in the run's header that the
+// SQL is to be left out, and returns a conflict, so that the turn is repeated. If that cannot be recorded, it returns
+// refusal.
 func (ex *executor) omitEffects(refusal error) error {
 	x := ex.handlers.Stored.Clone()
 	h, begun, err := runlog.HeaderOf(x)
@@ -28,7 +30,8 @@ func (ex *executor) omitEffects(refusal error) error {
 	s := effects.New(ex.ctx, ex.store.Sync(), x)
 	s.Check(record.SetRunHeader(x, h))
 	record.KeepAsItIs(x)
-	s.WakeAfterCancel(ex.omittable.eventSeq) // an event that the same SQL has sent into backoff would hold up the ends of children
+	// The same SQL may have put an earlier event into backoff, and that event would block the ends of children.
+	s.WakeAfterCancel(ex.omittable.eventSeq)
 	if s.Err != nil {
 		return refusal
 	}
@@ -38,5 +41,5 @@ func (ex *executor) omitEffects(refusal error) error {
 		return fault.Unreachable(err)
 	}
 	ex.log.Warn("flow: a cancelled run goes on without SQL that the database refuses", "definition", ex.def.Name, "execution", ex.id, "error", refusal)
-	return fault.Unreachable(fmt.Errorf("the run leaves out its SQL: %w", store.ErrConflict)) // no attempt of its event is counted
+	return fault.Unreachable(fmt.Errorf("the run leaves out its SQL: %w", store.ErrConflict)) // A conflict does not count as a failed attempt.
 }

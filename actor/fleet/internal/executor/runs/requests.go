@@ -14,13 +14,17 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// This file has what a run asks of its commits, beside its journal.
+// This file adds what a run's function requests, besides journal entries, to the run's next commit: shown state,
+// effects, children, calls and replies.
 
+// Show implements [turn.Journal]. The value becomes the execution's state with the next commit.
 func (t *runTurn) Show(value json.RawMessage) (err error) {
 	t.step.Commit.Execution.Context, err = record.Pack(value)
 	return err
 }
 
+// Ask implements [turn.Steps]. It collects the effects in a separate step, so that none of them reach the commit if one
+// fails.
 func (t *runTurn) Ask(key string, add func(*effects.Step)) error {
 	s := t.step.Aside(key)
 	if err := s.Checked(add); err != nil {
@@ -30,7 +34,8 @@ func (t *runTurn) Ask(key string, add func(*effects.Step)) error {
 	return nil
 }
 
-// join adds what a step from [effects.Step.Aside] has collected.
+// mergeCommit adds the effects in aside, the commit of a step from [effects.Step.Aside], to c. It leaves c's execution
+// as it is.
 func mergeCommit(c, aside *store.Commit) {
 	aside.Execution = c.Execution
 	c.Join(aside)
@@ -38,20 +43,25 @@ func mergeCommit(c, aside *store.Commit) {
 
 func (t *runTurn) CheckID(id string) error { return t.step.CheckID(id) }
 
+// pack encodes input as the data of an event. An error is stored in t.step, and fails the turn.
 func (t *runTurn) pack(input json.RawMessage) store.Object {
 	data, err := record.Pack(input)
 	t.step.Check(fault.Permanent(err))
 	return data
 }
 
+// Spawn implements [turn.Children]. It adds the child's start to the next commit, and returns the child's id.
 func (t *runTurn) Spawn(key string, to effects.Address, input json.RawMessage) (id string, err error) {
-	defer t.step.Keyed(key)() // the same event may spawn others when it is handled again after a Save
+	// Derive the ids from key, and not from the turn's event. If that event is handled again after a Save, it may spawn
+	// other children.
+	defer t.step.Keyed(key)()
 	if to.ID == "" {
 		return t.step.Spawn(to.Definition, t.pack(input)), nil
 	}
 	return to.ID, t.step.SpawnAs(t.executor.process, to.Definition, to.ID, t.pack(input))
 }
 
+// CancelChild implements [turn.Children]. It does nothing unless the child is running.
 func (t *runTurn) CancelChild(id string) {
 	row, runs, err := t.step.RunningChild(id)
 	t.step.Check(err)
@@ -60,6 +70,7 @@ func (t *runTurn) CancelChild(id string) {
 	}
 }
 
+// Call implements [turn.Calls]. It adds the call to the next commit, and returns the id of its event.
 func (t *runTurn) Call(key string, to effects.Address, input json.RawMessage, mayAsk bool) string {
 	defer t.step.Keyed(key)()
 	id := t.step.Call(to.Definition, to.ID, to.Kind, t.pack(input))
@@ -70,6 +81,7 @@ func (t *runTurn) Call(key string, to effects.Address, input json.RawMessage, ma
 	return id
 }
 
+// LookUp implements [turn.Calls]. It reads the state of the call in each journal entry from the database.
 func (t *runTurn) LookUp(entries []*runlog.Entry, audit bool) ([]replies.Result, error) {
 	calls := make([]*replies.Call, len(entries))
 	for i, e := range entries {
@@ -79,6 +91,7 @@ func (t *runTurn) LookUp(entries []*runlog.Entry, audit bool) ([]replies.Result,
 	return results, fault.Unreachable(err)
 }
 
+// Answer implements [turn.Questions]. A question that was sent without a call has nobody to reply to.
 func (t *runTurn) Answer(e turn.Event, value json.RawMessage) error {
 	if !record.IsCall(&e.Event) {
 		return nil
@@ -90,6 +103,8 @@ func (t *runTurn) Answer(e turn.Event, value json.RawMessage) error {
 	return err
 }
 
+// Reject implements [turn.Questions]. The rejection of the turn's own event is kept in finalReplies, and any other goes
+// into the next commit.
 func (t *runTurn) Reject(e turn.Event, why error) error {
 	rejection := t.executor.process.Rejected(why)
 	if rejection == nil || !record.IsCall(&e.Event) {
@@ -104,12 +119,13 @@ func (t *runTurn) Reject(e turn.Event, why error) error {
 	return err
 }
 
-// refusal parks a question that gets no reply.
+// refuseQuestion returns the error that parks a question which was refused but cannot get a reply.
 func refuseQuestion(why error) error {
 	return fault.Permanent(fmt.Errorf("%w: %s", record.ErrRefused, fault.Text(why)))
 }
 
-// rejectUnasked is for a question that finds no run.
+// rejectWithoutTurn rejects a question that arrives before the run has started or after it has ended. If no caller
+// waits for a reply, it parks the question instead.
 func (ex *executor) rejectWithoutTurn(e *store.InboxEntry, code, message string) error {
 	if !record.IsCall(&e.Event) {
 		return refuseQuestion(errors.New(message))
@@ -117,9 +133,11 @@ func (ex *executor) rejectWithoutTurn(e *store.InboxEntry, code, message string)
 	return replies.Passing(ex.process.Reject(code, message))
 }
 
+// Continue implements [turn.Journal]. It clears what the run has accumulated, and then prepares the commit with the new
+// journal.
 func (t *runTurn) Continue(h runlog.Header, entries []*runlog.Entry) error {
 	t.step.ForgetEndedChildren()
-	record.EndTrace(t.step.Commit.Execution) // a run without end would fill one
+	record.EndTrace(t.step.Commit.Execution) // The trace of a run that continues forever would grow without limit.
 	t.step.Check(record.SetRunBuffer(t.step.Commit.Execution, nil))
 	return t.Suspend(h, entries)
 }

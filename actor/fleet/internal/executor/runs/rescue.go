@@ -10,9 +10,11 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Suspend and Resume change the execution, so the next commit of a turn loses. Or the database refuses that commit. The
-// outcomes of its steps are then stored by themselves, on top of what is there.
+// A turn's commit can fail although its steps have done their work: Suspend and Resume change the execution's version,
+// which causes a conflict, or the database refuses the commit. So that those steps do not run again, this file stores
+// only their outcomes, on top of the run as it is stored now.
 
+// outcomesAmong returns the entries of steps and compensations that have succeeded or failed. It overwrites entries.
 func outcomesAmong(entries []*runlog.Entry) []*runlog.Entry {
 	return slices.DeleteFunc(entries, func(e *runlog.Entry) bool {
 		runsCode := e.Kind == runlog.Step || e.Kind == runlog.Undo
@@ -22,22 +24,27 @@ func outcomesAmong(entries []*runlog.Entry) []*runlog.Entry {
 	})
 }
 
+// Rescue implements [turn.Journal]. The steps that are still running may finish if the run is suspended, or if it is
+// running and the commit was refused. After a conflict, a running run has been resumed or has moved on without this
+// turn.
 func (t *runTurn) Rescue(why error, changed []*runlog.Entry) (mayFinish bool) {
-	t.call.ExpireAfter(time.Until(record.LastDue)) // the store has a time limit of its own
+	// Stop the handler's timeout during the requests, for which the store has a time limit of its own.
+	t.call.ExpireAfter(time.Until(record.LastDue))
 	defer func() { t.Extend(time.Now()) }()
 	isConflict := errors.Is(why, store.ErrConflict)
-	t.maybeSuspended.Store(isConflict) // before the read, or a Resume just after it would go unnoticed
+	// Set this before the run is read. Otherwise CancelIfEnded could miss a Resume that comes just after the read.
+	t.maybeSuspended.Store(isConflict)
 	status := t.executor.rescueOutcomes(changed)
 	return status == store.StatusSuspended || status == store.StatusRunning && !isConflict
 }
 
-// rescue stores the outcomes among changed and in the commit that has failed, and returns the run's status. If that
-// fails, it returns none, and the steps run again.
+// rescueOutcomes stores the outcomes of steps from the failed commit and from changed, and returns the run's status. It
+// returns "" if they could not be stored, and the steps then run again.
 func (ex *executor) rescueOutcomes(changed []*runlog.Entry) store.Status {
 	outcomes := outcomesAmong(append(ex.unsavedEntries, changed...))
 	ex.unsavedEntries = nil
-	for range 3 { // an operator may act again meanwhile
-		if !ex.host.Entitled() { // it would defeat the turn of the process that has taken over
+	for range 3 { // An operator may change the run again meanwhile.
+		if !ex.host.Entitled() { // A commit would make the new owner's turn conflict.
 			break
 		}
 		x, err := ex.store.Load(ex.ctx, ex.id).Await(ex.ctx)
@@ -53,7 +60,8 @@ func (ex *executor) rescueOutcomes(changed []*runlog.Entry) store.Status {
 	return ""
 }
 
-// addOutcomes commits those whose attempts the stored journal takes for running.
+// storeMatchingOutcomes stores the outcomes that still fit the stored run x. x must be the run that the turn has worked
+// on, and its journal must show the outcome's attempt as running.
 func (ex *executor) storeMatchingOutcomes(x *store.Execution, outcomes []*runlog.Entry) error {
 	h, begun, err := runlog.HeaderOf(x)
 	isSameRun := err == nil && begun && h.Start == ex.runStartID
@@ -72,7 +80,7 @@ func (ex *executor) storeMatchingOutcomes(x *store.Execution, outcomes []*runlog
 	if err != nil {
 		return err
 	}
-	// What the function did after these outcomes is not stored, so it has to read the clock again.
+	// What the workflow's function did after these outcomes is not stored, so the next turn must read the clock again.
 	for _, e := range outcomes {
 		e.Clock = 0
 	}

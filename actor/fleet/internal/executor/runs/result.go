@@ -13,7 +13,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// IfReplicated returns x once a failover to a synchronous standby would keep it, or nil if it has changed.
+// IfReplicated makes sure that the run x would survive a failover to a synchronous standby, so that its result can be
+// reported. It returns the run, or nil if the run has changed or is gone. Without a standby it returns x at once.
 func IfReplicated(ctx context.Context, p *process.Process, x *store.Execution) (*store.Execution, error) {
 	s := p.Store.Sync()
 	if !nature.MayHaveStandby(s.Traits()) {
@@ -26,8 +27,9 @@ func IfReplicated(ctx context.Context, p *process.Process, x *store.Execution) (
 	return kept, err
 }
 
-// UnlessResuming returns the latest state of a run, or nil if it has failed or is parked, and a request
-// waits that lets it go on.
+// UnlessResuming checks whether a failed or parked run x is about to continue, in which case its failure must not be
+// reported as its result. It returns nil if an event that resumes the run is waiting, and otherwise the run's latest
+// state.
 func UnlessResuming(ctx context.Context, p *process.Process, x *store.Execution) (*store.Execution, error) {
 	resumes := lifecycle.IsRetryRequest
 	if record.PhaseOf(x) == record.Halted {
@@ -41,5 +43,5 @@ func UnlessResuming(ctx context.Context, p *process.Process, x *store.Execution)
 	if request, err := p.EventsOf(x.DefinitionID, x.ID).FindLasting(ctx, resumes); request != nil || err != nil {
 		return nil, err
 	}
-	return p.LoadOf(ctx, x.DefinitionID, x.ID) // the request may have been handled meanwhile
+	return p.LoadOf(ctx, x.DefinitionID, x.ID) // Such an event may have been handled since x was read.
 }

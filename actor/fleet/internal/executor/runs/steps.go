@@ -17,10 +17,12 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// What a step asks for through its context is stored with its outcome: in the run's next commit, or without the
-// rest of that one if it loses or is refused. After a refusal each such step gets a commit of its own,
-// which finds the one to blame.
+// The effects that a workflow's step requests through its context are stored together with its outcome, normally in the
+// run's next commit. If that commit conflicts or is refused, the outcomes are stored without the rest of it. Each step
+// with effects then gets a commit of its own, which shows whose effects the database refuses.
 
+// Attempt implements [turn.Steps]. The attempt collects its effects in a separate effects.Step, because it runs on
+// another goroutine and may fail.
 func (t *runTurn) Attempt(name, key string, nth int) turn.Attempt {
 	s, call, around := t.step.Aside(key), t.call, t.executor.def.AroundSteps
 	return func(ctx context.Context, do func(context.Context, string) (json.RawMessage, error)) (json.RawMessage, *store.Commit, error) {
@@ -36,18 +38,23 @@ func (t *runTurn) Attempt(name, key string, nth int) turn.Attempt {
 	}
 }
 
+// MayAttach implements [turn.Steps]. One commit can hold the session SQL of only one step.
 func (t *runTurn) MayAttach(asked *store.Commit) bool {
 	return !t.hasSessionSQL(&t.step.Commit) || !t.hasSessionSQL(asked)
 }
 
 func (t *runTurn) HasSQLOfStep() bool { return t.hasSQLOfStep }
 
-// hasSessionSQL reports whether a commit has statements that those of another step must not join.
+// hasSessionSQL reports whether c has statements that must not share a transaction with those of another step. That is
+// so on PostgreSQL, where they would share settings and temporary tables, and if the workflow asks for a transaction of
+// its own.
 func (t *runTurn) hasSessionSQL(c *store.Commit) bool {
 	s := hidden.Of(t.executor.store.Sync())
 	return s.HasSessionSQL(c) || t.executor.def.OwnTransaction && s.Contents(c).HasStatements
 }
 
+// Attach implements [turn.Steps]. It adds the step's effects to the next commit, and remembers them in case that commit
+// fails.
 func (t *runTurn) Attach(step *runlog.Entry, asked turn.Effects) {
 	if t.executor.stepEffects == nil {
 		t.executor.stepEffects = make(map[*runlog.Entry]turn.Effects)
@@ -57,7 +64,7 @@ func (t *runTurn) Attach(step *runlog.Entry, asked turn.Effects) {
 	mergeCommit(&t.step.Commit, asked.Commit)
 }
 
-// outcomesOn returns a commit that adds only the outcomes of steps to a run.
+// outcomesCommit returns a commit that adds only the given outcomes of steps, with their effects, to the run x.
 func (ex *executor) outcomesCommit(x *store.Execution, outcomes ...*runlog.Entry) (*store.Commit, error) {
 	c := &store.Commit{Execution: x.Clone()}
 	for _, e := range outcomes {
@@ -65,31 +72,39 @@ func (ex *executor) outcomesCommit(x *store.Execution, outcomes ...*runlog.Entry
 			mergeCommit(c, asked.Commit)
 		}
 	}
-	h, _, err := runlog.HeaderOf(x) // it counts them, since a commit goes before each step
+	// The stored header already counts these entries, because each step's start was committed before the step ran.
+	h, _, err := runlog.HeaderOf(x)
 	h.Stamp = ""
 	return c, cmp.Or(err, runlog.Write(ex.store.Sync(), c, h, outcomes, nil))
 }
 
-// keepOutcomes stores only the outcomes of steps from a commit that cannot be stored, so that those steps
-// do not run again. It returns the refusal, unless the database fails or a step may be to blame.
+// recoverFromRefusal is called when a turn has failed or its commit was refused. It stores the outcomes of the turn's
+// steps separately, so that they do not run again, and returns the error for the turn's event. That is refusal, unless
+// one of the cases below applies.
 func (ex *executor) recoverFromRefusal(refusal error) error {
 	outcomes := outcomesAmong(ex.unsavedEntries)
 	ex.unsavedEntries = nil
 	switch err := ex.storeOutcomes(ex.handlers.Stored, outcomes); {
 	case fault.IsUnreachable(err):
 		return err
+	// A step's effects were refused, and the run is to be parked for that.
 	case ex.parkReason != nil:
 		return refusedCommit{ex.parkReason}
+	// A step's effects may have caused the refusal, and they are now stored or recorded as failed. A conflict repeats
+	// the turn without counting a failed attempt.
 	case ex.committedEffectsAlone && err == nil:
-		return fault.Unreachable(store.ErrConflict) // the turn is taken again, and no attempt of its event is counted
+		return fault.Unreachable(store.ErrConflict)
+	// The run is cancelled, and can end without the refused SQL.
 	case ex.omittable.effects != runlog.NoEffects && attempt.Refused(refusal):
 		return ex.omitEffects(refusal)
 	}
 	return refusal
 }
 
-// storeOutcomes adds outcomes to a run. Each step that has asked for something gets a commit of its own, and fails if
-// that is refused. The error is another refusal, or one that [fault.IsUnreachable] matches.
+// storeOutcomes adds the outcomes of steps to the run x. The steps without effects share one commit. Each step with
+// effects gets its own, and is stored as failed if the database refuses that commit.
+//
+// The error is either a further refusal, or one that [fault.IsUnreachable] matches.
 func (ex *executor) storeOutcomes(x *store.Execution, outcomes []*runlog.Entry) error {
 	commit := func(outcomes ...*runlog.Entry) error {
 		c, err := ex.outcomesCommit(x, outcomes...)
@@ -102,7 +117,8 @@ func (ex *executor) storeOutcomes(x *store.Execution, outcomes []*runlog.Entry) 
 		} else if err != nil {
 			return fault.Unreachable(err)
 		}
-		if x.Version == ex.handlers.Stored.Version { // else it has to be noticed that another has changed the run
+		// If somebody else has changed the run, keep the outdated version, so that the task notices the change.
+		if x.Version == ex.handlers.Stored.Version {
 			ex.handlers.Stored = committed.Execution()
 		}
 		x = committed.Execution()
@@ -136,25 +152,27 @@ func (ex *executor) storeOutcomes(x *store.Execution, outcomes []*runlog.Entry) 
 	return nil
 }
 
-// refused lets an error count as the database's refusal of a commit.
+// refusedCommit wraps an error so that [attempt.Refused] matches it.
 type refusedCommit struct{ error }
 
 func (r refusedCommit) Unwrap() []error { return []error{r.error, store.ErrInvalid} }
 
-// hangs are the steps of a turn that ignore their timeout.
+// hungSteps tracks the steps of a turn that ignore their timeout, so that an operator can give them up.
 type hungSteps struct {
 	mu          sync.Mutex
-	giveUp      []func()
-	lastRequest int64 // the last request, which stays in the inbox until the turn ends
+	giveUp      []func() // one function for each hung step
+	lastRequest int64    // the sequence number of the last request, which stays in the inbox until the turn ends
 }
 
+// Hangs implements [turn.Steps].
 func (t *runTurn) Hangs(giveUp func()) {
 	t.hungSteps.mu.Lock()
 	defer t.hungSteps.mu.Unlock()
 	t.hungSteps.giveUp = append(t.hungSteps.giveUp, giveUp)
 }
 
-// see gives them up if an event asks for that.
+// giveUpIfRequested gives up all hung steps if e is an operator's request for that. Each request takes effect only
+// once.
 func (h *hungSteps) giveUpIfRequested(e *store.InboxEntry) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

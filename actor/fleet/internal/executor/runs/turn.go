@@ -22,36 +22,43 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// runTurn implements the parts of a [turn.Turn], where their methods are documented.
+// runTurn is one turn of a run. It implements all interfaces of [turn.Turn], which document what package flow may
+// expect.
 //
-// A turn has two sorts of commit. Save commits at once, and leaves the turn's event in the inbox. Suspend and Finish
-// only fill in the step's commit: executor.Commit sends that one after the turn has returned, and it takes the event.
+// A turn has two kinds of commit. Save commits at once, and leaves the turn's event in the inbox. Suspend and Finish
+// only prepare the last commit, which is sent after the turn has returned, and which removes the event.
 type runTurn struct {
 	executor      *executor
 	call          *invoke.Call
-	step          *effects.Step // gathers the next commit; it is no step of the workflow
-	version       int64         // of the execution before the turn
+	step          *effects.Step // collects the next commit; it is not a step of the workflow
+	version       int64         // the execution's version before the turn
 	begun         bool          // the run's header is stored
 	storedEntries int           // how many entries the stored header counts
-	hadTimer      bool
-	timerDue      int64 // when the run's timer is due, if the timer is surely still set; otherwise 0
-	parent        record.Parent
-	finalReplies  []store.Reply // replies that wait for the turn's last commit, since another attempt might answer differently
+	hadTimer      bool          // the stored header had a timer when the turn began
+	timerDue      int64         // when the run's timer is due, if the timer is surely still set; otherwise 0
+	parent        record.Parent // the run's parent, which may cancel it
+	// finalReplies are replies to the turn's own event. They wait for the commit that makes the answer final, because
+	// another attempt might answer differently.
+	finalReplies []store.Reply
 
-	hasSQLOfStep bool // the next commit has statements that no others may join
+	// hasSQLOfStep is true if the next commit has statements that must not share it with those of another step.
+	hasSQLOfStep bool
 
-	interrupted     chan struct{}
+	// executor.CancelIfEnded uses the next five fields on another goroutine.
+	interrupted     chan struct{} // closed when a request to cancel waits, or the suspended run was resumed
 	interruptOnce   sync.Once
 	cancelRequested atomic.Bool // a request to cancel waits
-	maybeSuspended  atomic.Bool // the turn has found its run suspended
+	maybeSuspended  atomic.Bool // a commit has conflicted, so the run may be suspended
 	hungSteps       hungSteps
 	listener
 }
 
+// parts returns t in the form that package flow uses.
 func (t *runTurn) parts() turn.Turn {
 	return turn.Turn{Journal: t, Steps: t, Questions: t, Calls: t, Children: t, Inbox: t, Worker: t}
 }
 
+// Read implements [turn.Journal]. An unreadable journal parks the event, and any other error makes it wait.
 func (t *runTurn) Read(n int) ([]*runlog.Entry, error) {
 	entries, err := runlog.Read(t.executor.ctx, t.executor.store.Sync(), t.step.Commit.Execution, n)
 	if err != nil && !errors.Is(err, store.ErrInvalidData) {
@@ -60,6 +67,8 @@ func (t *runTurn) Read(n int) ([]*runlog.Entry, error) {
 	return entries, fault.Permanent(err)
 }
 
+// Save implements [turn.Journal]. It commits what the turn has collected so far, waits for that commit, and begins an
+// empty one.
 func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	s, ex, x := t.step, t.executor, t.step.Commit.Execution
 	// A run's first commit has no version to compare, so it depends on the event still being in the inbox.
@@ -71,7 +80,8 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	if s.Err != nil {
 		return s.Err
 	}
-	if h.Holding == t.call.Event.Event.ID { // no other attempt will decide the question
+	// Once the header records the question, no other attempt will answer it, so its reply is final.
+	if h.Holding == t.call.Event.Event.ID {
 		for _, r := range t.finalReplies {
 			replies.Add(&s.Commit, &t.call.Event.Event, r)
 		}
@@ -83,13 +93,14 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	t.call.ExpireAfter(time.Until(record.LastDue))
 	committed, err := ex.task.Commit(&s.Commit)
 	t.Extend(time.Now())
-	if err != nil { // the children that have changed must not get into a commit that only parks the run or keeps outcomes
+	// Forget the changes to children. They must not get into a later commit that only parks the run or stores outcomes.
+	if err != nil {
 		*s.Family = effects.NewFamily(ex.ctx, ex.store.Sync(), ex.handlers.Stored)
 	}
 	if attempt.Refused(err) {
 		return err
 	} else if err != nil {
-		return fault.Unreachable(err) // also for a conflict: the next attempt reads again
+		return fault.Unreachable(err) // This includes a conflict. The next attempt loads the run again.
 	}
 	if len(s.Commit.Takes) > 0 {
 		ex.host.Taken(s.Commit.Takes)
@@ -103,12 +114,14 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	t.begun, t.storedEntries, ex.handlers.Stored, ex.unsavedEntries = true, h.Entries, committed.Execution(), nil
 	ex.omittable = omission{}
 	t.hasSQLOfStep = false
-	*x = *ex.handlers.Stored.Clone() // in place, since the batch holds it
+	*x = *ex.handlers.Stored.Clone() // Overwrite it in place, because the batch has the same pointer.
 	s.Commit, s.Changed = store.Commit{Execution: x}, nil
 	*s.Family = effects.NewFamily(ex.ctx, ex.store.Sync(), ex.handlers.Stored)
 	return nil
 }
 
+// Suspend implements [turn.Journal]. It prepares the turn's last commit, and sets or stops the run's timer to match
+// h.Wake.
 func (t *runTurn) Suspend(h runlog.Header, changed []*runlog.Entry) error {
 	s := t.step
 	t.executor.cleanupPending = isClosing(h) && !s.Commit.Execution.Status.Finished()
@@ -121,19 +134,21 @@ func (t *runTurn) Suspend(h runlog.Header, changed []*runlog.Entry) error {
 	return t.writeJournal(h, changed, nil)
 }
 
-// write adds the header and the changed entries to the step's commit, without sending it.
+// writeJournal adds the header and the changed entries to the next commit, without sending it. If requiredEvent is not
+// nil, the commit fails unless that event is still in the inbox.
 func (t *runTurn) writeJournal(h runlog.Header, changed []*runlog.Entry, requiredEvent *store.InboxEntry) error {
-	// Remember which entries keepOutcomes could store by themselves if this commit fails. Those are the entries that
-	// the stored header counts, which leaves out steps that began without a commit. changed is in the journal's order.
+	// Remember which entries could be stored separately if this commit fails. Those are the entries that the stored
+	// header counts, which leaves out steps that began without a commit. changed is in the journal's order.
 	known, _ := slices.BinarySearchFunc(changed, t.storedEntries, func(e *runlog.Entry, place int) int { return e.Place - place })
 	t.executor.runStartID, t.executor.unsavedEntries = h.Start, changed[:known:known]
 	t.executor.omittable = omission{effects: h.Dispensable, eventSeq: t.call.Event.Seq}
 	return fault.Permanent(runlog.Write(t.executor.store.Sync(), &t.step.Commit, h, changed, requiredEvent))
 }
 
-// failureMember is where the result of a failed run holds its error for the parent.
+// failureMember is the JSON member in which the result of a failed child holds its error for the parent.
 const failureMember = "$error"
 
+// Finish implements [turn.Journal]. It prepares the commit that ends the run as done, cancelled or failed.
 func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.RawMessage) (err error) {
 	s, x := t.step, t.step.Commit.Execution
 	switch {
@@ -150,9 +165,12 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 		s.End(store.StatusFailed, record.Failed, h.Failure.Error())
 		if x.ParentID != "" {
 			s.Result(map[string]*runlog.Error{failureMember: h.Failure})
-			h.RetryWithParent, h.RetryFrom = h.RetryFrom, "" // the parent acts on the failure
+			// The parent acts on the failure, so the child can be retried only together with it.
+			h.RetryWithParent, h.RetryFrom = h.RetryFrom, ""
 		}
 	}
+	// The id is reusable. Record how far the inbox has come, so that starts which are already stored join this run
+	// instead of beginning another.
 	if t.executor.def.LetsStartsJoin(h) && err == nil {
 		last, snapshot, err := lookup.LastSeqAndSnapshot(t.executor.ctx, t.executor.store.Sync())
 		if err != nil {
@@ -166,9 +184,10 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 	return cmp.Or(fault.Permanent(err), t.Suspend(h, changed))
 }
 
+// EndedChildren implements [turn.Children].
 func (t *runTurn) EndedChildren(open int) (ends []turn.ChildEnd, err error) {
 	s := t.step
-	if len(s.Changed) > 0 { // the event is the end of a running child
+	if len(s.Changed) > 0 { // The turn's event is the end of a running child.
 		if ends, err = t.endOfFirstChanged(&s.Event); err != nil {
 			return nil, err
 		}
@@ -176,8 +195,10 @@ func (t *runTurn) EndedChildren(open int) (ends []turn.ChildEnd, err error) {
 	if open-len(ends) <= s.Running() {
 		return ends, nil
 	}
+	// The journal waits for more children than are running, so the event with a child's end must have been discarded.
+	// Report every finished child with an error, so that the run does not wait forever.
 	rows, err := s.Family.All(s.Changed)
-	latest := make(map[string]int64, len(rows)) // children may have had the same id
+	latest := make(map[string]int64, len(rows)) // Several children may have had the same id, and only the latest counts.
 	for _, row := range rows {
 		latest[row.ID] = row.Position
 	}
@@ -189,16 +210,18 @@ func (t *runTurn) EndedChildren(open int) (ends []turn.ChildEnd, err error) {
 	return ends, err
 }
 
-// endOfFirstChanged returns the end that an event has reported, of the first child that the step has changed.
+// endOfFirstChanged returns the end of a child that the event e reports. That child's row must be the first in
+// t.step.Changed.
 func (t *runTurn) endOfFirstChanged(e *store.Event) ([]turn.ChildEnd, error) {
 	var c record.Child
 	if err := e.Data.Decode(&c); err != nil {
 		return nil, fault.Permanent(err)
 	}
-	t.step.Changed[0].Child.Result = store.Object{} // the journal has it
+	t.step.Changed[0].Child.Result = store.Object{} // The journal stores the result, so the row need not.
 	return []turn.ChildEnd{childEnd(c)}, nil
 }
 
+// childEnd converts a finished child to the result or error that the workflow's function gets.
 func childEnd(c record.Child) turn.ChildEnd {
 	end := turn.ChildEnd{ID: c.ID}
 	switch c.EndStatus() {
@@ -215,6 +238,8 @@ func childEnd(c record.Child) turn.ChildEnd {
 	return end
 }
 
+// The following short methods are documented in [turn.Inbox], [turn.Worker] and [turn.Steps].
+
 func (t *runTurn) Cancelled() <-chan struct{} { return t.interrupted }
 func (t *runTurn) HasCancelRequest() bool     { return t.cancelRequested.Load() }
 func (t *runTurn) Life() context.Context      { return t.executor.task.Env.Stopping }
@@ -225,8 +250,9 @@ func (t *runTurn) Yield(size int) { t.executor.host.Yield(size) }
 
 func (t *runTurn) Fork(ctx context.Context) (join func(), ok bool) { return t.executor.host.Fork(ctx) }
 
+// Resume implements [turn.Worker]. It waits for a worker after Yield.
 func (t *runTurn) Resume() bool {
-	t.call.ExpireAfter(time.Until(record.LastDue)) // the wait is not the turn's fault
+	t.call.ExpireAfter(time.Until(record.LastDue)) // The wait does not count against the turn's timeout.
 	defer func() { t.Extend(time.Now()) }()
 	return t.executor.host.Resume()
 }
@@ -237,12 +263,14 @@ func (t *runTurn) LeavesPath(skipped, next, cause string) {
 	t.executor.task.Env.Drops.Add(t.executor.log, t.call.Event, invoke.LeftPath, "skipped", skipped, "next", next, "cause", cause)
 }
 
+// warn logs a warning, unless the same text was logged recently for this workflow.
 func (ex *executor) warn(text string, err error) {
 	if ex.task.Env.News.IsNews(text + "/" + ex.def.Name) {
 		ex.log.Warn("flow: "+text, "definition", ex.def.Name, "execution", ex.id, "error", err)
 	}
 }
 
+// Retrying implements [turn.Steps]. It reports the failed attempt to the log and to the observer.
 func (t *runTurn) Retrying(attempt int, err error) {
 	t.Warn("a step has failed and will be retried", err)
 	t.executor.process.Observer.Failed(t.executor.task.Handling(&t.call.Event.Event, attempt, err), false)

@@ -17,6 +17,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
+// ApplyVerdict carries out the verdicts that only runs get, and adds what runs need to some of the others. Unless a
+// case returns, package handlers then carries out the verdict as usual.
 func (ex *executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error {
 	if v == lifecycle.Handle && ex.def.IsForNextRun(ex.handlers.PendingCommit().Execution, e) {
 		return ex.postponeForNextRun(e)
@@ -25,7 +27,9 @@ func (ex *executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error
 		ex.warnOfIgnoredInput(e)
 	}
 	switch v {
-	case lifecycle.Poke: // not by a commit, which would defeat a turn that the last owner is finishing
+	// A wake event has news for the run, so send it an event that gives it a turn. A commit would make a turn conflict
+	// that the previous owner is still finishing.
+	case lifecycle.Poke:
 		_, err := ex.process.Send(ex.ctx, time.Time{}, "", ex.def.Name, ex.id, record.ResumeKind, e.Event.Data).Await(ex.ctx)
 		return fault.Unreachable(err)
 	case lifecycle.Retry:
@@ -59,7 +63,9 @@ func (ex *executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error
 	return ex.handlers.ApplyVerdict(v, e)
 }
 
-// retryRun lets a failed run go on. To any other it does nothing, so a request may be repeated.
+// retryRun handles a request to retry a failed run: it reopens the run and gives it a turn. A run that is already
+// running gets a turn too, because this request's earlier turn may have been cut short after it reopened the run. Any
+// other run ignores the request, so a request may be repeated.
 func (ex *executor) retryRun(e *store.InboxEntry) error {
 	s := ex.handlers.NewStep(e)
 	x := s.Commit.Execution
@@ -71,7 +77,7 @@ func (ex *executor) retryRun(e *store.InboxEntry) error {
 	case x.Status == store.StatusFailed:
 		s.TakeBackFailure(x)
 		record.Reopen(x)
-	case !begun, x.Status != store.StatusRunning && !record.IsHaltedBy(x, e): // otherwise this event's turn was cut short
+	case !begun, x.Status != store.StatusRunning && !record.IsHaltedBy(x, e): // There is nothing to retry or to continue.
 		return nil
 	}
 	if err := ex.handlers.PerformStep(s, e, false, false); err != nil {
@@ -80,7 +86,8 @@ func (ex *executor) retryRun(e *store.InboxEntry) error {
 	return ex.handlers.AddStep(s)
 }
 
-// withdrawRetry discards the requests to retry a failed run that a request to cancel has overtaken.
+// discardOvertakenRetries discards the requests to retry a failed run that were sent before the request cancel. They
+// would otherwise reopen the run after its cancellation.
 func (ex *executor) discardOvertakenRetries(cancel *store.InboxEntry) error {
 	seqs, err := ex.inbox.Lasting(ex.ctx, func(e *store.InboxEntry) bool { return lifecycle.IsOvertakenRetry(e, cancel) })
 	if err == nil {
@@ -89,7 +96,8 @@ func (ex *executor) discardOvertakenRetries(cancel *store.InboxEntry) error {
 	return fault.Unreachable(err)
 }
 
-// StartCall begins a turn. A run keeps the values, the priority and the span of its first turn, and takes all later turns under those.
+// StartCall begins a turn. It implements [handlers.Variant]. A run stores the context values, the priority and the
+// tracing span of its first turn, and all later turns use those instead of their own event's.
 func (ex *executor) StartCall(name string, h *handlers.Handler, s *effects.Step, e *store.InboxEntry) *invoke.Call {
 	x := s.Commit.Execution
 	begun := record.IsRun(x)
@@ -98,7 +106,8 @@ func (ex *executor) StartCall(name string, h *handlers.Handler, s *effects.Step,
 		carried = record.CarriedBy(x)
 		record.SetValues(&s.Event, carried.Values)
 	}
-	// The scheduler goes by the state's priority for the messages and replies that have none.
+	// Store the priority in the execution too. The scheduler uses it for messages and replies that have no priority of
+	// their own.
 	s.Priority, x.Priority = carried.Priority, carried.Priority.Or(x.Priority)
 	c, span := ex.handlers.StartCallWith(carried, name, h, s, e)
 	isFirstSpan := carried.Span.Parent == "" && span.Parent != ""
@@ -109,9 +118,11 @@ func (ex *executor) StartCall(name string, h *handlers.Handler, s *effects.Step,
 	return c
 }
 
+// maxCallers limits how many calls may wait for the result of one run.
 const maxCallers = 1000
 
-// Invoke gives the run a turn.
+// Invoke gives the run a turn for the call's event, unless the event can be dealt with without one. It implements
+// [handlers.Variant].
 func (ex *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) error {
 	x, cause := s.Commit.Execution, ex.causeOf(c.Event)
 	header, begun, err := runlog.HeaderOf(x)
@@ -138,7 +149,8 @@ func (ex *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step)
 	if cause == turn.Started {
 		record.NoteStart(x, &s.Event, begun)
 	}
-	// A call that starts a run outlives its event: the commit that ends the run replies.
+	// A call that starts a run is answered only by the commit that ends the run, long after its event is gone. So the
+	// run stores its callers.
 	if cause == turn.Started && record.IsCall(&s.Event) {
 		if n, err := record.AddCaller(x, &s.Event); n > maxCallers {
 			return ex.process.Reject("too_many_calls", fmt.Sprintf("%d calls wait for the run already; use flow.Result", maxCallers))
@@ -149,7 +161,8 @@ func (ex *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step)
 	if ex.def.NeedsReuseMark(x, true) {
 		record.MarkReusable(x)
 	}
-	if !begun && ex.handlers.Stored.Status.Finished() { // what is parked was sent to an earlier run
+	// The id is reused. Any parked messages were sent to the earlier run, so this run must not look for them.
+	if !begun && ex.handlers.Stored.Status.Finished() {
 		header.Mail = runlog.MailNone
 	}
 	current := &runTurn{executor: ex, call: c, step: s, begun: begun, storedEntries: header.Entries, hadTimer: header.Wake != 0, version: x.Version, interrupted: make(chan struct{})}
@@ -174,7 +187,8 @@ func (ex *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step)
 	return err
 }
 
-// prepareCleanup does what comes before the turn of a cancelled run, and reports whether that turn follows.
+// prepareCleanup handles a request to cancel up to the point where the run's function would see it. It reports whether
+// the run needs a turn for that.
 func (ex *executor) prepareCleanup(s *effects.Step, h runlog.Header, request *store.InboxEntry) (takesTurn bool, _ error) {
 	x := s.Commit.Execution
 	if ex.def.Reuse && h.Failure != nil { // The header of a failing run does not record the request.
@@ -195,6 +209,7 @@ func (ex *executor) prepareCleanup(s *effects.Step, h runlog.Header, request *st
 	return true, nil
 }
 
+// causeOf returns the reason for the turn that e causes. Any event that is not otherwise known is a message.
 func (ex *executor) causeOf(e *store.InboxEntry) turn.Cause {
 	switch kind := e.Event.Kind; {
 	case kind == record.StartKind:
@@ -219,7 +234,8 @@ func (ex *executor) causeOf(e *store.InboxEntry) turn.Cause {
 	return turn.Messaged
 }
 
-// replayEnds replays the parked ends of children and replies to calls, for which a cancelled run would wait in vain.
+// replayEnds replays the parked ends of children and the parked replies to calls. A cancelled run waits for those
+// events, and would otherwise never end.
 func (ex *executor) replayEnds() error {
 	seqs, err := ex.inbox.Lasting(ex.ctx, func(e *store.InboxEntry) bool {
 		return e.Parked && (record.EndedChild(&e.Event) != "" || record.RepliedCall(&e.Event) != "")

@@ -15,27 +15,33 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// This file lets a turn take events besides its own.
+// A turn may last long, and its function may wait for messages while steps run. This file lets a turn read and remove
+// the events that wait behind its own event.
 
 const (
-	// chunk is how many are read at a time.
+	// eventsPerRead is how many events are read with one request.
 	eventsPerRead = 100
-	// pollInterval is how often a turn asks for events that go to another process's mailbox.
+	// pollInterval is how often a turn polls the database if the scheduler does not watch the run's events, because
+	// they go to another process's mailbox.
 	pollInterval = time.Second
 )
 
-// listener is what a turn knows of those events.
+// listener is a turn's state for reading the events behind its own.
 type listener struct {
-	bell     chan struct{}
-	nextPoll time.Time      // when to look again although the bell is silent, or zero
-	lastPoll time.Time      // the database, last
-	seen     map[int64]bool // were read by this turn
+	bell     chan struct{}  // signalled by the scheduler when an event arrives
+	nextPoll time.Time      // when to look again even without a signal, or zero
+	lastPoll time.Time      // when the database was last polled
+	seen     map[int64]bool // the sequence numbers of the events that this turn has read
 }
 
+// Arrived implements [turn.Inbox].
 func (t *runTurn) Arrived() (<-chan struct{}, time.Time) { return t.bell, t.nextPoll }
 
+// Later implements [turn.Inbox]. It reads groups of waiting events until one has an event for the run's function, or
+// none is left.
 func (t *runTurn) Later(look turn.Look) (events []turn.Event, all bool, err error) {
-	t.call.ExpireAfter(time.Until(record.LastDue)) // the store has a time limit of its own
+	// Stop the handler's timeout during the reads, for which the store has a time limit of its own.
+	t.call.ExpireAfter(time.Until(record.LastDue))
 	defer func() { t.Extend(time.Now()) }()
 	for more := true; more && len(events) == 0; {
 		var seqs []int64
@@ -45,7 +51,7 @@ func (t *runTurn) Later(look turn.Look) (events []turn.Event, all bool, err erro
 		}
 		if err != nil && look == turn.Search {
 			return nil, false, fault.Unreachable(err)
-		} else if err != nil { // no reason to interrupt steps
+		} else if err != nil { // The read is optional, so let the steps continue and try again later.
 			t.executor.host.Unreachable(err)
 			t.nextPoll = time.Now().Add(pollInterval)
 			return nil, false, nil
@@ -56,7 +62,8 @@ func (t *runTurn) Later(look turn.Look) (events []turn.Event, all bool, err erro
 	return events, all, nil
 }
 
-// findLater returns the numbers of due events, and whether it has made sure that there are no others.
+// findLater returns the sequence numbers of the run's due events: those that the scheduler knows, and those from the
+// database if look or the poll interval calls for a read. all is true if that read has shown that there are no others.
 func (t *runTurn) findLater(look turn.Look) (seqs []int64, all bool, err error) {
 	if t.bell == nil {
 		t.bell, t.lastPoll = make(chan struct{}, 1), time.Now()
@@ -73,7 +80,8 @@ func (t *runTurn) findLater(look turn.Look) (seqs []int64, all bool, err error) 
 	return append(outlook.Due, seqs...), all, err
 }
 
-// readUnseen reads the first rows that the turn has not read yet, and reports whether there are more.
+// readUnseen reads up to eventsPerRead of the events in seqs that the turn has not read yet, and reports whether more
+// are left. It overwrites seqs. parked selects parked events.
 func (t *runTurn) readUnseen(seqs []int64, parked bool) (rows []store.InboxEntry, more bool, err error) {
 	seqs = slices.DeleteFunc(seqs, func(seq int64) bool { return t.seen[seq] || seq == t.call.Event.Seq })
 	if len(seqs) == 0 {
@@ -92,12 +100,14 @@ func (t *runTurn) readUnseen(seqs []int64, parked bool) (rows []store.InboxEntry
 	return rows, len(seqs) > eventsPerRead, nil
 }
 
-// isNews reports whether the events of a cause are those that a function waits for.
+// isAwaitedCause reports whether c is the cause of an event that a workflow's function can wait for: a message, a
+// question, a reply or the end of a child.
 func isAwaitedCause(c turn.Cause) bool {
 	return c == turn.Messaged || c == turn.ChildEnded || c == turn.Asked || c == turn.Replied
 }
 
-// forRun returns such events among rows. The other events keep their own turns.
+// eventsForFunction returns those of rows that the running turn may pass to the workflow's function. The other events
+// stay in the inbox, and get turns of their own.
 func (t *runTurn) eventsForFunction(rows []store.InboxEntry) (events []turn.Event) {
 	ex := t.executor
 	for i := range rows {
@@ -107,7 +117,7 @@ func (t *runTurn) eventsForFunction(rows []store.InboxEntry) (events []turn.Even
 		isForOthers := ex.isForNewerCode(e) || ex.def.IsForNextRun(t.step.Commit.Execution, e)
 		if isOurs && isAwaitedCause(cause) && !isForOthers {
 			switch ex.def.Decide(t.step.Commit.Execution, false, nil, e) {
-			case lifecycle.Handle, lifecycle.Collect, lifecycle.Early: // early only until the turn's first commit
+			case lifecycle.Handle, lifecycle.Collect, lifecycle.Early: // Early lasts only until the turn's first commit.
 				events = append(events, turn.Event{Cause: cause, InboxEntry: e})
 			}
 		}
@@ -115,6 +125,8 @@ func (t *runTurn) eventsForFunction(rows []store.InboxEntry) (events []turn.Even
 	return events
 }
 
+// Take implements [turn.Inbox]. If e is a message that was sent as a call, the same commit tells its caller that it was
+// handled.
 func (t *runTurn) Take(e turn.Event) {
 	c := &t.step.Commit
 	c.Take(e.InboxEntry)
@@ -124,6 +136,7 @@ func (t *runTurn) Take(e turn.Event) {
 	}
 }
 
+// EndedChild implements [turn.Children]. It returns nothing if the child's end is already known.
 func (t *runTurn) EndedChild(e turn.Event) ([]turn.ChildEnd, error) {
 	s := t.step
 	if id := record.EndedChild(&e.Event); slices.ContainsFunc(s.Changed, func(row store.ChildRow) bool { return row.ID == id }) {
@@ -133,6 +146,8 @@ func (t *runTurn) EndedChild(e turn.Event) ([]turn.ChildEnd, error) {
 		return nil, err
 	}
 	last := len(s.Changed) - 1
-	s.Changed = slices.Insert(s.Changed[:last], 0, s.Changed[last]) // the last one tells how many were spawned
+	// ChildEnded has appended the child's row. Move it to the front, because effects.Step.Spawned takes the number of
+	// children from the last row.
+	s.Changed = slices.Insert(s.Changed[:last], 0, s.Changed[last])
 	return t.endOfFirstChanged(&e.Event)
 }

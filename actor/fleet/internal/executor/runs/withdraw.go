@@ -12,8 +12,10 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// This file has the caller's side of a run's withdrawal of its calls. Package handlers has that of the callee.
+// A run that no longer needs a call withdraws it, so that the callee drops the call if it has not begun. This file is
+// the caller's side, and withdraw.go in package handlers is the callee's.
 
+// ServesAnother implements [turn.Calls]. It reports whether a parent or a calling run waits for this run.
 func (t *runTurn) ServesAnother() bool {
 	x := t.step.Commit.Execution
 	return x.ParentID != "" || len(record.CallingRuns(x)) > 0
@@ -21,8 +23,10 @@ func (t *runTurn) ServesAnother() bool {
 
 func (t *runTurn) RunningChildren() int { return t.step.Running() }
 
+// Withdraw implements [turn.Calls]. The request is an urgent request to cancel, with a mark that limits it to one call.
 func (t *runTurn) Withdraw(call *runlog.Entry) error {
-	// Release 0.3 would cancel the whole callee.
+	// Release 0.3 does not know the mark, and would cancel the whole callee. Send nothing while it serves that
+	// definition.
 	if previous, err := t.executor.process.HasPreviousRelease(t.executor.ctx, call.Definition); previous || err != nil {
 		return fault.Unreachable(err)
 	}
@@ -36,13 +40,16 @@ func (t *runTurn) Withdraw(call *runlog.Entry) error {
 	return nil
 }
 
-// A request to cancel a child or to withdraw a call needs a worker of the other definition. Where there is none, since it
-// is paused or not deployed, the run itself discards what has not begun. That is safe because the request was stored
-// before the run found no worker: one that comes later handles the request first.
+// A request to cancel a child or to withdraw a call needs a worker of the other definition. If there is none, because
+// that definition is paused or not deployed, the run would keep waiting. The run therefore discards the events that
+// have not begun by itself. That is safe, because the request was stored before the run found no worker: a worker that
+// starts later handles the request first.
 
-// scanWidth is for how many executions one search goes through a backlog.
+// executionsPerScan is how many executions one search of a backlog looks for.
 const executionsPerScan = 250
 
+// DiscardUnserved implements [turn.Calls]. It groups the calls and the running children by definition, and discards
+// their events for each definition that has no workers.
 func (t *runTurn) DiscardUnserved(calls []*runlog.Entry) error {
 	targets := make(map[string][]string) // the ids of executions, by definition
 	eventIDs := make(map[string]bool)    // the ids of the events that the run has sent them
@@ -77,7 +84,8 @@ func (t *runTurn) DiscardUnserved(calls []*runlog.Entry) error {
 	return nil
 }
 
-// discardUnbegun discards the events with some ids that have not begun.
+// discardUnbegun discards the events in eventIDs that wait for the executions ids of a definition, unless they may have
+// begun.
 func (ex *executor) discardUnbegun(definition string, ids []string, eventIDs map[string]bool) error {
 	refs, err := lookup.OfMany{Store: ex.store.Sync(), Definition: definition, IDs: ids}.Find(ex.ctx)
 	if err != nil {
@@ -95,7 +103,8 @@ func (ex *executor) discardUnbegun(definition string, ids []string, eventIDs map
 	return ex.task.Env.Control.DiscardIf(ex.ctx, sent, ex.isUnbegun)
 }
 
-// isUnbegun reports whether a call or the start of a child can be taken back without a worker.
+// isUnbegun reports whether e, a call or the start of a child, has certainly not begun, and can be discarded without a
+// worker. x is the execution that e is for.
 func (ex *executor) isUnbegun(e *store.InboxEntry, x *store.Execution) bool {
 	u := lifecycle.Unserved{Event: e, Rules: ex.process.Rules(e.DefinitionID)}
 	if x.Version > 0 && x.DefinitionID == e.DefinitionID {

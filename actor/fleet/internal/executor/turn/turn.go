@@ -1,5 +1,5 @@
-// Package turn is what packages flow and runs know of each other. A turn is the
-// handling of one event of a workflow's run.
+// Package turn is the interface between package flow, which runs a workflow's function, and package runs, which stores
+// what the function does. A turn is the handling of one event of a workflow run.
 package turn
 
 import (
@@ -17,43 +17,44 @@ import (
 // Cause is why a run gets a turn.
 type Cause uint8
 
-// The causes.
+// The causes. The event of a turn that was cut short is delivered again, so a run may get the same event twice.
 const (
-	Started    Cause = iota // also again, after the turn was cut short
-	Messaged                // likewise
-	ChildEnded              // likewise
-	Woken                   // by its timer
-	Cancelled
-	Resumed   // by an operator, which ends backoffs
-	Disturbed // some of its events were removed
-	Retried   // after it had failed
-	Asked     // a question, also again
-	Replied   // to one of its calls, also again
+	Started    Cause = iota // the run's start event
+	Messaged                // a message
+	ChildEnded              // the end of a child
+	Woken                   // the run's timer
+	Cancelled               // a request to cancel
+	Resumed                 // an operator has resumed the run, which ends the backoff of its steps
+	Disturbed               // some of the run's events were discarded
+	Retried                 // a request to retry the failed run
+	Asked                   // a question
+	Replied                 // the reply to one of the run's calls
 )
 
-// Event is the event of a turn, and the run as it is stored.
+// Event is an event of a run. The fields after InboxEntry are set only for the event that causes the turn.
 type Event struct {
 	Cause Cause
 	*store.InboxEntry
-	// Header counts no entries if the run is new.
+	// Header is the run's stored header. It counts no entries if the run is new.
 	Header runlog.Header
-	// Preceded tells that messages may well have been parked before this start.
+	// Preceded is true if the run is new, and messages that arrived before its start may have been parked.
 	Preceded bool
-	// Parked tells that another event had parked the run, and this one lets it go on.
+	// Parked is true if another event had parked the run, and this event resumes it.
 	Parked bool
 }
 
-// Look is how far [Inbox.Later] goes.
+// Look says how hard [Inbox.Later] looks for events.
 type Look uint8
 
-// The looks.
+// The values of Look, from the cheapest to the most thorough.
 const (
-	Glance Look = iota // to what the process knows, which costs no request unless there are events
-	Ask                // to the database, unless a backlog is in the way
-	Search             // also through a backlog
+	Glance Look = iota // use what the process knows, which normally costs no request unless there are events
+	Ask                // also query the database, unless that means searching a backlog
+	Search             // query the database, and search a backlog if necessary
 )
 
-// Turn is a run's access to the fleet. It is for the handler's goroutine.
+// Turn is a run's access to the fleet during one turn. Its methods must be called on the [Handler]'s goroutine, unless
+// their comments say otherwise.
 type Turn struct {
 	Journal   Journal
 	Steps     Steps
@@ -64,139 +65,161 @@ type Turn struct {
 	Worker    Worker
 }
 
-// Journal reads and stores the run.
+// Journal reads and stores the run's header and journal entries.
 type Journal interface {
-	// Read returns the first entries of the journal.
+	// Read returns the given number of entries from the start of the journal.
 	Read(entries int) ([]*runlog.Entry, error)
-	// Save commits the run, with the children that were spawned or cancelled. The event stays in the inbox,
-	// so that it brings the run back after a crash.
+	// Save commits the header and the changed entries now, with everything else that the turn has requested so far. The
+	// turn's event stays in the inbox, so that the run is resumed after a crash.
 	Save(h runlog.Header, changed []*runlog.Entry) error
-	// Suspend and Finish prepare the commit that takes the event. The handler returns their error.
+	// Suspend prepares the turn's last commit, which removes the event, for a run that waits for another event. The
+	// Handler must return Suspend's error.
 	Suspend(h runlog.Header, changed []*runlog.Entry) error
+	// Finish is like Suspend, but the commit ends the run.
 	Finish(h runlog.Header, changed []*runlog.Entry, result json.RawMessage) error
-	// Continue is Suspend with a new journal.
+	// Continue is like Suspend, but entries replace the whole journal.
 	Continue(h runlog.Header, entries []*runlog.Entry) error
-	// Rescue stores only the outcomes of steps, after a Save has met a conflict or a refusal: those of that commit, and those
-	// among changed. Other steps may finish after a refusal, or while the run is suspended. [Inbox.Cancelled] is also closed when that ends.
+	// Rescue stores only the outcomes of steps, after Save has failed with why, a conflict or a refusal. It stores the
+	// outcomes in the failed commit and those in changed.
+	//
+	// mayFinish is true if the steps that are still running may finish: after a refusal, or while the run is suspended.
+	// [Inbox.Cancelled] is closed when the suspension ends.
 	Rescue(why error, changed []*runlog.Entry) (mayFinish bool)
 	// Show sets the state that the next commit stores.
 	Show(value json.RawMessage) error
 }
 
-// Steps runs the code of steps, and collects what that asks for.
+// Steps runs the code of steps, and collects the effects that the code requests.
 type Steps interface {
-	// Ask adds labels, statements and events to the next commit, unless it returns an error. The ids of events follow from key.
+	// Ask adds the labels, statements and events that add requests to the next commit. After an error it adds none of
+	// them. The ids of the events are derived from key.
 	Ask(key string, add func(*effects.Step)) error
-	// Attempt prepares the nth attempt of a step. Attach lets what it has asked for be stored with its outcome.
+	// Attempt prepares the nth attempt of the step name, with the idempotency key key.
 	Attempt(name, key string, nth int) Attempt
+	// Attach adds the effects of a successful attempt to the next commit, which also stores the step's outcome.
 	Attach(step *runlog.Entry, asked Effects)
-	// MayAttach reports whether what a step has asked for can share the next commit with what is in that already.
+	// MayAttach reports whether a step's effects can share the next commit with the effects that it already has.
 	MayAttach(asked *store.Commit) bool
-	// HasSQLOfStep reports whether the next commit has statements of a step that no others may join.
+	// HasSQLOfStep reports whether the next commit has statements of a step that must not share it with other
+	// statements.
 	HasSQLOfStep() bool
-	// Hangs has a function called, in a goroutine of its own, if an operator gives up the hung steps.
+	// Hangs registers a step that ignores its timeout. If an operator gives up the hung steps, giveUp is called on a
+	// new goroutine.
 	Hangs(giveUp func())
-	// Extend restarts the handler's timeout, from a time on.
+	// Extend restarts the turn's timeout, so that it counts from the given time.
 	Extend(from time.Time)
-	// Retrying tells operators of a step's failed attempt that is not its last.
+	// Retrying reports a failed attempt of a step that will be retried.
 	Retrying(attempt int, err error)
 }
 
-// Questions replies to the calls that the run gets.
+// Questions replies to questions, which are the events that a run's function answers.
 type Questions interface {
 	// Answer replies to a question with the next commit.
 	Answer(e Event, value json.RawMessage) error
-	// Reject lets the commit that takes a question, or names it in [runlog.Header.Holding], reply with a rejection. If why
-	// is none, or nobody waits for a reply, it returns an error that matches record.ErrRefused.
+	// Reject replies to a question with the rejection why. The reply is stored by the commit that removes the question,
+	// or that names it in [runlog.Header.Holding]. If why is not a rejection, or nobody waits for a reply, Reject
+	// returns an error that matches record.ErrRefused.
 	Reject(e Event, why error) error
-	// Hold lets the next commit, which has to take a question, send it again.
+	// Hold postpones a question: the next commit sends it again, due at until. That commit must also remove the
+	// original event.
 	Hold(e Event, until time.Time)
-	// Held passes the declared questions that are held beyond a time to a function, some at a time.
+	// Held calls each with groups of the declared questions that are held until later than after.
 	Held(after time.Time, each func([]Event) error) error
 }
 
-// Calls makes the run's own calls.
+// Calls makes the run's calls to other executions.
 type Calls interface {
-	// CheckID returns why an id cannot be called or spawned.
+	// CheckID returns an error if id cannot be used for a call or a child.
 	CheckID(id string) error
-	// Call sends a call, whose id follows from key. LookUp reads how calls stand: see [replies.Find].
-	// mayAsk tells that a workflow must not take it for a message.
+	// Call adds a call to the next commit, and returns the id of its event, which is derived from key. If mayAsk is
+	// true, the call is marked as a question, so that a workflow does not mistake it for a message.
 	Call(key string, to effects.Address, input json.RawMessage, mayAsk bool) (id string)
+	// LookUp reads the state of calls. It detects a lost call only if audit is true: see [replies.Find].
 	LookUp(calls []*runlog.Entry, audit bool) ([]replies.Result, error)
-	// Withdraw lets the next commit ask a callee to drop a call that has not begun. The reply tells what became of it.
+	// Withdraw makes the next commit ask the callee to drop a call that has not begun. The call's reply shows whether
+	// it was dropped.
 	Withdraw(call *runlog.Entry) error
-	// DiscardUnserved ends the children and these calls where they have not begun, and no worker is there to do so.
-	// The requests to cancel and withdraw them must be stored.
+	// DiscardUnserved discards the given calls and the starts of the run's children, if they have not begun and their
+	// definitions have no workers. The requests to withdraw and cancel them must already be stored.
 	DiscardUnserved(calls []*runlog.Entry) error
 	// ServesAnother reports whether the run has a parent, or a run waits for its result.
 	ServesAnother() bool
 }
 
-// Children starts and cancels the run's children, and tells of their ends.
+// Children starts and cancels the run's children, and reports their ends.
 type Children interface {
-	// Spawn starts a child. If it has no id, that follows from key. The errors are those of [effects.Step.SpawnAs].
+	// Spawn makes the next commit start a child. If to has no id, the id is derived from key. The errors are those of
+	// [effects.Step.SpawnAs].
 	Spawn(key string, to effects.Address, input json.RawMessage) (id string, err error)
+	// CancelChild and CancelChildren make the next commit ask one or all of the running children to end.
 	CancelChild(id string)
 	CancelChildren()
-	// RunningChildren counts those that have not ended, also of earlier rounds.
+	// RunningChildren counts the children that have not ended, including those from before the run continued as new.
 	RunningChildren() int
-	// EndedChildren returns the end that the event reports, and any whose events were discarded.
-	// open is how many children the journal takes for running.
+	// EndedChildren returns the end that the turn's event reports, and the ends whose events were discarded. open is
+	// how many children are still running according to the journal.
 	EndedChildren(open int) ([]ChildEnd, error)
-	// EndedChild returns the end that an event of [Inbox.Later] reports, unless it is known.
+	// EndedChild returns the end that an event from [Inbox.Later] reports, unless that end is already known.
 	EndedChild(Event) ([]ChildEnd, error)
 }
 
-// Inbox has the events that wait behind the turn's own.
+// Inbox gives access to the events that wait behind the turn's own event.
 type Inbox interface {
-	// Later returns the next messages, questions, replies and ends of children that wait behind the turn's event, each
-	// once and in order. all tells that no other was stored before the call. With Search it is set unless there are events.
+	// Later returns the next messages, questions, replies and ends of children that wait behind the turn's event. It
+	// returns each event once, and in order. all is true if no other such event was stored before the call. With
+	// Search, all is always true if there are no events.
 	Later(Look) (events []Event, all bool, err error)
-	// Arrived tells when to call Later again: after a value on the channel, or at the time unless that is zero.
+	// Arrived says when to call Later again: when the channel delivers a value, or at the returned time unless that is
+	// zero.
 	Arrived() (<-chan struct{}, time.Time)
-	// Early is Later for the messages that were parked before the run's start.
+	// Early returns the next messages that were parked because they arrived before the run's start.
 	Early() ([]Event, error)
-	// Take lets the next [Journal.Save] remove such an event.
+	// Take makes the next commit remove an event that Later, Early or [Questions.Held] has returned.
 	Take(Event)
 	// Overtakes reports whether an earlier message of the same name is parked with record.ErrNoRoom.
 	Overtakes(Event) (bool, error)
-	// Return lets the next commit put a message back into the inbox.
+	// Return makes the next commit put a message from the journal back into the inbox.
 	Return(message *runlog.Entry)
-	// Stray reports a message as dropped, or else returns it so that it is parked after the run's end.
+	// Stray disposes of a message that the run will never receive. It either logs the message as dropped, or returns it
+	// to the inbox, where it is parked after the run's end.
 	Stray(message *runlog.Entry) (returned bool)
-	// Cancelled is closed when a request to cancel waits behind this turn.
+	// Cancelled returns a channel that is closed when a request to cancel waits behind this turn, or when the run is
+	// resumed after [Journal.Rescue] has found it suspended.
 	Cancelled() <-chan struct{}
-	// HasCancelRequest tells that from the other reason for which Cancelled is closed: see [Journal.Rescue].
+	// HasCancelRequest reports whether a request to cancel is waiting, which distinguishes those two cases.
 	HasCancelRequest() bool
 }
 
-// Worker is the process in which the turn is taken.
+// Worker is the turn's access to the process that runs it.
 type Worker interface {
 	// Leaving reports whether this process should start no further step.
 	Leaving() bool
-	// Yield tells that none of the application's code runs until Resume, so others may have the worker. size is what the
-	// run keeps in memory. If Resume returns false, the turn has no worker, and must end without running more code.
+	// Yield lets other tasks use the worker. None of the application's code may run until Resume. size is the number of
+	// bytes that the run keeps in memory meanwhile.
 	Yield(size int)
+	// Resume waits for a worker. If it returns false, the turn has none, and must end without running more code.
 	Resume() bool
 	// Fork waits, on any goroutine, until the CPU has room for a parallel step. Call join when the step has returned. Fork
 	// fails only if ctx has ended or the worker is leaving.
 	Fork(ctx context.Context) (join func(), ok bool)
-	// Life ends when the fleet begins to stop.
+	// Life returns a context that ends when the fleet begins to stop.
 	Life() context.Context
+	// Warn logs a warning, unless the same text was logged recently for this workflow.
 	Warn(text string, err error)
-	// LeavesPath reports that the function goes on to next without reaching a stored step. The log gathers these reports.
+	// LeavesPath logs that the function went on to next without reaching skipped, a step in its journal. Repeated
+	// reports are combined into one line.
 	LeavesPath(skipped, next, cause string)
 }
 
-// Attempt calls a step's function within its middleware, on any goroutine. It returns the result, and what that has asked for
-// through its context, or nil.
+// Attempt calls do, a step's function, inside its middleware. It may be called on any goroutine. It returns the step's
+// result, and a commit with the effects that the step has requested through its context, or nil if there are none.
 type Attempt func(ctx context.Context, do func(ctx context.Context, key string) (json.RawMessage, error)) (json.RawMessage, *store.Commit, error)
 
-// Effects is what a step that has succeeded has asked for.
+// Effects holds the effects that a successful step has requested.
 type Effects struct {
 	Commit *store.Commit
-	// Refused returns the step's entry after the database has refused that, and why the run is parked, if it is.
-	// It may be called after the turn.
+	// Refused is called if the database refuses Commit, possibly after the turn has ended. It returns the step's entry,
+	// changed to record the failure. If the run must be parked, it also returns the reason.
 	Refused func(refusal error) (failed *runlog.Entry, parking error)
 }
 
@@ -205,23 +228,24 @@ type ChildEnd struct {
 	ID    string
 	Value json.RawMessage
 	Error *runlog.Error
-	// IsCancelled tells that the error is not one of its own.
+	// IsCancelled is true if Error only reports that the child was cancelled, and was not returned by the child.
 	IsCancelled bool
 }
 
-// Handler takes a turn. It wraps record.ErrOtherCode, ErrOtherVersion or ErrRefused to say what becomes of its event.
+// Handler takes one turn of a run. If its error wraps record.ErrOtherCode or record.ErrOtherVersion, the event is left
+// to a program that fits the run. If it wraps record.ErrRefused, the run does not want the event.
 type Handler func(ctx context.Context, t Turn, e Event) error
 
 // Settings are the options that only workflows have.
 type Settings struct {
 	MaxSteps, MaxBytes int
-	// Versions are those that the code serves, or nil. New runs get the first.
+	// Versions lists the versions that the code serves, or is nil. New runs get the first.
 	Versions []int
-	// Verify replays the function at each step.
+	// Verify is true if the function is replayed at each step, as a check.
 	Verify bool
-	// SharedCommit is of one step.
+	// SharedCommit is true for a single step that has flow.WithSharedCommit.
 	SharedCommit bool
-	// Unchecked tells that the limits were just set, and package fleet has yet to check them.
+	// Unchecked is true if the limits were just set, and package fleet has not validated them yet.
 	Unchecked bool
 }
 

@@ -63,11 +63,7 @@ const maxBatchBytes = 4 << 20
 // handler sees the state that the previous one has left. Handle stops at the first event that fails, has to wait, or
 // does not fit into the batch.
 func (ex *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
-	ex.batch = batch{events: events[:0:0], commit: store.Commit{Execution: ex.Stored}, family: effects.NewFamily(ex.ctx, ex.store.Sync(), ex.Stored)}
-	ex.batch.commit.Takes, ex.batch.commit.Replies = ex.batch.takesBuffer[:0], ex.batch.repliesBuffer[:0]
-	if ex.def.Trace {
-		ex.batch.tracer = &tracer{payloads: ex.def.Payloads}
-	}
+	ex.beginBatch(events)
 	// Only an unreachable database fails the task here. Any other error recurs when its event is handled, and then
 	// counts against that event.
 	if err := ex.prefetchChildren(events); fault.IsUnreachable(err) {
@@ -75,35 +71,31 @@ func (ex *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 	}
 	began, bytes, hasStarted := time.Now(), 0, record.HasStarted(ex.Stored)
 	for i, e := range events {
-		x := ex.batch.commit.Execution
 		if i > 0 && !ex.hasRoomFor(e, bytes, began) {
 			break // The remaining events wait for the next commit.
 		}
 		bytes += len(e.Event.Data.Raw())
-		if ex.def.Restarts(x, e) { // in memory: nothing of that is stored unless a step succeeds
-			x, hasStarted, ex.batch.replacesFinished = record.Restarted(x), false, true
-			ex.batch.commit.Execution, ex.batch.family = x, effects.NewFamily(ex.ctx, ex.store.Sync(), x)
+		if restarted := ex.prepareExecutionFor(e); restarted {
+			hasStarted = false
 		}
-		if ex.def.Overtakes(x, e) { // likewise
-			x = record.WithoutParent(x)
-			ex.batch.commit.Execution = x
-		}
+		x := ex.batch.commit.Execution
 		ex.batch.tracer.beginEvent(e)
 		ex.batch.jobAttempt = record.Attempt{}
+		// A step in this batch has started the execution, unless it has left it a placeholder.
 		ex.batch.isFirstEvent = !hasStarted && (!ex.batch.needsCommit || record.IsPlaceholder(x))
-		verdict, earlierReplies := ex.def.Decide(x, ex.batch.isFirstEvent, ex.batch.commit.Stops, e), len(ex.batch.commit.Replies)
+		verdict := ex.def.Decide(x, ex.batch.isFirstEvent, ex.batch.commit.Stops, e)
+
+		// A direct call may only run the handler of a started execution. Otherwise it goes through the inbox.
 		if ex.task.Scheduled.Direct != nil && (verdict != lifecycle.Handle || ex.batch.isFirstEvent) {
 			break
 		}
+		// A housekeeping task has no worker, so it stops before the application's code.
 		if ex.task.Scheduled.Housekeeping && ex.def.mayRunCode(verdict, x) {
 			out.NeedsWorker = i == 0
 			break
 		}
-		out.Err, out.Suspended = ex.variant.ApplyVerdict(verdict, e), verdict == lifecycle.Wait
-		out.Err = ex.failGivenUpJob(e, verdict, out.Err)
-		if record.IsCall(&e.Event) {
-			out.Err = ex.ensureReply(e, verdict, earlierReplies, out.Err)
-		}
+		out.Err = ex.handleEvent(e, verdict)
+		out.Suspended = verdict == lifecycle.Wait
 		if out.Err != nil || out.Suspended {
 			break
 		}
@@ -111,9 +103,61 @@ func (ex *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 		ex.batch.commit.Take(e)
 		ex.batch.tracer.endEvent()
 	}
+	ex.finishBatch(events[0], &out)
+	return out
+}
+
+// beginBatch starts an empty batch for events, on the stored execution.
+func (ex *Executor) beginBatch(events []*store.InboxEntry) {
+	ex.batch = batch{
+		events: events[:0:0],
+		commit: store.Commit{Execution: ex.Stored},
+		family: effects.NewFamily(ex.ctx, ex.store.Sync(), ex.Stored),
+	}
+	ex.batch.commit.Takes = ex.batch.takesBuffer[:0]
+	ex.batch.commit.Replies = ex.batch.repliesBuffer[:0]
+	if ex.def.Trace {
+		ex.batch.tracer = &tracer{payloads: ex.def.Payloads}
+	}
+}
+
+// prepareExecutionFor adapts the batch's execution if e begins other work at the same id, and reports whether it has
+// restarted a finished execution. The changes are made in memory, and are stored only if a step succeeds.
+func (ex *Executor) prepareExecutionFor(e *store.InboxEntry) (restarted bool) {
+	x := ex.batch.commit.Execution
+	restarted = ex.def.Restarts(x, e)
+	if restarted {
+		x = record.Restarted(x)
+		ex.batch.replacesFinished = true
+		ex.batch.family = effects.NewFamily(ex.ctx, ex.store.Sync(), x)
+	}
+	// The execution was stored for a child, but e starts another job, which has no parent.
+	if ex.def.Overtakes(x, e) {
+		x = record.WithoutParent(x)
+	}
+	ex.batch.commit.Execution = x
+	return restarted
+}
+
+// handleEvent carries out the verdict on e, and returns the error that keeps e in the inbox. Two kinds of failure do
+// not: a job that is never parked ends as failed after its last attempt, and a rejected call gets a reply.
+func (ex *Executor) handleEvent(e *store.InboxEntry, verdict lifecycle.Verdict) error {
+	earlierReplies := len(ex.batch.commit.Replies)
+	err := ex.variant.ApplyVerdict(verdict, e)
+	err = ex.failGivenUpJob(e, verdict, err)
+	if record.IsCall(&e.Event) {
+		err = ex.ensureReply(e, verdict, earlierReplies, err)
+	}
+	return err
+}
+
+// finishBatch completes the commit after the batch's last event, and describes it to the scheduler, in out and in the
+// scheduler's task. first is the task's first event.
+func (ex *Executor) finishBatch(first *store.InboxEntry, out *attempt.Outcome) {
 	if ex.def.Reuse {
 		ex.markReusable()
-		if kind := events[0].Event.Kind; kind == record.CancelKind || kind == record.WakeKind {
+		// After a cancellation, the scheduler needs to know which of the waiting events are withdrawn.
+		if kind := first.Event.Kind; kind == record.CancelKind || kind == record.WakeKind {
 			out.Withdrawn = record.WithdrawnUpTo.Of(ex.batch.commit.Execution)
 			out.WithdrawnAt = record.WithdrawnAt(ex.batch.commit.Execution)
 		}
@@ -124,8 +168,7 @@ func (ex *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 	ex.task.Scheduled.CommitBytes = contents.Bytes
 	ex.task.Scheduled.StateBytes = max(sched.StateSize(ex.Stored), contents.LoadedBytes)
 	out.Handled = len(ex.batch.events)
-	out.Ending = ex.endingAfter(events[0], out)
-	return out
+	out.Ending = ex.endingAfter(first, *out)
 }
 
 // hasRoomFor reports whether e may join the batch. bytes is the size of the events in the batch, and began is when
@@ -173,7 +216,15 @@ func (ex *Executor) NewStep(e *store.InboxEntry) *effects.Step {
 	memory := ex.memory.takeStep()
 	memory.execution = *ex.batch.commit.Execution
 	record.Adopt(&memory.execution, e)
-	memory.step = effects.Step{ID: ex.id, Attempt: e.Attempts + 1, Event: e.Event, Commit: store.Commit{Execution: &memory.execution}, Memo: &ex.memo, Family: &ex.batch.family, Rules: &ex.def.Rules}
+	memory.step = effects.Step{
+		ID:      ex.id,
+		Attempt: e.Attempts + 1,
+		Event:   e.Event,
+		Commit:  store.Commit{Execution: &memory.execution},
+		Memo:    &ex.memo,
+		Family:  &ex.batch.family,
+		Rules:   &ex.def.Rules,
+	}
 	return &memory.step
 }
 
@@ -197,21 +248,28 @@ func (ex *Executor) AddStep(s *effects.Step) error {
 // failure.
 func (ex *Executor) ensureReply(e *store.InboxEntry, verdict lifecycle.Verdict, earlierReplies int, err error) error {
 	ex.process.Answers.Store(true)
+	rejected := ex.process.Rejected(err)
+	hasStep := verdict == lifecycle.Handle || verdict == lifecycle.Collect
+	staysInInbox := err != nil || verdict == lifecycle.Wait
+	hasReply := len(ex.batch.commit.Replies) > earlierReplies
+	runWillReply := hasStep && ex.def.Workflow // A run replies by itself, at the latest when it ends.
+
 	var r store.Reply
-	switch rejected, stepped := ex.process.Rejected(err), verdict == lifecycle.Handle || verdict == lifecycle.Collect; {
+	switch {
 	case rejected != nil:
 		ex.batch.tracer.recordRejection(rejected)
 		r, err = replies.Rejection(&e.Event, rejected.Storable(), err)
-		// Only a commit finds out whether the handler saw the newest state.
-		ex.batch.needsCommit = ex.batch.needsCommit || isCacheable(ex.Stored) && record.HasStarted(ex.Stored)
+		// The handler may have rejected the call because it saw an outdated, cached state. A commit detects that.
+		mayBeOutdated := isCacheable(ex.Stored) && record.HasStarted(ex.Stored)
+		ex.batch.needsCommit = ex.batch.needsCommit || mayBeOutdated
 		if err == nil && record.IsHaltedBy(ex.batch.commit.Execution, e) {
 			ex.endHalt()
 		}
-	case err != nil, verdict == lifecycle.Wait, len(ex.batch.commit.Replies) > earlierReplies, stepped && ex.def.Workflow: // a run replies when it ends
+	case staysInInbox, hasReply, runWillReply:
 		return err
-	case stepped && lifecycle.IsExhausted(e):
+	case hasStep && lifecycle.IsExhausted(e): // OnFailure has handled the call, so the caller gets the original error.
 		r, err = replies.CallFailed.Encode(&e.Event, errortext.Storable(e.ExhaustedBy, errortext.MaxText))
-	case stepped:
+	case hasStep:
 		r = replies.CallHandled.To(&e.Event)
 	case record.IsWithdrawn(ex.batch.commit.Execution, e):
 		r = replies.CallDiscarded.To(&e.Event)

@@ -70,7 +70,7 @@ func (ex *Executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error
 //
 // isFirstEvent is true if the execution has handled no event yet. isChildEnd is true if e reports the end of a child.
 func (ex *Executor) PerformStep(s *effects.Step, e *store.InboxEntry, isFirstEvent, isChildEnd bool) error {
-	x, kind := s.Commit.Execution, e.Event.Kind
+	x := s.Commit.Execution
 	s.First = isFirstEvent
 	if isFirstEvent {
 		x.Priority = ex.def.Priority
@@ -80,28 +80,22 @@ func (ex *Executor) PerformStep(s *effects.Step, e *store.InboxEntry, isFirstEve
 		}
 	}
 	if isChildEnd {
-		// An unknown child changes nothing, but the commit finds out whether this state is the newest.
-		if known, err := s.ChildEnded(&e.Event); err != nil || !known && !ex.def.Workflow { // a turn that was cut short may have noted it
+		isRunningChild, err := s.ChildEnded(&e.Event)
+		if err != nil {
 			return err
+		}
+		// The end of a child that is not running changes nothing. The empty step is still committed, which detects an
+		// outdated state. A run gets its turn anyway, because a turn that was cut short may have recorded the end.
+		if !isRunningChild && !ex.def.Workflow {
+			return nil
 		}
 	}
 	nextTick, err := effects.SuccessorOf(x, e, time.Now())
 	if err != nil {
 		return err
 	}
-	switch h := ex.def.handlerForEvent(e); {
-	case h != nil:
-		err := ex.callHandler(h, s, e)
-		if fault.IsUnreachable(s.Err) {
-			return s.Err
-		}
-		if err != nil {
-			return err
-		}
-	case kind == record.CancelKind:
-		s.Abort(record.Cancelled, isFirstEvent)
-	case !isChildEnd || !isAbandonedChildEnd(e) && record.Awaits(x, strings.TrimPrefix(kind, record.ChildPrefix)):
-		return record.ErrUnhandled
+	if err := ex.dispatch(s, e, isFirstEvent, isChildEnd); err != nil {
+		return err
 	}
 	s.Repeat(nextTick)
 	ex.reportSkippedTicks(nextTick)
@@ -114,6 +108,33 @@ func (ex *Executor) PerformStep(s *effects.Step, e *store.InboxEntry, isFirstEve
 		ex.wakeForParkedStart(s)
 	}
 	return s.Err
+}
+
+// dispatch calls the handler for e. Without one, a request to cancel just ends the execution, and any other event
+// normally fails with record.ErrUnhandled, which leaves it to a program that has a handler.
+func (ex *Executor) dispatch(s *effects.Step, e *store.InboxEntry, isFirstEvent, isChildEnd bool) error {
+	if h := ex.def.handlerForEvent(e); h != nil {
+		err := ex.callHandler(h, s, e)
+		// If the database was unreachable during the step, the attempt does not count, whatever the handler returned.
+		if fault.IsUnreachable(s.Err) {
+			return s.Err
+		}
+		return err
+	}
+	kind := e.Event.Kind
+	if kind == record.CancelKind {
+		s.Abort(record.Cancelled, isFirstEvent)
+		return nil
+	}
+	if !isChildEnd {
+		return record.ErrUnhandled
+	}
+	// The end of a child needs a handler only if the program that spawned the child had one, and such a program may
+	// still be running.
+	if !isAbandonedChildEnd(e) && record.Awaits(s.Commit.Execution, strings.TrimPrefix(kind, record.ChildPrefix)) {
+		return record.ErrUnhandled
+	}
+	return nil
 }
 
 // callHandler calls h for e and returns its error, with a panic turned into an error. It also updates what the process

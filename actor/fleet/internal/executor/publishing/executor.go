@@ -69,23 +69,32 @@ func (ex *executor[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 		ex.delivered = events[:1]
 		return attempt.Outcome{Handled: 1}
 	}
-	if bad := slices.IndexFunc(events, func(e *store.InboxEntry) bool { return e.Err != nil || e.Event.Kind == record.WakeKind }); bad > 0 {
-		events = events[:bad]
+	isNoMessage := func(e *store.InboxEntry) bool { return e.Err != nil || e.Event.Kind == record.WakeKind }
+	if end := slices.IndexFunc(events, isNoMessage); end > 0 {
+		events = events[:end]
 	}
 	messages := make([]M, len(events))
 	for i, e := range events {
 		messages[i] = M{ID: e.Event.ID, Execution: ex.task.ID, Data: e.Event.Data}
 	}
-	// Each call has its own timeout. This one is for a publisher that ignores it.
-	const year = 365 * 24 * time.Hour
-	c := ex.task.Start(ex.publisher.target, max(ex.publisher.policy.Timeout, slowCall+time.Duration(len(events)+2)*min(ex.publisher.policy.Timeout, year)), events[0], record.Carried{})
-	sent, err := ex.publisher.deliver(c.PublisherContext(), messages, events[0].Attempts > 0 || events[0].Crashes > 0)
+	c := ex.task.Start(ex.publisher.target, ex.deliveryTimeout(len(events)), events[0], record.Carried{})
+	failedBefore := events[0].Attempts > 0 || events[0].Crashes > 0
+	sent, err := ex.publisher.deliver(c.PublisherContext(), messages, failedBefore)
 	err = c.End(err)
 	if sent == len(events) {
 		err = nil
 	}
 	ex.delivered = events[:sent]
 	return attempt.Outcome{Handled: sent, Err: err}
+}
+
+// deliveryTimeout returns the time limit for delivering n messages. Each call of the publish function has its own
+// timeout, so this limit only matters if the function ignores that. It leaves time for waiting, for a shared call, and
+// for one call for each message.
+func (ex *executor[M]) deliveryTimeout(n int) time.Duration {
+	const year = 365 * 24 * time.Hour // keeps a huge timeout from overflowing the product
+	perCall := ex.publisher.policy.Timeout
+	return max(perCall, slowCall+time.Duration(n+2)*min(perCall, year))
 }
 
 // Persist implements [attempt.Persister].

@@ -85,18 +85,21 @@ type executor struct {
 	// tasks of the workflow share it.
 	sawEarlyMessage *atomic.Bool
 	// currentTurn is the turn that is running, or nil. CancelIfEnded reads it on another goroutine.
-	currentTurn           atomic.Pointer[runTurn]
-	runStartID            string                         // Header.Start of the run that the last turn has written
-	unsavedEntries        []*runlog.Entry                // the journal entries in the turn's latest commit, until that is stored
-	stepEffects           map[*runlog.Entry]turn.Effects // the effects of each step whose outcome is not stored yet
-	committedEffectsAlone bool                           // a step's effects were tried in a commit of their own
+	currentTurn atomic.Pointer[runTurn]
 	// alsoTaken lists the events, other than the turn's own, that the turn's last commit removes.
 	alsoTaken []int64
 	// cleanupPending is true if the last turn left the run cancelled or failed, but not yet finished.
 	cleanupPending bool
-	parkReason     error // why the run must be parked after a step's effects were refused, or nil
 
-	omittable omission // what the turn's latest commit could leave out, until that is stored
+	// These fields describe the turn's latest commit until it is stored. They are needed to recover if it fails.
+	runStartID     string                         // Header.Start of the run that the commit writes
+	unsavedEntries []*runlog.Entry                // the commit's journal entries
+	stepEffects    map[*runlog.Entry]turn.Effects // the effects of the steps whose outcomes it stores
+	omittable      omission                       // what it could leave out
+
+	// storeOutcomes sets these fields during that recovery.
+	committedEffectsAlone bool  // a step's effects were tried in a commit of their own
+	parkReason            error // why the run must be parked after a step's effects were refused, or nil
 }
 
 // The next five methods of [attempt.Executor] are the same for runs as for other executions.

@@ -70,7 +70,7 @@ func (t *runTurn) Read(n int) ([]*runlog.Entry, error) {
 // Save implements [turn.Journal]. It commits what the turn has collected so far, waits for that commit, and begins an
 // empty one.
 func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
-	s, ex, x := t.step, t.executor, t.step.Commit.Execution
+	s, ex := t.step, t.executor
 	// A run's first commit has no version to compare, so it depends on the event still being in the inbox.
 	var requiredEvent *store.InboxEntry
 	if !t.begun {
@@ -102,6 +102,14 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	} else if err != nil {
 		return fault.Unreachable(err) // This includes a conflict. The next attempt loads the run again.
 	}
+	t.afterSave(committed.Execution(), h, changed)
+	return nil
+}
+
+// afterSave follows a successful Save of h and changed. It tells the scheduler and the callers about the commit, and
+// begins an empty commit on stored, the run as it is now in the database.
+func (t *runTurn) afterSave(stored *store.Execution, h runlog.Header, changed []*runlog.Entry) {
+	s, ex := t.step, t.executor
 	if len(s.Commit.Takes) > 0 {
 		ex.host.Taken(s.Commit.Takes)
 	}
@@ -111,13 +119,17 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	for _, e := range changed {
 		delete(ex.stepEffects, e)
 	}
-	t.begun, t.storedEntries, ex.handlers.Stored, ex.unsavedEntries = true, h.Entries, committed.Execution(), nil
+	ex.handlers.Stored = stored
+	ex.unsavedEntries = nil
 	ex.omittable = omission{}
+	t.begun = true
+	t.storedEntries = h.Entries
 	t.hasSQLOfStep = false
-	*x = *ex.handlers.Stored.Clone() // Overwrite it in place, because the batch has the same pointer.
+
+	x := s.Commit.Execution
+	*x = *stored.Clone() // Overwrite it in place, because the batch has the same pointer.
 	s.Commit, s.Changed = store.Commit{Execution: x}, nil
-	*s.Family = effects.NewFamily(ex.ctx, ex.store.Sync(), ex.handlers.Stored)
-	return nil
+	*s.Family = effects.NewFamily(ex.ctx, ex.store.Sync(), stored)
 }
 
 // Suspend implements [turn.Journal]. It prepares the turn's last commit, and sets or stops the run's timer to match

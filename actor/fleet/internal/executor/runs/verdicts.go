@@ -129,7 +129,7 @@ func (ex *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step)
 	if err != nil {
 		return fault.Permanent(err)
 	}
-	parked := record.PhaseOf(x) == record.Halted && !record.IsHaltedBy(x, c.Event)
+	wasParkedByOther := record.PhaseOf(x) == record.Halted && !record.IsHaltedBy(x, c.Event)
 	switch {
 	case cause == turn.Cancelled:
 		takesTurn, err := ex.prepareCleanup(s, header, c.Event)
@@ -147,15 +147,8 @@ func (ex *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step)
 		record.GoOn(x)
 	}
 	if cause == turn.Started {
-		record.NoteStart(x, &s.Event, begun)
-	}
-	// A call that starts a run is answered only by the commit that ends the run, long after its event is gone. So the
-	// run stores its callers.
-	if cause == turn.Started && record.IsCall(&s.Event) {
-		if n, err := record.AddCaller(x, &s.Event); n > maxCallers {
-			return ex.process.Reject("too_many_calls", fmt.Sprintf("%d calls wait for the run already; use flow.Result", maxCallers))
-		} else if err != nil {
-			return fault.Permanent(err)
+		if err := ex.recordStart(s, begun); err != nil {
+			return err
 		}
 	}
 	if ex.def.NeedsReuseMark(x, true) {
@@ -165,20 +158,64 @@ func (ex *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step)
 	if !begun && ex.handlers.Stored.Status.Finished() {
 		header.Mail = runlog.MailNone
 	}
-	current := &runTurn{executor: ex, call: c, step: s, begun: begun, storedEntries: header.Entries, hadTimer: header.Wake != 0, version: x.Version, interrupted: make(chan struct{})}
-	current.parent, _ = record.ParentOf(x)
-	if isAwaitedCause(cause) && !c.Event.Replayed {
-		current.timerDue = header.Wake
+	event := turn.Event{
+		Cause:      cause,
+		InboxEntry: c.Event,
+		Header:     header,
+		Parked:     wasParkedByOther,
+		Preceded:   !begun && ex.sawEarlyMessage.Load(),
+	}
+	return ex.performTurn(c, s, event, begun)
+}
+
+// recordStart records the start event of s in the run. begun is true if the run has already had a turn.
+//
+// A start that is a call is answered only by the commit that ends the run, long after its event is gone. So the run
+// stores its callers, and rejects the call if there are too many.
+func (ex *executor) recordStart(s *effects.Step, begun bool) error {
+	x := s.Commit.Execution
+	record.NoteStart(x, &s.Event, begun)
+	if !record.IsCall(&s.Event) {
+		return nil
+	}
+	callers, err := record.AddCaller(x, &s.Event)
+	if callers > maxCallers {
+		return ex.process.Reject("too_many_calls", fmt.Sprintf("%d calls wait for the run already; use flow.Result", maxCallers))
+	}
+	return fault.Permanent(err)
+}
+
+// performTurn lets package flow take the turn for e, and then adds the reply to e, if any, to the turn's last commit.
+// begun is true if the run has already had a turn.
+func (ex *executor) performTurn(c *invoke.Call, s *effects.Step, e turn.Event, begun bool) error {
+	x := s.Commit.Execution
+	t := &runTurn{
+		executor:      ex,
+		call:          c,
+		step:          s,
+		begun:         begun,
+		storedEntries: e.Header.Entries,
+		hadTimer:      e.Header.Wake != 0,
+		version:       x.Version,
+		interrupted:   make(chan struct{}),
+	}
+	t.parent, _ = record.ParentOf(x)
+	// The run's timer is certainly still set only if the event is one that the function waits for, and was not
+	// replayed. After any other event, Suspend sets the timer again.
+	if isAwaitedCause(e.Cause) && !e.Replayed {
+		t.timerDue = e.Header.Wake
 	}
 	c.InRun = true
-	ex.currentTurn.Store(current)
+	ex.currentTurn.Store(t)
 	defer ex.currentTurn.Store(nil)
-	switch err = ex.takeTurn(c.HandlerContext(), current.parts(), turn.Event{Cause: cause, InboxEntry: c.Event, Header: header, Parked: parked, Preceded: !begun && ex.sawEarlyMessage.Load()}); {
+
+	err := ex.takeTurn(c.HandlerContext(), t.parts(), e)
+	switch {
 	case errors.Is(err, record.ErrOtherCode), errors.Is(err, record.ErrOtherVersion):
 		return fault.Mismatch(err)
-	case cause == turn.Asked:
-		s.Commit.Replies = append(s.Commit.Replies, current.finalReplies...)
-	case err == nil && cause != turn.Started && record.IsCall(&s.Event):
+	case e.Cause == turn.Asked:
+		s.Commit.Replies = append(s.Commit.Replies, t.finalReplies...)
+	case err == nil && e.Cause != turn.Started && record.IsCall(&s.Event): // A message was sent as a call.
 		s.Commit.Replies = append(s.Commit.Replies, replies.CallHandled.To(&s.Event))
 	}
 	if err == nil {

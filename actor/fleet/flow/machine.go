@@ -34,22 +34,22 @@ import (
 // Further mechanisms have a file each. Those in "runs" and "mending" are in the fleet's internal packages of these
 // names.
 //
-//	build.go                      telling a deployment from a function that is not deterministic
-//	version.go, strict.go         keeping a run with a version from code that does not fit it
-//	guess.go                      what a run without a version does about changed code
-//	foresee.go                    what Check finds beyond a run's wait
-//	listen.go, runs/later.go      taking messages and children's ends while steps execute
-//	withdraw.go, runs/withdraw.go compensating only after calls, which are withdrawn or awaited
-//	effect.go, runs/refusal.go    cancelling a run whose SQL the database refuses
-//	void.go                       taking back what a step has emitted if it comes to nothing
-//	clock.go, logger.go           a time and a log that replays do not disturb
-//	warm.go                       keeping long runs in memory
-//	call.go, answer.go            a run's own calls, and the calls that it answers
-//	waiting.go, runs/held.go      calls that wait for a busy run, or for code that has their question
-//	runs/steps.go, runs/rescue.go keeping the outcomes of steps when their commit is refused or loses
-//	runs/next_run.go              starts that wait for the end of a cancelled run
-//	runs/failed.go                what a failed run keeps for a second try
-//	mending/leftovers.go          what a restart clears away, with mending/second_try.go
+//	build.go                          telling a deployment from a function that is not deterministic
+//	version.go, strict.go             keeping a run with a version from code that does not fit it
+//	guess.go                          what a run without a version does about changed code
+//	foresee.go                        what Check finds beyond a run's wait
+//	listen.go, runs/waiting_events.go taking messages and children's ends while steps execute
+//	withdraw.go, runs/withdraw.go     compensating only after calls, which are withdrawn or awaited
+//	effect.go, runs/omit_effects.go   cancelling a run whose SQL the database refuses
+//	void.go                           taking back what a step has emitted if it comes to nothing
+//	clock.go, logger.go               a time and a log that replays do not disturb
+//	warm.go                           keeping long runs in memory
+//	call.go, answer.go                a run's own calls, and the calls that it answers
+//	waiting.go, runs/held.go          calls that wait for a busy run, or for code that has their question
+//	runs/steps.go, runs/rescue.go     keeping the outcomes of steps when their commit is refused or loses
+//	runs/next_run.go                  starts that wait for the end of a cancelled run
+//	runs/finished.go                  what a failed run keeps for a second try
+//	mending/leftovers.go              what a restart clears away, with mending/second_try.go
 
 // machine drives one run. It belongs to the handler's goroutine, and is lent to the function's while
 // that executes.

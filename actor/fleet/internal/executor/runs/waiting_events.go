@@ -68,16 +68,16 @@ func (t *runTurn) findLater(look turn.Look) (seqs []int64, all bool, err error) 
 	if t.bell == nil {
 		t.bell, t.lastPoll = make(chan struct{}, 1), time.Now()
 	}
-	outlook := t.executor.host.Watch(func() { bell.Ring(t.bell) })
-	if look != turn.Glance || !outlook.Watched && time.Since(t.lastPoll) >= pollInterval {
+	pending := t.executor.host.Watch(func() { bell.Ring(t.bell) })
+	if look != turn.Glance || !pending.Watched && time.Since(t.lastPoll) >= pollInterval {
 		t.lastPoll = time.Now()
-		seqs, all, err = t.executor.inbox.Later(t.executor.ctx, outlook.UpTo, look == turn.Search)
+		seqs, all, err = t.executor.inbox.Later(t.executor.ctx, pending.UpTo, look == turn.Search)
 	}
-	t.nextPoll = outlook.Next
-	if !outlook.Watched {
+	t.nextPoll = pending.Next
+	if !pending.Watched {
 		t.nextPoll = t.lastPoll.Add(pollInterval)
 	}
-	return append(outlook.Due, seqs...), all, err
+	return append(pending.Due, seqs...), all, err
 }
 
 // readUnseen reads up to eventsPerRead of the events in seqs that the turn has not read yet, and reports whether more

@@ -54,9 +54,9 @@ func (ex *Executor) handleCancelRequest(request *store.InboxEntry) error {
 	return nil
 }
 
-// cancelExecution runs the execution's cleanup, which is its OnCancel handler if it has one. It then adds what
-// [lifecycle.Rules.AfterCleanup] asks for to the step: it ends the execution, withdraws earlier events, or ends their
-// backoff.
+// cancelExecution runs the execution's cleanup, which is its OnCancel handler if it has one.
+// [lifecycle.Rules.AfterCleanup] then decides what else the step must do: end the execution, withdraw earlier events,
+// or end their backoff.
 func (ex *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) error {
 	if err := ex.PerformStep(s, c.Request, c.First, false); err != nil {
 		return err

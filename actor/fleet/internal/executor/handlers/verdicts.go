@@ -22,6 +22,7 @@ func (ex *Executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error
 	switch v {
 	case lifecycle.Handle, lifecycle.Collect:
 		s := ex.NewStep(e)
+		// If a unique job was sent again for later, its old event is removed without a step.
 		if err := ex.takeDuplicate(s, e); errors.Is(err, errSentAgain) {
 			return nil
 		} else if err != nil {

@@ -54,7 +54,7 @@ type Journal struct {
 	semaphore   chan struct{}
 	superseded  bool             // a later attempt has taken over, so this one may store no more cursors
 	cursorLinks map[string]int64 // for each cursor that this attempt has used, the link to its stored requests
-	recalled    map[string]bool
+	recalled    map[string]bool  // the names that the code has read with Recall
 
 	mu          sync.Mutex
 	stored      map[string]store.Checkpoint // the checkpoints by name; nil until they are loaded
@@ -62,7 +62,7 @@ type Journal struct {
 	sizes       map[string]int              // the size of each checkpoint that is stored or being stored
 	totalBytes  int                         // the sum of sizes
 	cursorCount int64                       // the highest count in any cursor's revision: see bundles.CountOf
-	shelf       *bundles.Shelf
+	shelf       *bundles.Shelf              // the requests that are stored with the checkpoints
 }
 
 // JournalOf returns the checkpoints of the handler that ctx belongs to, and loads them on first use. It fails if name
@@ -279,6 +279,7 @@ func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
 		return err
 	}
 	ledger, memo := &j.call.code.ledger, j.call.code.memoOf(ctx)
+	// page holds the requests of the work that this cursor lets a retry skip.
 	page, err := ledger.Cover(name, memo)
 	if err != nil {
 		return err
@@ -302,6 +303,7 @@ func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
 			return err
 		}
 		if stored == next {
+			// Only code that has read the cursor can resume from it, so only then does the ledger track its position.
 			if j.recalled[name] {
 				ledger.Reach(count, memo)
 			}

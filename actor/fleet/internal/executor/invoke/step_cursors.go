@@ -49,9 +49,9 @@ type stepCursors struct {
 	stored          map[string]cursorRequests // the requests that the step's entry has now
 	earlierRequests map[string][]asked.Item   // the requests that earlier attempts have stored
 	requests        map[string][]asked.Item   // the requests that this attempt has restored or covered
-	recalled        map[string]bool
-	oversized       map[string]string // the values of cursors that stay in memory, because their requests are too large
-	cursorCount     int64             // the highest cursorRequests.Count so far, and at least 1
+	recalled        map[string]bool           // the names that the code has read with Recall
+	oversized       map[string]string         // the values of cursors that stay in memory, because their requests are too large
+	cursorCount     int64                     // the highest cursorRequests.Count so far, and at least 1
 }
 
 // newStepCursors decodes the requests that earlier attempts have stored in entry, and tells the attempt's ledger about

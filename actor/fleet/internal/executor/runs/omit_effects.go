@@ -41,5 +41,6 @@ func (ex *executor) omitEffects(refusal error) error {
 		return fault.Unreachable(err)
 	}
 	ex.log.Warn("flow: a cancelled run goes on without SQL that the database refuses", "definition", ex.def.Name, "execution", ex.id, "error", refusal)
-	return fault.Unreachable(fmt.Errorf("the run leaves out its SQL: %w", store.ErrConflict)) // A conflict does not count as a failed attempt.
+	// A conflict does not count as a failed attempt.
+	return fault.Unreachable(fmt.Errorf("the run leaves out its SQL: %w", store.ErrConflict))
 }

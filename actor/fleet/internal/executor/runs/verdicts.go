@@ -27,8 +27,8 @@ func (ex *executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error
 		ex.warnOfIgnoredInput(e)
 	}
 	switch v {
-	// A wake event has news for the run, so send it an event that gives it a turn. A commit would make a turn conflict
-	// that the previous owner is still finishing.
+	// A wake event has news for the run, so send the run an event that gives it a turn. Do not use a commit for that:
+	// the previous owner may still be finishing a turn, whose own commit would then conflict.
 	case lifecycle.Poke:
 		_, err := ex.process.Send(ex.ctx, time.Time{}, "", ex.def.Name, ex.id, record.ResumeKind, e.Event.Data).Await(ex.ctx)
 		return fault.Unreachable(err)

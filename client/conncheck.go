@@ -7,6 +7,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"time"
 )
 
 // An address can come to lead to another cluster, but an open connection cannot. So the client checks the identity of
@@ -23,6 +24,7 @@ func withNode(ctx context.Context, n *node) context.Context {
 // dialChecked opens a connection for a request, and fails if it leads to another cluster.
 func (c *cluster) dialChecked(ctx context.Context, _, addr string) (net.Conn, error) {
 	conn := &newConn{pool: c.pool, node: ctx.Value(nodeKey{}).(*node), addr: addr}
+	began := time.Now()
 	if err := conn.open(ctx); err != nil {
 		return nil, err
 	}
@@ -30,7 +32,7 @@ func (c *cluster) dialChecked(ctx context.Context, _, addr string) (net.Conn, er
 	defer cancel()
 	err := c.checkStore(ctx, conn)
 	if err == nil {
-		err = c.checkMembers(ctx, conn)
+		err = c.checkMembers(ctx, conn, time.Since(began))
 	}
 	if err == nil {
 		err = conn.open(ctx)

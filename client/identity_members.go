@@ -36,8 +36,9 @@ const (
 
 var errStarting = errors.New("the node is starting, and may yet join any cluster")
 
-// checkMembers fails if a new connection leads to a node that has left our cluster.
-func (c *cluster) checkMembers(ctx context.Context, conn *newConn) error {
+// checkMembers fails if a new connection leads to a node that has left our cluster. setUpTime is how long the
+// connection has taken so far.
+func (c *cluster) checkMembers(ctx context.Context, conn *newConn, setUpTime time.Duration) error {
 	n := conn.node
 	known := c.nodes.lastMembers()
 	switch {
@@ -53,7 +54,8 @@ func (c *cluster) checkMembers(ctx context.Context, conn *newConn) error {
 	isSuspect := isRetired || n.hasLeft.Load()
 	timeout := membersTimeout
 	if n.isListBlocked.Load() && !isSuspect {
-		timeout = blockedMembersTimeout
+		// The set-up took at least a round trip. Without that allowance, a distant node's list would never arrive again.
+		timeout = min(blockedMembersTimeout+setUpTime, membersTimeout)
 	}
 	limited, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

@@ -1,7 +1,9 @@
 package client_test
 
 import (
+	"context"
 	"fmt"
+	"net"
 	"net/http"
 	"testing"
 	"testing/synctest"
@@ -128,5 +130,46 @@ func TestRetiredNodeIsNotUsedWithoutItsListOfNodes(t *testing.T) {
 		s.restartAs(2, unreachable)
 		_, err := e.Exec(within(t, 10*time.Second), count("a"))
 		wantKinds(t, err, engine.ErrNotApplied, engine.ErrUnavailable)
+	})
+}
+
+// distantConn delays each request by a round trip.
+type distantConn struct {
+	net.Conn
+	roundTrip time.Duration
+}
+
+func (c distantConn) Write(b []byte) (int, error) {
+	time.Sleep(c.roundTrip)
+	return c.Conn.Write(b)
+}
+
+func TestDistantNodeIsStillCheckedAfterACallerHasLeft(t *testing.T) {
+	const roundTrip = 300 * time.Millisecond
+	faketime.Test(t, func(t *testing.T) {
+		s := newSite(t, 3)
+		dial := func(ctx context.Context, network, addr string) (net.Conn, error) {
+			time.Sleep(roundTrip)
+			conn, err := s.dial(ctx, network, addr)
+			if err != nil {
+				return nil, err
+			}
+			return distantConn{conn, roundTrip}, nil
+		}
+		e, err := client.Open(t.Context(), s.ours.URLs()[:3], client.WithDialContext(dial))
+		check(t, err)
+		defer time.Sleep(time.Second) // Delayed dials and writes must end before the bubble does.
+		defer e.Close()
+		time.Sleep(5 * time.Second) // The client contacts the other nodes meanwhile.
+
+		// The caller leaves while its new connection waits for the list.
+		s.restartAs(0, healthy)
+		_, err = e.Exec(within(t, 2*roundTrip-50*time.Millisecond), count("a"))
+		wantKinds(t, err, engine.ErrNotApplied, engine.ErrUnavailable, context.DeadlineExceeded)
+		s.wantWorking(t, e)
+
+		s.ours.Elect(1)
+		s.restartAs(0, reused)
+		s.wantWorking(t, e)
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/admin/joblist"
+	"github.com/quorate/quorate/actor/fleet/internal/ops/selection"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 )
 
@@ -90,8 +91,15 @@ func (r *request) readAsMeant(now time.Time) (joblist.Query, joblist.Page, error
 	}
 	meant.values.Set("q", plain)
 	meantQuery, meantPage, err := meant.readJobs(now)
-	if err != nil || len(meantPage.Rows) <= len(page.Rows) {
+	if err != nil {
 		return q, page, err
+	}
+	wasTyped := r.values.Has("search") || r.values.Has("typed")
+	isInVain := wasTyped && len(page.Rows) == 0
+	// Only the first page is read both ways, so a search for older jobs has to continue with the filters that were meant.
+	mayFindOlder := isInVain && meantPage.Stopped
+	if len(meantPage.Rows) <= len(page.Rows) && !mayFindOlder {
+		return q, page, nil
 	}
 	what := "the quotes and punctuation"
 	if hasSpaces && hasPunctuation {
@@ -99,13 +107,25 @@ func (r *request) readAsMeant(now time.Time) (joblist.Query, joblist.Page, error
 	} else if hasSpaces {
 		what = "the spaces around the id"
 	}
-	if wasTyped := r.values.Has("search") || r.values.Has("typed"); wasTyped && len(page.Rows) == 0 {
+	if isInVain && !r.isID(q.Search) {
+		none := "Nothing matches"
+		if page.Stopped {
+			none = "No recent job matches"
+		}
 		r.values = meant.values
-		r.Hints = append(r.Hints, hint{Text: "Nothing matches what you typed, so this list leaves out " + what + "."})
+		r.Hints = append(r.Hints, hint{Text: none + " what you typed, so this list leaves out " + what + "."})
 		return meantQuery, meantPage, nil
 	}
-	r.Hints = append(r.Hints, hint{Text: "Other jobs match without " + what + ".", LinkText: "Show them", Link: linkTo("list", meant.keep(listFilters))})
+	if len(meantPage.Rows) > len(page.Rows) {
+		r.Hints = append(r.Hints, hint{Text: "Other jobs match without " + what + ".", LinkText: "Show them", Link: linkTo("list", meant.keep(listFilters))})
+	}
 	return q, page, nil
+}
+
+// isID reports whether a search is known to be the id of an execution. The punctuation is then a part of that id.
+func (r *request) isID(search string) bool {
+	_, err := selection.ByID(r.Context(), r.h.fleet, search)
+	return err == nil
 }
 
 // linkTo is [link] for a view with some filters.

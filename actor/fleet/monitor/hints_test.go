@@ -3,11 +3,16 @@ package monitor_test
 import (
 	"context"
 	"errors"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"net/url"
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // sendOrders parks the job acme/1, whose row shows "order: 2128", and runs another.
@@ -37,6 +42,35 @@ func TestPastedTextFindsItsJob(t *testing.T) {
 		wants(t, p.get("?search=order:+2128"), "Nothing matches what you typed", `type="hidden" name="q" value="order 2128"`)
 		wants(t, p.get("?view=list&typed=1&prefix=acme/+"), "?id=acme%2F1", `type="hidden" name="prefix" value="acme/"`)
 		lacks(t, p.get("?search=smtp:+read"), `role="note"`)
+	})
+}
+
+// The first page of a search reads only the newest 10,000 jobs.
+func TestPastedTextFindsAnOlderJob(t *testing.T) {
+	testkit.Slow(t)
+	atPost(t, func(t *testing.T, p post) {
+		p.sendOrders()
+		var sent []*actor.DoneFuture
+		for i := range 10_100 {
+			sent = append(sent, p.f.Fleet.Send(t.Context(), "mail", fmt.Sprint("newer/", i), fleet.Start, letter{}, fleet.At(time.Now().Add(time.Hour))))
+		}
+		if _, err := actor.AwaitAll(t.Context(), sent...); err != nil {
+			t.Fatal(err)
+		}
+		page := p.get("?search=" + url.QueryEscape(`"read timed out"`))
+		wants(t, page, "Search older jobs")
+		wants(t, p.get(linkWith(t, page, "after=")), "?id=acme%2F1")
+	})
+}
+
+func TestSearchForAnIDWithPunctuationLeadsToThatID(t *testing.T) {
+	atPost(t, func(t *testing.T, p post) {
+		fleet.On(fleet.Define[struct{}](p.f.Fleet, "door"), "knock", func(context.Context, *fleet.Step[struct{}], struct{}) error { return nil })
+		p.sendOrders()
+		p.f.Send("door", "{2128}", "knock", nil)
+		p.f.Advance(2 * time.Second)
+		answer := p.ask(httptest.NewRequest("GET", "/?search="+url.QueryEscape("{2128}"), nil), http.StatusSeeOther)
+		wants(t, answer.Header().Get("Location"), "id=%7B2128%7D")
 	})
 }
 

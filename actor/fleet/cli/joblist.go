@@ -55,7 +55,9 @@ func (c *call) hintAtFlags() {
 		switch {
 		case !slices.ContainsFunc(strings.Split(word, ","), isNoState):
 			c.note("This searches for the word %q. To select jobs by their state, use -state %s.", arg, word)
-			states = append(states, word)
+			if !slices.Contains(states, word) {
+				states = append(states, word)
+			}
 		case isAction:
 			c.note("This searches for the word %q. To %s jobs, use -%[2]s.", arg, word)
 		}

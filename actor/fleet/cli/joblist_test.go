@@ -18,3 +18,11 @@ func TestWordsThatWereMeantAsFlagsGetAHint(t *testing.T) {
 		wantTexts(t, do(t, db, "", 0, strings.Fields(command)...), hints...)
 	}
 }
+
+func TestHintNamesEachStateOnce(t *testing.T) {
+	db := aFleet(t)
+	wantTexts(t, do(t, db, "", 0, "jobs", "-state", "parked", "parked", "failed"), "commas: -state parked,failed")
+	if got := do(t, db, "", 0, "jobs", "-state", "failed", "failed"); strings.Contains(got, "commas") {
+		t.Errorf("it suggests a list of one state:\n%s", got)
+	}
+}

@@ -259,6 +259,9 @@ func (f *Fleet) DoAll(ctx context.Context, a Action, found []store.Summary) (n i
 	} else {
 		n, err = f.doAll(ctx, a, found, f.control)
 	}
+	if n > 0 {
+		err = overtime.Partial(err)
+	}
 	if errors.Is(err, store.ErrOutcomeUnknown) {
 		err = fmt.Errorf("%d of %d executions were changed, and others may have been: %w", n, len(found), err)
 	} else if err != nil {

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
@@ -277,6 +278,56 @@ func TestActionsMeetTheirDeadlineWhileWritesHang(t *testing.T) {
 				}
 				if !hangs(1) && !hasChanged {
 					t.Errorf("it has changed nothing: %v", err)
+				}
+			})
+		})
+	}
+}
+
+// The caller gives up during the first write of a list that is too long to be changed at once.
+func TestListThatWasChangedInPartDoesNotReadAsNotApplied(t *testing.T) {
+	const jobs = 600
+	for name, change := range map[string]func(context.Context, *fleet.Fleet) error{
+		"DoAll": func(ctx context.Context, f *fleet.Fleet) error {
+			found, _, err := f.Find(ctx, store.ListQuery{Status: []store.Status{fleet.StatusQueued}}, jobs)
+			if err == nil {
+				_, err = f.DoAll(ctx, fleet.ActionDelete, found)
+			}
+			return err
+		},
+		"Discard": func(ctx context.Context, f *fleet.Fleet) error {
+			var seqs []int64
+			for i := range int64(jobs) {
+				seqs = append(seqs, i+1)
+			}
+			return f.Discard(ctx, seqs...)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
+				db := &obstacle{Engine: eng}
+				f := harness.Open(t, db)
+				var sent []*actor.DoneFuture
+				for i := range jobs {
+					sent = append(sent, f.Send(t.Context(), "mail", fmt.Sprint("m/", i), fleet.Start, nil))
+				}
+				_, err := actor.AwaitAll(t.Context(), sent...)
+				harness.Must(t, err)
+
+				ctx, cancel := context.WithCancel(t.Context())
+				defer cancel()
+				db.set(func(_, isChange bool) time.Duration {
+					if isChange {
+						cancel()
+					}
+					return 0
+				})
+				err = change(ctx, f)
+				if left := harness.Count(t, f, fmt.Sprint("quorate_inbox WHERE seq<=", jobs)); left == 0 || left == jobs {
+					t.Fatalf("%d of %d jobs are left: %v", left, jobs, err)
+				}
+				if !errors.Is(err, context.Canceled) || errors.Is(err, engine.ErrNotApplied) {
+					t.Errorf("the error is not that of a partial change: %v", err)
 				}
 			})
 		})

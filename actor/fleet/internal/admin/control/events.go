@@ -391,7 +391,7 @@ func (o Operator) inParts(ctx context.Context, seqs []int64, do func(waiting, pa
 			err = do(waiting, parked)
 		}
 		if err != nil && n > 0 {
-			return fmt.Errorf("after %d of %d events: %w", n, len(seqs), err)
+			return fmt.Errorf("after %d of %d events: %w", n, len(seqs), overtime.Partial(err))
 		} else if err != nil {
 			return err
 		}

@@ -47,7 +47,7 @@ func Change(ctx context.Context, do func(context.Context) error) error {
 	defer c.start()()
 	err := do(c)
 	c.mu.Lock()
-	wasCutShort := err != nil && c.err != nil && c.mayBeApplied
+	wasCutShort := err != nil && ctx.Err() != nil && c.mayBeApplied
 	c.mu.Unlock()
 	if wasCutShort {
 		return Uncertain(failure.WithEnd(ctx, err))
@@ -179,6 +179,14 @@ func Uncertain(err error) error {
 		return err
 	}
 	return &engine.Error{Op: "change", Outcome: engine.Unknown, Err: failure.Why(err)}
+}
+
+// Partial returns the error of an action that has made some of its changes. It does not read as "nothing has happened".
+func Partial(err error) error {
+	if errors.Is(err, engine.ErrNotApplied) && !errors.Is(err, engine.ErrOutcomeUnknown) {
+		return failure.Why(err)
+	}
+	return err
 }
 
 // Graver returns the error to report of two. That is the first one, unless only the second leaves an outcome unknown.

@@ -70,3 +70,20 @@ func TestChangeThatIsCutShortDoesNotReadAsNotApplied(t *testing.T) {
 		}
 	})
 }
+
+// PostgreSQL stops waiting for a lock shortly before a request's deadline, so a follow-up may fail within the overtime.
+func TestFollowUpThatFailsWithinTheOvertimeLeavesTheOutcomeUnknown(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		ctx, cancel := context.WithCancel(t.Context())
+		err := overtime.Change(ctx, func(ctx context.Context) error {
+			_ = overtime.Write(ctx, func() error { cancel(); return nil })
+			return overtime.Write(ctx, func() error {
+				time.Sleep(overtime.ForChange / 2)
+				return &engine.Error{Op: "exec", Outcome: engine.NotApplied, Err: errors.New("lock timeout")}
+			})
+		})
+		if !errors.Is(err, engine.ErrOutcomeUnknown) || errors.Is(err, engine.ErrNotApplied) {
+			t.Errorf("the error is %v", err)
+		}
+	})
+}

@@ -29,7 +29,7 @@ import (
 	"github.com/quorate/quorate/store/sqlite"
 )
 
-// creditStore is a store with creditTables, in real time.
+// creditStore is a store with harness.CreditTables, in real time.
 type creditStore struct {
 	*store.Store
 	t *testing.T

@@ -11,9 +11,10 @@ import "time"
 //  2. A crash also raises the scores of innocent events that ran at the same time. An event whose score has reached
 //     IsolateAtScore is therefore only a suspect. A process runs one suspect at a time, alongside its ordinary events,
 //     so that the next crash points to that suspect. This is called an isolated run.
-//  3. At ParkAtScore the event is parked. A replay resets the score.
+//  3. At ParkAtScore the event fails permanently, so it is parked or goes to OnFailure. A replay resets the score.
 //
-// Package attempt writes the scores. This file decides which suspect runs.
+// Package attempt writes the scores. This file decides which suspect runs. A panic on the handler's own goroutine is no
+// crash: the executor recovers it, and it counts as a failed attempt.
 
 const (
 	// IsolateAtScore is the crash score from which an event is a suspect, and runs only in isolation.
@@ -21,8 +22,8 @@ const (
 	// IsolatedCrashScore is added to the score if the process crashes in the first second of an isolated run. A later
 	// crash adds only 1, because the longer a handler runs, the more likely its process is killed for another reason.
 	IsolatedCrashScore = 3
-	// ParkAtScore is the crash score at which an event is parked. The quickest way to reach it is two ordinary crashes,
-	// and then three early crashes in isolated runs.
+	// ParkAtScore is the crash score at which an event fails permanently. The quickest way to reach it is two recorded
+	// ordinary crashes, and then three early crashes in isolated runs.
 	ParkAtScore = IsolateAtScore + IsolatedCrashScore*(len(survivalTimes)+1)
 
 	// isolationPause is how long suspects wait after the process has taken over a dead process's slot. That slot's

@@ -20,13 +20,16 @@ func (c sink) Put(e *store.InboxEntry, stale bool) {
 	c.deliver(c.slots[store.Slot(e.DefinitionID, e.ExecutionID)], e, stale)
 }
 
+// PutUnstored delivers e, and lets its task skip the load if possible. It does so with a prefetch that answers "not
+// found". All executions of one read share that prefetch. A mailbox keeps it only while all of its events come from
+// that read.
 func (c sink) PutUnstored(e *store.InboxEntry, readBegan time.Time) {
 	s := c.slots[store.Slot(e.DefinitionID, e.ExecutionID)]
 	if c.notStored == nil || !c.notStored.began.Equal(readBegan) {
 		c.notStored = notStoredPrefetch(readBegan)
 	}
-	// The finding holds only if all of the mailbox's events come from this read. Any other event may be newer than the
-	// read, and a task may have stored the execution since.
+	// The load may be skipped only if all of the mailbox's events come from this read. Any other event may be newer than
+	// the read, and a task may have stored the execution since. Check first, because deliver drops the prefetch.
 	m := s.mailboxes[e.ExecutionID]
 	hasOnlyThisRead := m == nil || m.prefetch == c.notStored
 	c.deliver(s, e, false)
@@ -35,6 +38,8 @@ func (c sink) PutUnstored(e *store.InboxEntry, readBegan time.Time) {
 	}
 }
 
+// PutGuest puts e into a guest mailbox, if the definition is open, has a handler for e, and either uses the shared
+// queue or should compete for e. Otherwise it ignores e.
 func (c sink) PutGuest(e *store.InboxEntry) {
 	d := c.definitions[e.DefinitionID]
 	hasGuests := d != nil && d.guests != nil
@@ -131,11 +136,11 @@ func (c *Core) applyWakeOrCancel(m *mailbox, e *store.InboxEntry, class inboxrow
 		wake := record.WakeIn(e)
 		c.removeGoneEvents(m, wake.Discarded)
 		if m.isStuckOn(wake.GivenUp) {
-			m.task.stopAt = c.now
+			m.task.stopAt = c.now // Cancel the task now, which leads to its abandonment.
 		}
 	}
 	if m.task != nil {
-		m.task.checkAt = c.now
+		m.task.checkAt = c.now // Request CancelIfEnded.
 		m.task.hasUrgentEvent = true
 	}
 }

@@ -40,6 +40,7 @@ func (c *Core) StartDirect(call *DirectCall) bool {
 	if s == nil || s.def.Name != e.DefinitionID {
 		return false
 	}
+	// The definition is stopped, or the feed is not nearly up to date for the slot.
 	if s.def.guests == nil || !c.feed.IsCurrent(c.now, s.id) {
 		return false
 	}

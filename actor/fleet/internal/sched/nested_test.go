@@ -201,7 +201,7 @@ func TestTenantsThatWaitForATotalRateDoNotAsk(t *testing.T) {
 	jobs := []limitedJob{jobUnder(0, every("tenant", time.Second), every("all", time.Second))}
 	c := load{processes: 1, tenants: 300, jobs: jobs}.runFor(t, 5*time.Minute, 1)
 	c.checkNoneStarves()
-	if c.asks > 2*330 { // Each start takes one ask at each of its two rates.
+	if c.asks > 2*330 { // Each start takes one permit request at each of its two rates.
 		t.Errorf("%d asks for 300 starts", c.asks)
 	}
 }

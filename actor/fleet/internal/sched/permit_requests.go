@@ -41,9 +41,10 @@ func (c *Core) planPoolUpdate(p *pool) (at time.Time, mustRequest bool) {
 	return c.planConcurrencyUpdate(p, wantsMore)
 }
 
-// planConcurrencyUpdate is planPoolUpdate for a concurrency limit. The pool sends a request at once if it has permits to
-// return, or if it wants more and the limit is not known to be reached. Otherwise it polls the ledger for as long as it
-// has an account there, or uses or wants permits.
+// planConcurrencyUpdate returns when the pool of a concurrency limit needs its next update, and whether it must send a
+// request then. wantsMore is true if heads wait for its permits, or soon will. The pool sends a request at once if it
+// has permits to return, or if it wants more and the limit is not known to be reached. Otherwise it polls the ledger
+// for as long as it has an account there, or uses or wants permits.
 func (c *Core) planConcurrencyUpdate(p *pool, wantsMore bool) (at time.Time, mustRequest bool) {
 	claims := p.waiters.len() + len(p.nextUpElsewhere) + len(p.woken) + len(p.reserved)
 	isClaimed := claims > 0 || c.now.Before(p.retainUntil)
@@ -57,7 +58,8 @@ func (c *Core) planConcurrencyUpdate(p *pool, wantsMore bool) (at time.Time, mus
 	return p.nextRequestAt, p.mayBeInLedger || wantsMore || p.used > 0
 }
 
-// planRateUpdate is planPoolUpdate for a rate. A pool that wants more tokens uses up its block before it requests the
+// planRateUpdate returns when the pool of a rate needs its next update, and whether it must send a request then.
+// wantsMore is true if heads wait for its tokens, or soon will. Such a pool uses up its block before it requests the
 // next one. Any other pool waits until its block expires, unless the rate is in heavy use.
 func (c *Core) planRateUpdate(p *pool, wantsMore bool) (at time.Time, mustRequest bool) {
 	due := p.dueInBlock(c.now)
@@ -76,11 +78,14 @@ func (c *Core) planRateUpdate(p *pool, wantsMore bool) (at time.Time, mustReques
 			return nextUpAt, false
 		}
 		return later(at, c.now.Add(time.Millisecond)), false
+	// No further token of the block will fall due, so the next block is requested as soon as that can succeed.
 	case wantsMore:
 		return later(p.nextRequestAt, c.nextTokenRequestTime(p)), true
+	// Nobody waits yet, but the next block is fetched before this one expires.
 	case p.isInHeavyUse():
 		return p.blockExpiresAt.Add(-blockLifetime / 2), true
 	}
+	// The pool needs nothing more. It returns any tokens that are left when the block expires.
 	return p.blockExpiresAt, p.tokens > 0
 }
 

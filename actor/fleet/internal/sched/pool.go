@@ -195,14 +195,15 @@ func (p *pool) takeTokens(n int) {
 	p.tokensTaken, p.tokens, p.nextTokenAt = p.tokensTaken+n, p.tokens-n, p.nextTokenAt.Add(time.Duration(n)*p.interval)
 }
 
-// returnPermits gives a task's concurrency permits back to their pools. calls is the number of handlers that the task
-// has called, and the tokens for its other events are returned too.
+// returnPermits gives back what a task has taken from its pools: all concurrency permits, and the tokens that it has
+// not used. The task took one token of each rate for each event, and has used as many as it has called handlers, which
+// is calls.
 func (c *Core) returnPermits(t *Task, calls int) {
 	for _, l := range t.loans {
 		p, unused := l.pool, len(t.Events)-calls
 		blockIsOver := p.hasRequest || p.blockNumber != l.blockNumber
 		switch {
-		case p.Running > 0:
+		case p.Running > 0: // The pool is for a concurrency limit.
 			p.used--
 		// All tokens were used, or the pool has been deleted.
 		case unused <= 0 || c.pools[p.Key] != p:
@@ -213,6 +214,8 @@ func (c *Core) returnPermits(t *Task, calls int) {
 		default:
 			p.takeTokens(-unused)
 		}
+		// Update the pool now if a head or another process may want the permits, or if it keeps no stock. Otherwise its
+		// planned update is early enough, unless it has none (heapIndex is 0).
 		if p.waiters.len() > 0 || p.contended || p.isSecondary || p.heapIndex == 0 {
 			c.schedulePoolUpdate(p)
 		}
@@ -222,6 +225,7 @@ func (c *Core) returnPermits(t *Task, calls int) {
 
 // returnUnusedTokens is like returnPermits, but the task keeps its concurrency permits.
 func (c *Core) returnUnusedTokens(t *Task, calls int) {
+	// Running is 0 for a rate, so only the loans of rates are left for returnPermits.
 	permits := slices.DeleteFunc(slices.Clone(t.loans), func(l loan) bool { return l.Running == 0 })
 	t.loans = slices.DeleteFunc(t.loans, func(l loan) bool { return l.Running > 0 })
 	c.returnPermits(t, calls)

@@ -19,14 +19,15 @@ const (
 	revoked                            // the task has finished or was abandoned
 )
 
-// supervision holds the deadlines of a task. A zero time means that nothing is planned.
+// supervision holds the deadlines of a task. A zero time means that nothing is planned. To request an action at once,
+// set its time to Core.now. The next call of supervise then finds it due.
 type supervision struct {
 	right        runRight
 	began        time.Time // when Begin let the task call handlers
 	crashScore   uint8     // the first event's score when the task was created
 	inSideAction bool      // the driver is performing a side action
 
-	// These are the times of the side actions: see plannedTimeOf.
+	// These are the times of the side actions MarkRunning, CancelIfEnded, HandOver and ResetCrashScore.
 	markRunningAt, checkAt, handOverAt, resetScoreAt time.Time
 	// The task is cancelled at stopAt, or at evictAt if it still runs under its slot's lease.
 	stopAt, evictAt time.Time

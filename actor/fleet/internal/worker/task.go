@@ -62,6 +62,7 @@ func (t *task) run() {
 	t.attempt.Run()
 	hasExited = false
 	if commit := t.invoker.Submitted; commit != nil {
+		// The callback may run under the store's locks, so it only passes conclude to the goroutine pool.
 		hidden.Of(t.w.process.Store).After(commit, func() { t.w.goroutines.run(t.conclude) })
 		return
 	}
@@ -119,12 +120,13 @@ func (t *task) Stuck(c *invoke.Call) (stuck bool) {
 	return stuck
 }
 
-// Yield frees the task's worker until Resume is called: see [sched.Core.Yield].
+// Yield lets the scheduler take the task's worker until Resume is called: see [sched.Core.Yield].
 func (t *task) Yield(size int) {
 	t.w.withCore(func(c *sched.Core) { c.Yield(t.invoker.Scheduled, size) })
 }
 
-// Resume waits for a worker after Yield, and reports whether the application's code may run again.
+// Resume waits until the task has a worker and CPU again after Yield, and reports whether the application's code may
+// run.
 func (t *task) Resume() bool {
 	if t.resumed == nil {
 		t.resumed = make(chan bool, 1)
@@ -251,6 +253,8 @@ func (d *Definition) CallDirectly(ctx context.Context, e store.Send) *actor.Done
 	if w == nil || !e.At.IsZero() {
 		return nil
 	}
+	// Hold reserves the event's place in the store's queue without sending it. It returns nil if it cannot, for example
+	// because an earlier send to the execution is pending.
 	held := hidden.Of(w.process.Store).Hold(ctx, e)
 	if held == nil {
 		return nil

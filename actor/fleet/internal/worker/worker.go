@@ -15,8 +15,8 @@
 //
 // Leases only make this efficient. Correctness comes from the commit, which fails unless the event's row still exists
 // and the execution's version is unchanged. A process that has stalled and lost its slots therefore cannot overwrite
-// the new owner's work. If a process dies before its commit, nothing has been stored, and the next owner handles the
-// event with the same idempotency key.
+// the new owner's work. If a process dies before its commit, none of the commit's effects are stored, and the next
+// owner handles the event with the same idempotency key.
 package worker
 
 import (
@@ -133,6 +133,7 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 		if slots[d], err = leases.Slots(record.SlotsOf(name), store.Slots, coordination.SlotsOptions{Lease: cfg.Lease, Split: true}); err != nil {
 			return err
 		}
+		// Under package fleettest, one lease may cover all slots of a definition: see slotNumbers.
 		hidden.Of(slots[d]).WantsBundle = p.BundlesSlots.Load()
 	}
 	w := newWorker(ctx, p, leases, cfg, definitions)
@@ -140,6 +141,7 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	w.startDriver(ctx)
+	// Until Run returns, the store reports this process's sends to the worker, and may ask it which executions it owns.
 	defer w.process.Store.WatchSends(w.queueSent)()
 	defer hidden.Of(w.process.Store).Receivers.Add(localReceiver{w})()
 	w.background.Go(func() { w.reportWaits(ctx) })

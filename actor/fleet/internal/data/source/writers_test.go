@@ -42,7 +42,7 @@ func TestAWriterWithoutATransactionIDIsNotOvertaken(t *testing.T) {
 	}
 }
 
-// checkOrder lets a transaction insert an event, and end before and after the feed's patience does.
+// checkOrder lets a transaction insert an event, and end before and after the feed's MaxWriterWait has passed.
 func checkOrder(r *rig, url, begin, end string) {
 	r.Helper()
 	long, other := connect(r.T, url), connect(r.T, url)

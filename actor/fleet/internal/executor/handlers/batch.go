@@ -163,6 +163,7 @@ func (ex *Executor) finishBatch(first *store.InboxEntry, out *attempt.Outcome) {
 		}
 	}
 	ex.SaveFamily(&ex.batch.commit)
+	// Tell the scheduler whether the commit has SQL of the application, and how much memory it keeps while in flight.
 	contents := hidden.Of(ex.store.Sync()).Contents(&ex.batch.commit)
 	ex.task.Scheduled.HasSQL = contents.HasStatements
 	ex.task.Scheduled.CommitBytes = contents.Bytes

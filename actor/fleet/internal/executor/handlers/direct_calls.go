@@ -28,6 +28,8 @@ func (ex *Executor) awaitCommit() (store.Committed, error) {
 	c := ex.batch.commit
 	// The call has no row to remove. Its reply need not be stored, because only this process can ask for it.
 	c.Takes, c.Replies = nil, nil
+	// The call must not overtake an event that the feed has not delivered yet. GoAhead makes the commit fail if the
+	// inbox has such an event for the execution, and that event was due when the call was made.
 	hidden.Of(&c).GoAhead(call.DeliveredUpTo, call.Entry.Event.CreatedTime)
 	ex.task.ChooseTransaction(&c)
 	return call.Send.Commit(ex.ctx, ex.Stored, &c)

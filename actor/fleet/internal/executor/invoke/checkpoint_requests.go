@@ -94,6 +94,7 @@ func (j *Journal) Recall(ctx context.Context, name string) (text string, found b
 		j.cursorLinks[name] = bundles.LinkOf(stored.Revision)
 	}
 	j.recalled[name] = true
+	// Tell the ledger the position from which the code continues. It becomes part of the keys of emitted entries.
 	switch {
 	case stored.Revision > 0:
 		ledger.Reach(bundles.CountOf(stored.Revision), memo)

@@ -197,7 +197,8 @@ func (j *Journal) Claim(ctx context.Context, name string) (text string, found bo
 	return text, found, err
 }
 
-// claim is [Journal.Claim] without restoring the requests.
+// claim reserves name for one call of fleet.Memo, and returns the result that is stored under it, if there is one.
+// Unlike [Journal.Claim], it does not restore the requests of that result.
 func (j *Journal) claim(ctx context.Context, name string) (text string, found bool, err error) {
 	// If another process has taken over, it may have stored a result that this journal does not have.
 	if t := j.call.task; !t.Host.Entitled() {

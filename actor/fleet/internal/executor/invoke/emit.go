@@ -54,7 +54,9 @@ func Emit[T any](ctx context.Context, value T) error {
 	if err := code.Call.stopIfDirect(); err != nil {
 		return &engine.Error{Op: "emit", Outcome: engine.NotApplied, Err: err}
 	}
-	// An entry's key and token depend on the Memo or cursor that the code is working for, which the ledger knows.
+	// A retry skips the work that its checkpoints (fleet.Memo results and cursors) cover, and so emits only some of the
+	// entries again. Each entry therefore says which part of the work it comes from. from.Suffix adds the current Memo
+	// and cursor position to the key. from.Token is the Memo's token, which replaces the attempt's.
 	from := code.ledger.Emit(code.memoOf(ctx))
 	entry, err := stream.Encode(code.key+from.Suffix, cmp.Or(from.Token, code.streamToken.token()), value)
 	if err != nil {
@@ -64,7 +66,8 @@ func Emit[T any](ctx context.Context, value T) error {
 	t.Process.CheckFields(t.Scheduled.Definition, t.ID, value)
 	a := &stream.Append{Entry: entry, Entitled: func() bool { return code.Err() == nil && !code.hasReturned() && t.Host.Entitled() }}
 	if err = code.appendToStream(ctx, a); err == nil {
-		// The first entry after a cursor may be a heading that a retry emits again, so the ledger remembers its digest.
+		// The entry is the first at its cursor position. It may be a heading, which a retry would emit again under
+		// another key, so the ledger records its digest for the cursor to store.
 		if from.Opens {
 			text, _ := json.Marshal(value) // This cannot fail, because stream.Encode has just encoded the value.
 			code.ledger.Opened(bundles.DigestOf(string(text)), code.memoOf(ctx))

@@ -117,6 +117,7 @@ func (c *stepCursors) Recall(ctx context.Context, name string) (text string, fou
 	if !found {
 		text, found = c.entry.Cursor(name)
 	}
+	// Tell the ledger the position from which the code continues. It becomes part of the keys of emitted entries.
 	if found {
 		ledger.Reach(max(c.stored[name].Count, 1), memo) // Earlier releases store no count.
 	} else {
@@ -138,6 +139,7 @@ func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 		return c.entry.SaveCursor(name, text, kept)
 	}
 	ledger, memo, t := &c.code.ledger, c.code.memoOf(ctx), c.code.Call.task
+	// page holds the requests that the cursor must keep in addition to those of its previous save.
 	page, err := ledger.Cover(name, memo)
 	if err != nil {
 		return err

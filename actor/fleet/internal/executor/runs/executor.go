@@ -141,15 +141,16 @@ func (ex *executor) Persist(write func() error) error { return ex.task.Persist(w
 
 func (ex *executor) Submit() { ex.handlers.Submit() }
 
-// Commit waits for the turn's last commit. If that is refused or conflicts, Commit stores the outcomes of its steps
-// separately, so that those steps do not run again.
+// Commit waits for the turn's last commit, and returns the names of the timers that it stopped and the ids of the
+// events that it sent: see [handlers.Executor.Commit]. If the commit is refused or conflicts, Commit stores the
+// outcomes of its steps separately, so that those steps do not run again.
 func (ex *executor) Commit() (stopped, set []string, err error) {
 	if stopped, set, err = ex.handlers.Commit(); attempt.Refused(err) {
 		err = ex.recoverFromRefusal(err)
 	} else if errors.Is(err, store.ErrConflict) {
 		ex.rescueOutcomes(nil)
 	} else if err == nil && len(ex.alsoTaken) > 0 {
-		ex.host.Taken(ex.alsoTaken)
+		ex.host.Taken(ex.alsoTaken) // The attempt reports only the task's own events as gone.
 	}
 	return stopped, set, err
 }

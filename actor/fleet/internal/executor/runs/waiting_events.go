@@ -38,7 +38,7 @@ type listener struct {
 func (t *runTurn) Arrived() (<-chan struct{}, time.Time) { return t.bell, t.nextPoll }
 
 // Later implements [turn.Inbox]. It reads groups of waiting events until one has an event for the run's function, or
-// none is left.
+// none is left. all is true if no further such event was stored before the call.
 func (t *runTurn) Later(look turn.Look) (events []turn.Event, all bool, err error) {
 	// Stop the handler's timeout during the reads, for which the store has a time limit of its own.
 	t.call.ExpireAfter(time.Until(record.LastDue))

@@ -106,12 +106,15 @@ func (f *Feed) suspectRollback() {
 // detectRollback checks the probes of a read for signs of a rollback, and records what else they have found. After a
 // rollback it resets the Feed and the Sink, so that all slots are read again from the start, and returns true.
 func (f *Feed) detectRollback(now time.Time, r *Read, res *Result) bool {
+	// A read has up to two probes, one before its page and one after it. probe is the first, which has the rows of an
+	// audit. latest is the last, which also shows a change of the server during the read.
 	probe := cmp.Or(res.probeBefore, res.probeAfter)
 	if probe == nil {
 		return false
 	}
 	reason, latest := "", cmp.Or(res.probeAfter, probe)
-	// Only an audit that was planned after the suspicion arose can clear it. A later suspicion has reset lastAuditAt.
+	// An audit clears the suspicion, unless suspectRollback was called while this read was in flight. In that case
+	// lastAuditAt is zero, and the suspicion stays until the next audit.
 	f.suspectsRollback = f.suspectsRollback && (r.auditSpans == nil || f.lastAuditAt.IsZero())
 	switch {
 	case probe.LastIsExact && probe.Last < r.highestSeq:

@@ -92,6 +92,7 @@ func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 // does not exist, the task can skip its load. That finding is used only if no execution of the slot has been written
 // since, because the commit of an earlier event could have created this one.
 func (f *Feed) deliverOwnSend(e *store.InboxEntry) {
+	// unstoredAt is nil unless the send's request found no execution.
 	unstoredAt := *hidden.Of(e)
 	if unstoredAt != nil && f.ownedSlotOf(e.DefinitionID, e.ExecutionID).lastWrittenAt.Before(*unstoredAt) {
 		f.sink.PutUnstored(e, *unstoredAt)

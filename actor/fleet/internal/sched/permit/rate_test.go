@@ -51,7 +51,7 @@ func askFor(starts int, key Key) Request {
 	return Request{Key: key, Need: starts, Lookahead: 2 * time.Second}
 }
 
-// returning asks for nothing, and gives back the last starts of a block.
+// returning asks for nothing, and gives back the last tokens of a block.
 func returning(starts int, key Key, g Grant) Request {
 	return Request{Key: key, Unused: time.Duration(starts) * g.Interval, UnusedInterval: g.Interval, End: g.End}
 }

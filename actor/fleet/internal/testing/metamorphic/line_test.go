@@ -98,7 +98,7 @@ func (t *tenant) sendSlowJobs(context.Context, operation) {
 	senders.Wait()
 }
 
-// idsOfOneOwner returns ids of one slot, so that other processes get their jobs only through the line.
+// idsOfOneOwner returns ids of one slot, so that other processes get their jobs only through the shared queue.
 func (t *tenant) idsOfOneOwner(n int) (ids []string) {
 	for i := 0; len(ids) < n; i++ {
 		if id := fmt.Sprint(t.name, "/slow/", i); len(ids) == 0 || store.Slot("slow", id) == store.Slot("slow", ids[0]) {

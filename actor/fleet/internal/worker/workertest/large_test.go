@@ -42,7 +42,7 @@ func sizeOf(results []engine.Result) int {
 	return size
 }
 
-// The scheduled events are read as siblings of the plain ones, so some of them reach the scheduler as outlines.
+// The scheduled events are read as siblings of the plain ones, so some of them reach the scheduler without data.
 func TestLargeEventsAreReadInSmallPagesAndInOrder(t *testing.T) {
 	testkit.Slow(t)
 	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {

@@ -14,7 +14,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// In the line most code runs outside its execution's owner, which is the process that gets an operator's request.
+// With the shared queue most code runs outside its execution's owner, which is the process that gets an operator's
+// request.
 func TestHungCodeOfTheLineCanBeMended(t *testing.T) {
 	testkit.Slow(t)
 	for _, kind := range []string{"job", "workflow"} {

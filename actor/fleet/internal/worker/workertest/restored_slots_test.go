@@ -10,7 +10,7 @@ import (
 )
 
 // After the restore, the anchor has as many tied slots as it expects, under the same names. But half of them have the
-// tokens and fences of an earlier tenure.
+// tokens and fences of an earlier period of ownership.
 func TestRestoredSlotsAreGivenUpAtTheNextRenewal(t *testing.T) {
 	testkit.Slow(t)
 	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {

@@ -67,6 +67,8 @@ func (c *Core) isExhausted(p *pool) bool {
 	switch {
 	case p.free(c.now) > 0:
 		return false
+	// For a concurrency limit, a request is unlikely to bring a permit if the last grant showed that the limit is
+	// reached, or if this process already holds permits while another process lacks some.
 	case !p.IsRate():
 		return p.limitReached || p.contended && p.held > 0
 	}
@@ -96,6 +98,7 @@ func (c *Core) moveToBottlenecks(p *pool) {
 		return
 	}
 	for _, g := range slices.Collect(p.firstWaiters) {
+		// A head that does not reserve ahead at p has a bottleneck that outranks p, and is not starving.
 		if g.head.state == throttled && !g.reservesAhead(p) {
 			c.waitAt(g, g.bottleneck(), throttled)
 		}
@@ -132,6 +135,8 @@ func (c *Core) updateNextUp(p *pool) {
 		if !isBlockedElsewhere {
 			likelyStarts++
 		}
+		// Only a head with several limits has other permits to fetch, and it can use them only if its definition may
+		// start a task. An exhausted pool keeps a head from becoming next up, but does not unmark it.
 		if len(g.pools) > 1 && c.mayStart(g.def) && (g.isNextUp || !isBlockedElsewhere) {
 			nextUp = append(nextUp, g)
 		}
@@ -187,6 +192,8 @@ func (c *Core) setNextUp(g *gate, isNextUp bool) {
 // more than each of its other limits would let start, and at least 1.
 func (c *Core) gateDemand(g *gate, target *pool) int {
 	n := 1 + g.queue.len
+	// Returning an unused token can fail. A gate that also depends on another rate therefore asks a slow rate only for
+	// tokens that are saved up, and that its head and the free workers could use at once.
 	if target.isSlowRate() && g.hasSeveralRates() {
 		freeWorkers := min(c.cfg.Workers-c.busyWorkers, g.def.maxWorkers()-g.def.busyWorkers())
 		n = min(n, target.safeBurstTokens(c.now), 1+freeWorkers)

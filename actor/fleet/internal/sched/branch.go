@@ -17,12 +17,14 @@ type Branch struct {
 // [Core.Join] is called first.
 func (c *Core) Fork(t *Task, b *Branch) (waits bool) {
 	cpu := &c.cpu
+	// The task's branches count as handlers in its place, so the task itself stops counting.
 	if t.right != revoked {
 		cpu.endHandler(t.mailbox)
 	}
 	b.def = t.Slot.def
 	b.def.branches++
 	w := cpuWaiter{branch: b}
+	// The branch runs at once if the CPU control is off, or if there is CPU for it and no earlier waiter to overtake.
 	if cpu.minHandlers == 0 || len(cpu.waiters) == 0 && c.hasCPU(w) {
 		cpu.countBranch(b, 1)
 		return false

@@ -134,6 +134,7 @@ func (c *Core) AwaitCPU(t *Task) (waits bool) {
 	cpu := &c.cpu
 	runsNoCode := t.mailbox.state == housekeeping // That includes offers and recalls.
 	isExempt := cpu.minHandlers == 0 || runsNoCode || t.right == revoked || t.mailbox.state == stuck
+	// runsCode is already true for a task that was admitted with Proceed. Only an overdue measurement revokes that.
 	staysAdmitted := t.mailbox.runsCode && !c.isMeasurementOverdue()
 	if isExempt || staysAdmitted {
 		return false
@@ -200,6 +201,8 @@ func (c *Core) admitCPUWaiters() {
 // from other code is known before handlers start.
 func (c *Core) planMeasurement(wake time.Time) time.Time {
 	cpu := &c.cpu
+	// The process wakes up for a measurement only if something waits for CPU, a definition has a window, or more
+	// handlers have run at once than may always compute.
 	isNeeded := len(cpu.waiters)+len(cpu.limitedDefinitions) > 0 || cpu.peakHandlers > cpu.minHandlers
 	if cpu.minHandlers == 0 || cpu.measuring {
 		return wake
@@ -208,6 +211,7 @@ func (c *Core) planMeasurement(wake time.Time) time.Time {
 	if isNeeded && cpu.hasChanged || slices.ContainsFunc(cpu.limitedDefinitions, (*definition).fillsWindow) {
 		due = cpu.measuredAt.Add(shortMeasureInterval)
 	}
+	// A measurement renews the windows and the ration, so it starts at once if anything waits for CPU.
 	if len(cpu.waiters) > 0 || !due.After(c.now) {
 		cpu.measuring, cpu.hasChanged, cpu.measuredAt = true, false, c.now
 		c.emit(Effect{Action: MeasureRunQueue})

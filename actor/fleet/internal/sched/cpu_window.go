@@ -56,7 +56,7 @@ type cpuUsage struct {
 	cpuBoundStreak    int // counts measurements with CPU-bound handlers; halved whenever a handler ends
 	probeAllowance    int // how many CPU-bound handlers are allowed during a probe
 	lastProbeAt       time.Time
-	cautiousUntil     time.Time // see cautionPeriod
+	cautiousUntil     time.Time // until this time, the window grows slowly because of an earlier overload
 }
 
 // fillsWindow reports whether the definition has a window and uses all of it.
@@ -87,6 +87,8 @@ func (c *Core) RunQueueMeasured(runnable int, lag time.Duration) (shortageBegan 
 	stillNeeded := min(cpu.window, c.busyWorkers)
 	cpu.window = max(stillNeeded, cpu.peakHandlers+unmeasuredLoadFactor*cpu.minHandlers)
 	if isShortOfCPU {
+		// During a shortage, the window has room for half of the usual unmeasured starts, minus the handlers that
+		// already compute. It always has room for minHandlers more.
 		cpu.window = cpu.handlers + max(cpu.minHandlers, unmeasuredLoadFactor/2*cpu.minHandlers-cpuBound)
 		shortageBegan = c.now.Sub(cpu.lastShortageAt) > cautionPeriod
 		cpu.lastShortageAt = c.now
@@ -132,20 +134,27 @@ func (c *Core) updateDefinitionWindows(isShortOfCPU, isOverloaded bool, busyDefi
 // The run queue does not show whose goroutines it holds. So each definition is charged with all of the queue's growth
 // that the other definitions do not explain.
 func (c *Core) estimateCPUBound(computing int) (cpuBound, busyDefinitions int) {
+	// unexplained is the change in the number of computing goroutines since the last measurement, minus the change that
+	// all definitions together were expected to cause. It may be negative.
 	unexplained := computing - c.cpu.computing
 	c.cpu.computing = computing
 	for _, d := range c.sortedDefinitions {
 		unexplained -= d.expectedRunQueueGrowth()
 	}
 	for _, d := range c.sortedDefinitions {
+		// The charge is the definition's own expected change, plus all of the change that no definition explains.
 		charge := unexplained + d.expectedRunQueueGrowth()
+		// The last measurement found that all handlers of this limited definition compute, except at most one. A dip in
+		// the run queue is then taken for noise, and does not lower the estimate.
 		if d.window > 0 && d.estimatedCPUBound >= d.measuredHandlers-1 {
-			charge = max(0, charge) // Noise must not clear a definition whose handlers all compute.
+			charge = max(0, charge)
 		}
+		// The estimate can exceed neither the definition's handlers nor the goroutines that compute.
 		d.estimatedCPUBound = min(d.handlers, computing, max(0, d.estimatedCPUBound+charge))
 		cpuBound += d.estimatedCPUBound
 		busyDefinitions += min(1, d.busyWorkers())
 	}
+	// Several definitions may have been charged for the same goroutines, so the sum is capped too.
 	return min(cpuBound, computing), max(1, busyDefinitions)
 }
 

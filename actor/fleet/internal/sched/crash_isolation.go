@@ -40,7 +40,7 @@ var survivalTimes = [...]time.Duration{2 * time.Second, 30 * time.Second}
 type isolation struct {
 	isolated             *mailbox  // the one suspect that may run, or nil
 	isolationQueue       list      // the mailboxes in the state awaitingIsolation
-	isolationPausedUntil time.Time // see isolationPause
+	isolationPausedUntil time.Time // no suspect starts before this time, because a slot was just taken over
 }
 
 // crashScore returns the crash score of the first event, or 0 if there is none.
@@ -89,6 +89,8 @@ func (c *Core) strongestSuspect() *mailbox {
 // planEndOfIsolation plans to reset the crash score of the isolated task t once its handler has survived for long
 // enough: see survivalTimes.
 func (c *Core) planEndOfIsolation(t *Task) {
+	// Each early crash in an isolated run has added IsolatedCrashScore, so the score shows how many such runs there
+	// were.
 	earlierRuns := max(0, int(t.crashScore)-IsolateAtScore) / IsolatedCrashScore
 	isLastRun := earlierRuns >= len(survivalTimes)
 	if isLastRun || !t.resetScoreAt.IsZero() || t.inSideAction {

@@ -48,6 +48,7 @@ func (c sink) PutGuest(e *store.InboxEntry) {
 	case c.usesSharedQueue(d):
 		c.enqueueGuest(d, e)
 	case c.competesFor(d, e):
+		// A new offer shows that its owner is busy and will probably offer more, so the feed sweeps more often.
 		if feed.IsOffer(e) && d.guests.mailboxes[e.ExecutionID] == nil {
 			c.feed.ExpectDelegated(c.now)
 		}
@@ -92,6 +93,8 @@ func (c sink) Reset(why string) {
 // deliver adds e to its execution's mailbox in s, and updates the mailbox's state. The feed may deliver an event more
 // than once. stale is true if the row may have changed or gone since it was read.
 func (c *Core) deliver(s *Slot, e *store.InboxEntry, stale bool) {
+	// Passed means that the event is delegated, so this process may have queued it as a guest before it gained the
+	// slot.
 	if e.Passed && !s.isGuest {
 		c.dropGuest(s.def, e.ExecutionID)
 	}
@@ -110,9 +113,12 @@ func (c *Core) deliver(s *Slot, e *store.InboxEntry, stale bool) {
 	c.setPrefetch(m, nil)
 	m.needsLock = m.needsLock || e.Passed
 	class := c.addEvent(m, e, stale)
+	// The classes up to Cancel are wake events and untried requests to cancel.
 	if class <= inboxrow.Cancel {
 		c.applyWakeOrCancel(m, e, class)
 	}
+	// The current row of a delegated event shows whether another process has retried it, is running it, or has still
+	// not taken it. The mailbox's position and hold must follow that.
 	if e.Passed && !stale {
 		c.leaveQueueIfRetried(m)
 		c.updateElsewhereHold(m, e)
@@ -123,6 +129,7 @@ func (c *Core) deliver(s *Slot, e *store.InboxEntry, stale bool) {
 	if e.Passed && !stale {
 		c.recallIfNeeded(m, e)
 	}
+	// The feed is throttled only in the next Flush, by enforceMemoryLimits, because it may be delivering a page now.
 	if d := s.def; !d.awaitsThrottle && c.room(d) == feed.Full {
 		d.awaitsThrottle, c.toThrottle = true, append(c.toThrottle, d)
 	}

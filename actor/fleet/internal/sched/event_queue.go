@@ -16,8 +16,8 @@ type item = inboxrow.Item[eventInfo]
 type eventQueue struct {
 	inboxrow.Queue[eventInfo]
 	packed packedEvents
-	// hasTransactionIDs is true if an event of a definition with limits has named the transaction that sent it: see
-	// withdraw.
+	// hasTransactionIDs is true if an event of a definition with limits has named the transaction that sent it. Only
+	// such an event can have missed a cancellation although its sequence number is covered: see withdraw.
 	hasTransactionIDs bool
 }
 
@@ -88,8 +88,9 @@ func (q *eventQueue) pack() (bytes int) {
 // withdraw exempts the events up to the sequence number upto from all limits. They were cancelled with their execution,
 // so no handler will run for them.
 //
-// An event whose transaction had not committed at the snapshot was not cancelled, and still needs its permits. Only the
-// event's row shows that, so if such events are possible, an event without its row keeps its needs too.
+// at is the database's snapshot at the cancellation, or empty. An event whose sending transaction had not committed by
+// then was not cancelled, and still needs its permits. Only the event's row names that transaction. So if any event of
+// the queue has named one, the events whose rows are not in memory remain subject to their limits too.
 func (q *eventQueue) withdraw(upto int64, at record.Snapshot) {
 	dependsOnEntry := q.hasTransactionIDs && at != ""
 	for it := range q.All {
@@ -98,6 +99,7 @@ func (q *eventQueue) withdraw(upto int64, at record.Snapshot) {
 			it.Value.needs = nil
 		}
 	}
+	// Packed events have no rows, so they can be exempted only if the sequence number alone decides.
 	if dependsOnEntry {
 		return
 	}

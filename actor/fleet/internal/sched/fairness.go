@@ -106,6 +106,7 @@ func (q *readyQueue) next() *mailbox {
 		return q.resuming[0]
 	}
 	ungated := cmp.Or(q.prefetched.first, q.ungated.first)
+	// Each call prefers the other kind of mailbox than the previous call did, if one of that kind is waiting.
 	if q.ungatedWentLast = !q.ungatedWentLast; q.ungatedWentLast {
 		return cmp.Or(ungated, q.gated.first)
 	}
@@ -126,6 +127,7 @@ func (c *Core) pickNextMailbox() *mailbox {
 			best, bestAt = level, at
 		}
 	}
+	// A cleanup goes before all priorities, unless the last turn was a cleanup's too and other work can start.
 	if at := c.firstStartable(cleanupLevel); at >= 0 && (best < 0 || !c.cleanupWentLast) {
 		return c.takeTurn(cleanupLevel, at)
 	}

@@ -106,6 +106,7 @@ func (c *Core) joinGate(m *mailbox, needs *Needs) bool {
 		m.gate.countMailboxes(1)
 	}
 	g := m.gate
+	// A gate without a head promotes only the first mailbox of its queue, so that a new arrival cannot overtake it.
 	if g.head == nil && (g.queue.len == 0 || g.queue.first == m) {
 		g.head, g.ticket = m, c.nextTicket()
 	}
@@ -196,6 +197,7 @@ func (c *Core) leaveGate(m *mailbox) {
 	}
 	switch {
 	case g.head != nil:
+	// The gate has no head now. A deadline of now makes Flush update the first mailbox, which then becomes the head.
 	case g.queue.len > 0:
 		c.deadlines.set(g.queue.first, c.now)
 	default:

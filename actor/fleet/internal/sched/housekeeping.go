@@ -47,8 +47,11 @@ type housekeepingState struct {
 // qualifiesForHousekeeping reports whether head, the first event of m, should be tried in a housekeeping task. It is
 // not tried again once such a task has found that it needs a worker.
 func (m *mailbox) qualifiesForHousekeeping(head *item) bool {
+	// The classes up to Cancel are wake events and untried requests to cancel.
 	onlyEnds := head.Class <= inboxrow.Cancel || m.ending == Ended
 	wasTried := m.hold.reason == NeedsWorker && m.hold.seq == head.Seq
+	// A housekeeping task gains nothing for a publisher, which does not wait for the process's workers. An event with a
+	// crash score is left to an ordinary task, which records its start.
 	return onlyEnds && !wasTried && head.Value.crashScore == 0 && !m.slot.def.OwnWorkers
 }
 

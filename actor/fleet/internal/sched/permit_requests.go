@@ -34,6 +34,7 @@ const (
 // planPoolUpdate returns when p needs its next update, and whether it must send a request to its ledger at that time.
 // The time may have passed already.
 func (c *Core) planPoolUpdate(p *pool) (at time.Time, mustRequest bool) {
+	// Heads that are next up at another pool count only as far as this process has workers for them.
 	wantsMore := p.waiters.len() > 0 || min(len(p.nextUpElsewhere), c.maxWorkersUnder(p)) > p.free(c.now)
 	if p.IsRate() {
 		return c.planRateUpdate(p, wantsMore)
@@ -52,6 +53,7 @@ func (c *Core) planConcurrencyUpdate(p *pool, wantsMore bool) (at time.Time, mus
 	hasSurplus := p.held > max(p.usable(), p.used) || returnsIdlePermits && p.held > p.used
 	// More permits are of no use until the woken heads have a worker.
 	mayGetMore := wantsMore && !p.limitReached && len(p.woken) == 0
+	// After a request that was not granted, the pool waits for nextRequestAt, which is later if the request failed.
 	if !p.priorWriteUnknown && (hasSurplus || mayGetMore) {
 		return c.now, true
 	}
@@ -90,6 +92,7 @@ func (c *Core) planRateUpdate(p *pool, wantsMore bool) (at time.Time, mustReques
 }
 
 // keepsNoStock reports whether the pool returns a concurrency permit to the ledger as soon as no head claims it.
+// That is so if its heads wait mainly for another limit, or if no gate needs it while another process lacks permits.
 func (p *pool) keepsNoStock() bool { return p.isSecondary || p.contended && p.gateCount == 0 }
 
 // later returns the later of two times.
@@ -212,6 +215,8 @@ func (c *Core) fillTokenRequest(p *pool, req *permit.Request) {
 	if req.Need > 0 && mayKeepStock || p.isInHeavyUse() {
 		req.Desired = 4 * p.tokensTaken
 	}
+	// If the first waiter is starving, its token may have to stay pinned while it waits for its other permits, so the
+	// token must be valid for longer.
 	if g := p.firstWaiter(); g != nil && p.mayPin(g, c.now) && !g.lacksOnlyOne() {
 		req.ExtraValidity = max(p.extraValidity, g.extraValidity(p))
 	}
@@ -231,9 +236,11 @@ func (c *Core) fillTokenRequest(p *pool, req *permit.Request) {
 // fillConcurrencyRequest fills in the request for a concurrency limit. The pool gives up its surplus permits now,
 // before the request is sent, so that the limit holds even if the response is lost.
 func (c *Core) fillConcurrencyRequest(p *pool, req *permit.Request) {
+	// The need below includes the recent peak, which a pool without stock must not ask for.
 	if p.keepsNoStock() {
 		p.peakUsed = 0
 	}
+	// One idle permit counts as needed while it is retained for a head whose turn at another pool is near.
 	if c.now.Before(p.retainUntil) {
 		p.peakUsed = max(p.peakUsed, min(p.held, p.used+1))
 	}
@@ -241,9 +248,11 @@ func (c *Core) fillConcurrencyRequest(p *pool, req *permit.Request) {
 	if !p.isSecondary {
 		req.Desired = 2 * req.Need
 	}
+	// Permits beyond the need are kept as stock only if the pool is in use, is not secondary, and is not contended.
 	if p.isSecondary || p.contended || req.Need == 0 {
 		p.held = min(p.held, req.Need)
 	}
+	// Permits beyond the process's share are returned in any case, except for those that tasks are still using.
 	p.held = min(p.held, max(p.usable(), p.used))
 	req.Keep, p.peakUsed = p.held, p.used
 }
@@ -251,6 +260,7 @@ func (c *Core) fillConcurrencyRequest(p *pool, req *permit.Request) {
 // PermitsExchanged takes the result of ExchangePermits: one grant for each request, in the same order.
 func (c *Core) PermitsExchanged(grants []permit.Grant) {
 	took := c.now.Sub(c.exchangeBeganAt)
+	// The estimate rises to a slower exchange at once, and falls by at most a quarter with each quicker one.
 	c.exchangeLatency = max(took, c.exchangeLatency-c.exchangeLatency/4)
 	if !c.nextLedgerPollAt.After(c.now) {
 		c.nextLedgerPollAt = c.now.Add(max(permitPollInterval, time.Duration(len(c.pools))*permitPollPerPool))
@@ -299,6 +309,7 @@ func (c *Core) applyTokenGrant(p *pool, g permit.Grant) {
 	// wasOvertaken is true if that token has since gone to another process.
 	hadChance := p.firstUnreservedAt.Sub(c.exchangeBeganAt) <= p.lastRequest.Lookahead
 	wasOvertaken := c.now.Add(g.Wait).Sub(p.firstUnreservedAt) > p.interval/2
+	// An operator has changed the rate. The tokens of the old block were timed for the old interval, and are dropped.
 	if g.Interval != p.interval {
 		p.interval, p.tokens = g.Interval, 0
 	}
@@ -309,6 +320,7 @@ func (c *Core) applyTokenGrant(p *pool, g permit.Grant) {
 	switch {
 	case g.Permits > 0:
 		c.storeBlock(p, g, untilLastToken)
+	// The pool has reserved ahead, but another process was faster. Each such refusal extends its lookahead.
 	case hadChance && p.lastRequest.Lookahead >= baseLookahead:
 		p.refusals++
 	// Other processes reserve ahead, so a head that only waits for a free token would never see one. After enough

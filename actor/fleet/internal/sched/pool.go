@@ -57,7 +57,7 @@ type pool struct {
 	held, share, used, peakUsed int
 	contended                   bool      // another process lacks permits
 	lentAt                      time.Time // when a permit was last lent
-	retainUntil                 time.Time // see retainIfTurnIsNear
+	retainUntil                 time.Time // until this time, an idle permit is kept for a head whose turn is near
 
 	// The remaining fields are for a rate. tokens is the number of tokens left in the block, and the first of them is
 	// due at nextTokenAt. tokensTaken counts the tokens that were taken since the last grant.
@@ -90,7 +90,7 @@ type limitState struct {
 	exchangeBeganAt  time.Time           // when the last exchange began
 	exchangeLatency  time.Duration       // the duration of the slowest recent exchange
 	lastTicket       uint64
-	lastStartTickets [4096]uint64 // see lastStartTicketOf
+	lastStartTickets [4096]uint64 // the lastStartTicket of groups without a gate, by a hash of the groups
 }
 
 // poolOf returns the pool of a limit and group, and creates it if necessary.
@@ -281,6 +281,8 @@ func (c *Core) releaseWaitersWorkers(p *pool) {
 	// A woken head goes first, and may need one of these workers.
 	mustWait := c.isExhausted(p) || len(p.woken) > 0
 	for _, g := range slices.Collect(p.waitersInOrder) {
+		// The limit is reached, so a waiter that has reserved no other permit gives up its worker while it waits for a
+		// later token of the block.
 		hasOnlyWorker := len(g.reserved) == 0 && p.limitReached && p.hasBlock(c.now)
 		if g.head.state == requestingPermit && (mustWait || hasOnlyWorker) {
 			c.throttle(g, p)
@@ -336,6 +338,7 @@ func (c *Core) LosePermits() {
 	}
 	for _, d := range c.definitions {
 		c.updateTasks(d, func(t *Task) {
+			// Running is positive only for a concurrency limit. A task that has only used tokens holds nothing to lose.
 			if slices.ContainsFunc(t.loans, func(l loan) bool { return l.Running > 0 }) {
 				t.stopAt = c.now
 			}

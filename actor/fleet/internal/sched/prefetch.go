@@ -152,6 +152,7 @@ func (c *Core) prefetchReady() {
 func (c *Core) prefetchAtGate(g *gate) {
 	ahead := 0
 	for _, p := range g.pools {
+		// Running is positive only for a concurrency limit.
 		if p.Running > 0 && p.limitReached {
 			ahead = min(p.held, maxGatePrefetches/2)
 		}

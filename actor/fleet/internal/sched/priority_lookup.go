@@ -54,6 +54,7 @@ func (c *Core) readPriorities() (next time.Time) {
 	var ids []string
 	for len(lookups.waiting) > 0 && len(ids) < maxPriorityLookups {
 		switch first := lookups.waiting[0]; {
+		// The mailbox has stopped waiting, so its lookup is dropped. A new one is planned if it has to wait again.
 		case !first.isInQueue():
 			first.runPriority.isRequested = false
 		case len(ids) == 0 && first.readAt.After(c.now):

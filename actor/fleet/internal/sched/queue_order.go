@@ -134,6 +134,7 @@ func (c *Core) swapHeadWithNext(m *mailbox) {
 		return
 	}
 	next := g.queue.first
+	// A suspect has to pass through isolation, so it can neither give up its state nor take over another mailbox's.
 	involvesSuspect := m.state == awaitingIsolation || c.isolated == m || next.crashScore() >= IsolateAtScore
 	if involvesSuspect || m.level() != next.level() {
 		return

@@ -25,6 +25,7 @@ func (c *Core) recallIfNeeded(m *mailbox, e *store.InboxEntry) {
 	if !awaitsRetry || !mayRunHere || !isWorthIt || m.task != nil || m.slot.state != owned {
 		return
 	}
+	// Each failure changes NotBefore, so an equal value shows that the offer is still untried and must stay open.
 	isOfferedSinceFailure := head.NotBefore == m.offeredNotBefore
 	if isOfferedSinceFailure || m.state == requestingPermit {
 		return

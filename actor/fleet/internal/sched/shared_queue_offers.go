@@ -38,8 +38,10 @@ const (
 //     a workflow run, work correctly without that.
 func (d *definition) staysWithOwner(e *store.InboxEntry) bool {
 	if !e.At.Equal(inboxrow.UrgentAt) || e.Replayed {
+		// The row is not urgent, or was replayed, so only the first case can apply. A row with a name is a timer.
 		return e.Name != "" && record.IsReplaceable(&e.Event)
 	}
+	// The row is urgent. A request to cancel that names a call only withdraws that call, and does not end the run.
 	ends := e.Event.Kind == record.CancelKind && record.WithdrawnCall(&e.Event) == ""
 	endsOrRetries := ends || e.Event.Kind == record.RetryKind
 	return !d.Workflow || !endsOrRetries
@@ -80,6 +82,8 @@ func (c *Core) offerFronts() {
 			chosen, hasMore = append(chosen, front...), hasMore || more
 			frontCount++
 		}
+		// The definition may have one open offer for each owned slot, plus the fronts that maxFronts allows. room is
+		// the part of that allowance that the open offers have not used.
 		room := max(0, d.ownedSlots+min(frontCount, maxFronts+Priorities)*c.offersPerQueue(d)-len(d.offers))
 		chosen = chosen[:min(len(chosen), room)]
 		c.startOfferTasks(d, chosen)

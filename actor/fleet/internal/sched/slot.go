@@ -61,6 +61,8 @@ func (c *Core) DrainSlot(s *Slot) {
 	c.clearSlot(s)
 	c.updateTasks(s.def, func(t *Task) {
 		if t.Slot == s {
+			// A task that is still running after drainTime is handed over. If that has not succeeded by the end of the
+			// grace period, the task is cancelled.
 			t.handOverAt, t.evictAt = c.now.Add(drainTime), c.now.Add(max(c.cfg.Grace, drainTime+AbandonAfter))
 		}
 	})

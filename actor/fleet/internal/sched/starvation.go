@@ -64,6 +64,7 @@ func (g *gate) extraValidity(p *pool) time.Duration {
 			slowest = max(slowest, other.interval)
 		}
 	}
+	// Another limit of the head is slower than p, so the validity at p begins to grow one step later.
 	if slowest > p.interval {
 		steps = max(0, steps-1)
 	}
@@ -99,6 +100,8 @@ func (c *Core) throttle(g *gate, at *pool) {
 		if p.IsRate() {
 			until = p.blockExpiresAt
 		}
+		// A rate's permit can stay pinned until its block expires, and a concurrency permit for maxPinTime. The pin is
+		// useless if the awaited pool cannot have a token by then.
 		if p != at && p.mayPin(g, c.now) && p.free(c.now) > 0 && at.earliestTokenTime(c.now).Before(until) {
 			p.pinnedPermit = pinnedPermit{pinnedFor: g, pinnedStarvation: g.starvation(), pinnedSince: c.now, pinnedUntil: until}
 			g.reserve(p)
@@ -120,6 +123,7 @@ func (g *gate) hasPinnedPermit() bool { return g.head.state == throttled && len(
 func (c *Core) retainIfTurnIsNear(p, next *pool) {
 	const fewGroups = 3
 	until := c.now.Add(time.Second)
+	// The turn is near if next has few waiters compared with the gates at p, and can have a token within the second.
 	isNear := next.waiters.len() <= fewGroups*p.gateCount && next.firstUnreservedAt.Before(until)
 	if p.contended && next.outranks(p) && isNear {
 		p.retainUntil = until

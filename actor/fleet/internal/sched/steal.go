@@ -40,7 +40,7 @@ const (
 type offerState struct {
 	offers             []*mailbox // the mailboxes whose offers may still be open
 	startedAtLastRound int64      // tasksStarted when the next round of offers was planned
-	offersTimers       bool       // see AllowTimerOffers
+	offersTimers       bool       // all processes can see a delegated event's due time, so timers may be offered
 }
 
 // hasPeers reports whether the definition can share work with other processes. That requires that this process does not
@@ -149,6 +149,7 @@ func (d *definition) pruneOffers() {
 		if m.state == housekeeping { // The offer may still be being written.
 			return false
 		}
+		// A process that steals an offer raises its crash score, so a score of 0 shows that the offer is still open.
 		headIsOffer := head != nil && head.Value.delegated && head.Value.crashScore == 0
 		return !headIsOffer || m.task != nil || m.state == blocked
 	})
@@ -237,6 +238,8 @@ func (c *Core) outranksWaitingWork(d *definition, e *store.InboxEntry) bool {
 	}
 	for lower, rotation := range c.rotations[:level] {
 		for _, other := range rotation {
+			// The two definitions compete only for the process's workers, and only if neither has reached its own
+			// limit.
 			sharesWorkers := other == d || !d.isFull() && !other.isFull()
 			if sharesWorkers && other.readyQueues[lower].len() > 0 {
 				return true

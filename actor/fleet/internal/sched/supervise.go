@@ -127,6 +127,7 @@ func (c *Core) refuseIfDue(t *Task, next *nextDeadline) {
 // startDueSideAction starts the most important side action that is due, unless one is in progress. Side actions run
 // only while the task is in a handler. They need the event's row, which a direct call does not have.
 func (c *Core) startDueSideAction(t *Task, next *nextDeadline) {
+	// This range of states consists of running, yielded, resuming and stuck.
 	inHandler := t.mailbox.state >= running && t.mailbox.state <= stuck
 	if !inHandler || t.isCancelled() || t.Direct != nil || t.inSideAction {
 		return
@@ -163,10 +164,12 @@ func (c *Core) SideActionDone(t *Task, action Action, ok bool) {
 	switch {
 	case !ok:
 		*t.plannedTimeOf(action) = c.now.Add(retryInterval)
+	// The running note is renewed at intervals. A time that is already set requests an earlier rewrite, and is kept.
 	case action == MarkRunning && t.markRunningAt.IsZero():
 		t.markRunningAt = c.now.Add(inboxrow.NoteInterval)
 	case action == HandOver:
 		c.setRight(t, underExecutionLock)
+	// With its crash score reset, the suspect is no longer blamed for a crash, so the next suspect may run.
 	case action == ResetCrashScore && c.isolated == t.mailbox:
 		c.isolated = nil
 	}

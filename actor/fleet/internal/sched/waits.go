@@ -8,7 +8,7 @@ import (
 )
 
 // Waits reports to operators why due events are waiting. It includes each definition that has an event which has been
-// due for atLeast. It visits every mailbox, so it should be called rarely.
+// due for atLeast, and of which this process owns a slot. It visits every mailbox, so it should be called rarely.
 func (c *Core) Waits(atLeast time.Duration) map[string]record.Waits {
 	slots := make(map[*definition][]*Slot)
 	for _, s := range c.slots {
@@ -26,7 +26,8 @@ func (c *Core) Waits(atLeast time.Duration) map[string]record.Waits {
 			}
 		}
 		for m := range d.withTask.all {
-			// The owner of these executions assumes that their handlers are healthy, so this process must report them.
+			// The loop above has missed the tasks that run as guests, or in slots that this process has given up. The
+			// owner of such an execution assumes that the handler is healthy, so this process must report it.
 			if m.slot.state != owned || m.slot.isGuest {
 				c.addWait(&w, m)
 			}
@@ -81,6 +82,7 @@ func (m *mailbox) waitsForWorkerSince() int64 { return max(m.rank().since, m.pos
 
 // isAtLimit reports whether m waits for a limit that is reached. A head that is ready waits for a worker instead.
 func (m *mailbox) isAtLimit() bool {
+	// A failed permit request also sets limitReached. priorWriteUnknown tells that apart from a limit that is reached.
 	isReached := func(p *pool) bool { return p.limitReached && !p.priorWriteUnknown }
 	return m.gate != nil && m.state != ready && slices.ContainsFunc(m.gate.pools, isReached)
 }

@@ -32,6 +32,8 @@ func (c *Core) Watch(t *Task) PendingEvents {
 	q.unpack(q.Len())
 	for it := range q.All {
 		switch e := it.Value.entry; {
+		// Wake events and timers, which are the rows with a name, are left out. A timer whose row is not in memory
+		// cannot be recognized, and is listed.
 		case it.Class == inboxrow.Wake, e != nil && e.Name != "":
 		case it.Class == inboxrow.Delayed && !it.Due(c.now):
 			pending.Next = time.UnixMicro(it.NotBefore)

@@ -198,6 +198,7 @@ func (w *worker) perform(e sched.Effect) {
 	case sched.AdmitBranch:
 		close(e.Branch.Admitted)
 	case sched.MarkRunning, sched.HandOver, sched.ResetCrashScore, sched.CancelIfEnded:
+		// The checks of guests are collected, so that they share their reads: see guests.go.
 		if e.Action == sched.CancelIfEnded && e.Task.Guest {
 			t.sideActions.Add(1)
 			w.guestsToCheck = append(w.guestsToCheck, t)

@@ -42,6 +42,7 @@ func (w *worker) checkGuests(guests []*task) {
 	givenUp := givenUpIn(rows)
 	for i, t := range guests {
 		isUrgentForGuest := func(e store.InboxEntry) bool {
+			// The classes up to Urgent are wake events, requests to cancel and replayed events.
 			return e.ExecutionID == ids[i] && feed.RowOf(&e).Class <= inboxrow.Urgent
 		}
 		mayHaveUrgentEvent := inboxErr != nil || slices.ContainsFunc(rows, isUrgentForGuest)

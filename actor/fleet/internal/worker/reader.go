@@ -42,6 +42,7 @@ func (w *worker) listen(ctx context.Context) {
 	}
 	for ok {
 		err := w.listenToSlots(ctx, n)
+		// Tell the scheduler that notifications have stopped. It then also polls, in case one was missed.
 		w.withCore(func(c *sched.Core) { c.Notified(false) })
 		if errors.Is(err, errSlotsChanged) {
 			continue

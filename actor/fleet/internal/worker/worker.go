@@ -161,6 +161,7 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 
 // slotID returns the id under which the inbox stores the definition's slot with the given number: see [store.Slot].
 func slotID(definition string, number int) int64 {
+	// The lowest byte of a slot's id is its number, and the other bytes depend only on the definition.
 	return store.Slot(definition, "")&^0xff | int64(number)
 }
 

@@ -91,6 +91,8 @@ func (ex *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 		}
 		// A housekeeping task has no worker, so it stops before the application's code.
 		if ex.task.Scheduled.Housekeeping && ex.def.mayRunCode(verdict, x) {
+			// Only a task that has handled nothing reports the need. Otherwise the event is tried again in the next
+			// task.
 			out.NeedsWorker = i == 0
 			break
 		}

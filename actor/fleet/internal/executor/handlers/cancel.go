@@ -58,6 +58,7 @@ func (ex *Executor) handleCancelRequest(request *store.InboxEntry) error {
 // [lifecycle.Rules.AfterCleanup] then decides what else the step must do: end the execution, withdraw earlier events,
 // or end their backoff.
 func (ex *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) error {
+	// A request to cancel is not the end of a child, so isChildEnd is false.
 	if err := ex.PerformStep(s, c.Request, c.First, false); err != nil {
 		return err
 	}
@@ -106,9 +107,12 @@ func (ex *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) 
 // cancelChildJob cancels a child job whose id was chosen by its parent. Other jobs may wait at the same id, so only the
 // child's own start event is removed.
 func (ex *Executor) cancelChildJob(s *effects.Step, c *lifecycle.Cancellation) error {
+	// The request is handled as the child's first event (isFirstEvent is true), and is not the end of a child.
 	if err := ex.PerformStep(s, c.Request, true, false); err != nil {
 		return err
 	}
+	// c.Start is the child's start event, if that still waits in the inbox. The job's record takes its input from that
+	// event, and the same commit removes the event, so that the job cannot run afterwards.
 	if start := c.Start.Value; start != nil {
 		ex.recordFinishedJob(c.Execution, start)
 		s.Commit.Take(start)
@@ -163,6 +167,7 @@ func (ex *Executor) findCreator(c *lifecycle.Cancellation) (*store.InboxEntry, e
 	}
 	isCreator := func(e *store.InboxEntry) bool { return ex.def.IsCoveredCreator(c, snapshot, e) }
 	if seq := record.NamedFirst(&c.Request.Event); seq > 0 {
+		// The last argument selects the events that are not parked.
 		named, err := ex.process.Entries(ex.ctx, []int64{seq}, false)
 		if err != nil {
 			return nil, err
@@ -234,6 +239,7 @@ func (ex *Executor) answerCancelledCalls(seqs []int64) error {
 		if e.ExecutionID != ex.id || !ex.isCancelledCall(e) {
 			continue
 		}
+		// The arguments of Decide say that e is not the first event, and that no timers were just stopped.
 		verdict := ex.def.Decide(ex.Stored, false, nil, e)
 		earlierReplies := len(ex.batch.commit.Replies)
 		err := ex.variant.ApplyVerdict(verdict, e)

@@ -116,6 +116,7 @@ func (ex *Executor) load() (*store.Execution, error) {
 // the events that the execution sends, so each pending timer would otherwise keep a whole state in memory.
 func (ex *Executor) detachNames(x *store.Execution) {
 	x.ID, x.ParentID = ex.id, strings.Clone(x.ParentID)
+	// The strings are equal, but the assignment replaces the one that points into the document.
 	if x.DefinitionID == ex.def.Name {
 		x.DefinitionID = ex.def.Name
 	}
@@ -179,6 +180,7 @@ func (ex *Executor) Declines(e *store.InboxEntry, declinedBefore bool) bool {
 		return false
 	}
 	if ex.def.handlerForKind(e.Event.Kind) == nil {
+		// A request to cancel needs no handler, and neither does the end of a child that no program has taken.
 		return e.Event.Kind != record.CancelKind && !isAbandonedChildEnd(e)
 	}
 	return declinedBefore

@@ -31,6 +31,7 @@ func (ex *Executor) isNeverParked(e *store.InboxEntry) bool {
 // attempt. It then returns the result of adding that step. In all other cases it returns err unchanged.
 func (ex *Executor) failGivenUpJob(e *store.InboxEntry, v lifecycle.Verdict, err error) error {
 	hasFailed := err != nil && v == lifecycle.Handle && ex.isNeverParked(e)
+	// A cancelled task has not used up an attempt, and a rejected call gets its reply from ensureReply.
 	if !hasFailed || ex.task.Cancelled() || record.IsCall(&e.Event) && ex.process.Rejected(err) != nil {
 		return err
 	}
@@ -48,6 +49,7 @@ func (ex *Executor) failGivenUpJob(e *store.InboxEntry, v lifecycle.Verdict, err
 	// The error does not count as a failed attempt.
 	case f.Kind != attempt.Retry && f.Kind != attempt.Permanent:
 		return err
+	// The job has attempts left.
 	case !lifecycle.IsExhausted(e) && !isLastAttempt:
 		return err
 	}

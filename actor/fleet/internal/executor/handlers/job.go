@@ -98,6 +98,7 @@ func (f *failedAttempts) last(seq int64, endedAttempts int) record.Attempt {
 	if !found {
 		a = f.older[seq]
 	}
+	// The remembered attempt is older than the last one, or none is remembered and the number is 0.
 	if a.number < endedAttempts {
 		return record.Attempt{}
 	}

@@ -77,6 +77,7 @@ func (tr *tracer) addEffect(e timeline.Effect) {
 // step.
 func (tr *tracer) recordRejection(r *process.Rejection) {
 	if tr != nil {
+		// beginEvent has marked the event as skipped, but a rejection counts as handling it.
 		tr.current.Skipped, tr.current.Rejection = false, tracedError(r.Code+": "+r.Message)
 	}
 }
@@ -125,6 +126,7 @@ func tracedError(text string) string {
 // effectOf describes a send for the timeline: as a timer, a published message, the start of a child, or a plain send.
 func effectOf(s *store.Send) timeline.Effect {
 	switch _, isChild := record.ParentIn(&s.Event); {
+	// Only timers have a name.
 	case s.Name != "":
 		return timeline.Effect{Verb: timeline.Scheduled, Name: s.Name, Due: s.At.UTC()}
 	case s.DefinitionID == record.PublisherPrefix+s.Event.Kind:

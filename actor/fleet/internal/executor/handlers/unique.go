@@ -80,6 +80,7 @@ func (ex *Executor) duplicateFromCheckpoint(job *store.InboxEntry, checkpoint st
 	if json.Unmarshal([]byte(checkpoint.Value), &cover) != nil || cover.Seq == 0 {
 		return nil, nil
 	}
+	// The last argument selects the events that are not parked.
 	sends, err := ex.process.Entries(ex.ctx, []int64{cover.Seq}, false)
 	if err != nil {
 		return nil, err

@@ -17,6 +17,7 @@ import (
 // removal of its event.
 func (ex *Executor) needsNoRecord() bool {
 	x := ex.batch.commit.Execution
+	// A version above 0 means that the execution is stored, and only a commit can update that row.
 	if !ex.def.Unrecorded || ex.Stored.Version != 0 {
 		return false
 	}

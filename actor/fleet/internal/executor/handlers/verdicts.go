@@ -212,6 +212,7 @@ func (ex *Executor) handleStray(x *store.Execution, e *store.InboxEntry) error {
 		return fault.Permanent(record.ErrFirstParked)
 	}
 	loss := invoke.Stray
+	// The event is a start that was sent with For. Without reuse, its subject can never get another run.
 	if !ex.def.Reuse && record.ClaimedSubject(&e.Event) {
 		loss = invoke.SubjectTaken
 	}

@@ -41,8 +41,8 @@ type memoScope struct {
 
 type memoKey struct{}
 
-// memoOf returns the Memo in whose function ctx is used. It returns nil outside a Memo, or if the Memo belongs to other
-// code than c.
+// memoOf returns the Memo in whose function ctx is used. It returns nil outside a Memo. It also returns nil if another
+// attempt than c has called the Memo, because a Memo exists only in the ledger of its own attempt.
 func (c *Code) memoOf(ctx context.Context) *asked.Memo {
 	if in, _ := ctx.Value(memoKey{}).(memoScope); in.code == c {
 		return in.memo
@@ -95,6 +95,7 @@ func (j *Journal) Recall(ctx context.Context, name string) (text string, found b
 	}
 	j.recalled[name] = true
 	// Tell the ledger the position from which the code continues. It becomes part of the keys of emitted entries.
+	// Only a cursor has a positive revision. The result of a Memo has the revision 0.
 	switch {
 	case stored.Revision > 0:
 		ledger.Reach(bundles.CountOf(stored.Revision), memo)

@@ -211,6 +211,7 @@ func (j *Journal) claim(ctx context.Context, name string) (text string, found bo
 	switch {
 	case j.claimed[name]:
 		return "", false, errNameReused
+	// A positive revision shows that the name belongs to a cursor.
 	case c.Revision > 0:
 		return "", false, errNameMixed
 	case !found && ctx.Err() != nil:
@@ -248,6 +249,7 @@ func (j *Journal) SaveResult(memoCtx context.Context, name, text string) (string
 	switch {
 	case err != nil:
 		return "", err
+	// A positive revision shows that the stored checkpoint is a cursor.
 	case winner.Revision > 0:
 		return "", errNameMixed
 	case winner.Value == text:
@@ -287,6 +289,7 @@ func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
 	}
 	for !j.superseded {
 		last, found := j.LookUp(name)
+		// The revision 0 shows that the name belongs to the result of a Memo.
 		if found && last.Revision == 0 {
 			return errNameMixed
 		}

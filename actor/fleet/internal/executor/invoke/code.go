@@ -97,6 +97,7 @@ type Func func(ctx context.Context, s *effects.Step) error
 
 // RunHandler calls do, the handler of the call's event, inside its middleware.
 func (c *Call) RunHandler(middleware []Middleware, s *effects.Step, do Func) error {
+	// The attempts of OnFailure are numbered from 1 again. ExhaustedAfter is 0 for any other handler.
 	c.code = Code{Context: c.Ctx, Call: c, key: s.Event.ID, attempt: s.Attempt - c.Event.ExhaustedAfter, step: s}
 	return c.code.run(middleware, do)
 }

@@ -127,6 +127,7 @@ func (c *Code) appendToStream(ctx context.Context, a *stream.Append) error {
 	// The call's first entry creates the emitter. Parallel steps may race to do that.
 	if call.emitter.Load() == nil {
 		first := &emitter{make(chan struct{}, 1), stream.Writer{Store: t.Process.Store, Hub: &t.Process.Streams, Event: *call.Event, Parent: call.ChosenBy}}
+		// Nothing can have been emitted yet, because this is the first attempt of an execution that was never stored.
 		if call.IsNewExecution && call.Event.Attempts == 0 {
 			first.ExpectEmpty()
 		}
@@ -188,6 +189,7 @@ func (t *Task) SubmitHandled(c *store.Commit) {
 func (t *Task) AwaitHandled(c *store.Commit) (store.Committed, error) {
 	e, end := t.emitter.Load(), hidden.Of(c).StreamEnd
 	committed, err := t.await(t.Submitted, c)
+	// end is positive only if the handlers have emitted.
 	if end > 0 && err == nil && c.Execution.Status.Finished() {
 		t.Process.Streams.Committed(t.ID)
 	} else if end > 0 && attempt.Refused(err) {

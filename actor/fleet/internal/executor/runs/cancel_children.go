@@ -20,6 +20,7 @@ import (
 func (ex *executor) cancelChildrenEarly(e *store.InboxEntry) error {
 	x := ex.handlers.Stored
 	parent, _ := record.ParentOf(x)
+	// The arguments of Decide say that e is not the run's first event, and that no timers were just stopped.
 	isCancelled := ex.def.Decide(x, false, nil, e) == lifecycle.Cancel && record.Cancels(&e.Event, parent)
 	if !isCancelled || record.RunningChildren.Of(x) == 0 {
 		return nil
@@ -46,13 +47,14 @@ func (ex *executor) cancelChildrenEarly(e *store.InboxEntry) error {
 // CancelChildren implements [turn.Children]. It skips the children that cancelChildrenEarly has already asked to end.
 func (t *runTurn) CancelChildren() {
 	x := t.step.Commit.Execution
+	// Children are numbered by Position. askedEarly is the number up to which they have been asked to end, or 0.
 	askedEarly := record.CancelledUpTo.Of(x)
 	for _, row := range t.step.AllRunning() {
 		if row.Position > askedEarly {
 			t.step.CancelChild(row)
 		}
 	}
-	// Remove the mark, so that a later Terminate cancels all children that are still running then.
+	// Remove CancelledUpTo, so that a later Terminate cancels all children that are still running then.
 	record.CancelledUpTo.Delete(x)
 }
 

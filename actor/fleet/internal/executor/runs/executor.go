@@ -41,6 +41,7 @@ func Define(d *handlers.Definition, takeTurn turn.Handler) func(*invoke.Task) at
 	h := &handlers.Handler{Policy: d.Policy}
 	h.WritesWhileRunning.Store(true) // A turn commits before each step.
 	d.Handlers = map[string]*handlers.Handler{record.StartKind: h, record.CancelKind: h, lifecycle.AnyKind: h}
+	// Only a start event creates a run. Halt makes a parked event suspend the run, so that no later event overtakes it.
 	d.Workflow, d.Halt, d.CreatedBy = true, true, []string{record.StartKind}
 	sawEarlyMessage := new(atomic.Bool)
 	return func(task *invoke.Task) attempt.Executor {
@@ -156,10 +157,13 @@ func (ex *executor) Commit() (stopped, set []string, err error) {
 }
 
 // Cache returns the state for the run's next task. It returns nothing for a run whose timer is more than a minute away,
-// unless package flow keeps that run in memory.
+// because such a run will probably stay idle, and its state would take the room of busy executions. The exception is a
+// run that package flow keeps in memory.
 func (ex *executor) Cache() sched.Cache {
 	c := ex.handlers.Cache()
 	if c.State != nil {
+		// Stamp is set if package flow keeps the run in memory. Wake is when the run's timer is due, or 0 without a
+		// timer.
 		if h, _, _ := runlog.HeaderOf(c.State); h.Stamp == "" && h.Wake > time.Now().Add(time.Minute).UnixMicro() {
 			return sched.Cache{}
 		}
@@ -178,6 +182,8 @@ func (ex *executor) CancelIfEnded() error {
 		return errTurnNotStarted // After an error the scheduler asks again.
 	}
 	x, err := ex.store.Load(ex.ctx, ex.id).Await(ex.ctx)
+	// The turn of a reused id may begin while the previous run is still stored as finished. So a finished row means
+	// that somebody has ended this run only if its version has changed.
 	if err == nil && x.Status.Finished() && x.Version != current.version {
 		ex.task.Cancel()
 		return nil

@@ -78,6 +78,7 @@ func (ex *executor) replyWithOutcome(e *store.InboxEntry) error {
 	reply := store.Reply{CallID: record.CallID(&e.Event), Expires: expires, Data: data}
 	ex.handlers.PendingCommit().Replies = append(ex.handlers.PendingCommit().Replies, reply)
 	// If the reply reports a failure, the run remembers it for a later retry. Only that needs a commit.
+	// The reply to a calling workflow run is never remembered. NoteTold is false if it has added nothing to x.
 	if _, byRun := record.CallingRunOf(&e.Event); byRun || !record.NoteTold(x, []store.Reply{reply}) {
 		return nil
 	}

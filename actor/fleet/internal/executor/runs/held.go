@@ -69,6 +69,7 @@ func overtakesHeld(h runlog.Header, e *store.InboxEntry) bool {
 func holdBehindOthers(s *effects.Step, h runlog.Header, e *store.InboxEntry) {
 	x := s.Commit.Execution
 	s.Commit.Sends = append(s.Commit.Sends, record.Hold(*e, time.UnixMicro(h.HeldUntil)))
+	// The run has not moved, so its current position is recorded again for the new commit.
 	record.Stand(x, record.PositionIn(x))
 }
 
@@ -121,6 +122,7 @@ func leaveToNewerCode(s *effects.Step, h runlog.Header, e *store.InboxEntry) err
 	h.HeldUntil = max(h.HeldUntil, until.UnixMicro())
 	// A copy of the run that is kept in memory has the old header. Clearing the stamp invalidates that copy.
 	h.Stamp = ""
+	// The run has not moved, so its current position is recorded again for the new commit.
 	record.Stand(x, record.PositionIn(x))
 	return fault.Permanent(record.SetRunHeader(x, h))
 }

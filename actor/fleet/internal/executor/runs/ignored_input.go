@@ -17,9 +17,11 @@ func (ex *executor) warnOfIgnoredInput(e *store.InboxEntry) {
 		return
 	}
 	h, begun, err := runlog.HeaderOf(x)
+	// If h.Start names e, then e has started this run itself, and is only being delivered again.
 	if !begun || err != nil || h.Start == e.Event.ID {
 		return
 	}
+	// The journal's first entry is the run's start, from which the digest of its input comes.
 	first, err := runlog.Read(ex.ctx, ex.store.Sync(), x, 1)
 	if err != nil { // A warning is not worth delaying the event.
 		return

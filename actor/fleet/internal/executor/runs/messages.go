@@ -26,6 +26,7 @@ func (t *runTurn) Early() ([]turn.Event, error) {
 	})
 	for more := true; more && err == nil; {
 		var rows []store.InboxEntry
+		// The last argument selects parked events. readUnseen overwrites its slice, so it gets a clone.
 		rows, more, err = t.readUnseen(slices.Clone(seqs), true)
 		if events := t.eventsForFunction(rows); len(events) > 0 {
 			return events, nil

@@ -26,6 +26,7 @@ func (ex *executor) omitEffects(refusal error) error {
 	if !begun || err != nil {
 		return refusal
 	}
+	// Clearing the stamp invalidates any copy of the run that is kept in memory with the old header.
 	h.Omits, h.Stamp = ex.omittable.effects, ""
 	s := effects.New(ex.ctx, ex.store.Sync(), x)
 	s.Check(record.SetRunHeader(x, h))

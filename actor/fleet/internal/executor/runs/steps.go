@@ -74,6 +74,7 @@ func (ex *executor) outcomesCommit(x *store.Execution, outcomes ...*runlog.Entry
 	}
 	// The stored header already counts these entries, because each step's start was committed before the step ran.
 	h, _, err := runlog.HeaderOf(x)
+	// Clearing the stamp invalidates any copy of the run that is kept in memory, so the next turn reads the journal.
 	h.Stamp = ""
 	return c, cmp.Or(err, runlog.Write(ex.store.Sync(), c, h, outcomes, nil))
 }

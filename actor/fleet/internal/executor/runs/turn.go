@@ -138,6 +138,7 @@ func (t *runTurn) Suspend(h runlog.Header, changed []*runlog.Entry) error {
 	s := t.step
 	t.executor.cleanupPending = isClosing(h) && !s.Commit.Execution.Status.Finished()
 	switch {
+	// A Wake of 0 means that the run needs no timer. Any other time is set, unless the timer surely has it already.
 	case h.Wake == 0 && t.hadTimer:
 		s.Stop(record.RunTimer)
 	case h.Wake != t.timerDue:

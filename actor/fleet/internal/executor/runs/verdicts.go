@@ -80,6 +80,7 @@ func (ex *executor) retryRun(e *store.InboxEntry) error {
 	case !begun, x.Status != store.StatusRunning && !record.IsHaltedBy(x, e): // There is nothing to retry or to continue.
 		return nil
 	}
+	// The request is neither the run's first event nor the end of a child.
 	if err := ex.handlers.PerformStep(s, e, false, false); err != nil {
 		return err
 	}
@@ -151,6 +152,7 @@ func (ex *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step)
 			return err
 		}
 	}
+	// The last argument says that the run is stored anyway, so the mark needs no commit of its own.
 	if ex.def.NeedsReuseMark(x, true) {
 		record.MarkReusable(x)
 	}
@@ -257,6 +259,7 @@ func (ex *executor) causeOf(e *store.InboxEntry) turn.Cause {
 		return turn.Woken
 	case kind == record.RetryKind:
 		return turn.Retried
+	// A resume event that lists discarded events reports their loss, and not that the run was resumed.
 	case kind == record.ResumeKind && len(record.WakeIn(e).Discarded) == 0:
 		return turn.Resumed
 	case kind == record.ResumeKind:

@@ -69,6 +69,8 @@ func (t *runTurn) findLater(look turn.Look) (seqs []int64, all bool, err error) 
 		t.bell, t.lastPoll = make(chan struct{}, 1), time.Now()
 	}
 	pending := t.executor.host.Watch(func() { bell.Ring(t.bell) })
+	// A glance relies on the scheduler. It reads the database only if the scheduler does not get the run's events, and
+	// then at most once per pollInterval.
 	if look != turn.Glance || !pending.Watched && time.Since(t.lastPoll) >= pollInterval {
 		t.lastPoll = time.Now()
 		seqs, all, err = t.executor.inbox.Later(t.executor.ctx, pending.UpTo, look == turn.Search)
@@ -116,6 +118,7 @@ func (t *runTurn) eventsForFunction(rows []store.InboxEntry) (events []turn.Even
 		cause := ex.causeOf(e)
 		isForOthers := ex.isForNewerCode(e) || ex.def.IsForNextRun(t.step.Commit.Execution, e)
 		if isOurs && isAwaitedCause(cause) && !isForOthers {
+			// The arguments of Decide say that e is not the first event, and that no timers were just stopped.
 			switch ex.def.Decide(t.step.Commit.Execution, false, nil, e) {
 			case lifecycle.Handle, lifecycle.Collect, lifecycle.Early: // Early lasts only until the turn's first commit.
 				events = append(events, turn.Event{Cause: cause, InboxEntry: e})

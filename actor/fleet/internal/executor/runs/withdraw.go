@@ -58,6 +58,8 @@ func (t *runTurn) DiscardUnserved(calls []*runlog.Entry) error {
 		eventIDs[call.Event] = true
 	}
 	for _, row := range t.step.AllRunning() {
+		// RootPath holds the child's definition. The child's start event is recognized by the child's Key, or by the
+		// child's id if it has no Key.
 		targets[row.Child.RootPath] = append(targets[row.Child.RootPath], row.ID)
 		if row.Child.Key != "" {
 			eventIDs[row.Child.Key] = true

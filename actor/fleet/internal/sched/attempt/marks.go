@@ -85,6 +85,8 @@ func (a *Attempt) clearMarks() {
 			continue
 		}
 		row.Error, row.Crashes = inboxrow.WithNote(row.Error, ""), 0
+		// Before the handlers, only recordStart marks a row, and only the first event's. a.events[0] still has the
+		// score from before that mark, because markRow changes a copy.
 		if !a.hasCalledHandle {
 			row.Crashes = a.events[0].Crashes
 		}

@@ -65,6 +65,7 @@ func (f *Feed) expediteCancelledJob(e *store.InboxEntry) {
 // first page was not enough, or if it is waiting for room. Live slots count during a flood.
 func (f *Feed) expressDefinitions() (definitions []string) {
 	for _, b := range f.backlogs {
+		// A backlog that has been read and still exists has needed more than its first page.
 		if f.canOvertake(b.definition) && (b.lastRead > 0 || f.sink.Room(b.definition) != Plenty) {
 			definitions = append(definitions, b.definition)
 		}
@@ -89,10 +90,12 @@ func (f *Feed) expressDue(now time.Time) (at time.Time, isNeeded bool) {
 	if len(f.express.toFetch) > 0 {
 		return now, true
 	}
+	// This cheap check comes first, because it runs before every read and usually shows that nothing is behind.
 	isBehind := f.fullPagesInARow >= floodPages || slices.ContainsFunc(f.backlogs, func(b *scan) bool { return f.canOvertake(b.definition) })
 	if !isBehind || len(f.Jobs)+len(f.Workflows) == 0 {
 		return now, false
 	}
+	// Until the next list is due, only its time matters. The definitions are collected only once it is due.
 	return f.express.nextListAt, f.express.nextListAt.After(now) || len(f.expressDefinitions()) > 0
 }
 

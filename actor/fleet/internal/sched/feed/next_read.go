@@ -9,6 +9,7 @@ import "time"
 // last read is oldest goes first. All backlogs share one turn. Otherwise a new event would wait for one read of each
 // definition that is behind.
 func (f *Feed) NextRead(now time.Time) (*Read, time.Time) {
+	// lastRead starts above the number of any read so far, so that the first candidate that is due is chosen.
 	choice := readChoice{now: now, lastRead: f.readCount + 1, wake: now.Add(f.Horizon)}
 	if f.inFlight != nil {
 		return nil, choice.wake
@@ -94,16 +95,20 @@ func (f *Feed) mayReadBacklog(b *scan) bool {
 	return room == Plenty || room == Busy && isPageDue
 }
 
-// considerUrgentSweep adds the urgent sweep to choice, once for each reason that it has to run. isBehind comes from
-// nextBacklog.
+// considerUrgentSweep adds the urgent sweep to choice, once for each reason that it has to run. Each reason has its own
+// due time, and the earliest takes effect. isBehind is true if a backlog is waiting for room, or has needed more than
+// one page.
 func (f *Feed) considerUrgentSweep(choice *readChoice, isBehind bool) {
 	w, now := &f.urgentSweep, choice.now
+	// The scheduler expects more delegated events, which no scan would find.
 	if now.Before(f.expectDelegatedUntil) {
 		choice.consider(w.nextReadAt(now, delegatedSweepInterval+f.offerPause()), w.lastRead, nil, w)
 	}
+	// The scheduler has requested a single sweep, for example because a worker has become free for an offer.
 	if !f.sweepRequestedAt.IsZero() {
 		choice.consider(f.sweepRequestedAt, w.lastRead, nil, w)
 	}
+	// Urgent events, such as requests to cancel, must not wait until a backlog reaches them.
 	if isBehind {
 		choice.consider(w.nextReadAt(now, urgentSweepInterval), w.lastRead, nil, w)
 	}

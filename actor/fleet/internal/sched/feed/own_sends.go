@@ -63,6 +63,7 @@ func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 			}
 			continue
 		}
+		// A row without a due time is deliverable at once. A delayed row beyond the horizon is left to the timer sweep.
 		isDeliverable := f.isLive(f.ownedSlotOf(e.DefinitionID, e.ExecutionID)) && (e.At.IsZero() || !e.At.After(now.Add(f.Horizon)))
 		switch {
 		case e.Seq <= f.pollOnlyUpTo: // this includes events whose number is unknown

@@ -40,7 +40,7 @@ type pollTiming struct {
 	singleCallSeq        int64
 	isSingleCallAnswered bool
 
-	expectWakesUntil time.Time // see ExpectWakes
+	expectWakesUntil time.Time // until this time, wake events are looked for at wakeInterval
 	// PollEvery limits the pause between polls to cappedInterval until cappedUntil.
 	cappedInterval time.Duration
 	cappedUntil    time.Time
@@ -160,6 +160,7 @@ func (f *Feed) pollDue(now time.Time) time.Time {
 		return now
 	case len(f.held) > 0:
 		return afterDebounce(f.heldSince)
+	// A delayed event that has fallen due is waiting for a poll, so only the debounce delays that poll.
 	case f.isPollAwaited && f.demand <= pollSoon:
 		return f.lastPollAt.Add(f.debounce)
 	// The caller of a call that was just answered is probably waiting again: see singleCallSeq.

@@ -137,6 +137,7 @@ func (f *Feed) finishSweepRead(now time.Time, r *Read, res *Result) {
 		})
 		return
 	}
+	// The query of a pass's first page has no cursor, and the sweep has none left after its last page.
 	f.noteUrgentPage(res.rows, r.query.Behind == nil, w.cursor == nil)
 	f.deliverUrgentPage(res)
 }
@@ -187,6 +188,7 @@ func (f *Feed) deliverTimerPage(now time.Time, rows []store.InboxEntry) {
 		}
 		return hasMailbox
 	})
+	// The page was full, and even its last row was due before the previous pass began.
 	isFullOfOldRows := w.cursor != nil && !w.skipsOldRows && w.cursor.At.Before(w.lastPassBegan)
 	if isFullOfOldRows {
 		w.skippingPassesLeft++

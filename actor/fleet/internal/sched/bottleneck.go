@@ -61,14 +61,15 @@ func (g *gate) isSecondary(p *pool) bool {
 	return b != nil && b.outranks(p)
 }
 
-// isExhausted reports whether p is known to have no permit, now or within maxWaitAt. A pool that has merely not asked
-// its ledger yet is not exhausted.
+// isExhausted reports whether p has no free permit and cannot expect one soon. For a rate, soon means within maxWaitAt.
+// A pool that has merely not asked its ledger yet is not exhausted.
 func (c *Core) isExhausted(p *pool) bool {
 	switch {
 	case p.free(c.now) > 0:
 		return false
-	// For a concurrency limit, a request is unlikely to bring a permit if the last grant showed that the limit is
-	// reached, or if this process already holds permits while another process lacks some.
+	// A concurrency limit is exhausted if it is reached, or if this process holds permits while another process lacks
+	// some. The second condition is only an estimate: the ledger then grants no more than a fair share, which this
+	// process may not have reached yet. It does not keep planConcurrencyUpdate from requesting more.
 	case !p.IsRate():
 		return p.limitReached || p.contended && p.held > 0
 	}
@@ -86,7 +87,8 @@ func (c *Core) choosePoolToWaitAt(g *gate, lacking []*pool) *pool {
 	if slices.Contains(lacking, b) {
 		return b
 	}
-	// Among equal limits, MinFunc should choose the last, which is shared most widely.
+	// The cheapest permit has the shortest interval, which is 0 for a concurrency limit. Among equal intervals, the
+	// last pool should win, because it is shared most widely. MinFunc returns the first, so the order is reversed.
 	slices.Reverse(lacking)
 	return slices.MinFunc(lacking, func(a, b *pool) int { return cmp.Compare(a.interval, b.interval) })
 }
@@ -201,7 +203,8 @@ func (c *Core) gateDemand(g *gate, target *pool) int {
 	for _, other := range g.pools {
 		switch {
 		case other == target:
-		// The gate gets only its share of the permits of a pool at which it has to queue.
+		// The gate gets only its share of the permits of a pool at which it has to queue: the pool's supply divided by
+		// the heads that want it, rounded up.
 		case other.hasLongWait && other.outranks(target):
 			rivals := max(1, other.waiters.len()+len(other.woken)+len(other.reserved))
 			supply := other.tokens + other.held - other.used
@@ -210,7 +213,8 @@ func (c *Core) gateDemand(g *gate, target *pool) int {
 				supply += c.expectedPermits(other, g.def)
 			}
 			n = min(n, (supply+rivals-1)/rivals)
-		// On average, half of a block is left when the gate has its turn.
+		// On average, half of a block is left when the gate has its turn. The other rate therefore allows the tokens of
+		// half a BlockDuration, or more if its pool has more or can count on a burst.
 		case other.IsRate():
 			n = min(n, max(other.tokens, 1+int(permit.BlockDuration/2/other.interval), other.safeBurstTokens(c.now)))
 		case other.limitReached:

@@ -77,7 +77,7 @@ func (w cpuWaiter) exceedsDefinitionWindow() bool {
 }
 
 // isQuota reports whether the loan is from a rate that needs more than a second to refill its burst, so that a wasted
-// token matters.
+// token matters. The refill takes interval * Burst.
 func (l loan) isQuota() bool { return l.interval > time.Second/time.Duration(max(1, l.Burst)) }
 
 // isMeasurementOverdue reports whether the measurement in flight is taking much longer than the last one, which shows
@@ -162,8 +162,9 @@ func (c *Core) endCPUWait(t *Task, answer Action) {
 func (c *Core) admitCPUWaiter(w cpuWaiter) {
 	if b := w.branch; b != nil {
 		b.awaitsCPU = false
-		// Unlike a task, a branch does not ask again when it gets a core. To be safe, it takes four places in the
-		// window.
+		// A task calls AwaitCPU again when it gets a core, but a branch does not, so many admitted branches could begin
+		// to compute before the next measurement. Each therefore takes four places in the process's window: one as a
+		// handler, and three by shrinking the window until that measurement.
 		c.cpu.window -= 3
 		c.cpu.countBranch(b, 1)
 		c.emit(Effect{Action: AdmitBranch, Branch: b})

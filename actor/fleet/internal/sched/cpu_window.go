@@ -78,7 +78,8 @@ func (c *Core) RunQueueMeasured(runnable int, lag time.Duration) (shortageBegan 
 	cpu := &c.cpu
 	cpu.measuring, cpu.measuredAt, cpu.lag = false, c.now, lag
 	// The run queue also holds goroutines that have just woken and will wait again at once. They add nothing to the
-	// lag, so the lag caps the number that can be computing.
+	// lag, whereas each computing goroutine adds a time slice on one core. So at most cores * lag / timeSlice
+	// goroutines can be computing.
 	cores := max(1, cpu.minHandlers/HandlersPerCore)
 	cpuBound, busyDefinitions := c.estimateCPUBound(min(runnable, cores*int(lag.Round(timeSlice)/timeSlice)))
 	isShortOfCPU := lag >= slowLag && cpuBound > harmlessLoadFactor*cpu.minHandlers
@@ -117,6 +118,7 @@ func (c *Core) updateDefinitionWindows(isShortOfCPU, isOverloaded bool, busyDefi
 		}
 		d.window = c.nextWindow(d, isLikelyCause, busyDefinitions)
 		d.measuredHandlers, d.endedHandlers = d.handlers, 0
+		// The streak grows by 1 if any of the definition's handlers seem to compute.
 		d.cpuBoundStreak += min(1, d.estimatedCPUBound)
 		if d.window > 0 {
 			cpu.limitedDefinitions = append(cpu.limitedDefinitions, d)
@@ -158,14 +160,17 @@ func (c *Core) estimateCPUBound(computing int) (cpuBound, busyDefinitions int) {
 	return min(cpuBound, computing), max(1, busyDefinitions)
 }
 
-// expectedRunQueueGrowth estimates how much the definition has added to the run queue since the last measurement. New
-// handlers count only if the definition has a window and at least half of its handlers compute. Otherwise it assumes
-// only that the handlers which have ended were the CPU-bound ones.
+// expectedRunQueueGrowth estimates how many computing goroutines the definition has added to the run queue since the
+// last measurement. The result is negative if it has removed some.
 func (d *definition) expectedRunQueueGrowth() int {
 	added := d.handlers - d.measuredHandlers
+	// The definition has a window, and at least half of its handlers were computing. Every handler that it has gained
+	// or lost is assumed to compute.
 	if d.window > 0 && 2*d.estimatedCPUBound >= d.measuredHandlers {
 		return added
 	}
+	// Otherwise additional handlers are assumed to wait, and add nothing. If there are fewer handlers than before, the
+	// missing ones are assumed to have computed, up to the number that were computing.
 	return max(min(added, 0), -d.estimatedCPUBound)
 }
 
@@ -192,7 +197,8 @@ func (c *Core) nextWindow(d *definition, isLikelyCause bool, busyDefinitions int
 	earnedWindow := min(d.window+d.endedHandlers, cpu.cappedDouble(d.window))
 	isCautious := c.now.Before(d.cautiousUntil)
 	stillComputes := d.window > 0 && d.estimatedCPUBound > waiting
-	// A window of which at most half was used says nothing about what a wider one would do.
+	// A window of which at most half was used says nothing about what a wider one would do. The use counts the running
+	// handlers, and those that must have both begun and ended since the last measurement.
 	isUntried := d.handlers+max(0, d.endedHandlers-d.measuredHandlers) <= d.window/2
 	switch {
 	case isCautious && isLikelyCause:

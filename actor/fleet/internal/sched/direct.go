@@ -32,8 +32,8 @@ type HeldSend interface {
 const directCallTimeout = time.Second
 
 // StartDirect tries to start a task for a call, and reports whether it did. The call must not overtake an event or wait
-// for anything. So the execution's state must be cached, no other event may be due, a worker must be free, and the call
-// must need neither a permit nor a lock.
+// for anything. It therefore starts only if the execution's state is cached, no other event is due, a worker is free,
+// and the call needs neither a permit nor a lock.
 func (c *Core) StartDirect(call *DirectCall) bool {
 	e := &call.Entry
 	s := c.slots[store.Slot(e.DefinitionID, e.ExecutionID)]

@@ -37,7 +37,7 @@ func (q *eventQueue) Add(it item) (bytes int) {
 		q.packed.add(it)
 		if chunks == 1 && len(q.packed) == 2 {
 			// The backlog has outgrown one chunk. In so long a queue, kept rows save few reads, and take memory from
-			// other mailboxes.
+			// other mailboxes. pack drops them, so the size in memory decreases.
 			return -q.pack()
 		}
 		return 0

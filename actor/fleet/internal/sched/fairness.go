@@ -31,7 +31,7 @@ type fairness struct {
 }
 
 // level returns the level at which a mailbox without a task competes. If the events do not change the definition's
-// priority, the priority in the execution's state can raise it.
+// priority, which is so if priorityOffset is 0, the priority in the execution's state can raise it.
 func (m *mailbox) level() int {
 	if m.ending == Closing {
 		return cleanupLevel

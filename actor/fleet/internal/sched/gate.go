@@ -249,7 +249,9 @@ func (c *Core) admitAtGate(m *mailbox, maxEvents int) int {
 // permit at once, the head keeps its worker and reserves its other permits. Otherwise it is throttled.
 func (c *Core) waitForPermit(g *gate, lacking []*pool) {
 	p := c.choosePoolToWaitAt(g, lacking)
-	// A head that keeps its worker also reserves permits, and two heads must not each reserve what the other waits for.
+	// Other heads go first in three cases. Some have reserved permits of a reached limit: this head would reserve
+	// permits too, and two heads must not each reserve what the other waits for. Or p has woken some. Or p has free
+	// permits, which admitAtGate has left to its waiters.
 	othersGoFirst := len(p.reserved) > 0 && p.limitReached || len(p.woken) > 0 || p.free(c.now) > 0
 	// A head that has had its turn skips the queue. If its token has expired, it must be able to request another, or it
 	// would lose its worker again and again.

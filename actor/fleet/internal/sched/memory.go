@@ -148,7 +148,8 @@ func (c *Core) room(d *definition) feed.Room {
 	// an event far behind may be the next to run.
 	startsInOrder := d.Job && !d.Grouped
 	// Each priority gets a share of the starts, but the feed can only search for jobs that were sent with one above 0.
-	// So all other unread jobs must have the priority of a job that is already waiting.
+	// All other unread jobs have priority 0 if the definition has. They can stay unread if a job of priority 0 is
+	// already ready, or if no job is ready at all.
 	hidesNoPriority := d.Priority == 0 && (d.readyQueues[0].len() > 0 || d.inState[ready] == 0)
 	hasReadEnough := startsInOrder && hidesNoPriority && d.eventBytes >= c.cfg.StageBytes && d.runnableCount() >= c.maxConcurrent(d)
 	busy := d.runnableCount() >= c.cfg.ReadAhead || hasReadEnough

@@ -220,7 +220,8 @@ func (c *Core) fillTokenRequest(p *pool, req *permit.Request) {
 	if g := p.firstWaiter(); g != nil && p.mayPin(g, c.now) && !g.lacksOnlyOne() {
 		req.ExtraValidity = max(p.extraValidity, g.extraValidity(p))
 	}
-	// Some tokens are kept for use while the request is in flight.
+	// Some tokens are kept for use while the request is in flight: one for each head that has a reservation or is next
+	// up at another pool. A rate in heavy use keeps at least half as many as were taken since the last grant.
 	keep := 0
 	if p.hasBlock(c.now) {
 		keep = len(p.reserved) + len(p.nextUpElsewhere)
@@ -236,11 +237,12 @@ func (c *Core) fillTokenRequest(p *pool, req *permit.Request) {
 // fillConcurrencyRequest fills in the request for a concurrency limit. The pool gives up its surplus permits now,
 // before the request is sent, so that the limit holds even if the response is lost.
 func (c *Core) fillConcurrencyRequest(p *pool, req *permit.Request) {
-	// The need below includes the recent peak, which a pool without stock must not ask for.
+	// req.Need below is at least peakUsed. A pool without stock must not ask for its recent peak, so that is cleared.
 	if p.keepsNoStock() {
 		p.peakUsed = 0
 	}
-	// One idle permit counts as needed while it is retained for a head whose turn at another pool is near.
+	// One idle permit counts as needed while it is retained for a head whose turn at another pool is near. Raising
+	// peakUsed to one more than the permits in use includes it in req.Need.
 	if c.now.Before(p.retainUntil) {
 		p.peakUsed = max(p.peakUsed, min(p.held, p.used+1))
 	}

@@ -82,8 +82,9 @@ func (c *Core) offerFronts() {
 			chosen, hasMore = append(chosen, front...), hasMore || more
 			frontCount++
 		}
-		// The definition may have one open offer for each owned slot, plus the fronts that maxFronts allows. room is
-		// the part of that allowance that the open offers have not used.
+		// The definition may have one open offer for each owned slot, plus frontCount fronts. frontCount began at
+		// maxFronts-1, so it is maxFronts for one queue, and one more for each further queue. room is the part of that
+		// allowance that the open offers have not used.
 		room := max(0, d.ownedSlots+min(frontCount, maxFronts+Priorities)*c.offersPerQueue(d)-len(d.offers))
 		chosen = chosen[:min(len(chosen), room)]
 		c.startOfferTasks(d, chosen)

@@ -174,6 +174,7 @@ func (s *priorityShares) charge(g *gate) {
 			advance = min(advance, distance)
 		}
 	}
+	// The started level stays at most maxCredit behind the others, which limits the turns that they save up.
 	advance = max(advance, s.turnDistance[started]-maxCredit)
 	for level := range s.turnDistance {
 		s.turnDistance[level] = max(0, s.turnDistance[level]-advance)

@@ -66,7 +66,8 @@ func (ex *Executor) archiveWithdrawnJob(start *store.InboxEntry) error {
 	}
 	ex.recordFinishedJob(job, start)
 
-	// The commit only adds the row to the history, and leaves the stored execution as it is.
+	// The commit only adds the row to the history, and leaves the stored execution as it is. Clearing replacesFinished
+	// keeps submit from moving the stored job to the history too.
 	s := ex.NewStep(start)
 	s.Commit.Execution, ex.batch.replacesFinished = ex.Stored.Clone(), false
 	record.KeepAsItIs(s.Commit.Execution)

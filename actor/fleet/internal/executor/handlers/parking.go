@@ -48,11 +48,14 @@ func (ex *Executor) halt(x *store.Execution, e *store.InboxEntry, why error) err
 	if ex.def.Workflow {
 		record.ParkRun(x, e)
 	}
-	// Mark a reusable id now. After Resume the execution counts as begun, and Terminate relies on the mark.
+	// Terminate withdraws the waiting events of an execution that has not begun or is marked as reusable, so that they
+	// do not restart it: see [lifecycle.TerminationWithdraws]. After Resume, x counts as begun, so it needs the mark
+	// now. The last argument says that x is stored anyway.
 	if ex.def.NeedsReuseMark(x, true) {
 		record.MarkReusable(x)
 	}
 	s := effects.New(ex.ctx, ex.store.Sync(), x)
+	// x is the next run of a reused id, so this commit replaces the finished execution.
 	if ex.Stored.Status.Finished() {
 		ex.archiveReplacedJob(&s.Commit)
 	}

@@ -130,8 +130,9 @@ func (ex *Executor) dispatch(s *effects.Step, e *store.InboxEntry, isFirstEvent,
 	if !isChildEnd {
 		return record.ErrUnhandled
 	}
-	// The end of a child needs a handler only if the program that spawned the child had one, and such a program may
-	// still be running.
+	// The end of a child needs a handler only if the program that spawned the child had one, which Awaits reports. Such
+	// a program may still be running, so the event is left to it, unless no program has taken it for too long.
+	// Otherwise the step succeeds without a handler.
 	if !isAbandonedChildEnd(e) && record.Awaits(s.Commit.Execution, strings.TrimPrefix(kind, record.ChildPrefix)) {
 		return record.ErrUnhandled
 	}

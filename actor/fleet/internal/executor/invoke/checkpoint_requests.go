@@ -62,7 +62,8 @@ func (j *Journal) Enter(ctx context.Context, name string) (memoCtx context.Conte
 // has failed.
 func (j *Journal) isOnFailure() bool { return lifecycle.IsExhausted(&j.event) }
 
-// restoreResultRequests adds the requests that are stored with the result of a Memo to this attempt.
+// restoreResultRequests makes this attempt request the effects, such as sends and timers, that are stored with the
+// result of a Memo. The attempt skips the Memo's function, and would otherwise lose them.
 func (j *Journal) restoreResultRequests(ctx context.Context, result store.Checkpoint) {
 	j.mu.Lock()
 	stored := j.shelf.OfResult(result)

@@ -43,14 +43,15 @@ var (
 )
 
 // Journal holds the checkpoints of one event during one call of its handler. It is unrelated to the journal of a
-// workflow run, which is in package runlog.
+// workflow run, which is in package runlog. The requests that it stores with the checkpoints are effects, such as sends
+// and timers: see checkpoint_requests.go.
 type Journal struct {
 	call  *Call
 	event store.InboxEntry
 
 	// semaphore is held while the checkpoints are loaded, and while a cursor is read or stored. It guards the three
-	// fields below. It is a channel because it is held during requests, and waiting for a mutex would stop fake time in
-	// tests.
+	// fields below. It is a channel because it is held while waiting for the database, and waiting for a mutex would
+	// stop fake time in tests.
 	semaphore   chan struct{}
 	superseded  bool             // a later attempt has taken over, so this one may store no more cursors
 	cursorLinks map[string]int64 // for each cursor that this attempt has used, the link to its stored requests
@@ -314,7 +315,7 @@ func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
 			return nil
 		}
 		// Another attempt has written the cursor. If this task is still entitled to the execution, that was a late
-		// request of an earlier attempt, and the loop tries again with a higher revision. Otherwise a later attempt has
+		// write of an earlier attempt, and the loop tries again with a higher revision. Otherwise a later attempt has
 		// taken over.
 		if t := j.call.task; !t.Host.Entitled() {
 			t.Cancel()

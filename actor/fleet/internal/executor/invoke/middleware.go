@@ -81,8 +81,8 @@ func (l *middlewareCall) next(ctx context.Context) error {
 }
 
 // callInnermost calls the application's code inside all of its middleware. If the middleware has changed the fleet's
-// values in ctx, the events that the code sends carry the new values. A failed request is returned as an error, so that
-// the middleware sees it.
+// values in ctx, the events that the code sends carry the new values. If the code has requested an effect that could
+// not be added to its step, that error is returned, so that the middleware sees it.
 func (c *Code) callInnermost(ctx context.Context, do Func) error {
 	before, _ := process.ValuesIn(c)
 	if values, err := process.ValuesIn(ctx); err != nil || values != before {

@@ -156,9 +156,9 @@ func (ex *executor) Commit() (stopped, set []string, err error) {
 	return stopped, set, err
 }
 
-// Cache returns the state for the run's next task. It returns nothing for a run whose timer is more than a minute away,
-// because such a run will probably stay idle, and its state would take the room of busy executions. The exception is a
-// run that package flow keeps in memory.
+// Cache returns the state for the run's next task. It returns nothing for a run whose timer is more than a minute away.
+// The states of such runs would fill the cache, and are rarely needed before they are evicted. The exception is a run
+// that package flow keeps in memory.
 func (ex *executor) Cache() sched.Cache {
 	c := ex.handlers.Cache()
 	if c.State != nil {

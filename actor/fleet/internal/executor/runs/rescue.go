@@ -28,7 +28,8 @@ func outcomesAmong(entries []*runlog.Entry) []*runlog.Entry {
 // running and the commit was refused. After a conflict, a running run has been resumed or has moved on without this
 // turn.
 func (t *runTurn) Rescue(why error, changed []*runlog.Entry) (mayFinish bool) {
-	// Stop the handler's timeout during the requests, for which the store has a time limit of its own.
+	// Stop the handler's timeout, by moving it to the last possible time, because the store has a time limit of its own
+	// for these requests. Extend restarts it.
 	t.call.ExpireAfter(time.Until(record.LastDue))
 	defer func() { t.Extend(time.Now()) }()
 	isConflict := errors.Is(why, store.ErrConflict)
@@ -60,8 +61,9 @@ func (ex *executor) rescueOutcomes(changed []*runlog.Entry) store.Status {
 	return ""
 }
 
-// storeMatchingOutcomes stores the outcomes that still fit the stored run x. x must be the run that the turn has worked
-// on, and its journal must show the outcome's attempt as running.
+// storeMatchingOutcomes stores the outcomes that still fit the stored run x, and skips the others. None fits if x is
+// another run than the one that the turn has worked on. Otherwise an outcome fits if the journal of x shows its attempt
+// as running.
 func (ex *executor) storeMatchingOutcomes(x *store.Execution, outcomes []*runlog.Entry) error {
 	h, begun, err := runlog.HeaderOf(x)
 	isSameRun := err == nil && begun && h.Start == ex.runStartID
@@ -74,13 +76,15 @@ func (ex *executor) storeMatchingOutcomes(x *store.Execution, outcomes []*runlog
 			return true
 		}
 		before := stored[e.Place]
+		// Attempts counts the attempts that have ended, so the outcome counts one more than the running entry.
 		isSameAttempt := before.Name == e.Name && before.State == runlog.Running && before.Attempts+1 == e.Attempts
 		return !isSameAttempt
 	})
 	if err != nil {
 		return err
 	}
-	// What the workflow's function did after these outcomes is not stored, so the next turn must read the clock again.
+	// Clock is the time that the workflow's function read after it received the outcome. What the function did then is
+	// not stored, so Clock is cleared, and the next turn reads the clock again.
 	for _, e := range outcomes {
 		e.Clock = 0
 	}

@@ -89,7 +89,8 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	}
 	s.Family.Apply(s.Changed)
 	ex.handlers.SaveFamily(&s.Commit)
-	// Stop the handler's timeout during the commit, for which the store has a time limit of its own.
+	// Stop the handler's timeout, by moving it to the last possible time, because the store has a time limit of its own
+	// for the commit. Extend restarts it.
 	t.call.ExpireAfter(time.Until(record.LastDue))
 	committed, err := ex.task.Commit(&s.Commit)
 	t.Extend(time.Now())
@@ -151,7 +152,8 @@ func (t *runTurn) Suspend(h runlog.Header, changed []*runlog.Entry) error {
 // nil, the commit fails unless that event is still in the inbox.
 func (t *runTurn) writeJournal(h runlog.Header, changed []*runlog.Entry, requiredEvent *store.InboxEntry) error {
 	// Remember which entries could be stored separately if this commit fails. Those are the entries that the stored
-	// header counts, which leaves out steps that began without a commit. changed is in the journal's order.
+	// header counts, which leaves out steps that began without a commit. changed is in the journal's order, so they are
+	// at its front, and known is their number.
 	known, _ := slices.BinarySearchFunc(changed, t.storedEntries, func(e *runlog.Entry, place int) int { return e.Place - place })
 	t.executor.runStartID, t.executor.unsavedEntries = h.Start, changed[:known:known]
 	t.executor.omittable = omission{effects: h.Dispensable, eventSeq: t.call.Event.Seq}

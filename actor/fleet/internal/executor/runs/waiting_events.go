@@ -40,7 +40,8 @@ func (t *runTurn) Arrived() (<-chan struct{}, time.Time) { return t.bell, t.next
 // Later implements [turn.Inbox]. It reads groups of waiting events until one has an event for the run's function, or
 // none is left. all is true if no further such event was stored before the call.
 func (t *runTurn) Later(look turn.Look) (events []turn.Event, all bool, err error) {
-	// Stop the handler's timeout during the reads, for which the store has a time limit of its own.
+	// Stop the handler's timeout, by moving it to the last possible time, because the store has a time limit of its own
+	// for the reads. Extend restarts it.
 	t.call.ExpireAfter(time.Until(record.LastDue))
 	defer func() { t.Extend(time.Now()) }()
 	for more := true; more && len(events) == 0; {

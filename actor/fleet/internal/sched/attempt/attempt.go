@@ -186,8 +186,8 @@ func (a *Attempt) Conclude() {
 		a.handleFailure(a.events[out.Handled], out.Err)
 	case out.Suspended:
 		a.result.Hold, a.result.MaxBatch = sched.Suspended, 1
-	// The handlers were too slow for the whole batch. A smaller batch avoids rereading the remaining events for each
-	// task.
+	// The handlers were too slow for the whole batch. The next task gets at most twice as many events as this one has
+	// handled, which avoids rereading all remaining events for each task.
 	case out.Handled < len(a.events):
 		a.result.MaxBatch = 2 * out.Handled
 	}
@@ -327,8 +327,8 @@ func (a *Attempt) belongsToExecution(e *store.InboxEntry) bool {
 // endBackoffs ends the backoffs of the execution's events, if one of the task's wake events asks for that. The change
 // is written to the events' rows, so that guests see it and it survives a restart. It returns false if a request fails.
 func (a *Attempt) endBackoffs() bool {
-	// A wake event that reports discarded rows ends no backoff. One that follows a request to cancel ends the backoffs
-	// of the events that the request covers. Any other ends all backoffs.
+	// The backoffs of the events up to upToSeq end. A wake event that reports discarded rows ends none, and leaves it
+	// at 0. One that follows a request to cancel ends those up to its CancelledUpTo. Any other ends all backoffs.
 	var upToSeq int64
 	for _, wake := range a.events {
 		if w := record.WakeIn(wake); len(w.Discarded) == 0 {

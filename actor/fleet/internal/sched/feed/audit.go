@@ -96,8 +96,9 @@ func (f *Feed) beginAudit(now time.Time) []Span {
 	return spans
 }
 
-// suspectRollback makes the next read a poll with an audit. Until that audit is done, this process's own sends are not
-// delivered without a read.
+// suspectRollback makes the next read a poll with an audit. A lastRead of 0 gives the live scan the first turn, and the
+// zero times make its probe and audit due. Until that audit is done, this process's own sends are not delivered without
+// a read.
 func (f *Feed) suspectRollback() {
 	f.suspectsRollback, f.demand, f.live.lastRead = true, pollAtOnce, 0
 	f.lastProbeAt, f.lastAuditAt = time.Time{}, time.Time{}

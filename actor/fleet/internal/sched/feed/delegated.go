@@ -41,7 +41,8 @@ func IsOffer(e *store.InboxEntry) bool {
 // calls it when more delegated events are likely to follow.
 func (f *Feed) ExpectDelegated(now time.Time) { f.expectDelegatedUntil = now.Add(f.Horizon) }
 
-// SweepDelegated requests one sweep for delegated events, at least gap after the previous one ended.
+// SweepDelegated requests one sweep for delegated events, gap plus offerPause after the previous one ended. If a sweep
+// is already requested for an earlier time, that request stays.
 func (f *Feed) SweepDelegated(gap time.Duration) {
 	if at := f.urgentSweep.lastPassEnded.Add(gap + f.offerPause()); f.sweepRequestedAt.IsZero() || at.Before(f.sweepRequestedAt) {
 		f.sweepRequestedAt = at

@@ -90,6 +90,8 @@ func (f *Feed) nextBacklog() (next *scan, isBehind bool) {
 // gets another page once it has started enough tasks that the backlogs supply at most half of its work.
 func (f *Feed) mayReadBacklog(b *scan) bool {
 	room := f.sink.Room(b.definition)
+	// A page has about Page - rowsShortOfPage rows. The definition must start twice as many tasks, for each of the
+	// Feed's backlogs, before b is read again.
 	tasksPerPage := int64(2 * (f.Page - b.rowsShortOfPage) * len(f.backlogs))
 	isPageDue := b.readsAtFullSpeed || f.sink.Started(b.definition)-b.tasksAtLastRead >= tasksPerPage
 	return room == Plenty || room == Busy && isPageDue

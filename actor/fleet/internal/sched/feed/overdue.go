@@ -35,9 +35,11 @@ type overdueRows struct {
 	rows       []store.InboxEntry // all timed rows of the executions that have an overdue row
 }
 
-// readOverdue reads up to a page of the delayed rows that fell due before the last of rows, a backlog's page, were
-// sent. It returns nil without a request if no delayed row can qualify: see [overdueCursor].
+// readOverdue reads up to a page of a backlog's overdue rows. rows is the page that the backlog has just read, and a
+// delayed row qualifies if it fell due before the end of that page was sent: see [overdueCursor]. If no row can
+// qualify, readOverdue returns nil without querying the database.
 func (r *Read) readOverdue(src Source, rows []store.InboxEntry) (*overdueRows, error) {
+	// Only a backlog has an initialized cursor. It must first have passed all rows that existed when it began.
 	if !r.overdueCursor.isInitialized || len(rows) == 0 || rows[len(rows)-1].Seq <= r.overdueCursor.initialHighestSeq {
 		return nil, nil
 	}
@@ -48,6 +50,7 @@ func (r *Read) readOverdue(src Source, rows []store.InboxEntry) (*overdueRows, e
 			until = e.Event.CreatedTime
 		}
 	}
+	// Earlier queries have already covered the due times up to the limit.
 	if !until.After(r.overdueCursor.after.At) {
 		return nil, nil
 	}
@@ -61,6 +64,7 @@ func (r *Read) readOverdue(src Source, rows []store.InboxEntry) (*overdueRows, e
 		last := page[len(page)-1]
 		o.nextCursor.At, o.nextCursor.Seq = last.At, last.Seq
 	}
+	// The page only selects the executions. All their timed rows are read, so that none overtakes an earlier one.
 	o.rows, err = ReadTimed(src.Inbox, executionsOf(page), r.timedRowsUntil, r.query.Limit)
 	return o, err
 }

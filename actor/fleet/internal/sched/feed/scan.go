@@ -91,8 +91,9 @@ func (f *Feed) planScanRead(now time.Time, s *scan) *Read {
 	if !isLive {
 		s.tasksAtLastRead, f.lastBacklogRead = f.sink.Started(s.definition), f.readCount
 	}
-	// Once the watermark has passed a backlog's position, the backlog starts a new pass. The current pass is bound to
-	// an older watermark, so it could not advance deliveredUpTo over the rows that it has read.
+	// Once the watermark has passed a backlog's position, the backlog starts a new pass, by going back to
+	// deliveredUpTo. The current pass is bound to an older watermark, so it could not advance deliveredUpTo over the
+	// rows that it has read.
 	if !isLive && s.position <= f.watermarkSeq {
 		s.position = s.deliveredUpTo
 	}
@@ -118,6 +119,7 @@ func (f *Feed) planScanRead(now time.Time, s *scan) *Read {
 		}
 	}
 	// Unless the timer sweep has delivered all due timers of these slots, the page's events could overtake them.
+	// timedRowsUntil then makes the read fetch the timers of the page's executions too.
 	if !isLive || now.After(f.timersCoveredUntil) {
 		r.timedRowsUntil = now.Add(f.Horizon)
 	}

@@ -82,7 +82,8 @@ func (f *Feed) planTimerPage(now time.Time) *Read {
 		r.query.Until = inboxrow.DelegatedAt
 	}
 	// This is the first pass since slots became live. Their previous owner may have tried a timer that is on a later
-	// page, and a tried event must be delivered before the other events of its execution.
+	// page, and a tried event must be delivered before the other events of its execution. timedRowsUntil therefore
+	// makes the read fetch all timed rows of the page's executions that are due.
 	if w.lastPassBegan.IsZero() {
 		r.timedRowsUntil = now
 	}
@@ -106,11 +107,14 @@ func (f *Feed) beginTimerPass(now time.Time) {
 func (f *Feed) planUrgentPage() *Read {
 	w := &f.urgentSweep
 	r := &Read{sweep: w}
+	// Urgent and delegated rows have the two earliest due times, so a query up to DelegatedAt selects only those.
 	r.query = store.InboxQuery{Delayed: true, Slots: slotIDs(f.backlogs...), Behind: w.cursor, Until: inboxrow.DelegatedAt, Limit: f.Page}
-	// Before an owner handles an urgent event, it must know whether the execution has a delegated event, and therefore
-	// needs the lock. That row may be on another page.
+	// Before an owner handles an urgent event, it must know whether the execution has a delegated event, because it
+	// then needs the execution's lock. The delegated row may be on another page, so timedRowsUntil makes the read fetch
+	// all urgent and delegated rows of the page's executions.
 	if len(f.backlogs) > 0 {
 		r.timedRowsUntil = inboxrow.DelegatedAt
+		// A wake event must not be delivered before the rows whose backoff it ends: see wakes.go.
 		r.addsTriedRows = true
 	}
 	return r

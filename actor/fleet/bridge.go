@@ -45,7 +45,7 @@ func (b bridge) DefineWorkflow(name string, opts []Option, takeTurn turn.Handler
 	must("define "+name, err)
 	d := b.f.newDefinition(name, o)
 	d.worker.Workflow, d.worker.NewExecutor = true, runs.Define(&d.handlers, takeTurn)
-	d.worker.Reused = d.handlers.Reuse
+	d.worker.ReusesIDs = d.handlers.Reuse
 	for kind := range d.handlers.Handlers {
 		d.worker.Kinds[kind] = o.limits
 	}

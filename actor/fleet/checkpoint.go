@@ -46,24 +46,24 @@ import (
 // database rejects a saved SQL statement, fix the cause in the database or discard the event.
 func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, key string) (T, error)) (T, error) {
 	var zero T
-	j, err := invoke.JournalOf(ctx, name)
+	cp, err := invoke.CheckpointsOf(ctx, name)
 	if err != nil {
 		return zero, invoke.CheckpointError(name, err)
 	}
-	text, found, err := j.Claim(ctx, name)
+	text, found, err := cp.Claim(ctx, name)
 	if err != nil {
 		return zero, invoke.CheckpointError(name, err)
 	}
 	if !found {
-		defer j.ReleaseUnlessStored(name)
-		within, leave := j.Enter(ctx, name)
+		defer cp.ReleaseUnlessStored(name)
+		within, leave := cp.Enter(ctx, name)
 		defer leave()
-		result, err := do(within, j.Key(name))
+		result, err := do(within, cp.Key(name))
 		if err != nil {
 			return zero, err
 		}
 		if text, err = invoke.EncodeCheckpoint(result); err == nil {
-			text, err = j.SaveResult(within, name, text)
+			text, err = cp.SaveResult(within, name, text)
 		}
 		if err != nil {
 			return zero, invoke.CheckpointError(name, err)
@@ -89,14 +89,14 @@ func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, 
 // saved effects. If the effects exceed that size, a warning is logged and the stored cursor stops advancing, so a
 // retry repeats the work from that point.
 func Progress[T any](ctx context.Context, name string, cursor T) error {
-	j, err := invoke.CursorsOf(ctx, name)
+	cursors, err := invoke.CursorsOf(ctx, name)
 	if err != nil {
 		return invoke.CheckpointError(name, err)
 	}
-	j.RestartTimeout()
+	cursors.RestartTimeout()
 	text, err := invoke.EncodeCheckpoint(cursor)
 	if err == nil {
-		err = j.SaveCursor(ctx, name, text)
+		err = cursors.SaveCursor(ctx, name, text)
 	}
 	if err != nil {
 		return invoke.CheckpointError(name, err)
@@ -131,11 +131,11 @@ func Progress[T any](ctx context.Context, name string, cursor T) error {
 // effect is setup or part of the loop, unless that goroutine has its own cursor. To avoid the ambiguity, request the
 // effect inside a [Memo], with the Memo's context.
 func Recall[T any](ctx context.Context, name string) (value T, found bool, err error) {
-	j, err := invoke.CursorsOf(ctx, name)
+	cursors, err := invoke.CursorsOf(ctx, name)
 	if err != nil {
 		return value, false, invoke.CheckpointError(name, err)
 	}
-	text, found, err := j.Recall(ctx, name)
+	text, found, err := cursors.Recall(ctx, name)
 	if err != nil {
 		return value, false, invoke.CheckpointError(name, err)
 	}

@@ -354,19 +354,19 @@ func (f *Fleet) Run(ctx context.Context) error {
 		return cmp.Or(context.Cause(ctx), fmt.Errorf("run fleet: %w", err))
 	}
 	cfg := worker.Config{Lease: f.options.lease, Grace: f.options.grace, Concurrency: f.options.concurrency}
-	cfg.Beside = append(cfg.Beside, f.reportSuccesses, f.warnOfWorkersWithoutHistory)
+	cfg.BackgroundLoops = append(cfg.BackgroundLoops, f.reportSuccesses, f.warnOfWorkersWithoutHistory)
 	if _, tellsTrouble := f.store.Sync().Engine().(engine.Troubled); tellsTrouble {
-		cfg.Beside = append(cfg.Beside, f.announceFull)
+		cfg.BackgroundLoops = append(cfg.BackgroundLoops, f.announceFull)
 	}
 	tallies := f.tallies()
 	if len(tallies) > 0 {
-		cfg.Beside = append(cfg.Beside, func(ctx context.Context) { f.reportSums(ctx, tallies) })
+		cfg.BackgroundLoops = append(cfg.BackgroundLoops, func(ctx context.Context) { f.reportSums(ctx, tallies) })
 	}
 	if len(f.namedLimits) > 0 {
-		cfg.Beside = append(cfg.Beside, f.announceLimits)
+		cfg.BackgroundLoops = append(cfg.BackgroundLoops, f.announceLimits)
 	}
 	if f.process.Observed {
-		cfg.Beside = append(cfg.Beside, func(ctx context.Context) { f.reportStatus(ctx, p) })
+		cfg.BackgroundLoops = append(cfg.BackgroundLoops, func(ctx context.Context) { f.reportStatus(ctx, p) })
 	}
 	definitions := make(map[string]*worker.Definition)
 	for name, d := range f.definitions {

@@ -34,7 +34,7 @@ const (
 
 // callerBehind returns nil if ctx is not that of the application's code in a fleet.
 func callerBehind(ctx context.Context) *caller {
-	call := invoke.Behind(ctx)
+	call := invoke.RunningCallOf(ctx)
 	if call == nil {
 		return nil
 	}

@@ -11,7 +11,7 @@ import "time"
 //  2. A crash also raises the scores of innocent events that ran at the same time. An event whose score has reached
 //     IsolateAtScore is therefore only a suspect. A process runs one suspect at a time, alongside its ordinary events,
 //     so that the next crash points to that suspect. This is called an isolated run.
-//  3. At ParkAtScore the event fails permanently, so it is parked or goes to OnFailure. A replay resets the score.
+//  3. At FailAtScore the event fails permanently, so it is parked or goes to OnFailure. A replay resets the score.
 //
 // Package attempt writes the scores. This file decides which suspect runs. A panic on the handler's own goroutine is no
 // crash: the executor recovers it, and it counts as a failed attempt.
@@ -22,9 +22,9 @@ const (
 	// IsolatedCrashScore is added to the score if the process crashes in the first second of an isolated run. A later
 	// crash adds only 1, because the longer a handler runs, the more likely its process is killed for another reason.
 	IsolatedCrashScore = 3
-	// ParkAtScore is the crash score at which an event fails permanently. The quickest way to reach it is two recorded
+	// FailAtScore is the crash score at which an event fails permanently. The quickest way to reach it is two recorded
 	// ordinary crashes, and then three early crashes in isolated runs.
-	ParkAtScore = IsolateAtScore + IsolatedCrashScore*(len(survivalTimes)+1)
+	FailAtScore = IsolateAtScore + IsolatedCrashScore*(len(survivalTimes)+1)
 
 	// isolationPause is how long suspects wait after the process has taken over a dead process's slot. That slot's
 	// events may crash this process before they are suspects themselves, and an isolated suspect would get the blame.

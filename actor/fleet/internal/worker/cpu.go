@@ -33,7 +33,7 @@ func (t *task) Fork(ctx context.Context) (join func(), ok bool) {
 	}
 	select {
 	case <-b.Admitted:
-		if ctx.Err() == nil && t.Owned() {
+		if ctx.Err() == nil && t.MayStart() {
 			return join, true
 		}
 	case <-ctx.Done():

@@ -95,8 +95,8 @@ func (w *worker) scheduledDefinitions() (definitions []sched.Definition, limited
 			OwnWorkers: d.Publisher,
 			Job:        d.Job,
 			Workflow:   d.Workflow,
-			ReusesIDs:  d.Reused,
-			HasHandler: d.Knows,
+			ReusesIDs:  d.ReusesIDs,
+			HasHandler: d.HasHandler,
 		}
 		w.applyLimits(d, &scheduled, limits)
 		definitions = append(definitions, scheduled)

@@ -46,7 +46,7 @@ func newRig(t *testing.T, handle func(ctx context.Context) error) *rig {
 	t.Cleanup(func() { must(t, s.Close(context.Background())) })
 	d := &Definition{Name: "order", Kinds: map[string][]Limit{"go": nil}}
 	h := &handlers.Handler{Policy: attempt.Policy{Timeout: time.Hour}, Call: func(ctx context.Context, _ *effects.Step) error { return handle(ctx) }}
-	d.NewExecutor = (&handlers.Definition{Rules: lifecycle.Rules{Name: d.Name, Knows: d.Knows}, Handlers: map[string]*handlers.Handler{"go": h}}).NewExecutor
+	d.NewExecutor = (&handlers.Definition{Rules: lifecycle.Rules{Name: d.Name, Knows: d.HasHandler}, Handlers: map[string]*handlers.Handler{"go": h}}).NewExecutor
 	p := &process.Process{Store: s, Log: slog.New(slog.DiscardHandler), Observer: silent{}}
 	r := &rig{worker: newWorker(t.Context(), p, nil, Config{Grace: time.Hour}, map[string]*Definition{d.Name: d}), t: t}
 	var end func()
@@ -115,7 +115,7 @@ func TestNoCheckpointIsMadeAfterTheLease(t *testing.T) {
 		claims := make(chan error, 2)
 		r = newRig(t, func(ctx context.Context) error {
 			for _, name := range []string{"before", "after"} {
-				j, err := invoke.JournalOf(ctx, name)
+				j, err := invoke.CheckpointsOf(ctx, name)
 				if err == nil {
 					_, _, err = j.Claim(ctx, name)
 				}

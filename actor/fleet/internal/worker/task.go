@@ -85,10 +85,10 @@ func (t *task) close() {
 	t.w.queueFinished(t)
 }
 
-// Owned reports whether a handler may start at this moment: the task is not cancelled, and every lease and lock that it
+// MayStart reports whether a handler may start at this moment: the task is not cancelled, and every lease and lock that it
 // relies on is valid. It checks them directly, because a process that has stalled may resume before their contexts are
 // cancelled.
-func (t *task) Owned() bool {
+func (t *task) MayStart() bool {
 	lock := t.lock.Load()
 	switch {
 	case t.invoker.Cancelled(),
@@ -100,9 +100,9 @@ func (t *task) Owned() bool {
 	return true
 }
 
-// Entitled reports whether a running handler is still the only one of its execution. Unlike Owned, it stays true after
+// IsSoleHandler reports whether a running handler is still the only one of its execution. Unlike MayStart, it stays true after
 // a handover, when the execution's lock has replaced the slot's lease.
-func (t *task) Entitled() bool {
+func (t *task) IsSoleHandler() bool {
 	// The lease must be checked before the lock. A handover takes the lock and then ends the lease, so in the other
 	// order both checks could fail.
 	leased := t.lease != nil && t.lease.Valid()
@@ -136,7 +136,7 @@ func (t *task) Resume() bool {
 	if !waits {
 		return !t.abandoned.Load()
 	}
-	return <-t.resumed && t.Owned()
+	return <-t.resumed && t.MayStart()
 }
 
 // Watch returns the execution's pending events, and arranges for notify to be called once when they may have changed.
@@ -146,8 +146,8 @@ func (t *task) Watch(notify func()) (o sched.PendingEvents) {
 	return o
 }
 
-// Taken tells the scheduler that the task has consumed further events of its mailbox.
-func (t *task) Taken(seqs []int64) {
+// EventsConsumed tells the scheduler that the task has consumed further events of its mailbox.
+func (t *task) EventsConsumed(seqs []int64) {
 	t.w.withCore(func(c *sched.Core) { c.EventsConsumed(t.invoker.Scheduled, seqs) })
 }
 
@@ -167,7 +167,7 @@ func (*task) Random() float64 { return rand.Float64() }
 // Begin waits until the process has enough CPU for the task, and reports whether the task may call handlers. After each
 // wait it checks its leases and asks again, because the tasks that were admitted with it may have used up the CPU.
 func (t *task) Begin() (ok bool) {
-	for t.Owned() {
+	for t.MayStart() {
 		var waits bool
 		t.w.withCore(func(c *sched.Core) {
 			if waits = c.AwaitCPU(t.invoker.Scheduled); waits {

@@ -50,7 +50,7 @@ type Definition struct {
 	Publisher         bool
 	Periodic          bool
 	Job, Workflow     bool
-	Reused            bool // the workflow has the option WithReuse
+	ReusesIDs         bool // the workflow has the option WithReuse
 	// Kinds maps each kind of event that has a handler to that handler's limits.
 	Kinds map[string][]Limit
 	// NewExecutor returns the executor for one task.
@@ -64,8 +64,8 @@ type Definition struct {
 	servedBy      atomic.Pointer[worker]                         // the worker that is running the definition, or nil
 }
 
-// Knows reports whether the definition has a handler for a kind of event.
-func (d *Definition) Knows(kind string) bool {
+// HasHandler reports whether the definition has a handler for a kind of event.
+func (d *Definition) HasHandler(kind string) bool {
 	_, ok := lifecycle.ForKind(d.Kinds, kind)
 	return ok
 }
@@ -86,8 +86,8 @@ func (d *Definition) leaseOf(id string) *coordination.Slot {
 type Config struct {
 	Lease, Grace time.Duration
 	Concurrency  int
-	// Beside holds background loops, each of which runs in its own goroutine for as long as the worker runs.
-	Beside []func(context.Context)
+	// BackgroundLoops holds background loops, each of which runs in its own goroutine for as long as the worker runs.
+	BackgroundLoops []func(context.Context)
 }
 
 // worker holds the state of one call of [Run].
@@ -145,7 +145,7 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 	defer w.process.Store.WatchSends(w.queueSent)()
 	defer hidden.Of(w.process.Store).Receivers.Add(localReceiver{w})()
 	w.background.Go(func() { w.reportWaits(ctx) })
-	for _, loop := range cfg.Beside {
+	for _, loop := range cfg.BackgroundLoops {
 		w.background.Go(func() { loop(ctx) })
 	}
 	w.serveUnlessPaused(ctx, func(ctx context.Context, d *Definition) {

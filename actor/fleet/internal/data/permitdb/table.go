@@ -173,7 +173,7 @@ func reachedIn(ledgers tables.LedgersInUse, prefix string) (reached []Use, err e
 		for _, a := range l.Accounts {
 			needed += a.Need
 		}
-		if !l.HasStart(ledgers.Now) || l.Limit > 0 && needed >= l.Limit {
+		if !l.HasToken(ledgers.Now) || l.Limit > 0 && needed >= l.Limit {
 			use := Use{Name: prefix + row.Name, Group: row.Group, IsRate: l.Limit == 0}
 			for _, q := range l.Queues {
 				use.Waiting += q.Waiting

@@ -171,7 +171,7 @@ func (s *Prober) complete(asked *tables.Probe, answer tables.Probed) *feed.Probe
 		if n := len(found.Rows); n == span.Limit {
 			found.Upto = found.Rows[n-1].Seq
 		}
-		p.Plain = append(p.Plain, found)
+		p.SpanRows = append(p.SpanRows, found)
 	}
 	return p
 }

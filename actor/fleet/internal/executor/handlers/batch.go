@@ -187,7 +187,7 @@ func (ex *Executor) hasRoomFor(e *store.InboxEntry, bytes int, began time.Time) 
 		return false
 	}
 	h := ex.def.handlerForKind(e.Event.Kind)
-	return (h == nil || h.isQuick()) && ex.host.Owned()
+	return (h == nil || h.isQuick()) && ex.host.MayStart()
 }
 
 // PendingCommit returns the commit that the batch has built so far.

@@ -74,7 +74,7 @@ func (ex *Executor) Commit() (stopped, set []string, err error) {
 	// A job's commit may also remove an event from outside the batch, such as a duplicate (see takeDuplicate). The
 	// scheduler must forget that event.
 	if ex.def.Job && len(ex.batch.commit.Takes) > len(ex.batch.events) {
-		ex.host.Taken(slices.DeleteFunc(ex.batch.commit.Takes, ex.batch.hasTaken))
+		ex.host.EventsConsumed(slices.DeleteFunc(ex.batch.commit.Takes, ex.batch.hasTaken))
 	}
 	if ex.batch.endedAsFailed && ex.Stored.Status == store.StatusFailed {
 		ex.log.Warn("fleet: an execution has failed", "definition", ex.def.Name, "execution", ex.id, "error", ex.Stored.Error)

@@ -199,7 +199,7 @@ func isAbandonedChildEnd(e *store.InboxEntry) bool {
 func (ex *Executor) dropWaiting(events []*store.InboxEntry, answers []store.Reply) error {
 	err := ex.process.DropFor(ex.ctx, ex.Stored, events, answers)
 	if err == nil {
-		ex.host.Taken(process.Seqs(events))
+		ex.host.EventsConsumed(process.Seqs(events))
 	}
 	return err
 }

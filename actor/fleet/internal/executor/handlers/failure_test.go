@@ -113,7 +113,7 @@ func TestOnFailureAfterCrashes(t *testing.T) {
 			_, err := f.Fleet.Send(t.Context(), definition, id, "go", nil).Await(t.Context())
 			must(t, err)
 		}
-		harness.ByHand(t, f.Fleet, fmt.Sprintf("UPDATE quorate_inbox SET crashes=%d WHERE definition_id='d'", sched.ParkAtScore))
+		harness.ByHand(t, f.Fleet, fmt.Sprintf("UPDATE quorate_inbox SET crashes=%d WHERE definition_id='d'", sched.FailAtScore))
 		harness.ByHand(t, f.Fleet, "UPDATE quorate_inbox SET attempts=1,exhausted_after=1,exhausted_by='first' WHERE execution_id<>'handler'")
 		if in, err := f.Inspect(t.Context(), "both"); err != nil || !strings.Contains(in.Why, "OnFailure handler after it had failed once: first") {
 			t.Errorf("%+v, %v", in, err)

@@ -36,7 +36,7 @@ func (ex *Executor) takeDuplicate(s *effects.Step, job *store.InboxEntry) error 
 		return nil
 	}
 	duplicate, err := ex.mergeDuplicates(job)
-	isOutdated := errors.Is(err, store.ErrGone) || err == nil && !ex.host.Entitled()
+	isOutdated := errors.Is(err, store.ErrGone) || err == nil && !ex.host.IsSoleHandler()
 	switch {
 	case errors.Is(err, errSentAgain), attempt.Refused(err):
 		return err

@@ -23,7 +23,7 @@ func (ex *Executor) needsNoRecord() bool {
 	}
 	isPlainSuccess := x.Status == store.StatusDone && x.ParentID == "" && !record.WithdrawnUpTo.In(x)
 	hasEffects := ex.batch.hasSQL || len(ex.batch.commit.Sends) > 0 || len(ex.batch.commit.Labels) > 0
-	return isPlainSuccess && !hasEffects && ex.host.Entitled()
+	return isPlainSuccess && !hasEffects && ex.host.IsSoleHandler()
 }
 
 // dropUnrecorded removes the batch's events, and the duplicate of a unique job if there is one. It stores the replies
@@ -41,7 +41,7 @@ func (ex *Executor) dropUnrecorded() error {
 		return err
 	}
 	if takesDuplicate {
-		ex.host.Taken([]int64{d.Seq})
+		ex.host.EventsConsumed([]int64{d.Seq})
 	}
 	return nil
 }

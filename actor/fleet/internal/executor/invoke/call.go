@@ -23,7 +23,7 @@ type Call struct {
 	Began   time.Time
 	Timeout time.Duration
 	Ctx     context.Context
-	// InRun is true if the call is a turn of a workflow run. A turn cannot use a [Journal].
+	// InRun is true if the call is a turn of a workflow run. A turn cannot use a [Checkpoints].
 	InRun bool
 	// IsNewExecution is true if nothing is stored under the execution's id yet.
 	IsNewExecution bool
@@ -32,14 +32,14 @@ type Call struct {
 	// Prefix is the prefix of the execution's tenant: see [record.PrefixOf].
 	Prefix string
 
-	task      *Task
-	cancel    context.CancelCauseFunc
-	observed  *process.Handling       // what the observer is told; nil without an observer
-	code      Code                    // the handler's attempt; the steps of a turn each have their own
-	isHung    atomic.Bool             // the handler was still running well after its timeout
-	lackedRow atomic.Bool             // a direct call was stopped because it needs its event's row
-	journal   atomic.Pointer[Journal] // nil until the handler uses a checkpoint
-	emitter   atomic.Pointer[emitter] // nil until the handler writes to its stream
+	task        *Task
+	cancel      context.CancelCauseFunc
+	observed    *process.Handling           // what the observer is told; nil without an observer
+	code        Code                        // the handler's attempt; the steps of a turn each have their own
+	isHung      atomic.Bool                 // the handler was still running well after its timeout
+	lackedRow   atomic.Bool                 // a direct call was stopped because it needs its event's row
+	checkpoints atomic.Pointer[Checkpoints] // nil until the handler uses a checkpoint
+	emitter     atomic.Pointer[emitter]     // nil until the handler writes to its stream
 
 	mu    sync.Mutex  // keeps ExpireAfter from restarting a timer that End has stopped
 	timer *time.Timer // calls expire at the timeout
@@ -94,7 +94,7 @@ func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry,
 func (c *Call) HandlerContext() context.Context { return context.WithValue(c.Ctx, callKey{}, c) }
 
 // HasCheckpoints reports whether the handler has read or written a checkpoint.
-func (c *Call) HasCheckpoints() bool { return c.journal.Load() != nil }
+func (c *Call) HasCheckpoints() bool { return c.checkpoints.Load() != nil }
 
 // stopIfDirect is called before an operation that needs the event's row in the inbox. A direct call has no row, so
 // stopIfDirect cancels it and returns an error, and the event then goes through the inbox. For any other call it

@@ -52,67 +52,67 @@ func (c *Code) memoOf(ctx context.Context) *asked.Memo {
 
 // Enter begins the function of the Memo name, and returns the context for it. Requests made with that context are
 // stored with the Memo's result. Call leave on the same goroutine when the function has ended.
-func (j *Journal) Enter(ctx context.Context, name string) (memoCtx context.Context, leave func()) {
-	code := &j.call.code
+func (cp *Checkpoints) Enter(ctx context.Context, name string) (memoCtx context.Context, leave func()) {
+	code := &cp.call.code
 	m := code.ledger.Enter(name, stream.NewToken(), code.memoOf(ctx))
 	return context.WithValue(ctx, memoKey{}, memoScope{code, m}), func() { code.ledger.Leave(m) }
 }
 
 // isOnFailure reports whether the running handler is OnFailure. It shares its event's checkpoints with the handler that
 // has failed.
-func (j *Journal) isOnFailure() bool { return lifecycle.IsExhausted(&j.event) }
+func (cp *Checkpoints) isOnFailure() bool { return lifecycle.IsExhausted(&cp.event) }
 
 // restoreResultRequests makes this attempt request the effects, such as sends and timers, that are stored with the
 // result of a Memo. The attempt skips the Memo's function, and would otherwise lose them.
-func (j *Journal) restoreResultRequests(ctx context.Context, result store.Checkpoint) {
-	j.mu.Lock()
-	stored := j.shelf.OfResult(result)
-	j.mu.Unlock()
+func (cp *Checkpoints) restoreResultRequests(ctx context.Context, result store.Checkpoint) {
+	cp.mu.Lock()
+	stored := cp.shelf.OfResult(result)
+	cp.mu.Unlock()
 	var items []asked.Item
 	for _, b := range stored {
 		items = append(items, b.Items...)
 	}
-	code := &j.call.code
+	code := &cp.call.code
 	code.ledger.Restore(items, code.memoOf(ctx))
 }
 
 // Recall returns the value of the checkpoint name. If the attempt has not used that name before, Recall also adds the
 // requests that are stored with the checkpoint to the attempt. OnFailure gets none of the failed handler's requests,
 // because those must not take effect.
-func (j *Journal) Recall(ctx context.Context, name string) (text string, found bool, err error) {
-	j.semaphore <- struct{}{}
-	defer func() { <-j.semaphore }()
-	stored, found := j.LookUp(name)
+func (cp *Checkpoints) Recall(ctx context.Context, name string) (text string, found bool, err error) {
+	cp.semaphore <- struct{}{}
+	defer func() { <-cp.semaphore }()
+	stored, found := cp.LookUp(name)
 	var items []asked.Item
-	if _, isUsed := j.cursorLinks[name]; found && !isUsed {
-		items, err = j.requestsOf(stored)
+	if _, isUsed := cp.cursorLinks[name]; found && !isUsed {
+		items, err = cp.requestsOf(stored)
 		if err != nil {
 			return "", false, fault.Permanent(err)
 		}
 	}
-	ledger, memo := &j.call.code.ledger, j.call.code.memoOf(ctx)
+	ledger, memo := &cp.call.code.ledger, cp.call.code.memoOf(ctx)
 	if ledger.Recall(name, items, memo) {
-		j.cursorLinks[name] = bundles.LinkOf(stored.Revision)
+		cp.cursorLinks[name] = bundles.LinkOf(stored.Revision)
 	}
-	j.recalled[name] = true
+	cp.recalled[name] = true
 	// Tell the ledger the position from which the code continues. It becomes part of the keys of emitted entries.
 	// Only a cursor has a positive revision. The result of a Memo has the revision 0.
 	switch {
 	case stored.Revision > 0:
 		ledger.Reach(bundles.CountOf(stored.Revision), memo)
-	case !found && !j.isOnFailure():
+	case !found && !cp.isOnFailure():
 		ledger.Miss(name, memo)
 	}
 	return stored.Value, found, nil
 }
 
 // requestsOf returns the requests that are stored with c. OnFailure and the ordinary handler each get only their own.
-func (j *Journal) requestsOf(c store.Checkpoint) (items []asked.Item, _ error) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	stored, err := j.shelf.Of(c)
+func (cp *Checkpoints) requestsOf(c store.Checkpoint) (items []asked.Item, _ error) {
+	cp.mu.Lock()
+	defer cp.mu.Unlock()
+	stored, err := cp.shelf.Of(c)
 	for _, b := range stored {
-		if b.Fallback == j.isOnFailure() {
+		if b.Fallback == cp.isOnFailure() {
 			items = append(items, b.Items...)
 		}
 	}
@@ -121,28 +121,28 @@ func (j *Journal) requestsOf(c store.Checkpoint) (items []asked.Item, _ error) {
 
 // saveResultRequests stores the requests that the function of the Memo m has made, as the bundle for the result text.
 // It reports whether there were any.
-func (j *Journal) saveResultRequests(m *asked.Memo, name, text string) (kept bool, err error) {
-	items, err := j.call.code.ledger.Keep(m)
+func (cp *Checkpoints) saveResultRequests(m *asked.Memo, name, text string) (kept bool, err error) {
+	items, err := cp.call.code.ledger.Keep(m)
 	if err != nil {
 		return false, err
 	}
-	j.mu.Lock()
+	cp.mu.Lock()
 	// An earlier attempt may have stored a bundle and died before its result. An equal result would refer to that
 	// bundle, so a newer bundle has to supersede it, even an empty one.
-	hasOrphan := len(j.shelf.ByName[name]) > 0
-	j.mu.Unlock()
+	hasOrphan := len(cp.shelf.ByName[name]) > 0
+	cp.mu.Unlock()
 	if len(items) == 0 && !hasOrphan {
 		return false, nil
 	}
-	return len(items) > 0, j.saveBundle(&bundles.Bundle{Name: name, Digest: bundles.DigestOf(text), Items: items})
+	return len(items) > 0, cp.saveBundle(&bundles.Bundle{Name: name, Digest: bundles.DigestOf(text), Items: items})
 }
 
 // saveCursorRequests stores page, the requests made since the previous cursor, as a bundle. It returns the link for the
-// cursor that replaces last. The caller holds j.semaphore.
-func (j *Journal) saveCursorRequests(last store.Checkpoint, name string, page []asked.Item) (link int64, err error) {
-	previousLink := j.cursorLinks[name]
+// cursor that replaces last. The caller holds cp.semaphore.
+func (cp *Checkpoints) saveCursorRequests(last store.Checkpoint, name string, page []asked.Item) (link int64, err error) {
+	previousLink := cp.cursorLinks[name]
 	// Make sure that the name has an entry. That marks it as used, so a later Recall restores nothing.
-	j.cursorLinks[name] = previousLink
+	cp.cursorLinks[name] = previousLink
 	// An empty page needs no bundle, unless the stored cursor has a higher link, which the new cursor must exceed.
 	if len(page) == 0 && previousLink >= bundles.LinkOf(last.Revision) {
 		return previousLink, nil
@@ -150,39 +150,39 @@ func (j *Journal) saveCursorRequests(last store.Checkpoint, name string, page []
 	// An attempt that has lost its lease may still be writing. The random gap makes it unlikely that both choose the
 	// same link.
 	const maxGap = 1 << 10
-	j.mu.Lock()
-	link = max(j.shelf.LastLink, bundles.LinkOf(last.Revision)) + 1 + rand.Int64N(maxGap)
-	j.shelf.LastLink = link
-	j.mu.Unlock()
-	if err := j.saveBundle(&bundles.Bundle{Name: name, Link: link, Before: previousLink, Items: page}); err != nil {
+	cp.mu.Lock()
+	link = max(cp.shelf.LastLink, bundles.LinkOf(last.Revision)) + 1 + rand.Int64N(maxGap)
+	cp.shelf.LastLink = link
+	cp.mu.Unlock()
+	if err := cp.saveBundle(&bundles.Bundle{Name: name, Link: link, Before: previousLink, Items: page}); err != nil {
 		return 0, err
 	}
-	j.cursorLinks[name] = link
-	j.call.code.ledger.Stored(name)
+	cp.cursorLinks[name] = link
+	cp.call.code.ledger.Stored(name)
 	return link, nil
 }
 
 // saveBundle checks the requests in b, and writes b as one or more rows among the event's checkpoints.
-func (j *Journal) saveBundle(b *bundles.Bundle) error {
-	t := j.call.task
+func (cp *Checkpoints) saveBundle(b *bundles.Bundle) error {
+	t := cp.call.task
 	if err := checkRequests(t.Process.Store.Sync(), b.Items); err != nil {
 		return fault.Permanent(err)
 	}
-	b.Attempt, b.Fallback = j.call.code.ledger.Attempt(), j.isOnFailure()
+	b.Attempt, b.Fallback = cp.call.code.ledger.Attempt(), cp.isOnFailure()
 	rows, err := b.Rows(min(maxPartBytes, hidden.Of(t.Process.Store.Sync()).MaxState()/2))
 	if err != nil {
 		return fault.Permanent(err)
 	}
 	for _, row := range rows {
-		j.mu.Lock()
-		j.shelf.Bytes += len(row.Value)
-		bytes := j.shelf.Bytes
-		j.mu.Unlock()
+		cp.mu.Lock()
+		cp.shelf.Bytes += len(row.Value)
+		bytes := cp.shelf.Bytes
+		cp.mu.Unlock()
 		if bytes > maxShelfBytes {
 			return aboveLimit("size of what the event's checkpoints keep", bytes, maxShelfBytes)
 		}
-		err := j.retryRequest(func() error {
-			_, err := t.Process.Store.SaveCheckpoint(t.Ctx, j.event, row)
+		err := cp.retryRequest(func() error {
+			_, err := t.Process.Store.SaveCheckpoint(t.Ctx, cp.event, row)
 			return err
 		})
 		if err != nil {

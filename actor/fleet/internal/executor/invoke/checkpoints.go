@@ -42,10 +42,9 @@ var (
 	errNameMixed  = fault.Permanent(&store.InvalidError{Field: "name", Reason: "is used by both Memo and Progress"})
 )
 
-// Journal holds the checkpoints of one event during one call of its handler. It is unrelated to the journal of a
-// workflow run, which is in package runlog. The requests that it stores with the checkpoints are effects, such as sends
-// and timers: see checkpoint_requests.go.
-type Journal struct {
+// Checkpoints holds the checkpoints of one event during one call of its handler. The requests that it stores with
+// the checkpoints are effects, such as sends and timers: see checkpoint_requests.go.
+type Checkpoints struct {
 	call  *Call
 	event store.InboxEntry
 
@@ -66,9 +65,9 @@ type Journal struct {
 	shelf       *bundles.Shelf              // the requests that are stored with the checkpoints
 }
 
-// JournalOf returns the checkpoints of the handler that ctx belongs to, and loads them on first use. It fails if name
+// CheckpointsOf returns the checkpoints of the handler that ctx belongs to, and loads them on first use. It fails if name
 // is not a valid name for a checkpoint, or if ctx does not belong to a running handler or job.
-func JournalOf(ctx context.Context, name string) (*Journal, error) {
+func CheckpointsOf(ctx context.Context, name string) (*Checkpoints, error) {
 	c := CallOf(ctx)
 	if c == nil || c.task.call.Load() != c {
 		return nil, fault.Permanent(errNoHandler)
@@ -82,11 +81,11 @@ func JournalOf(ctx context.Context, name string) (*Journal, error) {
 	if err := c.stopIfDirect(); err != nil {
 		return nil, err
 	}
-	if c.journal.Load() == nil {
-		c.journal.CompareAndSwap(nil, &Journal{call: c, event: *c.Event, semaphore: make(chan struct{}, 1)})
+	if c.checkpoints.Load() == nil {
+		c.checkpoints.CompareAndSwap(nil, &Checkpoints{call: c, event: *c.Event, semaphore: make(chan struct{}, 1)})
 	}
-	j := c.journal.Load()
-	return j, j.load()
+	cp := c.checkpoints.Load()
+	return cp, cp.load()
 }
 
 // checkName returns a permanent error unless name is a valid name for a checkpoint of the application.
@@ -99,32 +98,32 @@ func checkName(name string) error {
 
 // load reads the event's checkpoints, unless that has been done, and tells the attempt's ledger which requests are
 // stored with them.
-func (j *Journal) load() error {
-	j.semaphore <- struct{}{}
-	defer func() { <-j.semaphore }()
-	if j.stored != nil {
+func (cp *Checkpoints) load() error {
+	cp.semaphore <- struct{}{}
+	defer func() { <-cp.semaphore }()
+	if cp.stored != nil {
 		return nil
 	}
-	rows, shelf, err := j.read()
+	rows, shelf, err := cp.read()
 	if err != nil {
 		return err
 	}
-	j.stored, j.claimed, j.sizes = make(map[string]store.Checkpoint), make(map[string]bool), make(map[string]int)
-	j.cursorLinks, j.recalled, j.shelf = make(map[string]int64), make(map[string]bool), shelf
+	cp.stored, cp.claimed, cp.sizes = make(map[string]store.Checkpoint), make(map[string]bool), make(map[string]int)
+	cp.cursorLinks, cp.recalled, cp.shelf = make(map[string]int64), make(map[string]bool), shelf
 	for _, c := range rows {
-		j.noteStored(c)
+		cp.noteStored(c)
 	}
-	j.call.code.ledger.Track(shelf.AllItems(), int(j.cursorCount))
+	cp.call.code.ledger.Track(shelf.AllItems(), int(cp.cursorCount))
 	return nil
 }
 
 // read reads the event's rows from the database. It returns the checkpoints themselves, and a shelf with the requests
 // that are stored with them.
-func (j *Journal) read() (checkpoints []store.Checkpoint, _ *bundles.Shelf, _ error) {
-	t := j.call.task
+func (cp *Checkpoints) read() (checkpoints []store.Checkpoint, _ *bundles.Shelf, _ error) {
+	t := cp.call.task
 	var rows, bundleRows []store.Checkpoint
-	err := j.retryRequest(func() (err error) {
-		rows, err = t.Process.Store.Sync().Checkpoints(t.Ctx, j.event, "")
+	err := cp.retryRequest(func() (err error) {
+		rows, err = t.Process.Store.Sync().Checkpoints(t.Ctx, cp.event, "")
 		return err
 	})
 	if err != nil {
@@ -146,19 +145,19 @@ func (j *Journal) read() (checkpoints []store.Checkpoint, _ *bundles.Shelf, _ er
 
 // retryRequest calls try, a database request, until it succeeds, fails permanently, or the handler's context ends. The
 // first try is made even if the context has already ended, because a result that has been computed is worth storing.
-func (j *Journal) retryRequest(try func() error) error {
+func (cp *Checkpoints) retryRequest(try func() error) error {
 	for pauses := retry.Pauses(); ; {
 		switch err := try(); {
 		case errors.Is(err, store.ErrGone): // The event was discarded, or handled by another process.
-			j.call.cancel(fault.ErrStopped)
+			cp.call.cancel(fault.ErrStopped)
 			return fmt.Errorf("%w: %w", fault.ErrStopped, err)
 		case errors.Is(err, store.ErrInvalid):
 			return fault.Permanent(err)
 		case err == nil, attempt.Refused(err):
 			return err
 		default:
-			j.call.task.Host.Unreachable(err)
-			if !retry.Sleep(j.call.Ctx, pauses.NextBackOff()) {
+			cp.call.task.Host.Unreachable(err)
+			if !retry.Sleep(cp.call.Ctx, pauses.NextBackOff()) {
 				return fault.Unreachable(err)
 			}
 		}
@@ -166,51 +165,51 @@ func (j *Journal) retryRequest(try func() error) error {
 }
 
 // Key returns the idempotency key of a checkpoint.
-func (j *Journal) Key(name string) string { return j.event.Event.ID + "/" + name }
+func (cp *Checkpoints) Key(name string) string { return cp.event.Event.ID + "/" + name }
 
 // RestartTimeout gives the handler its whole timeout again, unless it has already timed out.
-func (j *Journal) RestartTimeout() { j.call.ExpireAfter(j.call.Timeout) }
+func (cp *Checkpoints) RestartTimeout() { cp.call.ExpireAfter(cp.call.Timeout) }
 
 // LookUp returns the checkpoint with the given name from memory.
-func (j *Journal) LookUp(name string) (store.Checkpoint, bool) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	c, found := j.stored[name]
+func (cp *Checkpoints) LookUp(name string) (store.Checkpoint, bool) {
+	cp.mu.Lock()
+	defer cp.mu.Unlock()
+	c, found := cp.stored[name]
 	return c, found
 }
 
 // noteStored records in memory that the database has the checkpoint c.
-func (j *Journal) noteStored(c store.Checkpoint) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	j.stored[c.Name] = c
-	j.cursorCount = max(j.cursorCount, bundles.CountOf(c.Revision))
-	j.resize(c.Name, len(c.Value))
+func (cp *Checkpoints) noteStored(c store.Checkpoint) {
+	cp.mu.Lock()
+	defer cp.mu.Unlock()
+	cp.stored[c.Name] = c
+	cp.cursorCount = max(cp.cursorCount, bundles.CountOf(c.Revision))
+	cp.resize(c.Name, len(c.Value))
 }
 
 // Claim reserves name for one call of fleet.Memo. If a result is stored under the name, Claim returns it, and adds the
 // requests that were stored with it to this attempt. Otherwise the caller may run the Memo's function.
-func (j *Journal) Claim(ctx context.Context, name string) (text string, found bool, err error) {
-	text, found, err = j.claim(ctx, name)
+func (cp *Checkpoints) Claim(ctx context.Context, name string) (text string, found bool, err error) {
+	text, found, err = cp.claim(ctx, name)
 	if found {
-		j.restoreResultRequests(ctx, store.Checkpoint{Name: name, Value: text})
+		cp.restoreResultRequests(ctx, store.Checkpoint{Name: name, Value: text})
 	}
 	return text, found, err
 }
 
 // claim reserves name for one call of fleet.Memo, and returns the result that is stored under it, if there is one.
-// Unlike [Journal.Claim], it does not restore the requests of that result.
-func (j *Journal) claim(ctx context.Context, name string) (text string, found bool, err error) {
-	// If another process has taken over, it may have stored a result that this journal does not have.
-	if t := j.call.task; !t.Host.Entitled() {
+// Unlike [Checkpoints.Claim], it does not restore the requests of that result.
+func (cp *Checkpoints) claim(ctx context.Context, name string) (text string, found bool, err error) {
+	// If another process has taken over, it may have stored a result that this call has not read.
+	if t := cp.call.task; !t.Host.IsSoleHandler() {
 		t.Cancel()
 		return "", false, fault.ErrStopped
 	}
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	c, found := j.stored[name]
+	cp.mu.Lock()
+	defer cp.mu.Unlock()
+	c, found := cp.stored[name]
 	switch {
-	case j.claimed[name]:
+	case cp.claimed[name]:
 		return "", false, errNameReused
 	// A positive revision shows that the name belongs to a cursor.
 	case c.Revision > 0:
@@ -219,34 +218,34 @@ func (j *Journal) claim(ctx context.Context, name string) (text string, found bo
 		return "", false, context.Cause(ctx)
 	case !found:
 		// Check the limits before the function does its work. The result's real size is not known yet.
-		if err := j.reserve(name, 1); err != nil {
+		if err := cp.reserve(name, 1); err != nil {
 			return "", false, err
 		}
 	}
-	j.claimed[name] = true
+	cp.claimed[name] = true
 	return c.Value, found, nil
 }
 
-// ReleaseUnlessStored undoes [Journal.Claim] if no result was stored, so that the handler can try a failed Memo again.
-func (j *Journal) ReleaseUnlessStored(name string) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	if _, found := j.stored[name]; !found {
-		j.resize(name, 0)
-		delete(j.sizes, name)
-		delete(j.claimed, name)
+// ReleaseUnlessStored undoes [Checkpoints.Claim] if no result was stored, so that the handler can try a failed Memo again.
+func (cp *Checkpoints) ReleaseUnlessStored(name string) {
+	cp.mu.Lock()
+	defer cp.mu.Unlock()
+	if _, found := cp.stored[name]; !found {
+		cp.resize(name, 0)
+		delete(cp.sizes, name)
+		delete(cp.claimed, name)
 	}
 }
 
 // SaveResult stores text as the result of the Memo name, together with the requests that the Memo's function has made.
 // The first result to be stored wins, so if another attempt was faster, SaveResult returns that attempt's result.
-// memoCtx is the context from [Journal.Enter].
-func (j *Journal) SaveResult(memoCtx context.Context, name, text string) (string, error) {
-	hasRequests, err := j.saveResultRequests(j.call.code.memoOf(memoCtx), name, text)
+// memoCtx is the context from [Checkpoints.Enter].
+func (cp *Checkpoints) SaveResult(memoCtx context.Context, name, text string) (string, error) {
+	hasRequests, err := cp.saveResultRequests(cp.call.code.memoOf(memoCtx), name, text)
 	if err != nil {
 		return "", err
 	}
-	winner, err := j.save(store.Checkpoint{Name: name, Value: text})
+	winner, err := cp.save(store.Checkpoint{Name: name, Value: text})
 	switch {
 	case err != nil:
 		return "", err
@@ -258,58 +257,58 @@ func (j *Journal) SaveResult(memoCtx context.Context, name, text string) (string
 	// Another attempt's result has won, but the step already has the requests that belong to ours. They cannot be taken
 	// back, so a new attempt has to start over.
 	case hasRequests:
-		j.call.task.Cancel()
+		cp.call.task.Cancel()
 		return "", fault.ErrStopped
 	}
 	// Another attempt's result has won, and ours made no requests. Adopt that result with its requests.
-	_, current, err := j.read()
+	_, current, err := cp.read()
 	if err != nil {
-		j.call.task.Cancel() // The step must not commit without those requests.
+		cp.call.task.Cancel() // The step must not commit without those requests.
 		return "", err
 	}
-	j.mu.Lock()
-	j.shelf.ByName[name] = current.ByName[name]
-	j.mu.Unlock()
-	j.restoreResultRequests(memoCtx, winner)
+	cp.mu.Lock()
+	cp.shelf.ByName[name] = current.ByName[name]
+	cp.mu.Unlock()
+	cp.restoreResultRequests(memoCtx, winner)
 	return winner.Value, nil
 }
 
 // SaveCursor stores text as the cursor name, together with the requests that were made since the previous cursor. It
 // fails with fault.ErrStopped if a later attempt has taken over.
-func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
-	j.semaphore <- struct{}{}
-	defer func() { <-j.semaphore }()
-	if isUnmoved, err := j.confirmIfUnmoved(name, text); isUnmoved || err != nil {
+func (cp *Checkpoints) SaveCursor(ctx context.Context, name, text string) error {
+	cp.semaphore <- struct{}{}
+	defer func() { <-cp.semaphore }()
+	if isUnmoved, err := cp.confirmIfUnmoved(name, text); isUnmoved || err != nil {
 		return err
 	}
-	ledger, memo := &j.call.code.ledger, j.call.code.memoOf(ctx)
+	ledger, memo := &cp.call.code.ledger, cp.call.code.memoOf(ctx)
 	// page holds the requests of the work that this cursor lets a retry skip.
 	page, err := ledger.Cover(name, memo)
 	if err != nil {
 		return err
 	}
-	for !j.superseded {
-		last, found := j.LookUp(name)
+	for !cp.superseded {
+		last, found := cp.LookUp(name)
 		// The revision 0 shows that the name belongs to the result of a Memo.
 		if found && last.Revision == 0 {
 			return errNameMixed
 		}
-		link, err := j.saveCursorRequests(last, name, page)
+		link, err := cp.saveCursorRequests(last, name, page)
 		if err != nil {
 			return err
 		}
 		page = nil // The page is stored now, and must not be stored again in the next round.
-		j.mu.Lock()
-		count := j.cursorCount + 1
-		j.mu.Unlock()
+		cp.mu.Lock()
+		count := cp.cursorCount + 1
+		cp.mu.Unlock()
 		next := store.Checkpoint{Name: name, Revision: bundles.RevisionOf(link, count), Value: text}
-		stored, err := j.save(next)
+		stored, err := cp.save(next)
 		if err != nil {
 			return err
 		}
 		if stored == next {
 			// Only code that has read the cursor can resume from it, so only then does the ledger track its position.
-			if j.recalled[name] {
+			if cp.recalled[name] {
 				ledger.Reach(count, memo)
 			}
 			return nil
@@ -317,9 +316,9 @@ func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
 		// Another attempt has written the cursor. If this task is still entitled to the execution, that was a late
 		// write of an earlier attempt, and the loop tries again with a higher revision. Otherwise a later attempt has
 		// taken over.
-		if t := j.call.task; !t.Host.Entitled() {
+		if t := cp.call.task; !t.Host.IsSoleHandler() {
 			t.Cancel()
-			j.superseded = true
+			cp.superseded = true
 		}
 	}
 	return fault.ErrStopped
@@ -329,49 +328,49 @@ func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
 // value. Such a save lets a retry skip no more work than before, so the requests since the last cursor must not be
 // stored with it. The unchanged cursor is still written, to find out whether this attempt still has the event.
 //
-// It reports whether the save was handled in this way. The caller holds j.semaphore.
-func (j *Journal) confirmIfUnmoved(name, text string) (isUnmoved bool, err error) {
-	last, _ := j.LookUp(name)
+// It reports whether the save was handled in this way. The caller holds cp.semaphore.
+func (cp *Checkpoints) confirmIfUnmoved(name, text string) (isUnmoved bool, err error) {
+	last, _ := cp.LookUp(name)
 	hasValue := last.Revision != 0 && last.Value == text
-	if j.superseded || !j.recalled[name] || !hasValue {
+	if cp.superseded || !cp.recalled[name] || !hasValue {
 		return false, nil
 	}
-	stored, err := j.save(last)
+	stored, err := cp.save(last)
 	return stored == last, err
 }
 
 // save writes c within the limits, and returns the checkpoint that the database has afterwards. That is not c if
 // another attempt's write has won.
-func (j *Journal) save(c store.Checkpoint) (stored store.Checkpoint, err error) {
-	j.mu.Lock()
-	err = j.reserve(c.Name, len(c.Value))
-	j.mu.Unlock()
+func (cp *Checkpoints) save(c store.Checkpoint) (stored store.Checkpoint, err error) {
+	cp.mu.Lock()
+	err = cp.reserve(c.Name, len(c.Value))
+	cp.mu.Unlock()
 	if err != nil {
 		return stored, err
 	}
-	t := j.call.task
-	err = j.retryRequest(func() (err error) {
-		stored, err = t.Process.Store.SaveCheckpoint(t.Ctx, j.event, c)
+	t := cp.call.task
+	err = cp.retryRequest(func() (err error) {
+		stored, err = t.Process.Store.SaveCheckpoint(t.Ctx, cp.event, c)
 		return err
 	})
 	if err == nil {
-		j.noteStored(stored)
+		cp.noteStored(stored)
 	}
 	return stored, err
 }
 
 // reserve counts a checkpoint of the given size against the event's limits, or fails if it would exceed one. The caller
-// holds j.mu.
-func (j *Journal) reserve(name string, size int) error {
-	switch before, known := j.sizes[name]; {
+// holds cp.mu.
+func (cp *Checkpoints) reserve(name string, size int) error {
+	switch before, known := cp.sizes[name]; {
 	case size > maxCheckpointBytes:
 		return aboveLimit("size", size, maxCheckpointBytes)
-	case !known && len(j.sizes) >= maxJournalRows:
-		return aboveLimit("number of the event's checkpoints", len(j.sizes)+1, maxJournalRows)
-	case j.totalBytes-before+size > maxJournalBytes:
-		return aboveLimit("size of the event's checkpoints", j.totalBytes-before+size, maxJournalBytes)
+	case !known && len(cp.sizes) >= maxJournalRows:
+		return aboveLimit("number of the event's checkpoints", len(cp.sizes)+1, maxJournalRows)
+	case cp.totalBytes-before+size > maxJournalBytes:
+		return aboveLimit("size of the event's checkpoints", cp.totalBytes-before+size, maxJournalBytes)
 	}
-	j.resize(name, size)
+	cp.resize(name, size)
 	return nil
 }
 
@@ -380,14 +379,14 @@ func aboveLimit(field string, n, limit int) error {
 	return fault.Permanent(&store.InvalidError{Field: field, Reason: fmt.Sprintf("is %d, above the limit of %d", n, limit), TooLarge: true})
 }
 
-// resize sets the size that is counted for the checkpoint name. The caller holds j.mu.
-func (j *Journal) resize(name string, size int) {
-	j.totalBytes += size - j.sizes[name]
-	j.sizes[name] = size
+// resize sets the size that is counted for the checkpoint name. The caller holds cp.mu.
+func (cp *Checkpoints) resize(name string, size int) {
+	cp.totalBytes += size - cp.sizes[name]
+	cp.sizes[name] = size
 }
 
 // Cursors stores how far the application's code has come, for fleet.Progress and fleet.Recall. A handler's cursors are
-// in its [Journal], and those of a workflow's step are in the step's [StepEntry].
+// in its [Checkpoints], and those of a workflow's step are in the step's [StepEntry].
 type Cursors interface {
 	RestartTimeout()
 	SaveCursor(ctx context.Context, name, text string) error
@@ -399,7 +398,7 @@ type Cursors interface {
 func CursorsOf(ctx context.Context, name string) (Cursors, error) {
 	entry, inStep := ctx.Value(StepEntryKey{}).(StepEntry)
 	if !inStep || !CallOf(ctx).InRun {
-		return JournalOf(ctx, name)
+		return CheckpointsOf(ctx, name)
 	}
 	if err := checkName(name); err != nil {
 		return nil, err

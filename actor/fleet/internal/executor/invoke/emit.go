@@ -64,7 +64,7 @@ func Emit[T any](ctx context.Context, value T) error {
 	}
 	t := code.Call.task
 	t.Process.CheckFields(t.Scheduled.Definition, t.ID, value)
-	a := &stream.Append{Entry: entry, Entitled: func() bool { return code.Err() == nil && !code.hasReturned() && t.Host.Entitled() }}
+	a := &stream.Append{Entry: entry, Entitled: func() bool { return code.Err() == nil && !code.hasReturned() && t.Host.IsSoleHandler() }}
 	if err = code.appendToStream(ctx, a); err == nil {
 		// The entry is the first at its cursor position. It may be a heading, which a retry would emit again under
 		// another key, so the ledger records its digest for the cursor to store.
@@ -105,7 +105,7 @@ func (c *Call) takeBack(ctx context.Context, voids []stream.Void) error {
 	}
 	// The attempts of the steps have returned and may no longer write, so a new Code writes the retractions.
 	writer := &Code{Context: ctx, Call: c, step: new(effects.Step)}
-	entitled := func() bool { return ctx.Err() == nil && t.Host.Entitled() }
+	entitled := func() bool { return ctx.Err() == nil && t.Host.IsSoleHandler() }
 	for _, key := range shown {
 		if err := writer.appendToStream(ctx, &stream.Append{Entry: stream.EncodeVoid(key), Entitled: entitled}); err != nil {
 			return err

@@ -35,7 +35,7 @@ func (t *Task) Persist(write func() error) error {
 	defer cancel()
 	t.stopRetrying.Store(&cancel)
 	for pauses := retry.Pauses(); failure.Passing(err); err = write() {
-		if !t.Host.Entitled() || !retry.Sleep(ctx, pauses.NextBackOff()) {
+		if !t.Host.IsSoleHandler() || !retry.Sleep(ctx, pauses.NextBackOff()) {
 			break
 		}
 	}

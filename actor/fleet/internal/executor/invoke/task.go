@@ -37,12 +37,12 @@ type Env struct {
 
 // Host is what a task needs from the worker that runs it.
 type Host interface {
-	// Owned reports whether a new handler may start now: the task is not cancelled, and its lease, lock and permits are
+	// MayStart reports whether a new handler may start now: the task is not cancelled, and its lease, lock and permits are
 	// valid.
-	Owned() bool
-	// Entitled reports whether a handler that is already running is still the only one of its execution. Unlike Owned,
+	MayStart() bool
+	// IsSoleHandler reports whether a handler that is already running is still the only one of its execution. Unlike MayStart,
 	// it stays true after the slot has been handed over to another process.
-	Entitled() bool
+	IsSoleHandler() bool
 	// Stuck frees the task's worker if the call is still running, and reports whether it did.
 	Stuck(*Call) bool
 	// Yield lets other tasks use the task's worker until Resume: see [sched.Core.Yield].
@@ -57,8 +57,8 @@ type Host interface {
 	// Watch returns the events that wait behind the task's own, and arranges for ring to be called when more arrive.
 	// ring must not block. See [sched.Core.Watch].
 	Watch(ring func()) sched.PendingEvents
-	// Taken makes the scheduler forget waiting events that the task has removed from the inbox.
-	Taken(seqs []int64)
+	// EventsConsumed makes the scheduler forget waiting events that the task has removed from the inbox.
+	EventsConsumed(seqs []int64)
 }
 
 // Task is the work on some events of one execution. The worker creates it, and passes it to an executor.

@@ -151,7 +151,7 @@ func (ex *executor) Commit() (stopped, set []string, err error) {
 	} else if errors.Is(err, store.ErrConflict) {
 		ex.rescueOutcomes(nil)
 	} else if err == nil && len(ex.alsoTaken) > 0 {
-		ex.host.Taken(ex.alsoTaken) // The attempt reports only the task's own events as gone.
+		ex.host.EventsConsumed(ex.alsoTaken) // The attempt reports only the task's own events as gone.
 	}
 	return stopped, set, err
 }

@@ -45,7 +45,7 @@ func (ex *executor) rescueOutcomes(changed []*runlog.Entry) store.Status {
 	outcomes := outcomesAmong(append(ex.unsavedEntries, changed...))
 	ex.unsavedEntries = nil
 	for range 3 { // An operator may change the run again meanwhile.
-		if !ex.host.Entitled() { // A commit would make the new owner's turn conflict.
+		if !ex.host.IsSoleHandler() { // A commit would make the new owner's turn conflict.
 			break
 		}
 		x, err := ex.store.Load(ex.ctx, ex.id).Await(ex.ctx)

@@ -112,7 +112,7 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 func (t *runTurn) afterSave(stored *store.Execution, h runlog.Header, changed []*runlog.Entry) {
 	s, ex := t.step, t.executor
 	if len(s.Commit.Takes) > 0 {
-		ex.host.Taken(s.Commit.Takes)
+		ex.host.EventsConsumed(s.Commit.Takes)
 	}
 	if len(s.Commit.Replies) > 0 {
 		ex.process.Replies.Deliver(s.Commit.Replies)
@@ -258,7 +258,7 @@ func childEnd(c record.Child) turn.ChildEnd {
 func (t *runTurn) Cancelled() <-chan struct{} { return t.interrupted }
 func (t *runTurn) HasCancelRequest() bool     { return t.cancelRequested.Load() }
 func (t *runTurn) Life() context.Context      { return t.executor.task.Env.Stopping }
-func (t *runTurn) Leaving() bool              { return t.Life().Err() != nil || !t.executor.host.Owned() }
+func (t *runTurn) Leaving() bool              { return t.Life().Err() != nil || !t.executor.host.MayStart() }
 func (t *runTurn) Extend(from time.Time)      { t.call.ExpireAfter(time.Until(from.Add(t.call.Timeout))) }
 
 func (t *runTurn) Yield(size int) { t.executor.host.Yield(size) }

@@ -84,7 +84,7 @@ func limits(ctx context.Context, s *store.Store, q Query) ([]Limit, error) {
 			}
 		}
 		l.Running, l.Interval = stored.Limit, stored.Interval
-		l.Reached = !stored.HasStart(now) || l.Running > 0 && needed >= l.Running
+		l.Reached = !stored.HasToken(now) || l.Running > 0 && needed >= l.Running
 		for _, q := range stored.Queues {
 			if l.Reached && fences[fmt.Sprint(record.PermitsPrefix, q.Lock)] == q.Fence {
 				l.Waiting += q.Waiting

@@ -15,7 +15,7 @@ import (
 //
 // The other kind of mark is the running note, which shows operators that a handler has been running for a long time.
 
-// ErrCrashed is the failure of an event whose crash score has reached [sched.ParkAtScore].
+// ErrCrashed is the failure of an event whose crash score has reached [sched.FailAtScore].
 var ErrCrashed = errors.New("the process crashed or was killed each time the handler of this event ran")
 
 // recordStart raises the crash score of the first event if its start must be recorded, and reports whether its handler
@@ -24,7 +24,7 @@ func (a *Attempt) recordStart() bool {
 	e := a.events[0]
 	switch {
 	case a.Task.Housekeeping: // runs none of the application's code
-	case e.Crashes >= sched.ParkAtScore:
+	case e.Crashes >= sched.FailAtScore:
 		f := a.Executor.Classify(e, ErrCrashed)
 		f.Kind = Permanent
 		a.storeFailure(e, f)

@@ -123,15 +123,15 @@ func (f *Feed) detectRollback(now time.Time, r *Read, res *Result) bool {
 	case f.server != "" && latest.Server != f.server:
 		reason = NewServer
 	// The row of a slow writer can appear below the scan's position without any rollback.
-	case len(f.slowWriters) == 0 && slices.ContainsFunc(probe.Plain, f.hasMissedRow):
+	case len(f.slowWriters) == 0 && slices.ContainsFunc(probe.SpanRows, f.hasMissedRow):
 		reason = "an event appeared among those that were read"
 	}
 	f.server, f.highestSeq, f.hasManyDeadRows = latest.Server, max(f.highestSeq, probe.Last), probe.HasManyDeadRows
 	// The second span is the deep audit. It continues where it stopped, or starts over if it has reached the end.
-	if len(probe.Plain) > 1 {
+	if len(probe.SpanRows) > 1 {
 		f.deepAuditCursor = 0
-		if probe.Plain[1].Upto < r.auditSpans[1].Upto {
-			f.deepAuditCursor = probe.Plain[1].Upto
+		if probe.SpanRows[1].Upto < r.auditSpans[1].Upto {
+			f.deepAuditCursor = probe.SpanRows[1].Upto
 		}
 	}
 	if reason == "" {

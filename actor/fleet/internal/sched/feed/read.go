@@ -47,7 +47,7 @@ type ProbeQuery struct {
 	After int64
 	// Writers requests Probe.Writers. It is set only if Config.Concurrent is.
 	Writers bool
-	// Spans are the ranges whose rows an audit wants listed in Probe.Plain.
+	// Spans are the ranges whose rows an audit wants listed in Probe.SpanRows.
 	Spans []Span
 }
 
@@ -81,8 +81,8 @@ type Probe struct {
 	Pause time.Duration
 	// HasManyDeadRows is true if many deleted rows still slow down reads, as happens while an old snapshot is open.
 	HasManyDeadRows bool
-	// Plain holds the rows of each span in ProbeQuery.Spans.
-	Plain []SpanRows
+	// SpanRows holds the rows of each span in ProbeQuery.Spans.
+	SpanRows []SpanRows
 }
 
 // Read is the plan for one read of the inbox. It usually consists of one page of rows, and may add probes before and

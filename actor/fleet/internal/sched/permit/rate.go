@@ -15,8 +15,8 @@ const (
 	MaxAhead = maxSkew / 3
 )
 
-// HasStart reports whether a rate has an unreserved token at the given time.
-func (l *Ledger) HasStart(at time.Time) bool { return l.Next <= at.UnixNano() }
+// HasToken reports whether a rate has an unreserved token at the given time.
+func (l *Ledger) HasToken(at time.Time) bool { return l.Next <= at.UnixNano() }
 
 // reserveTokens applies a request for a rate. It takes back the tokens that the request returns, and reserves a new
 // block if one can begin within the request's Lookahead. Each token advances [Ledger.Next] by one interval. It returns

@@ -130,7 +130,7 @@ func (d *database) probe(q feed.ProbeQuery) *feed.Probe {
 				}
 			}
 		}
-		p.Plain = append(p.Plain, found)
+		p.SpanRows = append(p.SpanRows, found)
 	}
 	return p
 }

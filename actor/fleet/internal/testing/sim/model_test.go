@@ -79,7 +79,7 @@ func compare(t *testing.T, from engine.Source) {
 		if got, want := describe(rows), describe(model.inbox(q)); !slices.Equal(got, want) {
 			t.Fatalf("step %d, %+v:\nthe engine has %q,\nthe model      %q", step, q, got, want)
 		}
-		if want := model.probe(question); probe.Last != want.Last || !probe.LastIsExact || !reflect.DeepEqual(probe.Plain, want.Plain) {
+		if want := model.probe(question); probe.Last != want.Last || !probe.LastIsExact || !reflect.DeepEqual(probe.SpanRows, want.SpanRows) {
 			t.Fatalf("step %d: the engine has %+v, the model %+v", step, probe, want)
 		}
 		compared += len(rows)

@@ -67,7 +67,7 @@ var stormFaults = []fault{
 	{"the statements of a repeated commit are applied", "../../../internal/sql/plan/application.go", "if guard.Text != nil {", "if false {"},
 	{"calls with different keys share a reply", "../caller.go", "a.Kind, s.once))", `a.Kind, ""))`},
 	{"a reply expires before its key", "format/record/meta.go", "meta == onceCall &&", `meta == "never" &&`},
-	{"stored checkpoints are not read", "executor/invoke/checkpoints.go", "j.noteStored(c)", "_ = c"},
+	{"stored checkpoints are not read", "executor/invoke/checkpoints.go", "cp.noteStored(c)", "_ = c"},
 	{"a replaced schedule keeps its tick", "effects/schedule.go", "\ts.stop(name)\n", ""},
 	{"a replayed tick sets another", "effects/schedule.go", "!ok || c.Key != e.Event.ID", "!ok"},
 }

@@ -17,7 +17,10 @@ import (
 // This test runs in real time, because fake time stands still while goroutines compute. Each job has a single attempt.
 func TestWorkThatComputesIsHeldBack(t *testing.T) {
 	testkit.Slow(t)
-	const backlog = 200
+	// Each measurement of the run queue lets up to 64 more handlers start on one core. On a busy machine, a few
+	// measurements in a row can miss handlers that still wait for the scheduler's mutex. Half of the backlog must
+	// therefore be several times that number. Package sched tests the exact limits on a simulated machine.
+	const backlog = 640
 	for name, define := range map[string]func(f *fleet.Fleet, compute func()){
 		"job": func(f *fleet.Fleet, compute func()) {
 			fleet.Job(f, "heavy", func(context.Context, none) (none, error) { compute(); return none{}, nil }, fleet.WithMaxAttempts(1))
@@ -31,7 +34,7 @@ func TestWorkThatComputesIsHeldBack(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 			var log harness.Logbook
-			f := open(t, harness.OpenEngine(t, sqlite.File(":memory:")), log.Option())
+			f := open(t, harness.OpenEngine(t, sqlite.File(":memory:")), log.Option(), fleet.WithConcurrency(2*backlog))
 			computing, finish := context.WithCancel(t.Context())
 			defer finish()
 			var heavy, long, quick atomic.Int64

@@ -44,8 +44,8 @@ type memoKey struct{}
 // memoOf returns the Memo in whose function ctx is used. It returns nil outside a Memo. It also returns nil if another
 // attempt than c has called the Memo, because a Memo exists only in the ledger of its own attempt.
 func (c *Code) memoOf(ctx context.Context) *asked.Memo {
-	if in, _ := ctx.Value(memoKey{}).(memoScope); in.code == c {
-		return in.memo
+	if scope, _ := ctx.Value(memoKey{}).(memoScope); scope.code == c {
+		return scope.memo
 	}
 	return nil
 }
@@ -121,7 +121,7 @@ func (cp *Checkpoints) requestsOf(c store.Checkpoint) (items []asked.Item, _ err
 
 // saveResultRequests stores the requests that the function of the Memo m has made, as the bundle for the result text.
 // It reports whether there were any.
-func (cp *Checkpoints) saveResultRequests(m *asked.Memo, name, text string) (kept bool, err error) {
+func (cp *Checkpoints) saveResultRequests(m *asked.Memo, name, text string) (hasRequests bool, err error) {
 	items, err := cp.call.code.ledger.Keep(m)
 	if err != nil {
 		return false, err

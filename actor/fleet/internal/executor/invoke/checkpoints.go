@@ -30,10 +30,10 @@ import (
 // row is gone when a handler reads its checkpoints, the handler is stopped, because it would repeat finished work.
 
 const (
-	maxCheckpointName  = 200
-	maxCheckpointBytes = 1 << 20
-	maxJournalRows     = 10_000
-	maxJournalBytes    = 16 << 20
+	maxCheckpointName      = 200
+	maxCheckpointBytes     = 1 << 20
+	maxCheckpointsPerEvent = 10_000
+	maxBytesPerEvent       = 16 << 20
 )
 
 var (
@@ -365,10 +365,10 @@ func (cp *Checkpoints) reserve(name string, size int) error {
 	switch before, known := cp.sizes[name]; {
 	case size > maxCheckpointBytes:
 		return aboveLimit("size", size, maxCheckpointBytes)
-	case !known && len(cp.sizes) >= maxJournalRows:
-		return aboveLimit("number of the event's checkpoints", len(cp.sizes)+1, maxJournalRows)
-	case cp.totalBytes-before+size > maxJournalBytes:
-		return aboveLimit("size of the event's checkpoints", cp.totalBytes-before+size, maxJournalBytes)
+	case !known && len(cp.sizes) >= maxCheckpointsPerEvent:
+		return aboveLimit("number of the event's checkpoints", len(cp.sizes)+1, maxCheckpointsPerEvent)
+	case cp.totalBytes-before+size > maxBytesPerEvent:
+		return aboveLimit("size of the event's checkpoints", cp.totalBytes-before+size, maxBytesPerEvent)
 	}
 	cp.resize(name, size)
 	return nil

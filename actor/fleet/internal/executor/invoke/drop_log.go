@@ -62,8 +62,8 @@ func (d *DropLog) Add(log *slog.Logger, e *store.InboxEntry, loss Loss, attrs ..
 	key := dropKey{e.DefinitionID, loss}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	w, open := d.windows[key]
-	if !open {
+	w, wasOpen := d.windows[key]
+	if !wasOpen {
 		w = &dropWindow{log: log, seen: make(map[lostEvent]bool)}
 		w.timer = time.AfterFunc(time.Minute, func() {
 			d.mu.Lock()
@@ -80,7 +80,7 @@ func (d *DropLog) Add(log *slog.Logger, e *store.InboxEntry, loss Loss, attrs ..
 		w.ids = append(w.ids, e.ExecutionID)
 		w.kind, w.attrs = e.Event.Kind, attrs
 	}
-	if !open {
+	if !wasOpen {
 		w.report(key)
 	}
 }

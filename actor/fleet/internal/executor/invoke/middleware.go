@@ -38,20 +38,20 @@ type middlewareCall struct {
 
 // callMiddleware calls the first middleware, with a next function that calls the remaining ones and then do.
 func (c *Code) callMiddleware(ctx context.Context, middleware []Middleware, do Func) (err error) {
-	l := &middlewareCall{code: c, inner: middleware[1:], do: do}
-	l.nextDone.Add(1)
+	m := &middlewareCall{code: c, inner: middleware[1:], do: do}
+	m.nextDone.Add(1)
 	defer func() {
-		if !l.nextUsed.Swap(true) {
+		if !m.nextUsed.Swap(true) {
 			err = cmp.Or(err, errSkipped)
 			return
 		}
-		l.nextDone.Wait()
+		m.nextDone.Wait()
 		// A middleware may replace the code's error, but it can neither hide a failure nor turn a wait into one.
-		if err == nil || makesEventWait(l.nextErr) {
-			err = l.nextErr
+		if err == nil || makesEventWait(m.nextErr) {
+			err = m.nextErr
 		}
 	}()
-	return middleware[0](ctx, l.next)
+	return middleware[0](ctx, m.next)
 }
 
 // makesEventWait reports whether err is not a failure of the application's code, but makes the event wait: for the
@@ -61,23 +61,23 @@ func makesEventWait(err error) bool {
 }
 
 // next is the function that the middleware receives. It calls the next middleware, or else the application's code.
-func (l *middlewareCall) next(ctx context.Context) error {
-	if l.nextUsed.Swap(true) {
+func (m *middlewareCall) next(ctx context.Context) error {
+	if m.nextUsed.Swap(true) {
 		return errCalledAgain
 	}
-	defer l.nextDone.Done()
-	l.nextErr = fault.ErrExited // This error stays if the code calls runtime.Goexit.
-	l.nextErr = fault.Safely(func() error {
-		switch c := l.code; {
+	defer m.nextDone.Done()
+	m.nextErr = fault.ErrExited // This error stays if the code calls runtime.Goexit.
+	m.nextErr = fault.Safely(func() error {
+		switch c := m.code; {
 		case ctx == nil || CodeOf(ctx) != c:
 			return errOtherContext
-		case len(l.inner) > 0:
-			return c.callMiddleware(ctx, l.inner, l.do)
+		case len(m.inner) > 0:
+			return c.callMiddleware(ctx, m.inner, m.do)
 		default:
-			return c.callInnermost(ctx, l.do)
+			return c.callInnermost(ctx, m.do)
 		}
 	})
-	return l.nextErr
+	return m.nextErr
 }
 
 // callInnermost calls the application's code inside all of its middleware. If the middleware has changed the fleet's

@@ -149,7 +149,7 @@ func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 	}
 	c.requests[name] = append(c.requests[name], page...)
 	ledger.Stored(name)
-	if _, isFull := c.oversized[name]; isFull {
+	if _, isOversized := c.oversized[name]; isOversized {
 		c.oversized[name] = text
 		return nil
 	}
@@ -180,9 +180,9 @@ func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 // a retry skip no more work than before, so it must not cover any new requests.
 func (c *stepCursors) isUnmoved(name, text string) bool {
 	last, found := c.entry.Cursor(name)
-	_, isFull := c.oversized[name]
+	_, isOversized := c.oversized[name]
 	hasValue := found && last == text
-	return c.recalled[name] && !isFull && hasValue
+	return c.recalled[name] && !isOversized && hasValue
 }
 
 // storedWith returns what c.stored becomes once the cursor name is saved, both as a map and encoded.

@@ -46,12 +46,12 @@ func (ex *executor) cancelChildrenEarly(e *store.InboxEntry) error {
 
 // CancelChildren implements [turn.Children]. It skips the children that cancelChildrenEarly has already asked to end.
 func (t *runTurn) CancelChildren() {
-	x := t.step.Commit.Execution
+	x := t.pending.Commit.Execution
 	// Children are numbered by Position. askedEarly is the number up to which they have been asked to end, or 0.
 	askedEarly := record.CancelledUpTo.Of(x)
-	for _, row := range t.step.AllRunning() {
+	for _, row := range t.pending.AllRunning() {
 		if row.Position > askedEarly {
-			t.step.CancelChild(row)
+			t.pending.CancelChild(row)
 		}
 	}
 	// Remove CancelledUpTo, so that a later Terminate cancels all children that are still running then.

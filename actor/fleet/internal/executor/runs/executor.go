@@ -87,8 +87,8 @@ type executor struct {
 	sawEarlyMessage *atomic.Bool
 	// currentTurn is the turn that is running, or nil. CancelIfEnded reads it on another goroutine.
 	currentTurn atomic.Pointer[runTurn]
-	// alsoTaken lists the events, other than the turn's own, that the turn's last commit removes.
-	alsoTaken []int64
+	// otherTakenSeqs lists the events, other than the turn's own, that the turn's last commit removes.
+	otherTakenSeqs []int64
 	// cleanupPending is true if the last turn left the run cancelled or failed, but not yet finished.
 	cleanupPending bool
 
@@ -150,8 +150,8 @@ func (ex *executor) Commit() (stopped, set []string, err error) {
 		err = ex.recoverFromRefusal(err)
 	} else if errors.Is(err, store.ErrConflict) {
 		ex.rescueOutcomes(nil)
-	} else if err == nil && len(ex.alsoTaken) > 0 {
-		ex.host.EventsConsumed(ex.alsoTaken) // The attempt reports only the task's own events as gone.
+	} else if err == nil && len(ex.otherTakenSeqs) > 0 {
+		ex.host.EventsConsumed(ex.otherTakenSeqs) // The attempt reports only the task's own events as gone.
 	}
 	return stopped, set, err
 }

@@ -33,9 +33,9 @@ var errTooManyLateMessages = fmt.Errorf("%w: the run has failed, and keeps no mo
 // message is parked instead.
 func (ex *executor) isLateMessage(e *store.InboxEntry) bool {
 	x := ex.handlers.PendingCommit().Execution
-	mayGoOn := x.Status == store.StatusFailed && record.IsRun(x) && x.ParentID == ""
+	mayBeRetried := x.Status == store.StatusFailed && record.IsRun(x) && x.ParentID == ""
 	isMessage := !record.IsCall(&e.Event) && ex.causeOf(e) == turn.Messaged
-	return mayGoOn && isMessage && !ex.def.ParkStrays
+	return mayBeRetried && isMessage && !ex.def.ParkStrays
 }
 
 // storeLateMessage logs the message e as a stray, and appends it to the failed run's journal as not yet received. If

@@ -18,7 +18,7 @@ import (
 
 // Hold implements [turn.Questions]. It adds a copy of e that is due at until to the next commit.
 func (t *runTurn) Hold(e turn.Event, until time.Time) {
-	c := &t.step.Commit
+	c := &t.pending.Commit
 	c.Sends = append(c.Sends, record.Hold(*e.InboxEntry, until))
 }
 
@@ -102,12 +102,12 @@ const newMarkerPeriod = 2 * time.Minute
 //   - It accepts an undeclared question that no other program has taken, in order to hold it.
 //   - It ignores declinedBefore if the workflow's code has recently reached a marker that this process did not know.
 //     The run may have been declined only because that marker seemed to be missing.
-func (ex *executor) Declines(e *store.InboxEntry, before bool) bool {
+func (ex *executor) Declines(e *store.InboxEntry, declinedBefore bool) bool {
 	if ex.isForNewerCode(e) && delegationHasExpired(e) {
 		return false
 	}
-	stillHolds := before && !ex.process.NewMarkers.HasWithin(ex.def.Name, newMarkerPeriod)
-	return ex.handlers.Declines(e, stillHolds)
+	isStillDeclined := declinedBefore && !ex.process.NewMarkers.HasWithin(ex.def.Name, newMarkerPeriod)
+	return ex.handlers.Declines(e, isStillDeclined)
 }
 
 // leaveToNewerCode handles a question that this program has not declared, instead of giving the run a turn. At first it

@@ -52,14 +52,14 @@ func (t *runTurn) Overtakes(e turn.Event) (bool, error) {
 // commit.
 func (t *runTurn) Return(message *runlog.Entry) {
 	data, err := record.Pack(message.Value)
-	t.step.Check(fault.Permanent(err))
+	t.pending.Check(fault.Permanent(err))
 	// The event is urgent, so that it is handled before the start of another run with this id.
 	send := store.Send{DefinitionID: t.executor.def.Name, ExecutionID: t.executor.id, At: inboxrow.UrgentAt}
 	send.Event = store.Event{ID: message.Event, Kind: message.Name, Data: data, CreatedTime: time.UnixMicro(message.Began).UTC()}
 	if t.executor.process.Questions.Has(t.executor.def.Name, message.Name) {
 		record.MarkQuestion(&send.Event)
 	}
-	t.step.Commit.Sends = append(t.step.Commit.Sends, send)
+	t.pending.Commit.Sends = append(t.pending.Commit.Sends, send)
 }
 
 // Stray implements [turn.Inbox]. With WithStraysParked, the message goes back to the inbox, where it is parked once the
@@ -83,7 +83,7 @@ func (ex *executor) reportUnreadMessages(wake *store.InboxEntry) error {
 		return nil
 	}
 	s := ex.handlers.NewStep(wake)
-	current := &runTurn{executor: ex, step: s}
+	current := &runTurn{executor: ex, pending: s}
 	entries, err := current.Read(h.Entries)
 	// Other errors are ignored, because an unreadable journal must not keep callers and children from being told of the
 	// end.

@@ -32,7 +32,7 @@ func (ex *executor) postponeForNextRun(e *store.InboxEntry) error {
 // releaseNextRun makes the events that were postponed for the next run due again. It adds that to the commit that ends
 // this run.
 func (t *runTurn) releaseNextRun() error {
-	c := &t.step.Commit
+	c := &t.pending.Commit
 	if !record.NextRunWaits(c.Execution) {
 		return nil
 	}

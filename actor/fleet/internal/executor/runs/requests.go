@@ -19,18 +19,18 @@ import (
 
 // Show implements [turn.Journal]. The value becomes the execution's state with the next commit.
 func (t *runTurn) Show(value json.RawMessage) (err error) {
-	t.step.Commit.Execution.Context, err = record.Pack(value)
+	t.pending.Commit.Execution.Context, err = record.Pack(value)
 	return err
 }
 
 // Ask implements [turn.Steps]. It collects the effects in a separate step, so that none of them reach the commit if one
 // fails.
 func (t *runTurn) Ask(key string, add func(*effects.Step)) error {
-	s := t.step.Aside(key)
+	s := t.pending.Aside(key)
 	if err := s.Checked(add); err != nil {
 		return err
 	}
-	mergeCommit(&t.step.Commit, &s.Commit)
+	mergeCommit(&t.pending.Commit, &s.Commit)
 	return nil
 }
 
@@ -41,12 +41,12 @@ func mergeCommit(c, aside *store.Commit) {
 	c.Join(aside)
 }
 
-func (t *runTurn) CheckID(id string) error { return t.step.CheckID(id) }
+func (t *runTurn) CheckID(id string) error { return t.pending.CheckID(id) }
 
-// pack encodes input as the data of an event. An error is stored in t.step, and fails the turn.
-func (t *runTurn) pack(input json.RawMessage) store.Object {
+// packOrFailTurn encodes input as the data of an event. An error is stored in t.pending, and fails the turn.
+func (t *runTurn) packOrFailTurn(input json.RawMessage) store.Object {
 	data, err := record.Pack(input)
-	t.step.Check(fault.Permanent(err))
+	t.pending.Check(fault.Permanent(err))
 	return data
 }
 
@@ -54,28 +54,28 @@ func (t *runTurn) pack(input json.RawMessage) store.Object {
 func (t *runTurn) Spawn(key string, to effects.Address, input json.RawMessage) (id string, err error) {
 	// Derive the ids from key, and not from the turn's event. If that event is handled again after a Save, it may spawn
 	// other children.
-	defer t.step.Keyed(key)()
+	defer t.pending.Keyed(key)()
 	if to.ID == "" {
-		return t.step.Spawn(to.Definition, t.pack(input)), nil
+		return t.pending.Spawn(to.Definition, t.packOrFailTurn(input)), nil
 	}
-	return to.ID, t.step.SpawnAs(t.executor.process, to.Definition, to.ID, t.pack(input))
+	return to.ID, t.pending.SpawnAs(t.executor.process, to.Definition, to.ID, t.packOrFailTurn(input))
 }
 
 // CancelChild implements [turn.Children]. It does nothing unless the child is running.
 func (t *runTurn) CancelChild(id string) {
-	row, runs, err := t.step.RunningChild(id)
-	t.step.Check(err)
-	if runs {
-		t.step.CancelChild(row)
+	row, isRunning, err := t.pending.RunningChild(id)
+	t.pending.Check(err)
+	if isRunning {
+		t.pending.CancelChild(row)
 	}
 }
 
 // Call implements [turn.Calls]. It adds the call to the next commit, and returns the id of its event.
 func (t *runTurn) Call(key string, to effects.Address, input json.RawMessage, mayAsk bool) string {
-	defer t.step.Keyed(key)()
-	id := t.step.Call(to.Definition, to.ID, to.Kind, t.pack(input))
+	defer t.pending.Keyed(key)()
+	id := t.pending.Call(to.Definition, to.ID, to.Kind, t.packOrFailTurn(input))
 	if id != "" && mayAsk {
-		sends := t.step.Commit.Sends
+		sends := t.pending.Commit.Sends
 		record.MarkQuestion(&sends[len(sends)-1].Event)
 	}
 	return id
@@ -98,7 +98,7 @@ func (t *runTurn) Answer(e turn.Event, value json.RawMessage) error {
 	}
 	r, err := replies.CallReplied.Encode(&e.Event, value)
 	if err == nil {
-		replies.Add(&t.step.Commit, &e.Event, r)
+		replies.Add(&t.pending.Commit, &e.Event, r)
 	}
 	return err
 }
@@ -108,19 +108,19 @@ func (t *runTurn) Answer(e turn.Event, value json.RawMessage) error {
 func (t *runTurn) Reject(e turn.Event, why error) error {
 	rejection := t.executor.process.Rejected(why)
 	if rejection == nil || !record.IsCall(&e.Event) {
-		return refuseQuestion(why)
+		return refusedQuestionError(why)
 	}
 	r, err := replies.Rejection(&e.Event, rejection.Storable(), why)
 	if e.Seq == t.call.Event.Seq {
 		t.finalReplies = append(t.finalReplies, r)
 	} else {
-		replies.Add(&t.step.Commit, &e.Event, r)
+		replies.Add(&t.pending.Commit, &e.Event, r)
 	}
 	return err
 }
 
-// refuseQuestion returns the error that parks a question which was refused but cannot get a reply.
-func refuseQuestion(why error) error {
+// refusedQuestionError returns the error that parks a question which was refused but cannot get a reply.
+func refusedQuestionError(why error) error {
 	return fault.Permanent(fmt.Errorf("%w: %s", record.ErrRefused, fault.Text(why)))
 }
 
@@ -128,7 +128,7 @@ func refuseQuestion(why error) error {
 // waits for a reply, it parks the question instead.
 func (ex *executor) rejectWithoutTurn(e *store.InboxEntry, code, message string) error {
 	if !record.IsCall(&e.Event) {
-		return refuseQuestion(errors.New(message))
+		return refusedQuestionError(errors.New(message))
 	}
 	return replies.Passing(ex.process.Reject(code, message))
 }
@@ -136,8 +136,8 @@ func (ex *executor) rejectWithoutTurn(e *store.InboxEntry, code, message string)
 // Continue implements [turn.Journal]. It clears what the run has accumulated, and then prepares the commit with the new
 // journal.
 func (t *runTurn) Continue(h runlog.Header, entries []*runlog.Entry) error {
-	t.step.ForgetEndedChildren()
-	record.EndTrace(t.step.Commit.Execution) // The trace of a run that continues forever would grow without limit.
-	t.step.Check(record.SetRunBuffer(t.step.Commit.Execution, nil))
+	t.pending.ForgetEndedChildren()
+	record.EndTrace(t.pending.Commit.Execution) // The trace of a run that continues forever would grow without limit.
+	t.pending.Check(record.SetRunBuffer(t.pending.Commit.Execution, nil))
 	return t.Suspend(h, entries)
 }

@@ -14,8 +14,8 @@ import (
 // which causes a conflict, or the database refuses the commit. So that those steps do not run again, this file stores
 // only their outcomes, on top of the run as it is stored now.
 
-// outcomesAmong returns the entries of steps and compensations that have succeeded or failed. It overwrites entries.
-func outcomesAmong(entries []*runlog.Entry) []*runlog.Entry {
+// keepOnlyOutcomes returns the entries of steps and compensations that have succeeded or failed. It overwrites entries.
+func keepOnlyOutcomes(entries []*runlog.Entry) []*runlog.Entry {
 	return slices.DeleteFunc(entries, func(e *runlog.Entry) bool {
 		runsCode := e.Kind == runlog.Step || e.Kind == runlog.Undo
 		hasFailed := e.State == runlog.Failed && !e.Withdrawn
@@ -42,7 +42,7 @@ func (t *runTurn) Rescue(why error, changed []*runlog.Entry) (mayFinish bool) {
 // rescueOutcomes stores the outcomes of steps from the failed commit and from changed, and returns the run's status. It
 // returns "" if they could not be stored, and the steps then run again.
 func (ex *executor) rescueOutcomes(changed []*runlog.Entry) store.Status {
-	outcomes := outcomesAmong(append(ex.unsavedEntries, changed...))
+	outcomes := keepOnlyOutcomes(append(ex.unsavedEntries, changed...))
 	ex.unsavedEntries = nil
 	for range 3 { // An operator may change the run again meanwhile.
 		if !ex.host.IsSoleHandler() { // A commit would make the new owner's turn conflict.

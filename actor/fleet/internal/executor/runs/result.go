@@ -20,11 +20,11 @@ func IfReplicated(ctx context.Context, p *process.Process, x *store.Execution) (
 	if !nature.MayHaveStandby(s.Traits()) {
 		return x, nil
 	}
-	kept, err := s.Load(enginectx.Replicated.Mark(ctx), x.ID)
-	if errors.Is(err, store.ErrNotFound) || err == nil && kept.Version != x.Version {
+	replicated, err := s.Load(enginectx.Replicated.Mark(ctx), x.ID)
+	if errors.Is(err, store.ErrNotFound) || err == nil && replicated.Version != x.Version {
 		return nil, nil
 	}
-	return kept, err
+	return replicated, err
 }
 
 // UnlessResuming checks whether a failed or parked run x is about to continue, in which case its failure must not be

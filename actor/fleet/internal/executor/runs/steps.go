@@ -24,7 +24,7 @@ import (
 // Attempt implements [turn.Steps]. The attempt collects its effects in a separate effects.Step, because it runs on
 // another goroutine and may fail.
 func (t *runTurn) Attempt(name, key string, nth int) turn.Attempt {
-	s, call, around := t.step.Aside(key), t.call, t.executor.def.AroundSteps
+	s, call, around := t.pending.Aside(key), t.call, t.executor.def.AroundSteps
 	return func(ctx context.Context, do func(context.Context, string) (json.RawMessage, error)) (json.RawMessage, *store.Commit, error) {
 		var value json.RawMessage
 		err := call.RunStep(ctx, around, name, nth, s, func(ctx context.Context, _ *effects.Step) (err error) {
@@ -40,7 +40,7 @@ func (t *runTurn) Attempt(name, key string, nth int) turn.Attempt {
 
 // MayAttach implements [turn.Steps]. One commit can hold the session SQL of only one step.
 func (t *runTurn) MayAttach(asked *store.Commit) bool {
-	return !t.hasSessionSQL(&t.step.Commit) || !t.hasSessionSQL(asked)
+	return !t.hasSessionSQL(&t.pending.Commit) || !t.hasSessionSQL(asked)
 }
 
 func (t *runTurn) HasSQLOfStep() bool { return t.hasSQLOfStep }
@@ -61,7 +61,7 @@ func (t *runTurn) Attach(step *runlog.Entry, asked turn.Effects) {
 	}
 	t.executor.stepEffects[step] = asked
 	t.hasSQLOfStep = t.hasSQLOfStep || t.hasSessionSQL(asked.Commit)
-	mergeCommit(&t.step.Commit, asked.Commit)
+	mergeCommit(&t.pending.Commit, asked.Commit)
 }
 
 // outcomesCommit returns a commit that adds only the given outcomes of steps, with their effects, to the run x.
@@ -83,7 +83,7 @@ func (ex *executor) outcomesCommit(x *store.Execution, outcomes ...*runlog.Entry
 // steps separately, so that they do not run again, and returns the error for the turn's event. That is refusal, unless
 // one of the cases below applies.
 func (ex *executor) recoverFromRefusal(refusal error) error {
-	outcomes := outcomesAmong(ex.unsavedEntries)
+	outcomes := keepOnlyOutcomes(ex.unsavedEntries)
 	ex.unsavedEntries = nil
 	switch err := ex.storeOutcomes(ex.handlers.Stored, outcomes); {
 	case fault.IsUnreachable(err):

@@ -30,7 +30,7 @@ import (
 type runTurn struct {
 	executor      *executor
 	call          *invoke.Call
-	step          *effects.Step // collects the next commit; it is not a step of the workflow
+	pending       *effects.Step // collects what the next commit will store
 	version       int64         // the execution's version before the turn
 	begun         bool          // the run's header is stored
 	storedEntries int           // how many entries the stored header counts
@@ -53,14 +53,14 @@ type runTurn struct {
 	listener
 }
 
-// parts returns t in the form that package flow uses.
-func (t *runTurn) parts() turn.Turn {
+// asTurn returns t in the form that package flow uses.
+func (t *runTurn) asTurn() turn.Turn {
 	return turn.Turn{Journal: t, Steps: t, Questions: t, Calls: t, Children: t, Inbox: t, Worker: t}
 }
 
 // Read implements [turn.Journal]. An unreadable journal parks the event, and any other error makes it wait.
 func (t *runTurn) Read(n int) ([]*runlog.Entry, error) {
-	entries, err := runlog.Read(t.executor.ctx, t.executor.store.Sync(), t.step.Commit.Execution, n)
+	entries, err := runlog.Read(t.executor.ctx, t.executor.store.Sync(), t.pending.Commit.Execution, n)
 	if err != nil && !errors.Is(err, store.ErrInvalidData) {
 		return nil, fault.Unreachable(err)
 	}
@@ -70,7 +70,7 @@ func (t *runTurn) Read(n int) ([]*runlog.Entry, error) {
 // Save implements [turn.Journal]. It commits what the turn has collected so far, waits for that commit, and begins an
 // empty one.
 func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
-	s, ex := t.step, t.executor
+	s, ex := t.pending, t.executor
 	// A run's first commit has no version to compare, so it depends on the event still being in the inbox.
 	var requiredEvent *store.InboxEntry
 	if !t.begun {
@@ -110,7 +110,7 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 // afterSave follows a successful Save of h and changed. It tells the scheduler and the callers about the commit, and
 // begins an empty commit on stored, the run as it is now in the database.
 func (t *runTurn) afterSave(stored *store.Execution, h runlog.Header, changed []*runlog.Entry) {
-	s, ex := t.step, t.executor
+	s, ex := t.pending, t.executor
 	if len(s.Commit.Takes) > 0 {
 		ex.host.EventsConsumed(s.Commit.Takes)
 	}
@@ -136,7 +136,7 @@ func (t *runTurn) afterSave(stored *store.Execution, h runlog.Header, changed []
 // Suspend implements [turn.Journal]. It prepares the turn's last commit, and sets or stops the run's timer to match
 // h.Wake.
 func (t *runTurn) Suspend(h runlog.Header, changed []*runlog.Entry) error {
-	s := t.step
+	s := t.pending
 	t.executor.cleanupPending = isClosing(h) && !s.Commit.Execution.Status.Finished()
 	switch {
 	// A Wake of 0 means that the run needs no timer. Any other time is set, unless the timer surely has it already.
@@ -157,7 +157,7 @@ func (t *runTurn) writeJournal(h runlog.Header, changed []*runlog.Entry, require
 	known, _ := slices.BinarySearchFunc(changed, t.storedEntries, func(e *runlog.Entry, place int) int { return e.Place - place })
 	t.executor.runStartID, t.executor.unsavedEntries = h.Start, changed[:known:known]
 	t.executor.omittable = omission{effects: h.Dispensable, eventSeq: t.call.Event.Seq}
-	return fault.Permanent(runlog.Write(t.executor.store.Sync(), &t.step.Commit, h, changed, requiredEvent))
+	return fault.Permanent(runlog.Write(t.executor.store.Sync(), &t.pending.Commit, h, changed, requiredEvent))
 }
 
 // failureMember is the JSON member in which the result of a failed child holds its error for the parent.
@@ -165,7 +165,7 @@ const failureMember = "$error"
 
 // Finish implements [turn.Journal]. It prepares the commit that ends the run as done, cancelled or failed.
 func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.RawMessage) (err error) {
-	s, x := t.step, t.step.Commit.Execution
+	s, x := t.pending, t.pending.Commit.Execution
 	switch {
 	case h.Failure == nil:
 		s.Check(fault.Permanent(record.KeepShown(x)))
@@ -201,9 +201,9 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 
 // EndedChildren implements [turn.Children].
 func (t *runTurn) EndedChildren(open int) (ends []turn.ChildEnd, err error) {
-	s := t.step
+	s := t.pending
 	if len(s.Changed) > 0 { // The turn's event is the end of a running child.
-		if ends, err = t.endOfFirstChanged(&s.Event); err != nil {
+		if ends, err = t.takeChildEnd(&s.Event); err != nil {
 			return nil, err
 		}
 	}
@@ -225,14 +225,14 @@ func (t *runTurn) EndedChildren(open int) (ends []turn.ChildEnd, err error) {
 	return ends, err
 }
 
-// endOfFirstChanged returns the end of a child that the event e reports. That child's row must be the first in
-// t.step.Changed.
-func (t *runTurn) endOfFirstChanged(e *store.Event) ([]turn.ChildEnd, error) {
+// takeChildEnd returns the end of a child that the event e reports. That child's row must be the first in
+// t.pending.Changed.
+func (t *runTurn) takeChildEnd(e *store.Event) ([]turn.ChildEnd, error) {
 	var c record.Child
 	if err := e.Data.Decode(&c); err != nil {
 		return nil, fault.Permanent(err)
 	}
-	t.step.Changed[0].Child.Result = store.Object{} // The journal stores the result, so the row need not.
+	t.pending.Changed[0].Child.Result = store.Object{} // The journal stores the result, so the row need not.
 	return []turn.ChildEnd{childEnd(c)}, nil
 }
 

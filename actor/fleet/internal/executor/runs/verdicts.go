@@ -194,7 +194,7 @@ func (ex *executor) performTurn(c *invoke.Call, s *effects.Step, e turn.Event, b
 	t := &runTurn{
 		executor:      ex,
 		call:          c,
-		step:          s,
+		pending:       s,
 		begun:         begun,
 		storedEntries: e.Header.Entries,
 		hadTimer:      e.Header.Wake != 0,
@@ -211,7 +211,7 @@ func (ex *executor) performTurn(c *invoke.Call, s *effects.Step, e turn.Event, b
 	ex.currentTurn.Store(t)
 	defer ex.currentTurn.Store(nil)
 
-	err := ex.takeTurn(c.HandlerContext(), t.parts(), e)
+	err := ex.takeTurn(c.HandlerContext(), t.asTurn(), e)
 	switch {
 	case errors.Is(err, record.ErrOtherCode), errors.Is(err, record.ErrOtherVersion):
 		return fault.Mismatch(err)
@@ -221,7 +221,7 @@ func (ex *executor) performTurn(c *invoke.Call, s *effects.Step, e turn.Event, b
 		s.Commit.Replies = append(s.Commit.Replies, replies.CallHandled.To(&s.Event))
 	}
 	if err == nil {
-		ex.alsoTaken = s.Commit.Takes
+		ex.otherTakenSeqs = s.Commit.Takes
 	}
 	return err
 }
@@ -240,7 +240,7 @@ func (ex *executor) prepareCleanup(s *effects.Step, h runlog.Header, request *st
 	case lifecycle.KeepCompensating:
 		return false, nil
 	case lifecycle.ReplayEndsFirst:
-		if err := ex.replayEnds(); err != nil {
+		if err := ex.replayParkedResults(); err != nil {
 			return false, fault.Unreachable(err)
 		}
 	}
@@ -274,9 +274,9 @@ func (ex *executor) causeOf(e *store.InboxEntry) turn.Cause {
 	return turn.Messaged
 }
 
-// replayEnds replays the parked ends of children and the parked replies to calls. A cancelled run waits for those
+// replayParkedResults replays the parked ends of children and the parked replies to calls. A cancelled run waits for those
 // events, and would otherwise never end.
-func (ex *executor) replayEnds() error {
+func (ex *executor) replayParkedResults() error {
 	seqs, err := ex.inbox.Lasting(ex.ctx, func(e *store.InboxEntry) bool {
 		return e.Parked && (record.EndedChild(&e.Event) != "" || record.RepliedCall(&e.Event) != "")
 	})

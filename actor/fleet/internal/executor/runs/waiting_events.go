@@ -117,10 +117,10 @@ func (t *runTurn) eventsForFunction(rows []store.InboxEntry) (events []turn.Even
 		e := &rows[i]
 		isOurs := e.DefinitionID == ex.def.Name && e.ExecutionID == ex.id
 		cause := ex.causeOf(e)
-		isForOthers := ex.isForNewerCode(e) || ex.def.IsForNextRun(t.step.Commit.Execution, e)
+		isForOthers := ex.isForNewerCode(e) || ex.def.IsForNextRun(t.pending.Commit.Execution, e)
 		if isOurs && isAwaitedCause(cause) && !isForOthers {
 			// The arguments of Decide say that e is not the first event, and that no timers were just stopped.
-			switch ex.def.Decide(t.step.Commit.Execution, false, nil, e) {
+			switch ex.def.Decide(t.pending.Commit.Execution, false, nil, e) {
 			case lifecycle.Handle, lifecycle.Collect, lifecycle.Early: // Early lasts only until the turn's first commit.
 				events = append(events, turn.Event{Cause: cause, InboxEntry: e})
 			}
@@ -132,7 +132,7 @@ func (t *runTurn) eventsForFunction(rows []store.InboxEntry) (events []turn.Even
 // Take implements [turn.Inbox]. If e is a message that was sent as a call, the same commit tells its caller that it was
 // handled.
 func (t *runTurn) Take(e turn.Event) {
-	c := &t.step.Commit
+	c := &t.pending.Commit
 	c.Take(e.InboxEntry)
 	if record.IsCall(&e.Event) && e.Cause != turn.Asked {
 		t.executor.process.Answers.Store(true)
@@ -142,7 +142,7 @@ func (t *runTurn) Take(e turn.Event) {
 
 // EndedChild implements [turn.Children]. It returns nothing if the child's end is already known.
 func (t *runTurn) EndedChild(e turn.Event) ([]turn.ChildEnd, error) {
-	s := t.step
+	s := t.pending
 	if id := record.EndedChild(&e.Event); slices.ContainsFunc(s.Changed, func(row store.ChildRow) bool { return row.ID == id }) {
 		return nil, nil
 	}
@@ -153,5 +153,5 @@ func (t *runTurn) EndedChild(e turn.Event) ([]turn.ChildEnd, error) {
 	// ChildEnded has appended the child's row. Move it to the front, because effects.Step.Spawned takes the number of
 	// children from the last row.
 	s.Changed = slices.Insert(s.Changed[:last], 0, s.Changed[last])
-	return t.endOfFirstChanged(&e.Event)
+	return t.takeChildEnd(&e.Event)
 }

@@ -17,11 +17,11 @@ import (
 
 // ServesAnother implements [turn.Calls]. It reports whether a parent or a calling run waits for this run.
 func (t *runTurn) ServesAnother() bool {
-	x := t.step.Commit.Execution
+	x := t.pending.Commit.Execution
 	return x.ParentID != "" || len(record.CallingRuns(x)) > 0
 }
 
-func (t *runTurn) RunningChildren() int { return t.step.Running() }
+func (t *runTurn) RunningChildren() int { return t.pending.Running() }
 
 // Withdraw implements [turn.Calls]. The request is an urgent request to cancel, with a mark that limits it to one call.
 func (t *runTurn) Withdraw(call *runlog.Entry) error {
@@ -30,7 +30,7 @@ func (t *runTurn) Withdraw(call *runlog.Entry) error {
 	if previous, err := t.executor.process.HasPreviousRelease(t.executor.ctx, call.Definition); previous || err != nil {
 		return fault.Unreachable(err)
 	}
-	s := t.step
+	s := t.pending
 	s.SendUrgent(call.Definition, call.Child, record.CancelKind)
 	if s.Err != nil {
 		return s.Err
@@ -57,7 +57,7 @@ func (t *runTurn) DiscardUnserved(calls []*runlog.Entry) error {
 		targets[call.Definition] = append(targets[call.Definition], call.Child)
 		eventIDs[call.Event] = true
 	}
-	for _, row := range t.step.AllRunning() {
+	for _, row := range t.pending.AllRunning() {
 		// RootPath holds the child's definition. The child's start event is recognized by the child's Key, or by the
 		// child's id if it has no Key.
 		targets[row.Child.RootPath] = append(targets[row.Child.RootPath], row.ID)
@@ -78,7 +78,7 @@ func (t *runTurn) DiscardUnserved(calls []*runlog.Entry) error {
 		}
 		ids := slices.Compact(slices.Sorted(slices.Values(targets[definition])))
 		for some := range slices.Chunk(ids, executionsPerScan) {
-			if err := ex.discardUnbegun(definition, some, eventIDs); err != nil {
+			if err := ex.discardIfNotBegun(definition, some, eventIDs); err != nil {
 				return fault.Unreachable(err)
 			}
 		}
@@ -86,9 +86,9 @@ func (t *runTurn) DiscardUnserved(calls []*runlog.Entry) error {
 	return nil
 }
 
-// discardUnbegun discards the events in eventIDs that wait for the executions ids of a definition, unless they may have
+// discardIfNotBegun discards the events in eventIDs that wait for the executions ids of a definition, unless they may have
 // begun.
-func (ex *executor) discardUnbegun(definition string, ids []string, eventIDs map[string]bool) error {
+func (ex *executor) discardIfNotBegun(definition string, ids []string, eventIDs map[string]bool) error {
 	refs, err := lookup.OfMany{Store: ex.store.Sync(), Definition: definition, IDs: ids}.Find(ex.ctx)
 	if err != nil {
 		return err
@@ -102,12 +102,12 @@ func (ex *executor) discardUnbegun(definition string, ids []string, eventIDs map
 	if err != nil {
 		return err
 	}
-	return ex.task.Env.Control.DiscardIf(ex.ctx, sent, ex.isUnbegun)
+	return ex.task.Env.Control.DiscardIf(ex.ctx, sent, ex.hasNotBegun)
 }
 
-// isUnbegun reports whether e, a call or the start of a child, has certainly not begun, and can be discarded without a
+// hasNotBegun reports whether e, a call or the start of a child, has certainly not begun, and can be discarded without a
 // worker. x is the execution that e is for.
-func (ex *executor) isUnbegun(e *store.InboxEntry, x *store.Execution) bool {
+func (ex *executor) hasNotBegun(e *store.InboxEntry, x *store.Execution) bool {
 	u := lifecycle.Unserved{Event: e, Rules: ex.process.Rules(e.DefinitionID)}
 	if x.Version > 0 && x.DefinitionID == e.DefinitionID {
 		u.Callee = x

@@ -20,12 +20,13 @@ import (
 func (ex *executor) cancelChildrenEarly(e *store.InboxEntry) error {
 	x := ex.handlers.Stored
 	parent, _ := record.ParentOf(x)
-	// The arguments of Decide say that e is not the run's first event, and that no timers were just stopped.
-	isCancelled := ex.def.Decide(x, false, nil, e) == lifecycle.Cancel && record.Cancels(&e.Event, parent)
+	isCancelled := ex.verdictOn(x, e) == lifecycle.Cancel && record.Cancels(&e.Event, parent)
 	if !isCancelled || record.RunningChildren.Of(x) == 0 {
 		return nil
 	}
-	if h, begun, err := runlog.HeaderOf(x); err != nil || !begun || isClosing(h) {
+	h, begun, err := runlog.HeaderOf(x)
+	hasHeader := begun && err == nil
+	if !hasHeader || isClosing(h) {
 		return nil
 	}
 	s := effects.New(ex.ctx, ex.store.Sync(), x.Clone())
@@ -38,10 +39,11 @@ func (ex *executor) cancelChildrenEarly(e *store.InboxEntry) error {
 	if s.Err != nil || len(s.Commit.Sends) == 0 {
 		return nil // The turn will meet the same error, and handles it.
 	}
-	if _, err := ex.task.Commit(&s.Commit); !attempt.Refused(err) {
-		return fault.Unreachable(err)
+	_, err = ex.task.Commit(&s.Commit)
+	if attempt.Refused(err) {
+		return nil // The turn will cancel the children instead.
 	}
-	return nil
+	return fault.Unreachable(err)
 }
 
 // CancelChildren implements [turn.Children]. It skips the children that cancelChildrenEarly has already asked to end.

@@ -41,8 +41,9 @@ func Define(d *handlers.Definition, takeTurn turn.Handler) func(*invoke.Task) at
 	h := &handlers.Handler{Policy: d.Policy}
 	h.WritesWhileRunning.Store(true) // A turn commits before each step.
 	d.Handlers = map[string]*handlers.Handler{record.StartKind: h, record.CancelKind: h, lifecycle.AnyKind: h}
-	// Only a start event creates a run. Halt makes a parked event suspend the run, so that no later event overtakes it.
-	d.Workflow, d.Halt, d.CreatedBy = true, true, []string{record.StartKind}
+	d.Workflow = true
+	d.Halt = true // A parked event suspends the run, so that no later event overtakes it.
+	d.CreatedBy = []string{record.StartKind}
 	sawEarlyMessage := new(atomic.Bool)
 	return func(task *invoke.Task) attempt.Executor {
 		ex := &executor{
@@ -131,7 +132,8 @@ func (ex *executor) Handle(events []*store.InboxEntry) attempt.Outcome {
 	if ex.cleanupPending {
 		out.Ending = sched.Closing
 	}
-	if out.Err != nil && out.Handled == 0 && !fault.IsUnreachable(out.Err) {
+	firstEventFailed := out.Err != nil && out.Handled == 0
+	if firstEventFailed && !fault.IsUnreachable(out.Err) {
 		out.Err = ex.recoverFromRefusal(out.Err)
 	}
 	return out
@@ -142,18 +144,19 @@ func (ex *executor) Persist(write func() error) error { return ex.task.Persist(w
 
 func (ex *executor) Submit() { ex.handlers.Submit() }
 
-// Commit waits for the turn's last commit, and returns the names of the timers that it stopped and the ids of the
-// events that it sent: see [handlers.Executor.Commit]. If the commit is refused or conflicts, Commit stores the
-// outcomes of its steps separately, so that those steps do not run again.
-func (ex *executor) Commit() (stopped, set []string, err error) {
-	if stopped, set, err = ex.handlers.Commit(); attempt.Refused(err) {
+// Commit waits for the turn's last commit: see [handlers.Executor.Commit]. If the commit is refused or conflicts,
+// Commit stores the outcomes of its steps separately, so that those steps do not run again.
+func (ex *executor) Commit() (stoppedTimers, sentEventIDs []string, err error) {
+	stoppedTimers, sentEventIDs, err = ex.handlers.Commit()
+	switch {
+	case attempt.Refused(err):
 		err = ex.recoverFromRefusal(err)
-	} else if errors.Is(err, store.ErrConflict) {
-		ex.rescueOutcomes(nil)
-	} else if err == nil && len(ex.otherTakenSeqs) > 0 {
+	case errors.Is(err, store.ErrConflict):
+		ex.rescueOutcomes()
+	case err == nil && len(ex.otherTakenSeqs) > 0:
 		ex.host.EventsConsumed(ex.otherTakenSeqs) // The attempt reports only the task's own events as gone.
 	}
-	return stopped, set, err
+	return stoppedTimers, sentEventIDs, err
 }
 
 // Cache returns the state for the run's next task. It returns nothing for a run whose timer is more than a minute away.
@@ -161,14 +164,20 @@ func (ex *executor) Commit() (stopped, set []string, err error) {
 // that package flow keeps in memory.
 func (ex *executor) Cache() sched.Cache {
 	c := ex.handlers.Cache()
-	if c.State != nil {
-		// Stamp is set if package flow keeps the run in memory. Wake is when the run's timer is due, or 0 without a
-		// timer.
-		if h, _, _ := runlog.HeaderOf(c.State); h.Stamp == "" && h.Wake > time.Now().Add(time.Minute).UnixMicro() {
-			return sched.Cache{}
-		}
+	if c.State == nil {
+		return c
+	}
+	h, _, _ := runlog.HeaderOf(c.State)
+	isKeptInMemory := h.Stamp != ""
+	if !isKeptInMemory && hasDistantTimer(h) {
+		return sched.Cache{}
 	}
 	return c
+}
+
+// hasDistantTimer reports whether the run has a timer that is due in more than a minute.
+func hasDistantTimer(h runlog.Header) bool {
+	return h.Wake > time.Now().Add(time.Minute).UnixMicro()
 }
 
 var errTurnNotStarted = errors.New("the turn has not begun")
@@ -184,27 +193,45 @@ func (ex *executor) CancelIfEnded() error {
 	x, err := ex.store.Load(ex.ctx, ex.id).Await(ex.ctx)
 	// The turn of a reused id may begin while the previous run is still stored as finished. So a finished row means
 	// that somebody has ended this run only if its version has changed.
-	if err == nil && x.Status.Finished() && x.Version != current.version {
+	wasEndedByOther := err == nil && x.Status.Finished() && x.Version != current.version
+	if wasEndedByOther {
 		ex.task.Cancel()
 		return nil
-	} else if errors.Is(err, store.ErrNotFound) {
+	}
+	if errors.Is(err, store.ErrNotFound) {
 		err = ex.handlers.InterruptDeleted()
 	}
 	if err != nil {
 		return err
 	}
+	return current.interruptIfNeeded(x)
+}
+
+// interruptIfNeeded interrupts the turn if a request to cancel is waiting, or if the run was suspended and has been
+// resumed. It also passes on an operator's request to give up hung steps. stored is the run as it was just read from
+// the database, or nil if there is none.
+func (t *runTurn) interruptIfNeeded(stored *store.Execution) error {
 	hasCancelRequest := false
-	_, err = ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) bool {
-		current.hungSteps.giveUpIfRequested(e)
-		hasCancelRequest = hasCancelRequest || lifecycle.InterruptsTurn(e, current.call.Event, current.parent)
-		return false
+	err := t.executor.visitLasting(func(e *store.InboxEntry) {
+		t.hungSteps.giveUpIfRequested(e)
+		hasCancelRequest = hasCancelRequest || lifecycle.InterruptsTurn(e, t.call.Event, t.parent)
 	})
-	wasResumed := current.maybeSuspended.Load() && x != nil && x.Status != store.StatusSuspended
+	isActive := stored != nil && stored.Status != store.StatusSuspended
+	wasResumed := t.maybeSuspended.Load() && isActive
 	if hasCancelRequest {
-		current.cancelRequested.Store(true)
+		t.cancelRequested.Store(true)
 	}
 	if hasCancelRequest || wasResumed {
-		current.interruptOnce.Do(func() { close(current.interrupted) })
+		t.interruptOnce.Do(func() { close(t.interrupted) })
 	}
+	return err
+}
+
+// visitLasting calls visit for each of the run's events that is parked, delayed or urgent.
+func (ex *executor) visitLasting(visit func(*store.InboxEntry)) error {
+	_, err := ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) (isFound bool) {
+		visit(e)
+		return false
+	})
 	return err
 }

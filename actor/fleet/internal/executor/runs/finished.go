@@ -42,7 +42,8 @@ func (ex *executor) isLateMessage(e *store.InboxEntry) bool {
 // the run has stored too many such messages, it returns an error that parks e.
 func (ex *executor) storeLateMessage(e *store.InboxEntry) error {
 	s := ex.handlers.NewStep(e)
-	x, value := s.Commit.Execution, json.RawMessage(record.Unpack(e.Event.Data))
+	x := s.Commit.Execution
+	value := json.RawMessage(record.Unpack(e.Event.Data))
 	h, _, err := runlog.HeaderOf(x)
 	if err != nil {
 		return fault.Permanent(err)
@@ -54,15 +55,29 @@ func (ex *executor) storeLateMessage(e *store.InboxEntry) error {
 	if err := ex.handlers.ApplyVerdict(lifecycle.Stray, e); err != nil {
 		return err
 	}
-	arrived := min(time.Now().UnixMicro(), max(e.Event.CreatedTime.UnixMicro(), e.At.UnixMicro()))
-	message := &runlog.Entry{Place: h.Entries, Kind: runlog.Message, State: runlog.Waiting, Name: e.Event.Kind, Event: e.Event.ID, Value: value, Began: arrived}
+	message := &runlog.Entry{
+		Place: h.Entries,
+		Kind:  runlog.Message,
+		State: runlog.Waiting,
+		Name:  e.Event.Kind,
+		Event: e.Event.ID,
+		Value: value,
+		Began: arrivalMicros(e),
+	}
 	h.Entries++
 	h.Position = record.PositionIn(x)
 	if h.Mail == runlog.MailNone {
 		h.Mail = runlog.MailKept
 	}
-	s.Check(fault.Permanent(runlog.Write(ex.store.Sync(), &s.Commit, h, []*runlog.Entry{message}, nil)))
+	s.Check(fault.Permanent(runlog.Write(ex.store.Sync(), &s.Commit, h, []*runlog.Entry{message}, noRequiredEvent)))
 	return ex.handlers.AddStep(s)
+}
+
+// arrivalMicros returns when the message e arrived, in Unix microseconds: when it was sent, or when it became due if
+// that is later. The result is never in the future.
+func arrivalMicros(e *store.InboxEntry) int64 {
+	sentOrDue := max(e.Event.CreatedTime.UnixMicro(), e.At.UnixMicro())
+	return min(time.Now().UnixMicro(), sentOrDue)
 }
 
 // replyWithOutcome answers a call that would start a run which has already finished. The reply is that run's outcome.
@@ -76,10 +91,15 @@ func (ex *executor) replyWithOutcome(e *store.InboxEntry) error {
 	// A retry of the run finds the reply's row by its expiry, so use the precision with which that is stored.
 	expires := record.ReplyExpiry(&e.Event).Truncate(time.Millisecond)
 	reply := store.Reply{CallID: record.CallID(&e.Event), Expires: expires, Data: data}
-	ex.handlers.PendingCommit().Replies = append(ex.handlers.PendingCommit().Replies, reply)
-	// If the reply reports a failure, the run remembers it for a later retry. Only that needs a commit.
-	// The reply to a calling workflow run is never remembered. NoteTold is false if it has added nothing to x.
-	if _, byRun := record.CallingRunOf(&e.Event); byRun || !record.NoteTold(x, []store.Reply{reply}) {
+	commit := ex.handlers.PendingCommit()
+	commit.Replies = append(commit.Replies, reply)
+	// If the reply reports a failure, the run remembers it for a later retry, unless the caller is another run. Only
+	// that change needs the run to be stored.
+	if _, isCalledByRun := record.CallingRunOf(&e.Event); isCalledByRun {
+		return nil
+	}
+	hasChanged := record.NoteTold(x, []store.Reply{reply})
+	if !hasChanged {
 		return nil
 	}
 	record.KeepAsItIs(x)

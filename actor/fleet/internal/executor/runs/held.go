@@ -25,22 +25,23 @@ func (t *runTurn) Hold(e turn.Event, until time.Time) {
 // Held implements [turn.Questions]. It finds the held questions in the inbox, and reads them in groups of
 // eventsPerRead.
 func (t *runTurn) Held(after time.Time, each func([]turn.Event) error) error {
-	seqs, err := t.executor.inbox.Lasting(t.executor.ctx, func(e *store.InboxEntry) bool {
-		isHeld := !e.Parked && e.At.After(after) && !record.HeldUntil(&e.Event).IsZero()
-		return isHeld && !t.executor.isForNewerCode(e)
+	ex := t.executor
+	seqs, err := ex.inbox.Lasting(ex.ctx, func(e *store.InboxEntry) bool {
+		isDueLater := !e.Parked && e.At.After(after)
+		return isDueLater && wasHeld(e) && !ex.isForNewerCode(e)
 	})
 	if err != nil {
 		return fault.Unreachable(err)
 	}
 	for len(seqs) > 0 {
 		n := min(len(seqs), eventsPerRead)
-		rows, _, err := t.readUnseen(seqs[:n], false)
+		rows, _, err := t.readUnseen(seqs[:n], unparkedEvents)
 		if err != nil {
 			return fault.Unreachable(err)
 		}
 		var events []turn.Event
 		for i := range rows {
-			if rows[i].DefinitionID == t.executor.def.Name && rows[i].ExecutionID == t.executor.id {
+			if ex.isForThisRun(&rows[i]) {
 				events = append(events, turn.Event{Cause: turn.Asked, InboxEntry: &rows[i]})
 			}
 		}
@@ -52,16 +53,21 @@ func (t *runTurn) Held(after time.Time, each func([]turn.Event) error) error {
 	return nil
 }
 
+// wasHeld reports whether e is a copy of a question that [record.Hold] has made.
+func wasHeld(e *store.InboxEntry) bool { return !record.HeldUntil(&e.Event).IsZero() }
+
 // overtakesHeld reports whether the question e might be answered before earlier questions that are held until a step's
 // backoff ends. The inbox puts e first if it is due before they are, however late it is handled. If the backoff is over
 // by then, e's turn runs the step, and can answer e first.
 func overtakesHeld(h runlog.Header, e *store.InboxEntry) bool {
 	const timeToReachStep = time.Second // a generous estimate of how long a turn takes to get to its step
-	until, wake := time.UnixMicro(h.HeldUntil), time.UnixMicro(h.Wake)
-	areHeldForTimer := h.HeldUntil != 0 && until.Sub(wake).Abs() < time.Millisecond
-	isBegun := e.Replayed || h.Holding == e.Event.ID
-	mayEndBackoff := e.At.Before(until) && time.Until(until) < timeToReachStep
-	return areHeldForTimer && !isBegun && mayEndBackoff
+	hasHeldQuestions := h.HeldUntil != 0
+	heldUntil, timerDue := time.UnixMicro(h.HeldUntil), time.UnixMicro(h.Wake)
+	areHeldForTimer := hasHeldQuestions && heldUntil.Sub(timerDue).Abs() < time.Millisecond
+	hadTurnBefore := e.Replayed || h.Holding == e.Event.ID
+	isAheadInInbox := e.At.Before(heldUntil)
+	mayEndBackoff := isAheadInInbox && time.Until(heldUntil) < timeToReachStep
+	return areHeldForTimer && !hadTurnBefore && mayEndBackoff
 }
 
 // holdBehindOthers holds the question e until the other held questions are due, instead of giving the run a turn. That
@@ -89,7 +95,11 @@ func (ex *executor) isForNewerCode(e *store.InboxEntry) bool {
 // delegationHasExpired reports whether e is delegated, and other programs have had delegationPeriod to take it since it
 // was sent or last held.
 func delegationHasExpired(e *store.InboxEntry) bool {
-	return e.Passed && time.Since(e.Event.CreatedTime) > delegationPeriod && time.Since(record.HeldUntil(&e.Event)) > delegationPeriod
+	if isDelegated := e.Passed; !isDelegated {
+		return false
+	}
+	return time.Since(e.Event.CreatedTime) > delegationPeriod &&
+		time.Since(record.HeldUntil(&e.Event)) > delegationPeriod
 }
 
 // newMarkerPeriod is how long a marker counts as new in [executor.Declines]. It is well above the time between two
@@ -120,8 +130,7 @@ func leaveToNewerCode(s *effects.Step, h runlog.Header, e *store.InboxEntry) err
 	until := time.Now().Add(delegationPause).Truncate(time.Millisecond)
 	s.Commit.Sends = append(s.Commit.Sends, record.Hold(*e, until))
 	h.HeldUntil = max(h.HeldUntil, until.UnixMicro())
-	// A copy of the run that is kept in memory has the old header. Clearing the stamp invalidates that copy.
-	h.Stamp = ""
+	invalidateCopyInMemory(&h)
 	// The run has not moved, so its current position is recorded again for the new commit.
 	record.Stand(x, record.PositionIn(x))
 	return fault.Permanent(record.SetRunHeader(x, h))

@@ -13,21 +13,24 @@ import (
 // ignored. The start is not refused, because a correct program may repeat a start with the current time in its input.
 func (ex *executor) warnOfIgnoredInput(e *store.InboxEntry) {
 	x := ex.handlers.PendingCommit().Execution
-	if e.Event.Kind != record.StartKind || x.DefinitionID != ex.def.Name || record.IsWithdrawn(x, e) {
+	isStartOfThisWorkflow := e.Event.Kind == record.StartKind && x.DefinitionID == ex.def.Name
+	if !isStartOfThisWorkflow || record.IsWithdrawn(x, e) {
 		return
 	}
 	h, begun, err := runlog.HeaderOf(x)
-	// If h.Start names e, then e has started this run itself, and is only being delivered again.
-	if !begun || err != nil || h.Start == e.Event.ID {
+	hasHeader := begun && err == nil
+	isRedelivered := h.Start == e.Event.ID // e has started this run itself.
+	if !hasHeader || isRedelivered {
 		return
 	}
 	// The journal's first entry is the run's start, from which the digest of its input comes.
-	first, err := runlog.Read(ex.ctx, ex.store.Sync(), x, 1)
+	const entriesToRead = 1
+	entries, err := runlog.Read(ex.ctx, ex.store.Sync(), x, entriesToRead)
 	if err != nil { // A warning is not worth delaying the event.
 		return
 	}
 	input := json.RawMessage(record.Unpack(e.Event.Data))
-	if runlog.StartDigest(first[0]) != runlog.InputDigest(input) {
+	if runlog.StartDigest(entries[0]) != runlog.InputDigest(input) {
 		ex.task.Env.Drops.Add(ex.log, e, invoke.IgnoredInput)
 	}
 }

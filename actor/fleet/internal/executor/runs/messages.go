@@ -21,18 +21,25 @@ var errNotBegun = fmt.Errorf("%w; it gets the message after %q was sent", record
 // Early implements [turn.Inbox]. It returns the next group of messages that were parked because they arrived before the
 // run's start.
 func (t *runTurn) Early() ([]turn.Event, error) {
-	seqs, err := t.executor.inbox.Lasting(t.executor.ctx, func(e *store.InboxEntry) bool {
-		return e.Parked && record.ReasonIn(e.Error) == record.NotStarted && t.executor.causeOf(e) == turn.Messaged
+	ex := t.executor
+	seqs, err := ex.inbox.Lasting(ex.ctx, func(e *store.InboxEntry) bool {
+		cameBeforeStart := e.Parked && record.ReasonIn(e.Error) == record.NotStarted
+		return cameBeforeStart && ex.causeOf(e) == turn.Messaged
 	})
-	for more := true; more && err == nil; {
+	if err != nil {
+		return nil, fault.Unreachable(err)
+	}
+	for more := true; more; {
 		var rows []store.InboxEntry
-		// The last argument selects parked events. readUnseen overwrites its slice, so it gets a clone.
-		rows, more, err = t.readUnseen(slices.Clone(seqs), true)
+		rows, more, err = t.readUnseen(slices.Clone(seqs), parkedEvents) // readUnseen overwrites its slice.
+		if err != nil {
+			return nil, fault.Unreachable(err)
+		}
 		if events := t.eventsForFunction(rows); len(events) > 0 {
 			return events, nil
 		}
 	}
-	return nil, fault.Unreachable(err)
+	return nil, nil
 }
 
 // Overtakes implements [turn.Inbox]. It reports whether receiving e would overtake an earlier message of the same name,
@@ -55,7 +62,8 @@ func (t *runTurn) Return(message *runlog.Entry) {
 	t.pending.Check(fault.Permanent(err))
 	// The event is urgent, so that it is handled before the start of another run with this id.
 	send := store.Send{DefinitionID: t.executor.def.Name, ExecutionID: t.executor.id, At: inboxrow.UrgentAt}
-	send.Event = store.Event{ID: message.Event, Kind: message.Name, Data: data, CreatedTime: time.UnixMicro(message.Began).UTC()}
+	arrived := time.UnixMicro(message.Began).UTC()
+	send.Event = store.Event{ID: message.Event, Kind: message.Name, Data: data, CreatedTime: arrived}
 	if t.executor.process.Questions.Has(t.executor.def.Name, message.Name) {
 		record.MarkQuestion(&send.Event)
 	}
@@ -68,34 +76,40 @@ func (t *runTurn) Stray(message *runlog.Entry) (returned bool) {
 	ex := t.executor
 	if ex.def.ParkStrays {
 		t.Return(message)
-	} else {
-		event := store.Event{ID: message.Event, Kind: message.Name}
-		ex.task.Env.Drops.Add(ex.log, &store.InboxEntry{Send: store.Send{DefinitionID: ex.def.Name, ExecutionID: ex.id, Event: event}}, invoke.Stray)
+		return true
 	}
-	return ex.def.ParkStrays
+	event := store.Event{ID: message.Event, Kind: message.Name}
+	dropped := &store.InboxEntry{Send: store.Send{DefinitionID: ex.def.Name, ExecutionID: ex.id, Event: event}}
+	ex.task.Env.Drops.Add(ex.log, dropped, invoke.Stray)
+	return false
 }
 
 // reportUnreadMessages treats the messages that a terminated run had stored but not received as strays. A run normally
 // does that in its last turn, but Terminate ends it without one.
 func (ex *executor) reportUnreadMessages(wake *store.InboxEntry) error {
-	h, begun, _ := runlog.HeaderOf(ex.handlers.PendingCommit().Execution)
-	if !begun || h.Mail == runlog.MailNone || ex.handlers.PendingCommit().Execution.Outcome != record.Terminated {
+	x := ex.handlers.PendingCommit().Execution
+	h, begun, _ := runlog.HeaderOf(x)
+	mayHaveMessages := begun && h.Mail != runlog.MailNone
+	if !mayHaveMessages || x.Outcome != record.Terminated {
 		return nil
 	}
 	s := ex.handlers.NewStep(wake)
-	current := &runTurn{executor: ex, pending: s}
-	entries, err := current.Read(h.Entries)
+	t := &runTurn{executor: ex, pending: s} // No turn is taken. Only the methods Read and Stray are needed.
+	entries, err := t.Read(h.Entries)
 	// Other errors are ignored, because an unreadable journal must not keep callers and children from being told of the
 	// end.
 	if fault.IsUnreachable(err) {
 		return err
 	}
-	entries = slices.DeleteFunc(entries, func(e *runlog.Entry) bool { return e.Kind != runlog.Message || !e.Open() })
-	if len(entries) == 0 {
+	unread := slices.DeleteFunc(entries, func(e *runlog.Entry) bool {
+		isUnreadMessage := e.Kind == runlog.Message && e.Open()
+		return !isUnreadMessage
+	})
+	if len(unread) == 0 {
 		return nil
 	}
-	for _, e := range entries {
-		current.Stray(e)
+	for _, message := range unread {
+		t.Stray(message)
 	}
 	h.Mail = runlog.MailNone // Another wake event must not report them again.
 	s.Check(record.SetRunHeader(s.Commit.Execution, h))

@@ -37,11 +37,10 @@ func (t *runTurn) releaseNextRun() error {
 		return nil
 	}
 	var events []store.InboxEntry
-	_, err := t.executor.inbox.FindLasting(t.executor.ctx, func(e *store.InboxEntry) bool {
+	err := t.executor.visitLasting(func(e *store.InboxEntry) {
 		if !e.Parked && record.IsPutOff(&e.Event) {
 			events = append(events, *e)
 		}
-		return false
 	})
 	if err != nil {
 		return fault.Unreachable(err)

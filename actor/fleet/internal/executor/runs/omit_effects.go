@@ -26,8 +26,8 @@ func (ex *executor) omitEffects(refusal error) error {
 	if !begun || err != nil {
 		return refusal
 	}
-	// Clearing the stamp invalidates any copy of the run that is kept in memory with the old header.
-	h.Omits, h.Stamp = ex.omittable.effects, ""
+	h.Omits = ex.omittable.effects
+	invalidateCopyInMemory(&h)
 	s := effects.New(ex.ctx, ex.store.Sync(), x)
 	s.Check(record.SetRunHeader(x, h))
 	record.KeepAsItIs(x)
@@ -36,12 +36,15 @@ func (ex *executor) omitEffects(refusal error) error {
 	if s.Err != nil {
 		return refusal
 	}
-	if _, err := ex.store.Commit(ex.ctx, &s.Commit).Await(ex.ctx); attempt.Refused(err) {
+	_, err = ex.store.Commit(ex.ctx, &s.Commit).Await(ex.ctx)
+	if attempt.Refused(err) {
 		return refusal
-	} else if err != nil {
+	}
+	if err != nil {
 		return fault.Unreachable(err)
 	}
-	ex.log.Warn("flow: a cancelled run goes on without SQL that the database refuses", "definition", ex.def.Name, "execution", ex.id, "error", refusal)
+	ex.log.Warn("flow: a cancelled run goes on without SQL that the database refuses",
+		"definition", ex.def.Name, "execution", ex.id, "error", refusal)
 	// A conflict does not count as a failed attempt.
 	return fault.Unreachable(fmt.Errorf("the run leaves out its SQL: %w", store.ErrConflict))
 }

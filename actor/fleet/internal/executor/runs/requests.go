@@ -54,7 +54,8 @@ func (t *runTurn) packOrFailTurn(input json.RawMessage) store.Object {
 func (t *runTurn) Spawn(key string, to effects.Address, input json.RawMessage) (id string, err error) {
 	// Derive the ids from key, and not from the turn's event. If that event is handled again after a Save, it may spawn
 	// other children.
-	defer t.pending.Keyed(key)()
+	restoreIDs := t.pending.Keyed(key)
+	defer restoreIDs()
 	if to.ID == "" {
 		return t.pending.Spawn(to.Definition, t.packOrFailTurn(input)), nil
 	}
@@ -72,9 +73,11 @@ func (t *runTurn) CancelChild(id string) {
 
 // Call implements [turn.Calls]. It adds the call to the next commit, and returns the id of its event.
 func (t *runTurn) Call(key string, to effects.Address, input json.RawMessage, mayAsk bool) string {
-	defer t.pending.Keyed(key)()
+	restoreIDs := t.pending.Keyed(key)
+	defer restoreIDs()
 	id := t.pending.Call(to.Definition, to.ID, to.Kind, t.packOrFailTurn(input))
-	if id != "" && mayAsk {
+	wasAdded := id != ""
+	if wasAdded && mayAsk {
 		sends := t.pending.Commit.Sends
 		record.MarkQuestion(&sends[len(sends)-1].Event)
 	}
@@ -107,11 +110,12 @@ func (t *runTurn) Answer(e turn.Event, value json.RawMessage) error {
 // into the next commit.
 func (t *runTurn) Reject(e turn.Event, why error) error {
 	rejection := t.executor.process.Rejected(why)
-	if rejection == nil || !record.IsCall(&e.Event) {
+	isRejection := rejection != nil
+	if !isRejection || !record.IsCall(&e.Event) {
 		return refusedQuestionError(why)
 	}
 	r, err := replies.Rejection(&e.Event, rejection.Storable(), why)
-	if e.Seq == t.call.Event.Seq {
+	if isOwnEvent := e.Seq == t.call.Event.Seq; isOwnEvent {
 		t.finalReplies = append(t.finalReplies, r)
 	} else {
 		replies.Add(&t.pending.Commit, &e.Event, r)

@@ -3,9 +3,7 @@ package runs
 import (
 	"errors"
 	"slices"
-	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/format/runlog"
 	"github.com/quorate/quorate/store"
 )
@@ -28,23 +26,23 @@ func keepOnlyOutcomes(entries []*runlog.Entry) []*runlog.Entry {
 // running and the commit was refused. After a conflict, a running run has been resumed or has moved on without this
 // turn.
 func (t *runTurn) Rescue(why error, changed []*runlog.Entry) (mayFinish bool) {
-	// Stop the handler's timeout, by moving it to the last possible time, because the store has a time limit of its own
-	// for these requests. Extend restarts it.
-	t.call.ExpireAfter(time.Until(record.LastDue))
-	defer func() { t.Extend(time.Now()) }()
+	t.stopTimeout() // The store has a time limit of its own for these requests.
+	defer t.restartTimeout()
 	isConflict := errors.Is(why, store.ErrConflict)
 	// Set this before the run is read. Otherwise CancelIfEnded could miss a Resume that comes just after the read.
 	t.maybeSuspended.Store(isConflict)
-	status := t.executor.rescueOutcomes(changed)
-	return status == store.StatusSuspended || status == store.StatusRunning && !isConflict
+	status := t.executor.rescueOutcomes(changed...)
+	isRunningAfterRefusal := status == store.StatusRunning && !isConflict
+	return status == store.StatusSuspended || isRunningAfterRefusal
 }
 
 // rescueOutcomes stores the outcomes of steps from the failed commit and from changed, and returns the run's status. It
 // returns "" if they could not be stored, and the steps then run again.
-func (ex *executor) rescueOutcomes(changed []*runlog.Entry) store.Status {
+func (ex *executor) rescueOutcomes(changed ...*runlog.Entry) store.Status {
 	outcomes := keepOnlyOutcomes(append(ex.unsavedEntries, changed...))
 	ex.unsavedEntries = nil
-	for range 3 { // An operator may change the run again meanwhile.
+	const maxTries = 3 // An operator may change the run again meanwhile.
+	for range maxTries {
 		if !ex.host.IsSoleHandler() { // A commit would make the new owner's turn conflict.
 			break
 		}
@@ -52,9 +50,11 @@ func (ex *executor) rescueOutcomes(changed []*runlog.Entry) store.Status {
 		if err != nil || x.Status.Finished() {
 			break
 		}
-		if err := ex.storeMatchingOutcomes(x, outcomes); err == nil {
+		err = ex.storeMatchingOutcomes(x, outcomes)
+		if err == nil {
 			return x.Status
-		} else if !errors.Is(err, store.ErrConflict) {
+		}
+		if !errors.Is(err, store.ErrConflict) {
 			break
 		}
 	}
@@ -71,22 +71,27 @@ func (ex *executor) storeMatchingOutcomes(x *store.Execution, outcomes []*runlog
 		return err
 	}
 	stored, err := runlog.Read(ex.ctx, ex.store.Sync(), x, h.Entries)
-	outcomes = slices.DeleteFunc(slices.Clone(outcomes), func(e *runlog.Entry) bool {
-		if e.Place >= len(stored) {
-			return true
-		}
-		before := stored[e.Place]
-		// Attempts counts the attempts that have ended, so the outcome counts one more than the running entry.
-		isSameAttempt := before.Name == e.Name && before.State == runlog.Running && before.Attempts+1 == e.Attempts
-		return !isSameAttempt
-	})
 	if err != nil {
 		return err
 	}
+	outcomes = slices.DeleteFunc(slices.Clone(outcomes), func(e *runlog.Entry) bool {
+		return !endsRunningAttempt(e, stored)
+	})
 	// Clock is the time that the workflow's function read after it received the outcome. What the function did then is
 	// not stored, so Clock is cleared, and the next turn reads the clock again.
 	for _, e := range outcomes {
 		e.Clock = 0
 	}
 	return ex.storeOutcomes(x, outcomes)
+}
+
+// endsRunningAttempt reports whether outcome belongs to an attempt that journal shows as running.
+func endsRunningAttempt(outcome *runlog.Entry, journal []*runlog.Entry) bool {
+	if outcome.Place >= len(journal) {
+		return false
+	}
+	stored := journal[outcome.Place]
+	isSameRunningStep := stored.Name == outcome.Name && stored.State == runlog.Running
+	// Attempts counts the attempts that have ended, so the outcome counts one more than the running entry.
+	return isSameRunningStep && stored.Attempts+1 == outcome.Attempts
 }

@@ -21,7 +21,8 @@ func IfReplicated(ctx context.Context, p *process.Process, x *store.Execution) (
 		return x, nil
 	}
 	replicated, err := s.Load(enginectx.Replicated.Mark(ctx), x.ID)
-	if errors.Is(err, store.ErrNotFound) || err == nil && replicated.Version != x.Version {
+	hasChanged := err == nil && replicated.Version != x.Version
+	if hasChanged || errors.Is(err, store.ErrNotFound) {
 		return nil, nil
 	}
 	return replicated, err
@@ -37,11 +38,18 @@ func UnlessResuming(ctx context.Context, p *process.Process, x *store.Execution)
 			isUrgentCancel := e.Event.Kind == record.CancelKind && lifecycle.IsUrgent(e)
 			return !e.Parked && (record.IsHaltedBy(x, e) || isUrgentCancel)
 		}
-	} else if h, _, _ := runlog.HeaderOf(x); h.RetryFrom == "" {
+	} else if !canBeRetried(x) {
 		return x, nil
 	}
-	if request, err := p.EventsOf(x.DefinitionID, x.ID).FindLasting(ctx, resumes); request != nil || err != nil {
+	request, err := p.EventsOf(x.DefinitionID, x.ID).FindLasting(ctx, resumes)
+	if request != nil || err != nil {
 		return nil, err
 	}
 	return p.LoadOf(ctx, x.DefinitionID, x.ID) // Such an event may have been handled since x was read.
+}
+
+// canBeRetried reports whether the failed run x has a step from which a retry could continue.
+func canBeRetried(x *store.Execution) bool {
+	h, _, _ := runlog.HeaderOf(x)
+	return h.RetryFrom != ""
 }

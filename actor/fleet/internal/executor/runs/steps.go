@@ -24,18 +24,24 @@ import (
 // Attempt implements [turn.Steps]. The attempt collects its effects in a separate effects.Step, because it runs on
 // another goroutine and may fail.
 func (t *runTurn) Attempt(name, key string, nth int) turn.Attempt {
-	s, call, around := t.pending.Aside(key), t.call, t.executor.def.AroundSteps
+	s := t.pending.Aside(key)
+	call, middleware := t.call, t.executor.def.AroundSteps
 	return func(ctx context.Context, do func(context.Context, string) (json.RawMessage, error)) (json.RawMessage, *store.Commit, error) {
 		var value json.RawMessage
-		err := call.RunStep(ctx, around, name, nth, s, func(ctx context.Context, _ *effects.Step) (err error) {
+		err := call.RunStep(ctx, middleware, name, nth, s, func(ctx context.Context, _ *effects.Step) (err error) {
 			value, err = do(ctx, key)
 			return err
 		})
-		if err != nil || !s.HasSQL && len(s.Commit.Sends)+len(s.Commit.Labels) == 0 {
+		if err != nil || !hasEffects(s) {
 			return value, nil, err
 		}
 		return value, &s.Commit, nil
 	}
+}
+
+// hasEffects reports whether the code that s belongs to has requested any statements, events or labels.
+func hasEffects(s *effects.Step) bool {
+	return s.HasSQL || len(s.Commit.Sends) > 0 || len(s.Commit.Labels) > 0
 }
 
 // MayAttach implements [turn.Steps]. One commit can hold the session SQL of only one step.
@@ -50,7 +56,10 @@ func (t *runTurn) HasSQLOfStep() bool { return t.hasSQLOfStep }
 // its own.
 func (t *runTurn) hasSessionSQL(c *store.Commit) bool {
 	s := hidden.Of(t.executor.store.Sync())
-	return s.HasSessionSQL(c) || t.executor.def.OwnTransaction && s.Contents(c).HasStatements
+	if s.HasSessionSQL(c) {
+		return true
+	}
+	return t.executor.def.OwnTransaction && s.Contents(c).HasStatements
 }
 
 // Attach implements [turn.Steps]. It adds the step's effects to the next commit, and remembers them in case that commit
@@ -74,10 +83,13 @@ func (ex *executor) outcomesCommit(x *store.Execution, outcomes ...*runlog.Entry
 	}
 	// The stored header already counts these entries, because each step's start was committed before the step ran.
 	h, _, err := runlog.HeaderOf(x)
-	// Clearing the stamp invalidates any copy of the run that is kept in memory, so the next turn reads the journal.
-	h.Stamp = ""
-	return c, cmp.Or(err, runlog.Write(ex.store.Sync(), c, h, outcomes, nil))
+	invalidateCopyInMemory(&h)
+	return c, cmp.Or(err, runlog.Write(ex.store.Sync(), c, h, outcomes, noRequiredEvent))
 }
+
+// invalidateCopyInMemory changes h so that, once it is stored, the next turn reads the journal instead of continuing a
+// copy of the run that package flow has kept in memory. Such a copy is valid only while the header has its stamp.
+func invalidateCopyInMemory(h *runlog.Header) { h.Stamp = "" }
 
 // recoverFromRefusal is called when a turn has failed or its commit was refused. It stores the outcomes of the turn's
 // steps separately, so that they do not run again, and returns the error for the turn's event. That is refusal, unless
@@ -85,7 +97,9 @@ func (ex *executor) outcomesCommit(x *store.Execution, outcomes ...*runlog.Entry
 func (ex *executor) recoverFromRefusal(refusal error) error {
 	outcomes := keepOnlyOutcomes(ex.unsavedEntries)
 	ex.unsavedEntries = nil
-	switch err := ex.storeOutcomes(ex.handlers.Stored, outcomes); {
+	err := ex.storeOutcomes(ex.handlers.Stored, outcomes)
+	canOmitEffects := ex.omittable.effects != runlog.NoEffects
+	switch {
 	case fault.IsUnreachable(err):
 		return err
 	// A step's effects were refused, and the run is to be parked for that.
@@ -96,7 +110,7 @@ func (ex *executor) recoverFromRefusal(refusal error) error {
 	case ex.committedEffectsAlone && err == nil:
 		return fault.Unreachable(store.ErrConflict)
 	// The run is cancelled, and can end without the refused SQL.
-	case ex.omittable.effects != runlog.NoEffects && attempt.Refused(refusal):
+	case canOmitEffects && attempt.Refused(refusal):
 		return ex.omitEffects(refusal)
 	}
 	return refusal
@@ -107,50 +121,56 @@ func (ex *executor) recoverFromRefusal(refusal error) error {
 //
 // The error is either a further refusal, or one that [fault.IsUnreachable] matches.
 func (ex *executor) storeOutcomes(x *store.Execution, outcomes []*runlog.Entry) error {
-	commit := func(outcomes ...*runlog.Entry) error {
-		c, err := ex.outcomesCommit(x, outcomes...)
-		if err != nil {
-			return err
-		}
-		committed, err := ex.task.Commit(c)
-		if attempt.Refused(err) {
-			return err
-		} else if err != nil {
-			return fault.Unreachable(err)
-		}
-		// If somebody else has changed the run, keep the outdated version, so that the task notices the change.
-		if x.Version == ex.handlers.Stored.Version {
-			ex.handlers.Stored = committed.Execution()
-		}
-		x = committed.Execution()
-		return nil
-	}
 	var withoutEffects, withEffects []*runlog.Entry
 	for _, e := range outcomes {
-		if _, hasEffects := ex.stepEffects[e]; hasEffects {
+		if _, found := ex.stepEffects[e]; found {
 			withEffects = append(withEffects, e)
 		} else {
 			withoutEffects = append(withoutEffects, e)
 		}
 	}
+	var err error
 	if len(withoutEffects) > 0 {
-		if err := commit(withoutEffects...); fault.IsUnreachable(err) {
+		x, err = ex.commitOutcomes(x, withoutEffects...)
+		if fault.IsUnreachable(err) {
 			return err
 		}
 	}
 	for _, e := range withEffects {
-		err := commit(e)
+		x, err = ex.commitOutcomes(x, e)
 		ex.committedEffectsAlone = true
 		if attempt.Refused(err) {
 			ex.warn("the database refuses what a step has asked for", fmt.Errorf("step %q: %w", e.Name, err))
-			failed, parks := ex.stepEffects[e].Refused(err)
-			ex.parkReason, err = cmp.Or(ex.parkReason, parks), commit(failed)
+			failedEntry, parkReason := ex.stepEffects[e].Refused(err)
+			ex.parkReason = cmp.Or(ex.parkReason, parkReason)
+			x, err = ex.commitOutcomes(x, failedEntry)
 		}
 		if err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// commitOutcomes adds outcomes, with their effects, to the run x in one commit. It returns the run as it is stored
+// afterwards, or x if the commit has failed.
+func (ex *executor) commitOutcomes(x *store.Execution, outcomes ...*runlog.Entry) (*store.Execution, error) {
+	c, err := ex.outcomesCommit(x, outcomes...)
+	if err != nil {
+		return x, err
+	}
+	committed, err := ex.task.Commit(c)
+	if attempt.Refused(err) {
+		return x, err
+	}
+	if err != nil {
+		return x, fault.Unreachable(err)
+	}
+	// If somebody else has changed the run, keep the outdated version, so that the task notices the change.
+	if x.Version == ex.handlers.Stored.Version {
+		ex.handlers.Stored = committed.Execution()
+	}
+	return committed.Execution(), nil
 }
 
 // refusedCommit wraps an error so that [attempt.Refused] matches it.
@@ -177,10 +197,13 @@ func (t *runTurn) Hangs(giveUp func()) {
 func (h *hungSteps) giveUpIfRequested(e *store.InboxEntry) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if e.Seq > h.lastRequest && e.Event.Kind == record.WakeKind && record.WakeIn(e).Hung {
-		for _, giveUp := range h.giveUp {
-			go giveUp()
-		}
-		h.giveUp, h.lastRequest = nil, e.Seq
+	isNewWake := e.Seq > h.lastRequest && e.Event.Kind == record.WakeKind
+	if !isNewWake || !record.WakeIn(e).Hung {
+		return
 	}
+	for _, giveUp := range h.giveUp {
+		go giveUp()
+	}
+	h.giveUp = nil
+	h.lastRequest = e.Seq
 }

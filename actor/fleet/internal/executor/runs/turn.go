@@ -61,10 +61,14 @@ func (t *runTurn) asTurn() turn.Turn {
 // Read implements [turn.Journal]. An unreadable journal parks the event, and any other error makes it wait.
 func (t *runTurn) Read(n int) ([]*runlog.Entry, error) {
 	entries, err := runlog.Read(t.executor.ctx, t.executor.store.Sync(), t.pending.Commit.Execution, n)
-	if err != nil && !errors.Is(err, store.ErrInvalidData) {
+	switch {
+	case err == nil:
+		return entries, nil
+	case errors.Is(err, store.ErrInvalidData):
+		return entries, fault.Permanent(err)
+	default:
 		return nil, fault.Unreachable(err)
 	}
-	return entries, fault.Permanent(err)
 }
 
 // Save implements [turn.Journal]. It commits what the turn has collected so far, waits for that commit, and begins an
@@ -80,27 +84,26 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	if s.Err != nil {
 		return s.Err
 	}
-	// Once the header records the question, no other attempt will answer it, so its reply is final.
-	if h.Holding == t.call.Event.Event.ID {
+	// Once the header records the turn's question, no other attempt will answer it, so its reply is final.
+	question := &t.call.Event.Event
+	if h.Holding == question.ID {
 		for _, r := range t.finalReplies {
-			replies.Add(&s.Commit, &t.call.Event.Event, r)
+			replies.Add(&s.Commit, question, r)
 		}
 		t.finalReplies = nil
 	}
 	s.Family.Apply(s.Changed)
 	ex.handlers.SaveFamily(&s.Commit)
-	// Stop the handler's timeout, by moving it to the last possible time, because the store has a time limit of its own
-	// for the commit. Extend restarts it.
-	t.call.ExpireAfter(time.Until(record.LastDue))
+	t.stopTimeout() // The store has a time limit of its own for the commit.
 	committed, err := ex.task.Commit(&s.Commit)
-	t.Extend(time.Now())
-	// Forget the changes to children. They must not get into a later commit that only parks the run or stores outcomes.
+	t.restartTimeout()
 	if err != nil {
+		// Forget the changes to children. They must not get into a later commit that only parks the run or stores
+		// outcomes.
 		*s.Family = effects.NewFamily(ex.ctx, ex.store.Sync(), ex.handlers.Stored)
-	}
-	if attempt.Refused(err) {
-		return err
-	} else if err != nil {
+		if attempt.Refused(err) {
+			return err
+		}
 		return fault.Unreachable(err) // This includes a conflict. The next attempt loads the run again.
 	}
 	t.afterSave(committed.Execution(), h, changed)
@@ -129,7 +132,8 @@ func (t *runTurn) afterSave(stored *store.Execution, h runlog.Header, changed []
 
 	x := s.Commit.Execution
 	*x = *stored.Clone() // Overwrite it in place, because the batch has the same pointer.
-	s.Commit, s.Changed = store.Commit{Execution: x}, nil
+	s.Commit = store.Commit{Execution: x}
+	s.Changed = nil
 	*s.Family = effects.NewFamily(ex.ctx, ex.store.Sync(), stored)
 }
 
@@ -138,26 +142,37 @@ func (t *runTurn) afterSave(stored *store.Execution, h runlog.Header, changed []
 func (t *runTurn) Suspend(h runlog.Header, changed []*runlog.Entry) error {
 	s := t.pending
 	t.executor.cleanupPending = isClosing(h) && !s.Commit.Execution.Status.Finished()
+	needsTimer := h.Wake != 0
+	isTimerUpToDate := h.Wake == t.timerDue
 	switch {
-	// A Wake of 0 means that the run needs no timer. Any other time is set, unless the timer surely has it already.
-	case h.Wake == 0 && t.hadTimer:
+	case t.hadTimer && !needsTimer:
 		s.Stop(record.RunTimer)
-	case h.Wake != t.timerDue:
+	case needsTimer && !isTimerUpToDate:
 		s.At(record.RunTimer, time.UnixMicro(h.Wake))
 	}
-	return t.writeJournal(h, changed, nil)
+	return t.writeJournal(h, changed, noRequiredEvent)
 }
+
+// noRequiredEvent is the argument for a write to the journal that does not depend on any event being in the inbox.
+var noRequiredEvent *store.InboxEntry
 
 // writeJournal adds the header and the changed entries to the next commit, without sending it. If requiredEvent is not
 // nil, the commit fails unless that event is still in the inbox.
 func (t *runTurn) writeJournal(h runlog.Header, changed []*runlog.Entry, requiredEvent *store.InboxEntry) error {
-	// Remember which entries could be stored separately if this commit fails. Those are the entries that the stored
-	// header counts, which leaves out steps that began without a commit. changed is in the journal's order, so they are
-	// at its front, and known is their number.
-	known, _ := slices.BinarySearchFunc(changed, t.storedEntries, func(e *runlog.Entry, place int) int { return e.Place - place })
-	t.executor.runStartID, t.executor.unsavedEntries = h.Start, changed[:known:known]
-	t.executor.omittable = omission{effects: h.Dispensable, eventSeq: t.call.Event.Seq}
-	return fault.Permanent(runlog.Write(t.executor.store.Sync(), &t.pending.Commit, h, changed, requiredEvent))
+	// Remember what is needed to recover if this commit fails.
+	ex := t.executor
+	ex.runStartID = h.Start
+	ex.unsavedEntries = t.alreadyInJournal(changed)
+	ex.omittable = omission{effects: h.Dispensable, eventSeq: t.call.Event.Seq}
+	return fault.Permanent(runlog.Write(ex.store.Sync(), &t.pending.Commit, h, changed, requiredEvent))
+}
+
+// alreadyInJournal returns those of changed that the stored header counts, which leaves out steps that began without a
+// commit. Only they can be stored separately after a failed commit. changed must be in the journal's order.
+func (t *runTurn) alreadyInJournal(changed []*runlog.Entry) []*runlog.Entry {
+	comparePlace := func(e *runlog.Entry, place int) int { return e.Place - place }
+	firstNew, _ := slices.BinarySearchFunc(changed, t.storedEntries, comparePlace)
+	return slices.Clip(changed[:firstNew])
 }
 
 // failureMember is the JSON member in which the result of a failed child holds its error for the parent.
@@ -166,11 +181,13 @@ const failureMember = "$error"
 // Finish implements [turn.Journal]. It prepares the commit that ends the run as done, cancelled or failed.
 func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.RawMessage) (err error) {
 	s, x := t.pending, t.pending.Commit.Execution
+	hasSucceeded := h.Failure == nil
+	isChild := x.ParentID != ""
 	switch {
-	case h.Failure == nil:
+	case hasSucceeded:
 		s.Check(fault.Permanent(record.KeepShown(x)))
 		x.Context, err = record.Pack(result)
-		if x.ParentID != "" {
+		if isChild {
 			s.Result(x.Context)
 		}
 		s.End(store.StatusDone, record.Done, "")
@@ -178,10 +195,11 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 		s.End(store.StatusCancelled, record.Cancelled, "")
 	default:
 		s.End(store.StatusFailed, record.Failed, h.Failure.Error())
-		if x.ParentID != "" {
+		if isChild {
 			s.Result(map[string]*runlog.Error{failureMember: h.Failure})
 			// The parent acts on the failure, so the child can be retried only together with it.
-			h.RetryWithParent, h.RetryFrom = h.RetryFrom, ""
+			h.RetryWithParent = h.RetryFrom
+			h.RetryFrom = ""
 		}
 	}
 	// The id is reusable. Record how far the inbox has come, so that starts which are already stored join this run
@@ -195,38 +213,46 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 		record.SetJoinedAt(x, last, snapshot)
 	}
 	s.Check(t.releaseNextRun())
-	h.Wake = 0
+	h.Wake = 0 // A finished run needs no timer.
 	return cmp.Or(fault.Permanent(err), t.Suspend(h, changed))
 }
 
 // EndedChildren implements [turn.Children].
 func (t *runTurn) EndedChildren(open int) (ends []turn.ChildEnd, err error) {
 	s := t.pending
-	if len(s.Changed) > 0 { // The turn's event is the end of a running child.
+	if isChildEnd := len(s.Changed) > 0; isChildEnd { // The turn's event has marked a running child as finished.
 		if ends, err = t.takeChildEnd(&s.Event); err != nil {
 			return nil, err
 		}
 	}
-	if open-len(ends) <= s.Running() {
+	stillAwaited := open - len(ends)
+	if stillAwaited <= s.Running() {
 		return ends, nil
 	}
 	// The journal waits for more children than are running, so the event with a child's end must have been discarded.
 	// Report every finished child with an error, so that the run does not wait forever.
 	rows, err := s.Family.All(s.Changed)
+	return appendDiscardedEnds(ends, rows), err
+}
+
+// appendDiscardedEnds appends an end to ends for each finished child in rows, with the error that its result was
+// discarded.
+func appendDiscardedEnds(ends []turn.ChildEnd, rows []store.ChildRow) []turn.ChildEnd {
 	latest := make(map[string]int64, len(rows)) // Several children may have had the same id, and only the latest counts.
 	for _, row := range rows {
 		latest[row.ID] = row.Position
 	}
 	for _, row := range rows {
 		if row.Child.Finished && row.Position == latest[row.ID] {
-			ends = append(ends, turn.ChildEnd{ID: row.ID, Error: &runlog.Error{Text: "the event with the child's result was discarded"}})
+			discarded := &runlog.Error{Text: "the event with the child's result was discarded"}
+			ends = append(ends, turn.ChildEnd{ID: row.ID, Error: discarded})
 		}
 	}
-	return ends, err
+	return ends
 }
 
-// takeChildEnd returns the end of a child that the event e reports. That child's row must be the first in
-// t.pending.Changed.
+// takeChildEnd returns the end of a child that the event e reports, and removes the result from that child's row. The
+// row must be the first in t.pending.Changed.
 func (t *runTurn) takeChildEnd(e *store.Event) ([]turn.ChildEnd, error) {
 	var c record.Child
 	if err := e.Data.Decode(&c); err != nil {
@@ -241,7 +267,9 @@ func childEnd(c record.Child) turn.ChildEnd {
 	end := turn.ChildEnd{ID: c.ID}
 	switch c.EndStatus() {
 	case store.StatusFailed:
-		if _, err := c.Result.Get(failureMember, &end.Error); err != nil || end.Error == nil {
+		// A child that is a run stores its error in its result: see Finish. Without that, only a text is known.
+		_, err := c.Result.Get(failureMember, &end.Error)
+		if err != nil || end.Error == nil {
 			end.Error = runlog.NewError(errors.New(cmp.Or(c.Error, c.Outcome)))
 		}
 	case store.StatusCancelled:
@@ -267,15 +295,22 @@ func (t *runTurn) Fork(ctx context.Context) (join func(), ok bool) { return t.ex
 
 // Resume implements [turn.Worker]. It waits for a worker after Yield.
 func (t *runTurn) Resume() bool {
-	t.call.ExpireAfter(time.Until(record.LastDue)) // The wait does not count against the turn's timeout.
-	defer func() { t.Extend(time.Now()) }()
+	t.stopTimeout() // The wait does not count against the turn's timeout.
+	defer t.restartTimeout()
 	return t.executor.host.Resume()
 }
+
+// stopTimeout keeps the turn from timing out until restartTimeout, by moving its timeout to the last possible time.
+func (t *runTurn) stopTimeout() { t.call.ExpireAfter(time.Until(record.LastDue)) }
+
+// restartTimeout gives the turn its whole timeout again.
+func (t *runTurn) restartTimeout() { t.Extend(time.Now()) }
 
 func (t *runTurn) Warn(text string, err error) { t.executor.warn(text, err) }
 
 func (t *runTurn) LeavesPath(skipped, next, cause string) {
-	t.executor.task.Env.Drops.Add(t.executor.log, t.call.Event, invoke.LeftPath, "skipped", skipped, "next", next, "cause", cause)
+	ex := t.executor
+	ex.task.Env.Drops.Add(ex.log, t.call.Event, invoke.LeftPath, "skipped", skipped, "next", next, "cause", cause)
 }
 
 // warn logs a warning, unless the same text was logged recently for this workflow.
@@ -288,5 +323,6 @@ func (ex *executor) warn(text string, err error) {
 // Retrying implements [turn.Steps]. It reports the failed attempt to the log and to the observer.
 func (t *runTurn) Retrying(attempt int, err error) {
 	t.Warn("a step has failed and will be retried", err)
-	t.executor.process.Observer.Failed(t.executor.task.Handling(&t.call.Event.Event, attempt, err), false)
+	const isParked = false
+	t.executor.process.Observer.Failed(t.executor.task.Handling(&t.call.Event.Event, attempt, err), isParked)
 }

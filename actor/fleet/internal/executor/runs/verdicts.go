@@ -27,11 +27,8 @@ func (ex *executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error
 		ex.warnOfIgnoredInput(e)
 	}
 	switch v {
-	// A wake event has news for the run, so send the run an event that gives it a turn. Do not use a commit for that:
-	// the previous owner may still be finishing a turn, whose own commit would then conflict.
 	case lifecycle.Poke:
-		_, err := ex.process.Send(ex.ctx, time.Time{}, "", ex.def.Name, ex.id, record.ResumeKind, e.Event.Data).Await(ex.ctx)
-		return fault.Unreachable(err)
+		return ex.sendResume(e)
 	case lifecycle.Retry:
 		return ex.retryRun(e)
 	case lifecycle.Join:
@@ -63,25 +60,47 @@ func (ex *executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error
 	return ex.handlers.ApplyVerdict(v, e)
 }
 
+// sendResume passes the news in a wake event on to the run, by sending it an event that gives it a turn. It does not
+// use a commit for that: the previous owner may still be finishing a turn, whose own commit would then conflict.
+func (ex *executor) sendResume(wake *store.InboxEntry) error {
+	var dueAtOnce time.Time
+	const noOnceKey = ""
+	sent := ex.process.Send(ex.ctx, dueAtOnce, noOnceKey, ex.def.Name, ex.id, record.ResumeKind, wake.Event.Data)
+	_, err := sent.Await(ex.ctx)
+	return fault.Unreachable(err)
+}
+
+// verdictOn returns what the event e would do to the run x, which has already had its first event.
+func (ex *executor) verdictOn(x *store.Execution, e *store.InboxEntry) lifecycle.Verdict {
+	const isFirstEvent = false
+	var noStoppedTimers []string
+	return ex.def.Decide(x, isFirstEvent, noStoppedTimers, e)
+}
+
 // retryRun handles a request to retry a failed run: it reopens the run and gives it a turn. A run that is already
 // running gets a turn too, because this request's earlier turn may have been cut short after it reopened the run. Any
 // other run ignores the request, so a request may be repeated.
 func (ex *executor) retryRun(e *store.InboxEntry) error {
 	s := ex.handlers.NewStep(e)
 	x := s.Commit.Execution
-	switch h, begun, err := runlog.HeaderOf(x); {
-	case err != nil:
+	h, begun, err := runlog.HeaderOf(x)
+	if err != nil {
 		return fault.Permanent(err)
-	case x.Status == store.StatusFailed && h.RetryFrom == "":
-		return fault.Permanent(fmt.Errorf("%w: the run has no step to retry from", record.ErrRefused))
-	case x.Status == store.StatusFailed:
+	}
+	if x.Status == store.StatusFailed {
+		if h.RetryFrom == "" {
+			return fault.Permanent(fmt.Errorf("%w: the run has no step to retry from", record.ErrRefused))
+		}
 		s.TakeBackFailure(x)
 		record.Reopen(x)
-	case !begun, x.Status != store.StatusRunning && !record.IsHaltedBy(x, e): // There is nothing to retry or to continue.
-		return nil
+	} else {
+		canContinue := begun && (x.Status == store.StatusRunning || record.IsHaltedBy(x, e))
+		if !canContinue {
+			return nil
+		}
 	}
-	// The request is neither the run's first event nor the end of a child.
-	if err := ex.handlers.PerformStep(s, e, false, false); err != nil {
+	const isFirstEvent, isChildEnd = false, false
+	if err := ex.handlers.PerformStep(s, e, isFirstEvent, isChildEnd); err != nil {
 		return err
 	}
 	return ex.handlers.AddStep(s)
@@ -107,11 +126,13 @@ func (ex *executor) StartCall(name string, h *handlers.Handler, s *effects.Step,
 		carried = record.CarriedBy(x)
 		record.SetValues(&s.Event, carried.Values)
 	}
+	s.Priority = carried.Priority
 	// Store the priority in the execution too. The scheduler uses it for messages and replies that have no priority of
 	// their own.
-	s.Priority, x.Priority = carried.Priority, carried.Priority.Or(x.Priority)
+	x.Priority = carried.Priority.Or(x.Priority)
 	c, span := ex.handlers.StartCallWith(carried, name, h, s, e)
-	isFirstSpan := carried.Span.Parent == "" && span.Parent != ""
+	runHasSpan, turnHasSpan := carried.Span.Parent != "", span.Parent != ""
+	isFirstSpan := turnHasSpan && !runHasSpan
 	if !begun || isFirstSpan {
 		carried.Span = span
 		carried.Keep(x)
@@ -145,19 +166,20 @@ func (ex *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step)
 		holdBehindOthers(s, header, c.Event)
 		return nil
 	case record.IsHaltedBy(x, c.Event):
-		record.GoOn(x)
+		record.GoOn(x) // The event that had parked the run is tried again, which ends the suspension.
 	}
 	if cause == turn.Started {
 		if err := ex.recordStart(s, begun); err != nil {
 			return err
 		}
 	}
-	// The last argument says that the run is stored anyway, so the mark needs no commit of its own.
-	if ex.def.NeedsReuseMark(x, true) {
+	const isStoredAnyway = true // The turn commits the run, so the mark needs no commit of its own.
+	if ex.def.NeedsReuseMark(x, isStoredAnyway) {
 		record.MarkReusable(x)
 	}
-	// The id is reused. Any parked messages were sent to the earlier run, so this run must not look for them.
-	if !begun && ex.handlers.Stored.Status.Finished() {
+	reusesID := !begun && ex.handlers.Stored.Status.Finished()
+	if reusesID {
+		// Any parked messages were sent to the earlier run, so this run must not look for them.
 		header.Mail = runlog.MailNone
 	}
 	event := turn.Event{
@@ -187,9 +209,8 @@ func (ex *executor) recordStart(s *effects.Step, begun bool) error {
 	return fault.Permanent(err)
 }
 
-// performTurn lets package flow take the turn for e, and then adds the reply to e, if any, to the turn's last commit.
-// begun is true if the run has already had a turn.
-func (ex *executor) performTurn(c *invoke.Call, s *effects.Step, e turn.Event, begun bool) error {
+// newTurn returns the turn for the event e. begun is true if the run has already had a turn.
+func (ex *executor) newTurn(c *invoke.Call, s *effects.Step, e turn.Event, begun bool) *runTurn {
 	x := s.Commit.Execution
 	t := &runTurn{
 		executor:      ex,
@@ -207,6 +228,13 @@ func (ex *executor) performTurn(c *invoke.Call, s *effects.Step, e turn.Event, b
 	if isAwaitedCause(e.Cause) && !e.Replayed {
 		t.timerDue = e.Header.Wake
 	}
+	return t
+}
+
+// performTurn lets package flow take the turn for e, and then adds the reply to e, if any, to the turn's last commit.
+// begun is true if the run has already had a turn.
+func (ex *executor) performTurn(c *invoke.Call, s *effects.Step, e turn.Event, begun bool) error {
+	t := ex.newTurn(c, s, e, begun)
 	c.InRun = true
 	ex.currentTurn.Store(t)
 	defer ex.currentTurn.Store(nil)
@@ -217,7 +245,8 @@ func (ex *executor) performTurn(c *invoke.Call, s *effects.Step, e turn.Event, b
 		return fault.Mismatch(err)
 	case e.Cause == turn.Asked:
 		s.Commit.Replies = append(s.Commit.Replies, t.finalReplies...)
-	case err == nil && e.Cause != turn.Started && record.IsCall(&s.Event): // A message was sent as a call.
+	case e.Cause == turn.Started: // A start that is a call is answered when the run ends.
+	case err == nil && record.IsCall(&s.Event): // A message was sent as a call.
 		s.Commit.Replies = append(s.Commit.Replies, replies.CallHandled.To(&s.Event))
 	}
 	if err == nil {
@@ -230,7 +259,8 @@ func (ex *executor) performTurn(c *invoke.Call, s *effects.Step, e turn.Event, b
 // the run needs a turn for that.
 func (ex *executor) prepareCleanup(s *effects.Step, h runlog.Header, request *store.InboxEntry) (takesTurn bool, _ error) {
 	x := s.Commit.Execution
-	if ex.def.Reuse && h.Failure != nil { // The header of a failing run does not record the request.
+	isFailing := h.Failure != nil
+	if ex.def.Reuse && isFailing { // The header of a failing run does not record the request.
 		record.MarkCancelledLate(x)
 	}
 	switch lifecycle.DecideRunCleanup(x, h, request, s.Running()) {
@@ -264,9 +294,9 @@ func (ex *executor) causeOf(e *store.InboxEntry) turn.Cause {
 		return turn.Resumed
 	case kind == record.ResumeKind:
 		return turn.Disturbed
-	case record.EndedChild(&e.Event) != "":
+	case reportsChildEnd(e):
 		return turn.ChildEnded
-	case record.RepliedCall(&e.Event) != "":
+	case isReply(e):
 		return turn.Replied
 	case ex.process.Questions.Has(ex.def.Name, kind), record.IsQuestion(&e.Event):
 		return turn.Asked
@@ -274,11 +304,15 @@ func (ex *executor) causeOf(e *store.InboxEntry) turn.Cause {
 	return turn.Messaged
 }
 
-// replayParkedResults replays the parked ends of children and the parked replies to calls. A cancelled run waits for those
-// events, and would otherwise never end.
+func reportsChildEnd(e *store.InboxEntry) bool { return record.EndedChild(&e.Event) != "" }
+
+func isReply(e *store.InboxEntry) bool { return record.RepliedCall(&e.Event) != "" }
+
+// replayParkedResults replays the parked ends of children and the parked replies to calls. A cancelled run waits for
+// those events, and would otherwise never end.
 func (ex *executor) replayParkedResults() error {
 	seqs, err := ex.inbox.Lasting(ex.ctx, func(e *store.InboxEntry) bool {
-		return e.Parked && (record.EndedChild(&e.Event) != "" || record.RepliedCall(&e.Event) != "")
+		return e.Parked && (reportsChildEnd(e) || isReply(e))
 	})
 	if err != nil {
 		return err

@@ -26,6 +26,12 @@ const (
 	pollInterval = time.Second
 )
 
+// These are the values for the argument parked of readUnseen.
+const (
+	parkedEvents   = true
+	unparkedEvents = false
+)
+
 // listener is a turn's state for reading the events behind its own.
 type listener struct {
 	bell     chan struct{}  // signalled by the scheduler when an event arrives
@@ -40,64 +46,78 @@ func (t *runTurn) Arrived() (<-chan struct{}, time.Time) { return t.bell, t.next
 // Later implements [turn.Inbox]. It reads groups of waiting events until one has an event for the run's function, or
 // none is left. all is true if no further such event was stored before the call.
 func (t *runTurn) Later(look turn.Look) (events []turn.Event, all bool, err error) {
-	// Stop the handler's timeout, by moving it to the last possible time, because the store has a time limit of its own
-	// for the reads. Extend restarts it.
-	t.call.ExpireAfter(time.Until(record.LastDue))
-	defer func() { t.Extend(time.Now()) }()
+	t.stopTimeout() // The store has a time limit of its own for the reads.
+	defer t.restartTimeout()
 	for more := true; more && len(events) == 0; {
 		var seqs []int64
 		var rows []store.InboxEntry
-		if seqs, all, err = t.findLater(look); err == nil {
-			rows, more, err = t.readUnseen(seqs, false)
+		seqs, all, err = t.findLater(look)
+		if err == nil {
+			rows, more, err = t.readUnseen(seqs, unparkedEvents)
 		}
-		if err != nil && look == turn.Search {
-			return nil, false, fault.Unreachable(err)
-		} else if err != nil { // The read is optional, so let the steps continue and try again later.
-			t.executor.host.Unreachable(err)
-			t.nextPoll = time.Now().Add(pollInterval)
-			return nil, false, nil
+		if err != nil {
+			return nil, false, t.handleFailedRead(look, err)
 		}
 		inboxrow.Sort(rows, time.Now(), feed.RowOf)
-		events, all = t.eventsForFunction(rows), all && !more
+		events = t.eventsForFunction(rows)
+		all = all && !more
 	}
 	return events, all, nil
+}
+
+// handleFailedRead returns the error with which Later fails after the read error err. Only a search must succeed. Any
+// other read is optional, so it is logged and scheduled again, and the run's steps continue.
+func (t *runTurn) handleFailedRead(look turn.Look, err error) error {
+	if look == turn.Search {
+		return fault.Unreachable(err)
+	}
+	t.executor.host.Unreachable(err)
+	t.nextPoll = time.Now().Add(pollInterval)
+	return nil
 }
 
 // findLater returns the sequence numbers of the run's due events: those that the scheduler knows, and those from the
 // database if look or the poll interval calls for a read. all is true if that read has shown that there are no others.
 func (t *runTurn) findLater(look turn.Look) (seqs []int64, all bool, err error) {
-	if t.bell == nil {
-		t.bell, t.lastPoll = make(chan struct{}, 1), time.Now()
+	if isFirstLook := t.bell == nil; isFirstLook {
+		t.bell = make(chan struct{}, 1)
+		t.lastPoll = time.Now()
 	}
-	pending := t.executor.host.Watch(func() { bell.Ring(t.bell) })
+	known := t.executor.host.Watch(func() { bell.Ring(t.bell) })
 	// A glance relies on the scheduler. It reads the database only if the scheduler does not get the run's events, and
 	// then at most once per pollInterval.
-	if look != turn.Glance || !pending.Watched && time.Since(t.lastPoll) >= pollInterval {
+	mustPoll := !known.Watched
+	if look != turn.Glance || mustPoll && t.isPollDue() {
 		t.lastPoll = time.Now()
-		seqs, all, err = t.executor.inbox.Later(t.executor.ctx, pending.UpTo, look == turn.Search)
+		searchesBacklog := look == turn.Search
+		seqs, all, err = t.executor.inbox.Later(t.executor.ctx, known.UpTo, searchesBacklog)
 	}
-	t.nextPoll = pending.Next
-	if !pending.Watched {
+	t.nextPoll = known.Next
+	if mustPoll {
 		t.nextPoll = t.lastPoll.Add(pollInterval)
 	}
-	return append(pending.Due, seqs...), all, err
+	return append(known.Due, seqs...), all, err
 }
 
-// readUnseen reads up to eventsPerRead of the events in seqs that the turn has not read yet, and reports whether more
-// are left. It overwrites seqs. parked selects parked events.
+func (l *listener) isPollDue() bool { return time.Since(l.lastPoll) >= pollInterval }
+
+// readUnseen reads up to eventsPerRead of the events in seqs that the turn has not read yet, and marks them as seen. It
+// reports whether more are left, and overwrites seqs. parked selects parked events.
 func (t *runTurn) readUnseen(seqs []int64, parked bool) (rows []store.InboxEntry, more bool, err error) {
 	seqs = slices.DeleteFunc(seqs, func(seq int64) bool { return t.seen[seq] || seq == t.call.Event.Seq })
 	if len(seqs) == 0 {
 		return nil, false, nil
 	}
-	first := seqs[:min(len(seqs), eventsPerRead)]
-	if rows, err = t.executor.process.Entries(t.executor.ctx, slices.Compact(slices.Sorted(slices.Values(first))), parked); err != nil {
+	group := seqs[:min(len(seqs), eventsPerRead)]
+	distinct := slices.Compact(slices.Sorted(slices.Values(group)))
+	rows, err = t.executor.process.Entries(t.executor.ctx, distinct, parked)
+	if err != nil {
 		return nil, false, err
 	}
 	if t.seen == nil {
 		t.seen = make(map[int64]bool)
 	}
-	for _, seq := range first {
+	for _, seq := range group {
 		t.seen[seq] = true
 	}
 	return rows, len(seqs) > eventsPerRead, nil
@@ -112,21 +132,26 @@ func isAwaitedCause(c turn.Cause) bool {
 // eventsForFunction returns those of rows that the running turn may pass to the workflow's function. The other events
 // stay in the inbox, and get turns of their own.
 func (t *runTurn) eventsForFunction(rows []store.InboxEntry) (events []turn.Event) {
-	ex := t.executor
+	ex, x := t.executor, t.pending.Commit.Execution
 	for i := range rows {
 		e := &rows[i]
-		isOurs := e.DefinitionID == ex.def.Name && e.ExecutionID == ex.id
 		cause := ex.causeOf(e)
-		isForOthers := ex.isForNewerCode(e) || ex.def.IsForNextRun(t.pending.Commit.Execution, e)
-		if isOurs && isAwaitedCause(cause) && !isForOthers {
-			// The arguments of Decide say that e is not the first event, and that no timers were just stopped.
-			switch ex.def.Decide(t.pending.Commit.Execution, false, nil, e) {
-			case lifecycle.Handle, lifecycle.Collect, lifecycle.Early: // Early lasts only until the turn's first commit.
-				events = append(events, turn.Event{Cause: cause, InboxEntry: e})
-			}
+		isAwaited := ex.isForThisRun(e) && isAwaitedCause(cause)
+		isForOthers := ex.isForNewerCode(e) || ex.def.IsForNextRun(x, e)
+		if !isAwaited || isForOthers {
+			continue
+		}
+		switch ex.verdictOn(x, e) {
+		case lifecycle.Handle, lifecycle.Collect, lifecycle.Early: // Early lasts only until the turn's first commit.
+			events = append(events, turn.Event{Cause: cause, InboxEntry: e})
 		}
 	}
 	return events
+}
+
+// isForThisRun reports whether e is addressed to the run's definition and id.
+func (ex *executor) isForThisRun(e *store.InboxEntry) bool {
+	return e.DefinitionID == ex.def.Name && e.ExecutionID == ex.id
 }
 
 // Take implements [turn.Inbox]. If e is a message that was sent as a call, the same commit tells its caller that it was
@@ -143,10 +168,13 @@ func (t *runTurn) Take(e turn.Event) {
 // EndedChild implements [turn.Children]. It returns nothing if the child's end is already known.
 func (t *runTurn) EndedChild(e turn.Event) ([]turn.ChildEnd, error) {
 	s := t.pending
-	if id := record.EndedChild(&e.Event); slices.ContainsFunc(s.Changed, func(row store.ChildRow) bool { return row.ID == id }) {
+	id := record.EndedChild(&e.Event)
+	isAlreadyNoted := slices.ContainsFunc(s.Changed, func(row store.ChildRow) bool { return row.ID == id })
+	if isAlreadyNoted {
 		return nil, nil
 	}
-	if known, err := s.ChildEnded(&e.Event); !known {
+	wasRunning, err := s.ChildEnded(&e.Event)
+	if !wasRunning {
 		return nil, err
 	}
 	last := len(s.Changed) - 1

@@ -1,6 +1,7 @@
 package runs
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -27,8 +28,12 @@ func (t *runTurn) RunningChildren() int { return t.pending.Running() }
 func (t *runTurn) Withdraw(call *runlog.Entry) error {
 	// Release 0.3 does not know the mark, and would cancel the whole callee. Send nothing while it serves that
 	// definition.
-	if previous, err := t.executor.process.HasPreviousRelease(t.executor.ctx, call.Definition); previous || err != nil {
+	hasOldWorkers, err := t.executor.process.HasPreviousRelease(t.executor.ctx, call.Definition)
+	if err != nil {
 		return fault.Unreachable(err)
+	}
+	if hasOldWorkers {
+		return nil
 	}
 	s := t.pending
 	s.SendUrgent(call.Definition, call.Child, record.CancelKind)
@@ -58,14 +63,10 @@ func (t *runTurn) DiscardUnserved(calls []*runlog.Entry) error {
 		eventIDs[call.Event] = true
 	}
 	for _, row := range t.pending.AllRunning() {
-		// RootPath holds the child's definition. The child's start event is recognized by the child's Key, or by the
-		// child's id if it has no Key.
-		targets[row.Child.RootPath] = append(targets[row.Child.RootPath], row.ID)
-		if row.Child.Key != "" {
-			eventIDs[row.Child.Key] = true
-		} else {
-			eventIDs[row.ID] = true
-		}
+		definition := row.Child.RootPath
+		targets[definition] = append(targets[definition], row.ID)
+		startEventID := cmp.Or(row.Child.Key, row.ID)
+		eventIDs[startEventID] = true
 	}
 	ex := t.executor
 	for _, definition := range slices.Sorted(maps.Keys(targets)) {
@@ -77,8 +78,8 @@ func (t *runTurn) DiscardUnserved(calls []*runlog.Entry) error {
 			continue
 		}
 		ids := slices.Compact(slices.Sorted(slices.Values(targets[definition])))
-		for some := range slices.Chunk(ids, executionsPerScan) {
-			if err := ex.discardIfNotBegun(definition, some, eventIDs); err != nil {
+		for group := range slices.Chunk(ids, executionsPerScan) {
+			if err := ex.discardIfNotBegun(definition, group, eventIDs); err != nil {
 				return fault.Unreachable(err)
 			}
 		}
@@ -86,8 +87,8 @@ func (t *runTurn) DiscardUnserved(calls []*runlog.Entry) error {
 	return nil
 }
 
-// discardIfNotBegun discards the events in eventIDs that wait for the executions ids of a definition, unless they may have
-// begun.
+// discardIfNotBegun discards the events in eventIDs that wait for the executions ids of a definition, unless they may
+// have begun.
 func (ex *executor) discardIfNotBegun(definition string, ids []string, eventIDs map[string]bool) error {
 	refs, err := lookup.OfMany{Store: ex.store.Sync(), Definition: definition, IDs: ids}.Find(ex.ctx)
 	if err != nil {
@@ -105,11 +106,12 @@ func (ex *executor) discardIfNotBegun(definition string, ids []string, eventIDs 
 	return ex.task.Env.Control.DiscardIf(ex.ctx, sent, ex.hasNotBegun)
 }
 
-// hasNotBegun reports whether e, a call or the start of a child, has certainly not begun, and can be discarded without a
-// worker. x is the execution that e is for.
+// hasNotBegun reports whether e, a call or the start of a child, has certainly not begun, and can be discarded without
+// a worker. x is the execution that e is for.
 func (ex *executor) hasNotBegun(e *store.InboxEntry, x *store.Execution) bool {
 	u := lifecycle.Unserved{Event: e, Rules: ex.process.Rules(e.DefinitionID)}
-	if x.Version > 0 && x.DefinitionID == e.DefinitionID {
+	isStored := x.Version > 0
+	if isStored && x.DefinitionID == e.DefinitionID {
 		u.Callee = x
 	}
 	return !lifecycle.MayHaveBegun(&u)

@@ -56,8 +56,11 @@ func CallOf(ctx context.Context) *Call {
 // InHandler reports whether ctx belongs to a handler or turn that is still running.
 func InHandler(ctx context.Context) bool {
 	c := CallOf(ctx)
-	return c != nil && c.task.Call() == c
+	return c != nil && c.isRunning()
 }
+
+// isRunning reports whether the call has not ended yet.
+func (c *Call) isRunning() bool { return c.task.Call() == c }
 
 // Start begins a call for the event e. It creates the call's context with the values in carried, starts the timeout,
 // and tells the observer, which sees the call under the name handler. The caller must then run the application's code,
@@ -76,18 +79,28 @@ func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry,
 		c.Ctx = process.WithValues(c.Ctx, carried.Values)
 	}
 	if t.Process.Observed {
-		c.observed = new(t.Handling(&e.Event, e.Attempts+1, nil))
-		c.observed.Handler = handler
-		c.observed.Within = carried.Span.Parent
-		c.observed.WithinTracestate = carried.Span.State
-		c.observed.First = e.Attempts == 0 && e.RetryAt.IsZero()
-		// The time in the queue is reported only for a first attempt, and only if the row still has its real due time.
-		if since := time.UnixMicro(feed.RowOf(e).Since); c.observed.First && since.After(inboxrow.DelegatedAt) {
-			c.observed.Waited = max(0, c.Began.Sub(since))
-		}
-		c.Ctx = t.Process.Observer.Begin(c.Ctx, *c.observed)
+		c.beginObserving(handler, carried)
 	}
 	return c
+}
+
+// beginObserving tells the observer that the call begins, and makes the context that it returns the call's context.
+func (c *Call) beginObserving(handler string, carried record.Carried) {
+	t, e := c.task, c.Event
+	c.observed = new(t.Handling(&e.Event, e.Attempts+1, nil))
+	c.observed.Handler = handler
+	c.observed.Within = carried.Span.Parent
+	c.observed.WithinTracestate = carried.Span.State
+	isFirstAttempt := e.Attempts == 0 && e.RetryAt.IsZero()
+	c.observed.First = isFirstAttempt
+	// The time in the queue is reported only for a first attempt. It is unknown if the row's due time has been replaced
+	// with a marker, such as that of a delegated event.
+	queuedSince := time.UnixMicro(feed.RowOf(e).Since)
+	isRealTime := queuedSince.After(inboxrow.DelegatedAt)
+	if isFirstAttempt && isRealTime {
+		c.observed.Waited = max(0, c.Began.Sub(queuedSince))
+	}
+	c.Ctx = t.Process.Observer.Begin(c.Ctx, *c.observed)
 }
 
 // HandlerContext returns a child of c.Ctx in which [CallOf] finds c.
@@ -100,7 +113,7 @@ func (c *Call) HasCheckpoints() bool { return c.checkpoints.Load() != nil }
 // stopIfDirect cancels it and returns an error, and the event then goes through the inbox. For any other call it
 // returns nil.
 func (c *Call) stopIfDirect() error {
-	if c.task.Scheduled.Direct == nil {
+	if !c.task.isDirect() {
 		return nil
 	}
 	c.lackedRow.Store(true)
@@ -115,7 +128,8 @@ func (c *Call) LackedRow() bool { return c.lackedRow.Load() }
 func (c *Call) ExpireAfter(d time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.timer.Stop() {
+	wasPending := c.timer.Stop()
+	if wasPending {
 		c.timer.Reset(d)
 	}
 }
@@ -126,8 +140,11 @@ func (c *Call) expire() {
 	c.cancel(fault.ErrTimeout)
 	time.AfterFunc(sched.AbandonAfter, func() {
 		c.isHung.Store(true)
-		if t := c.task; t.Host.Stuck(c) {
-			t.Process.Log.Error("fleet: a handler is still running after its context has ended, which blocks its execution; make it return when ctx is done", "definition", t.Scheduled.Definition, "kind", c.Event.Event.Kind, "execution", t.ID)
+		t := c.task
+		isStillRunning := t.Host.Stuck(c) // This also frees the worker.
+		if isStillRunning {
+			t.Process.Log.Error("fleet: a handler is still running after its context has ended, which blocks its execution; make it return when ctx is done",
+				"definition", t.Scheduled.Definition, "kind", c.Event.Event.Kind, "execution", t.ID)
 		}
 	})
 }
@@ -136,7 +153,8 @@ func (c *Call) expire() {
 // reports that to the observer.
 func (c *Call) MarkFailed(reason string) {
 	if c.observed != nil {
-		c.observed.Err, c.observed.Final = errors.New(reason), true
+		c.observed.Err = errors.New(reason)
+		c.observed.Final = true
 	}
 }
 
@@ -150,7 +168,9 @@ func (c *Call) End(err error) error {
 	err = fault.WithCause(c.Ctx, err)
 	if c.observed != nil {
 		c.observed.Took = time.Since(c.Began)
-		if !c.observed.Final && !fault.IsAgain(err) {
+		// Keep the reason from MarkFailed. A request to run again is not reported as an error.
+		wasMarkedFailed := c.observed.Final
+		if !wasMarkedFailed && !fault.IsAgain(err) {
 			c.observed.Err = err
 		}
 		c.task.Process.Observer.End(c.Ctx, *c.observed)

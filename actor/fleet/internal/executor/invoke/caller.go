@@ -18,7 +18,7 @@ func RunningCallOf(ctx context.Context) *Call {
 	if c == nil {
 		c, _ = ctx.Value(publisherKey{}).(*Call)
 	}
-	if c == nil || c.task.Call() != c {
+	if c == nil || !c.isRunning() {
 		return nil
 	}
 	return c

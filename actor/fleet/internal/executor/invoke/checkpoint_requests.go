@@ -54,8 +54,9 @@ func (c *Code) memoOf(ctx context.Context) *asked.Memo {
 // stored with the Memo's result. Call leave on the same goroutine when the function has ended.
 func (cp *Checkpoints) Enter(ctx context.Context, name string) (memoCtx context.Context, leave func()) {
 	code := &cp.call.code
-	m := code.ledger.Enter(name, stream.NewToken(), code.memoOf(ctx))
-	return context.WithValue(ctx, memoKey{}, memoScope{code, m}), func() { code.ledger.Leave(m) }
+	memo := code.ledger.Enter(name, stream.NewToken(), code.memoOf(ctx))
+	memoCtx = context.WithValue(ctx, memoKey{}, memoScope{code: code, memo: memo})
+	return memoCtx, func() { code.ledger.Leave(memo) }
 }
 
 // isOnFailure reports whether the running handler is OnFailure. It shares its event's checkpoints with the handler that
@@ -84,21 +85,22 @@ func (cp *Checkpoints) Recall(ctx context.Context, name string) (text string, fo
 	defer func() { <-cp.semaphore }()
 	stored, found := cp.LookUp(name)
 	var items []asked.Item
-	if _, isUsed := cp.cursorLinks[name]; found && !isUsed {
+	_, wasUsedBefore := cp.cursorLinks[name]
+	if found && !wasUsedBefore {
 		items, err = cp.requestsOf(stored)
 		if err != nil {
 			return "", false, fault.Permanent(err)
 		}
 	}
 	ledger, memo := &cp.call.code.ledger, cp.call.code.memoOf(ctx)
-	if ledger.Recall(name, items, memo) {
+	isFirstUse := ledger.Recall(name, items, memo)
+	if isFirstUse {
 		cp.cursorLinks[name] = bundles.LinkOf(stored.Revision)
 	}
 	cp.recalled[name] = true
 	// Tell the ledger the position from which the code continues. It becomes part of the keys of emitted entries.
-	// Only a cursor has a positive revision. The result of a Memo has the revision 0.
 	switch {
-	case stored.Revision > 0:
+	case isCursor(stored):
 		ledger.Reach(bundles.CountOf(stored.Revision), memo)
 	case !found && !cp.isOnFailure():
 		ledger.Miss(name, memo)
@@ -112,7 +114,8 @@ func (cp *Checkpoints) requestsOf(c store.Checkpoint) (items []asked.Item, _ err
 	defer cp.mu.Unlock()
 	stored, err := cp.shelf.Of(c)
 	for _, b := range stored {
-		if b.Fallback == cp.isOnFailure() {
+		isFromOnFailure := b.Fallback
+		if isFromOnFailure == cp.isOnFailure() {
 			items = append(items, b.Items...)
 		}
 	}
@@ -131,10 +134,11 @@ func (cp *Checkpoints) saveResultRequests(m *asked.Memo, name, text string) (has
 	// bundle, so a newer bundle has to supersede it, even an empty one.
 	hasOrphan := len(cp.shelf.ByName[name]) > 0
 	cp.mu.Unlock()
-	if len(items) == 0 && !hasOrphan {
+	hasRequests = len(items) > 0
+	if !hasRequests && !hasOrphan {
 		return false, nil
 	}
-	return len(items) > 0, cp.saveBundle(&bundles.Bundle{Name: name, Digest: bundles.DigestOf(text), Items: items})
+	return hasRequests, cp.saveBundle(&bundles.Bundle{Name: name, Digest: bundles.DigestOf(text), Items: items})
 }
 
 // saveCursorRequests stores page, the requests made since the previous cursor, as a bundle. It returns the link for the
@@ -144,16 +148,11 @@ func (cp *Checkpoints) saveCursorRequests(last store.Checkpoint, name string, pa
 	// Make sure that the name has an entry. That marks it as used, so a later Recall restores nothing.
 	cp.cursorLinks[name] = previousLink
 	// An empty page needs no bundle, unless the stored cursor has a higher link, which the new cursor must exceed.
-	if len(page) == 0 && previousLink >= bundles.LinkOf(last.Revision) {
+	storedLink := bundles.LinkOf(last.Revision)
+	if len(page) == 0 && previousLink >= storedLink {
 		return previousLink, nil
 	}
-	// An attempt that has lost its lease may still be writing. The random gap makes it unlikely that both choose the
-	// same link.
-	const maxGap = 1 << 10
-	cp.mu.Lock()
-	link = max(cp.shelf.LastLink, bundles.LinkOf(last.Revision)) + 1 + rand.Int64N(maxGap)
-	cp.shelf.LastLink = link
-	cp.mu.Unlock()
+	link = cp.newLink(storedLink)
 	if err := cp.saveBundle(&bundles.Bundle{Name: name, Link: link, Before: previousLink, Items: page}); err != nil {
 		return 0, err
 	}
@@ -162,14 +161,27 @@ func (cp *Checkpoints) saveCursorRequests(last store.Checkpoint, name string, pa
 	return link, nil
 }
 
+// newLink reserves a link that is higher than storedLink and than the links of all known bundles.
+func (cp *Checkpoints) newLink(storedLink int64) int64 {
+	// An attempt that has lost its lease may still be writing. The random gap makes it unlikely that both choose the
+	// same link.
+	const maxGap = 1 << 10
+	cp.mu.Lock()
+	defer cp.mu.Unlock()
+	cp.shelf.LastLink = max(cp.shelf.LastLink, storedLink) + 1 + rand.Int64N(maxGap)
+	return cp.shelf.LastLink
+}
+
 // saveBundle checks the requests in b, and writes b as one or more rows among the event's checkpoints.
 func (cp *Checkpoints) saveBundle(b *bundles.Bundle) error {
 	t := cp.call.task
 	if err := checkRequests(t.Process.Store.Sync(), b.Items); err != nil {
 		return fault.Permanent(err)
 	}
-	b.Attempt, b.Fallback = cp.call.code.ledger.Attempt(), cp.isOnFailure()
-	rows, err := b.Rows(min(maxPartBytes, hidden.Of(t.Process.Store.Sync()).MaxState()/2))
+	b.Attempt = cp.call.code.ledger.Attempt()
+	b.Fallback = cp.isOnFailure()
+	maxRowBytes := min(maxPartBytes, hidden.Of(t.Process.Store.Sync()).MaxState()/2)
+	rows, err := b.Rows(maxRowBytes)
 	if err != nil {
 		return fault.Permanent(err)
 	}
@@ -220,6 +232,7 @@ func (c *Code) warnOfGuesses(account asked.Account) {
 		t.Process.Log.Warn(text, "definition", t.Scheduled.Definition, "execution", t.ID, "request", r.Describe())
 	}
 	for _, r := range account.Repeated {
+		// Only a request that would take effect twice, such as a send, deserves a warning. One warning is enough.
 		if r.Kind.Adds() {
 			warn("fleet: several attempts of a handler with checkpoints requested the same effect, and it takes effect once; if that is intended, request it before Recall, and otherwise in a Memo", r)
 			break

@@ -42,6 +42,12 @@ var (
 	errNameMixed  = fault.Permanent(&store.InvalidError{Field: "name", Reason: "is used by both Memo and Progress"})
 )
 
+// isCursor reports whether c was stored by fleet.Progress.
+func isCursor(c store.Checkpoint) bool { return c.Revision > 0 }
+
+// isResult reports whether the stored checkpoint c is the result of a fleet.Memo.
+func isResult(c store.Checkpoint) bool { return c.Revision == 0 }
+
 // Checkpoints holds the checkpoints of one event during one call of its handler. The requests that it stores with
 // the checkpoints are effects, such as sends and timers: see checkpoint_requests.go.
 type Checkpoints struct {
@@ -69,7 +75,7 @@ type Checkpoints struct {
 // is not a valid name for a checkpoint, or if ctx does not belong to a running handler or job.
 func CheckpointsOf(ctx context.Context, name string) (*Checkpoints, error) {
 	c := CallOf(ctx)
-	if c == nil || c.task.call.Load() != c {
+	if c == nil || !c.isRunning() {
 		return nil, fault.Permanent(errNoHandler)
 	}
 	if c.InRun {
@@ -101,15 +107,19 @@ func checkName(name string) error {
 func (cp *Checkpoints) load() error {
 	cp.semaphore <- struct{}{}
 	defer func() { <-cp.semaphore }()
-	if cp.stored != nil {
+	if isLoaded := cp.stored != nil; isLoaded {
 		return nil
 	}
 	rows, shelf, err := cp.read()
 	if err != nil {
 		return err
 	}
-	cp.stored, cp.claimed, cp.sizes = make(map[string]store.Checkpoint), make(map[string]bool), make(map[string]int)
-	cp.cursorLinks, cp.recalled, cp.shelf = make(map[string]int64), make(map[string]bool), shelf
+	cp.stored = make(map[string]store.Checkpoint)
+	cp.claimed = make(map[string]bool)
+	cp.sizes = make(map[string]int)
+	cp.cursorLinks = make(map[string]int64)
+	cp.recalled = make(map[string]bool)
+	cp.shelf = shelf
 	for _, c := range rows {
 		cp.noteStored(c)
 	}
@@ -123,7 +133,8 @@ func (cp *Checkpoints) read() (checkpoints []store.Checkpoint, _ *bundles.Shelf,
 	t := cp.call.task
 	var rows, bundleRows []store.Checkpoint
 	err := cp.retryRequest(func() (err error) {
-		rows, err = t.Process.Store.Sync().Checkpoints(t.Ctx, cp.event, "")
+		const allNames = ""
+		rows, err = t.Process.Store.Sync().Checkpoints(t.Ctx, cp.event, allNames)
 		return err
 	})
 	if err != nil {
@@ -211,14 +222,14 @@ func (cp *Checkpoints) claim(ctx context.Context, name string) (text string, fou
 	switch {
 	case cp.claimed[name]:
 		return "", false, errNameReused
-	// A positive revision shows that the name belongs to a cursor.
-	case c.Revision > 0:
+	case isCursor(c):
 		return "", false, errNameMixed
 	case !found && ctx.Err() != nil:
 		return "", false, context.Cause(ctx)
 	case !found:
 		// Check the limits before the function does its work. The result's real size is not known yet.
-		if err := cp.reserve(name, 1); err != nil {
+		const smallestSize = 1
+		if err := cp.reserve(name, smallestSize); err != nil {
 			return "", false, err
 		}
 	}
@@ -249,8 +260,7 @@ func (cp *Checkpoints) SaveResult(memoCtx context.Context, name, text string) (s
 	switch {
 	case err != nil:
 		return "", err
-	// A positive revision shows that the stored checkpoint is a cursor.
-	case winner.Revision > 0:
+	case isCursor(winner):
 		return "", errNameMixed
 	case winner.Value == text:
 		return text, nil
@@ -260,14 +270,19 @@ func (cp *Checkpoints) SaveResult(memoCtx context.Context, name, text string) (s
 		cp.call.task.Cancel()
 		return "", fault.ErrStopped
 	}
-	// Another attempt's result has won, and ours made no requests. Adopt that result with its requests.
-	_, current, err := cp.read()
+	return cp.adoptResult(memoCtx, name, winner)
+}
+
+// adoptResult makes this attempt use winner, the result that another attempt has stored for the Memo name, together
+// with the requests that are stored with it. It returns the result's value.
+func (cp *Checkpoints) adoptResult(memoCtx context.Context, name string, winner store.Checkpoint) (string, error) {
+	_, currentShelf, err := cp.read()
 	if err != nil {
 		cp.call.task.Cancel() // The step must not commit without those requests.
 		return "", err
 	}
 	cp.mu.Lock()
-	cp.shelf.ByName[name] = current.ByName[name]
+	cp.shelf.ByName[name] = currentShelf.ByName[name]
 	cp.mu.Unlock()
 	cp.restoreResultRequests(memoCtx, winner)
 	return winner.Value, nil
@@ -278,7 +293,8 @@ func (cp *Checkpoints) SaveResult(memoCtx context.Context, name, text string) (s
 func (cp *Checkpoints) SaveCursor(ctx context.Context, name, text string) error {
 	cp.semaphore <- struct{}{}
 	defer func() { <-cp.semaphore }()
-	if isUnmoved, err := cp.confirmIfUnmoved(name, text); isUnmoved || err != nil {
+	isUnmoved, err := cp.confirmIfUnmoved(name, text)
+	if isUnmoved || err != nil {
 		return err
 	}
 	ledger, memo := &cp.call.code.ledger, cp.call.code.memoOf(ctx)
@@ -289,8 +305,7 @@ func (cp *Checkpoints) SaveCursor(ctx context.Context, name, text string) error 
 	}
 	for !cp.superseded {
 		last, found := cp.LookUp(name)
-		// The revision 0 shows that the name belongs to the result of a Memo.
-		if found && last.Revision == 0 {
+		if found && isResult(last) {
 			return errNameMixed
 		}
 		link, err := cp.saveCursorRequests(last, name, page)
@@ -330,9 +345,10 @@ func (cp *Checkpoints) SaveCursor(ctx context.Context, name, text string) error 
 //
 // It reports whether the save was handled in this way. The caller holds cp.semaphore.
 func (cp *Checkpoints) confirmIfUnmoved(name, text string) (isUnmoved bool, err error) {
-	last, _ := cp.LookUp(name)
-	hasValue := last.Revision != 0 && last.Value == text
-	if cp.superseded || !cp.recalled[name] || !hasValue {
+	last, found := cp.LookUp(name)
+	hasSameValue := found && !isResult(last) && last.Value == text
+	looksUnmoved := cp.recalled[name] && hasSameValue
+	if cp.superseded || !looksUnmoved {
 		return false, nil
 	}
 	stored, err := cp.save(last)
@@ -362,13 +378,15 @@ func (cp *Checkpoints) save(c store.Checkpoint) (stored store.Checkpoint, err er
 // reserve counts a checkpoint of the given size against the event's limits, or fails if it would exceed one. The caller
 // holds cp.mu.
 func (cp *Checkpoints) reserve(name string, size int) error {
-	switch before, known := cp.sizes[name]; {
+	oldSize, isCounted := cp.sizes[name]
+	newTotal := cp.totalBytes - oldSize + size
+	switch {
 	case size > maxCheckpointBytes:
 		return aboveLimit("size", size, maxCheckpointBytes)
-	case !known && len(cp.sizes) >= maxCheckpointsPerEvent:
+	case !isCounted && len(cp.sizes) >= maxCheckpointsPerEvent:
 		return aboveLimit("number of the event's checkpoints", len(cp.sizes)+1, maxCheckpointsPerEvent)
-	case cp.totalBytes-before+size > maxBytesPerEvent:
-		return aboveLimit("size of the event's checkpoints", cp.totalBytes-before+size, maxBytesPerEvent)
+	case newTotal > maxBytesPerEvent:
+		return aboveLimit("size of the event's checkpoints", newTotal, maxBytesPerEvent)
 	}
 	cp.resize(name, size)
 	return nil
@@ -396,8 +414,9 @@ type Cursors interface {
 // CursorsOf returns the cursors of the handler or workflow step that ctx belongs to. It fails if name is not a valid
 // name for a checkpoint.
 func CursorsOf(ctx context.Context, name string) (Cursors, error) {
-	entry, inStep := ctx.Value(StepEntryKey{}).(StepEntry)
-	if !inStep || !CallOf(ctx).InRun {
+	entry, hasEntry := ctx.Value(StepEntryKey{}).(StepEntry)
+	isWorkflowStep := hasEntry && CallOf(ctx).InRun
+	if !isWorkflowStep {
 		return CheckpointsOf(ctx, name)
 	}
 	if err := checkName(name); err != nil {
@@ -410,7 +429,10 @@ func CursorsOf(ctx context.Context, name string) (Cursors, error) {
 
 // EncodeCheckpoint encodes value as JSON. It refuses a value that would not decode to the same value again.
 func EncodeCheckpoint[T any](value T) (string, error) {
-	text, err := statejson.New(reflect.TypeFor[T]()).Encode("{}", new(string), &value)
+	// The codec is made for states, which it merges with the stored one. A checkpoint has nothing to merge with.
+	const nothingStored = "{}"
+	unusedCache := new(string)
+	text, err := statejson.New(reflect.TypeFor[T]()).Encode(nothingStored, unusedCache, &value)
 	return text, fault.Permanent(err)
 }
 
@@ -423,7 +445,8 @@ func DecodeCheckpoint[T any](name, text string) (T, error) {
 		err = strictjson.Unmarshal(compact.String(), &value)
 	}
 	if err != nil {
-		return zero, CheckpointError(name, fault.Permanent(fmt.Errorf("the stored value does not fit %s: %w", reflect.TypeFor[T](), err)))
+		err = fmt.Errorf("the stored value does not fit %s: %w", reflect.TypeFor[T](), err)
+		return zero, CheckpointError(name, fault.Permanent(err))
 	}
 	return value, nil
 }

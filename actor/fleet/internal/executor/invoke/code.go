@@ -83,7 +83,8 @@ func OwnStarts(ctx context.Context, id string) (own, merged int64) {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.step == nil || c.step.ID != id || c.Call.InRun {
+	isRunningAtID := c.step != nil && c.step.ID == id
+	if !isRunningAtID || c.Call.InRun {
 		return 0, 0
 	}
 	if taken := c.step.Commit.Takes; len(taken) > 0 {
@@ -98,7 +99,8 @@ type Func func(ctx context.Context, s *effects.Step) error
 // RunHandler calls do, the handler of the call's event, inside its middleware.
 func (c *Call) RunHandler(middleware []Middleware, s *effects.Step, do Func) error {
 	// The attempts of OnFailure are numbered from 1 again. ExhaustedAfter is 0 for any other handler.
-	c.code = Code{Context: c.Ctx, Call: c, key: s.Event.ID, attempt: s.Attempt - c.Event.ExhaustedAfter, step: s}
+	attempt := s.Attempt - c.Event.ExhaustedAfter
+	c.code = Code{Context: c.Ctx, Call: c, key: s.Event.ID, attempt: attempt, step: s}
 	return c.code.run(middleware, do)
 }
 
@@ -123,7 +125,8 @@ func (c *Code) run(middleware []Middleware, do Func) error {
 	if err := c.callAndDetach(middleware, do); err != nil {
 		return err
 	}
-	c.warnOfGuesses(s.Settle())
+	account := s.Settle()
+	c.warnOfGuesses(account)
 	t := c.Call.task
 	t.Process.WarnOfSkippedField(t.Scheduled.Definition, t.ID, s.SkippedField)
 	return nil
@@ -155,9 +158,10 @@ func Ask(ctx context.Context, add func(*effects.Step)) error {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.step == nil {
+	if hasReturned := c.step == nil; hasReturned {
 		return fault.Permanent(errNoCode)
 	}
+	// Inside the function of a fleet.Memo, the effects belong to that Memo and are stored with its result.
 	c.step.Within = c.memoOf(ctx)
 	defer func() { c.step.Within = nil }()
 	return c.step.Checked(add)
@@ -168,7 +172,7 @@ func Ask(ctx context.Context, add func(*effects.Step)) error {
 func Send(ctx context.Context, p *process.Process, e store.Send, once string, err error) error {
 	return Ask(ctx, func(s *effects.Step) {
 		switch {
-		case err != nil:
+		case err != nil: // e could not be built, and Check below records that error.
 		case once != "":
 			err = &store.InvalidError{Field: "Once", Reason: "does not go with a commit, which sends its events once anyway; leave it out, use EnqueueTo with For, or use the method's own Enqueue or Send"}
 		case p.Store != CodeOf(ctx).Call.task.Process.Store:

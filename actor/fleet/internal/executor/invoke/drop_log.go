@@ -64,25 +64,32 @@ func (d *DropLog) Add(log *slog.Logger, e *store.InboxEntry, loss Loss, attrs ..
 	defer d.mu.Unlock()
 	w, wasOpen := d.windows[key]
 	if !wasOpen {
-		w = &dropWindow{log: log, seen: make(map[lostEvent]bool)}
-		w.timer = time.AfterFunc(time.Minute, func() {
-			d.mu.Lock()
-			defer d.mu.Unlock()
-			d.closeWindow(key)
-		})
-		if d.windows == nil {
-			d.windows = make(map[dropKey]*dropWindow)
-		}
-		d.windows[key] = w
+		w = d.openWindow(key, log)
 	}
-	if event := (lostEvent{e.Seq, e.ExecutionID, e.Event.ID}); !w.seen[event] {
+	event := lostEvent{seq: e.Seq, execution: e.ExecutionID, event: e.Event.ID}
+	if !w.seen[event] {
 		w.seen[event] = true
 		w.ids = append(w.ids, e.ExecutionID)
 		w.kind, w.attrs = e.Event.Kind, attrs
 	}
-	if !wasOpen {
+	if !wasOpen { // The first event of a window is logged at once.
 		w.report(key)
 	}
+}
+
+// openWindow adds a window for key, which closes itself after a minute. The caller holds d.mu.
+func (d *DropLog) openWindow(key dropKey, log *slog.Logger) *dropWindow {
+	w := &dropWindow{log: log, seen: make(map[lostEvent]bool)}
+	w.timer = time.AfterFunc(time.Minute, func() {
+		d.mu.Lock()
+		defer d.mu.Unlock()
+		d.closeWindow(key)
+	})
+	if d.windows == nil {
+		d.windows = make(map[dropKey]*dropWindow)
+	}
+	d.windows[key] = w
+	return w
 }
 
 // Flush logs all losses that have not been logged yet.

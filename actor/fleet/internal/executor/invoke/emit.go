@@ -64,21 +64,22 @@ func Emit[T any](ctx context.Context, value T) error {
 	}
 	t := code.Call.task
 	t.Process.CheckFields(t.Scheduled.Definition, t.ID, value)
-	a := &stream.Append{Entry: entry, Entitled: func() bool { return code.Err() == nil && !code.hasReturned() && t.Host.IsSoleHandler() }}
-	if err = code.appendToStream(ctx, a); err == nil {
-		// The entry is the first at its cursor position. It may be a heading, which a retry would emit again under
-		// another key, so the ledger records its digest for the cursor to store.
-		if from.Opens {
-			text, _ := json.Marshal(value) // This cannot fail, because stream.Encode has just encoded the value.
-			code.ledger.Opened(bundles.DigestOf(string(text)), code.memoOf(ctx))
+	mayWrite := func() bool { return !code.isOver() && t.Host.IsSoleHandler() }
+	a := &stream.Append{Entry: entry, Entitled: mayWrite}
+	if err := code.appendToStream(ctx, a); err != nil {
+		outcome := engine.NotApplied
+		if a.Uncertain() {
+			outcome = engine.Unknown
 		}
-		return nil
+		return &engine.Error{Op: "emit", Outcome: outcome, Err: failure.Why(err)}
 	}
-	outcome := engine.NotApplied
-	if a.Uncertain() {
-		outcome = engine.Unknown
+	// The first entry at a cursor position may be a heading, which a retry would emit again under another key. So the
+	// ledger records its digest for the cursor to store.
+	if isFirstAtPosition := from.Opens; isFirstAtPosition {
+		text, _ := json.Marshal(value) // This cannot fail, because stream.Encode has just encoded the value.
+		code.ledger.Opened(bundles.DigestOf(string(text)), code.memoOf(ctx))
 	}
-	return &engine.Error{Op: "emit", Outcome: outcome, Err: failure.Why(err)}
+	return nil
 }
 
 // takeBackTimeout limits how long [Call.TakeBack] waits during an outage.
@@ -92,7 +93,8 @@ func (c *Call) TakeBack(voids ...stream.Void) {
 	defer cancel()
 	err := c.takeBack(ctx, voids)
 	if err != nil && t.Ctx.Err() == nil {
-		t.Process.Log.Warn("fleet: failed to retract the stream entries of an unsuccessful step; readers may still show them", "definition", t.Scheduled.Definition, "execution", t.ID, "error", err)
+		t.Process.Log.Warn("fleet: failed to retract the stream entries of an unsuccessful step; readers may still show them",
+			"definition", t.Scheduled.Definition, "execution", t.ID, "error", err)
 	}
 }
 
@@ -120,20 +122,31 @@ func (c *Code) hasReturned() bool {
 	return c.step == nil
 }
 
+// isOver reports whether the attempt's context has ended or its code has returned.
+func (c *Code) isOver() bool { return c.Err() != nil || c.hasReturned() }
+
+// sharedEmitter returns the call's emitter, and creates it on first use. Parallel steps may race to do that.
+func (c *Call) sharedEmitter() *emitter {
+	if c.emitter.Load() == nil {
+		p := c.task.Process
+		created := &emitter{
+			semaphore: make(chan struct{}, 1),
+			Writer:    stream.Writer{Store: p.Store, Hub: &p.Streams, Event: *c.Event, Parent: c.ChosenBy},
+		}
+		// Nothing can have been emitted before the first attempt of an execution that was never stored.
+		if c.IsNewExecution && c.Event.Attempts == 0 {
+			created.ExpectEmpty()
+		}
+		c.emitter.CompareAndSwap(nil, created)
+	}
+	return c.emitter.Load()
+}
+
 // appendToStream stores the entry a, and retries while the database is unreachable. It gives up when ctx ends or the
 // attempt is over. If the event is gone or another attempt has taken over the stream, it also cancels the task.
 func (c *Code) appendToStream(ctx context.Context, a *stream.Append) error {
-	call, t := c.Call, c.Call.task
-	// The call's first entry creates the emitter. Parallel steps may race to do that.
-	if call.emitter.Load() == nil {
-		first := &emitter{make(chan struct{}, 1), stream.Writer{Store: t.Process.Store, Hub: &t.Process.Streams, Event: *call.Event, Parent: call.ChosenBy}}
-		// Nothing can have been emitted yet, because this is the first attempt of an execution that was never stored.
-		if call.IsNewExecution && call.Event.Attempts == 0 {
-			first.ExpectEmpty()
-		}
-		call.emitter.CompareAndSwap(nil, first)
-	}
-	e := call.emitter.Load()
+	t := c.Call.task
+	e := c.Call.sharedEmitter()
 	t.emitter.Store(e)
 	select {
 	case e.semaphore <- struct{}{}:
@@ -147,9 +160,10 @@ func (c *Code) appendToStream(ctx context.Context, a *stream.Append) error {
 	}
 	for pauses := retry.Pauses(); err != nil; err = e.Try(ctx, a) {
 		switch {
-		case errors.Is(err, stream.ErrSuperseded) && (c.Err() != nil || c.hasReturned()):
+		case errors.Is(err, stream.ErrSuperseded) && c.isOver():
 			return cmp.Or(context.Cause(c), fault.ErrStopped)
-		case errors.Is(err, stream.ErrSuperseded), errors.Is(err, store.ErrGone): // The event is handled elsewhere, or was removed.
+		// The event is handled elsewhere, or was removed.
+		case errors.Is(err, stream.ErrSuperseded), errors.Is(err, store.ErrGone):
 			t.Cancel()
 			return fmt.Errorf("%w: %w", fault.ErrStopped, err)
 		case ctx.Err() != nil:
@@ -170,30 +184,43 @@ func (c *Code) appendToStream(ctx context.Context, a *stream.Append) error {
 // If the handlers have emitted, c is made to fail if another attempt has emitted since. Readers take the last attempt
 // in a stream for the one that counts, and this commit would cut that attempt short.
 func (t *Task) SubmitHandled(c *store.Commit) {
-	e, end := t.emitter.Load(), int64(0)
-	if e != nil {
-		select {
-		case e.semaphore <- struct{}{}:
-			end = e.End()
-			<-e.semaphore
-		default: // A goroutine that has outlived its handler is writing. Do not wait for it.
-		}
-	}
-	hidden.Of(c).StreamEnd = end
+	hidden.Of(c).StreamEnd = t.knownStreamEnd()
 	t.Submitted = t.submit(c)
+}
+
+// knownStreamEnd returns the place behind the last entry of the stream, as the task's handlers have left it. It returns
+// 0 if they have not emitted, or if the place is not known.
+func (t *Task) knownStreamEnd() int64 {
+	e := t.emitter.Load()
+	if e == nil {
+		return 0
+	}
+	select {
+	case e.semaphore <- struct{}{}:
+		end := e.End()
+		<-e.semaphore
+		return end
+	default: // A goroutine that has outlived its handler is writing. Do not wait for it.
+		return 0
+	}
 }
 
 // AwaitHandled waits for the commit that [Task.SubmitHandled] has sent, and retries it as [Task.Commit] does. If the
 // commit was refused and another attempt may have emitted, it returns a conflict, so that the refusal does not count as
 // a failure of the event.
 func (t *Task) AwaitHandled(c *store.Commit) (store.Committed, error) {
-	e, end := t.emitter.Load(), hidden.Of(c).StreamEnd
+	e := t.emitter.Load()
+	streamEnd := hidden.Of(c).StreamEnd
 	committed, err := t.await(t.Submitted, c)
-	// end is positive only if the handlers have emitted.
-	if end > 0 && err == nil && c.Execution.Status.Finished() {
-		t.Process.Streams.Committed(t.ID)
-	} else if end > 0 && attempt.Refused(err) {
-		if overtaken, unread := e.Overtaken(t.Ctx, end); overtaken || unread != nil {
+	if hasEmitted := streamEnd > 0; !hasEmitted {
+		return committed, err
+	}
+	switch {
+	case err == nil && c.Execution.Status.Finished():
+		t.Process.Streams.Committed(t.ID) // Wake the stream's readers in this process.
+	case attempt.Refused(err):
+		isOvertaken, readErr := e.Overtaken(t.Ctx, streamEnd)
+		if isOvertaken || readErr != nil {
 			err = fmt.Errorf("another attempt may have emitted: %w", store.ErrConflict)
 		}
 	}

@@ -41,7 +41,8 @@ func (c *Code) callMiddleware(ctx context.Context, middleware []Middleware, do F
 	m := &middlewareCall{code: c, inner: middleware[1:], do: do}
 	m.nextDone.Add(1)
 	defer func() {
-		if !m.nextUsed.Swap(true) {
+		wasNextCalled := m.nextUsed.Swap(true) // This also makes any later call of next fail.
+		if !wasNextCalled {
 			err = cmp.Or(err, errSkipped)
 			return
 		}
@@ -62,7 +63,8 @@ func makesEventWait(err error) bool {
 
 // next is the function that the middleware receives. It calls the next middleware, or else the application's code.
 func (m *middlewareCall) next(ctx context.Context) error {
-	if m.nextUsed.Swap(true) {
+	wasUsed := m.nextUsed.Swap(true)
+	if wasUsed {
 		return errCalledAgain
 	}
 	defer m.nextDone.Done()
@@ -84,12 +86,14 @@ func (m *middlewareCall) next(ctx context.Context) error {
 // values in ctx, the events that the code sends carry the new values. If the code has requested an effect that could
 // not be added to its step, that error is returned, so that the middleware sees it.
 func (c *Code) callInnermost(ctx context.Context, do Func) error {
-	before, _ := process.ValuesIn(c)
-	if values, err := process.ValuesIn(ctx); err != nil || values != before {
-		if err := Ask(ctx, func(s *effects.Step) {
-			s.Check(fault.Permanent(err))
+	original, _ := process.ValuesIn(c)
+	values, valuesErr := process.ValuesIn(ctx)
+	if valuesErr != nil || values != original {
+		err := Ask(ctx, func(s *effects.Step) {
+			s.Check(fault.Permanent(valuesErr))
 			record.SetValues(&s.Event, values)
-		}); err != nil {
+		})
+		if err != nil {
 			return err
 		}
 	}

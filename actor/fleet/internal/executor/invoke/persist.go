@@ -27,20 +27,26 @@ func (t *Task) Persist(write func() error) error {
 	defer t.isWriting.Store(false)
 	err := write()
 	// A direct call is not retried, because it delays the sends that are queued behind it.
-	if !failure.Passing(err) || t.Scheduled.Direct != nil {
+	if !isTemporary(err) || t.isDirect() {
 		return err
 	}
 	t.Host.Unreachable(err)
 	ctx, cancel := context.WithTimeout(t.Ctx, persistTimeout)
 	defer cancel()
 	t.stopRetrying.Store(&cancel)
-	for pauses := retry.Pauses(); failure.Passing(err); err = write() {
-		if !t.Host.IsSoleHandler() || !retry.Sleep(ctx, pauses.NextBackOff()) {
+	pauses := retry.Pauses()
+	for isTemporary(err) && t.Host.IsSoleHandler() {
+		if hasSlept := retry.Sleep(ctx, pauses.NextBackOff()); !hasSlept {
 			break
 		}
+		err = write()
 	}
 	return err
 }
+
+// isTemporary reports whether a write was not applied for a reason of the database's own, so that the same write may
+// succeed later.
+func isTemporary(err error) bool { return failure.Passing(err) }
 
 // ChooseTransaction gives c a transaction of its own if the definition asks for that. Otherwise c's statements may
 // share a transaction with other commits.
@@ -67,7 +73,7 @@ func (t *Task) await(sent *actor.CommitFuture, c *store.Commit) (committed store
 			sent = t.submit(c)
 		}
 		committed, err = sent.Await(t.Ctx)
-		sent = nil
+		sent = nil // A further try must send c again.
 		return err
 	})
 	return committed, err

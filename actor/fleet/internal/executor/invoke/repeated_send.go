@@ -26,8 +26,13 @@ func (c *Code) callAndWarnOfSends(ctx context.Context, do Func) (err error) {
 	c.sentTo.Store(nil)   // Forget the sends of the middleware.
 	err = fault.ErrExited // This error stays if the code panics or calls runtime.Goexit.
 	defer func() {
-		to, t := c.sentTo.Load(), c.Call.task
-		if to == nil || err == nil || fault.IsAgain(err) || t.Process.Rejected(err) != nil {
+		t := c.Call.task
+		to := c.sentTo.Load()
+		hasFailedAfterSend := to != nil && err != nil
+		if !hasFailedAfterSend || fault.IsAgain(err) {
+			return
+		}
+		if isRejection := t.Process.Rejected(err) != nil; isRejection {
 			return
 		}
 		t.Process.WarnOfMistake(t.Scheduled.Definition, t.ID,

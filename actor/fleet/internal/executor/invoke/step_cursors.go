@@ -30,6 +30,10 @@ type StepEntryKey struct{}
 // leaves room for the cursors themselves in a release that counts both against one limit.
 const maxStepRequestBytes = 768 << 10
 
+// firstPage is the number of a step's first page, which is the work before any cursor is saved. Each save that moves a
+// cursor begins the next page, and stores that page's number as its count.
+const firstPage = 1
+
 // cursorRequests holds the requests that are stored with one cursor of a step. Its JSON is a stored format.
 type cursorRequests struct {
 	// Count orders the saves of all of the step's cursors: each save that moves a cursor gets a higher count.
@@ -51,15 +55,21 @@ type stepCursors struct {
 	requests        map[string][]asked.Item   // the requests that this attempt has restored or covered
 	recalled        map[string]bool           // the names that the code has read with Recall
 	oversized       map[string]string         // the values of cursors that stay in memory, because their requests are too large
-	cursorCount     int64                     // the highest cursorRequests.Count so far, and at least 1
+	cursorCount     int64                     // the highest cursorRequests.Count so far, and at least firstPage
 }
 
 // newStepCursors decodes the requests that earlier attempts have stored in entry, and tells the attempt's ledger about
 // them.
 func newStepCursors(code *Code, entry StepEntry) (*stepCursors, error) {
 	c := &stepCursors{
-		code: code, entry: entry, semaphore: make(chan struct{}, 1),
-		cursorCount: 1, earlierRequests: map[string][]asked.Item{}, requests: map[string][]asked.Item{}, recalled: map[string]bool{}, oversized: map[string]string{},
+		code:            code,
+		entry:           entry,
+		semaphore:       make(chan struct{}, 1),
+		earlierRequests: map[string][]asked.Item{},
+		requests:        map[string][]asked.Item{},
+		recalled:        map[string]bool{},
+		oversized:       map[string]string{},
+		cursorCount:     firstPage,
 	}
 	if text := entry.Kept(); len(text) > 0 {
 		if err := json.Unmarshal(text, &c.stored); err != nil {
@@ -79,7 +89,8 @@ func newStepCursors(code *Code, entry StepEntry) (*stepCursors, error) {
 		c.earlierRequests[name] = items
 		all = append(all, items...)
 	}
-	code.ledger.Track(all, int(c.cursorCount-1))
+	pastPages := int(c.cursorCount - firstPage)
+	code.ledger.Track(all, pastPages)
 	return c, nil
 }
 
@@ -88,7 +99,7 @@ func newStepCursors(code *Code, entry StepEntry) (*stepCursors, error) {
 func OpenPage(kept json.RawMessage) int64 {
 	var cursors map[string]cursorRequests
 	_ = json.Unmarshal(kept, &cursors) // Release 0.4 stores nothing here, which means the first page.
-	page := int64(1)
+	page := int64(firstPage)
 	for _, c := range cursors {
 		page = max(page, c.Count)
 	}
@@ -109,7 +120,8 @@ func (c *stepCursors) Recall(ctx context.Context, name string) (text string, fou
 	c.semaphore <- struct{}{}
 	defer func() { <-c.semaphore }()
 	ledger, memo := &c.code.ledger, c.code.memoOf(ctx)
-	if ledger.Recall(name, c.earlierRequests[name], memo) {
+	isFirstUse := ledger.Recall(name, c.earlierRequests[name], memo)
+	if isFirstUse {
 		c.requests[name] = c.earlierRequests[name]
 	}
 	c.recalled[name] = true
@@ -119,7 +131,7 @@ func (c *stepCursors) Recall(ctx context.Context, name string) (text string, fou
 	}
 	// Tell the ledger the position from which the code continues. It becomes part of the keys of emitted entries.
 	if found {
-		ledger.Reach(max(c.stored[name].Count, 1), memo) // Earlier releases store no count.
+		ledger.Reach(max(c.stored[name].Count, firstPage), memo) // Earlier releases store no count.
 	} else {
 		ledger.Miss(name, memo)
 	}
@@ -138,7 +150,8 @@ func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 		}
 		return c.entry.SaveCursor(name, text, kept)
 	}
-	ledger, memo, t := &c.code.ledger, c.code.memoOf(ctx), c.code.Call.task
+	t := c.code.Call.task
+	ledger, memo := &c.code.ledger, c.code.memoOf(ctx)
 	// page holds the requests that the cursor must keep in addition to those of its previous save.
 	page, err := ledger.Cover(name, memo)
 	if err != nil {
@@ -153,12 +166,21 @@ func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 		c.oversized[name] = text
 		return nil
 	}
+	return c.storeUnlessOversized(name, text, memo)
+}
+
+// storeUnlessOversized stores text as the cursor name in the step's entry, together with c.requests[name]. If the
+// requests are too large, it warns and keeps the cursor in c.oversized instead. The caller holds c.semaphore.
+func (c *stepCursors) storeUnlessOversized(name, text string, memo *asked.Memo) error {
+	t := c.code.Call.task
 	c.cursorCount++
 	next, encoded, err := c.storedWith(name)
 	if err != nil {
 		return fault.Permanent(err)
 	}
-	if len(encoded) > min(maxStepRequestBytes, hidden.Of(t.Process.Store.Sync()).MaxState()/4) && len(c.requests[name]) > 0 {
+	maxBytes := min(maxStepRequestBytes, hidden.Of(t.Process.Store.Sync()).MaxState()/4)
+	hasRequests := len(c.requests[name]) > 0
+	if hasRequests && len(encoded) > maxBytes {
 		// This is no reason to fail the step, which may well succeed. If it does not, the retry resumes from the last
 		// stored cursor, which still matches its stored requests.
 		t.Process.Log.Warn("fleet: a step has requested more effects than its cursor can store, so a retry would resume from an earlier cursor; use several steps, or a job",
@@ -170,8 +192,9 @@ func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 		return err
 	}
 	c.stored = next
+	// Only code that has read the cursor can resume from it, so only then does the ledger track its position.
 	if c.recalled[name] {
-		ledger.Reach(c.cursorCount, memo)
+		c.code.ledger.Reach(c.cursorCount, memo)
 	}
 	return nil
 }

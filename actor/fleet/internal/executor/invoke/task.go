@@ -90,6 +90,9 @@ type Task struct {
 // Call returns the running call, or nil.
 func (t *Task) Call() *Call { return t.call.Load() }
 
+// isDirect reports whether the task handles a direct call, whose event is not stored in the inbox.
+func (t *Task) isDirect() bool { return t.Scheduled.Direct != nil }
+
 // RunsCode reports whether the application's code may be running. That is so during a call, unless the call is a
 // workflow's turn that is waiting for its commit.
 func (t *Task) RunsCode() bool { return t.Call() != nil && !t.isWriting.Load() }
@@ -111,13 +114,13 @@ func (t *Task) Cancelled() bool { return t.cancelled.Load() }
 // Running returns the event of the running call and the running note for the event's row, or nil. The note says since
 // when and in which process the handler runs, and whether it ignores its timeout. Executors use Running to implement
 // attempt.Executor.
-func (t *Task) Running() (*store.InboxEntry, string) {
+func (t *Task) Running() (event *store.InboxEntry, note string) {
 	c := t.call.Load()
 	if c == nil {
 		return nil, ""
 	}
 	host, _ := os.Hostname()
-	note := inboxrow.Note(c.Began, os.Getpid(), host)
+	note = inboxrow.Note(c.Began, os.Getpid(), host)
 	if c.isHung.Load() {
 		return c.Event, inboxrow.Hung(note)
 	}

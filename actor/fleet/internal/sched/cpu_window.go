@@ -223,18 +223,18 @@ func (c *Core) nextWindow(d *definition, isLikelyCause bool, busyDefinitions int
 // handlers. Otherwise a definition that was taken for CPU-bound by mistake could never show that its handlers wait.
 func (c *Core) grantProbe() {
 	cpu := &c.cpu
-	var next *definition
+	var probed *definition
 	for _, d := range cpu.limitedDefinitions {
 		isDue := d.estimatedCPUBound <= d.window || c.now.Sub(d.lastProbeAt) >= probePause
-		if isDue && d.fillsWindow() && (next == nil || d.lastProbeAt.Before(next.lastProbeAt)) {
-			next = d
+		if isDue && d.fillsWindow() && (probed == nil || d.lastProbeAt.Before(probed.lastProbeAt)) {
+			probed = d
 		}
 	}
-	if next != nil {
+	if probed != nil {
 		// A window stays full while cores are idle only after an overload. It can then grow faster.
 		spareCPU := max(0, cpu.minHandlers-cpu.computing)
-		next.window = max(next.window, next.handlers) + max(cpu.minHandlers, probeLoadFactor*spareCPU)
-		next.probeAllowance = next.estimatedCPUBound + cpu.minHandlers
-		next.lastProbeAt, cpu.lastProbeAt = c.now, c.now
+		probed.window = max(probed.window, probed.handlers) + max(cpu.minHandlers, probeLoadFactor*spareCPU)
+		probed.probeAllowance = probed.estimatedCPUBound + cpu.minHandlers
+		probed.lastProbeAt, cpu.lastProbeAt = c.now, c.now
 	}
 }

@@ -21,7 +21,7 @@ const Priorities = inboxrow.MaxPriority + 1
 // fairness is the Core's state for dividing workers among levels and definitions.
 type fairness struct {
 	// rotations holds, for each level, the definitions with ready mailboxes in the order of their turns. A definition
-	// whose queue has become empty stays until firstStartable removes it.
+	// whose queue has become empty stays until pruneAndFindStartable removes it.
 	rotations [cleanupLevel + 1][]*definition
 	// turnDistance is how far away the next turn of each priority is. The nearest priority goes next, and the higher
 	// one wins a tie.
@@ -99,9 +99,9 @@ func (q *readyQueue) len() int {
 	return len(q.resuming) + q.prefetched.len + q.ungated.len + q.gated.len
 }
 
-// next returns the mailbox that gets the next worker, without removing it. Resuming tasks go first. After them, gated
+// chooseNext returns the mailbox that gets the next worker, without removing it. Resuming tasks go first. After them, gated
 // and ungated mailboxes alternate, because the head of a gate stands for a whole queue.
-func (q *readyQueue) next() *mailbox {
+func (q *readyQueue) chooseNext() *mailbox {
 	if len(q.resuming) > 0 {
 		return q.resuming[0]
 	}
@@ -118,7 +118,7 @@ func (q *readyQueue) next() *mailbox {
 func (c *Core) pickNextMailbox() *mailbox {
 	best, bestAt, competingLevels := -1, 0, 0
 	for level := Priorities - 1; level >= 0; level-- {
-		at := c.firstStartable(level)
+		at := c.pruneAndFindStartable(level)
 		if at < 0 {
 			continue
 		}
@@ -128,7 +128,7 @@ func (c *Core) pickNextMailbox() *mailbox {
 		}
 	}
 	// A cleanup goes before all priorities, unless the last turn was a cleanup's too and other work can start.
-	if at := c.firstStartable(cleanupLevel); at >= 0 && (best < 0 || !c.cleanupWentLast) {
+	if at := c.pruneAndFindStartable(cleanupLevel); at >= 0 && (best < 0 || !c.cleanupWentLast) {
 		return c.takeTurn(cleanupLevel, at)
 	}
 	if best < 0 {
@@ -153,9 +153,9 @@ func (c *Core) hasFullDefinition() bool {
 	return slices.ContainsFunc(c.rotations[:], func(rotation []*definition) bool { return slices.ContainsFunc(rotation, (*definition).isFull) })
 }
 
-// firstStartable returns the index of the first definition in a level's rotation that can start a mailbox, or -1. It
+// pruneAndFindStartable returns the index of the first definition in a level's rotation that can start a mailbox, or -1. It
 // also removes the definitions that have no ready mailbox at that level.
-func (c *Core) firstStartable(level int) int {
+func (c *Core) pruneAndFindStartable(level int) int {
 	if len(c.rotations[level]) == 0 {
 		return -1
 	}
@@ -170,10 +170,10 @@ func (c *Core) takeTurn(level, at int) *mailbox {
 	c.rotations[level] = append(slices.Delete(c.rotations[level], at, at+1), d)
 	c.cleanupWentLast = level == cleanupLevel
 	if !c.usesSharedQueue(d) {
-		return d.readyQueues[level].next()
+		return d.readyQueues[level].chooseNext()
 	}
 	d.readyQueues[level].sort()
-	m := d.readyQueues[level].next()
+	m := d.readyQueues[level].chooseNext()
 	if g := m.gate; g != nil {
 		c.sortGate(g)
 		return g.head

@@ -131,7 +131,7 @@ func (c *Core) gateOf(d *definition, priorityOffset int8, needs *Needs) *gate {
 		for _, key := range needs.Keys {
 			g.pools = append(g.pools, c.poolOf(key))
 		}
-		g.register(1)
+		g.countGate(1)
 		c.gates[needs.gateKey(d, priorityOffset)] = g
 		if !d.Grouped {
 			d.ungroupedGates = append(d.ungroupedGates, g)
@@ -160,8 +160,8 @@ func (g *gate) hasSeveralRates() bool {
 	return len(g.pools) > 1 && g.pools[len(g.pools)-2].IsRate() // Rates come last, so the second to last pool decides.
 }
 
-// register adds the gate to the counters of its pools if n is 1, and removes it if n is -1.
-func (g *gate) register(n int) {
+// countGate adds the gate to the counters of its pools if n is 1, and removes it if n is -1.
+func (g *gate) countGate(n int) {
 	for _, p := range g.pools {
 		p.gateCount += n
 		p.waiters.gateCounts[g.level()] += n
@@ -206,7 +206,7 @@ func (c *Core) leaveGate(m *mailbox) {
 		c.lastGate = nil
 		remembered := c.lastStartTicketOf(g.needs)
 		*remembered = max(*remembered, g.lastStartTicket)
-		g.register(-1)
+		g.countGate(-1)
 		for _, p := range g.pools {
 			c.schedulePoolUpdate(p)
 		}
@@ -306,8 +306,8 @@ func (g *gate) reserve(p *pool) {
 	p.reserved, g.reserved = append(p.reserved, g), append(g.reserved, p)
 }
 
-// lacksOnlyOne reports whether a waiting head has reserved all of its other permits.
-func (g *gate) lacksOnlyOne() bool { return len(g.reserved) == len(g.pools)-1 }
+// hasReservedOtherPermits reports whether a waiting head has reserved all of its other permits.
+func (g *gate) hasReservedOtherPermits() bool { return len(g.reserved) == len(g.pools)-1 }
 
 // unreserve frees the permits that are set aside for the head of g. A pinned permit stays until the head leaves the
 // gate.

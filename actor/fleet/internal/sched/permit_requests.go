@@ -217,7 +217,7 @@ func (c *Core) fillTokenRequest(p *pool, req *permit.Request) {
 	}
 	// If the first waiter is starving, its token may have to stay pinned while it waits for its other permits, so the
 	// token must be valid for longer.
-	if g := p.firstWaiter(); g != nil && p.mayPin(g, c.now) && !g.lacksOnlyOne() {
+	if g := p.firstWaiter(); g != nil && p.mayPin(g, c.now) && !g.hasReservedOtherPermits() {
 		req.ExtraValidity = max(p.extraValidity, g.extraValidity(p))
 	}
 	// Some tokens are kept for use while the request is in flight: one for each head that has a reservation or is next
@@ -268,19 +268,19 @@ func (c *Core) PermitsExchanged(grants []permit.Grant) {
 		c.nextLedgerPollAt = c.now.Add(max(permitPollInterval, time.Duration(len(c.pools))*permitPollPerPool))
 	}
 	for i, p := range c.requestsInFlight {
-		g := grants[i]
-		p.hasRequest, p.nextRequestAt, p.priorWriteUnknown = false, c.now, g.Status != permit.Granted
+		grant := grants[i]
+		p.hasRequest, p.nextRequestAt, p.priorWriteUnknown = false, c.now, grant.Status != permit.Granted
 		switch {
-		case g.Status == permit.Failed:
+		case grant.Status == permit.Failed:
 			p.nextRequestAt, p.mayBeInLedger, p.limitReached = c.now.Add(retryInterval), true, true
 			p.firstUnreservedAt = p.nextRequestAt
-		case g.Status == permit.Raced:
+		case grant.Status == permit.Raced:
 			// The write that came first may have been a copy of this process's own write.
 			p.mayBeInLedger = true
 		case p.IsRate():
-			c.applyTokenGrant(p, g)
+			c.applyTokenGrant(p, grant)
 		default:
-			c.applyConcurrencyGrant(p, g)
+			c.applyConcurrencyGrant(p, grant)
 		}
 		p.blockNumber++
 	}
@@ -295,9 +295,9 @@ func (c *Core) PermitsExchanged(grants []permit.Grant) {
 }
 
 // applyConcurrencyGrant updates a concurrency pool from the ledger's answer.
-func (c *Core) applyConcurrencyGrant(p *pool, g permit.Grant) {
-	p.maxRunning, p.nextRequestAt = g.Running, c.nextLedgerPollAt
-	p.held, p.share, p.contended = g.Permits, g.Share, g.Contended
+func (c *Core) applyConcurrencyGrant(p *pool, grant permit.Grant) {
+	p.maxRunning, p.nextRequestAt = grant.Running, c.nextLedgerPollAt
+	p.held, p.share, p.contended = grant.Permits, grant.Share, grant.Contended
 	usable := min(p.held, p.share)
 	p.mayBeInLedger = p.held+p.lastRequest.Need > 0
 	p.limitReached = usable < p.lastRequest.Need || usable >= p.maxRunning
@@ -306,22 +306,22 @@ func (c *Core) applyConcurrencyGrant(p *pool, g permit.Grant) {
 
 // applyTokenGrant updates a rate's pool from the ledger's answer. If the answer has no tokens because other processes
 // reserved them first, it records that, so that this process eventually wins.
-func (c *Core) applyTokenGrant(p *pool, g permit.Grant) {
+func (c *Core) applyTokenGrant(p *pool, grant permit.Grant) {
 	// hadChance is true if the first token that was known to be unreserved lay within the request's lookahead.
 	// wasOvertaken is true if that token has since gone to another process.
 	hadChance := p.firstUnreservedAt.Sub(c.exchangeBeganAt) <= p.lastRequest.Lookahead
-	wasOvertaken := c.now.Add(g.Wait).Sub(p.firstUnreservedAt) > p.interval/2
+	wasOvertaken := c.now.Add(grant.Wait).Sub(p.firstUnreservedAt) > p.interval/2
 	// An operator has changed the rate. The tokens of the old block were timed for the old interval, and are dropped.
-	if g.Interval != p.interval {
-		p.interval, p.tokens = g.Interval, 0
+	if grant.Interval != p.interval {
+		p.interval, p.tokens = grant.Interval, 0
 	}
-	p.tokensTaken, p.firstUnreservedAt = 0, c.now.Add(g.Wait)
-	untilLastToken := g.Wait + time.Duration(max(0, g.Permits-1))*p.interval
-	p.limitReached = untilLastToken > 0 || g.Permits < p.lastRequest.Need
-	p.hasLongWait = untilLastToken > permit.BlockDuration || g.Permits < p.lastRequest.Need
+	p.tokensTaken, p.firstUnreservedAt = 0, c.now.Add(grant.Wait)
+	untilLastToken := grant.Wait + time.Duration(max(0, grant.Permits-1))*p.interval
+	p.limitReached = untilLastToken > 0 || grant.Permits < p.lastRequest.Need
+	p.hasLongWait = untilLastToken > permit.BlockDuration || grant.Permits < p.lastRequest.Need
 	switch {
-	case g.Permits > 0:
-		c.storeBlock(p, g, untilLastToken)
+	case grant.Permits > 0:
+		c.storeBlock(p, grant, untilLastToken)
 	// The pool has reserved ahead, but another process was faster. Each such refusal extends its lookahead.
 	case hadChance && p.lastRequest.Lookahead >= baseLookahead:
 		p.refusals++
@@ -336,7 +336,7 @@ func (c *Core) applyTokenGrant(p *pool, g permit.Grant) {
 
 // storeBlock replaces the pool's block with the granted one, whose last token is due after untilLastToken. The tokens
 // left in the old block become spares.
-func (c *Core) storeBlock(p *pool, g permit.Grant, untilLastToken time.Duration) {
+func (c *Core) storeBlock(p *pool, grant permit.Grant, untilLastToken time.Duration) {
 	if p.hasBlock(c.now) {
 		p.spareTokens, p.sparesExpireAt = p.tokens, p.blockExpiresAt
 	}
@@ -345,9 +345,9 @@ func (c *Core) storeBlock(p *pool, g permit.Grant, untilLastToken time.Duration)
 	if p.withOtherLimits {
 		lifetime = max(lifetime, 3*c.exchangeLatency)
 	}
-	p.tokens, p.nextTokenAt, p.blockEnd = g.Permits, c.now.Add(g.Wait), g.End
+	p.tokens, p.nextTokenAt, p.blockEnd = grant.Permits, c.now.Add(grant.Wait), grant.End
 	p.blockExpiresAt = c.now.Add(max(untilLastToken, 0) + lifetime + p.lastRequest.ExtraValidity)
 	p.firstUnreservedAt = c.now.Add(untilLastToken + p.interval + p.lastRequest.ExtraValidity)
-	p.dropsLateTokens = p.withOtherRates && g.Wait > c.exchangeLatency
+	p.dropsLateTokens = p.withOtherRates && grant.Wait > c.exchangeLatency
 	p.refusals, p.extraValidity = 0, 0
 }

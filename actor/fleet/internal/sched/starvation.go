@@ -72,24 +72,24 @@ func (g *gate) extraValidity(p *pool) time.Duration {
 	return min(time.Duration(steps)*step, permit.MaxAhead)
 }
 
-// recordSetback records that the head of g had its turn at the pool from, but must now wait at the pool to.
-func (c *Core) recordSetback(g *gate, from, to *pool) {
+// recordSetback records that the head of g had its turn at turnPool, but must now wait at awaited.
+func (c *Core) recordSetback(g *gate, turnPool, awaited *pool) {
 	g.setbacks++
-	// If the head will be back before from has its next token, that token can be made to last longer.
-	isBackInTime := to.IsRate() && to.earliestTokenTime(c.now).Before(from.firstUnreservedAt)
+	// If the head will be back before turnPool has its next token, that token can be made to last longer.
+	isBackInTime := awaited.IsRate() && awaited.earliestTokenTime(c.now).Before(turnPool.firstUnreservedAt)
 	if isBackInTime {
-		from.extraValidity = max(from.extraValidity, g.extraValidity(from))
+		turnPool.extraValidity = max(turnPool.extraValidity, g.extraValidity(turnPool))
 	}
-	c.retainIfTurnIsNear(from, to)
+	c.retainIfTurnIsNear(turnPool, awaited)
 }
 
-// throttle makes the head of g wait for the pool at, without a worker. If another pool had woken the head, that is a
-// setback. For a starving head, it pins the free permits of the other pools, if they will last until at can have a
+// throttle makes the head of g wait for the pool awaited, without a worker. If another pool had woken the head, that is a
+// setback. For a starving head, it pins the free permits of the other pools, if they will last until awaited can have a
 // permit.
-func (c *Core) throttle(g *gate, at *pool) {
-	c.waitAt(g, at, throttled)
-	if g.wokenBy != nil && g.wokenBy != at {
-		c.recordSetback(g, g.wokenBy, at)
+func (c *Core) throttle(g *gate, awaited *pool) {
+	c.waitAt(g, awaited, throttled)
+	if g.wokenBy != nil && g.wokenBy != awaited {
+		c.recordSetback(g, g.wokenBy, awaited)
 	}
 	g.wokenBy = nil
 	if g.starvation() == 0 {
@@ -102,7 +102,7 @@ func (c *Core) throttle(g *gate, at *pool) {
 		}
 		// A rate's permit can stay pinned until its block expires, and a concurrency permit for maxPinTime. The pin is
 		// useless if the awaited pool cannot have a token by then.
-		if p != at && p.mayPin(g, c.now) && p.free(c.now) > 0 && at.earliestTokenTime(c.now).Before(until) {
+		if p != awaited && p.mayPin(g, c.now) && p.free(c.now) > 0 && awaited.earliestTokenTime(c.now).Before(until) {
 			p.pinnedPermit = pinnedPermit{pinnedFor: g, pinnedStarvation: g.starvation(), pinnedSince: c.now, pinnedUntil: until}
 			g.reserve(p)
 		}

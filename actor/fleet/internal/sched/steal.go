@@ -132,7 +132,7 @@ func (c *Core) offerFromBack(d *definition) {
 		}
 	}
 	var chosen []*mailbox
-	for m := range d.lastInQueues(min(d.inState[ready]+d.inState[queuedAtGate]-startingSoon, maxOfferSearch)) {
+	for m := range d.backOfQueues(min(d.inState[ready]+d.inState[queuedAtGate]-startingSoon, maxOfferSearch)) {
 		hasRoom := offersAtOrAbove[m.level()]+len(chosen) < max(2, d.ownedSlots)
 		if hasRoom && !m.slot.isGuest && m.mayBeOffered(m.events.Head()) {
 			chosen = append(chosen, m)
@@ -181,9 +181,9 @@ func (c *Core) expectOffers(d *definition) {
 	}
 }
 
-// lastInQueues yields up to n mailboxes that lack only a worker. It goes from the highest level to the lowest, and
+// backOfQueues yields up to n mailboxes that lack only a worker. It goes from the highest level to the lowest, and
 // through each queue from the back. It skips the gates at which a limit is reached.
-func (d *definition) lastInQueues(n int) iter.Seq[*mailbox] {
+func (d *definition) backOfQueues(n int) iter.Seq[*mailbox] {
 	return func(yield func(*mailbox) bool) {
 		yieldOne := func(m *mailbox) bool { n--; return n >= 0 && yield(m) }
 		yieldBackward := func(l *list) bool {

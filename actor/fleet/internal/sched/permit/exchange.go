@@ -8,12 +8,12 @@ import (
 // Exchange applies the requests of the process me to their ledgers, with one read and at most one write. Each request
 // must be for a different ledger. Exchange returns one grant for each request even if it also returns an error, because
 // some requests may have succeeded.
-func Exchange(t Table, me Holder, requests []Request) ([]Grant, error) {
+func Exchange(table Table, me Holder, requests []Request) ([]Grant, error) {
 	keys, grants := make([]Key, len(requests)), make([]Grant, len(requests))
 	for i := range requests {
 		keys[i] = requests[i].Key
 	}
-	rows, now, err := t.Read(keys)
+	rows, now, err := table.Read(keys)
 	if err != nil {
 		return grants, err
 	}
@@ -27,7 +27,7 @@ func Exchange(t Table, me Holder, requests []Request) ([]Grant, error) {
 			continue
 		}
 		var changed bool
-		grants[i], changed = row.applyRequest(requests[i], me, now, t.Alive)
+		grants[i], changed = row.applyRequest(requests[i], me, now, table.Alive)
 		if changed {
 			writes, pendingGrants = append(writes, row), append(pendingGrants, &grants[i])
 		}
@@ -35,30 +35,30 @@ func Exchange(t Table, me Holder, requests []Request) ([]Grant, error) {
 	if len(writes) == 0 {
 		return grants, rowErr
 	}
-	won, err := t.Swap(writes)
-	for i, g := range pendingGrants {
+	won, err := table.Swap(writes)
+	for i, grant := range pendingGrants {
 		if err != nil {
-			*g = Grant{Status: Failed}
+			*grant = Grant{Status: Failed}
 		} else if !won[i] {
-			*g = Grant{Status: Raced}
+			*grant = Grant{Status: Raced}
 		}
 	}
 	return grants, errors.Join(err, rowErr)
 }
 
 // applyRequest applies a request to the row in memory. It returns the grant, and whether the row must be written.
-func (r *Row) applyRequest(request Request, me Holder, now time.Time, alive func(Holder) bool) (g Grant, changed bool) {
+func (r *Row) applyRequest(request Request, me Holder, now time.Time, alive func(Holder) bool) (grant Grant, changed bool) {
 	request.Limit = request.withSetting(r.Setting)
 	if request.IsRate() {
-		g, changed = r.reserveTokens(request, now)
+		grant, changed = r.reserveTokens(request, now)
 	} else {
-		g, changed = r.grantConcurrency(request, me, now, alive)
+		grant, changed = r.grantConcurrency(request, me, now, alive)
 	}
-	g.Running, g.Interval = request.Running, request.Interval
-	if g.Wait <= 0 { // executions that can use the new permits at once no longer count as waiting
-		request.Waiting = max(0, request.Waiting-(g.Permits-request.Keep))
+	grant.Running, grant.Interval = request.Running, request.Interval
+	if grant.Wait <= 0 { // executions that can use the new permits at once no longer count as waiting
+		request.Waiting = max(0, request.Waiting-(grant.Permits-request.Keep))
 	}
 	// A row that expired would lose its accounts, and their permits would be given out a second time.
 	mustRefresh := r.ExpiresSoon && len(r.Accounts) > 0
-	return g, r.updateQueue(request.Waiting, me, now, alive, changed) || mustRefresh
+	return grant, r.updateQueue(request.Waiting, me, now, alive, changed) || mustRefresh
 }

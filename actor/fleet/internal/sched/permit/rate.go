@@ -21,7 +21,7 @@ func (l *Ledger) HasToken(at time.Time) bool { return l.Next <= at.UnixNano() }
 // reserveTokens applies a request for a rate. It takes back the tokens that the request returns, and reserves a new
 // block if one can begin within the request's Lookahead. Each token advances [Ledger.Next] by one interval. It returns
 // the grant, and whether the ledger must be written.
-func (l *Ledger) reserveTokens(request Request, at time.Time) (g Grant, changed bool) {
+func (l *Ledger) reserveTokens(request Request, at time.Time) (grant Grant, changed bool) {
 	previousNext, now, interval := l.Next, at.UnixNano(), int64(request.Interval)
 	l.returnUnusedTokens(request, now)
 	// If an operator has changed the rate, the next token follows the last reserved one at the new interval.
@@ -36,20 +36,20 @@ func (l *Ledger) reserveTokens(request Request, at time.Time) (g Grant, changed 
 	// Tokens from the recent past are still available, which is how a burst is saved up.
 	maxCatchUp := max(int64(request.Burst-1)*interval, int64(minCatchUp))
 	first := max(l.Next, now-maxCatchUp)
-	g.Status, g.Wait = Granted, time.Duration(first-now)
-	if g.Wait <= request.Lookahead {
+	grant.Status, grant.Wait = Granted, time.Duration(first-now)
+	if grant.Wait <= request.Lookahead {
 		// A need is met from all saved tokens and those of the next BlockDuration. Tokens that are only desired as
 		// stock are limited to half of the saved ones, which leaves some for other processes.
 		savedTokens := max(0, now-first) / interval
 		needed := min(int64(request.Need), savedTokens+1+int64(BlockDuration)/interval)
 		desired := min(int64(request.Desired), savedTokens/2)
-		g.Permits = int(max(needed, desired))
+		grant.Permits = int(max(needed, desired))
 	}
-	if g.Permits > 0 {
-		l.Next = first + int64(g.Permits)*interval + int64(request.ExtraValidity)
-		g.End = l.Next
+	if grant.Permits > 0 {
+		l.Next = first + int64(grant.Permits)*interval + int64(request.ExtraValidity)
+		grant.End = l.Next
 	}
-	return g, g.Permits > 0 || l.Next != previousNext
+	return grant, grant.Permits > 0 || l.Next != previousNext
 }
 
 // returnUnusedTokens makes the unused end of the process's previous block available again, by moving [Ledger.Next]

@@ -22,14 +22,17 @@ import (
 // permitLeadTime returns how long before a head's turn its other permits are fetched. It allows for a few exchanges, so
 // that another head can step in if the first is refused, but is short enough that the fetched tokens do not expire.
 func (c *Core) permitLeadTime() time.Duration {
-	const least, exchanges = 30 * time.Millisecond, 5
-	return min(max(exchanges*c.exchangeLatency, least), c.exchangeLatency+blockLifetime/2, time.Second)
+	const minLeadTime, maxLeadTime = 30 * time.Millisecond, time.Second
+	const exchanges = 5
+	neededForExchanges := max(exchanges*c.exchangeLatency, minLeadTime)
+	safeFromExpiry := c.exchangeLatency + blockLifetime/2
+	return min(neededForExchanges, safeFromExpiry, maxLeadTime)
 }
 
 // maxWaitAt returns how long a head that has its turn at another pool will wait for a token of p. It waits longer for a
 // total, because its group's permit would otherwise go to less urgent work that does not need the total.
 func (c *Core) maxWaitAt(p *pool) time.Duration {
-	if p.Group == "" {
+	if p.isTotal() {
 		return max(c.permitLeadTime()/3, permit.BlockDuration)
 	}
 	return c.permitLeadTime() / 3
@@ -38,8 +41,8 @@ func (c *Core) maxWaitAt(p *pool) time.Duration {
 // outranks reports whether p is a better pool to wait at than other. A total outranks a group's limit, because any
 // group can use its permits. Otherwise the slower rate wins, because its tokens are harder to replace.
 func (p *pool) outranks(other *pool) bool {
-	if isTotal := p.Group == ""; isTotal != (other.Group == "") {
-		return isTotal
+	if p.isTotal() != other.isTotal() {
+		return p.isTotal()
 	}
 	return p.interval > other.interval
 }
@@ -64,28 +67,31 @@ func (g *gate) isSecondary(p *pool) bool {
 // isExhausted reports whether p has no free permit and cannot expect one soon. For a rate, soon means within maxWaitAt.
 // A pool that has merely not asked its ledger yet is not exhausted.
 func (c *Core) isExhausted(p *pool) bool {
-	switch {
-	case p.free(c.now) > 0:
+	if p.free(c.now) > 0 {
 		return false
-	// A concurrency limit is exhausted if it is reached, or if this process holds permits while another process lacks
-	// some. The second condition is only an estimate: the ledger then grants no more than a fair share, which this
-	// process may not have reached yet. It does not keep planConcurrencyUpdate from requesting more.
-	case !p.IsRate():
-		return p.limitReached || p.contended && p.held > 0
 	}
-	return p.earliestTokenTime(c.now).Sub(c.now) > c.maxWaitAt(p)
+	if p.IsRate() {
+		untilNextToken := p.earliestTokenTime(c.now).Sub(c.now)
+		return untilNextToken > c.maxWaitAt(p)
+	}
+	// While another process lacks permits, the ledger grants no more than a fair share. That this process has reached
+	// its share is only an estimate, so it does not keep planConcurrencyUpdate from requesting more.
+	mayHaveFullShare := p.contended && p.held > 0
+	return p.limitReached || mayHaveFullShare
 }
 
 // choosePoolToWaitAt returns the pool, out of those that the head lacks, at which it should wait. An exhausted pool
 // other than the bottleneck comes first, because the head could not use a turn at the bottleneck anyway. The bottleneck
 // comes next. Otherwise the head first requests the permit that is cheapest to waste.
 func (c *Core) choosePoolToWaitAt(g *gate, lacking []*pool) *pool {
-	b := g.bottleneck()
-	if i := slices.IndexFunc(lacking, func(p *pool) bool { return p != b && c.isExhausted(p) }); i >= 0 {
-		return lacking[i]
+	bottleneck := g.bottleneck()
+	for _, p := range lacking {
+		if p != bottleneck && c.isExhausted(p) {
+			return p
+		}
 	}
-	if slices.Contains(lacking, b) {
-		return b
+	if slices.Contains(lacking, bottleneck) {
+		return bottleneck
 	}
 	// The cheapest permit has the shortest interval, which is 0 for a concurrency limit. Among equal intervals, the
 	// last pool should win, because it is shared most widely. MinFunc returns the first, so the order is reversed.
@@ -96,7 +102,11 @@ func (c *Core) choosePoolToWaitAt(g *gate, lacking []*pool) *pool {
 // moveToBottlenecks moves the heads that wait at the secondary rate p to their bottlenecks, once p could supply a token
 // again. If they took that token first, it would expire while they wait at the bottleneck.
 func (c *Core) moveToBottlenecks(p *pool) {
-	if !p.IsRate() || p.hasBlock(c.now) || len(p.woken) > 0 || c.isExhausted(p) {
+	if !p.IsRate() {
+		return
+	}
+	isServingWaiters := p.hasBlock(c.now) || len(p.woken) > 0
+	if isServingWaiters || c.isExhausted(p) {
 		return
 	}
 	for _, g := range slices.Collect(p.firstWaiters) {
@@ -111,16 +121,18 @@ func (c *Core) moveToBottlenecks(p *pool) {
 // limit, that is the number of handlers that will return, judging by the mean run time of d, the waiter's definition.
 func (c *Core) expectedPermits(p *pool, d *definition) int {
 	if p.IsRate() {
-		return p.dueBy(c.now, c.now.Add(c.permitLeadTime())) - len(p.woken) - len(p.reserved)
+		claimed := len(p.woken) + len(p.reserved)
+		return p.dueBy(c.now, c.now.Add(c.permitLeadTime())) - claimed
 	}
+	meanRunTime := time.Duration(d.meanRunTime)
 	// If no permit has been lent for this long, the running handlers are slower than usual, and the mean predicts
 	// nothing.
-	isOverdue := c.now.Sub(p.lentAt) > time.Duration(d.meanRunTime)+c.permitLeadTime()
-	if d.meanRunTime == 0 || isOverdue {
+	isOverdue := c.now.Sub(p.lentAt) > meanRunTime+c.permitLeadTime()
+	if !d.meanRunTime.hasSamples() || isOverdue {
 		return 0
 	}
-	runsPerLead := float64(c.permitLeadTime()) / float64(max(time.Duration(d.meanRunTime), time.Millisecond))
-	return int(math.Round(float64(p.usable()) * runsPerLead))
+	runsPerPermit := float64(c.permitLeadTime()) / float64(max(meanRunTime, time.Millisecond))
+	return int(math.Round(float64(p.usable()) * runsPerPermit))
 }
 
 // updateNextUp marks the first waiters of p as next up, as many as p expects permits for. Their other pools then fetch
@@ -133,22 +145,31 @@ func (c *Core) updateNextUp(p *pool) {
 		if likelyStarts >= c.expectedPermits(p, g.def) {
 			break
 		}
-		isBlockedElsewhere := slices.ContainsFunc(g.pools, func(other *pool) bool { return other != p && c.isExhausted(other) })
+		isBlockedElsewhere := c.hasOtherExhaustedPool(g, p)
 		if !isBlockedElsewhere {
 			likelyStarts++
 		}
+		// An exhausted pool keeps a head from becoming next up, but does not unmark it.
+		isEligible := g.isNextUp || !isBlockedElsewhere
 		// Only a head with several limits has other permits to fetch, and it can use them only if its definition may
-		// start a task. An exhausted pool keeps a head from becoming next up, but does not unmark it.
-		if len(g.pools) > 1 && c.mayStart(g.def) && (g.isNextUp || !isBlockedElsewhere) {
+		// start a task.
+		if isEligible && g.hasSeveralLimits() && c.mayStart(g.def) {
 			nextUp = append(nextUp, g)
 		}
 	}
 	for _, g := range slices.Clone(p.nextUp) {
-		c.setNextUp(g, slices.Contains(nextUp, g))
+		if !slices.Contains(nextUp, g) {
+			c.unmarkNextUp(g)
+		}
 	}
 	for _, g := range nextUp {
-		c.setNextUp(g, true)
+		c.markNextUp(g)
 	}
+}
+
+// hasOtherExhaustedPool reports whether any pool of g apart from p is exhausted.
+func (c *Core) hasOtherExhaustedPool(g *gate, p *pool) bool {
+	return slices.ContainsFunc(g.pools, func(other *pool) bool { return other != p && c.isExhausted(other) })
 }
 
 // isSlowRate reports whether p allows less than one start per second, as a daily quota does. Returning an unused token
@@ -159,33 +180,53 @@ func (p *pool) isSlowRate() bool { return p.interval > time.Second }
 // the burst that was left at the last exchange, or has built up since.
 func (p *pool) safeBurstTokens(now time.Time) int {
 	const parts = 16 // Other processes and groups fetch their parts at the same time.
-	if p.firstUnreservedAt.IsZero() {
+	isBurstKnown := !p.firstUnreservedAt.IsZero()
+	if !isBurstKnown {
 		return 0
 	}
-	saved := int64(now.Sub(p.firstUnreservedAt) / p.interval)
-	return int(max(0, min(saved, int64(p.Burst)))) / parts
+	intervalsSinceUnreserved := int64(now.Sub(p.firstUnreservedAt) / p.interval)
+	savedTokens := max(0, min(intervalsSinceUnreserved, int64(p.Burst)))
+	return int(savedTokens) / parts
 }
 
-// setNextUp marks or unmarks a waiting head as next up, in the pool that it waits for and in its other pools. Slow
-// rates are not told, so they fetch nothing in advance.
+// setNextUp marks or unmarks the waiting head of g as next up.
 func (c *Core) setNextUp(g *gate, isNextUp bool) {
-	if g.isNextUp == isNextUp {
+	if isNextUp {
+		c.markNextUp(g)
+	} else {
+		c.unmarkNextUp(g)
+	}
+}
+
+// markNextUp marks a waiting head as next up, in the pool that it waits for and in its other pools. Slow rates are not
+// told, so they fetch nothing in advance.
+func (c *Core) markNextUp(g *gate) {
+	if g.isNextUp {
 		return
 	}
-	g.isNextUp = isNextUp
+	g.isNextUp = true
 	for _, p := range g.pools {
-		gates := &p.nextUp
-		if p != g.blockedOn {
-			if p.isSlowRate() && isNextUp {
-				continue
-			}
-			gates = &p.nextUpElsewhere
+		if p == g.blockedOn {
+			p.nextUp = append(p.nextUp, g)
+		} else if !p.isSlowRate() {
 			c.schedulePoolUpdate(p)
+			p.nextUpElsewhere = append(p.nextUpElsewhere, g)
 		}
-		if isNextUp {
-			*gates = append(*gates, g)
+	}
+}
+
+// unmarkNextUp undoes markNextUp.
+func (c *Core) unmarkNextUp(g *gate) {
+	if !g.isNextUp {
+		return
+	}
+	g.isNextUp = false
+	for _, p := range g.pools {
+		if p == g.blockedOn {
+			p.nextUp = without(p.nextUp, g)
 		} else {
-			*gates = without(*gates, g)
+			c.schedulePoolUpdate(p)
+			p.nextUpElsewhere = without(p.nextUpElsewhere, g)
 		}
 	}
 }
@@ -193,35 +234,45 @@ func (c *Core) setNextUp(g *gate, isNextUp bool) {
 // gateDemand estimates how many permits of target the gate could use. That is one for each of its mailboxes, but no
 // more than each of its other limits would let start, and at least 1.
 func (c *Core) gateDemand(g *gate, target *pool) int {
-	n := 1 + g.queue.len
+	demand := 1 + g.queue.len // the head and the mailboxes behind it
 	// Returning an unused token can fail. A gate that also depends on another rate therefore asks a slow rate only for
 	// tokens that are saved up, and that its head and the free workers could use at once.
 	if target.isSlowRate() && g.hasSeveralRates() {
 		freeWorkers := min(c.cfg.Workers-c.busyWorkers, g.def.maxWorkers()-g.def.busyWorkers())
-		n = min(n, target.safeBurstTokens(c.now), 1+freeWorkers)
+		demand = min(demand, target.safeBurstTokens(c.now), 1+freeWorkers)
 	}
 	for _, other := range g.pools {
-		switch {
-		case other == target:
-		// The gate gets only its share of the permits of a pool at which it has to queue: the pool's supply divided by
-		// the heads that want it, rounded up.
-		case other.hasLongWait && other.outranks(target):
-			rivals := max(1, other.waiters.len()+len(other.woken)+len(other.reserved))
-			supply := other.tokens + other.held - other.used
-			// Short handlers use one concurrency permit several times, and need a token each time.
-			if target.IsRate() && !other.IsRate() {
-				supply += c.expectedPermits(other, g.def)
-			}
-			n = min(n, (supply+rivals-1)/rivals)
-		// On average, half of a block is left when the gate has its turn. The other rate therefore allows the tokens of
-		// half a BlockDuration, or more if its pool has more or can count on a burst.
-		case other.IsRate():
-			n = min(n, max(other.tokens, 1+int(permit.BlockDuration/2/other.interval), other.safeBurstTokens(c.now)))
-		case other.limitReached:
-			n = min(n, other.free(c.now))
-		default:
-			n = min(n, other.maxRunning-other.used)
+		if other != target {
+			demand = min(demand, c.startsAllowedBy(other, g, target))
 		}
 	}
-	return max(1, n)
+	return max(1, demand)
+}
+
+// startsAllowedBy estimates how many mailboxes of g the pool p would let start. target is another pool of g, whose
+// permits are about to be requested for those starts.
+func (c *Core) startsAllowedBy(p *pool, g *gate, target *pool) int {
+	mustQueueAtPool := p.hasLongWait && p.outranks(target)
+	switch {
+	// The gate gets only its share: the pool's supply divided by the heads that want it, rounded up.
+	case mustQueueAtPool:
+		rivals := max(1, p.waiters.len()+len(p.woken)+len(p.reserved))
+		idlePermits := p.held - p.used
+		supply := p.tokens + idlePermits // A rate has only tokens, and a concurrency limit only permits.
+		// Short handlers use one concurrency permit several times, and need a token each time.
+		if target.IsRate() && p.isConcurrencyLimit() {
+			supply += c.expectedPermits(p, g.def)
+		}
+		return (supply + rivals - 1) / rivals
+	// On average, half of a block is left when the gate has its turn. The rate allows more starts than that if its pool
+	// has more tokens, or can count on a burst.
+	case p.IsRate():
+		tokensInHalfBlock := 1 + int(permit.BlockDuration/2/p.interval)
+		return max(tokensInHalfBlock, p.tokens, p.safeBurstTokens(c.now))
+	// The remaining cases are concurrency limits. The ledger can grant more permits only until the limit is reached.
+	case p.limitReached:
+		return p.free(c.now)
+	default:
+		return p.maxRunning - p.used
+	}
 }

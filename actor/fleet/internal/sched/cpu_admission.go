@@ -38,30 +38,35 @@ type cpuControl struct {
 	lastProbeAt    time.Time
 }
 
+// isDisabled reports whether the CPU control is turned off.
+func (cpu *cpuControl) isDisabled() bool { return cpu.minHandlers == 0 }
+
 // cpuWaiter is a task or a branch that has asked to run code. Exactly one field is set.
 type cpuWaiter struct {
 	task   *Task
 	branch *Branch
 }
 
+func (w cpuWaiter) isTask() bool { return w.branch == nil }
+
 func (w cpuWaiter) def() *definition {
-	if w.branch != nil {
-		return w.branch.def
+	if w.isTask() {
+		return w.task.Slot.def
 	}
-	return w.task.Slot.def
+	return w.branch.def
 }
 
 // wasCancelled reports whether the task or branch has stopped waiting since it was queued.
 func (w cpuWaiter) wasCancelled() bool {
-	if w.branch != nil {
-		return !w.branch.awaitsCPU
+	if w.isTask() {
+		return !w.task.awaitsCPU
 	}
-	return !w.task.awaitsCPU
+	return !w.branch.awaitsCPU
 }
 
 // mayBeRefused reports whether the waiter is a task that loses nothing by returning to its definition's queue.
 func (w cpuWaiter) mayBeRefused() bool {
-	return w.branch == nil && !slices.ContainsFunc(w.task.loans, loan.isQuota)
+	return w.isTask() && !slices.ContainsFunc(w.task.loans, loan.isQuota)
 }
 
 // exceedsDefinitionWindow reports whether the window of the waiter's definition has no room for it. Branches do not
@@ -70,10 +75,10 @@ func (w cpuWaiter) mayBeRefused() bool {
 func (w cpuWaiter) exceedsDefinitionWindow() bool {
 	d := w.def()
 	rivals := d.handlers
-	if w.branch == nil {
+	if w.isTask() {
 		rivals -= d.runningBranches
 	}
-	return d.window > 0 && rivals >= d.window
+	return d.hasWindow() && rivals >= d.window
 }
 
 // isQuota reports whether the loan is from a rate that needs more than a second to refill its burst, so that a wasted
@@ -85,7 +90,12 @@ func (l loan) isQuota() bool { return l.interval > time.Second/time.Duration(max
 // stops further starts after about a dozen such handlers for each core, however wide the windows are.
 func (c *Core) isMeasurementOverdue() bool {
 	cpu := &c.cpu
-	return cpu.measuring && cpu.handlers >= cpu.minHandlers && c.now.Sub(cpu.measuredAt) > cpu.lag+slowLag
+	mayAlwaysStart := cpu.handlers < cpu.minHandlers
+	if !cpu.measuring || mayAlwaysStart {
+		return false
+	}
+	inFlightFor := c.now.Sub(cpu.measuredAt)
+	return inFlightFor > cpu.lag+slowLag
 }
 
 // lacksRation reports whether w must wait for the next measurement because its definition is rationed, and the ration
@@ -96,7 +106,13 @@ func (cpu *cpuControl) lacksRation(w cpuWaiter) bool {
 
 // hasCPU reports whether w may run code now.
 func (c *Core) hasCPU(w cpuWaiter) bool {
-	return c.cpu.handlers < c.cpu.window && !c.isMeasurementOverdue() && !w.exceedsDefinitionWindow() && !c.cpu.lacksRation(w)
+	processHasRoom := c.cpu.handlers < c.cpu.window && !c.isMeasurementOverdue()
+	return processHasRoom && !c.cpu.isHeldBackByDefinition(w)
+}
+
+// isHeldBackByDefinition reports whether w may not run for a reason that applies only to its own definition.
+func (cpu *cpuControl) isHeldBackByDefinition(w cpuWaiter) bool {
+	return w.exceedsDefinitionWindow() || cpu.lacksRation(w)
 }
 
 // countHandlers records that a handler of d has begun to run if n is 1, or has stopped if n is -1.
@@ -105,7 +121,7 @@ func (cpu *cpuControl) countHandlers(d *definition, n int) {
 	cpu.handlers += n
 	cpu.peakHandlers = max(cpu.peakHandlers, cpu.handlers)
 	cpu.hasChanged = true
-	if n < 0 {
+	if hasStopped := n < 0; hasStopped {
 		d.endedHandlers++
 		d.cpuBoundStreak /= 2
 	} else if cpu.isRationed(d) {
@@ -133,7 +149,8 @@ func (cpu *cpuControl) endHandler(m *mailbox) {
 func (c *Core) AwaitCPU(t *Task) (waits bool) {
 	cpu := &c.cpu
 	runsNoCode := t.mailbox.state == housekeeping // That includes offers and recalls.
-	isExempt := cpu.minHandlers == 0 || runsNoCode || t.right == revoked || t.mailbox.state == stuck
+	isGivenUp := t.right == revoked || t.mailbox.state == stuck
+	isExempt := cpu.isDisabled() || runsNoCode || isGivenUp
 	// runsCode is already true for a task that was admitted with Proceed. Only an overdue measurement revokes that.
 	staysAdmitted := t.mailbox.runsCode && !c.isMeasurementOverdue()
 	if isExempt || staysAdmitted {
@@ -141,7 +158,8 @@ func (c *Core) AwaitCPU(t *Task) (waits bool) {
 	}
 	cpu.endHandler(t.mailbox)
 	w := cpuWaiter{task: t}
-	if len(cpu.waiters) == 0 && c.hasCPU(w) {
+	isFirstInLine := len(cpu.waiters) == 0
+	if isFirstInLine && c.hasCPU(w) {
 		cpu.beginHandler(t.mailbox)
 		return false
 	}
@@ -160,18 +178,18 @@ func (c *Core) endCPUWait(t *Task, answer Action) {
 
 // admitCPUWaiter lets w run, and counts it as a handler.
 func (c *Core) admitCPUWaiter(w cpuWaiter) {
-	if b := w.branch; b != nil {
-		b.awaitsCPU = false
-		// A task calls AwaitCPU again when it gets a core, but a branch does not, so many admitted branches could begin
-		// to compute before the next measurement. Each therefore takes four places in the process's window: one as a
-		// handler, and three by shrinking the window until that measurement.
-		c.cpu.window -= 3
-		c.cpu.countBranch(b, 1)
-		c.emit(Effect{Action: AdmitBranch, Branch: b})
+	if w.isTask() {
+		c.cpu.beginHandler(w.task.mailbox)
+		c.endCPUWait(w.task, Proceed)
 		return
 	}
-	c.cpu.beginHandler(w.task.mailbox)
-	c.endCPUWait(w.task, Proceed)
+	w.branch.awaitsCPU = false
+	// A task calls AwaitCPU again when it gets a core, but a branch does not, so many admitted branches could begin to
+	// compute before the next measurement. Each therefore takes extra places in the process's window until then.
+	const extraPlaces = 3
+	c.cpu.window -= extraPlaces
+	c.cpu.countBranch(w.branch, 1)
+	c.emit(Effect{Action: AdmitBranch, Branch: w.branch})
 }
 
 // admitCPUWaiters answers the waiters in order. It stops at the first one that only the process's window or an overdue
@@ -182,10 +200,10 @@ func (c *Core) admitCPUWaiters() {
 	for len(cpu.waiters) > 0 {
 		w := cpu.waiters[0]
 		switch {
-		case w.wasCancelled():
+		case w.wasCancelled(): // The waiter needs no answer, and is only removed.
 		case c.hasCPU(w):
 			c.admitCPUWaiter(w)
-		case !w.exceedsDefinitionWindow() && !cpu.lacksRation(w):
+		case !cpu.isHeldBackByDefinition(w):
 			return
 		case w.exceedsDefinitionWindow() && w.mayBeRefused():
 			c.endCPUWait(w.task, Refuse)
@@ -202,22 +220,29 @@ func (c *Core) admitCPUWaiters() {
 // from other code is known before handlers start.
 func (c *Core) planMeasurement(wake time.Time) time.Time {
 	cpu := &c.cpu
-	// The process wakes up for a measurement only if something waits for CPU, a definition has a window, or more
-	// handlers have run at once than may always compute.
-	isNeeded := len(cpu.waiters)+len(cpu.limitedDefinitions) > 0 || cpu.peakHandlers > cpu.minHandlers
-	if cpu.minHandlers == 0 || cpu.measuring {
+	if cpu.isDisabled() || cpu.measuring {
 		return wake
 	}
-	due := cpu.measuredAt.Add(longMeasureInterval)
-	if isNeeded && cpu.hasChanged || slices.ContainsFunc(cpu.limitedDefinitions, (*definition).fillsWindow) {
-		due = cpu.measuredAt.Add(shortMeasureInterval)
+	hasWaiters := len(cpu.waiters) > 0
+	hasLimitedDefinition := len(cpu.limitedDefinitions) > 0
+	ranManyHandlers := cpu.peakHandlers > cpu.minHandlers
+	isActive := hasWaiters || hasLimitedDefinition || ranManyHandlers
+
+	interval := longMeasureInterval
+	isLoadChanging := isActive && cpu.hasChanged
+	if isLoadChanging || slices.ContainsFunc(cpu.limitedDefinitions, (*definition).fillsWindow) {
+		interval = shortMeasureInterval
 	}
+	dueAt := cpu.measuredAt.Add(interval)
+	switch {
 	// A measurement renews the windows and the ration, so it starts at once if anything waits for CPU.
-	if len(cpu.waiters) > 0 || !due.After(c.now) {
-		cpu.measuring, cpu.hasChanged, cpu.measuredAt = true, false, c.now
+	case hasWaiters || !dueAt.After(c.now):
+		cpu.measuring = true
+		cpu.measuredAt = c.now
+		cpu.hasChanged = false
 		c.emit(Effect{Action: MeasureRunQueue})
-	} else if isNeeded && due.Before(wake) {
-		return due
+	case isActive && dueAt.Before(wake):
+		return dueAt
 	}
 	return wake
 }

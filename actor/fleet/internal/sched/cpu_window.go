@@ -43,9 +43,12 @@ const (
 	unmeasuredLoadFactor = 16 // This many may start unmeasured. The lease is safe even if all of them compute.
 )
 
+// noWindow is the window of a definition that the CPU control does not limit.
+const noWindow = 0
+
 // cpuUsage is a definition's state in the CPU control.
 type cpuUsage struct {
-	window          int // the maximum of its workers and branches, or 0 for no limit
+	window          int // the maximum of its workers and branches, or noWindow
 	handlers        int // the number of its tasks and branches that run application code
 	branches        int // the number of its branches, running or waiting
 	runningBranches int // the number of branches among the handlers
@@ -59,16 +62,24 @@ type cpuUsage struct {
 	cautiousUntil     time.Time // until this time, the window grows slowly because of an earlier overload
 }
 
+// hasWindow reports whether the CPU control currently limits the definition.
+func (d *definition) hasWindow() bool { return d.window > noWindow }
+
 // fillsWindow reports whether the definition has a window and uses all of it.
 func (d *definition) fillsWindow() bool {
-	return d.window > 0 && d.busyWorkers()+d.branches >= d.window
+	return d.hasWindow() && d.busyWorkers()+d.branches >= d.window
 }
+
+// isTreatedWithCaution reports whether the definition's window must grow slowly because of a recent overload.
+func (d *definition) isTreatedWithCaution(now time.Time) bool { return now.Before(d.cautiousUntil) }
 
 // isRationed reports whether d takes its starts from the ration. That applies if its window is small, and its handlers
 // compute for a long time. Brief handlers are exempt: they are often taken for CPU-bound by mistake, and could never be
 // cleared if they always started together with handlers that compute.
 func (cpu *cpuControl) isRationed(d *definition) bool {
-	return d.window > 0 && d.window <= cpu.minHandlers && d.cpuBoundStreak > 0
+	hasSmallWindow := d.hasWindow() && d.window <= cpu.minHandlers
+	computesForLong := d.cpuBoundStreak > 0
+	return hasSmallWindow && computesForLong
 }
 
 // RunQueueMeasured takes the result of MeasureRunQueue: the number of goroutines that want a core, and how long they
@@ -76,31 +87,46 @@ func (cpu *cpuControl) isRationed(d *definition) bool {
 // that the driver can warn once.
 func (c *Core) RunQueueMeasured(runnable int, lag time.Duration) (shortageBegan bool) {
 	cpu := &c.cpu
-	cpu.measuring, cpu.measuredAt, cpu.lag = false, c.now, lag
+	cpu.measuring = false
+	cpu.measuredAt = c.now
+	cpu.lag = lag
 	// The run queue also holds goroutines that have just woken and will wait again at once. They add nothing to the
 	// lag, whereas each computing goroutine adds a time slice on one core. So at most cores * lag / timeSlice
 	// goroutines can be computing.
 	cores := max(1, cpu.minHandlers/HandlersPerCore)
-	cpuBound, busyDefinitions := c.estimateCPUBound(min(runnable, cores*int(lag.Round(timeSlice)/timeSlice)))
+	computing := min(runnable, cores*int(lag.Round(timeSlice)/timeSlice))
+	cpuBound, busyDefinitions := c.estimateCPUBound(computing)
 	isShortOfCPU := lag >= slowLag && cpuBound > harmlessLoadFactor*cpu.minHandlers
 	isOverloaded := lag >= overloadLag && cpuBound > unmeasuredLoadFactor*cpu.minHandlers
-	// The window does not shrink below the busy workers, whose tasks may all be loading at the moment.
-	stillNeeded := min(cpu.window, c.busyWorkers)
-	cpu.window = max(stillNeeded, cpu.peakHandlers+unmeasuredLoadFactor*cpu.minHandlers)
+	cpu.window = c.nextProcessWindow(isShortOfCPU, cpuBound)
 	if isShortOfCPU {
-		// During a shortage, the window has room for half of the usual unmeasured starts, minus the handlers that
-		// already compute. It always has room for minHandlers more.
-		cpu.window = cpu.handlers + max(cpu.minHandlers, unmeasuredLoadFactor/2*cpu.minHandlers-cpuBound)
 		shortageBegan = c.now.Sub(cpu.lastShortageAt) > cautionPeriod
 		cpu.lastShortageAt = c.now
 	}
 	cpu.peakHandlers = cpu.handlers
-	cpu.waiters, cpu.deferredWaiters = append(cpu.deferredWaiters, cpu.waiters...), nil
+	// The deferred waiters have waited longest, so they return to the front.
+	cpu.waiters = append(cpu.deferredWaiters, cpu.waiters...)
+	cpu.deferredWaiters = nil
 	c.updateDefinitionWindows(isShortOfCPU, isOverloaded, busyDefinitions)
-	if cpuBound < heavyLoadFactor*cpu.minHandlers && c.now.Sub(cpu.lastProbeAt) >= probeInterval {
+	isUnderHeavyLoad := cpuBound >= heavyLoadFactor*cpu.minHandlers
+	if !isUnderHeavyLoad && c.now.Sub(cpu.lastProbeAt) >= probeInterval {
 		c.grantProbe()
 	}
 	return shortageBegan
+}
+
+// nextProcessWindow returns the process's window after a measurement that has found cpuBound handlers computing.
+func (c *Core) nextProcessWindow(isShortOfCPU bool, cpuBound int) int {
+	cpu := &c.cpu
+	unmeasuredStarts := unmeasuredLoadFactor * cpu.minHandlers
+	if isShortOfCPU {
+		// During a shortage, the window has room for half of the usual unmeasured starts, minus the handlers that
+		// already compute. It always has room for minHandlers more.
+		return cpu.handlers + max(cpu.minHandlers, unmeasuredStarts/2-cpuBound)
+	}
+	// The window does not shrink below the busy workers, whose tasks may all be loading at the moment.
+	stillNeeded := min(cpu.window, c.busyWorkers)
+	return max(stillNeeded, cpu.peakHandlers+unmeasuredStarts)
 }
 
 // updateDefinitionWindows sets each definition's window after a measurement, and renews the ration. The ration is
@@ -110,17 +136,21 @@ func (c *Core) updateDefinitionWindows(isShortOfCPU, isOverloaded bool, busyDefi
 	cpu.limitedDefinitions = cpu.limitedDefinitions[:0]
 	rationInUse := 0
 	for _, d := range c.sortedDefinitions {
+		seemsToCompute := d.estimatedCPUBound > 0
 		// Jobs that are queued behind an overload could repeat it as soon as workers are free.
 		isBehindOverload := isOverloaded && d.handlers == 0 && d.runnableCount() > 0
-		isLikelyCause := isShortOfCPU && d.estimatedCPUBound > 0 || isBehindOverload
-		if isLikelyCause && (isOverloaded || c.now.Before(d.cautiousUntil)) {
+		isLikelyCause := (isShortOfCPU && seemsToCompute) || isBehindOverload
+		// An overload begins a period of caution, and any shortage within that period extends it.
+		if isLikelyCause && (isOverloaded || d.isTreatedWithCaution(c.now)) {
 			d.cautiousUntil = c.now.Add(cautionPeriod)
 		}
 		d.window = c.nextWindow(d, isLikelyCause, busyDefinitions)
-		d.measuredHandlers, d.endedHandlers = d.handlers, 0
-		// The streak grows by 1 if any of the definition's handlers seem to compute.
-		d.cpuBoundStreak += min(1, d.estimatedCPUBound)
-		if d.window > 0 {
+		d.measuredHandlers = d.handlers
+		d.endedHandlers = 0
+		if seemsToCompute {
+			d.cpuBoundStreak++
+		}
+		if d.hasWindow() {
 			cpu.limitedDefinitions = append(cpu.limitedDefinitions, d)
 		}
 		if cpu.isRationed(d) {
@@ -146,15 +176,18 @@ func (c *Core) estimateCPUBound(computing int) (cpuBound, busyDefinitions int) {
 	for _, d := range c.sortedDefinitions {
 		// The charge is the definition's own expected change, plus all of the change that no definition explains.
 		charge := unexplained + d.expectedRunQueueGrowth()
-		// The last measurement found that all handlers of this limited definition compute, except at most one. A dip in
-		// the run queue is then taken for noise, and does not lower the estimate.
-		if d.window > 0 && d.estimatedCPUBound >= d.measuredHandlers-1 {
+		// If all handlers of a limited definition were computing, except at most one, a dip in the run queue is taken
+		// for noise, and does not lower the estimate.
+		nearlyAllComputed := d.estimatedCPUBound >= d.measuredHandlers-1
+		if d.hasWindow() && nearlyAllComputed {
 			charge = max(0, charge)
 		}
 		// The estimate can exceed neither the definition's handlers nor the goroutines that compute.
 		d.estimatedCPUBound = min(d.handlers, computing, max(0, d.estimatedCPUBound+charge))
 		cpuBound += d.estimatedCPUBound
-		busyDefinitions += min(1, d.busyWorkers())
+		if d.busyWorkers() > 0 {
+			busyDefinitions++
+		}
 	}
 	// Several definitions may have been charged for the same goroutines, so the sum is capped too.
 	return min(cpuBound, computing), max(1, busyDefinitions)
@@ -164,14 +197,16 @@ func (c *Core) estimateCPUBound(computing int) (cpuBound, busyDefinitions int) {
 // last measurement. The result is negative if it has removed some.
 func (d *definition) expectedRunQueueGrowth() int {
 	added := d.handlers - d.measuredHandlers
-	// The definition has a window, and at least half of its handlers were computing. Every handler that it has gained
-	// or lost is assumed to compute.
-	if d.window > 0 && 2*d.estimatedCPUBound >= d.measuredHandlers {
+	// If at least half of a limited definition's handlers were computing, every handler that it has gained or lost is
+	// assumed to compute.
+	mostlyComputed := 2*d.estimatedCPUBound >= d.measuredHandlers
+	if d.hasWindow() && mostlyComputed {
 		return added
 	}
 	// Otherwise additional handlers are assumed to wait, and add nothing. If there are fewer handlers than before, the
 	// missing ones are assumed to have computed, up to the number that were computing.
-	return max(min(added, 0), -d.estimatedCPUBound)
+	missing := max(0, -added)
+	return -min(missing, d.estimatedCPUBound)
 }
 
 // cappedDouble returns twice the number of handlers, but adds at most half of the number that may start unmeasured.
@@ -179,45 +214,65 @@ func (cpu *cpuControl) cappedDouble(handlers int) int {
 	return handlers + min(handlers, unmeasuredLoadFactor/2*cpu.minHandlers)
 }
 
-// nextWindow returns the window of d after a measurement, or 0 if d needs none. isLikelyCause is true if the process is
-// short of CPU and d may be responsible.
+// nextWindow returns the window of d after a measurement, which may be noWindow. isLikelyCause is true if the process
+// is short of CPU and d may be responsible.
 func (c *Core) nextWindow(d *definition, isLikelyCause bool, busyDefinitions int) int {
-	cpu := &c.cpu
-	// fairWindow is the definition's share of the cores, plus room for twice its handlers that wait.
-	waiting := d.handlers - d.estimatedCPUBound
-	fairWindow := max(1, cpu.minHandlers/busyDefinitions)
-	if c.now.Sub(d.lastProbeAt) < probeInterval/2 {
-		fairWindow = max(fairWindow, d.probeAllowance)
+	if d.isTreatedWithCaution(c.now) {
+		return c.cautiousWindow(d, isLikelyCause, busyDefinitions)
 	}
-	// Under heavy load there is no such room, because handlers that compute might replace those that have waited.
-	if d.estimatedCPUBound < heavyLoadFactor*cpu.minHandlers {
-		fairWindow += cpu.cappedDouble(waiting)
-	}
-	// earnedWindow grows only by the handlers that have ended. It applies after an overload.
-	earnedWindow := min(d.window+d.endedHandlers, cpu.cappedDouble(d.window))
-	isCautious := c.now.Before(d.cautiousUntil)
-	stillComputes := d.window > 0 && d.estimatedCPUBound > waiting
+	stillComputes := d.hasWindow() && d.estimatedCPUBound > d.estimatedWaiting()
 	// A window of which at most half was used says nothing about what a wider one would do. The use counts the running
 	// handlers, and those that must have both begun and ended since the last measurement.
-	isUntried := d.handlers+max(0, d.endedHandlers-d.measuredHandlers) <= d.window/2
+	cameAndWent := max(0, d.endedHandlers-d.measuredHandlers)
+	isUntried := d.handlers+cameAndWent <= d.window/2
+	areCoresBusy := c.cpu.computing > c.cpu.minHandlers
 	switch {
-	case isCautious && isLikelyCause:
-		// The overload continues. The smaller window applies, but a few handlers may always start.
-		return max(1, probeLoadFactor*cpu.minHandlers/busyDefinitions, min(earnedWindow, fairWindow))
-	case isCautious && d.fillsWindow():
-		// The overload is over, and the window grows slowly.
-		return earnedWindow
-	case isLikelyCause, stillComputes && !isCautious:
-		return fairWindow
-	case isCautious, isUntried && cpu.computing > cpu.minHandlers:
-		// Nothing shows yet that a wider window is safe.
+	case isLikelyCause || stillComputes:
+		return c.fairWindow(d, busyDefinitions)
+	// Nothing shows yet that a wider window is safe.
+	case isUntried && areCoresBusy:
 		return d.window
+	// Most of the handlers wait, and more want to start.
 	case d.fillsWindow():
-		// Most of the handlers wait, and more want to start.
 		return 2 * d.window
 	}
-	return 0
+	return noWindow
 }
+
+// cautiousWindow is nextWindow for a definition that is treated with caution after an overload. Its window grows only
+// by the handlers that have ended.
+func (c *Core) cautiousWindow(d *definition, isLikelyCause bool, busyDefinitions int) int {
+	earnedWindow := min(d.window+d.endedHandlers, c.cpu.cappedDouble(d.window))
+	switch {
+	// The shortage continues. The smaller window applies, but a few handlers may always start.
+	case isLikelyCause:
+		minWindow := max(1, probeLoadFactor*c.cpu.minHandlers/busyDefinitions)
+		return max(minWindow, min(earnedWindow, c.fairWindow(d, busyDefinitions)))
+	// The shortage is over, and more handlers want to start.
+	case d.fillsWindow():
+		return earnedWindow
+	}
+	return d.window
+}
+
+// fairWindow returns the definition's share of the cores, plus room for twice its handlers that wait.
+func (c *Core) fairWindow(d *definition, busyDefinitions int) int {
+	cpu := &c.cpu
+	window := max(1, cpu.minHandlers/busyDefinitions)
+	isBeingProbed := c.now.Sub(d.lastProbeAt) < probeInterval/2
+	if isBeingProbed {
+		window = max(window, d.probeAllowance)
+	}
+	// Under heavy load there is no such room, because handlers that compute might replace those that have waited.
+	isUnderHeavyLoad := d.estimatedCPUBound >= heavyLoadFactor*cpu.minHandlers
+	if !isUnderHeavyLoad {
+		window += cpu.cappedDouble(d.estimatedWaiting())
+	}
+	return window
+}
+
+// estimatedWaiting returns how many of the definition's handlers are probably waiting rather than computing.
+func (d *definition) estimatedWaiting() int { return d.handlers - d.estimatedCPUBound }
 
 // grantProbe widens the full window that has gone longest without a probe, so that its definition can start a few more
 // handlers. Otherwise a definition that was taken for CPU-bound by mistake could never show that its handlers wait.
@@ -225,16 +280,22 @@ func (c *Core) grantProbe() {
 	cpu := &c.cpu
 	var probed *definition
 	for _, d := range cpu.limitedDefinitions {
-		isDue := d.estimatedCPUBound <= d.window || c.now.Sub(d.lastProbeAt) >= probePause
-		if isDue && d.fillsWindow() && (probed == nil || d.lastProbeAt.Before(probed.lastProbeAt)) {
+		computesBeyondWindow := d.estimatedCPUBound > d.window
+		isPaused := computesBeyondWindow && c.now.Sub(d.lastProbeAt) < probePause
+		if isPaused || !d.fillsWindow() {
+			continue
+		}
+		if probed == nil || d.lastProbeAt.Before(probed.lastProbeAt) {
 			probed = d
 		}
 	}
-	if probed != nil {
-		// A window stays full while cores are idle only after an overload. It can then grow faster.
-		spareCPU := max(0, cpu.minHandlers-cpu.computing)
-		probed.window = max(probed.window, probed.handlers) + max(cpu.minHandlers, probeLoadFactor*spareCPU)
-		probed.probeAllowance = probed.estimatedCPUBound + cpu.minHandlers
-		probed.lastProbeAt, cpu.lastProbeAt = c.now, c.now
+	if probed == nil {
+		return
 	}
+	// A window stays full while cores are idle only after an overload. It can then grow faster.
+	spareCPU := max(0, cpu.minHandlers-cpu.computing)
+	extraStarts := max(cpu.minHandlers, probeLoadFactor*spareCPU)
+	probed.window = max(probed.window, probed.handlers) + extraStarts
+	probed.probeAllowance = probed.estimatedCPUBound + cpu.minHandlers
+	probed.lastProbeAt, cpu.lastProbeAt = c.now, c.now
 }

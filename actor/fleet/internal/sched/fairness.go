@@ -18,6 +18,9 @@ import (
 // Priorities is the number of priorities. A higher one is more urgent.
 const Priorities = inboxrow.MaxPriority + 1
 
+// noLevel is the result of a search that has found no level.
+const noLevel = -1
+
 // fairness is the Core's state for dividing workers among levels and definitions.
 type fairness struct {
 	// rotations holds, for each level, the definitions with ready mailboxes in the order of their turns. A definition
@@ -30,19 +33,21 @@ type fairness struct {
 	cleanupWentLast bool
 }
 
-// level returns the level at which a mailbox without a task competes. If the events do not change the definition's
-// priority, which is so if priorityOffset is 0, the priority in the execution's state can raise it.
+// level returns the level at which a mailbox without a task competes. Unless its events have set a priority, the
+// priority in the execution's state can raise it above the definition's.
 func (m *mailbox) level() int {
 	if m.ending == Closing {
 		return cleanupLevel
 	}
 	level := m.slot.def.Priority + int(m.priorityOffset)
-	if m.priorityOffset != 0 {
+	isSetByEvents := m.priorityOffset != 0
+	if isSetByEvents {
 		return level
 	}
-	if x := m.cache.State; x != nil {
-		return min(max(level, x.Priority), Priorities-1)
+	if cached := m.cache.State; cached != nil {
+		return min(max(level, cached.Priority), Priorities-1)
 	}
+	// statePriority keeps the priority of a state that was dropped from the cache.
 	return max(level, int(m.statePriority))
 }
 
@@ -99,15 +104,17 @@ func (q *readyQueue) len() int {
 	return len(q.resuming) + q.prefetched.len + q.ungated.len + q.gated.len
 }
 
-// chooseNext returns the mailbox that gets the next worker, without removing it. Resuming tasks go first. After them, gated
-// and ungated mailboxes alternate, because the head of a gate stands for a whole queue.
+// chooseNext returns the mailbox that gets the next worker, without removing it. Resuming tasks go first. After them,
+// gated and ungated mailboxes alternate, because the head of a gate stands for a whole queue.
 func (q *readyQueue) chooseNext() *mailbox {
 	if len(q.resuming) > 0 {
 		return q.resuming[0]
 	}
 	ungated := cmp.Or(q.prefetched.first, q.ungated.first)
 	// Each call prefers the other kind of mailbox than the previous call did, if one of that kind is waiting.
-	if q.ungatedWentLast = !q.ungatedWentLast; q.ungatedWentLast {
+	prefersUngated := !q.ungatedWentLast
+	q.ungatedWentLast = prefersUngated
+	if prefersUngated {
 		return cmp.Or(ungated, q.gated.first)
 	}
 	return cmp.Or(q.gated.first, ungated)
@@ -116,58 +123,81 @@ func (q *readyQueue) chooseNext() *mailbox {
 // pickNextMailbox returns the mailbox that gets the next worker, or nil if none can start. It charges the turn to that
 // mailbox's level and definition.
 func (c *Core) pickNextMailbox() *mailbox {
-	best, bestAt, competingLevels := -1, 0, 0
-	for level := Priorities - 1; level >= 0; level-- {
-		at := c.pruneAndFindStartable(level)
-		if at < 0 {
-			continue
-		}
-		competingLevels++
-		if best < 0 || c.turnDistance[level] < c.turnDistance[best] {
-			best, bestAt = level, at
-		}
-	}
+	best, bestIndex, competingLevels := c.findNearestPriority()
 	// A cleanup goes before all priorities, unless the last turn was a cleanup's too and other work can start.
-	if at := c.pruneAndFindStartable(cleanupLevel); at >= 0 && (best < 0 || !c.cleanupWentLast) {
-		return c.takeTurn(cleanupLevel, at)
+	cleanupIndex, canStartCleanup := c.pruneAndFindStartable(cleanupLevel)
+	if canStartCleanup && (best == noLevel || !c.cleanupWentLast) {
+		return c.takeTurn(cleanupLevel, cleanupIndex)
 	}
-	if best < 0 {
+	if best == noLevel {
 		return nil
 	}
 	// A start without competition is not charged while a definition is full. That definition divides its own workers by
 	// the same distances, and the starts of other definitions would distort them.
-	if competingLevels == 1 && c.hasFullDefinition() {
-		return c.takeTurn(best, bestAt)
+	isFreeOfCharge := competingLevels == 1 && c.hasFullDefinition()
+	if !isFreeOfCharge {
+		c.chargePriority(best)
 	}
-	advance := c.turnDistance[best]
-	for level := range c.turnDistance {
+	return c.takeTurn(best, bestIndex)
+}
+
+// findNearestPriority returns the priority whose turn is nearest among those that can start a mailbox, or noLevel. It
+// also returns the index of the definition that goes next in that priority's rotation, and how many priorities can
+// start a mailbox.
+func (c *Core) findNearestPriority() (best, bestIndex, competingLevels int) {
+	best = noLevel
+	for level := Priorities - 1; level >= 0; level-- {
+		index, canStart := c.pruneAndFindStartable(level)
+		if !canStart {
+			continue
+		}
+		competingLevels++
+		if best == noLevel || c.turnDistance[level] < c.turnDistance[best] {
+			best, bestIndex = level, index
+		}
+	}
+	return best, bestIndex, competingLevels
+}
+
+// chargePriority records that a priority has its turn. All turns come nearer by that turn's distance, and the
+// priority's next turn is one stride away.
+func (f *fairness) chargePriority(started int) {
+	advance := f.turnDistance[started]
+	for level := range f.turnDistance {
 		// The distance stops at 0, so a priority without work does not save up turns.
-		c.turnDistance[level] = max(0, c.turnDistance[level]-advance)
+		f.turnDistance[level] = max(0, f.turnDistance[level]-advance)
 	}
-	c.turnDistance[best] = stride(best)
-	return c.takeTurn(best, bestAt)
+	f.turnDistance[started] = stride(started)
 }
 
 // hasFullDefinition reports whether a definition with ready mailboxes is using all the workers that it may have.
 func (c *Core) hasFullDefinition() bool {
-	return slices.ContainsFunc(c.rotations[:], func(rotation []*definition) bool { return slices.ContainsFunc(rotation, (*definition).isFull) })
-}
-
-// pruneAndFindStartable returns the index of the first definition in a level's rotation that can start a mailbox, or -1. It
-// also removes the definitions that have no ready mailbox at that level.
-func (c *Core) pruneAndFindStartable(level int) int {
-	if len(c.rotations[level]) == 0 {
-		return -1
+	for _, rotation := range c.rotations[:] {
+		if slices.ContainsFunc(rotation, (*definition).isFull) {
+			return true
+		}
 	}
-	c.rotations[level] = slices.DeleteFunc(c.rotations[level], func(d *definition) bool { return d.readyQueues[level].len() == 0 })
-	return slices.IndexFunc(c.rotations[level], c.mayStart)
+	return false
 }
 
-// takeTurn moves the definition at index at to the end of a level's rotation, and returns its next mailbox. In the
-// shared queue it sorts the mailboxes first, so that all processes choose the oldest.
-func (c *Core) takeTurn(level, at int) *mailbox {
-	d := c.rotations[level][at]
-	c.rotations[level] = append(slices.Delete(c.rotations[level], at, at+1), d)
+// pruneAndFindStartable removes the definitions without a ready mailbox from a level's rotation. It then returns the
+// index of the first remaining definition that can start a mailbox.
+func (c *Core) pruneAndFindStartable(level int) (index int, found bool) {
+	if len(c.rotations[level]) == 0 {
+		return 0, false
+	}
+	hasNoneReady := func(d *definition) bool { return d.readyQueues[level].len() == 0 }
+	c.rotations[level] = slices.DeleteFunc(c.rotations[level], hasNoneReady)
+	index = slices.IndexFunc(c.rotations[level], c.mayStart)
+	return index, index >= 0
+}
+
+// takeTurn moves the definition at index to the end of a level's rotation, and returns its next mailbox. In the shared
+// queue it sorts the mailboxes first, so that all processes choose the oldest.
+func (c *Core) takeTurn(level, index int) *mailbox {
+	d := c.rotations[level][index]
+	others := slices.Delete(c.rotations[level], index, index+1)
+	c.rotations[level] = append(others, d)
 	c.cleanupWentLast = level == cleanupLevel
 	if !c.usesSharedQueue(d) {
 		return d.readyQueues[level].chooseNext()
@@ -175,7 +205,7 @@ func (c *Core) takeTurn(level, at int) *mailbox {
 	d.readyQueues[level].sort()
 	m := d.readyQueues[level].chooseNext()
 	if g := m.gate; g != nil {
-		c.sortGate(g)
+		c.sortGate(g) // This may make an older mailbox the head in place of m.
 		return g.head
 	}
 	return m
@@ -186,18 +216,25 @@ func stride(level int) int { return 1 << (Priorities - 1 - level) }
 
 // returnTurn undoes takeTurn for a definition that could not use its turn.
 func (f *fairness) returnTurn(d *definition, level int) {
-	if level < Priorities {
+	if level != cleanupLevel { // Cleanups have no distance.
 		f.turnDistance[level] = max(0, f.turnDistance[level]-stride(level))
 	}
-	if at := slices.Index(f.rotations[level], d); at > 0 {
-		f.rotations[level] = slices.Insert(slices.Delete(f.rotations[level], at, at+1), 0, d)
+	// The definition returns to the front of the rotation, unless it is there already or has left the rotation.
+	if index := slices.Index(f.rotations[level], d); index > 0 {
+		others := slices.Delete(f.rotations[level], index, index+1)
+		f.rotations[level] = slices.Insert(others, 0, d)
 	}
 }
 
 // mayStart reports whether d can start a mailbox now. It needs a worker and room for a commit, and must not be waiting
 // for a poll for offers.
 func (c *Core) mayStart(d *definition) bool {
-	return c.hasWorker(d) && c.hasRoomToCommit(d) && !(c.isPollingOffers() && c.usesSharedQueue(d))
+	return c.hasWorker(d) && c.hasRoomToCommit(d) && !c.awaitsOfferPoll(d)
+}
+
+// awaitsOfferPoll reports whether d must start nothing for now, because a poll for offers may find an older event.
+func (c *Core) awaitsOfferPoll(d *definition) bool {
+	return c.isPollingOffers() && c.usesSharedQueue(d)
 }
 
 // hasWorker reports whether both the process's limit and the definition's limit allow d another worker.
@@ -210,14 +247,17 @@ func (c *Core) hasWorker(d *definition) bool {
 // the process's limit.
 func (d *definition) maxWorkers() int {
 	most := math.MaxInt
-	if d.Workers > 0 {
+	if d.hasWorkerLimit() {
 		most = d.Workers
 	}
-	if d.window > 0 {
+	if d.hasWindow() {
 		most = min(most, d.window)
 	}
 	return most
 }
+
+// hasWorkerLimit reports whether the definition's own concurrency limits its workers.
+func (d *definition) hasWorkerLimit() bool { return d.Workers > 0 }
 
 // isFull reports whether the definition uses all the workers that it may have.
 func (d *definition) isFull() bool { return d.busyWorkers() >= d.maxWorkers() }

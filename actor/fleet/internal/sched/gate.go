@@ -90,9 +90,10 @@ type gate struct {
 
 // joinGate moves m to the gate for needs, unless it is there already, and makes it the head if it is first. It reports
 // whether m may compete for a worker, which is true if m is the head, or has no needs and thus no gate.
-func (c *Core) joinGate(m *mailbox, needs *Needs) bool {
-	if m.gate != nil && !m.gate.needs.equal(needs) {
-		c.setState(m, unscheduled)
+func (c *Core) joinGate(m *mailbox, needs *Needs) (mayCompete bool) {
+	isAtWrongGate := m.gate != nil && !m.gate.needs.equal(needs)
+	if isAtWrongGate {
+		c.setState(m, unscheduled) // This makes m leave that gate.
 	}
 	if needs == nil {
 		return true
@@ -107,8 +108,10 @@ func (c *Core) joinGate(m *mailbox, needs *Needs) bool {
 	}
 	g := m.gate
 	// A gate without a head promotes only the first mailbox of its queue, so that a new arrival cannot overtake it.
-	if g.head == nil && (g.queue.len == 0 || g.queue.first == m) {
-		g.head, g.ticket = m, c.nextTicket()
+	isFirstInLine := g.queue.len == 0 || g.queue.first == m
+	if g.head == nil && isFirstInLine {
+		g.head = m
+		g.ticket = c.nextTicket()
 	}
 	return g.head == m
 }
@@ -122,24 +125,51 @@ func (c *Core) nextTicket() uint64 {
 // gateOf returns the gate for the given needs, and creates it and its pools if necessary. Consecutive events often have
 // the same gate, so the last result is checked first.
 func (c *Core) gateOf(d *definition, priorityOffset int8, needs *Needs) *gate {
-	if g := c.lastGate; g != nil && g.def == d && g.priorityOffset == priorityOffset && g.needs.equal(needs) {
-		return g
+	if c.lastGate != nil && c.lastGate.matches(d, priorityOffset, needs) {
+		return c.lastGate
 	}
 	g := c.gates[needs.gateKey(d, priorityOffset)]
 	if g == nil {
-		g = &gate{def: d, priorityOffset: priorityOffset, needs: needs, lastStartTicket: *c.lastStartTicketOf(needs)}
-		for _, key := range needs.Keys {
-			g.pools = append(g.pools, c.poolOf(key))
-		}
-		g.countGate(1)
-		c.gates[needs.gateKey(d, priorityOffset)] = g
-		if !d.Grouped {
-			d.ungroupedGates = append(d.ungroupedGates, g)
-			slices.SortStableFunc(d.ungroupedGates, func(a, b *gate) int { return int(b.priorityOffset - a.priorityOffset) })
-		}
+		g = c.createGate(d, priorityOffset, needs)
 	}
 	c.lastGate = g
 	return g
+}
+
+// matches reports whether g is the gate for the given definition, priority and needs.
+func (g *gate) matches(d *definition, priorityOffset int8, needs *Needs) bool {
+	return g.def == d && g.priorityOffset == priorityOffset && g.needs.equal(needs)
+}
+
+// createGate adds an empty gate, and those of its pools that do not exist yet.
+func (c *Core) createGate(d *definition, priorityOffset int8, needs *Needs) *gate {
+	g := &gate{def: d, priorityOffset: priorityOffset, needs: needs, lastStartTicket: *c.lastStartTicketOf(needs)}
+	for _, key := range needs.Keys {
+		g.pools = append(g.pools, c.poolOf(key))
+	}
+	g.countGate(1)
+	c.gates[needs.gateKey(d, priorityOffset)] = g
+	if !d.Grouped {
+		d.ungroupedGates = append(d.ungroupedGates, g)
+		highestLevelFirst := func(a, b *gate) int { return int(b.priorityOffset - a.priorityOffset) }
+		slices.SortStableFunc(d.ungroupedGates, highestLevelFirst)
+	}
+	return g
+}
+
+// deleteGate undoes createGate for a gate without mailboxes. Its pools are updated, which deletes those that nothing
+// needs any more.
+func (c *Core) deleteGate(g *gate) {
+	delete(c.gates, g.needs.gateKey(g.def, g.priorityOffset))
+	g.def.ungroupedGates = without(g.def.ungroupedGates, g)
+	c.lastGate = nil
+	// The next gate of the same groups needs the ticket, to tell whether its head is a newcomer.
+	remembered := c.lastStartTicketOf(g.needs)
+	*remembered = max(*remembered, g.lastStartTicket)
+	g.countGate(-1)
+	for _, p := range g.pools {
+		c.schedulePoolUpdate(p)
+	}
 }
 
 // lastStartTicketOf returns the entry of a hash table that remembers a group's lastStartTicket while the group has no
@@ -155,9 +185,13 @@ func (c *Core) lastStartTicketOf(needs *Needs) *uint64 {
 // level returns the level at which the gate's mailboxes compete.
 func (g *gate) level() int { return g.def.Priority + int(g.priorityOffset) }
 
+// hasSeveralLimits reports whether the gate's mailboxes need permits from more than one pool.
+func (g *gate) hasSeveralLimits() bool { return len(g.pools) > 1 }
+
 // hasSeveralRates reports whether at least two of the gate's limits are rates.
 func (g *gate) hasSeveralRates() bool {
-	return len(g.pools) > 1 && g.pools[len(g.pools)-2].IsRate() // Rates come last, so the second to last pool decides.
+	// Rates come last, so the second to last pool decides.
+	return g.hasSeveralLimits() && g.pools[len(g.pools)-2].IsRate()
 }
 
 // countGate adds the gate to the counters of its pools if n is 1, and removes it if n is -1.
@@ -191,26 +225,27 @@ func (c *Core) leaveGate(m *mailbox) {
 	g.countMailboxes(-1)
 	m.gate = nil
 	if g.head == m {
-		g.head, g.wokenBy = nil, nil
-		c.unreserve(g)
-		g.hadTurnAt, g.setbacks, g.isNewcomer = g.hadTurnAt[:0], 0, false
+		c.clearHead(g)
 	}
-	switch {
-	case g.head != nil:
-	// The gate has no head now. A deadline of now makes Flush update the first mailbox, which then becomes the head.
-	case g.queue.len > 0:
-		c.deadlines.set(g.queue.first, c.now)
-	default:
-		delete(c.gates, g.needs.gateKey(g.def, g.priorityOffset))
-		g.def.ungroupedGates = without(g.def.ungroupedGates, g)
-		c.lastGate = nil
-		remembered := c.lastStartTicketOf(g.needs)
-		*remembered = max(*remembered, g.lastStartTicket)
-		g.countGate(-1)
-		for _, p := range g.pools {
-			c.schedulePoolUpdate(p)
-		}
+	if g.head != nil {
+		return
 	}
+	if g.queue.len == 0 {
+		c.deleteGate(g)
+		return
+	}
+	// A deadline of now makes Flush update the first mailbox, which then becomes the head.
+	c.deadlines.set(g.queue.first, c.now)
+}
+
+// clearHead leaves g without a head. It frees the head's reserved permits, and forgets how the head has fared.
+func (c *Core) clearHead(g *gate) {
+	g.head = nil
+	g.wokenBy = nil
+	c.unreserve(g)
+	g.hadTurnAt = g.hadTurnAt[:0]
+	g.setbacks = 0
+	g.isNewcomer = false
 }
 
 // admitAtGate returns how many events of m, the head of its gate, may start now, up to maxEvents. It takes no permits.
@@ -222,20 +257,21 @@ func (c *Core) admitAtGate(m *mailbox, maxEvents int) int {
 	}
 	lacking := make([]*pool, 0, MaxLimits)
 	for _, p := range g.pools {
-		p.withOtherLimits, p.isSecondary = len(g.pools) > 1, g.isSecondary(p)
+		p.withOtherLimits = g.hasSeveralLimits()
 		p.withOtherRates = g.hasSeveralRates()
+		p.isSecondary = g.isSecondary(p)
 		c.dropLateTokens(p)
-		free := p.free(c.now)
-		if p.pinnedFor == g { // The pinned permit counts as reserved, but this head may use it.
-			free = min(free+1, p.unused(c.now))
-		}
+		free := p.freeFor(g, c.now)
 		// The heads that already wait for the pool go first. Otherwise a group whose own permit comes back together
 		// with a shared permit would always take both.
-		mustLetWaitersGo := free <= len(p.woken)+p.waiters.len() && !slices.Contains(g.hadTurnAt, p)
+		earlierHeads := len(p.woken) + p.waiters.len()
+		mustLetWaitersGo := free <= earlierHeads && !g.hasHadTurnAt(p)
 		if free <= 0 || mustLetWaitersGo {
 			lacking = append(lacking, p)
-		} else if p.IsRate() { // Later events of a batch may never run, so they take only tokens that nobody waits for.
-			maxEvents = min(maxEvents, max(1, free-g.queue.len-p.waiters.len()))
+		} else if p.IsRate() {
+			// Later events of a batch may never run, so they take only tokens that nobody waits for.
+			unwantedTokens := free - g.queue.len - p.waiters.len()
+			maxEvents = min(maxEvents, max(1, unwantedTokens))
 		}
 	}
 	if len(lacking) == 0 {
@@ -249,20 +285,23 @@ func (c *Core) admitAtGate(m *mailbox, maxEvents int) int {
 // permit at once, the head keeps its worker and reserves its other permits. Otherwise it is throttled.
 func (c *Core) waitForPermit(g *gate, lacking []*pool) {
 	p := c.choosePoolToWaitAt(g, lacking)
-	// Other heads go first in three cases. Some have reserved permits of a reached limit: this head would reserve
-	// permits too, and two heads must not each reserve what the other waits for. Or p has woken some. Or p has free
-	// permits, which admitAtGate has left to its waiters.
-	othersGoFirst := len(p.reserved) > 0 && p.limitReached || len(p.woken) > 0 || p.free(c.now) > 0
+	// This head would reserve permits too, and two heads must not each reserve what the other waits for.
+	isReservedByOthers := p.limitReached && len(p.reserved) > 0
+	// If p has free permits although this head lacks one, admitAtGate has left them to the waiters of p.
+	isLeftToOthers := len(p.woken) > 0 || p.free(c.now) > 0
+	othersGoFirst := isReservedByOthers || isLeftToOthers
 	// A head that has had its turn skips the queue. If its token has expired, it must be able to request another, or it
 	// would lose its worker again and again.
-	hasQueue := p.hasLongWait && p.waiters.len() > 0 && !slices.Contains(g.hadTurnAt, p)
-	if othersGoFirst || hasQueue || c.isExhausted(p) {
+	hasLongQueue := p.hasLongWait && p.waiters.len() > 0
+	mustQueue := hasLongQueue && !g.hasHadTurnAt(p)
+	if othersGoFirst || mustQueue || c.isExhausted(p) {
 		c.throttle(g, p)
 		return
 	}
 	c.waitAt(g, p, requestingPermit)
 	for _, other := range g.pools {
-		if other.pinnedFor != g && !slices.Contains(lacking, other) {
+		isAlreadyReserved := other.pinnedFor == g
+		if !isAlreadyReserved && !slices.Contains(lacking, other) {
 			g.reserve(other)
 		}
 	}
@@ -279,14 +318,17 @@ func (c *Core) waitAt(g *gate, p *pool, s state) {
 	g.blockedOn = p
 	c.setState(g.head, s)
 	// The permits that the head has not taken can go to other heads.
-	for _, p := range g.pools {
-		c.schedulePoolUpdate(p)
+	for _, needed := range g.pools {
+		c.schedulePoolUpdate(needed)
 	}
 }
 
+// hasHadTurnAt reports whether the head has had its turn at p.
+func (g *gate) hasHadTurnAt(p *pool) bool { return slices.Contains(g.hadTurnAt, p) }
+
 // recordTurnAt records that the head has had its turn at p.
 func (g *gate) recordTurnAt(p *pool) {
-	if !slices.Contains(g.hadTurnAt, p) {
+	if !g.hasHadTurnAt(p) {
 		g.hadTurnAt = append(g.hadTurnAt, p)
 	}
 }
@@ -294,8 +336,10 @@ func (g *gate) recordTurnAt(p *pool) {
 // clearWoken ends a woken head's claim to a permit of the pool that woke it, so that the pool can wake its next waiter.
 func (c *Core) clearWoken(g *gate) {
 	p := g.blockedOn
-	g.isWoken, p.woken = false, without(p.woken, g)
-	if p.waiters.len()+len(p.nextUpElsewhere) > 0 {
+	g.isWoken = false
+	p.woken = without(p.woken, g)
+	isWantedByOthers := p.waiters.len() > 0 || len(p.nextUpElsewhere) > 0
+	if isWantedByOthers {
 		c.schedulePoolUpdate(p)
 	}
 }
@@ -303,7 +347,8 @@ func (c *Core) clearWoken(g *gate) {
 // reserve sets a permit of p aside for the head.
 func (g *gate) reserve(p *pool) {
 	g.recordTurnAt(p)
-	p.reserved, g.reserved = append(p.reserved, g), append(g.reserved, p)
+	p.reserved = append(p.reserved, g)
+	g.reserved = append(g.reserved, p)
 }
 
 // hasReservedOtherPermits reports whether a waiting head has reserved all of its other permits.
@@ -312,8 +357,10 @@ func (g *gate) hasReservedOtherPermits() bool { return len(g.reserved) == len(g.
 // unreserve frees the permits that are set aside for the head of g. A pinned permit stays until the head leaves the
 // gate.
 func (c *Core) unreserve(g *gate) {
+	// The loop runs backward, because unreserveAt removes p from g.reserved.
 	for _, p := range slices.Backward(g.reserved) {
-		if p.pinnedFor != g || g.head == nil {
+		staysPinned := p.pinnedFor == g && g.head != nil
+		if !staysPinned {
 			c.unreserveAt(g, p)
 		}
 	}
@@ -321,7 +368,8 @@ func (c *Core) unreserve(g *gate) {
 
 // unreserveAt frees the permit of p that is set aside for g, even if it is pinned.
 func (c *Core) unreserveAt(g *gate, p *pool) {
-	p.reserved, g.reserved = without(p.reserved, g), without(g.reserved, p)
+	p.reserved = without(p.reserved, g)
+	g.reserved = without(g.reserved, p)
 	if p.pinnedFor == g {
 		p.unpin(c.now)
 	}

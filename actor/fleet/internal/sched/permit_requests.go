@@ -31,15 +31,23 @@ const (
 	blockLifetime = 300 * time.Millisecond
 )
 
+// These are the values of mustRequest, the second result of planPoolUpdate.
+const withRequest, withoutRequest = true, false
+
 // planPoolUpdate returns when p needs its next update, and whether it must send a request to its ledger at that time.
 // The time may have passed already.
 func (c *Core) planPoolUpdate(p *pool) (at time.Time, mustRequest bool) {
-	// Heads that are next up at another pool count only as far as this process has workers for them.
-	wantsMore := p.waiters.len() > 0 || min(len(p.nextUpElsewhere), c.maxWorkersUnder(p)) > p.free(c.now)
+	wantsMore := p.waiters.len() > 0 || c.lacksPermitsForNextUp(p)
 	if p.IsRate() {
 		return c.planRateUpdate(p, wantsMore)
 	}
 	return c.planConcurrencyUpdate(p, wantsMore)
+}
+
+// lacksPermitsForNextUp reports whether p has too few free permits for the heads that are next up at another pool. They
+// count only as far as this process has workers for them.
+func (c *Core) lacksPermitsForNextUp(p *pool) bool {
+	return min(len(p.nextUpElsewhere), c.maxWorkersUnder(p)) > p.free(c.now)
 }
 
 // planConcurrencyUpdate returns when the pool of a concurrency limit needs its next update, and whether it must send a
@@ -50,50 +58,59 @@ func (c *Core) planConcurrencyUpdate(p *pool, wantsMore bool) (at time.Time, mus
 	claims := p.waiters.len() + len(p.nextUpElsewhere) + len(p.woken) + len(p.reserved)
 	isClaimed := claims > 0 || c.now.Before(p.retainUntil)
 	returnsIdlePermits := p.keepsNoStock() && !isClaimed
-	hasSurplus := p.held > max(p.usable(), p.used) || returnsIdlePermits && p.held > p.used
+	hasIdlePermits := p.held > p.used
+	exceedsShare := p.held > p.usable()
+	hasSurplus := hasIdlePermits && (exceedsShare || returnsIdlePermits)
 	// More permits are of no use until the woken heads have a worker.
 	mayGetMore := wantsMore && !p.limitReached && len(p.woken) == 0
 	// After a request that was not granted, the pool waits for nextRequestAt, which is later if the request failed.
 	if !p.priorWriteUnknown && (hasSurplus || mayGetMore) {
-		return c.now, true
+		return c.now, withRequest
 	}
-	return p.nextRequestAt, p.mayBeInLedger || wantsMore || p.used > 0
+	keepsPolling := p.mayBeInLedger || wantsMore || p.used > 0
+	return p.nextRequestAt, keepsPolling
 }
 
 // planRateUpdate returns when the pool of a rate needs its next update, and whether it must send a request then.
 // wantsMore is true if heads wait for its tokens, or soon will. Such a pool uses up its block before it requests the
 // next one. Any other pool waits until its block expires, unless the rate is in heavy use.
 func (c *Core) planRateUpdate(p *pool, wantsMore bool) (at time.Time, mustRequest bool) {
-	due := p.dueInBlock(c.now)
+	dueTokens := p.dueInBlock(c.now)
+	hasTokensLeft := p.tokens > 0
+	hasFutureTokens := p.hasBlock(c.now) && dueTokens < p.tokens
 	switch {
 	// The block has expired. Its tokens are returned, because other processes may be waiting for them.
-	case p.tokens > 0 && !p.hasBlock(c.now):
-		return p.nextRequestAt, true
+	case hasTokensLeft && !p.hasBlock(c.now):
+		return p.nextRequestAt, withRequest
 	// More tokens are of no use until the woken heads have a worker.
 	case wantsMore && len(p.woken) > 0:
-		return c.now.Add(permitPollInterval), false
-	// The block has tokens that are not due yet. The pool is updated in time to mark a head as next up, and again when
-	// the next token is due.
-	case wantsMore && p.hasBlock(c.now) && due < p.tokens:
-		at = p.nextTokenAt.Add(time.Duration(due) * p.interval)
-		if nextUpAt := at.Add(-c.permitLeadTime()); nextUpAt.After(c.now) {
-			return nextUpAt, false
+		return c.now.Add(permitPollInterval), withoutRequest
+	// The pool is updated in time to mark a head as next up, and again when the next token is due.
+	case wantsMore && hasFutureTokens:
+		nextDueAt := p.nextTokenAt.Add(time.Duration(dueTokens) * p.interval)
+		if nextUpAt := nextDueAt.Add(-c.permitLeadTime()); nextUpAt.After(c.now) {
+			return nextUpAt, withoutRequest
 		}
-		return later(at, c.now.Add(time.Millisecond)), false
+		return later(nextDueAt, c.now.Add(time.Millisecond)), withoutRequest
 	// No further token of the block will fall due, so the next block is requested as soon as that can succeed.
 	case wantsMore:
-		return later(p.nextRequestAt, c.nextTokenRequestTime(p)), true
+		return later(p.nextRequestAt, c.nextTokenRequestTime(p)), withRequest
 	// Nobody waits yet, but the next block is fetched before this one expires.
 	case p.isInHeavyUse():
-		return p.blockExpiresAt.Add(-blockLifetime / 2), true
+		return p.blockExpiresAt.Add(-blockLifetime / 2), withRequest
+	// The pool needs nothing more. It returns the tokens that are left when the block expires.
+	case hasTokensLeft:
+		return p.blockExpiresAt, withRequest
 	}
-	// The pool needs nothing more. It returns any tokens that are left when the block expires.
-	return p.blockExpiresAt, p.tokens > 0
+	return p.blockExpiresAt, withoutRequest
 }
 
 // keepsNoStock reports whether the pool returns a concurrency permit to the ledger as soon as no head claims it.
 // That is so if its heads wait mainly for another limit, or if no gate needs it while another process lacks permits.
-func (p *pool) keepsNoStock() bool { return p.isSecondary || p.contended && p.gateCount == 0 }
+func (p *pool) keepsNoStock() bool {
+	isNeededOnlyElsewhere := p.contended && p.gateCount == 0
+	return p.isSecondary || isNeededOnlyElsewhere
+}
 
 // later returns the later of two times.
 func later(a, b time.Time) time.Time {
@@ -108,11 +125,13 @@ func later(a, b time.Time) time.Time {
 // an operator may raise a named rate, and a process returns a total's token if none of its groups can use it.
 func (c *Core) nextTokenRequestTime(p *pool) time.Time {
 	at := p.firstUnreservedAt.Add(-c.lookahead(p))
-	pollAt := p.nextRequestAt.Add(max(ratePollInterval, time.Duration(len(c.pools))*ratePollPerPool))
-	mayComeEarly := p.Named || p.withOtherLimits && p.Group == ""
+	pollInterval := max(ratePollInterval, time.Duration(len(c.pools))*ratePollPerPool)
+	pollAt := p.nextRequestAt.Add(pollInterval)
+	mayComeEarly := p.Named || (p.isTotal() && p.withOtherLimits)
 	if mayComeEarly && pollAt.Before(at) {
 		at = pollAt
 	}
+	// Tokens that are left are returned when their block expires, which also takes a request.
 	if p.tokens > 0 && p.blockExpiresAt.Before(at) {
 		at = p.blockExpiresAt
 	}
@@ -145,7 +164,8 @@ func (p *pool) isInHeavyUse() bool {
 // sendPermitRequests starts an exchange for the pools that have an unsent request, unless an exchange is in flight. The
 // requests are filled in only now, so that they reflect the current demand.
 func (c *Core) sendPermitRequests() {
-	if len(c.unsentRequests) == 0 || c.requestsInFlight != nil {
+	isExchangeInFlight := c.requestsInFlight != nil
+	if isExchangeInFlight || len(c.unsentRequests) == 0 {
 		return
 	}
 	n := min(len(c.unsentRequests), maxRequestsPerExchange)
@@ -168,7 +188,7 @@ func (c *Core) sendPermitRequests() {
 // maxWorkersUnder returns how many handlers that need p could run at once in this process. A named limit may serve
 // several definitions, so only the process's limit applies to it.
 func (c *Core) maxWorkersUnder(p *pool) int {
-	if d := c.definitions[p.Definition]; !p.Named && d.Workers > 0 {
+	if d := c.definitions[p.Definition]; !p.Named && d.hasWorkerLimit() {
 		return min(c.cfg.Workers, d.Workers)
 	}
 	return c.cfg.Workers
@@ -176,15 +196,15 @@ func (c *Core) maxWorkersUnder(p *pool) int {
 
 // poolDemand estimates how many more permits of p the process could use. It sums the demand of the gates, up to the
 // number of workers or twice the tokens taken since the last grant, whichever is more.
-func (c *Core) poolDemand(p *pool) (n int) {
-	most := max(c.maxWorkersUnder(p), 2*p.tokensTaken)
+func (c *Core) poolDemand(p *pool) (demand int) {
+	maxDemand := max(c.maxWorkersUnder(p), 2*p.tokensTaken)
 	for g := range p.gatesToFetchFor {
-		n += c.gateDemand(g, p)
-		if n >= most {
-			return most
+		demand += c.gateDemand(g, p)
+		if demand >= maxDemand {
+			return maxDemand
 		}
 	}
-	return n
+	return demand
 }
 
 // maxUsableTokens returns how many tokens of the reached rate p the process can use in a row, if its first waiter also
@@ -197,7 +217,8 @@ func (c *Core) maxUsableTokens(p *pool) int {
 	}
 	for _, other := range g.pools {
 		if other.isTotalConcurrency() && other.contended {
-			most = min(most, max(1, other.unused(c.now)+c.expectedPermits(other, g.def)))
+			permitsSoon := other.unused(c.now) + c.expectedPermits(other, g.def)
+			most = min(most, max(1, permitsSoon))
 		}
 	}
 	return most
@@ -207,56 +228,73 @@ func (c *Core) maxUsableTokens(p *pool) int {
 // current block that the pool will not need, and they are removed from the pool now.
 func (c *Core) fillTokenRequest(p *pool, req *permit.Request) {
 	req.Lookahead = c.lookahead(p)
+	// More tokens are of no use until the woken heads have a worker.
 	if len(p.woken) == 0 {
 		req.Need = min(c.poolDemand(p), c.maxUsableTokens(p))
 	}
 	// Other limits may prevent the use of tokens that are fetched in stock, and only a fast rate can afford that waste.
-	mayKeepStock := !p.withOtherLimits || p.interval < permit.BlockDuration && !p.isSecondary
-	if req.Need > 0 && mayKeepStock || p.isInHeavyUse() {
+	canAffordWaste := p.interval < permit.BlockDuration && !p.isSecondary
+	mayKeepStock := !p.withOtherLimits || canAffordWaste
+	wantsStock := (req.Need > 0 && mayKeepStock) || p.isInHeavyUse()
+	if wantsStock {
 		req.Desired = 4 * p.tokensTaken
 	}
 	// If the first waiter is starving, its token may have to stay pinned while it waits for its other permits, so the
 	// token must be valid for longer.
-	if g := p.firstWaiter(); g != nil && p.mayPin(g, c.now) && !g.hasReservedOtherPermits() {
-		req.ExtraValidity = max(p.extraValidity, g.extraValidity(p))
+	if g := p.firstWaiter(); g != nil {
+		mayNeedPin := p.mayPin(g, c.now) && !g.hasReservedOtherPermits()
+		if mayNeedPin {
+			req.ExtraValidity = max(p.extraValidity, g.extraValidity(p))
+		}
 	}
-	// Some tokens are kept for use while the request is in flight: one for each head that has a reservation or is next
-	// up at another pool. A rate in heavy use keeps at least half as many as were taken since the last grant.
+	// The tokens that the pool does not keep are cut off the end of the block, and go back to the ledger.
+	keep := p.tokensToKeep(c.now)
+	req.Unused = time.Duration(p.tokens-keep) * p.interval
+	req.UnusedInterval = p.interval
+	req.End = p.blockEnd
+	p.tokens = keep
+	p.blockEnd -= int64(req.Unused)
+}
+
+// tokensToKeep returns how many tokens of its block the pool keeps for use while a request is in flight. That is one
+// for each head that has a reservation or is next up at another pool. A rate in heavy use keeps at least half as many
+// as were taken since the last grant.
+func (p *pool) tokensToKeep(now time.Time) int {
 	keep := 0
-	if p.hasBlock(c.now) {
+	if p.hasBlock(now) {
 		keep = len(p.reserved) + len(p.nextUpElsewhere)
 	}
 	if p.isInHeavyUse() {
 		keep = max(keep, p.tokensTaken/2)
 	}
-	keep = min(keep, p.tokens)
-	req.Unused, req.UnusedInterval, req.End = time.Duration(p.tokens-keep)*p.interval, p.interval, p.blockEnd
-	p.tokens, p.blockEnd = keep, p.blockEnd-int64(req.Unused)
+	return min(keep, p.tokens)
 }
 
 // fillConcurrencyRequest fills in the request for a concurrency limit. The pool gives up its surplus permits now,
 // before the request is sent, so that the limit holds even if the response is lost.
 func (c *Core) fillConcurrencyRequest(p *pool, req *permit.Request) {
-	// req.Need below is at least peakUsed. A pool without stock must not ask for its recent peak, so that is cleared.
+	// The pool asks for at least as many permits as it has recently used at once, unless it keeps no stock.
+	minNeed := p.peakUsed
 	if p.keepsNoStock() {
-		p.peakUsed = 0
+		minNeed = 0
 	}
-	// One idle permit counts as needed while it is retained for a head whose turn at another pool is near. Raising
-	// peakUsed to one more than the permits in use includes it in req.Need.
+	// One idle permit counts as needed while it is retained for a head whose turn at another pool is near.
 	if c.now.Before(p.retainUntil) {
-		p.peakUsed = max(p.peakUsed, min(p.held, p.used+1))
+		minNeed = max(minNeed, min(p.held, p.used+1))
 	}
-	req.Need = min(p.maxRunning, max(p.peakUsed, p.used+len(p.reserved)+c.poolDemand(p)))
+	currentNeed := p.used + len(p.reserved) + c.poolDemand(p)
+	req.Need = min(p.maxRunning, max(minNeed, currentNeed))
 	if !p.isSecondary {
 		req.Desired = 2 * req.Need
 	}
-	// Permits beyond the need are kept as stock only if the pool is in use, is not secondary, and is not contended.
-	if p.isSecondary || p.contended || req.Need == 0 {
+	mayKeepExtraPermits := req.Need > 0 && !p.isSecondary && !p.contended
+	if !mayKeepExtraPermits {
 		p.held = min(p.held, req.Need)
 	}
 	// Permits beyond the process's share are returned in any case, except for those that tasks are still using.
 	p.held = min(p.held, max(p.usable(), p.used))
-	req.Keep, p.peakUsed = p.held, p.used
+	req.Keep = p.held
+	p.peakUsed = p.used
 }
 
 // PermitsExchanged takes the result of ExchangePermits: one grant for each request, in the same order.
@@ -268,21 +306,7 @@ func (c *Core) PermitsExchanged(grants []permit.Grant) {
 		c.nextLedgerPollAt = c.now.Add(max(permitPollInterval, time.Duration(len(c.pools))*permitPollPerPool))
 	}
 	for i, p := range c.requestsInFlight {
-		grant := grants[i]
-		p.hasRequest, p.nextRequestAt, p.priorWriteUnknown = false, c.now, grant.Status != permit.Granted
-		switch {
-		case grant.Status == permit.Failed:
-			p.nextRequestAt, p.mayBeInLedger, p.limitReached = c.now.Add(retryInterval), true, true
-			p.firstUnreservedAt = p.nextRequestAt
-		case grant.Status == permit.Raced:
-			// The write that came first may have been a copy of this process's own write.
-			p.mayBeInLedger = true
-		case p.IsRate():
-			c.applyTokenGrant(p, grant)
-		default:
-			c.applyConcurrencyGrant(p, grant)
-		}
-		p.blockNumber++
+		c.applyGrant(p, grants[i])
 	}
 	for _, p := range c.requestsInFlight {
 		c.updatePool(p)
@@ -294,40 +318,71 @@ func (c *Core) PermitsExchanged(grants []permit.Grant) {
 	c.requestsInFlight = nil
 }
 
+// applyGrant updates p from the answer to its request.
+func (c *Core) applyGrant(p *pool, grant permit.Grant) {
+	p.hasRequest = false
+	p.nextRequestAt = c.now
+	p.priorWriteUnknown = grant.Status != permit.Granted
+	switch {
+	// The write may have been applied. Until the retry, the pool behaves as if its limit were reached.
+	case grant.Status == permit.Failed:
+		p.mayBeInLedger = true
+		p.limitReached = true
+		p.nextRequestAt = c.now.Add(retryInterval)
+		p.firstUnreservedAt = p.nextRequestAt
+	// The write that came first may have been a copy of this process's own write.
+	case grant.Status == permit.Raced:
+		p.mayBeInLedger = true
+	case p.IsRate():
+		c.applyTokenGrant(p, grant)
+	default:
+		c.applyConcurrencyGrant(p, grant)
+	}
+	p.blockNumber++
+}
+
 // applyConcurrencyGrant updates a concurrency pool from the ledger's answer.
 func (c *Core) applyConcurrencyGrant(p *pool, grant permit.Grant) {
-	p.maxRunning, p.nextRequestAt = grant.Running, c.nextLedgerPollAt
+	p.nextRequestAt = c.nextLedgerPollAt
+	p.maxRunning = grant.Running
 	p.held, p.share, p.contended = grant.Permits, grant.Share, grant.Contended
-	usable := min(p.held, p.share)
+	// The ledger keeps an account for a process that holds or needs permits.
 	p.mayBeInLedger = p.held+p.lastRequest.Need > 0
-	p.limitReached = usable < p.lastRequest.Need || usable >= p.maxRunning
+	usable := min(p.held, p.share)
+	gotTooFew := usable < p.lastRequest.Need
+	hasWholeLimit := usable >= p.maxRunning
+	p.limitReached = gotTooFew || hasWholeLimit
 	p.hasLongWait = p.limitReached
 }
 
 // applyTokenGrant updates a rate's pool from the ledger's answer. If the answer has no tokens because other processes
 // reserved them first, it records that, so that this process eventually wins.
 func (c *Core) applyTokenGrant(p *pool, grant permit.Grant) {
-	// hadChance is true if the first token that was known to be unreserved lay within the request's lookahead.
-	// wasOvertaken is true if that token has since gone to another process.
-	hadChance := p.firstUnreservedAt.Sub(c.exchangeBeganAt) <= p.lastRequest.Lookahead
-	wasOvertaken := c.now.Add(grant.Wait).Sub(p.firstUnreservedAt) > p.interval/2
+	firstTokenAt := c.now.Add(grant.Wait)
+	// Both of these refer to the first token that was known to be unreserved before this exchange.
+	wasWithinLookahead := p.firstUnreservedAt.Sub(c.exchangeBeganAt) <= p.lastRequest.Lookahead
+	wentToOtherProcess := firstTokenAt.Sub(p.firstUnreservedAt) > p.interval/2
 	// An operator has changed the rate. The tokens of the old block were timed for the old interval, and are dropped.
 	if grant.Interval != p.interval {
-		p.interval, p.tokens = grant.Interval, 0
+		p.interval = grant.Interval
+		p.tokens = 0
 	}
-	p.tokensTaken, p.firstUnreservedAt = 0, c.now.Add(grant.Wait)
+	p.tokensTaken = 0
+	p.firstUnreservedAt = firstTokenAt
 	untilLastToken := grant.Wait + time.Duration(max(0, grant.Permits-1))*p.interval
-	p.limitReached = untilLastToken > 0 || grant.Permits < p.lastRequest.Need
-	p.hasLongWait = untilLastToken > permit.BlockDuration || grant.Permits < p.lastRequest.Need
+	gotTooFew := grant.Permits < p.lastRequest.Need
+	p.limitReached = gotTooFew || untilLastToken > 0
+	p.hasLongWait = gotTooFew || untilLastToken > permit.BlockDuration
+	triedToReserveAhead := p.lastRequest.Lookahead >= baseLookahead
 	switch {
 	case grant.Permits > 0:
 		c.storeBlock(p, grant, untilLastToken)
-	// The pool has reserved ahead, but another process was faster. Each such refusal extends its lookahead.
-	case hadChance && p.lastRequest.Lookahead >= baseLookahead:
+	// Another process was faster. Each such refusal extends the pool's lookahead.
+	case triedToReserveAhead && wasWithinLookahead:
 		p.refusals++
 	// Other processes reserve ahead, so a head that only waits for a free token would never see one. After enough
 	// setbacks it reserves ahead too.
-	case !hadChance && p.lastRequest.Lookahead < baseLookahead && wasOvertaken:
+	case !triedToReserveAhead && !wasWithinLookahead && wentToOtherProcess:
 		for waiter := range p.firstWaiters {
 			waiter.setbacks++
 		}
@@ -345,9 +400,12 @@ func (c *Core) storeBlock(p *pool, grant permit.Grant, untilLastToken time.Durat
 	if p.withOtherLimits {
 		lifetime = max(lifetime, 3*c.exchangeLatency)
 	}
-	p.tokens, p.nextTokenAt, p.blockEnd = grant.Permits, c.now.Add(grant.Wait), grant.End
+	p.tokens = grant.Permits
+	p.nextTokenAt = c.now.Add(grant.Wait)
+	p.blockEnd = grant.End
 	p.blockExpiresAt = c.now.Add(max(untilLastToken, 0) + lifetime + p.lastRequest.ExtraValidity)
 	p.firstUnreservedAt = c.now.Add(untilLastToken + p.interval + p.lastRequest.ExtraValidity)
-	p.dropsLateTokens = p.withOtherRates && grant.Wait > c.exchangeLatency
+	hasTimeToFetchOtherTokens := grant.Wait > c.exchangeLatency
+	p.dropsLateTokens = p.withOtherRates && hasTimeToFetchOtherTokens
 	p.refusals, p.extraValidity = 0, 0
 }

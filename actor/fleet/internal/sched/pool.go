@@ -104,15 +104,32 @@ func (c *Core) poolOf(key permit.Key) *pool {
 	return p
 }
 
+// isConcurrencyLimit reports whether p is for a concurrency limit rather than a rate.
+func (p *pool) isConcurrencyLimit() bool { return !p.IsRate() }
+
+// isTotal reports whether p's limit covers all groups together.
+func (p *pool) isTotal() bool { return p.Group == "" }
+
 // isTotalConcurrency reports whether p is a concurrency limit that covers all groups together.
-func (p *pool) isTotalConcurrency() bool { return !p.IsRate() && p.Group == "" }
+func (p *pool) isTotalConcurrency() bool { return p.isConcurrencyLimit() && p.isTotal() }
 
 // schedulePoolUpdate makes Flush call updatePool for p before it picks the next mailbox.
 func (c *Core) schedulePoolUpdate(p *pool) { c.poolDeadlines.set(p, c.now) }
 
+// hasPlannedUpdate reports whether p is in Core.poolDeadlines.
+func (p *pool) hasPlannedUpdate() bool { return p.heapIndex > 0 }
+
 // free returns the number of permits that can be used now and are not reserved. Woken heads may have a claim to some of
 // them.
 func (p *pool) free(now time.Time) int { return max(0, p.unused(now)-len(p.reserved)) }
+
+// freeFor is like free, but includes a permit that is pinned for the head of g, which counts as reserved.
+func (p *pool) freeFor(g *gate, now time.Time) int {
+	if p.pinnedFor == g {
+		return min(p.free(now)+1, p.unused(now))
+	}
+	return p.free(now)
+}
 
 // unused returns the number of permits that can be used now, including the reserved ones.
 func (p *pool) unused(now time.Time) int {
@@ -126,7 +143,7 @@ func (p *pool) unused(now time.Time) int {
 // stays usable even if the process's share has dropped to 0. Otherwise it could always move to another process before
 // the head has its other permits.
 func (p *pool) usable() int {
-	if p.pinnedFor != nil {
+	if p.isPinned() {
 		return min(p.held, max(p.share, 1))
 	}
 	return min(p.held, p.share)
@@ -158,7 +175,9 @@ func (p *pool) dueInBlock(by time.Time) int {
 	if by.Before(p.nextTokenAt) {
 		return 0
 	}
-	return int(min(int64(p.tokens), int64(by.Sub(p.nextTokenAt)/p.interval)+1))
+	// The next token is due, and one more for each whole interval since then.
+	due := 1 + int64(by.Sub(p.nextTokenAt)/p.interval)
+	return int(min(due, int64(p.tokens)))
 }
 
 // sparesAt returns the number of spare tokens, or 0 if they have expired.
@@ -185,51 +204,68 @@ func (p *pool) lend(now time.Time, n int) loan {
 		p.takeTokens(n - spares)
 	} else {
 		p.used++
-		p.peakUsed, p.lentAt = max(p.peakUsed, p.used), now
+		p.peakUsed = max(p.peakUsed, p.used)
+		p.lentAt = now
 	}
-	return loan{p, p.blockNumber, spares > 0}
+	return loan{pool: p, blockNumber: p.blockNumber, usedSpare: spares > 0}
 }
 
 // takeTokens removes the next n tokens from the block. A negative n puts tokens back.
 func (p *pool) takeTokens(n int) {
-	p.tokensTaken, p.tokens, p.nextTokenAt = p.tokensTaken+n, p.tokens-n, p.nextTokenAt.Add(time.Duration(n)*p.interval)
+	p.tokensTaken += n
+	p.tokens -= n
+	p.nextTokenAt = p.nextTokenAt.Add(time.Duration(n) * p.interval)
 }
 
 // returnPermits gives back what a task has taken from its pools: all concurrency permits, and the tokens that it has
 // not used. The task took one token of each rate for each event, and has used as many as it has called handlers, which
 // is calls.
 func (c *Core) returnPermits(t *Task, calls int) {
+	unusedTokens := len(t.Events) - calls
 	for _, l := range t.loans {
-		p, unused := l.pool, len(t.Events)-calls
-		blockIsOver := p.hasRequest || p.blockNumber != l.blockNumber
+		p := l.pool
 		switch {
-		case p.Running > 0: // The pool is for a concurrency limit.
+		case p.isConcurrencyLimit():
 			p.used--
-		// All tokens were used, or the pool has been deleted.
-		case unused <= 0 || c.pools[p.Key] != p:
-			continue
-		// The tokens cannot go back into their block. One is kept as a spare.
-		case l.usedSpare || blockIsOver:
-			p.spareTokens, p.sparesExpireAt = max(1, p.sparesAt(c.now)), c.now.Add(blockLifetime)
+		case unusedTokens > 0 && !c.isPoolDeleted(p):
+			l.returnTokens(c.now, unusedTokens)
 		default:
-			p.takeTokens(-unused)
+			continue // There is nothing to return.
 		}
-		// Update the pool now if a head or another process may want the permits, or if it keeps no stock. Otherwise its
-		// planned update is early enough, unless it has none (heapIndex is 0).
-		if p.waiters.len() > 0 || p.contended || p.isSecondary || p.heapIndex == 0 {
+		// The pool is updated now if a head or another process may want the permits, or if it keeps no stock. Otherwise
+		// its planned update is early enough.
+		mayBeWanted := p.waiters.len() > 0 || p.contended
+		if mayBeWanted || p.isSecondary || !p.hasPlannedUpdate() {
 			c.schedulePoolUpdate(p)
 		}
 	}
 	t.loans = nil
 }
 
+// isPoolDeleted reports whether updatePool has deleted p. Another pool may have been created for its key since.
+func (c *Core) isPoolDeleted(p *pool) bool { return c.pools[p.Key] != p }
+
+// returnTokens puts n unused tokens of the loan back into their block. If that is not possible, because the block is
+// over or they did not all come from it, the pool keeps one as a spare.
+func (l loan) returnTokens(now time.Time, n int) {
+	p := l.pool
+	isBlockOver := p.hasRequest || p.blockNumber != l.blockNumber
+	if isBlockOver || l.usedSpare {
+		p.spareTokens = max(1, p.sparesAt(now))
+		p.sparesExpireAt = now.Add(blockLifetime)
+	} else {
+		p.takeTokens(-n)
+	}
+}
+
 // returnUnusedTokens is like returnPermits, but the task keeps its concurrency permits.
 func (c *Core) returnUnusedTokens(t *Task, calls int) {
-	// Running is 0 for a rate, so only the loans of rates are left for returnPermits.
-	permits := slices.DeleteFunc(slices.Clone(t.loans), func(l loan) bool { return l.Running == 0 })
-	t.loans = slices.DeleteFunc(t.loans, func(l loan) bool { return l.Running > 0 })
+	concurrencyLoans := slices.DeleteFunc(slices.Clone(t.loans), loan.IsRate)
+	rateLoans := slices.DeleteFunc(t.loans, loan.isConcurrencyLimit)
+	// returnPermits gives back everything in t.loans, so it must see only the loans of rates.
+	t.loans = rateLoans
 	c.returnPermits(t, calls)
-	t.loans = permits
+	t.loans = concurrencyLoans
 }
 
 // updatePool brings p up to date after a change or at its deadline. It expires pinned permits and late tokens, and
@@ -237,7 +273,8 @@ func (c *Core) returnUnusedTokens(t *Task, calls int) {
 // nothing needs it.
 func (c *Core) updatePool(p *pool) {
 	c.poolDeadlines.remove(p)
-	if p.pinnedFor != nil && !c.now.Before(p.pinnedUntil) {
+	hasPinExpired := p.isPinned() && !c.now.Before(p.pinnedUntil)
+	if hasPinExpired {
 		c.unreserveAt(p.pinnedFor, p)
 	}
 	c.dropLateTokens(p)
@@ -247,15 +284,17 @@ func (c *Core) updatePool(p *pool) {
 		c.moveToBottlenecks(p)
 	}
 	c.updateNextUp(p)
-	isScheduledAgain := p.heapIndex > 0
-	if p.hasRequest || isScheduledAgain {
+	// The answer to a request brings another update, and the calls above may have scheduled one too.
+	if p.hasRequest || p.hasPlannedUpdate() {
 		return
 	}
-	switch at, mustRequest := c.planPoolUpdate(p); {
+	at, mustRequest := c.planPoolUpdate(p)
+	switch {
 	case at.After(c.now):
 		c.poolDeadlines.set(p, at)
 	case mustRequest:
-		p.hasRequest, c.unsentRequests = true, append(c.unsentRequests, p)
+		p.hasRequest = true
+		c.unsentRequests = append(c.unsentRequests, p)
 	case p.gateCount == 0:
 		delete(c.pools, p.Key)
 	}
@@ -283,8 +322,9 @@ func (c *Core) releaseWaitersWorkers(p *pool) {
 	for _, g := range slices.Collect(p.waitersInOrder) {
 		// The limit is reached, so a waiter that has reserved no other permit gives up its worker while it waits for a
 		// later token of the block.
-		hasOnlyWorker := len(g.reserved) == 0 && p.limitReached && p.hasBlock(c.now)
-		if g.head.state == requestingPermit && (mustWait || hasOnlyWorker) {
+		awaitsLaterToken := p.limitReached && p.hasBlock(c.now)
+		mustGiveUpWorker := mustWait || (awaitsLaterToken && len(g.reserved) == 0)
+		if g.head.state == requestingPermit && mustGiveUpWorker {
 			c.throttle(g, p)
 		}
 	}
@@ -304,28 +344,33 @@ func (c *Core) wakeWaiters(p *pool) {
 		}
 	}
 	for p.free(c.now) > len(p.woken) && p.waiters.len() > 0 {
-		g := p.firstWaiter()
-		m := g.head
-		hasWorker := m.state == requestingPermit
-		c.setState(m, ready)
-		g.recordTurnAt(p)
-		if !hasWorker {
-			g.wokenBy = p
-			// Tokens that are late only for lack of a worker are not dropped.
-			p.dropsLateTokens = p.dropsLateTokens && c.hasWorker(g.def)
-		}
+		c.wakeHead(p.firstWaiter(), p)
+	}
+}
+
+// wakeHead makes the head of g ready, because p has a permit for it.
+func (c *Core) wakeHead(g *gate, p *pool) {
+	m := g.head
+	hasKeptWorker := m.state == requestingPermit
+	c.setState(m, ready)
+	g.recordTurnAt(p)
+	if !hasKeptWorker {
+		g.wokenBy = p
+		// Tokens that are late only for lack of a worker are not dropped.
+		p.dropsLateTokens = p.dropsLateTokens && c.hasWorker(g.def)
 		// Another process may have offered an older event, which should get this permit.
-		if !hasWorker && p.isTotalConcurrency() && c.usesSharedQueue(g.def) {
+		if p.isTotalConcurrency() && c.usesSharedQueue(g.def) {
 			c.pollOffers()
 		}
-		if p.Named && g.def.isFull() {
-			continue
-		}
-		g.isWoken = true
-		p.woken = append(p.woken, g)
-		if hasWorker {
-			c.startTask(m)
-		}
+	}
+	// A claim would make the other definitions of a named pool wait for the handlers of this full one.
+	if p.Named && g.def.isFull() {
+		return
+	}
+	g.isWoken = true
+	p.woken = append(p.woken, g)
+	if hasKeptWorker {
+		c.startTask(m)
 	}
 }
 
@@ -338,9 +383,9 @@ func (c *Core) LosePermits() {
 	}
 	for _, d := range c.definitions {
 		c.updateTasks(d, func(t *Task) {
-			// Running is positive only for a concurrency limit. A task that has only used tokens holds nothing to lose.
-			if slices.ContainsFunc(t.loans, func(l loan) bool { return l.Running > 0 }) {
-				t.stopAt = c.now
+			// A task that has only used tokens holds nothing to lose.
+			if slices.ContainsFunc(t.loans, loan.isConcurrencyLimit) {
+				t.stopAt = c.now // Cancel the task now.
 			}
 		})
 	}

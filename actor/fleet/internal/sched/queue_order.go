@@ -19,11 +19,16 @@ type queuePosition struct {
 // updatePosition sets the position of m from its first event, head, which may be nil. A mailbox that is already in a
 // queue keeps its position.
 func (c *Core) updatePosition(m *mailbox, head *item) {
-	if m.isInQueue() || head == nil || !head.Due(c.now) {
+	if m.isInQueue() {
+		return
+	}
+	hasDueEvent := head != nil && head.Due(c.now)
+	if !hasDueEvent {
 		return
 	}
 	since := min(waitingSince(head), c.now.UnixMicro()) // The sender's clock may be ahead.
-	m.position = queuePosition{max(m.position.since, since), head.Seq}
+	// The position never moves to an earlier time, so an execution that has just had a turn stays behind the others.
+	m.position = queuePosition{since: max(m.position.since, since), seq: head.Seq}
 }
 
 // isInQueue reports whether m waits in a queue for a worker, a permit or an isolated run.
@@ -45,11 +50,13 @@ func waitingSince(it *item) int64 { return max(it.Since, it.NotBefore) }
 // rank returns the position by which m is sorted. Gates take turns, so the head of a gate counts as waiting only since
 // the gate's last start.
 func (m *mailbox) rank() queuePosition {
-	if g := m.gate; g != nil && g.head == m {
-		return queuePosition{max(m.position.since, g.lastStartAt), m.position.seq}
+	if m.isHeadOfGate() {
+		return queuePosition{since: max(m.position.since, m.gate.lastStartAt), seq: m.position.seq}
 	}
 	return m.position
 }
+
+func (m *mailbox) isHeadOfGate() bool { return m.gate != nil && m.gate.head == m }
 
 func (p queuePosition) compare(other queuePosition) int {
 	return cmp.Or(cmp.Compare(p.since, other.since), cmp.Compare(p.seq, other.seq))
@@ -60,11 +67,15 @@ func compareRanks(a, b *mailbox) int { return a.rank().compare(b.rank()) }
 // pushRanked appends m to the list. If that breaks the order of ranks, it records where, so that sort need not examine
 // the whole list.
 func (l *list) pushRanked(m *mailbox) {
-	if l.firstUnsorted == nil && l.last != nil && compareRanks(m, l.last) < 0 {
+	isSorted := l.firstUnsorted == nil
+	if isSorted && !l.belongsAtEnd(m) {
 		l.firstUnsorted = m
 	}
 	l.push(m)
 }
+
+// belongsAtEnd reports whether m can follow the list's last mailbox without breaking the order of ranks.
+func (l *list) belongsAtEnd(m *mailbox) bool { return l.last == nil || compareRanks(l.last, m) <= 0 }
 
 // sort orders the list by rank. It removes the unsorted tail, sorts it, and merges it back in. The merge usually takes
 // only a few steps, because a mailbox that arrives out of order is an offer, and belongs near the front.
@@ -72,12 +83,12 @@ func (l *list) sort() {
 	var late []*mailbox
 	for l.firstUnsorted != nil {
 		late = append(late, l.firstUnsorted)
-		l.firstUnsorted.unlink()
+		l.firstUnsorted.unlink() // This advances firstUnsorted to the next mailbox.
 	}
 	slices.SortStableFunc(late, compareRanks)
 	next := l.first
 	for _, m := range late {
-		if l.last == nil || compareRanks(l.last, m) <= 0 {
+		if l.belongsAtEnd(m) {
 			l.push(m)
 			continue
 		}
@@ -118,7 +129,11 @@ func restoreQueuePosition(m *mailbox) {
 // sortGate sorts the queue of g, and makes the oldest mailbox the gate's head.
 func (c *Core) sortGate(g *gate) {
 	g.queue.sort()
-	if g.head != nil && g.queue.len > 0 && g.queue.first.position.compare(g.head.position) < 0 {
+	if g.head == nil || g.queue.len == 0 {
+		return
+	}
+	isNextOlder := g.queue.first.position.compare(g.head.position) < 0
+	if isNextOlder {
 		c.swapHeadWithNext(g.head)
 	}
 }
@@ -130,12 +145,14 @@ func (c *Core) sortGate(g *gate) {
 // It does nothing if m is not a head, if no mailbox is behind it, or if the two are not interchangeable.
 func (c *Core) swapHeadWithNext(m *mailbox) {
 	g := m.gate
-	if g == nil || g.head != m || g.queue.len == 0 {
+	if !m.isHeadOfGate() || g.queue.len == 0 {
 		return
 	}
 	next := g.queue.first
-	// A suspect has to pass through isolation, so it can neither give up its state nor take over another mailbox's.
-	involvesSuspect := m.state == awaitingIsolation || c.isolated == m || next.crashScore() >= IsolateAtScore
+	// A mailbox that is suspected of crashing the process has to pass through isolation (crash_isolation.go), so it can
+	// neither give up its state nor take over another mailbox's.
+	isHeadSuspect := m.state == awaitingIsolation || c.isolated == m
+	involvesSuspect := isHeadSuspect || next.crashScore() >= IsolateAtScore
 	if involvesSuspect || m.level() != next.level() {
 		return
 	}

@@ -15,24 +15,41 @@ import (
 // delivers the skipped rows again.
 const maxRecalls = 32
 
-// recallIfNeeded starts a task that ends the delegation of e, a row that the feed has just read. It does so only if too
-// many events are delegated, and e is the mailbox's first event, is waiting for a retry, and can run in this process.
+// recallIfNeeded starts a task that ends the delegation of e, a row that the feed has just read, if shouldRecall says
+// so.
 func (c *Core) recallIfNeeded(m *mailbox, e *store.InboxEntry) {
-	d, head := m.slot.def, m.events.Head()
-	awaitsRetry := head != nil && head.Seq == e.Seq && head.Class == inboxrow.Started && !e.RetryAt.IsZero() && !c.hasStarted(e)
-	mayRunHere := !m.slot.isGuest && d.HasHandler(e.Event.Kind) && m.hold.reason != Delegated
-	isWorthIt := c.feed.DelegatedCount() > c.cfg.RecallAbove && c.housekeeping.running < maxRecalls
-	if !awaitsRetry || !mayRunHere || !isWorthIt || m.task != nil || m.slot.state != owned {
-		return
-	}
-	// Each failure changes NotBefore, so an equal value shows that the offer is still untried and must stay open.
-	isOfferedSinceFailure := head.NotBefore == m.offeredNotBefore
-	if isOfferedSinceFailure || m.state == requestingPermit {
+	if !c.shouldRecall(m, e) {
 		return
 	}
 	c.swapHeadWithNext(m)
-	t := c.newTask(m, 1)
+	const maxEvents = 1
+	t := c.newTask(m, maxEvents)
 	// newTask includes only due events, and this event may still be in backoff.
-	t.Events, t.Recall = append(t.Events[:0], Reread(e)), true
+	t.Events = append(t.Events[:0], Reread(e))
+	t.Recall = true
 	c.launch(t, housekeeping)
+}
+
+// shouldRecall reports whether too many events are delegated, and e is one that its owner can take back. It must be the
+// first event of m, be waiting for a retry, and be able to run in this process.
+func (c *Core) shouldRecall(m *mailbox, e *store.InboxEntry) bool {
+	hasTooManyDelegated := c.feed.DelegatedCount() > c.cfg.RecallAbove
+	if !hasTooManyDelegated || c.housekeeping.running >= maxRecalls {
+		return false
+	}
+	ownsSlot := !m.slot.isGuest && m.slot.state == owned
+	isMailboxBusy := m.task != nil || m.state == requestingPermit
+	if !ownsSlot || isMailboxBusy {
+		return false
+	}
+	head := m.events.Head()
+	if head == nil || head.Seq != e.Seq {
+		return false
+	}
+	wasTried := head.Class == inboxrow.Started && !e.RetryAt.IsZero()
+	awaitsRetry := wasTried && !c.hasStarted(e)
+	canRunHere := m.slot.def.HasHandler(e.Event.Kind) && m.hold.reason != Delegated
+	// Each failure changes NotBefore, so an equal value shows that the offer is still untried and must stay open.
+	isOfferedSinceFailure := head.NotBefore == m.offeredNotBefore
+	return awaitsRetry && canRunHere && !isOfferedSinceFailure
 }

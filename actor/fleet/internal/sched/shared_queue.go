@@ -65,10 +65,13 @@ type movingMean time.Duration
 // maxRunTimeSample caps each sample, so that one long handler does not outweigh many quick ones.
 const maxRunTimeSample = 30 * time.Second
 
+func (mean movingMean) hasSamples() bool { return mean != 0 }
+
 // add moves the mean an eighth of the way towards a new sample.
 func (mean *movingMean) add(took time.Duration) {
-	sample := movingMean(max(1, min(took, maxRunTimeSample)))
-	if *mean == 0 {
+	// A sample is at least a nanosecond, because a mean of 0 stands for no samples.
+	sample := movingMean(max(time.Nanosecond, min(took, maxRunTimeSample)))
+	if !mean.hasSamples() {
 		*mean = sample
 	}
 	*mean += (sample - *mean) / 8
@@ -89,39 +92,58 @@ func (c *Core) typicalRunTime(d *definition) time.Duration {
 // maxConcurrent returns how many handlers of d the process can run at once, given its workers, the definition's
 // concurrency and the definition's total concurrency limit.
 func (c *Core) maxConcurrent(d *definition) int {
-	n := c.cfg.Workers
-	for _, bound := range [...]int{d.Workers, d.totalLimit} {
-		if bound > 0 {
-			n = min(n, bound)
-		}
+	most := c.cfg.Workers
+	if d.hasWorkerLimit() {
+		most = min(most, d.Workers)
 	}
-	return n
+	if d.hasTotalLimit() {
+		most = min(most, d.totalLimit)
+	}
+	return most
 }
+
+// hasTotalLimit reports whether a total concurrency limit applied to the definition's last task whose handlers
+// returned.
+func (d *definition) hasTotalLimit() bool { return d.totalLimit > 0 }
 
 // usesSharedQueue reports whether this process currently serves d from the shared queue. The constants above explain
 // the conditions.
 func (c *Core) usesSharedQueue(d *definition) bool {
-	run := c.typicalRunTime(d)
-	return run >= minSharedRunTime && d.hasPeers() && run >= minSharedRoundTrips*c.feed.RoundTrip() && c.feed.DelegatedCount() <= maxDelegated
+	runTime := c.typicalRunTime(d)
+	if runTime < minSharedRunTime || !d.hasPeers() {
+		return false
+	}
+	isWorthRoundTrips := runTime >= minSharedRoundTrips*c.feed.RoundTrip()
+	hasTooManyDelegated := c.feed.DelegatedCount() > maxDelegated
+	return isWorthRoundTrips && !hasTooManyDelegated
 }
 
 // recordRunTime updates the mean run times and totalLimit when the handlers of t have returned. It must be called while
 // t still has its permits. In the shared queue, it also polls for offers, because a worker is about to become free.
 func (c *Core) recordRunTime(t *Task) {
-	d, took := t.Slot.def, c.now.Sub(t.began)
+	d := t.Slot.def
+	took := c.now.Sub(t.began)
 	d.meanRunTime.add(took)
 	if !d.OwnWorkers {
 		c.sharedQueue.meanRunTime.add(took)
 	}
-	d.totalLimit = 0
-	for _, l := range t.loans {
-		if l.isTotalConcurrency() && (d.totalLimit == 0 || l.maxRunning < d.totalLimit) {
-			d.totalLimit = l.maxRunning
-		}
-	}
+	d.totalLimit = lowestTotalLimit(t.loans)
 	if took >= slowRunTime && c.usesSharedQueue(d) {
 		c.pollOffers()
 	}
+}
+
+// lowestTotalLimit returns the lowest total concurrency limit among the loans, or 0 if there is none.
+func lowestTotalLimit(loans []loan) (lowest int) {
+	for _, l := range loans {
+		if !l.isTotalConcurrency() {
+			continue
+		}
+		if isFirst := lowest == 0; isFirst || l.maxRunning < lowest {
+			lowest = l.maxRunning
+		}
+	}
+	return lowest
 }
 
 // recordUnfinishedRunTime raises the mean run time if all the workers that d waits for are occupied by handlers that
@@ -131,23 +153,30 @@ func (c *Core) recordUnfinishedRunTime(d *definition) {
 	if c.maxConcurrent(d) > maxSharedQueueWorkers {
 		return
 	}
-	// If d is full, its own handlers occupy those workers. Otherwise the handlers of all definitions do.
-	holders, mean := c.sortedDefinitions, &c.sharedQueue.meanRunTime
-	if d.isFull() {
-		holders, mean = []*definition{d}, &d.meanRunTime
-	} else if c.busyWorkers < c.cfg.Workers {
-		return
+	switch {
+	// The definition waits for its own handlers.
+	case d.isFull():
+		c.raiseMeanToUnfinished(&d.meanRunTime, []*definition{d})
+	// The definition waits for the process's workers, which the handlers of all definitions occupy.
+	case c.busyWorkers >= c.cfg.Workers:
+		c.raiseMeanToUnfinished(&c.sharedQueue.meanRunTime, c.sortedDefinitions)
 	}
+}
+
+// raiseMeanToUnfinished raises mean to the time for which the newest running handler of the definitions has run.
+// Definitions with their own workers do not count.
+func (c *Core) raiseMeanToUnfinished(mean *movingMean, definitions []*definition) {
 	shortest := maxRunTimeSample
-	for _, holder := range holders {
-		if holder.OwnWorkers {
+	for _, d := range definitions {
+		if d.OwnWorkers {
 			continue
 		}
 		// A task that has not begun its handler may turn out to be quick.
-		if holder.busyWorkers() > holder.inState[running] {
+		hasUnbegunTask := d.busyWorkers() > d.inState[running]
+		if hasUnbegunTask {
 			return
 		}
-		for m := holder.withTask.first; m != nil; m = m.next {
+		for m := d.withTask.first; m != nil; m = m.next {
 			if m.state == running {
 				shortest = min(shortest, c.now.Sub(m.task.began))
 			}
@@ -160,7 +189,11 @@ func (c *Core) recordUnfinishedRunTime(d *definition) {
 // or times out, because it may find an older event. If the feed must postpone the read, mailboxes do not wait for it.
 func (c *Core) pollOffers() {
 	c.sharedQueue.idlePollingUntil = c.now.Add(idlePollingPeriod)
-	if !c.isPollingOffers() && c.feed.SweepDelegatedAt(c.now) {
+	if c.isPollingOffers() {
+		return
+	}
+	readsAtOnce := c.feed.SweepDelegatedAt(c.now)
+	if readsAtOnce {
 		c.sharedQueue.pollDeadline = c.now.Add(offerPollTimeout)
 	}
 }
@@ -196,6 +229,7 @@ func (c *Core) planIdleOfferPolls() {
 // crashed since.
 func (c *Core) hasStarted(e *store.InboxEntry) bool {
 	_, note := inboxrow.SplitNote(e.Error)
+	// A process raises the crash score before it calls the handler of an offer.
 	return e.Crashes > 0 || inboxrow.SaysRunning(note, c.now)
 }
 
@@ -209,22 +243,31 @@ func (c *Core) hasLiveRunningNote(e *store.InboxEntry) bool {
 // enqueueGuest puts a delegated event of another process's slot into the shared queue, if the event can start now.
 // Otherwise a later poll finds it again.
 func (c *Core) enqueueGuest(d *definition, e *store.InboxEntry) {
-	// An offer that has been started is skipped, because its owner takes over if the process that stole it dies. The
-	// owner may have no handler for a retry, so a retry is skipped only while its running note is live.
-	isRetry := e.Attempts > 0 || !e.RetryAt.IsZero()
-	runsElsewhere := feed.IsOffer(e) && c.hasStarted(e) || isRetry && c.hasLiveRunningNote(e)
-	if runsElsewhere || !feed.RowOf(e).Due(c.now) {
+	if c.seemsToRunElsewhere(e) || !feed.RowOf(e).Due(c.now) {
 		return
 	}
-	c.deliver(d.guests, e, false)
+	const isStale = false
+	c.deliver(d.guests, e, isStale)
 	m := d.guests.mailboxes[e.ExecutionID]
-	if m.listedByRead == 0 {
+	isNewGuest := m.listedByRead == 0
+	if isNewGuest {
 		c.sharedQueue.guests = append(c.sharedQueue.guests, m)
 	}
 	m.listedByRead = c.feed.ReadCount()
 	if feed.IsOffer(e) {
 		c.sharedQueue.idlePollingUntil = c.now.Add(idlePollingPeriod)
 	}
+}
+
+// seemsToRunElsewhere reports whether a guest should leave the delegated event e to a process that has started it.
+func (c *Core) seemsToRunElsewhere(e *store.InboxEntry) bool {
+	// An offer that has been started is always left, because its owner takes over if the process that stole it dies.
+	if feed.IsOffer(e) {
+		return c.hasStarted(e)
+	}
+	// The owner may have no handler for a retry, so a retry is left only while its running note is live.
+	isRetry := e.Attempts > 0 || !e.RetryAt.IsZero()
+	return isRetry && c.hasLiveRunningNote(e)
 }
 
 // updateElsewhereHold holds m if the row e, which has just been read, shows that m's first event is running in another
@@ -234,17 +277,26 @@ func (c *Core) updateElsewhereHold(m *mailbox, e *store.InboxEntry) {
 	if m.task != nil || m.events.Head().Seq != e.Seq {
 		return
 	}
-	held := NoHold
-	if m.hold.seq == e.Seq {
-		held = m.hold.reason
-	}
-	switch hasStarted := c.hasStarted(e); {
-	case held == RunningElsewhere && !hasStarted:
-		m.hold = hold{}
-	case held != RunningElsewhere && held != Delegated && hasStarted && c.usesSharedQueue(m.slot.def):
+	reason := m.holdReasonFor(e.Seq)
+	hasStarted := c.hasStarted(e)
+	switch {
+	case reason == RunningElsewhere:
+		if !hasStarted {
+			m.hold = hold{}
+		}
+	case reason == Delegated: // The event keeps waiting for a program that can handle it.
+	case hasStarted && c.usesSharedQueue(m.slot.def):
 		c.swapHeadWithNext(m)
 		m.setHold(c.now, RunningElsewhere, e.Seq)
 	}
+}
+
+// holdReasonFor returns the reason of the mailbox's hold if that hold is for the event seq, and otherwise NoHold.
+func (m *mailbox) holdReasonFor(seq int64) HoldReason {
+	if m.hold.seq != seq {
+		return NoHold
+	}
+	return m.hold.reason
 }
 
 // finishOfferPoll ends the wait for a poll for offers, once the feed has completed another listing of all delegated
@@ -255,20 +307,25 @@ func (c *Core) finishOfferPoll() {
 	if listing == c.sharedQueue.lastListing {
 		return
 	}
-	c.sharedQueue.lastListing, c.sharedQueue.pollDeadline = listing, time.Time{}
+	c.sharedQueue.lastListing = listing
+	c.sharedQueue.pollDeadline = time.Time{} // Free workers stop waiting.
+	isDropped := func(m *mailbox) bool { return m.state == unscheduled }
 	c.sharedQueue.guests = slices.DeleteFunc(c.sharedQueue.guests, func(m *mailbox) bool {
-		if m.state != unscheduled && m.task == nil && m.listedByRead < listing {
+		isWaiting := !isDropped(m) && m.task == nil
+		wasListed := m.listedByRead >= listing
+		if isWaiting && !wasListed {
 			c.swapHeadWithNext(m)
 			c.dropMailbox(m)
 		}
-		return m.state == unscheduled
+		return isDropped(m)
 	})
 }
 
 // holdAfterSharedTask returns the hold for the event of a finished task from the shared queue. A lost lock means that
 // another process is running the event. If the task never began its handler, its definition also gets its turn back.
 func (c *Core) holdAfterSharedTask(t *Task, hold HoldReason) HoldReason {
-	if t.began.IsZero() {
+	hasBegunHandler := !t.began.IsZero()
+	if !hasBegunHandler {
 		c.returnTurn(t.Slot.def, t.level)
 	}
 	if hold == Locked {

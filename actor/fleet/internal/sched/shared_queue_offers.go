@@ -37,21 +37,30 @@ const (
 //   - An urgent row, once delegated, is no longer stored as urgent. Only replayed events, and events that end or retry
 //     a workflow run, work correctly without that.
 func (d *definition) staysWithOwner(e *store.InboxEntry) bool {
-	if !e.At.Equal(inboxrow.UrgentAt) || e.Replayed {
-		// The row is not urgent, or was replayed, so only the first case can apply. A row with a name is a timer.
-		return e.Name != "" && record.IsReplaceable(&e.Event)
+	isUrgent := e.At.Equal(inboxrow.UrgentAt)
+	if !isUrgent || e.Replayed {
+		return isReplaceableTimer(e)
 	}
-	// The row is urgent. A request to cancel that names a call only withdraws that call, and does not end the run.
-	ends := e.Event.Kind == record.CancelKind && record.WithdrawnCall(&e.Event) == ""
-	endsOrRetries := ends || e.Event.Kind == record.RetryKind
-	return !d.Workflow || !endsOrRetries
+	// A request to cancel that names a call only withdraws that call, and does not end the run.
+	endsRun := e.Event.Kind == record.CancelKind && record.WithdrawnCall(&e.Event) == ""
+	retriesRun := e.Event.Kind == record.RetryKind
+	worksWithoutUrgency := d.Workflow && (endsRun || retriesRun)
+	return !worksWithoutUrgency
+}
+
+// isReplaceableTimer reports whether e is a timer that a later event can replace. Only the row of a timer has a name.
+func isReplaceableTimer(e *store.InboxEntry) bool {
+	return e.Name != "" && record.IsReplaceable(&e.Event)
 }
 
 // dependsOnDueTime reports whether the handling of e depends on its due time, as with a workflow's timeout. A job's
 // start event does not count, because losing its due time costs at most one more run of a unique job.
 func (d *definition) dependsOnDueTime(e *store.InboxEntry) bool {
-	startsJob := d.Job && e.Name == ""
-	return e.At.After(inboxrow.DelegatedAt) && !startsJob
+	// The values of At up to DelegatedAt are not due times, but mark the kind of row.
+	hasDueTime := e.At.After(inboxrow.DelegatedAt)
+	isTimer := e.Name != ""
+	startsJob := d.Job && !isTimer
+	return hasDueTime && !startsJob
 }
 
 // AllowTimerOffers reports that all processes that run a definition can see the due time of a delegated event, so that
@@ -62,41 +71,61 @@ func (c *Core) AllowTimerOffers(definition string) { c.definitions[definition].o
 // delegated yet.
 func (m *mailbox) mayBeOffered(head *item) bool {
 	info := &head.Value
-	isHeld := m.hold.seq == head.Seq && (m.hold.reason == Suspended || m.hold.reason == Delegated)
-	stays := info.staysWithOwner || info.dependsOnDueTime && !m.slot.def.offersTimers
-	return info.crashScore == 0 && !info.delegated && !isHeld && !stays
+	reason := m.holdReasonFor(head.Seq)
+	isHeld := reason == Suspended || reason == Delegated
+	wouldLoseDueTime := info.dependsOnDueTime && !m.slot.def.offersTimers
+	mustStay := info.staysWithOwner || wouldLoseDueTime
+	mayHaveCrashed := info.crashScore > 0
+	return !info.delegated && !mayHaveCrashed && !isHeld && !mustStay
 }
 
-// offerFronts tops up the offers of all definitions that use the shared queue. If more mailboxes wait behind the
-// offers, it plans a poll to learn when the offers have been taken.
+// isOpenOffer reports whether the event is delegated, and no process has started it. A process that steals an offer
+// raises its crash score first.
+func (info *eventInfo) isOpenOffer() bool { return info.delegated && info.crashScore == 0 }
+
+// offerFronts tops up the offers of all definitions that use the shared queue.
 func (c *Core) offerFronts() {
 	for _, d := range c.sortedDefinitions {
-		if !c.usesSharedQueue(d) {
-			continue
-		}
-		d.pruneOffers()
-		var chosen []*mailbox
-		hasMore, frontCount := false, maxFronts-1
-		for queue := range c.shareableQueues(d) {
-			front, more := c.offerCandidates(d, queue)
-			chosen, hasMore = append(chosen, front...), hasMore || more
-			frontCount++
-		}
-		// The definition may have one open offer for each owned slot, plus frontCount fronts. frontCount began at
-		// maxFronts-1, so it is maxFronts for one queue, and one more for each further queue. room is the part of that
-		// allowance that the open offers have not used.
-		room := max(0, d.ownedSlots+min(frontCount, maxFronts+Priorities)*c.offersPerQueue(d)-len(d.offers))
-		chosen = chosen[:min(len(chosen), room)]
-		c.startOfferTasks(d, chosen)
-		// Idle workers may take new offers at once, and then need more, so the poll comes soon. Even without new
-		// offers, larger processes may use up the front long before a handler returns here.
-		if len(chosen) > 0 && hasMore {
-			c.feed.SweepDelegatedAt(c.now.Add(c.offerPollInterval(d)))
-		} else if hasMore {
-			c.feed.SweepDelegated(c.typicalRunTime(d) / topUpsPerRun)
+		if c.usesSharedQueue(d) {
+			c.offerFrontsOf(d)
 		}
 	}
 	c.sharedQueue.offersAreStale = false
+}
+
+// offerFrontsOf tops up the offers of d. If more mailboxes wait behind the offers, it plans a poll to learn when the
+// offers have been taken.
+func (c *Core) offerFrontsOf(d *definition) {
+	d.pruneOffers()
+	var chosen []*mailbox
+	var hasBacklog bool
+	var queueCount int
+	for queue := range c.shareableQueues(d) {
+		front, hasMoreBehind := c.offerCandidates(d, queue)
+		chosen = append(chosen, front...)
+		hasBacklog = hasBacklog || hasMoreBehind
+		queueCount++
+	}
+	room := max(0, c.maxOpenOffers(d, queueCount)-len(d.offers))
+	chosen = chosen[:min(len(chosen), room)]
+	c.startOfferTasks(d, chosen)
+	if !hasBacklog {
+		return
+	}
+	if len(chosen) > 0 {
+		// Idle workers may take the new offers at once, and then need more, so the poll comes soon.
+		c.feed.SweepDelegatedAt(c.now.Add(c.offerPollInterval(d)))
+	} else {
+		// Larger processes may use up the front long before a handler returns here.
+		c.feed.SweepDelegated(c.typicalRunTime(d) / topUpsPerRun)
+	}
+}
+
+// maxOpenOffers returns how many open offers d may have if it shares queueCount queues. That is one for each owned
+// slot, plus the fronts that the comment of maxFronts describes.
+func (c *Core) maxOpenOffers(d *definition, queueCount int) int {
+	furtherQueues := min(queueCount-1, Priorities)
+	return d.ownedSlots + (maxFronts+furtherQueues)*c.offersPerQueue(d)
 }
 
 // offersPerQueue returns the length of a queue's front. That is a little more than the fleet takes from an owner
@@ -105,8 +134,9 @@ func (c *Core) offersPerQueue(d *definition) int { return c.maxConcurrent(d) + 2
 
 // offerCandidates returns the mailboxes that must be offered to fill the front of a queue. It also reports whether more
 // mailboxes wait behind the front.
-func (c *Core) offerCandidates(d *definition, queue iter.Seq[*mailbox]) (front []*mailbox, more bool) {
-	seen, onOffer, isBehindGuest := 0, 0, false
+func (c *Core) offerCandidates(d *definition, queue iter.Seq[*mailbox]) (front []*mailbox, hasMoreBehind bool) {
+	var seen, onOffer int
+	var isBehindGuest bool
 	for m := range queue {
 		seen++
 		if seen > maxFrontSearch || onOffer == c.offersPerQueue(d) {
@@ -116,13 +146,13 @@ func (c *Core) offerCandidates(d *definition, queue iter.Seq[*mailbox]) (front [
 		// Other processes cannot see that an execution has just had a turn. They would let its next event overtake
 		// their own waiting events, so it is not offered while a guest is ahead of it.
 		seemsOlder := m.position.since-waitingSince(head) > maxAgeError.Microseconds()
+		wouldOvertake := seemsOlder && isBehindGuest
 		switch {
 		case m.slot.isGuest:
 			isBehindGuest = true
-		// A delegated event with a crash score has been started elsewhere, and is no longer an open offer.
-		case head.Value.delegated && head.Value.crashScore == 0:
+		case head.Value.isOpenOffer():
 			onOffer++
-		case m.mayBeOffered(head) && !(seemsOlder && isBehindGuest):
+		case m.mayBeOffered(head) && !wouldOvertake:
 			front = append(front, m)
 			onOffer++
 		}
@@ -139,7 +169,9 @@ func (c *Core) shareableQueues(d *definition) iter.Seq[iter.Seq[*mailbox]] {
 			if q.ungated.len > 0 && !yield(q.ungated.all) {
 				return
 			}
-			if d.Grouped && q.gated.len > 0 && !yield(mailboxesAtGates(q.gated.firstGates())) {
+			// A definition without groups has its gates in ungroupedGates instead.
+			hasGroupedGates := d.Grouped && q.gated.len > 0
+			if hasGroupedGates && !yield(mailboxesAtGates(q.gated.firstGates())) {
 				return
 			}
 		}
@@ -164,9 +196,10 @@ func (l *list) firstGates() (gates []*gate) {
 // rate or a reached limit of a group, because another process could not start its mailboxes either. It also skips a
 // gate whose head is missing or about to start.
 func mailboxesAtGates(gates []*gate) iter.Seq[*mailbox] {
+	stopsOtherProcesses := func(p *pool) bool { return p.limitReached && !p.isTotalConcurrency() }
 	gates = slices.DeleteFunc(gates, func(g *gate) bool {
-		isReached := slices.ContainsFunc(g.pools, func(p *pool) bool { return p.limitReached && !p.isTotalConcurrency() })
-		return isReached || g.head == nil || g.head.state == requestingPermit
+		hasWaitingHead := g.head != nil && g.head.state != requestingPermit
+		return !hasWaitingHead || slices.ContainsFunc(g.pools, stopsOtherProcesses)
 	})
 	return func(yield func(*mailbox) bool) {
 		for _, g := range gates {

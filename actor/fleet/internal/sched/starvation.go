@@ -32,10 +32,16 @@ type pinnedPermit struct {
 	cooldownUntil            time.Time
 }
 
+func (pin *pinnedPermit) isPinned() bool { return pin.pinnedFor != nil }
+
 // mayPin reports whether the pool can pin a permit for the head of g. A head that is starving more than the previous
 // one need not wait for the cooldown, because other heads could otherwise always come first.
 func (pin *pinnedPermit) mayPin(g *gate, now time.Time) bool {
-	return pin.pinnedFor == nil && (!now.Before(pin.cooldownUntil) || g.starvation() > pin.pinnedStarvation)
+	if pin.isPinned() {
+		return false
+	}
+	isCoolingDown := now.Before(pin.cooldownUntil)
+	return !isCoolingDown || g.starvation() > pin.pinnedStarvation
 }
 
 // starvation returns how badly the head is starving, or 0 if it is not. It grows by 1 for every maxSetbacks setbacks.
@@ -43,33 +49,38 @@ func (pin *pinnedPermit) mayPin(g *gate, now time.Time) bool {
 // each priority of difference.
 func (g *gate) starvation() int {
 	for level := Priorities - 1; level > g.level(); level-- {
-		if g.pools[0].waiters.gateCounts[level] > 0 {
-			return g.setbacks / (maxSetbacks << (level - g.level()))
+		usesFirstPool := g.pools[0].waiters.gateCounts[level] > 0
+		if usesFirstPool {
+			setbacksPerStep := maxSetbacks << (level - g.level())
+			return g.setbacks / setbacksPerStep
 		}
 	}
 	return g.setbacks / maxSetbacks
 }
 
+func (g *gate) isStarving() bool { return g.starvation() > 0 }
+
 // reservesAhead reports whether the head competes with other processes for future tokens of the rate p. At a secondary
 // rate, only a starving head does.
-func (g *gate) reservesAhead(p *pool) bool { return !g.isSecondary(p) || g.starvation() > 0 }
+func (g *gate) reservesAhead(p *pool) bool { return !g.isSecondary(p) || g.isStarving() }
 
 // extraValidity returns how much longer than usual the head's next token of the rate p should stay valid. The ledger
 // gives out no other token for that time, so the limit holds even if the head starts late. The time grows with the
 // head's starvation. It grows first at the slowest rate, where it wastes the fewest tokens.
 func (g *gate) extraValidity(p *pool) time.Duration {
-	slowest, steps := permit.BlockDuration, g.starvation()
+	slowestOther := permit.BlockDuration // the longest interval among the head's other limits, but at least this
 	for _, other := range g.pools {
 		if other != p {
-			slowest = max(slowest, other.interval)
+			slowestOther = max(slowestOther, other.interval)
 		}
 	}
-	// Another limit of the head is slower than p, so the validity at p begins to grow one step later.
-	if slowest > p.interval {
+	steps := g.starvation()
+	// If p is not the slowest limit, its validity begins to grow one step later.
+	if slowestOther > p.interval {
 		steps = max(0, steps-1)
 	}
-	step := 2 * min(slowest, p.interval, permit.MaxAhead)
-	return min(time.Duration(steps)*step, permit.MaxAhead)
+	validityPerStep := 2 * min(slowestOther, p.interval, permit.MaxAhead)
+	return min(time.Duration(steps)*validityPerStep, permit.MaxAhead)
 }
 
 // recordSetback records that the head of g had its turn at turnPool, but must now wait at awaited.
@@ -83,27 +94,36 @@ func (c *Core) recordSetback(g *gate, turnPool, awaited *pool) {
 	c.retainIfTurnIsNear(turnPool, awaited)
 }
 
-// throttle makes the head of g wait for the pool awaited, without a worker. If another pool had woken the head, that is a
-// setback. For a starving head, it pins the free permits of the other pools, if they will last until awaited can have a
-// permit.
+// throttle makes the head of g wait for the pool awaited, without a worker. If another pool had woken the head, that is
+// a setback. A starving head has the free permits of its other pools pinned.
 func (c *Core) throttle(g *gate, awaited *pool) {
 	c.waitAt(g, awaited, throttled)
 	if g.wokenBy != nil && g.wokenBy != awaited {
 		c.recordSetback(g, g.wokenBy, awaited)
 	}
 	g.wokenBy = nil
-	if g.starvation() == 0 {
-		return
+	if g.isStarving() {
+		c.pinOtherPermits(g, awaited)
 	}
+}
+
+// pinOtherPermits pins a free permit for the head of g in each of its pools other than awaited, where that is allowed.
+func (c *Core) pinOtherPermits(g *gate, awaited *pool) {
 	for _, p := range g.pools {
+		if p == awaited {
+			continue
+		}
+		canPin := p.mayPin(g, c.now) && p.free(c.now) > 0
+		// A concurrency permit can stay pinned for maxPinTime, and a token until its block expires. The pin is useless
+		// if the awaited pool cannot have a token by then.
 		until := c.now.Add(maxPinTime)
 		if p.IsRate() {
 			until = p.blockExpiresAt
 		}
-		// A rate's permit can stay pinned until its block expires, and a concurrency permit for maxPinTime. The pin is
-		// useless if the awaited pool cannot have a token by then.
-		if p != awaited && p.mayPin(g, c.now) && p.free(c.now) > 0 && awaited.earliestTokenTime(c.now).Before(until) {
-			p.pinnedPermit = pinnedPermit{pinnedFor: g, pinnedStarvation: g.starvation(), pinnedSince: c.now, pinnedUntil: until}
+		if canPin && awaited.earliestTokenTime(c.now).Before(until) {
+			p.pinnedPermit = pinnedPermit{
+				pinnedFor: g, pinnedStarvation: g.starvation(), pinnedSince: c.now, pinnedUntil: until,
+			}
 			g.reserve(p)
 		}
 	}
@@ -111,21 +131,26 @@ func (c *Core) throttle(g *gate, awaited *pool) {
 
 // unpin ends the pin and starts the cooldown.
 func (pin *pinnedPermit) unpin(now time.Time) {
-	pin.pinnedFor, pin.cooldownUntil = nil, now.Add(pinCooldownFactor*now.Sub(pin.pinnedSince))
+	pin.pinnedFor = nil
+	pinDuration := now.Sub(pin.pinnedSince)
+	pin.cooldownUntil = now.Add(pinCooldownFactor * pinDuration)
 }
 
 // hasPinnedPermit reports whether a permit is pinned for the head. A throttled head has no other reservations.
 func (g *gate) hasPinnedPermit() bool { return g.head.state == throttled && len(g.reserved) > 0 }
 
 // retainIfTurnIsNear keeps a contended permit of p in this process for a second, if the head that could not use it will
-// soon have its turn at next. With few groups, their permits would otherwise spend most of the time moving between
-// processes.
-func (c *Core) retainIfTurnIsNear(p, next *pool) {
+// soon have its turn at the pool awaited. With few groups, their permits would otherwise spend most of the time moving
+// between processes.
+func (c *Core) retainIfTurnIsNear(p, awaited *pool) {
+	if !p.contended || !awaited.outranks(p) {
+		return
+	}
 	const fewGroups = 3
 	until := c.now.Add(time.Second)
-	// The turn is near if next has few waiters compared with the gates at p, and can have a token within the second.
-	isNear := next.waiters.len() <= fewGroups*p.gateCount && next.firstUnreservedAt.Before(until)
-	if p.contended && next.outranks(p) && isNear {
+	hasFewWaiters := awaited.waiters.len() <= fewGroups*p.gateCount
+	canHaveTokenInTime := awaited.firstUnreservedAt.Before(until)
+	if hasFewWaiters && canHaveTokenInTime {
 		p.retainUntil = until
 	}
 }

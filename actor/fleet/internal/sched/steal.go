@@ -46,7 +46,10 @@ type offerState struct {
 // hasPeers reports whether the definition can share work with other processes. That requires that this process does not
 // own all of its slots, and that it is open and not a publisher.
 func (d *definition) hasPeers() bool {
-	return d.ownedSlots < store.Slots && !d.OwnWorkers && d.guests != nil
+	ownsAllSlots := d.ownedSlots >= store.Slots
+	isOpen := d.guests != nil
+	isPublisher := d.OwnWorkers
+	return !ownsAllSlots && isOpen && !isPublisher
 }
 
 // definitionsLackingWorkers yields the definitions that have peers and ready mailboxes. It yields a definition once for
@@ -54,7 +57,8 @@ func (d *definition) hasPeers() bool {
 func (c *Core) definitionsLackingWorkers(yield func(*definition) bool) {
 	for _, rotation := range c.rotations {
 		for _, d := range rotation {
-			if d.inState[ready] > 0 && d.hasPeers() && !yield(d) {
+			couldUseHelp := d.inState[ready] > 0 && d.hasPeers()
+			if couldUseHelp && !yield(d) {
 				return
 			}
 		}
@@ -63,17 +67,19 @@ func (c *Core) definitionsLackingWorkers(yield func(*definition) bool) {
 
 // planOffers plans the next round of offers, if none is planned and mailboxes are waiting for workers.
 func (c *Core) planOffers() {
-	if !c.nextOffersAt.IsZero() {
+	isAlreadyPlanned := !c.nextOffersAt.IsZero()
+	if isAlreadyPlanned {
 		return
 	}
 	for d := range c.definitionsLackingWorkers {
-		c.nextOffersAt, d.startedAtLastRound = c.now.Add(offerInterval), d.tasksStarted
+		c.nextOffersAt = c.now.Add(offerInterval)
+		d.startedAtLastRound = d.tasksStarted
 	}
 }
 
 // makeOffers runs a round of offers. A definition in the shared queue is left to offerFronts.
 func (c *Core) makeOffers() {
-	c.nextOffersAt = time.Time{}
+	c.nextOffersAt = time.Time{} // planOffers plans the next round if one is needed.
 	for _, d := range slices.Collect(c.definitionsLackingWorkers) {
 		c.recordUnfinishedRunTime(d)
 		if c.usesSharedQueue(d) {
@@ -111,7 +117,8 @@ func (d *definition) slowTaskCount(now time.Time) (n int) {
 
 // isSlow reports whether the task began its handlers at least slowRunTime ago.
 func (t *Task) isSlow(now time.Time) bool {
-	return !t.began.IsZero() && now.Sub(t.began) >= slowRunTime
+	hasBegun := !t.began.IsZero()
+	return hasBegun && now.Sub(t.began) >= slowRunTime
 }
 
 // offerFromBack delegates events from the back of d's queues, so that idle processes can steal them. It keeps one offer
@@ -131,9 +138,11 @@ func (c *Core) offerFromBack(d *definition) {
 			offersAtOrAbove[level]++
 		}
 	}
+	maxOffers := max(2, d.ownedSlots)
+	toExamine := min(d.queuedCount()-startingSoon, maxOfferSearch)
 	var chosen []*mailbox
-	for m := range d.backOfQueues(min(d.inState[ready]+d.inState[queuedAtGate]-startingSoon, maxOfferSearch)) {
-		hasRoom := offersAtOrAbove[m.level()]+len(chosen) < max(2, d.ownedSlots)
+	for m := range d.backOfQueues(toExamine) {
+		hasRoom := offersAtOrAbove[m.level()]+len(chosen) < maxOffers
 		if hasRoom && !m.slot.isGuest && m.mayBeOffered(m.events.Head()) {
 			chosen = append(chosen, m)
 		}
@@ -141,17 +150,20 @@ func (c *Core) offerFromBack(d *definition) {
 	c.startOfferTasks(d, chosen)
 }
 
+// queuedCount returns the number of the definition's mailboxes that are ready, or queued behind the head of a gate.
+func (d *definition) queuedCount() int { return d.inState[ready] + d.inState[queuedAtGate] }
+
 // pruneOffers removes the mailboxes from d.offers whose offers are no longer open, because some process has taken the
 // event or it cannot start now.
 func (d *definition) pruneOffers() {
 	d.offers = slices.DeleteFunc(d.offers, func(m *mailbox) bool {
-		head := m.events.Head()
 		if m.state == housekeeping { // The offer may still be being written.
 			return false
 		}
-		// A process that steals an offer raises its crash score, so a score of 0 shows that the offer is still open.
-		headIsOffer := head != nil && head.Value.delegated && head.Value.crashScore == 0
-		return !headIsOffer || m.task != nil || m.state == blocked
+		head := m.events.Head()
+		isOnOffer := head != nil && head.Value.isOpenOffer()
+		isWaitingToStart := m.task == nil && m.state != blocked
+		return !isOnOffer || !isWaitingToStart
 	})
 }
 
@@ -164,7 +176,8 @@ func (c *Core) startOfferTasks(d *definition, chosen []*mailbox) {
 			continue
 		}
 		c.swapHeadWithNext(m)
-		t := c.newTask(m, 1)
+		const maxEvents = 1
+		t := c.newTask(m, maxEvents)
 		t.Offer = true
 		c.launch(t, housekeeping)
 		m.offeredNotBefore = m.events.Head().NotBefore
@@ -181,17 +194,26 @@ func (c *Core) expectOffers(d *definition) {
 	}
 }
 
-// backOfQueues yields up to n mailboxes that lack only a worker. It goes from the highest level to the lowest, and
+// backOfQueues yields up to limit mailboxes that lack only a worker. It goes from the highest level to the lowest, and
 // through each queue from the back. It skips the gates at which a limit is reached.
-func (d *definition) backOfQueues(n int) iter.Seq[*mailbox] {
+func (d *definition) backOfQueues(limit int) iter.Seq[*mailbox] {
 	return func(yield func(*mailbox) bool) {
-		yieldOne := func(m *mailbox) bool { n--; return n >= 0 && yield(m) }
-		yieldBackward := func(l *list) bool {
-			m := l.last
-			for m != nil && yieldOne(m) {
-				m = m.prev
+		remaining := limit
+		// Like yield, these two functions report whether the iteration continues.
+		yieldOne := func(m *mailbox) bool {
+			if remaining <= 0 {
+				return false
 			}
-			return m == nil
+			remaining--
+			return yield(m)
+		}
+		yieldBackward := func(l *list) bool {
+			for m := l.last; m != nil; m = m.prev {
+				if !yieldOne(m) {
+					return false
+				}
+			}
+			return true
 		}
 		for level := cleanupLevel; level >= 0; level-- {
 			q := &d.readyQueues[level]
@@ -212,7 +234,7 @@ func (d *definition) backOfQueues(n int) iter.Seq[*mailbox] {
 
 // hasSpareWorker reports whether a worker would still be free for d if all of its waiting mailboxes started.
 func (c *Core) hasSpareWorker(d *definition) bool {
-	waiting := d.inState[ready] + d.inState[queuedAtGate]
+	waiting := d.queuedCount()
 	processHasRoom := d.OwnWorkers || c.busyWorkers+waiting < c.cfg.Workers
 	return processHasRoom && d.busyWorkers()+waiting < d.maxWorkers()
 }
@@ -226,7 +248,10 @@ func (c *Core) competesFor(d *definition, e *store.InboxEntry) bool {
 	if !feed.IsOffer(e) {
 		return true
 	}
-	return e.Crashes == 0 && (c.hasSpareWorker(d) || c.outranksWaitingWork(d, e))
+	if isAlreadyStolen := e.Crashes != 0; isAlreadyStolen {
+		return false
+	}
+	return c.hasSpareWorker(d) || c.outranksWaitingWork(d, e)
 }
 
 // outranksWaitingWork reports whether e is more urgent than some ready mailbox that waits for the same workers in this
@@ -238,9 +263,9 @@ func (c *Core) outranksWaitingWork(d *definition, e *store.InboxEntry) bool {
 	}
 	for lower, rotation := range c.rotations[:level] {
 		for _, other := range rotation {
-			// The two definitions compete only for the process's workers, and only if neither has reached its own
+			// Different definitions compete only for the process's workers, and only if neither has reached its own
 			// limit.
-			sharesWorkers := other == d || !d.isFull() && !other.isFull()
+			sharesWorkers := other == d || (!d.isFull() && !other.isFull())
 			if sharesWorkers && other.readyQueues[lower].len() > 0 {
 				return true
 			}
@@ -252,8 +277,12 @@ func (c *Core) outranksWaitingWork(d *definition, e *store.InboxEntry) bool {
 // pollOffersAfterTask polls for offers if t has left a spare worker, and suggests that other processes have too much to
 // do. A task under the execution's lock was probably stolen, which is a strong sign. A slow task is a weaker one.
 func (c *Core) pollOffersAfterTask(t *Task) {
-	switch d := t.Slot.def; {
-	case !d.hasPeers() || !c.hasSpareWorker(d) || c.usesSharedQueue(d):
+	d := t.Slot.def
+	canSteal := d.hasPeers() && c.hasSpareWorker(d)
+	if !canSteal || c.usesSharedQueue(d) { // The shared queue plans its own polls.
+		return
+	}
+	switch {
 	case t.NeedsLock:
 		c.feed.SweepDelegated(eagerPollGap)
 	case t.isSlow(c.now):

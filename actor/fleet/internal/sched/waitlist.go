@@ -1,7 +1,5 @@
 package sched
 
-import "slices"
-
 // waitlist holds the heads that are blocked on one pool, and decides whose turn it is. Each priority gets twice as many
 // starts as the one below, and within a level the oldest head goes first.
 //
@@ -21,29 +19,41 @@ func (w *waitlist) push(m *mailbox) {
 	g := m.gate
 	atLevel := &w.levels[g.level()]
 	oldest := older(atLevel.regulars.first, atLevel.newcomers.first)
-	hasHadTurn := g.lastStartAt != 0 || slices.Contains(g.hadTurnAt, g.blockedOn)
-	g.isNewcomer = !hasHadTurn && (oldest == nil || g.lastStartTicket < oldest.gate.ticket)
-	target := &atLevel.regulars
+	hasStartedTask := g.lastStartAt != 0
+	hasHadTurn := hasStartedTask || g.hasHadTurnAt(g.blockedOn)
+	wasIdleForRound := oldest == nil || g.lastStartTicket < oldest.gate.ticket
+	g.isNewcomer = !hasHadTurn && wasIdleForRound
 	if g.isNewcomer {
-		target = &atLevel.newcomers
+		atLevel.newcomers.insertByTicket(m)
+	} else {
+		atLevel.regulars.insertByTicket(m)
 	}
-	// New heads belong near the back and others near the front, so the search begins at both ends.
-	for front, back := target.first, target.last; front != nil; front, back = front.next, back.prev {
+}
+
+// insertByTicket adds the head m to a list of heads that is ordered by their tickets. New heads belong near the back
+// and others near the front, so the search begins at both ends.
+func (l *list) insertByTicket(m *mailbox) {
+	for front, back := l.first, l.last; front != nil; front, back = front.next, back.prev {
 		if back.gate.ticket < m.gate.ticket {
-			target.insert(m, back.next)
+			l.insert(m, back.next)
 			return
 		}
 		if front.gate.ticket > m.gate.ticket {
-			target.insert(m, front)
+			l.insert(m, front)
 			return
 		}
 	}
-	target.push(m)
+	l.push(m) // The list is empty.
 }
 
 // older returns the head with the lower ticket. Either may be nil.
 func older(a, b *mailbox) *mailbox {
-	if a == nil || b != nil && b.gate.ticket < a.gate.ticket {
+	switch {
+	case a == nil:
+		return b
+	case b == nil:
+		return a
+	case b.gate.ticket < a.gate.ticket:
 		return b
 	}
 	return a
@@ -66,21 +76,24 @@ func (p *pool) waitersInOrder(yield func(*gate) bool) {
 	for _, g := range p.woken {
 		planned.chargePlanned(g)
 	}
-	var regular, newcomer [cleanupLevel + 1]*mailbox
+	// These hold, for each level, the first head of each list that has not been yielded yet.
+	var nextRegular, nextNewcomer [cleanupLevel + 1]*mailbox
 	for level := range p.waiters.levels {
 		atLevel := &p.waiters.levels[level]
-		regular[level], newcomer[level] = atLevel.regulars.first, atLevel.newcomers.first
+		nextRegular[level], nextNewcomer[level] = atLevel.regulars.first, atLevel.newcomers.first
 	}
+	hasHeadLeft := func(level int) bool { return nextRegular[level] != nil || nextNewcomer[level] != nil }
 	for range p.waiters.len() {
-		level := planned.nextLevel(func(level int) bool { return regular[level] != nil || newcomer[level] != nil })
-		m := newcomer[level]
+		level := planned.nextLevel(hasHeadLeft)
+		// A newcomer goes ahead of its turn, but not twice in a row. Otherwise the oldest head goes.
+		m := nextNewcomer[level]
 		if m == nil || planned.newcomerWentLast[level] {
-			m = older(m, regular[level])
+			m = older(nextNewcomer[level], nextRegular[level])
 		}
 		if m.gate.isNewcomer {
-			newcomer[level] = m.next
+			nextNewcomer[level] = m.next
 		} else {
-			regular[level] = m.next
+			nextRegular[level] = m.next
 		}
 		planned.chargePlanned(m.gate)
 		if !yield(m.gate) {
@@ -133,15 +146,20 @@ type priorityShares struct {
 // lowest priority.
 const maxCredit = 4 << (Priorities - 1)
 
-// nextLevel returns the level whose turn it is, among those that compete, or -1 if none does.
+// nextLevel returns the level whose turn it is, among those that compete, or noLevel if none does.
 func (s *priorityShares) nextLevel(competes func(level int) bool) int {
-	best := -1
+	best := noLevel
 	for level := Priorities - 1; level >= 0; level-- {
-		if competes(level) && (best < 0 || s.turnDistance[level] < s.turnDistance[best]) {
+		if !competes(level) {
+			continue
+		}
+		if best == noLevel || s.turnDistance[level] < s.turnDistance[best] {
 			best = level
 		}
 	}
-	if competes(cleanupLevel) && (best < 0 || !s.cleanupWentLast) {
+	// A cleanup goes before all priorities, unless the last start was a cleanup's too and a priority competes.
+	isCleanupsTurn := best == noLevel || !s.cleanupWentLast
+	if competes(cleanupLevel) && isCleanupsTurn {
 		return cleanupLevel
 	}
 	return best
@@ -153,7 +171,7 @@ func (s *priorityShares) chargePlanned(g *gate) {
 	level := g.level()
 	s.newcomerWentLast[level] = g.isNewcomer
 	s.cleanupWentLast = level == cleanupLevel
-	if !s.cleanupWentLast {
+	if level != cleanupLevel { // Cleanups have no distance.
 		s.turnDistance[level] += stride(level)
 	}
 }
@@ -164,13 +182,13 @@ func (s *priorityShares) charge(g *gate) {
 	started := g.level()
 	s.newcomerWentLast[started] = g.isNewcomer
 	s.cleanupWentLast = started == cleanupLevel
-	if s.cleanupWentLast {
+	if started == cleanupLevel { // Cleanups have no distance.
 		return
 	}
 	advance := s.turnDistance[started]
 	for level, distance := range s.turnDistance {
 		// Only priorities with work keep their lead, so a priority without work does not save up turns.
-		if s.gateCounts[level] > 0 {
+		if hasWork := s.gateCounts[level] > 0; hasWork {
 			advance = min(advance, distance)
 		}
 	}

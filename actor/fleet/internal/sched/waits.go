@@ -10,46 +10,58 @@ import (
 // Waits reports to operators why due events are waiting. It includes each definition that has an event which has been
 // due for atLeast, and of which this process owns a slot. It visits every mailbox, so it should be called rarely.
 func (c *Core) Waits(atLeast time.Duration) map[string]record.Waits {
-	slots := make(map[*definition][]*Slot)
+	slotsByDefinition := make(map[*definition][]*Slot)
 	for _, s := range c.slots {
-		slots[s.def] = append(slots[s.def], s)
+		slotsByDefinition[s.def] = append(slotsByDefinition[s.def], s)
 	}
 	reports := make(map[string]record.Waits)
-	for d, own := range slots {
+	for d, ownedSlots := range slotsByDefinition {
 		if d.mailboxCount() == 0 {
 			continue
 		}
-		var w record.Waits
-		for _, s := range own {
-			for _, m := range s.mailboxes {
-				c.addWait(&w, m)
-			}
-		}
-		for m := range d.withTask.all {
-			// The loop above has missed the tasks that run as guests, or in slots that this process has given up. The
-			// owner of such an execution assumes that the handler is healthy, so this process must report it.
-			if m.slot.state != owned || m.slot.isGuest {
-				c.addWait(&w, m)
-			}
-		}
-		if !w.Oldest.IsZero() && c.now.Sub(w.Oldest) >= atLeast {
+		w := c.waitsOf(d, ownedSlots)
+		hasDueEvent := !w.Oldest.IsZero()
+		if hasDueEvent && c.now.Sub(w.Oldest) >= atLeast {
 			reports[d.Name] = w
 		}
 	}
 	return reports
 }
 
+// waitsOf collects the waits of the mailboxes in a definition's owned slots, and of all its mailboxes with a task.
+func (c *Core) waitsOf(d *definition, ownedSlots []*Slot) (w record.Waits) {
+	for _, s := range ownedSlots {
+		for _, m := range s.mailboxes {
+			c.addWait(&w, m)
+		}
+	}
+	for m := range d.withTask.all {
+		// The loop above has missed the tasks that run as guests, or in slots that this process has given up. The owner
+		// of such an execution assumes that the handler is healthy, so this process must report it.
+		if m.slot.state != owned || m.slot.isGuest {
+			c.addWait(&w, m)
+		}
+	}
+	return w
+}
+
 // addWait adds the wait of m's first event to w, under the cause of that wait. If the first event is being handled, the
 // wait of the event behind it counts instead. Events that are not due and suspended executions are left out.
 func (c *Core) addWait(w *record.Waits, m *mailbox) {
 	head := m.events.Head()
-	isHeld := m.state == blocked && head != nil && m.hold.seq == head.Seq
-	if head == nil || !head.Due(c.now) || isHeld && m.hold.reason == Suspended {
+	if head == nil || !head.Due(c.now) {
+		return
+	}
+	heldFor := NoHold
+	if m.state == blocked {
+		heldFor = m.holdReasonFor(head.Seq)
+	}
+	if heldFor == Suspended {
 		return
 	}
 	since := time.UnixMicro(waitingSince(head))
 	waited := c.now.Sub(since)
-	runsElsewhere := head.Value.runsElsewhere || isHeld && (m.hold.reason == RunningElsewhere || m.hold.reason == Locked)
+	runsElsewhere := head.Value.runsElsewhere || heldFor == RunningElsewhere || heldFor == Locked
 	switch {
 	case m.state == stuck:
 		w.ForWorker = max(w.ForWorker, waited)
@@ -89,7 +101,7 @@ func (m *mailbox) isAtLimit() bool {
 
 // secondDueEvent returns the event behind the first if it is due, or nil.
 func (m *mailbox) secondDueEvent(now time.Time) *item {
-	m.events.unpack(2)
+	m.events.unpack(2) // The loop needs the first two events, which may be packed to save memory.
 	head := m.events.Head()
 	for it := range m.events.All {
 		if !it.Due(now) {

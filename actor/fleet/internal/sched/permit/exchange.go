@@ -9,7 +9,8 @@ import (
 // must be for a different ledger. Exchange returns one grant for each request even if it also returns an error, because
 // some requests may have succeeded.
 func Exchange(table Table, me Holder, requests []Request) ([]Grant, error) {
-	keys, grants := make([]Key, len(requests)), make([]Grant, len(requests))
+	grants := make([]Grant, len(requests)) // A grant has the status Failed until it is set.
+	keys := make([]Key, len(requests))
 	for i := range requests {
 		keys[i] = requests[i].Key
 	}
@@ -29,7 +30,8 @@ func Exchange(table Table, me Holder, requests []Request) ([]Grant, error) {
 		var changed bool
 		grants[i], changed = row.applyRequest(requests[i], me, now, table.Alive)
 		if changed {
-			writes, pendingGrants = append(writes, row), append(pendingGrants, &grants[i])
+			writes = append(writes, row)
+			pendingGrants = append(pendingGrants, &grants[i])
 		}
 	}
 	if len(writes) == 0 {
@@ -47,7 +49,9 @@ func Exchange(table Table, me Holder, requests []Request) ([]Grant, error) {
 }
 
 // applyRequest applies a request to the row in memory. It returns the grant, and whether the row must be written.
-func (r *Row) applyRequest(request Request, me Holder, now time.Time, alive func(Holder) bool) (grant Grant, changed bool) {
+func (r *Row) applyRequest(
+	request Request, me Holder, now time.Time, alive func(Holder) bool,
+) (grant Grant, changed bool) {
 	request.Limit = request.withSetting(r.Setting)
 	if request.IsRate() {
 		grant, changed = r.reserveTokens(request, now)
@@ -55,10 +59,17 @@ func (r *Row) applyRequest(request Request, me Holder, now time.Time, alive func
 		grant, changed = r.grantConcurrency(request, me, now, alive)
 	}
 	grant.Running, grant.Interval = request.Running, request.Interval
-	if grant.Wait <= 0 { // executions that can use the new permits at once no longer count as waiting
-		request.Waiting = max(0, request.Waiting-(grant.Permits-request.Keep))
+	// Executions that can use the new permits at once no longer count as waiting.
+	if isUsableNow := grant.Wait <= 0; isUsableNow {
+		newPermits := grant.Permits - request.Keep
+		request.Waiting = max(0, request.Waiting-newPermits)
+	}
+	// The queues are only informational, so they seldom cause a write of their own.
+	changed = changed || r.isQueueWorthWriting(request.Waiting, me, now)
+	if changed {
+		r.updateQueues(request.Waiting, me, now, alive)
 	}
 	// A row that expired would lose its accounts, and their permits would be given out a second time.
 	mustRefresh := r.ExpiresSoon && len(r.Accounts) > 0
-	return grant, r.updateQueue(request.Waiting, me, now, alive, changed) || mustRefresh
+	return grant, changed || mustRefresh
 }

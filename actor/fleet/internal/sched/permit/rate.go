@@ -22,10 +22,12 @@ func (l *Ledger) HasToken(at time.Time) bool { return l.Next <= at.UnixNano() }
 // block if one can begin within the request's Lookahead. Each token advances [Ledger.Next] by one interval. It returns
 // the grant, and whether the ledger must be written.
 func (l *Ledger) reserveTokens(request Request, at time.Time) (grant Grant, changed bool) {
-	previousNext, now, interval := l.Next, at.UnixNano(), int64(request.Interval)
+	now, interval := at.UnixNano(), int64(request.Interval) // The ledger counts in nanoseconds.
+	previousNext := l.Next
 	l.returnUnusedTokens(request, now)
 	// If an operator has changed the rate, the next token follows the last reserved one at the new interval.
-	if request.Named && l.Interval > 0 {
+	hasEarlierInterval := l.Interval > 0
+	if request.Named && hasEarlierInterval {
 		l.Next += int64(request.Interval - l.Interval)
 	}
 	l.Interval = request.Interval
@@ -36,12 +38,14 @@ func (l *Ledger) reserveTokens(request Request, at time.Time) (grant Grant, chan
 	// Tokens from the recent past are still available, which is how a burst is saved up.
 	maxCatchUp := max(int64(request.Burst-1)*interval, int64(minCatchUp))
 	first := max(l.Next, now-maxCatchUp)
-	grant.Status, grant.Wait = Granted, time.Duration(first-now)
+	grant.Status = Granted
+	grant.Wait = time.Duration(first - now)
 	if grant.Wait <= request.Lookahead {
 		// A need is met from all saved tokens and those of the next BlockDuration. Tokens that are only desired as
 		// stock are limited to half of the saved ones, which leaves some for other processes.
 		savedTokens := max(0, now-first) / interval
-		needed := min(int64(request.Need), savedTokens+1+int64(BlockDuration)/interval)
+		upcomingTokens := 1 + int64(BlockDuration)/interval
+		needed := min(int64(request.Need), savedTokens+upcomingTokens)
 		desired := min(int64(request.Desired), savedTokens/2)
 		grant.Permits = int(max(needed, desired))
 	}
@@ -57,9 +61,10 @@ func (l *Ledger) reserveTokens(request Request, at time.Time) (grant Grant, chan
 // be given out twice. A burst is the exception: its tokens are not tied to particular times, so they can be returned
 // until the burst is used up.
 func (l *Ledger) returnUnusedTokens(request Request, now int64) {
-	isLast := l.Next == request.End
+	hasSameInterval := request.UnusedInterval == l.Interval
+	isLastBlock := l.Next == request.End
 	isInBurst := request.Burst > 1 && l.Next <= now+int64(l.Interval)
-	if request.UnusedInterval == l.Interval && (isLast || isInBurst) {
+	if hasSameInterval && (isLastBlock || isInBurst) {
 		l.Next -= int64(request.Unused)
 	}
 }

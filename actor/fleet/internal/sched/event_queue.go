@@ -85,17 +85,17 @@ func (q *eventQueue) pack() (bytes int) {
 	return bytes
 }
 
-// withdraw exempts the events up to the sequence number upto from all limits. They were cancelled with their execution,
+// withdraw exempts the events up to the sequence number upToSeq from all limits. They were cancelled with their execution,
 // so no handler will run for them.
 //
 // at is the database's snapshot at the cancellation, or empty. An event whose sending transaction had not committed by
 // then was not cancelled, and still needs its permits. Only the event's row names that transaction. So if any event of
 // the queue has named one, the events whose rows are not in memory remain subject to their limits too.
-func (q *eventQueue) withdraw(upto int64, at record.Snapshot) {
+func (q *eventQueue) withdraw(upToSeq int64, at record.Snapshot) {
 	dependsOnEntry := q.hasTransactionIDs && at != ""
 	for it := range q.All {
 		mayRun := dependsOnEntry && (it.Value.entry == nil || at.Misses(&it.Value.entry.Event))
-		if it.Seq <= upto && !mayRun {
+		if it.Seq <= upToSeq && !mayRun {
 			it.Value.needs = nil
 		}
 	}
@@ -104,11 +104,11 @@ func (q *eventQueue) withdraw(upto int64, at record.Snapshot) {
 		return
 	}
 	for i, c := range q.packed {
-		if c.first > upto || len(c.needs) == 0 {
+		if c.first > upToSeq || len(c.needs) == 0 {
 			continue
 		}
 		items := c.items()
-		for k := 0; k < len(items) && items[k].Seq <= upto; k++ {
+		for k := 0; k < len(items) && items[k].Seq <= upToSeq; k++ {
 			items[k].Value.needs = nil
 		}
 		q.packed.replace(i, items)

@@ -132,8 +132,8 @@ func (c *Core) prefetchReady() {
 				continue
 			}
 			q := &d.readyQueues[level]
-			soon := min(d.quickReturns.recent(c.now), c.cfg.Commits)
-			for q.prefetched.len < soon && q.ungated.len > 0 && c.hasRoomToPrefetch(d) {
+			expectedStarts := min(d.quickReturns.recent(c.now), c.cfg.Commits)
+			for q.prefetched.len < expectedStarts && q.ungated.len > 0 && c.hasRoomToPrefetch(d) {
 				m := q.ungated.first
 				m.unlink()
 				q.prefetched.push(m)

@@ -52,8 +52,8 @@ const (
 // nextDeadline collects the earliest future time among the times that it is asked about.
 type nextDeadline struct{ now, earliest time.Time }
 
-// isDue reports whether the planned time at has come. A zero time is never due.
-func (d *nextDeadline) isDue(at time.Time) bool {
+// isDueElseRemember reports whether the planned time at has come. A zero time is never due.
+func (d *nextDeadline) isDueElseRemember(at time.Time) bool {
 	if at.IsZero() {
 		return false
 	}
@@ -73,7 +73,7 @@ func (c *Core) supervise(t *Task) {
 	next := &nextDeadline{now: c.now}
 	c.cancelIfDue(t, next)
 	c.refuseIfDue(t, next)
-	if next.isDue(t.abandonAt) {
+	if next.isDueElseRemember(t.abandonAt) {
 		c.emit(Effect{Action: Abandon, Task: t})
 		m.generation++ // The task may have changed rows, and will not report which.
 		c.endTask(t)
@@ -90,14 +90,14 @@ func (c *Core) supervise(t *Task) {
 // cancelIfDue cancels the handler's context if one of the task's deadlines has passed. Unless that is only the deadline
 // of a direct call, the task is abandoned if it has not finished after AbandonAfter.
 func (c *Core) cancelIfDue(t *Task, next *nextDeadline) {
-	if next.isDue(t.directDeadline) {
+	if next.isDueElseRemember(t.directDeadline) {
 		t.directDeadline = time.Time{}
 		c.emit(Effect{Action: Cancel, Task: t})
 	}
 	if t.isCancelled() {
 		return
 	}
-	if next.isDue(t.stopAt) || t.right == underSlotLease && next.isDue(t.evictAt) {
+	if next.isDueElseRemember(t.stopAt) || t.right == underSlotLease && next.isDueElseRemember(t.evictAt) {
 		t.abandonAt = c.now.Add(AbandonAfter)
 		c.emit(Effect{Action: Cancel, Task: t})
 	}
@@ -118,7 +118,7 @@ func (c *Core) refuseIfDue(t *Task, next *nextDeadline) {
 	switch {
 	case t.mustNotRunCode():
 		c.refuseResume(t)
-	case next.isDue(t.resumeDeadline):
+	case next.isDueElseRemember(t.resumeDeadline):
 		t.Slot.def.yieldAgainAt = c.now.Add(yieldPause)
 		c.refuseResume(t)
 	}
@@ -133,7 +133,7 @@ func (c *Core) startDueSideAction(t *Task, next *nextDeadline) {
 		return
 	}
 	for _, action := range [...]Action{HandOver, CancelIfEnded, ResetCrashScore, MarkRunning} {
-		if at := t.plannedTimeOf(action); next.isDue(*at) {
+		if at := t.plannedTimeOf(action); next.isDueElseRemember(*at) {
 			*at = time.Time{}
 			t.inSideAction = true
 			c.emit(Effect{Action: action, Task: t})
@@ -174,14 +174,14 @@ func (c *Core) SideActionDone(t *Task, action Action, ok bool) {
 		c.isolated = nil
 	}
 	if t.right == underExecutionLock && t.checkAt.IsZero() {
-		t.checkAt = c.nextCheckTime()
+		t.checkAt = c.planSharedCheck()
 	}
 	c.supervise(t)
 }
 
-// nextCheckTime returns the time of the next CancelIfEnded. All tasks check at the same time, so that their reads can
+// planSharedCheck returns the time of the next CancelIfEnded. All tasks check at the same time, so that their reads can
 // share a request.
-func (c *Core) nextCheckTime() time.Time {
+func (c *Core) planSharedCheck() time.Time {
 	if !c.nextCheckAt.After(c.now) {
 		c.nextCheckAt = c.now.Add(checkInterval)
 	}

@@ -24,8 +24,9 @@ func (c *Core) Fork(t *Task, b *Branch) (waits bool) {
 	b.def = t.Slot.def
 	b.def.branches++
 	w := cpuWaiter{branch: b}
-	// The branch runs at once if the CPU control is off, or if there is CPU for it and no earlier waiter to overtake.
-	if cpu.minHandlers == 0 || len(cpu.waiters) == 0 && c.hasCPU(w) {
+	isControlOff := cpu.minHandlers == 0
+	wouldOvertake := len(cpu.waiters) > 0
+	if isControlOff || !wouldOvertake && c.hasCPU(w) {
 		cpu.countBranch(b, 1)
 		return false
 	}

@@ -36,9 +36,11 @@ func (l *list) push(m *mailbox) { l.insert(m, nil) }
 func (l *list) insert(m, next *mailbox) {
 	m.link = link{list: l, next: next}
 	if next == nil {
-		m.prev, l.last = l.last, m
+		m.prev = l.last
+		l.last = m
 	} else {
-		m.prev, next.prev = next.prev, m
+		m.prev = next.prev
+		next.prev = m
 	}
 	if m.prev == nil {
 		l.first = m
@@ -80,6 +82,18 @@ type alarm struct {
 
 func (a *alarm) ownAlarm() *alarm { return a }
 
+// hasDeadline reports whether a deadline is set, which means that the alarm is in its heap.
+func (a *alarm) hasDeadline() bool { return a.heapIndex > 0 }
+
+// indexInHeap returns the index of an alarm that has a deadline.
+func (a *alarm) indexInHeap() int { return a.heapIndex - 1 }
+
+// setIndexInHeap records that the alarm is at index i of its heap.
+func (a *alarm) setIndexInHeap(i int) { a.heapIndex = i + 1 }
+
+// clearIndexInHeap records that the alarm has left its heap.
+func (a *alarm) clearIndexInHeap() { a.heapIndex = 0 }
+
 // deadlineHeap is a min-heap of mailboxes or pools, ordered by their deadlines.
 type deadlineHeap[T interface{ ownAlarm() *alarm }] []T
 
@@ -87,17 +101,17 @@ type deadlineHeap[T interface{ ownAlarm() *alarm }] []T
 func (d *deadlineHeap[T]) set(x T, t time.Time) {
 	a := x.ownAlarm()
 	a.deadline = t
-	if a.heapIndex == 0 {
-		heap.Push(d, x)
+	if a.hasDeadline() {
+		heap.Fix(d, a.indexInHeap())
 	} else {
-		heap.Fix(d, a.heapIndex-1)
+		heap.Push(d, x)
 	}
 }
 
 // remove clears the deadline of x, if it has one.
 func (d *deadlineHeap[T]) remove(x T) {
-	if at := x.ownAlarm().heapIndex; at > 0 {
-		heap.Remove(d, at-1)
+	if a := x.ownAlarm(); a.hasDeadline() {
+		heap.Remove(d, a.indexInHeap())
 	}
 }
 
@@ -123,18 +137,19 @@ func (d deadlineHeap[T]) Less(i, j int) bool {
 
 func (d deadlineHeap[T]) Swap(i, j int) {
 	d[i], d[j] = d[j], d[i]
-	d[i].ownAlarm().heapIndex, d[j].ownAlarm().heapIndex = i+1, j+1
+	d[i].ownAlarm().setIndexInHeap(i)
+	d[j].ownAlarm().setIndexInHeap(j)
 }
 
 func (d *deadlineHeap[T]) Push(x any) {
 	*d = append(*d, x.(T))
-	x.(T).ownAlarm().heapIndex = len(*d)
+	x.(T).ownAlarm().setIndexInHeap(len(*d) - 1)
 }
 
 func (d *deadlineHeap[T]) Pop() any {
 	last := len(*d) - 1
 	x := (*d)[last]
-	x.ownAlarm().heapIndex = 0
+	x.ownAlarm().clearIndexInHeap()
 	*d = slices.Delete(*d, last, last+1)
 	return x
 }

@@ -51,6 +51,9 @@ func (m *mailbox) crashScore() uint8 {
 	return 0
 }
 
+// isSuspect reports whether the event may have crashed a process, and therefore runs only in isolation.
+func (info *eventInfo) isSuspect() bool { return info.crashScore >= IsolateAtScore }
+
 // pauseIsolation keeps suspects from starting for isolationPause. If a suspect is running, its recorded start is
 // undone, because a crash would no longer point to it.
 func (c *Core) pauseIsolation() {
@@ -70,7 +73,8 @@ func (c *Core) advanceIsolation() {
 		c.isolated = next
 		c.updateState(next)
 	}
-	if c.isolationQueue.len > 0 && c.isolated.state == running {
+	othersAreWaiting := c.isolationQueue.len > 0
+	if othersAreWaiting && c.isolated.state == running {
 		c.planEndOfIsolation(c.isolated.task)
 	}
 }
@@ -93,7 +97,8 @@ func (c *Core) planEndOfIsolation(t *Task) {
 	// were.
 	earlierRuns := max(0, int(t.crashScore)-IsolateAtScore) / IsolatedCrashScore
 	isLastRun := earlierRuns >= len(survivalTimes)
-	if isLastRun || !t.resetScoreAt.IsZero() || t.inSideAction {
+	// A side action in progress may be the reset itself, whose planned time was cleared when it started.
+	if isLastRun || t.isPlanned(ResetCrashScore) || t.inSideAction {
 		return
 	}
 	t.resetScoreAt = t.began.Add(survivalTimes[earlierRuns])

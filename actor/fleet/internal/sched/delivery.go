@@ -12,6 +12,9 @@ import (
 
 // This file puts the events that the feed has read into mailboxes, and removes events from them.
 
+// notStale is the argument for a row that cannot have changed since it was read: see deliver.
+const notStale = false
+
 // sink implements [feed.Sink], whose methods are documented there. It is a separate type so that they are not part of
 // the Core's API.
 type sink struct{ *Core }
@@ -32,7 +35,7 @@ func (c sink) PutUnstored(e *store.InboxEntry, readBegan time.Time) {
 	// the read, and a task may have stored the execution since. Check first, because deliver drops the prefetch.
 	m := s.mailboxes[e.ExecutionID]
 	hasOnlyThisRead := m == nil || m.prefetch == c.notStored
-	c.deliver(s, e, false)
+	c.deliver(s, e, notStale)
 	if hasOnlyThisRead {
 		c.recordNotStored(s.mailboxes[e.ExecutionID])
 	}
@@ -42,21 +45,24 @@ func (c sink) PutUnstored(e *store.InboxEntry, readBegan time.Time) {
 // queue or should compete for e. Otherwise it ignores e.
 func (c sink) PutGuest(e *store.InboxEntry) {
 	d := c.definitions[e.DefinitionID]
-	hasGuests := d != nil && d.guests != nil
+	canHandle := d != nil && d.isOpen() && d.HasHandler(e.Event.Kind)
+	if !canHandle {
+		return
+	}
 	switch {
-	case !hasGuests || !d.HasHandler(e.Event.Kind):
 	case c.usesSharedQueue(d):
 		c.enqueueGuest(d, e)
 	case c.competesFor(d, e):
 		// A new offer shows that its owner is busy and will probably offer more, so the feed sweeps more often.
-		if feed.IsOffer(e) && d.guests.mailboxes[e.ExecutionID] == nil {
+		isNewOffer := feed.IsOffer(e) && d.guests.mailboxes[e.ExecutionID] == nil
+		if isNewOffer {
 			c.feed.ExpectDelegated(c.now)
 		}
-		c.deliver(d.guests, e, false)
+		c.deliver(d.guests, e, notStale)
 	}
 }
 
-func (c sink) Has(row feed.Ref) (mailbox, event bool) {
+func (c sink) Has(row feed.Ref) (hasMailbox, hasEvent bool) {
 	m := c.slots[store.Slot(row.Definition, row.Execution)].mailboxes[row.Execution]
 	return m != nil, m != nil && m.events.Has(row.Seq)
 }
@@ -67,7 +73,7 @@ func (c sink) HasOrdinary(definition, id string) bool {
 		return false
 	}
 	for it := range m.events.All {
-		if it.Class > inboxrow.Urgent {
+		if isOrdinary(it.Class) {
 			return true
 		}
 	}
@@ -83,7 +89,7 @@ func (c sink) Reset(why string) {
 		c.clearSlot(s)
 	}
 	for _, d := range c.sortedDefinitions {
-		if d.guests != nil {
+		if d.isOpen() {
 			c.clearSlot(d.guests)
 		}
 	}
@@ -93,45 +99,57 @@ func (c sink) Reset(why string) {
 // deliver adds e to its execution's mailbox in s, and updates the mailbox's state. The feed may deliver an event more
 // than once. stale is true if the row may have changed or gone since it was read.
 func (c *Core) deliver(s *Slot, e *store.InboxEntry, stale bool) {
-	// Passed means that the event is delegated, so this process may have queued it as a guest before it gained the
-	// slot.
-	if e.Passed && !s.isGuest {
+	isDelegated := e.Passed
+	// This process may have queued a delegated event as a guest before it gained the slot.
+	if isDelegated && !s.isGuest {
 		c.dropGuest(s.def, e.ExecutionID)
 	}
 	m := s.mailboxes[e.ExecutionID]
 	switch {
 	case m == nil:
-		c.lastAlarmID++
-		m = &mailbox{id: e.ExecutionID, alarm: alarm{id: c.lastAlarmID}, slot: s, maxBatch: c.cfg.Batch}
-		s.mailboxes[m.id] = m
+		m = c.addMailbox(s, e.ExecutionID)
 	// Other processes change the attempts and backoff of a delegated event, so the new row replaces the old one.
-	case e.Passed:
+	case isDelegated:
 		c.removeEvent(m, e.Seq)
 	case m.events.Has(e.Seq):
 		return
 	}
-	c.setPrefetch(m, nil)
-	m.needsLock = m.needsLock || e.Passed
+	c.discardPrefetch(m)
+	m.needsLock = m.needsLock || isDelegated
 	class := c.addEvent(m, e, stale)
-	// The classes up to Cancel are wake events and untried requests to cancel.
-	if class <= inboxrow.Cancel {
+	if isWakeOrCancel(class) {
 		c.applyWakeOrCancel(m, e, class)
 	}
 	// The current row of a delegated event shows whether another process has retried it, is running it, or has still
 	// not taken it. The mailbox's position and hold must follow that.
-	if e.Passed && !stale {
+	isCurrentDelegatedRow := isDelegated && !stale
+	if isCurrentDelegatedRow {
 		c.leaveQueueIfRetried(m)
 		c.updateElsewhereHold(m, e)
 		c.renewVersionHold(m, e)
 	}
 	c.notifyWatcher(m.task)
 	c.updateState(m)
-	if e.Passed && !stale {
+	if isCurrentDelegatedRow {
 		c.recallIfNeeded(m, e)
 	}
-	// The feed is throttled only in the next Flush, by enforceMemoryLimits, because it may be delivering a page now.
-	if d := s.def; !d.awaitsThrottle && c.room(d) == feed.Full {
-		d.awaitsThrottle, c.toThrottle = true, append(c.toThrottle, d)
+	c.planThrottleIfFull(s.def)
+}
+
+// addMailbox adds an empty mailbox for an execution to s.
+func (c *Core) addMailbox(s *Slot, execution string) *mailbox {
+	c.lastAlarmID++
+	m := &mailbox{id: execution, alarm: alarm{id: c.lastAlarmID}, slot: s, maxBatch: c.cfg.Batch}
+	s.mailboxes[execution] = m
+	return m
+}
+
+// planThrottleIfFull makes the next Flush stop the feed from reading the events of d, if there is no room for more. The
+// feed cannot be stopped at once, because it may be delivering a page now.
+func (c *Core) planThrottleIfFull(d *definition) {
+	if !d.awaitsThrottle && c.room(d) == feed.Full {
+		d.awaitsThrottle = true
+		c.toThrottle = append(c.toThrottle, d)
 	}
 }
 
@@ -155,7 +173,7 @@ func (c *Core) applyWakeOrCancel(m *mailbox, e *store.InboxEntry, class inboxrow
 // dropGuest drops the guest mailbox of an execution that this process now owns. The feed no longer updates that
 // mailbox, so it would keep its position in the shared queue even after another process has tried the event.
 func (c *Core) dropGuest(d *definition, id string) {
-	if d.guests == nil {
+	if !d.isOpen() {
 		return
 	}
 	if m := d.guests.mailboxes[id]; m != nil && m.task == nil {
@@ -168,35 +186,45 @@ func (c *Core) dropGuest(d *definition, id string) {
 // itself only if a task can rely on that copy and there is memory for it.
 func (c *Core) addEvent(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
 	row := feed.RowOf(e)
-	info := eventInfo{generation: m.generation, digest: digestOf(e), crashScore: uint8(min(e.Crashes, math.MaxUint8))}
-	info.delegated, info.staysWithOwner = e.Passed, m.slot.def.staysWithOwner(e)
+	info := eventInfo{generation: m.generation, digest: digestOf(e), delegated: e.Passed}
+	info.crashScore = uint8(min(e.Crashes, math.MaxUint8))
+	info.staysWithOwner = m.slot.def.staysWithOwner(e)
 	info.runsElsewhere = e.Passed && c.hasLiveRunningNote(e)
 	info.priority = record.PriorityOf(&e.Event)
-	info.definesPriority = info.priority != 0 || e.Name != "" || e.Event.Kind == inboxrow.StartKind
+	info.definesPriority = info.hasOwnPriority() || isTimerRow(e) || e.Event.Kind == inboxrow.StartKind
 	info.isCleanup = isCleanup(e)
 	info.dependsOnDueTime = m.slot.def.dependsOnDueTime(e)
 	info.readAhead = e.At.After(c.now)
+	m.recordEventSize(feed.SizeOf(e))
+
 	// An event that was sent for later may be removed when its execution is cancelled, and a kept copy would then seem
 	// to create a new execution. An event that was tried may have been discarded by an operator. Both are read again.
-	sentForLater := e.Name == "" && info.readAhead
+	sentForLater := !isTimerRow(e) && info.readAhead
 	tried := row.Class == inboxrow.Started || row.Class == inboxrow.Urgent
 	mustReadAgain := stale || sentForLater || tried || feed.IsDataOmitted(e)
-	size := feed.SizeOf(e)
-	if m.events.Len() == 0 {
-		m.largestEvent = 0
-	}
-	m.largestEvent = max(m.largestEvent, int32(min(size, math.MaxInt32)))
-	if !mustReadAgain && c.eventBytes < c.cfg.Bytes {
+	hasMemory := c.eventBytes < c.cfg.Bytes
+	if !mustReadAgain && hasMemory {
 		info.entry = e
 	}
-	if needs := m.slot.def.Needs; needs != nil && row.Class != inboxrow.Wake {
-		info.needs = needs(e)
+
+	// A wake event runs no handler, so no limit applies to it.
+	if d := m.slot.def; d.appliesLimits() && row.Class != inboxrow.Wake {
+		info.needs = d.Needs(e)
 		m.events.hasTransactionIDs = m.events.hasTransactionIDs || record.HasTransaction(&e.Event)
 	}
 	it := item{Row: row, Value: info}
 	m.recordPriority(it)
-	c.countEventBytes(m, m.events.Add(it))
+	addedBytes := m.events.Add(it)
+	c.countEventBytes(m, addedBytes)
 	return row.Class
+}
+
+// recordEventSize updates m.largestEvent for an event that is about to be added.
+func (m *mailbox) recordEventSize(size int) {
+	if m.events.Len() == 0 {
+		m.largestEvent = 0
+	}
+	m.largestEvent = max(m.largestEvent, int32(min(size, math.MaxInt32)))
 }
 
 // removeEvent removes an event from m, and reports whether it was there.
@@ -211,7 +239,7 @@ func (c *Core) removeEvent(m *mailbox, seq int64) bool {
 func (c *Core) removeGoneEvents(m *mailbox, seqs []int64) {
 	for _, seq := range seqs {
 		c.feed.MarkGone(seq)
-		if c.removeEvent(m, seq) {
+		if wasQueued := c.removeEvent(m, seq); wasQueued {
 			m.position.since = c.now.UnixMicro()
 		}
 	}
@@ -222,5 +250,6 @@ func (c *Core) clearEvents(m *mailbox) {
 	for it := range m.events.All {
 		c.countEventBytes(m, -it.Value.size())
 	}
-	m.events, m.latestSeqs = eventQueue{}, nil
+	m.events = eventQueue{}
+	m.latestSeqs = nil
 }

@@ -40,22 +40,28 @@ func (c *Core) StartDirect(call *DirectCall) bool {
 	if s == nil || s.def.Name != e.DefinitionID {
 		return false
 	}
-	// The definition is stopped, or the feed is not nearly up to date for the slot.
-	if s.def.guests == nil || !c.feed.IsCurrent(c.now, s.id) {
+	d := s.def
+	// If the feed lags behind for the slot, the inbox may hold earlier events that the mailbox does not show.
+	if !d.isOpen() || !c.feed.IsCurrent(c.now, s.id) {
 		return false
 	}
-	d, m := s.def, s.mailboxes[e.ExecutionID]
-	cached := m != nil && m.cache.State != nil && !m.needsLock
-	if !cached || !m.isQuiet(c.now) {
+	m := s.mailboxes[e.ExecutionID]
+	canUseCache := m != nil && m.hasCachedState() && !m.needsLock
+	if !canUseCache || !m.isQuiet(c.now) {
 		return false
 	}
-	hasRoom := c.hasWorker(d) && c.hasRoomToCommit(d)
-	if !hasRoom || d.Needs != nil && d.Needs(e) != nil {
+	if !c.hasWorker(d) || !c.hasRoomToCommit(d) {
 		return false
 	}
-	// The call comes after all stored events.
-	e.Seq, call.DeliveredUpTo = math.MaxInt64, c.feed.DeliveredUpTo(s.id)
-	t := &Task{Definition: d.Name, Execution: m.id, Slot: s, Class: inboxrow.Plain, Cache: m.cache, Direct: call, mailbox: m}
+	if needsPermit := d.appliesLimits() && d.Needs(e) != nil; needsPermit {
+		return false
+	}
+	e.Seq = math.MaxInt64 // The call comes after all stored events.
+	call.DeliveredUpTo = c.feed.DeliveredUpTo(s.id)
+	t := &Task{
+		Definition: d.Name, Execution: m.id, Slot: s, mailbox: m,
+		Class: inboxrow.Plain, Cache: m.cache, Direct: call,
+	}
 	t.right = underSlotLease
 	t.directDeadline = c.now.Add(directCallTimeout)
 	s.leasedTasks++
@@ -71,5 +77,6 @@ func (m *mailbox) isQuiet(now time.Time) bool {
 	if head == nil {
 		return true
 	}
-	return head.Class == inboxrow.Delayed && !head.Due(now) && len(m.events.Plain()) == 0
+	isForLater := head.Class == inboxrow.Delayed && !head.Due(now)
+	return isForLater && len(m.events.Plain()) == 0
 }

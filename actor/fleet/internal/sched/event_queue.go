@@ -5,10 +5,23 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
 )
 
 // item is an event in a mailbox.
 type item = inboxrow.Item[eventInfo]
+
+// isWakeOrCancel reports whether class is that of wake events, or of requests to cancel that were not tried yet.
+func isWakeOrCancel(class inboxrow.Class) bool { return class <= inboxrow.Cancel }
+
+// isOrdinary reports whether class is any other than those of wake events, requests to cancel and replayed events.
+func isOrdinary(class inboxrow.Class) bool { return class > inboxrow.Urgent }
+
+// isPlainOrDelayed reports whether class is that of ordinary events that were neither tried nor delegated.
+func isPlainOrDelayed(class inboxrow.Class) bool { return class >= inboxrow.Delayed }
+
+// isTimerRow reports whether e is a timer. Timers are the only rows with a name.
+func isTimerRow(e *store.InboxEntry) bool { return e.Name != "" }
 
 // eventQueue holds the events of a mailbox in handling order. To save memory, a plain event whose row is not kept goes
 // into packed, and so do all later plain events. At least one plain event stays unpacked, so Head is always right, but
@@ -32,18 +45,19 @@ func (q *eventQueue) Has(seq int64) bool { return q.Queue.Has(seq) || q.packed.h
 func (q *eventQueue) Add(it item) (bytes int) {
 	plain := q.Plain()
 	goesLast := it.Class == inboxrow.Plain && len(plain) > 0 && it.Seq > plain[len(plain)-1].Seq
-	if goesLast && (it.Value.entry == nil || len(q.packed) > 0) {
-		chunks := len(q.packed)
-		q.packed.add(it)
-		if chunks == 1 && len(q.packed) == 2 {
-			// The backlog has outgrown one chunk. In so long a queue, kept rows save few reads, and take memory from
-			// other mailboxes. pack drops them, so the size in memory decreases.
-			return -q.pack()
-		}
-		return 0
+	mustBePacked := goesLast && (!it.Value.hasRow() || len(q.packed) > 0)
+	if !mustBePacked {
+		q.Queue.Add(it)
+		return it.Value.size()
 	}
-	q.Queue.Add(it)
-	return it.Value.size()
+	hadOneChunk := len(q.packed) == 1
+	q.packed.add(it)
+	if hasOutgrownChunk := hadOneChunk && len(q.packed) == 2; hasOutgrownChunk {
+		// In so long a queue, kept rows save few reads, and take memory from other mailboxes.
+		freedBytes := q.pack()
+		return -freedBytes
+	}
+	return 0
 }
 
 // Remove removes an event and returns it, if it is there.
@@ -52,7 +66,7 @@ func (q *eventQueue) Remove(seq int64) (item, bool) {
 	if !found {
 		return q.packed.remove(seq)
 	}
-	q.unpack(1)
+	q.unpack(1) // Head needs the first plain event unpacked.
 	return it, true
 }
 
@@ -69,42 +83,48 @@ func (q *eventQueue) unpack(n int) {
 }
 
 // pack moves all plain events except the first into packed. It returns the size of the rows that it has dropped.
-func (q *eventQueue) pack() (bytes int) {
+func (q *eventQueue) pack() (freedBytes int) {
 	if len(q.Plain()) <= 1 {
 		return 0
 	}
 	items := q.Plain()[1:]
 	for _, it := range items {
-		bytes += it.Value.size()
+		freedBytes += it.Value.size()
 	}
 	if len(q.packed) == 0 {
 		q.packed = make(packedEvents, 1)
 	}
+	// The unpacked events precede all packed ones, so they go to the front of the first chunk.
 	q.packed.replace(0, slices.Concat(items, q.packed[0].items()))
 	q.KeepPlain(1)
-	return bytes
+	return freedBytes
 }
 
-// withdraw exempts the events up to the sequence number upToSeq from all limits. They were cancelled with their execution,
-// so no handler will run for them.
+// withdraw exempts the events up to the sequence number upToSeq from all limits. They were cancelled with their
+// execution, so no handler will run for them.
 //
-// at is the database's snapshot at the cancellation, or empty. An event whose sending transaction had not committed by
-// then was not cancelled, and still needs its permits. Only the event's row names that transaction. So if any event of
-// the queue has named one, the events whose rows are not in memory remain subject to their limits too.
-func (q *eventQueue) withdraw(upToSeq int64, at record.Snapshot) {
-	dependsOnEntry := q.hasTransactionIDs && at != ""
+// snapshot is the database's snapshot at the cancellation, or empty. An event whose sending transaction had not
+// committed by then was not cancelled, and still needs its permits. Only the event's row names that transaction. So if
+// any event of the queue has named one, the events whose rows are not in memory remain subject to their limits too.
+func (q *eventQueue) withdraw(upToSeq int64, snapshot record.Snapshot) {
+	dependsOnRow := q.hasTransactionIDs && snapshot != ""
 	for it := range q.All {
-		mayRun := dependsOnEntry && (it.Value.entry == nil || at.Misses(&it.Value.entry.Event))
-		if it.Seq <= upToSeq && !mayRun {
+		mayHaveEscaped := dependsOnRow && (!it.Value.hasRow() || snapshot.Misses(&it.Value.entry.Event))
+		if it.Seq <= upToSeq && !mayHaveEscaped {
 			it.Value.needs = nil
 		}
 	}
 	// Packed events have no rows, so they can be exempted only if the sequence number alone decides.
-	if dependsOnEntry {
-		return
+	if !dependsOnRow {
+		q.withdrawPacked(upToSeq)
 	}
+}
+
+// withdrawPacked exempts the packed events up to the sequence number upToSeq from all limits.
+func (q *eventQueue) withdrawPacked(upToSeq int64) {
 	for i, c := range q.packed {
-		if c.first > upToSeq || len(c.needs) == 0 {
+		hasLimitedEvents := len(c.needs) > 0
+		if c.first > upToSeq || !hasLimitedEvents {
 			continue
 		}
 		items := c.items()

@@ -34,7 +34,9 @@ const (
 // isCleanup reports whether the row alone shows that its event is a cleanup. That is true of an event that goes to
 // OnFailure, and of a delegated request to cancel, since such a request is delegated only if it needs a worker.
 func isCleanup(e *store.InboxEntry) bool {
-	return e.ExhaustedAfter > 0 || e.Passed && e.Event.Kind == inboxrow.CancelKind
+	goesToOnFailure := e.ExhaustedAfter > 0
+	isDelegatedCancel := e.Passed && e.Event.Kind == inboxrow.CancelKind
+	return goesToOnFailure || isDelegatedCancel
 }
 
 // housekeepingState is the Core's state for tasks without a worker.
@@ -47,30 +49,45 @@ type housekeepingState struct {
 // qualifiesForHousekeeping reports whether head, the first event of m, should be tried in a housekeeping task. It is
 // not tried again once such a task has found that it needs a worker.
 func (m *mailbox) qualifiesForHousekeeping(head *item) bool {
-	// The classes up to Cancel are wake events and untried requests to cancel.
-	onlyEnds := head.Class <= inboxrow.Cancel || m.ending == Ended
-	wasTried := m.hold.reason == NeedsWorker && m.hold.seq == head.Seq
-	// A housekeeping task gains nothing for a publisher, which does not wait for the process's workers. An event with a
-	// crash score is left to an ordinary task, which records its start.
-	return onlyEnds && !wasTried && head.Value.crashScore == 0 && !m.slot.def.OwnWorkers
+	onlyEndsWork := isWakeOrCancel(head.Class) || m.ending == Ended
+	if !onlyEndsWork || m.hold.isFor(NeedsWorker, head.Seq) {
+		return false
+	}
+	// An event with a crash score is left to an ordinary task, which records its start.
+	if head.Value.crashScore > 0 {
+		return false
+	}
+	// A housekeeping task gains nothing for a publisher, which does not wait for the process's workers.
+	return !m.slot.def.OwnWorkers
 }
 
 // wouldWait reports whether the first event of m would have to wait for a worker or a permit in order to run code.
 func (c *Core) wouldWait(m *mailbox) bool {
-	if head := m.events.Head(); head != nil && head.Value.needs != nil {
-		for _, key := range head.Value.needs.Keys {
-			if p := c.pools[key]; p != nil && p.free(c.now) == 0 {
-				return true
-			}
+	return c.headLacksPermit(m) || !c.hasWorker(m.slot.def)
+}
+
+// headLacksPermit reports whether the first event of m needs a permit from a pool that has none free.
+func (c *Core) headLacksPermit(m *mailbox) bool {
+	head := m.events.Head()
+	if head == nil || head.Value.needs == nil {
+		return false
+	}
+	for _, key := range head.Value.needs.Keys {
+		if p := c.pools[key]; p != nil && p.free(c.now) == 0 {
+			return true
 		}
 	}
-	return !c.hasWorker(m.slot.def)
+	return false
 }
 
 // mayStartHousekeeping reports whether a mailbox waits for a housekeeping task, and the limits allow another one.
 func (c *Core) mayStartHousekeeping() bool {
 	h := &c.housekeeping
-	return h.waiting.len > 0 && h.running < maxHousekeepingTasks && h.bytes < c.cfg.StageBytes && c.pendingCommits < c.cfg.Commits
+	if h.waiting.len == 0 {
+		return false
+	}
+	stageHasRoom := h.running < maxHousekeepingTasks && h.bytes < c.cfg.StageBytes
+	return stageHasRoom && c.pendingCommits < c.cfg.Commits
 }
 
 // startHousekeeping starts a housekeeping task for the first events of m.

@@ -35,7 +35,7 @@ func StateSize(x *store.Execution) int {
 func (c Cache) size() int { return itemOverhead + StateSize(c.State) + c.LoadedBytes }
 
 func (info eventInfo) size() int {
-	if info.entry == nil {
+	if !info.hasRow() {
 		return 0
 	}
 	return itemOverhead + feed.SizeOf(info.entry)
@@ -68,15 +68,18 @@ const batchesPerStage = 8
 
 // maxBatchOf returns the maximum number of events in the next task of m. It is lower if the events are large.
 func (c *Core) maxBatchOf(m *mailbox) int {
-	fitting := c.cfg.StageBytes / batchesPerStage / max(1, int(m.largestEvent))
-	return min(m.maxBatch, max(1, fitting))
+	bytesPerBatch := c.cfg.StageBytes / batchesPerStage
+	bytesPerEvent := max(1, int(m.largestEvent))         // This is the divisor, so it must not be 0.
+	eventsThatFit := max(1, bytesPerBatch/bytesPerEvent) // An event of any size must be able to run.
+	return min(m.maxBatch, eventsThatFit)
 }
 
 // taskWeight returns how many bytes t counts for in a stage, if it keeps its events and the given number of other
 // bytes. The weight is at most a quarter of a stage, so that a single commit that waits for a lock does not stop its
 // definition.
-func (c *Core) taskWeight(t *Task, bytes int) int {
-	return min(bytes+len(t.Events)*int(t.mailbox.largestEvent), c.cfg.StageBytes/4)
+func (c *Core) taskWeight(t *Task, otherBytes int) int {
+	eventBytes := len(t.Events) * int(t.mailbox.largestEvent)
+	return min(otherBytes+eventBytes, c.cfg.StageBytes/4)
 }
 
 // setCommitWeight sets how many bytes t counts for among the pending commits.
@@ -108,6 +111,7 @@ func (c *Core) dropStateIfNoRoom(m *mailbox) {
 		limit -= limit / 4
 	}
 	if c.waitingBytes+m.cache.size() > limit {
+		// The priority outlives the state, because it determines the queue in which the mailbox waits.
 		m.statePriority = int8(min(max(m.cache.State.Priority, 0), Priorities-1))
 		m.cache = Cache{}
 	}
@@ -116,7 +120,8 @@ func (c *Core) dropStateIfNoRoom(m *mailbox) {
 // runnableCount returns the number of mailboxes that wait only for a worker. Mailboxes queued at a gate do not count if
 // the definition has groups or a limit is reached, because unread events could then run before them.
 func (d *definition) runnableCount() int {
-	if d.Grouped || d.inState[throttled] > 0 {
+	isLimitReached := d.inState[throttled] > 0
+	if d.Grouped || isLimitReached {
 		return d.inState[ready]
 	}
 	return d.inState[ready] + d.inState[queuedAtGate]
@@ -133,39 +138,64 @@ func (d *definition) storingCount() int {
 
 // mailboxCount returns the number of the definition's mailboxes that are not idle.
 func (d *definition) mailboxCount() (n int) {
-	for _, count := range d.inState[blocked:] {
+	for _, count := range d.inState[idle+1:] {
 		n += count
 	}
 	return n
 }
 
-// room tells the feed how many more events of d it may read.
-//
-// A backlog is normally read until Config.ReadAhead mailboxes are runnable. With large events, reading stops earlier,
-// at Config.StageBytes, but only if no unread event could be the next to run.
+// room tells the feed how many more events of d it may read. A backlog is normally read until Config.ReadAhead
+// mailboxes are runnable.
 func (c *Core) room(d *definition) feed.Room {
-	// Only jobs without groups start in the order of the inbox. Other definitions take turns between ids or groups, so
-	// an event far behind may be the next to run.
-	startsInOrder := d.Job && !d.Grouped
-	// Each priority gets a share of the starts, but the feed can only search for jobs that were sent with one above 0.
-	// All other unread jobs have priority 0 if the definition has. They can stay unread if a job of priority 0 is
-	// already ready, or if no job is ready at all.
-	hidesNoPriority := d.Priority == 0 && (d.readyQueues[0].len() > 0 || d.inState[ready] == 0)
-	hasReadEnough := startsInOrder && hidesNoPriority && d.eventBytes >= c.cfg.StageBytes && d.runnableCount() >= c.maxConcurrent(d)
-	busy := d.runnableCount() >= c.cfg.ReadAhead || hasReadEnough
+	hasReadEnough := d.runnableCount() >= c.cfg.ReadAhead || c.mayStopReadingEarly(d)
+	hasTooManyMailboxes := d.activeCount() >= c.cfg.Active || d.mailboxCount() >= c.cfg.Mailboxes
+	isOutOfMemory := c.eventBytes >= c.cfg.Bytes
 	switch {
-	case d.activeCount() >= c.cfg.Active, d.mailboxCount() >= c.cfg.Mailboxes, busy && c.eventBytes >= c.cfg.Bytes:
+	case hasTooManyMailboxes, hasReadEnough && isOutOfMemory:
 		return feed.Full
-	case busy:
+	case hasReadEnough:
 		return feed.Busy
 	}
 	return feed.Plenty
 }
 
+// mayStopReadingEarly reports whether the events of d are so large that the feed should stop before Config.ReadAhead.
+// It stops at Config.StageBytes, but only if no unread event could be the next to run.
+func (c *Core) mayStopReadingEarly(d *definition) bool {
+	if d.eventBytes < c.cfg.StageBytes {
+		return false
+	}
+	// Only jobs without groups start in the order of the inbox. Other definitions take turns between ids or groups, so
+	// an event far behind may be the next to run.
+	if startsInOrder := d.Job && !d.Grouped; !startsInOrder {
+		return false
+	}
+	// Each priority gets a share of the starts, but the feed can only search for jobs that were sent with one above the
+	// lowest. All other unread jobs have the lowest priority if the definition has. They can stay unread if such a job
+	// is already ready, or if no job is ready at all.
+	const lowestPriority = 0
+	if d.Priority != lowestPriority {
+		return false
+	}
+	onlyHigherAreReady := d.inState[ready] > 0 && d.readyQueues[lowestPriority].len() == 0
+	if onlyHigherAreReady {
+		return false
+	}
+	canKeepWorkersBusy := d.runnableCount() >= c.maxConcurrent(d)
+	return canKeepWorkersBusy
+}
+
+// mustEvictIdleMailbox reports whether the cache is too large, and has an idle mailbox that can be dropped.
+func (c *Core) mustEvictIdleMailbox() bool {
+	hasTooMany := c.idleMailboxes.len > c.cfg.Cached
+	hasTooManyBytes := c.cachedBytes+c.waitingBytes > c.cfg.CachedBytes
+	return hasTooMany || hasTooManyBytes && c.idleMailboxes.len > 0
+}
+
 // enforceMemoryLimits evicts the least recently used idle mailboxes while the cache is too large, and tells the feed to
 // stop reading the definitions that are full.
 func (c *Core) enforceMemoryLimits() {
-	for c.idleMailboxes.len > c.cfg.Cached || c.idleMailboxes.len > 0 && c.cachedBytes+c.waitingBytes > c.cfg.CachedBytes {
+	for c.mustEvictIdleMailbox() {
 		c.dropMailbox(c.idleMailboxes.first)
 	}
 	for _, d := range c.toThrottle {

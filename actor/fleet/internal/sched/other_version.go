@@ -11,7 +11,7 @@ import (
 // Thousands of such events may wait for days. Each time a hold expired, a task would only find that the event is still
 // there, and the feed's read has just shown that. Once the row is gone, the hold is no longer renewed and expires.
 func (c *Core) renewVersionHold(m *mailbox, e *store.InboxEntry) {
-	isDeclined := m.hold.reason == Delegated && m.hold.seq == e.Seq
+	isDeclined := m.hold.isFor(Delegated, e.Seq)
 	if isDeclined && record.WaitsForVersion(e.Error) {
 		m.hold.until = c.now.Add(holdBackoffs[Delegated].owner)
 	}

@@ -15,9 +15,12 @@ import (
 // find them again.
 type packedEvents []chunk
 
-const chunkLen = 256
+const (
+	chunkLen    = 256
+	digestBytes = 2
+)
 
-// These flags are stored in the lowest bits of an event's first varint: see chunk.
+// These flags are stored in the lowest bits of an event's header: see chunk.
 const (
 	hasNeeds = 1 << iota
 	hasPriority
@@ -26,7 +29,7 @@ const (
 
 // chunk holds up to chunkLen events. Each event is encoded in data as:
 //
-//   - a uvarint with the difference from the previous sequence number, shifted left to make room for the flags
+//   - the header, a uvarint with the difference from the previous sequence number, shifted left for the flags
 //   - if hasNeeds is set, a byte with an index into needs
 //   - if hasPriority is set, a byte with the priority
 //   - a varint with the difference from the previous event's Since
@@ -44,20 +47,18 @@ func (c *chunk) append(it item) {
 	if c.len == 0 {
 		c.first, c.last = it.Seq, it.Seq
 	}
-	step := uint64(it.Seq-c.last) << flagBits
-	if it.Value.priority != 0 {
-		step |= hasPriority
+	header := uint64(it.Seq-c.last) << flagBits
+	if it.Value.needs != nil {
+		header |= hasNeeds
 	}
-	if needs := it.Value.needs; needs == nil {
-		c.data = binary.AppendUvarint(c.data, step)
-	} else {
-		i := slices.IndexFunc(c.needs, needs.equal)
-		if i < 0 {
-			i, c.needs = len(c.needs), append(c.needs, needs)
-		}
-		c.data = append(binary.AppendUvarint(c.data, step|hasNeeds), byte(i))
+	if it.Value.hasOwnPriority() {
+		header |= hasPriority
 	}
-	if it.Value.priority != 0 {
+	c.data = binary.AppendUvarint(c.data, header)
+	if header&hasNeeds != 0 {
+		c.data = append(c.data, c.internNeeds(it.Value.needs))
+	}
+	if header&hasPriority != 0 {
 		c.data = append(c.data, byte(it.Value.priority))
 	}
 	c.data = binary.AppendVarint(c.data, it.Since-c.since)
@@ -69,23 +70,41 @@ func (c *chunk) append(it item) {
 	}
 }
 
+// internNeeds adds needs to c.needs unless an equal value is there, and returns its index.
+func (c *chunk) internNeeds(needs *Needs) byte {
+	if i := slices.IndexFunc(c.needs, needs.equal); i >= 0 {
+		return byte(i)
+	}
+	c.needs = append(c.needs, needs)
+	return byte(len(c.needs) - 1)
+}
+
 // all decodes and yields the chunk's events.
 func (c *chunk) all(yield func(item) bool) {
+	// Seq and Since are stored as differences. Their sums begin at c.first and at 0, as they did in append.
 	it := item{Row: inboxrow.Columns{Seq: c.first}.Row()}
 	it.Since = 0
 	for data := c.data; len(data) > 0; {
-		step, n := binary.Uvarint(data)
-		data, it.Value.needs, it.Value.priority = data[n:], nil, 0
-		if step&hasNeeds != 0 {
-			data, it.Value.needs = data[1:], c.needs[data[0]]
+		header, n := binary.Uvarint(data)
+		data = data[n:]
+		it.Seq += int64(header >> flagBits)
+
+		it.Value = eventInfo{}
+		if header&hasNeeds != 0 {
+			it.Value.needs = c.needs[data[0]]
+			data = data[1:]
 		}
-		if step&hasPriority != 0 {
-			data, it.Value.priority = data[1:], record.Priority(data[0])
+		if header&hasPriority != 0 {
+			it.Value.priority = record.Priority(data[0])
+			data = data[1:]
 		}
+
 		sinceDelta, n := binary.Varint(data)
-		data, it.Value.digest = data[n+2:], binary.LittleEndian.Uint16(data[n:])
-		it.Seq += int64(step >> flagBits)
+		data = data[n:]
 		it.Since += sinceDelta
+
+		it.Value.digest = binary.LittleEndian.Uint16(data)
+		data = data[digestBytes:]
 		if !yield(it) {
 			return
 		}
@@ -107,11 +126,13 @@ func (p packedEvents) chunkOf(seq int64) int {
 }
 
 func (p packedEvents) has(seq int64) bool {
-	if i := p.chunkOf(seq); i < len(p) {
-		for it := range p[i].all {
-			if it.Seq >= seq {
-				return it.Seq == seq
-			}
+	i := p.chunkOf(seq)
+	if i == len(p) {
+		return false
+	}
+	for it := range p[i].all {
+		if it.Seq >= seq { // The events are sorted, so seq cannot come later.
+			return it.Seq == seq
 		}
 	}
 	return false
@@ -132,7 +153,8 @@ func (p *packedEvents) add(it item) {
 		p.replace(i, slices.Insert(items, indexOfSeq(items, it.Seq), it))
 		return
 	}
-	if i == 0 || (*p)[i-1].len == chunkLen {
+	needsNewChunk := len(*p) == 0 || (*p)[len(*p)-1].len == chunkLen
+	if needsNewChunk {
 		*p = append(*p, chunk{})
 	}
 	(*p)[len(*p)-1].append(it)
@@ -154,15 +176,23 @@ func (p *packedEvents) remove(seq int64) (item, bool) {
 func (p *packedEvents) replace(i int, items []item) {
 	// Removing the first chunk is the usual case, and must not copy all the others.
 	if i == 0 && len(items) == 0 {
-		(*p)[0] = chunk{}
-		if *p = (*p)[1:]; len(*p) == 0 {
-			*p = nil
-		}
+		p.dropFirstChunk()
 		return
 	}
-	chunks := make([]chunk, (len(items)+chunkLen-1)/chunkLen)
+	chunkCount := (len(items) + chunkLen - 1) / chunkLen
+	chunks := make([]chunk, chunkCount)
 	for k, it := range items {
-		chunks[k*len(chunks)/len(items)].append(it)
+		target := k * chunkCount / len(items) // The items are spread evenly over the chunks.
+		chunks[target].append(it)
 	}
 	*p = slices.Replace(*p, i, i+1, chunks...)
+}
+
+// dropFirstChunk removes the first chunk in constant time, and lets the garbage collector free its memory.
+func (p *packedEvents) dropFirstChunk() {
+	(*p)[0] = chunk{}
+	*p = (*p)[1:]
+	if len(*p) == 0 {
+		*p = nil
+	}
 }

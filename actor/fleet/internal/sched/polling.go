@@ -23,7 +23,10 @@ type pollWaiters struct {
 // mustAwaitPoll reports whether a due event could overtake an earlier event that the feed has not delivered yet.
 func (c *Core) mustAwaitPoll(m *mailbox, it *item) bool {
 	wasReadAhead := it.Class == inboxrow.Delayed && it.Value.readAhead
-	return wasReadAhead && !m.slot.isGuest && c.feed.MayMiss(m.slot.id, time.UnixMicro(it.NotBefore))
+	if !wasReadAhead || m.slot.isGuest {
+		return false
+	}
+	return c.feed.MayMiss(m.slot.id, time.UnixMicro(it.NotBefore))
 }
 
 // awaitPoll makes m wait for the next poll, and asks the feed to bring that poll forward.
@@ -41,7 +44,7 @@ func (c *Core) releasePollWaiters() {
 	}
 	c.pollWaiters.polledUpTo = polledUpTo
 	for m := c.pollWaiters.waiting.first; m != nil; {
-		next := m.next
+		next := m.next // updateState may take m out of the list.
 		c.updateState(m)
 		m = next
 	}

@@ -58,6 +58,9 @@ func (c *Core) setPrefetch(m *mailbox, p *Prefetch) {
 	m.prefetch = p
 }
 
+// discardPrefetch drops the prefetch of m, if it has one.
+func (c *Core) discardPrefetch(m *mailbox) { c.setPrefetch(m, nil) }
+
 // countPrefetch adds p to the counters if n is 1, and removes it if n is -1. p may be nil.
 func (c *Core) countPrefetch(p *Prefetch, n int) {
 	if p == nil {
@@ -85,7 +88,7 @@ func (c *Core) recordLocalChange(definition, id string) {
 		return
 	}
 	m := s.mailboxes[id]
-	c.setPrefetch(m, nil)
+	c.discardPrefetch(m)
 	if m.task != nil {
 		m.task.hasUrgentEvent = true
 		c.supervise(m.task)
@@ -97,13 +100,14 @@ func (c *Core) recordLocalChange(definition, id string) {
 // free for it, or the definition's handlers have recently returned quickly.
 func (c *Core) recordNotStored(m *mailbox) {
 	d := m.slot.def
-	isNext := m.state == ready && m.gate == nil
+	needsOnlyWorker := m.state == ready && m.gate == nil
 	processHasRoom := c.busyWorkers+d.inState[ready] <= c.cfg.Workers
 	definitionHasRoom := d.busyWorkers()+d.inState[ready] <= d.maxWorkers()
+	startsAtOnce := needsOnlyWorker && processHasRoom && definitionHasRoom
 	// An operator may have stopped the execution during a stall, and the wake event would arrive after the start.
 	hasStalled := c.now.Sub(c.notStored.began) > 2*c.feed.RoundTrip()+stallTime
 	switch {
-	case isNext && processHasRoom && definitionHasRoom && !hasStalled:
+	case startsAtOnce && !hasStalled:
 		c.setPrefetch(m, c.notStored)
 	case d.quickReturns.recent(c.now) > 0:
 		c.setPrefetch(m, c.notStored)
@@ -113,8 +117,12 @@ func (c *Core) recordNotStored(m *mailbox) {
 
 // needsPrefetch reports whether a new prefetch would save a load for a task of m that starts after the given delay.
 func (c *Core) needsPrefetch(m *mailbox, after time.Duration) bool {
-	cannotUsePrefetch := m.cache.State != nil || m.needsLock || m.slot.isGuest || m.slot.def.OwnWorkers
-	return !cannotUsePrefetch && !m.prefetch.isUsable(c.now.Add(after))
+	loadsUnderLock := m.needsLock || m.slot.isGuest
+	isPublisher := m.slot.def.OwnWorkers
+	if m.hasCachedState() || loadsUnderLock || isPublisher {
+		return false
+	}
+	return !m.prefetch.isUsable(c.now.Add(after))
 }
 
 // beginPrefetch tells the driver to load the execution of m.
@@ -128,43 +136,62 @@ func (c *Core) beginPrefetch(m *mailbox, atGate bool) {
 func (c *Core) prefetchReady() {
 	for level, rotation := range c.rotations {
 		for _, d := range rotation {
-			if c.usesSharedQueue(d) {
-				continue
-			}
-			q := &d.readyQueues[level]
-			expectedStarts := min(d.quickReturns.recent(c.now), c.cfg.Commits)
-			for q.prefetched.len < expectedStarts && q.ungated.len > 0 && c.hasRoomToPrefetch(d) {
-				m := q.ungated.first
-				m.unlink()
-				q.prefetched.push(m)
-				if c.needsPrefetch(m, quickReturnPeriod) {
-					c.beginPrefetch(m, false)
-					c.feed.ExpectWakes(c.now.Add(prefetchLifetime))
-				}
+			if !c.usesSharedQueue(d) {
+				c.prefetchFront(d, &d.readyQueues[level])
 			}
 		}
 	}
 }
 
-// prefetchAtGate prefetches mailboxes in the queue of g, if one of its concurrency limits is reached. It is called for
-// each task that starts at g, and begins up to two loads, so that the loads get ahead of the tasks. They stay ahead by
-// at most the number of permits that the process holds.
-func (c *Core) prefetchAtGate(g *gate) {
-	ahead := 0
-	for _, p := range g.pools {
-		// Running is positive only for a concurrency limit.
-		if p.Running > 0 && p.limitReached {
-			ahead = min(p.held, maxGatePrefetches/2)
+// prefetchFront moves the first mailboxes of q, a ready queue of d, to q.prefetched, and begins the loads that they
+// need.
+func (c *Core) prefetchFront(d *definition, q *readyQueue) {
+	const atGate = false
+	expectedStarts := min(d.quickReturns.recent(c.now), c.cfg.Commits)
+	for q.prefetched.len < expectedStarts {
+		if q.ungated.len == 0 || !c.hasRoomToPrefetch(d) {
+			return
+		}
+		m := q.ungated.first
+		m.unlink()
+		q.prefetched.push(m)
+		if c.needsPrefetch(m, quickReturnPeriod) {
+			c.beginPrefetch(m, atGate)
+			c.feed.ExpectWakes(c.now.Add(prefetchLifetime))
 		}
 	}
-	for m, loads := g.queue.first, 2; m != nil && ahead > 0 && loads > 0; m, ahead = m.next, ahead-1 {
+}
+
+// prefetchAtGate prefetches mailboxes in the queue of g, if one of its concurrency limits is reached. It is called for
+// each task that starts at g, and begins up to two loads, so that the loads get ahead of the tasks.
+func (c *Core) prefetchAtGate(g *gate) {
+	const atGate = true
+	loadsLeft := 2
+	mailboxesLeft := g.prefetchDepth()
+	for m := g.queue.first; m != nil; m = m.next {
+		if mailboxesLeft <= 0 || loadsLeft == 0 {
+			return
+		}
+		mailboxesLeft--
 		if !c.needsPrefetch(m, quickReturnPeriod) {
 			continue
 		}
 		if c.gatePrefetches >= maxGatePrefetches || !c.hasRoomToPrefetch(g.def) {
 			return
 		}
-		loads--
-		c.beginPrefetch(m, true)
+		loadsLeft--
+		c.beginPrefetch(m, atGate)
 	}
+}
+
+// prefetchDepth returns how many mailboxes at the front of the queue of g may be prefetched. That is at most the number
+// of permits that the process holds of a concurrency limit that is reached, and 0 if no such limit is reached.
+func (g *gate) prefetchDepth() (depth int) {
+	for _, p := range g.pools {
+		isConcurrencyLimit := p.Running > 0
+		if isConcurrencyLimit && p.limitReached {
+			depth = min(p.held, maxGatePrefetches/2)
+		}
+	}
+	return depth
 }

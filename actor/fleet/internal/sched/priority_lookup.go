@@ -38,32 +38,40 @@ type priorityLookup struct {
 // planPriorityLookup plans a lookup if m is a run that waits in a queue, and its first event, head, does not show the
 // run's priority. head may be nil if m is in no queue.
 func (c *Core) planPriorityLookup(m *mailbox, head *item) {
-	if m.slot.def.Workflow && m.isInQueue() && !head.Value.definesPriority && !m.runPriority.isRequested {
-		m.runPriority.isRequested = true
-		c.priorityLookups.waiting = append(c.priorityLookups.waiting, priorityLookup{m, c.now.Add(priorityLookupDelay)})
+	isWaitingRun := m.slot.def.Workflow && m.isInQueue()
+	if !isWaitingRun {
+		return
 	}
+	if head.Value.definesPriority || m.runPriority.isRequested {
+		return
+	}
+	m.runPriority.isRequested = true
+	lookup := priorityLookup{mailbox: m, readAt: c.now.Add(priorityLookupDelay)}
+	c.priorityLookups.waiting = append(c.priorityLookups.waiting, lookup)
 }
 
 // readPriorities starts a read if the oldest lookup is due and no read is in flight. Later lookups join that read. If
 // the oldest lookup is not due yet, it returns when it will be, and otherwise zero.
 func (c *Core) readPriorities() (next time.Time) {
 	lookups := &c.priorityLookups
-	if len(lookups.reading) > 0 {
+	if isReadInFlight := len(lookups.reading) > 0; isReadInFlight {
 		return time.Time{}
 	}
 	var ids []string
 	for len(lookups.waiting) > 0 && len(ids) < maxPriorityLookups {
-		switch first := lookups.waiting[0]; {
+		first := lookups.waiting[0]
+		joinsRead := len(ids) > 0
+		switch {
 		// The mailbox has stopped waiting, so its lookup is dropped. A new one is planned if it has to wait again.
 		case !first.isInQueue():
 			first.runPriority.isRequested = false
-		case len(ids) == 0 && first.readAt.After(c.now):
+		case !joinsRead && first.readAt.After(c.now):
 			return first.readAt
 		default:
 			lookups.reading = append(lookups.reading, first.mailbox)
 			ids = append(ids, first.id)
 		}
-		lookups.waiting[0] = priorityLookup{}
+		lookups.waiting[0] = priorityLookup{} // The array must not keep the mailbox in memory.
 		lookups.waiting = lookups.waiting[1:]
 	}
 	if len(ids) > 0 {

@@ -29,8 +29,11 @@ func (q *quickReturnCounter) recent(now time.Time) int {
 // advance starts a new period if the current one is over. It discards both counts after a long pause, or if the clock
 // went back.
 func (q *quickReturnCounter) advance(now time.Time) {
-	switch age := now.Sub(q.periodStart); {
-	case age >= 2*quickReturnPeriod, age < 0:
+	age := now.Sub(q.periodStart)
+	bothPeriodsAreOver := age >= 2*quickReturnPeriod
+	clockWentBack := age < 0
+	switch {
+	case bothPeriodsAreOver, clockWentBack:
 		*q = quickReturnCounter{periodStart: now}
 	case age >= quickReturnPeriod:
 		*q = quickReturnCounter{periodStart: now, previous: q.current}

@@ -63,7 +63,9 @@ func (c *Core) DrainSlot(s *Slot) {
 		if t.Slot == s {
 			// A task that is still running after drainTime is handed over. If that has not succeeded by the end of the
 			// grace period, the task is cancelled.
-			t.handOverAt, t.evictAt = c.now.Add(drainTime), c.now.Add(max(c.cfg.Grace, drainTime+AbandonAfter))
+			grace := max(c.cfg.Grace, drainTime+AbandonAfter)
+			t.handOverAt = c.now.Add(drainTime)
+			t.evictAt = c.now.Add(grace)
 		}
 	})
 	c.releaseIfDrained(s)
@@ -75,7 +77,7 @@ func (c *Core) LoseSlot(s *Slot) {
 	c.DrainSlot(s)
 	c.updateTasks(s.def, func(t *Task) {
 		if t.Slot == s && t.right == underSlotLease {
-			t.evictAt = c.now
+			t.evictAt = c.now // Cancel the task now.
 		}
 	})
 }

@@ -52,7 +52,8 @@ const (
 // nextDeadline collects the earliest future time among the times that it is asked about.
 type nextDeadline struct{ now, earliest time.Time }
 
-// isDueElseRemember reports whether the planned time at has come. A zero time is never due.
+// isDueElseRemember reports whether the planned time at has come. If it lies in the future, it is remembered as a
+// candidate for d.earliest. A zero time means that nothing is planned, and is never due.
 func (d *nextDeadline) isDueElseRemember(at time.Time) bool {
 	if at.IsZero() {
 		return false
@@ -60,11 +61,14 @@ func (d *nextDeadline) isDueElseRemember(at time.Time) bool {
 	if !at.After(d.now) {
 		return true
 	}
-	if d.earliest.IsZero() || at.Before(d.earliest) {
+	if !d.isSet() || at.Before(d.earliest) {
 		d.earliest = at
 	}
 	return false
 }
+
+// isSet reports whether any future time has been remembered.
+func (d *nextDeadline) isSet() bool { return !d.earliest.IsZero() }
 
 // supervise emits the effects that are due for t, and sets the mailbox's deadline to the next time at which one will
 // be.
@@ -80,10 +84,10 @@ func (c *Core) supervise(t *Task) {
 		return
 	}
 	c.startDueSideAction(t, next)
-	if next.earliest.IsZero() {
-		c.deadlines.remove(m)
-	} else {
+	if next.isSet() {
 		c.deadlines.set(m, next.earliest)
+	} else {
+		c.deadlines.remove(m)
 	}
 }
 
@@ -97,7 +101,12 @@ func (c *Core) cancelIfDue(t *Task, next *nextDeadline) {
 	if t.isCancelled() {
 		return
 	}
-	if next.isDueElseRemember(t.stopAt) || t.right == underSlotLease && next.isDueElseRemember(t.evictAt) {
+	mustStop := next.isDueElseRemember(t.stopAt)
+	// Giving up the slot evicts only a task that still depends on the slot's lease.
+	if !mustStop && t.right == underSlotLease {
+		mustStop = next.isDueElseRemember(t.evictAt)
+	}
+	if mustStop {
 		t.abandonAt = c.now.Add(AbandonAfter)
 		c.emit(Effect{Action: Cancel, Task: t})
 	}
@@ -127,14 +136,17 @@ func (c *Core) refuseIfDue(t *Task, next *nextDeadline) {
 // startDueSideAction starts the most important side action that is due, unless one is in progress. Side actions run
 // only while the task is in a handler. They need the event's row, which a direct call does not have.
 func (c *Core) startDueSideAction(t *Task, next *nextDeadline) {
-	// This range of states consists of running, yielded, resuming and stuck.
-	inHandler := t.mailbox.state >= running && t.mailbox.state <= stuck
-	if !inHandler || t.isCancelled() || t.Direct != nil || t.inSideAction {
+	if !t.mailbox.state.isInHandler() || t.inSideAction {
+		return
+	}
+	isDirectCall := t.Direct != nil
+	if t.isCancelled() || isDirectCall {
 		return
 	}
 	for _, action := range [...]Action{HandOver, CancelIfEnded, ResetCrashScore, MarkRunning} {
-		if at := t.plannedTimeOf(action); next.isDueElseRemember(*at) {
-			*at = time.Time{}
+		plannedAt := t.plannedTimeOf(action)
+		if next.isDueElseRemember(*plannedAt) {
+			*plannedAt = time.Time{}
 			t.inSideAction = true
 			c.emit(Effect{Action: action, Task: t})
 			return
@@ -155,6 +167,9 @@ func (s *supervision) plannedTimeOf(action Action) *time.Time {
 	return &s.markRunningAt
 }
 
+// isPlanned reports whether a time is set for a side action.
+func (s *supervision) isPlanned(action Action) bool { return !s.plannedTimeOf(action).IsZero() }
+
 // SideActionDone takes the result of a side action. A failed action is tried again after retryInterval.
 func (c *Core) SideActionDone(t *Task, action Action, ok bool) {
 	if t.right == revoked {
@@ -165,7 +180,7 @@ func (c *Core) SideActionDone(t *Task, action Action, ok bool) {
 	case !ok:
 		*t.plannedTimeOf(action) = c.now.Add(retryInterval)
 	// The running note is renewed at intervals. A time that is already set requests an earlier rewrite, and is kept.
-	case action == MarkRunning && t.markRunningAt.IsZero():
+	case action == MarkRunning && !t.isPlanned(MarkRunning):
 		t.markRunningAt = c.now.Add(inboxrow.NoteInterval)
 	case action == HandOver:
 		c.setRight(t, underExecutionLock)
@@ -173,14 +188,15 @@ func (c *Core) SideActionDone(t *Task, action Action, ok bool) {
 	case action == ResetCrashScore && c.isolated == t.mailbox:
 		c.isolated = nil
 	}
-	if t.right == underExecutionLock && t.checkAt.IsZero() {
+	// Wake events do not reach a task under its execution's lock, so it must keep checking whether the execution ended.
+	if t.right == underExecutionLock && !t.isPlanned(CancelIfEnded) {
 		t.checkAt = c.planSharedCheck()
 	}
 	c.supervise(t)
 }
 
-// planSharedCheck returns the time of the next CancelIfEnded. All tasks check at the same time, so that their reads can
-// share a request.
+// planSharedCheck returns the time of the next CancelIfEnded, and chooses a new one if the last has passed. All tasks
+// check at the same time, so that their reads can share a request.
 func (c *Core) planSharedCheck() time.Time {
 	if !c.nextCheckAt.After(c.now) {
 		c.nextCheckAt = c.now.Add(checkInterval)

@@ -27,14 +27,17 @@ func (c *Core) Watch(t *Task) PendingEvents {
 		return PendingEvents{}
 	}
 	t.isWatching = true
-	pending, q := PendingEvents{Watched: true, UpTo: c.feed.DeliveredUpTo(t.Slot.id)}, &t.mailbox.events
-	q.Advance(c.now)
-	q.unpack(q.Len())
-	for it := range q.All {
-		switch e := it.Value.entry; {
-		// Wake events and timers, which are the rows with a name, are left out. A timer whose row is not in memory
-		// cannot be recognized, and is listed.
-		case it.Class == inboxrow.Wake, e != nil && e.Name != "":
+	pending := PendingEvents{Watched: true, UpTo: c.feed.DeliveredUpTo(t.Slot.id)}
+	events := &t.mailbox.events
+	events.Advance(c.now)
+	events.unpack(events.Len()) // All yields only unpacked events.
+	for it := range events.All {
+		// A timer whose row is not in memory cannot be recognized, and is listed like any other event.
+		isKnownTimer := it.Value.hasRow() && isTimerRow(it.Value.entry)
+		switch {
+		case it.Class == inboxrow.Wake, isKnownTimer:
+			continue
+			// Delayed events that are not due come last, the earliest first.
 		case it.Class == inboxrow.Delayed && !it.Due(c.now):
 			pending.Next = time.UnixMicro(it.NotBefore)
 			return pending
@@ -47,7 +50,8 @@ func (c *Core) Watch(t *Task) PendingEvents {
 
 // EventsConsumed reports that a task has removed events from the inbox that waited behind its own.
 func (c *Core) EventsConsumed(t *Task, seqs []int64) {
-	// Otherwise another mailbox has the events, and its task reads their rows again under the execution's lock.
+	// If the task's mailbox no longer receives events, another mailbox has them. That mailbox's task will find them
+	// gone when it reads their rows again under the execution's lock.
 	if t.receivesEvents() {
 		c.removeGoneEvents(t.mailbox, seqs)
 	}

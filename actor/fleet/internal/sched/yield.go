@@ -34,7 +34,7 @@ func (c *Core) Yield(t *Task, size int) {
 	}
 	c.cpu.endHandler(t.mailbox)
 	d := t.Slot.def
-	if !t.stepsBeganAt.IsZero() {
+	if hasRunSteps := !t.stepsBeganAt.IsZero(); hasRunSteps {
 		d.quickReturns.add(c.now, t.stepsBeganAt)
 		t.stepsBeganAt = time.Time{}
 	}
@@ -51,13 +51,25 @@ func (c *Core) Yield(t *Task, size int) {
 func (c *Core) mayYield(t *Task, size int) bool {
 	d := t.Slot.def
 	// A definition's concurrency, its limits and an isolated run all apply to a whole turn, including its commits.
-	countsWholeTurn := d.Workers > 0 || len(t.loans) > 0 || t.Isolated
-	workersAreScarce := 2*c.busyWorkers >= c.cfg.Workers
-	hasRoom := c.yieldedTasks < c.cfg.Commits && c.yieldedBytes+size <= c.cfg.StageBytes
-	if countsWholeTurn || t.hasUrgentEvent || !workersAreScarce || !hasRoom {
+	hasConcurrencyLimit := d.Workers > 0
+	holdsPermits := len(t.loans) > 0
+	if hasConcurrencyLimit || holdsPermits || t.Isolated {
 		return false
 	}
-	return !c.now.Before(d.yieldAgainAt) && d.inState[yielded]+d.inState[resuming] < d.quickReturns.recent(c.now)
+	// A wake event or a request to cancel is waiting. A task that yielded now would be refused a worker afterwards.
+	if t.hasUrgentEvent {
+		return false
+	}
+	workersAreScarce := 2*c.busyWorkers >= c.cfg.Workers
+	hasRoom := c.yieldedTasks < c.cfg.Commits && c.yieldedBytes+size <= c.cfg.StageBytes
+	if !workersAreScarce || !hasRoom {
+		return false
+	}
+	if isPaused := c.now.Before(d.yieldAgainAt); isPaused {
+		return false
+	}
+	alreadyYielded := d.inState[yielded] + d.inState[resuming]
+	return alreadyYielded < d.quickReturns.recent(c.now)
 }
 
 // Resume is called before a task runs code again after [Core.Yield]. It reports whether the task must wait for a worker
@@ -78,7 +90,7 @@ func (c *Core) resumeWithWorker(t *Task) {
 	t.stepsBeganAt = c.now
 	c.setState(t.mailbox, running)
 	c.supervise(t)
-	if !c.AwaitCPU(t) {
+	if waits := c.AwaitCPU(t); !waits {
 		c.emit(Effect{Action: Proceed, Task: t})
 	}
 }

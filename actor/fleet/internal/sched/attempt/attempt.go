@@ -13,10 +13,8 @@
 package attempt
 
 import (
-	"cmp"
 	"errors"
 	"math"
-	"slices"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
@@ -155,7 +153,8 @@ func (a *Attempt) Run() {
 	// FallsBack must be set before Returned, so that the task keeps its worker for the fallback handler.
 	if out.Err != nil {
 		failed := a.events[out.Handled]
-		a.Task.FallsBack = a.Executor.Classify(failed, out.Err).goesToFallback(failed)
+		f := a.Executor.Classify(failed, out.Err)
+		a.Task.FallsBack = f.goesToFallback(failed)
 	}
 	a.Host.Returned()
 	a.outcome = out
@@ -171,8 +170,11 @@ func (a *Attempt) Conclude() {
 		return
 	}
 	out := &a.outcome
-	if out.Handled > 0 && !a.commit(a.events[:out.Handled]) {
-		return
+	hasCommit := out.Handled > 0
+	if hasCommit {
+		if committed := a.commit(a.events[:out.Handled]); !committed {
+			return
+		}
 	}
 	a.result.Withdrawn = out.Withdrawn
 	a.result.WithdrawnAt = out.WithdrawnAt
@@ -181,11 +183,12 @@ func (a *Attempt) Conclude() {
 	case out.NeedsWorker:
 		a.result.Hold = sched.NeedsWorker
 	// The commit has removed the event that was handed over. The remaining events belong to the slot's new owner.
-	case out.Handled > 0 && a.isHandedOver:
+	case hasCommit && a.isHandedOver:
 	case out.Err != nil:
 		a.handleFailure(a.events[out.Handled], out.Err)
 	case out.Suspended:
-		a.result.Hold, a.result.MaxBatch = sched.Suspended, 1
+		a.result.Hold = sched.Suspended
+		a.result.MaxBatch = 1
 	// The handlers were too slow for the whole batch. The next task gets at most twice as many events as this one has
 	// handled, which avoids rereading all remaining events for each task.
 	case out.Handled < len(a.events):
@@ -196,13 +199,16 @@ func (a *Attempt) Conclude() {
 // prepareToHandle does everything that must precede the handlers, and reports whether they may run. Like the steps that
 // it calls, it records the reason in a.result if it returns false.
 func (a *Attempt) prepareToHandle() bool {
-	switch {
-	// This task certainly needs the lock, and anything that it read before taking the lock would have to be read again.
-	case a.Task.FromSharedQueue:
+	// A task from the shared queue certainly needs the lock, and anything that it read before taking the lock would
+	// have to be read again.
+	if a.Task.FromSharedQueue {
 		return a.lockAndReload(a.Task.Events) && a.recordStart()
-	case !a.loadEventsAndState(a.Task.Events):
+	}
+	if !a.loadEventsAndState(a.Task.Events) {
 		return false
-	case a.Task.Class == inboxrow.Wake:
+	}
+	// Wake events run no handler, so there is no start to record.
+	if a.Task.Class == inboxrow.Wake {
 		return a.lockIfGivingUp() && a.endBackoffs()
 	}
 	return a.lockIfShared() && a.recordStart()
@@ -212,7 +218,8 @@ func (a *Attempt) prepareToHandle() bool {
 // rest of Run, and Conclude. If e is the task's first event, err is stored as its failure.
 func (a *Attempt) HandlerExited(e *store.InboxEntry, err error) {
 	a.Host.Returned()
-	if a.Task.Direct == nil && e == a.events[0] {
+	isDirectCall := a.Task.Direct != nil // A direct call has no row in which to store a failure.
+	if !isDirectCall && e == a.events[0] {
 		a.handleFailure(e, err)
 	} else {
 		// The results of any earlier events were not committed. The events are retried one at a time, until e is first.
@@ -236,7 +243,9 @@ type Recycler interface{ Recycle() }
 // Recycle lets the executor's memory be reused. It may be called after Close, once nothing that the executor has
 // produced is still in use.
 func (a *Attempt) Recycle() {
-	hasReturned := a.outcome.Handled > 0 // otherwise a side action may still be using the executor
+	// A handled event proves that Host.Returned has waited for the side actions. Otherwise one may still be using the
+	// executor.
+	hasReturned := a.outcome.Handled > 0
 	if r, ok := a.Executor.(Recycler); ok && hasReturned {
 		a.Executor = nil
 		r.Recycle()
@@ -250,73 +259,124 @@ func (a *Attempt) loadEventsAndState(batch []sched.Event) bool {
 	if !ok || len(events) == 0 {
 		return false
 	}
-	first := events[0]
 	// The row may be newer than what the scheduler knew, because another process may have tried the event and set a
 	// backoff.
-	isNotDue := func(e *store.InboxEntry) bool {
-		return !(e.At.IsZero() && e.RetryAt.IsZero()) && !feed.RowOf(e).Due(a.Host.Now())
-	}
-	if isNotDue(first) {
-		a.result.Changed = append(a.result.Changed, first)
+	if first := events[0]; !a.isDue(first) {
+		a.reportChanged(first)
 		return false
 	}
-	// An event that was tried before, is delegated or is not due never shares a task. The batch ends before such an
-	// event, or after it if it is the first.
-	mustRunAlone := func(e *store.InboxEntry) bool {
-		tried := e.Attempts > 0 || e.Crashes > 0
-		return tried || e.Passed || isNotDue(e)
+	a.events = a.cutBatch(events)
+	return a.loadState()
+}
+
+// isDue reports whether e may be handled now. It reads the clock only for an event with a due time or a backoff.
+func (a *Attempt) isDue(e *store.InboxEntry) bool {
+	isImmediate := e.At.IsZero() && e.RetryAt.IsZero()
+	return isImmediate || feed.RowOf(e).Due(a.Host.Now())
+}
+
+// cutBatch returns the first events that may share a task. An event that was tried before, is delegated or is not due
+// never shares one. The batch ends before such an event, or after it if it is the first.
+func (a *Attempt) cutBatch(events []*store.InboxEntry) []*store.InboxEntry {
+	for i, e := range events {
+		wasTried := e.Attempts > 0 || e.Crashes > 0
+		mustRunAlone := wasTried || e.Passed || !a.isDue(e)
+		if !mustRunAlone {
+			continue
+		}
+		if i == 0 {
+			return events[:1]
+		}
+		return events[:i]
 	}
-	if i := slices.IndexFunc(events, mustRunAlone); i >= 0 {
-		events = events[:max(i, 1)]
-	}
-	a.events = events
-	switch err := a.Executor.Load(!a.result.RowsMayBeStale); {
+	return events
+}
+
+// loadState loads the execution, and reports whether this program can handle the first of a.events.
+func (a *Attempt) loadState() bool {
+	first := a.events[0]
+	mayUseCache := !a.result.RowsMayBeStale
+	err := a.Executor.Load(mayUseCache)
+	switch {
 	case errors.Is(err, store.ErrInvalidData):
 		f := a.Executor.Classify(first, err)
 		f.Kind = Unreadable
 		a.storeFailure(first, f)
+		return false
 	case err != nil:
 		a.holdAfterRequestError(err)
-	// The event was delegated for a program that can handle it, and this program cannot.
-	case first.Passed && !feed.IsOffer(first) && a.Executor.Declines(first, a.Task.Declined && first.Seq == a.Task.Events[0].Seq):
-		a.result.Hold, a.result.Sharing = sched.Delegated, sched.Shared
-		a.result.Changed = append(a.result.Changed, first)
-	default:
-		return true
+		return false
+	case a.declines(first):
+		a.result.Hold = sched.Delegated
+		a.result.Sharing = sched.Shared
+		a.reportChanged(first)
+		return false
 	}
-	return false
+	return true
+}
+
+// declines reports whether e was delegated for a program that can handle it, and this program cannot.
+func (a *Attempt) declines(e *store.InboxEntry) bool {
+	// An offer was delegated only because its owner had no free worker.
+	awaitsOtherProgram := e.Passed && !feed.IsOffer(e)
+	if !awaitsOtherProgram {
+		return false
+	}
+	// Task.Declined is about the task's first event, which is not e if that event has turned out to be gone.
+	declinedBefore := a.Task.Declined && e.Seq == a.Task.Events[0].Seq
+	return a.Executor.Declines(e, declinedBefore)
+}
+
+// reportChanged gives the scheduler the current version of a row that stays in the inbox.
+func (a *Attempt) reportChanged(row *store.InboxEntry) {
+	a.result.Changed = append(a.result.Changed, row)
 }
 
 // fetchEvents appends the entries of batch to events, and reads those that are not in memory. Events whose rows no
 // longer exist are added to the result as gone. It returns false if the read fails.
 func (a *Attempt) fetchEvents(batch []sched.Event, events []*store.InboxEntry) ([]*store.InboxEntry, bool) {
+	rows, err := a.readMissingRows(batch)
+	if err != nil {
+		a.holdAfterRequestError(err)
+		return nil, false
+	}
+	for _, e := range batch {
+		row := e.Entry
+		if row == nil {
+			row = a.findRow(rows, e)
+		}
+		if row == nil { // Another process may have handled the event, and changed the execution's other rows too.
+			a.result.Gone = append(a.result.Gone, e.Seq)
+			a.result.RowsMayBeStale = true
+			continue
+		}
+		events = append(events, row)
+	}
+	return events, true
+}
+
+// readMissingRows reads the rows of those events of batch that are not in memory.
+func (a *Attempt) readMissingRows(batch []sched.Event) ([]store.InboxEntry, error) {
 	var unread []int64
 	for _, e := range batch {
 		if e.Entry == nil {
 			unread = append(unread, e.Seq)
 		}
 	}
-	var rows []store.InboxEntry
-	if len(unread) > 0 {
-		var err error
-		if rows, err = a.Host.Inbox(store.InboxQuery{Seqs: unread, Limit: len(unread)}); err != nil {
-			a.holdAfterRequestError(err)
-			return nil, false
+	if len(unread) == 0 {
+		return nil, nil
+	}
+	return a.Host.Inbox(store.InboxQuery{Seqs: unread, Limit: len(unread)})
+}
+
+// findRow returns the row that holds the event e of the task's execution, or nil.
+func (a *Attempt) findRow(rows []store.InboxEntry, e sched.Event) *store.InboxEntry {
+	for i := range rows {
+		if row := &rows[i]; e.Is(row) && a.belongsToExecution(row) {
+			return row
 		}
 	}
-	for _, e := range batch {
-		for i := 0; e.Entry == nil && i < len(rows); i++ {
-			if e.Is(&rows[i]) && a.belongsToExecution(&rows[i]) {
-				e.Entry = &rows[i]
-			}
-		}
-		if e.Entry == nil { // another process may have handled the event
-			a.result.Gone, a.result.RowsMayBeStale = append(a.result.Gone, e.Seq), true
-		} else {
-			events = append(events, e.Entry)
-		}
-	}
-	return events, true
+	return nil
 }
 
 // belongsToExecution reports whether e is an event of the task's execution.
@@ -327,34 +387,58 @@ func (a *Attempt) belongsToExecution(e *store.InboxEntry) bool {
 // endBackoffs ends the backoffs of the execution's events, if one of the task's wake events asks for that. The change
 // is written to the events' rows, so that guests see it and it survives a restart. It returns false if a request fails.
 func (a *Attempt) endBackoffs() bool {
-	// The backoffs of the events up to upToSeq end. A wake event that reports discarded rows ends none, and leaves it
-	// at 0. One that follows a request to cancel ends those up to its CancelledUpTo. Any other ends all backoffs.
-	var upToSeq int64
-	for _, wake := range a.events {
-		if w := record.WakeIn(wake); len(w.Discarded) == 0 {
-			upToSeq = max(upToSeq, cmp.Or(w.CancelledUpTo, math.MaxInt64))
-		}
-	}
-	if upToSeq == 0 {
+	upToSeq := lastSeqToWake(a.events)
+	if endsNone := upToSeq == 0; endsNone {
 		return true
 	}
 	a.result.RowsMayBeStale = true
 	tried, ok := a.fetchEvents(a.Task.MaybeInBackoff, nil)
+	if !ok {
+		return false
+	}
 	for _, e := range tried {
+		now := a.Host.Now()
+		isInBackoff := !feed.RowOf(e).Due(now)
 		// A replay gives an event a new sequence number, so a replayed event may be covered although its number is
 		// higher.
-		if now := a.Host.Now(); !feed.RowOf(e).Due(now) && (e.Seq <= upToSeq || e.Replayed) {
-			e.RetryAt = now.Add(-time.Millisecond)
-			if e.Passed {
-				e.RetryAt = time.Time{} // a guest whose clock is behind could take a recent time for the future
-			}
+		isCovered := e.Seq <= upToSeq || e.Replayed
+		if isInBackoff && isCovered {
+			e.RetryAt = retryAtOnce(e, now)
 			if !a.updateRow(e) {
 				return false
 			}
 		}
-		a.result.Changed = append(a.result.Changed, e)
+		a.reportChanged(e)
 	}
-	return ok
+	return true
+}
+
+// lastSeqToWake returns the sequence number up to which the wake events end backoffs, or 0 if they end none.
+func lastSeqToWake(wakes []*store.InboxEntry) (upToSeq int64) {
+	for _, e := range wakes {
+		wake := record.WakeIn(e)
+		onlyReportsGoneRows := len(wake.Discarded) > 0
+		followsCancel := wake.CancelledUpTo != 0
+		switch {
+		case onlyReportsGoneRows:
+			continue
+		// The id's next run may have begun, so only the backoffs of the cancelled events end.
+		case followsCancel:
+			upToSeq = max(upToSeq, wake.CancelledUpTo)
+		default:
+			upToSeq = math.MaxInt64 // All backoffs end.
+		}
+	}
+	return upToSeq
+}
+
+// retryAtOnce returns a RetryAt with which e is due now.
+func retryAtOnce(e *store.InboxEntry, now time.Time) time.Time {
+	// Guests read a delegated row, and one whose clock is behind could take a recent time for the future.
+	if e.Passed {
+		return time.Time{}
+	}
+	return now.Add(-time.Millisecond)
 }
 
 // commit waits for the commit of events, and reports whether it succeeded. If the database refuses a commit of several
@@ -380,7 +464,11 @@ func (a *Attempt) commit(events []*store.InboxEntry) bool {
 
 // Refused reports whether err means that a commit can never be stored as it is, so that resending it would not help.
 func Refused(err error) bool {
-	if err == nil || errors.Is(err, store.ErrConflict) || errors.Is(err, store.ErrOutcomeUnknown) {
+	if err == nil {
+		return false
+	}
+	maySucceedLater := errors.Is(err, store.ErrConflict) || errors.Is(err, store.ErrOutcomeUnknown)
+	if maySucceedLater {
 		return false
 	}
 	return errors.Is(err, store.ErrInvalid) || errors.Is(err, store.ErrTooLarge) || failure.Refused(err)
@@ -389,8 +477,10 @@ func Refused(err error) bool {
 // holdAfterRequestError records that a database request failed or lost a conflict. That does not count as an attempt of
 // the event. The scheduler holds the mailbox for a while, and the next task reads the rows and the state again.
 func (a *Attempt) holdAfterRequestError(err error) {
-	a.result.RowsMayBeStale, a.result.Hold = true, sched.Conflict
-	if !errors.Is(err, store.ErrConflict) {
+	a.result.RowsMayBeStale = true
+	if errors.Is(err, store.ErrConflict) {
+		a.result.Hold = sched.Conflict
+	} else {
 		a.result.Hold = sched.DatabaseUnavailable
 		a.Host.Unreachable(err)
 	}
@@ -411,7 +501,8 @@ func (a *Attempt) handleDirectCall() {
 	if !a.Host.Begin() {
 		return
 	}
-	out := a.Executor.Handle(append(a.eventBuffer[:0], &a.Task.Direct.Entry))
+	events := append(a.eventBuffer[:0], &a.Task.Direct.Entry)
+	out := a.Executor.Handle(events)
 	a.Host.Returned()
 	if out.Handled == 0 || a.Host.Cancelled() {
 		return

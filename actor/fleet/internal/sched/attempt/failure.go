@@ -67,42 +67,63 @@ const (
 // backoff. The crash score is reset, because the process has survived the attempt.
 func (f Failure) NextRow(e store.InboxEntry, now time.Time, random float64) store.InboxEntry {
 	previousError, _ := inboxrow.SplitNote(e.Error)
-	e.Error, e.Crashes, e.RetryAt = inboxrow.Failure(f.Text), 0, time.Time{}
+	hasEarlierFailure := e.Attempts > 0 && previousError != ""
+	e.Error = inboxrow.Failure(f.Text)
+	e.Crashes = 0
+	e.RetryAt = time.Time{}
 	switch f.Kind {
 	case Unhandled:
 		e.Passed = true
 		// Keep the error of the last real attempt, and add this text to it only once.
-		if e.Attempts > 0 && previousError != "" {
-			e.Error = strings.TrimSuffix(previousError, "\n"+f.Text) + "\n" + f.Text
+		if hasEarlierFailure {
+			realError := strings.TrimSuffix(previousError, "\n"+f.Text)
+			e.Error = realError + "\n" + f.Text
 		}
 	case Snooze:
 		e.RetryAt = now.Add(f.Backoff)
 		// The error of the last real attempt is more useful to operators than the text of a snooze.
-		if e.Attempts > 0 && previousError != "" {
+		if hasEarlierFailure {
 			e.Error = previousError
 		}
-	case Unreadable: // one attempt is counted, so that operators see the event as failing
-		e.RetryAt, e.Attempts = now.Add(unreadableBackoff), max(1, e.Attempts)
+	case Unreadable:
+		e.RetryAt = now.Add(unreadableBackoff)
+		if e.Attempts < 1 {
+			e.Attempts = 1 // One attempt is counted, so that operators see the event as failing.
+		}
 	case Declined:
-		e.Parked, e.ExhaustedAfter, e.ExhaustedBy = true, 0, ""
+		e.Parked = true
+		e.ExhaustedAfter, e.ExhaustedBy = 0, "" // The event is parked as if it had never gone to its fallback.
 	default:
-		isLast, goesToFallback := f.IsLast(&e), f.goesToFallback(&e)
-		if e.ExhaustedAfter == 0 { // failures of the fallback must not overwrite the history of the original handler
-			e.MaxAttempts = f.MaxAttempts
-			e.EarlierErrors = earlierErrors(&e, previousError)
-		}
-		e.Attempts++
-		switch {
-		case goesToFallback:
-			e.ExhaustedAfter, e.ExhaustedBy = e.Attempts, f.Reason
-		case isLast:
-			e.Parked = true
-		default:
-			e.RetryAt = now.Add(f.backoffAfter(e.Attempts-e.ExhaustedAfter, random))
-		}
+		f.countAttempt(&e, previousError, now, random)
 	}
 	return e
 }
+
+// countAttempt adds a failed attempt to the row e. It then passes the event to its fallback, parks it, or sets its
+// backoff. previousError is the error text that the row had before this failure.
+func (f Failure) countAttempt(e *store.InboxEntry, previousError string, now time.Time, random float64) {
+	// Both questions must be asked before the attempt is counted.
+	isLast := f.IsLast(e)
+	goesToFallback := f.goesToFallback(e)
+	// Failures of the fallback must not overwrite the history of the original handler.
+	if isOriginalHandler := e.ExhaustedAfter == 0; isOriginalHandler {
+		e.MaxAttempts = f.MaxAttempts
+		e.EarlierErrors = earlierErrors(e, previousError)
+	}
+	e.Attempts++
+	switch {
+	case goesToFallback:
+		e.ExhaustedAfter, e.ExhaustedBy = e.Attempts, f.Reason
+	case isLast:
+		e.Parked = true
+	default:
+		e.RetryAt = now.Add(f.backoffAfter(attemptsOfCurrentHandler(e), random))
+	}
+}
+
+// attemptsOfCurrentHandler returns the number of attempts that e has had, or only those of its fallback handler once it
+// has gone there.
+func attemptsOfCurrentHandler(e *store.InboxEntry) int { return e.Attempts - e.ExhaustedAfter }
 
 // earlierErrors returns the new value of EarlierErrors for an event that has just failed. previousError is the error
 // text that its row had until now.
@@ -117,14 +138,17 @@ func earlierErrors(e *store.InboxEntry, previousError string) string {
 
 // IsLast reports whether this failure uses up the last attempt of e. The row e must not include the failure yet.
 func (f Failure) IsLast(e *store.InboxEntry) bool {
-	attempt := e.Attempts - e.ExhaustedAfter + 1
-	return f.Kind == Permanent || f.Kind == Retry && attempt >= f.MaxAttempts
+	thisAttempt := attemptsOfCurrentHandler(e) + 1
+	isOutOfRetries := f.Kind == Retry && thisAttempt >= f.MaxAttempts
+	return f.Kind == Permanent || isOutOfRetries
 }
 
 // goesToFallback reports whether this failure passes e to its fallback handler. The row e must not include the failure
 // yet.
 func (f Failure) goesToFallback(e *store.InboxEntry) bool {
-	return f.IsLast(e) && f.HasFallback && e.ExhaustedAfter == 0
+	// ExhaustedAfter is set when an event goes to its fallback, which happens only once.
+	hasUnusedFallback := f.HasFallback && e.ExhaustedAfter == 0
+	return hasUnusedFallback && f.IsLast(e)
 }
 
 // backoffAfter returns the wait after the given attempt. By default the wait doubles with each attempt, and jitter
@@ -137,10 +161,14 @@ func (f Failure) backoffAfter(attempt int, random float64) time.Duration {
 		}
 	}
 	wait := f.Backoff
-	for n := 1; n < attempt && wait > 0 && wait < maxBackoff; n++ {
+	for range attempt - 1 {
+		if canGrow := wait > 0 && wait < maxBackoff; !canGrow {
+			break
+		}
 		wait = min(2*wait, maxBackoff)
 	}
-	return wait - time.Duration(random*float64(min(wait, maxBackoff)/2))
+	maxJitter := min(wait, maxBackoff) / 2
+	return wait - time.Duration(random*float64(maxJitter))
 }
 
 // handleFailure stores err as a failure of the event e, unless the handler may not be at fault. That is the case if the
@@ -156,10 +184,13 @@ func (a *Attempt) handleFailure(e *store.InboxEntry, err error) {
 		a.holdAfterRequestError(err)
 		return
 	}
-	if remaining, _ := a.fetchEvents([]sched.Event{sched.Reread(e)}, nil); len(remaining) == 0 {
+	// If the event is gone or the read fails, fetchEvents returns no event and has recorded the reason in the result.
+	remaining, _ := a.fetchEvents([]sched.Event{sched.Reread(e)}, nil)
+	if len(remaining) == 0 {
 		return
 	}
-	switch isCurrent, err := a.Executor.IsStateCurrent(); {
+	isCurrent, err := a.Executor.IsStateCurrent()
+	switch {
 	case err != nil:
 		a.holdAfterRequestError(err)
 	case !isCurrent:
@@ -196,20 +227,21 @@ func (a *Attempt) storeFailure(e *store.InboxEntry, f Failure) {
 	}
 	// The event counts as delegated even if the write fails, because only the response may have been lost.
 	if f.Kind == Unhandled {
-		a.result.Sharing, a.result.Hold = sched.Shared, sched.Delegated
+		a.result.Sharing = sched.Shared
+		a.result.Hold = sched.Delegated
 	}
 	// This write replaces any marks in the row, so clearMarks must not write the row again.
 	a.markedRows = slices.DeleteFunc(a.markedRows, func(row *store.InboxEntry) bool { return row.Seq == e.Seq })
 	if err := a.persist(func() error { return a.Host.Defer(next) }); err != nil {
 		a.holdAfterRequestError(err)
 		next.RetryAt = a.Host.Now() // the event keeps its place, and the next task reads whether the write was applied
-		a.result.Changed = append(a.result.Changed, &next)
+		a.reportChanged(&next)
 		return
 	}
 	a.Host.Failed(&next, f)
 	if next.Parked {
 		a.result.Gone = append(a.result.Gone, e.Seq)
 	} else {
-		a.result.Changed = append(a.result.Changed, &next)
+		a.reportChanged(&next)
 	}
 }

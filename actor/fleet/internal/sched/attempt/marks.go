@@ -21,28 +21,36 @@ var ErrCrashed = errors.New("the process crashed or was killed each time the han
 // recordStart raises the crash score of the first event if its start must be recorded, and reports whether its handler
 // may run. If the score is already too high, it stores a permanent failure instead.
 func (a *Attempt) recordStart() bool {
+	if a.Task.Housekeeping { // Such a task runs none of the application's code.
+		return true
+	}
 	e := a.events[0]
-	switch {
-	case a.Task.Housekeeping: // runs none of the application's code
-	case e.Crashes >= sched.FailAtScore:
+	if e.Crashes >= sched.FailAtScore {
 		f := a.Executor.Classify(e, ErrCrashed)
 		f.Kind = Permanent
 		a.storeFailure(e, f)
 		return false
+	}
+	isSuspect := e.Crashes >= sched.IsolateAtScore
 	// The scheduler did not know this score. It gets the current row, so that it can isolate the event.
-	case e.Crashes >= sched.IsolateAtScore && !a.Task.Isolated:
-		a.result.Changed = append(a.result.Changed, e)
+	if isSuspect && !a.Task.Isolated {
+		a.reportChanged(e)
 		return false
+	}
 	// The start of a delegated event is always recorded, because no slot's lease expires when a guest dies.
-	case a.Task.RecordStart, e.Crashes > 0, e.Passed:
-		weight := 1
-		if e.Crashes >= sched.IsolateAtScore {
-			weight = sched.IsolatedCrashScore
-		}
-		if err := a.markRow(e, func(row *store.InboxEntry) { row.Crashes += weight }); err != nil {
-			a.holdAfterRequestError(err)
-			return false
-		}
+	isDelegated := e.Passed
+	hasCrashScore := e.Crashes > 0
+	mustRecord := a.Task.RecordStart || hasCrashScore || isDelegated
+	if !mustRecord {
+		return true
+	}
+	weight := 1
+	if isSuspect {
+		weight = sched.IsolatedCrashScore
+	}
+	if err := a.markRow(e, func(row *store.InboxEntry) { row.Crashes += weight }); err != nil {
+		a.holdAfterRequestError(err)
+		return false
 	}
 	return true
 }
@@ -56,25 +64,45 @@ func (a *Attempt) DoSideAction(action sched.Action) bool {
 	case sched.CancelIfEnded:
 		return a.Executor.CancelIfEnded() == nil
 	case sched.ResetCrashScore:
-		return a.markRow(a.events[0], func(row *store.InboxEntry) { row.Crashes = a.events[0].Crashes }) == nil
+		return a.resetCrashScore()
+	default: // sched.MarkRunning
+		return a.markRunning()
 	}
-	// The action is MarkRunning. The handler has been running for a while, so a crash from now on adds at most 1 to the
-	// score.
+}
+
+// resetCrashScore undoes recordStart, and reports whether the write succeeded.
+func (a *Attempt) resetCrashScore() bool {
+	e := a.events[0] // It still has the score from before the start, because markRow changes a copy.
+	err := a.markRow(e, func(row *store.InboxEntry) { row.Crashes = e.Crashes })
+	return err == nil
+}
+
+// markRunning writes the running note into the row of the event whose handler is running. It returns false if no
+// handler is running or the write fails.
+func (a *Attempt) markRunning() bool {
 	e, note := a.Executor.Running()
-	return e != nil && a.markRow(e, func(row *store.InboxEntry) {
-		row.Error, row.Crashes = inboxrow.WithNote(row.Error, note), min(row.Crashes, e.Crashes+1)
-	}) == nil
+	if e == nil {
+		return false
+	}
+	err := a.markRow(e, func(row *store.InboxEntry) {
+		row.Error = inboxrow.WithNote(row.Error, note)
+		// The handler has been running for a while, so a crash from now on adds at most 1 to the score that e had.
+		row.Crashes = min(row.Crashes, e.Crashes+1)
+	})
+	return err == nil
 }
 
 // markRow applies change to a copy of the row e, and stores the copy. Several changes to one row accumulate, and e
 // itself stays as it was read.
 func (a *Attempt) markRow(e *store.InboxEntry, change func(*store.InboxEntry)) error {
 	i := slices.IndexFunc(a.markedRows, func(row *store.InboxEntry) bool { return row.Seq == e.Seq })
-	if i < 0 {
-		i, a.markedRows = len(a.markedRows), append(a.markedRows, new(*e))
+	if isFirstMark := i < 0; isFirstMark {
+		i = len(a.markedRows)
+		a.markedRows = append(a.markedRows, new(*e))
 	}
-	change(a.markedRows[i])
-	return a.Host.Defer(*a.markedRows[i])
+	marked := a.markedRows[i]
+	change(marked)
+	return a.Host.Defer(*marked)
 }
 
 // clearMarks removes the running note from each marked row that is still in the inbox. It also resets the crash score
@@ -84,14 +112,17 @@ func (a *Attempt) clearMarks() {
 		if !a.staysInInbox(row.Seq) {
 			continue
 		}
-		row.Error, row.Crashes = inboxrow.WithNote(row.Error, ""), 0
-		// Before the handlers, only recordStart marks a row, and only the first event's. a.events[0] still has the
-		// score from before that mark, because markRow changes a copy.
-		if !a.hasCalledHandle {
+		const noNote = ""
+		row.Error = inboxrow.WithNote(row.Error, noNote)
+		if a.hasCalledHandle {
+			row.Crashes = 0
+		} else {
+			// Before the handlers, only recordStart marks a row, and only the first event's. a.events[0] still has the
+			// score from before that mark, because markRow changes a copy.
 			row.Crashes = a.events[0].Crashes
 		}
 		if a.updateRow(row) {
-			a.result.Changed = append(a.result.Changed, row)
+			a.reportChanged(row)
 		}
 	}
 }

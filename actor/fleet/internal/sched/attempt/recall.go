@@ -9,7 +9,7 @@ func (a *Attempt) recall() {
 		return
 	}
 	events, _ := a.fetchEvents(a.Task.Events, a.eventBuffer[:0])
-	if len(events) == 0 {
+	if len(events) == 0 { // The event is gone or the read has failed, and the result says which.
 		return
 	}
 	if !a.Host.Begin() {
@@ -18,8 +18,10 @@ func (a *Attempt) recall() {
 	}
 	defer a.Host.Returned()
 	e := events[0]
-	a.result.Changed = append(a.result.Changed, e)
-	if !e.Passed || e.Crashes > 0 {
+	a.reportChanged(e) // The result points to e, so it also shows the change below.
+	isDelegated := e.Passed
+	hasCrashScore := e.Crashes > 0
+	if !isDelegated || hasCrashScore {
 		return
 	}
 	if err := a.Host.Recall(*e); err != nil {

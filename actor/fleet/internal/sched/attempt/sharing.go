@@ -55,7 +55,8 @@ func (a *Attempt) lockIfShared() bool {
 func (a *Attempt) lockIfGivingUp() bool {
 	asksToGiveUp := func(e *store.InboxEntry) bool {
 		wake := record.WakeIn(e)
-		return wake.GivenUp > 0 || wake.Hung
+		namesHungEvent := wake.GivenUp > 0
+		return namesHungEvent || wake.Hung
 	}
 	if !a.Task.NeedsLock || !slices.ContainsFunc(a.events, asksToGiveUp) {
 		return true
@@ -67,12 +68,14 @@ func (a *Attempt) lockIfGivingUp() bool {
 // to try again later.
 func (a *Attempt) tryLock() bool {
 	var err error
-	if a.holdsLock, err = a.Host.Lock(); err != nil {
+	a.holdsLock, err = a.Host.Lock()
+	if err != nil {
 		a.holdAfterRequestError(err)
 		return false
 	}
 	if !a.holdsLock {
-		a.result.Hold, a.result.Sharing = sched.Locked, sched.Shared
+		a.result.Hold = sched.Locked
+		a.result.Sharing = sched.Shared
 	}
 	return a.holdsLock
 }
@@ -84,10 +87,30 @@ func (a *Attempt) lockAndReload(events []sched.Event) bool {
 		return false
 	}
 	a.result.RowsMayBeStale = true // everything that was read without the lock may be outdated
-	rows, err := feed.ReadTimed(a.Host.Inbox, []string{a.Task.Execution}, inboxrow.DelegatedAt, delegatedPageSize)
+	rows, err := a.readUrgentAndDelegated()
 	if err != nil {
 		a.holdAfterRequestError(err)
 		return false
+	}
+	if !a.loadEventsAndState(withEntriesFrom(rows, events)) {
+		return false
+	}
+	// A guest does not see the execution's whole mailbox. It runs its event only if no urgent row, such as a request to
+	// cancel, and no other delegated row precedes it.
+	isFirstRow := len(rows) > 0 && rows[0].Seq == a.events[0].Seq
+	if a.Task.Guest && !isFirstRow {
+		a.result.Hold = sched.Locked
+		return false
+	}
+	return true
+}
+
+// readUrgentAndDelegated returns the execution's urgent and delegated rows in handling order, without wake events. It
+// also records the delegated ones in a.delegatedSeqs, for releaseLock.
+func (a *Attempt) readUrgentAndDelegated() ([]store.InboxEntry, error) {
+	rows, err := feed.ReadTimed(a.Host.Inbox, []string{a.Task.Execution}, inboxrow.DelegatedAt, delegatedPageSize)
+	if err != nil {
+		return nil, err
 	}
 	rows = slices.DeleteFunc(rows, func(e store.InboxEntry) bool {
 		return !a.belongsToExecution(&e) || feed.RowOf(&e).Class == inboxrow.Wake
@@ -99,7 +122,12 @@ func (a *Attempt) lockAndReload(events []sched.Event) bool {
 	}
 	a.hasListedDelegated = true
 	inboxrow.Sort(rows, a.Host.Now(), feed.RowOf)
-	// Replace the events' entries with the rows that were just read. loadEventsAndState reads the remaining ones.
+	return rows, nil
+}
+
+// withEntriesFrom returns a copy of events in which each entry is replaced by the event's row in rows. An event that is
+// not in rows gets no entry, so that its row is read again.
+func withEntriesFrom(rows []store.InboxEntry, events []sched.Event) []sched.Event {
 	batch := slices.Clone(events)
 	for i := range batch {
 		batch[i].Entry = nil
@@ -107,16 +135,7 @@ func (a *Attempt) lockAndReload(events []sched.Event) bool {
 			batch[i].Entry = &rows[at]
 		}
 	}
-	if !a.loadEventsAndState(batch) {
-		return false
-	}
-	// A guest does not see the execution's whole mailbox. It runs its event only if no urgent row, such as a request to
-	// cancel, and no other delegated row precedes it.
-	if a.Task.Guest && (len(rows) == 0 || rows[0].Seq != a.events[0].Seq) {
-		a.result.Hold = sched.Locked
-		return false
-	}
-	return true
+	return batch
 }
 
 // handOver lets the running handler continue after the process has given up its slot. It takes the execution's lock,
@@ -124,18 +143,21 @@ func (a *Attempt) lockAndReload(events []sched.Event) bool {
 // therefore waits for the lock. handOver reports whether both steps succeeded.
 func (a *Attempt) handOver() bool {
 	if !a.holdsLock {
-		if a.holdsLock, _ = a.Host.Lock(); !a.holdsLock {
+		// An error is treated like a lock that is taken: the scheduler requests the handover again.
+		a.holdsLock, _ = a.Host.Lock()
+		if !a.holdsLock {
 			return false
 		}
 	}
 	a.isHandedOver = true
-	return a.markRow(a.events[0], func(row *store.InboxEntry) { row.Passed = true }) == nil
+	delegate := func(row *store.InboxEntry) { row.Passed = true }
+	return a.markRow(a.events[0], delegate) == nil
 }
 
 // offer delegates the task's event without handling it, so that a process with a free worker can steal it.
 func (a *Attempt) offer() {
 	events, _ := a.fetchEvents(a.Task.Events, a.eventBuffer[:0])
-	if len(events) == 0 {
+	if len(events) == 0 { // The event is gone or the read has failed, and the result says which.
 		return
 	}
 	if !a.Host.Begin() {
@@ -149,7 +171,8 @@ func (a *Attempt) offer() {
 	}
 	a.Host.Returned()
 	// The event counts as delegated even if the write failed, because only the response may have been lost.
-	a.result.Sharing, a.result.Changed = sched.Shared, append(a.result.Changed, &offered)
+	a.result.Sharing = sched.Shared
+	a.reportChanged(&offered)
 }
 
 // releaseLock releases the execution's lock if the attempt holds it, and records in the result whether the next task
@@ -160,15 +183,22 @@ func (a *Attempt) releaseLock() {
 		return
 	}
 	a.Host.Unlock()
-	if a.result.Sharing == sched.SharingUnknown && a.hasListedDelegated && !slices.ContainsFunc(a.delegatedSeqs, a.staysInInbox) {
+	// If Sharing is set already, this attempt has delegated or declined an event.
+	if a.result.Sharing == sched.SharingUnknown && a.allDelegatedAreGone() {
 		a.result.Sharing = sched.Exclusive
 	} else {
 		a.result.Sharing = sched.Shared
 	}
 	ownedByOther := a.Task.Guest || a.isHandedOver
-	if ownedByOther && a.hasCalledHandle && len(a.result.Gone) > 0 {
+	hasRemovedEvents := a.hasCalledHandle && len(a.result.Gone) > 0
+	if ownedByOther && hasRemovedEvents {
 		a.Host.TellOwner(a.result.Gone)
 	}
+}
+
+// allDelegatedAreGone reports whether the events that were delegated when the lock was taken are known to be gone.
+func (a *Attempt) allDelegatedAreGone() bool {
+	return a.hasListedDelegated && !slices.ContainsFunc(a.delegatedSeqs, a.staysInInbox)
 }
 
 // staysInInbox reports whether the event seq is still waiting in the inbox after this attempt, as far as the attempt

@@ -119,7 +119,7 @@ func (ex *Executor) beginBatch(events []*store.InboxEntry) {
 	ex.batch.commit.Takes = ex.batch.takesBuffer[:0]
 	ex.batch.commit.Replies = ex.batch.repliesBuffer[:0]
 	if ex.def.Trace {
-		ex.batch.tracer = &tracer{payloads: ex.def.Payloads}
+		ex.batch.tracer = &tracer{withPayloads: ex.def.Payloads}
 	}
 }
 
@@ -171,7 +171,7 @@ func (ex *Executor) finishBatch(first *store.InboxEntry, out *attempt.Outcome) {
 	ex.task.Scheduled.CommitBytes = contents.Bytes
 	ex.task.Scheduled.StateBytes = max(sched.StateSize(ex.Stored), contents.LoadedBytes)
 	out.Handled = len(ex.batch.events)
-	out.Ending = ex.endingAfter(first, *out)
+	out.Ending = ex.endingAfterBatch(first, *out)
 }
 
 // hasRoomFor reports whether e may join the batch. bytes is the size of the events in the batch, and began is when

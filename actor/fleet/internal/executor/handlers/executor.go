@@ -112,9 +112,9 @@ func (ex *Executor) load() (*store.Execution, error) {
 	return ex.prepareLoaded(ex.store.Load(ex.ctx, ex.id).Await(ex.ctx))
 }
 
-// detachNames replaces x's ids with equal strings that do not point into the loaded document. The ids are copied into
+// detachIDs replaces x's ids with equal strings that do not point into the loaded document. The ids are copied into
 // the events that the execution sends, so each pending timer would otherwise keep a whole state in memory.
-func (ex *Executor) detachNames(x *store.Execution) {
+func (ex *Executor) detachIDs(x *store.Execution) {
 	x.ID, x.ParentID = ex.id, strings.Clone(x.ParentID)
 	// The strings are equal, but the assignment replaces the one that points into the document.
 	if x.DefinitionID == ex.def.Name {
@@ -126,7 +126,7 @@ func (ex *Executor) detachNames(x *store.Execution) {
 // one. An unreadable one is cancelled if that was requested and no cleanup handler needs its state.
 func (ex *Executor) prepareLoaded(x *store.Execution, err error) (*store.Execution, error) {
 	if err == nil {
-		ex.detachNames(x)
+		ex.detachIDs(x)
 	}
 	switch {
 	case errors.Is(err, store.ErrNotFound):

@@ -29,9 +29,9 @@ func (d *Definition) mayRunCode(v lifecycle.Verdict, x *store.Execution) bool {
 	return true
 }
 
-// endingAfter tells the scheduler whether the execution is cleaning up or has been cancelled, now that the batch is
+// endingAfterBatch tells the scheduler whether the execution is cleaning up or has been cancelled, now that the batch is
 // handled. first is the task's first event.
-func (ex *Executor) endingAfter(first *store.InboxEntry, out attempt.Outcome) sched.Ending {
+func (ex *Executor) endingAfterBatch(first *store.InboxEntry, out attempt.Outcome) sched.Ending {
 	task, status := ex.task.Scheduled, ex.batch.commit.Execution.Status
 	isCancelRequest := first.Event.Kind == record.CancelKind
 	switch {

@@ -48,7 +48,7 @@ func (ex *Executor) recordJobAttempt(e *store.InboxEntry, began time.Time, took 
 	}
 	ex.batch.jobAttempt = record.Attempt{Began: began, Took: took, Process: lease.WorkerName()}
 	if err != nil {
-		ex.def.failedAttempts.put(e.Seq, e.Attempts+1, ex.batch.jobAttempt)
+		ex.def.failedAttempts.remember(e.Seq, e.Attempts+1, ex.batch.jobAttempt)
 	}
 	// Only this task needs the stack from memory. A later task finds it in the event's row.
 	if panicked, ok := errors.AsType[*actor.PanicError](err); ok {
@@ -79,8 +79,8 @@ type numberedAttempt struct {
 // attemptsPerGeneration is the capacity of each map in failedAttempts. At least this many attempts are remembered.
 const attemptsPerGeneration = 2048
 
-// put remembers a as the attempt with the given number of the job whose start event is seq.
-func (f *failedAttempts) put(seq int64, number int, a record.Attempt) {
+// remember stores a as the attempt with the given number of the job whose start event is seq.
+func (f *failedAttempts) remember(seq int64, number int, a record.Attempt) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.recent == nil || len(f.recent) >= attemptsPerGeneration {

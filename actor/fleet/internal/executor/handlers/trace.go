@@ -26,10 +26,10 @@ const (
 // tracer collects the timeline entry for one batch. Without WithTrace the tracer is nil, and the methods that the
 // executor calls do nothing.
 type tracer struct {
-	payloads bool             // whether the events' data is recorded
-	current  timeline.Event   // the event that is being handled
-	handled  []timeline.Event // the events that the commit removes
-	bytes    int              // the approximate size of the recorded data, errors and effects
+	withPayloads bool             // whether the events' data is recorded
+	current      timeline.Event   // the event that is being handled
+	handled      []timeline.Event // the events that the commit removes
+	bytes        int              // the approximate size of the recorded data, errors and effects
 }
 
 // isFull reports whether the entry is so large that the batch should end. That keeps entries small without omitting
@@ -39,7 +39,7 @@ func (tr *tracer) isFull() bool { return tr != nil && tr.bytes > 32<<10 }
 // beginEvent starts to record e. The event counts as skipped until a step or a rejection is recorded for it.
 func (tr *tracer) beginEvent(e *store.InboxEntry) {
 	if tr != nil {
-		tr.current = tracedEvent(e, tr.payloads)
+		tr.current = tracedEvent(e, tr.withPayloads)
 		tr.current.Began, tr.current.Skipped = time.Now(), true
 	}
 }

@@ -94,7 +94,7 @@ func (ex *executor[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 func (ex *executor[M]) deliveryTimeout(n int) time.Duration {
 	const year = 365 * 24 * time.Hour // keeps a huge timeout from overflowing the product
 	perCall := ex.publisher.policy.Timeout
-	return max(perCall, slowCall+time.Duration(n+2)*min(perCall, year))
+	return max(perCall, slowCallAfter+time.Duration(n+2)*min(perCall, year))
 }
 
 // Persist implements [attempt.Persister].

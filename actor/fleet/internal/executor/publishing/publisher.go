@@ -27,10 +27,10 @@ type publisher[M message] struct {
 	target  string
 	policy  attempt.Policy
 
-	mu       sync.Mutex
-	lastCall int              // the number of the latest batched call
-	busy     bool             // that call is running, and has not yet taken slowCall
-	waiting  []*submission[M] // the submissions for the next call
+	mu             sync.Mutex
+	lastCallNumber int              // the number of the latest batched call
+	isBusy         bool             // that call is running, and has not yet taken slowCallAfter
+	waiting        []*submission[M] // the submissions for the next call
 }
 
 // submission holds the messages of one execution that wait for a batched call, and afterwards their outcome.
@@ -39,8 +39,8 @@ type submission[M message] struct {
 	sent           int           // how many of the messages were delivered
 	err            error         // the error of the batched call, unless all messages were delivered
 	wasOnlyMessage bool          // the call had a single message, so err is that message's own
-	done           bool          // the call has ended, and the fields above are set
-	wake           chan struct{} // signals that done is set, or that this task may make the next call
+	isDone         bool          // the call has ended, and the fields above are set
+	wake           chan struct{} // signals that isDone is set, or that this task may make the next call
 }
 
 // deliver delivers the messages of one execution in order. It returns how many were delivered, and the error of the
@@ -80,17 +80,17 @@ func (pub *publisher[M]) deliverShared(ctx context.Context, messages []M) *submi
 	pub.mu.Lock()
 	defer pub.mu.Unlock()
 	pub.waiting = append(pub.waiting, s)
-	for !s.done {
-		if pub.busy {
+	for !s.isDone {
+		if pub.isBusy {
 			pub.mu.Unlock()
 			<-s.wake
 			pub.mu.Lock()
 			continue
 		}
 		batch := pub.waiting
-		pub.lastCall++
-		call := pub.lastCall
-		pub.waiting, pub.busy = nil, true
+		pub.lastCallNumber++
+		call := pub.lastCallNumber
+		pub.waiting, pub.isBusy = nil, true
 		pub.mu.Unlock()
 		pub.publishBatch(ctx, batch, call) // This locks pub.mu again.
 	}
@@ -103,7 +103,7 @@ func (pub *publisher[M]) deliverShared(ctx context.Context, messages []M) *submi
 // The caller must not hold pub.mu, but holds it afterwards. That is also so if the publish function calls
 // runtime.Goexit, because the caller's deferred Unlock then runs.
 func (pub *publisher[M]) publishBatch(ctx context.Context, batch []*submission[M], call int) {
-	slow := time.AfterFunc(slowCall, func() {
+	slow := time.AfterFunc(slowCallAfter, func() {
 		pub.mu.Lock()
 		defer pub.mu.Unlock()
 		pub.allowNextCall(call)
@@ -119,7 +119,7 @@ func (pub *publisher[M]) publishBatch(ctx context.Context, batch []*submission[M
 		pub.allowNextCall(call)
 		n, err := countDelivered(len(all), err)
 		for _, s := range batch {
-			s.done, s.sent, s.wasOnlyMessage = true, min(n, len(s.messages)), len(all) == 1
+			s.isDone, s.sent, s.wasOnlyMessage = true, min(n, len(s.messages)), len(all) == 1
 			n -= s.sent
 			if s.sent < len(s.messages) {
 				s.err = err
@@ -152,16 +152,16 @@ func countDelivered(total int, err error) (int, error) {
 	return part.N, err
 }
 
-// slowCall is how long a call may run before the next one starts alongside it.
-const slowCall = time.Second
+// slowCallAfter is how long a call may run before the next one starts alongside it.
+const slowCallAfter = time.Second
 
 // allowNextCall lets the first waiting task make the next batched call. It is called when the call with the given
 // number becomes slow, and when it ends. Only the first of the two has an effect. The caller holds pub.mu.
 func (pub *publisher[M]) allowNextCall(call int) {
-	if pub.lastCall != call || !pub.busy {
+	if pub.lastCallNumber != call || !pub.isBusy {
 		return
 	}
-	pub.busy = false
+	pub.isBusy = false
 	if len(pub.waiting) > 0 {
 		bell.Ring(pub.waiting[0].wake)
 	}

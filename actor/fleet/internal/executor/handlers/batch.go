@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
@@ -52,6 +53,12 @@ func (b *batch) hasTaken(seq int64) bool {
 	return slices.ContainsFunc(b.events, func(e *store.InboxEntry) bool { return e.Seq == seq })
 }
 
+// hasStartedExecution reports whether a step in the batch has started the execution. Any step does that, unless it
+// leaves the execution a placeholder, which is stored without having handled its first event.
+func (b *batch) hasStartedExecution() bool {
+	return b.needsCommit && !record.IsPlaceholder(b.commit.Execution)
+}
+
 // maxBatchDelay is how long a batch may keep accepting events. It limits how long the result of one handler waits for
 // later handlers to share its commit.
 const maxBatchDelay = 100 * time.Millisecond
@@ -69,31 +76,34 @@ func (ex *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 	if err := ex.prefetchChildren(events); fault.IsUnreachable(err) {
 		return attempt.Outcome{Err: err}
 	}
-	began, bytes, hasStarted := time.Now(), 0, record.HasStarted(ex.Stored)
+	began := time.Now()
+	bytes := 0
+	startedBeforeBatch := record.HasStarted(ex.Stored)
 	for i, e := range events {
-		if i > 0 && !ex.hasRoomFor(e, bytes, began) {
+		isBatchEmpty := i == 0
+		if !isBatchEmpty && !ex.hasRoomFor(e, bytes, began) {
 			break // The remaining events wait for the next commit.
 		}
 		bytes += len(e.Event.Data.Raw())
 		if restarted := ex.prepareExecutionFor(e); restarted {
-			hasStarted = false
+			startedBeforeBatch = false
 		}
 		x := ex.batch.commit.Execution
 		ex.batch.tracer.beginEvent(e)
 		ex.batch.jobAttempt = record.Attempt{}
-		// A step in this batch has started the execution, unless it has left it a placeholder.
-		ex.batch.isFirstEvent = !hasStarted && (!ex.batch.needsCommit || record.IsPlaceholder(x))
+		ex.batch.isFirstEvent = !startedBeforeBatch && !ex.batch.hasStartedExecution()
 		verdict := ex.def.Decide(x, ex.batch.isFirstEvent, ex.batch.commit.Stops, e)
 
 		// A direct call may only run the handler of a started execution. Otherwise it goes through the inbox.
-		if ex.task.Scheduled.Direct != nil && (verdict != lifecycle.Handle || ex.batch.isFirstEvent) {
+		allowsDirectCall := verdict == lifecycle.Handle && !ex.batch.isFirstEvent
+		if ex.isDirectCall() && !allowsDirectCall {
 			break
 		}
 		// A housekeeping task has no worker, so it stops before the application's code.
 		if ex.task.Scheduled.Housekeeping && ex.def.mayRunCode(verdict, x) {
 			// Only a task that has handled nothing reports the need. Otherwise the event is tried again in the next
 			// task.
-			out.NeedsWorker = i == 0
+			out.NeedsWorker = isBatchEmpty
 			break
 		}
 		out.Err = ex.handleEvent(e, verdict)
@@ -159,7 +169,8 @@ func (ex *Executor) finishBatch(first *store.InboxEntry, out *attempt.Outcome) {
 	if ex.def.Reuse {
 		ex.markReusable()
 		// After a cancellation, the scheduler needs to know which of the waiting events are withdrawn.
-		if kind := first.Event.Kind; kind == record.CancelKind || kind == record.WakeKind {
+		mayFollowCancellation := first.Event.Kind == record.CancelKind || first.Event.Kind == record.WakeKind
+		if mayFollowCancellation {
 			out.Withdrawn = record.WithdrawnUpTo.Of(ex.batch.commit.Execution)
 			out.WithdrawnAt = record.WithdrawnAt(ex.batch.commit.Execution)
 		}
@@ -183,11 +194,15 @@ func (ex *Executor) hasRoomFor(e *store.InboxEntry, bytes int, began time.Time) 
 	hasUnstoredEnd := b.needsCommit && b.commit.Execution.Status.Finished()
 	// Another job would move the finished one to the id's history, and a commit can move only one job there.
 	mayHaveEarlierJob := b.needsCommit && ex.def.Job
-	if isFull || hasUnstoredEnd || mayHaveEarlierJob || time.Since(began) > maxBatchDelay {
+	if isFull || hasUnstoredEnd || mayHaveEarlierJob {
+		return false
+	}
+	if time.Since(began) > maxBatchDelay {
 		return false
 	}
 	h := ex.def.handlerForKind(e.Event.Kind)
-	return (h == nil || h.isQuick()) && ex.host.MayStart()
+	mayDelayBatch := h != nil && !h.isQuick()
+	return !mayDelayBatch && ex.host.MayStart()
 }
 
 // PendingCommit returns the commit that the batch has built so far.
@@ -237,7 +252,8 @@ func (ex *Executor) AddStep(s *effects.Step) error {
 	if s.Err != nil {
 		return s.Err
 	}
-	ex.batch.needsCommit, ex.batch.hasSQL = true, s.HasSQL
+	ex.batch.needsCommit = true
+	ex.batch.hasSQL = s.HasSQL
 	ex.batch.tracer.recordEffects(&s.Commit)
 	ex.batch.family.Apply(s.Changed)
 	ex.batch.commit.Join(&s.Commit)
@@ -250,39 +266,49 @@ func (ex *Executor) AddStep(s *effects.Step) error {
 // It returns the error that replaces err. A rejection by the handler becomes a reply, so it does not count as a
 // failure.
 func (ex *Executor) ensureReply(e *store.InboxEntry, verdict lifecycle.Verdict, earlierReplies int, err error) error {
+	// From now on, an execution that this process cancels may have waiting callers: see cancelExecution.
 	ex.process.Answers.Store(true)
-	rejected := ex.process.Rejected(err)
+	rejection := ex.process.Rejected(err)
 	hasStep := verdict == lifecycle.Handle || verdict == lifecycle.Collect
 	staysInInbox := err != nil || verdict == lifecycle.Wait
 	hasReply := len(ex.batch.commit.Replies) > earlierReplies
 	runWillReply := hasStep && ex.def.Workflow // A run replies by itself, at the latest when it ends.
 
-	var r store.Reply
+	var reply store.Reply
 	switch {
-	case rejected != nil:
-		ex.batch.tracer.recordRejection(rejected)
-		r, err = replies.Rejection(&e.Event, rejected.Storable(), err)
-		// The handler may have rejected the call because it saw an outdated, cached state. A commit detects that.
-		mayBeOutdated := isCacheable(ex.Stored) && record.HasStarted(ex.Stored)
-		ex.batch.needsCommit = ex.batch.needsCommit || mayBeOutdated
-		if err == nil && record.IsHaltedBy(ex.batch.commit.Execution, e) {
-			ex.endHalt()
-		}
+	case rejection != nil:
+		reply, err = ex.rejectCall(e, rejection, err)
 	case staysInInbox, hasReply, runWillReply:
 		return err
 	case hasStep && lifecycle.IsExhausted(e): // OnFailure has handled the call, so the caller gets the original error.
-		r, err = replies.CallFailed.Encode(&e.Event, errortext.Storable(e.ExhaustedBy, errortext.MaxText))
+		reply, err = replies.CallFailed.Encode(&e.Event, errortext.Storable(e.ExhaustedBy, errortext.MaxText))
 	case hasStep:
-		r = replies.CallHandled.To(&e.Event)
+		reply = replies.CallHandled.To(&e.Event)
 	case record.IsWithdrawn(ex.batch.commit.Execution, e):
-		r = replies.CallDiscarded.To(&e.Event)
+		reply = replies.CallDiscarded.To(&e.Event)
 	default:
-		r = replies.CallStrayed.To(&e.Event)
+		reply = replies.CallStrayed.To(&e.Event)
 	}
 	if err == nil {
-		ex.batch.commit.Replies = append(ex.batch.commit.Replies, r)
+		ex.batch.commit.Replies = append(ex.batch.commit.Replies, reply)
 	}
 	return err
+}
+
+// rejectCall prepares the batch for removing the call e without a step, and returns the reply to e. The handler has
+// returned handlerErr, which contains the rejection r.
+func (ex *Executor) rejectCall(e *store.InboxEntry, r *process.Rejection, handlerErr error) (store.Reply, error) {
+	ex.batch.tracer.recordRejection(r)
+	reply, err := replies.Rejection(&e.Event, r.Storable(), handlerErr)
+	// The handler may have rejected the call because it saw an outdated, cached state. A commit detects that.
+	mayBeOutdated := isCacheable(ex.Stored) && record.HasStarted(ex.Stored)
+	if mayBeOutdated {
+		ex.batch.needsCommit = true
+	}
+	if err == nil && record.IsHaltedBy(ex.batch.commit.Execution, e) {
+		ex.endHalt()
+	}
+	return reply, err
 }
 
 // endHalt resumes a halted execution. It is needed when the event that caused the halt is removed without a step,
@@ -291,5 +317,6 @@ func (ex *Executor) endHalt() {
 	x := ex.batch.commit.Execution.Clone()
 	record.KeepUnstarted(x)
 	record.GoOn(x)
-	ex.batch.commit.Execution, ex.batch.needsCommit = x, true
+	ex.batch.commit.Execution = x
+	ex.batch.needsCommit = true
 }

@@ -18,6 +18,9 @@ import (
 // Workflow runs are cancelled here too. The cleanup of a run is a turn: Executor.PerformStep calls Invoke of package
 // runs, which leads to machine.cancel of package flow.
 
+// noErrorText is the error text of an execution that ends without having failed.
+const noErrorText = ""
+
 // handleCancelRequest finds out whom a request with the verdict [lifecycle.Cancel] is meant for, and cancels that
 // execution, child or job.
 func (ex *Executor) handleCancelRequest(request *store.InboxEntry) error {
@@ -29,12 +32,12 @@ func (ex *Executor) handleCancelRequest(request *store.InboxEntry) error {
 		First:        ex.batch.isFirstEvent,
 		HasOnFailure: ex.def.OnFailure != nil,
 	}
-	decision, lack := ex.def.DecideCancel(c)
-	for lack != lifecycle.Decided {
-		if err := ex.readForCancel(c, lack); err != nil {
+	decision, missingFact := ex.def.DecideCancel(c)
+	for missingFact != lifecycle.Decided {
+		if err := ex.readForCancel(c, missingFact); err != nil {
 			return fault.Unreachable(err)
 		}
-		decision, lack = ex.def.DecideCancel(c)
+		decision, missingFact = ex.def.DecideCancel(c)
 	}
 	switch decision {
 	case lifecycle.CancelNothing:
@@ -58,28 +61,25 @@ func (ex *Executor) handleCancelRequest(request *store.InboxEntry) error {
 // [lifecycle.Rules.AfterCleanup] then decides what else the step must do: end the execution, withdraw earlier events,
 // or end their backoff.
 func (ex *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) error {
-	// A request to cancel is not the end of a child, so isChildEnd is false.
-	if err := ex.PerformStep(s, c.Request, c.First, false); err != nil {
+	const isChildEnd = false
+	if err := ex.PerformStep(s, c.Request, c.First, isChildEnd); err != nil {
 		return err
 	}
 	c.MayHaveCallers = ex.process.Answers.Load()
-	ending, lack := ex.def.AfterCleanup(c, time.Now())
-	for lack != lifecycle.Decided {
-		if err := ex.readForCancel(c, lack); err != nil {
+	ending, missingFact := ex.def.AfterCleanup(c, time.Now())
+	for missingFact != lifecycle.Decided {
+		if err := ex.readForCancel(c, missingFact); err != nil {
 			return fault.Unreachable(err)
 		}
-		ending, lack = ex.def.AfterCleanup(c, time.Now())
+		ending, missingFact = ex.def.AfterCleanup(c, time.Now())
 	}
 	if ending.Repeat {
 		// The request has overtaken the execution's first event, which must not run after the last cleanup. So this
-		// step is discarded, and a new request is queued behind the waiting events. The second cleanup then has another
-		// Step.Key, and is not mistaken for a retry of the first. The old event's id serves as the Once key, so that a
-		// retry does not send the new request twice.
-		_, err := ex.process.Send(ex.ctx, time.Time{}, c.Request.Event.ID, ex.def.Name, ex.id, record.CancelKind, nil).Await(ex.ctx)
-		return fault.Unreachable(err)
+		// step is discarded, and the cleanup is repeated after the waiting events.
+		return ex.resendCancelRequest(c.Request)
 	}
 	if ending.End {
-		s.End(store.StatusCancelled, record.Cancelled, "")
+		s.End(store.StatusCancelled, record.Cancelled, noErrorText)
 		// Count all children as already asked to end, so that Ended does not cancel those that the cleanup has
 		// spawned.
 		record.CancelledUpTo.Set(c.Execution, s.Spawned())
@@ -104,11 +104,20 @@ func (ex *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) 
 	return ex.AddStep(s)
 }
 
+// resendCancelRequest queues a new request to cancel behind the waiting events. Because it is a new event, its cleanup
+// has another Step.Key, and is not mistaken for a retry of the old request's cleanup.
+func (ex *Executor) resendCancelRequest(request *store.InboxEntry) error {
+	onceKey := request.Event.ID // With this key, a retry does not send the new request twice.
+	_, err := ex.process.Send(ex.ctx, dueAtOnce, onceKey, ex.def.Name, ex.id, record.CancelKind, nil).Await(ex.ctx)
+	return fault.Unreachable(err)
+}
+
 // cancelChildJob cancels a child job whose id was chosen by its parent. Other jobs may wait at the same id, so only the
 // child's own start event is removed.
 func (ex *Executor) cancelChildJob(s *effects.Step, c *lifecycle.Cancellation) error {
-	// The request is handled as the child's first event (isFirstEvent is true), and is not the end of a child.
-	if err := ex.PerformStep(s, c.Request, true, false); err != nil {
+	// The request is handled as the child's first event.
+	const isFirstEvent, isChildEnd = true, false
+	if err := ex.PerformStep(s, c.Request, isFirstEvent, isChildEnd); err != nil {
 		return err
 	}
 	// c.Start is the child's start event, if that still waits in the inbox. The job's record takes its input from that
@@ -127,11 +136,11 @@ func (ex *Executor) withdrawEarlierEvents(s *effects.Step, c *lifecycle.Cancella
 	s.Check(fault.Unreachable(err))
 }
 
-// readForCancel reads the fact that lack names, and stores it in c. Reading the creator or the parent also sets the
-// parent of c.Execution, because the parent must be told of the end even if the child's start is never handled.
-func (ex *Executor) readForCancel(c *lifecycle.Cancellation, lack lifecycle.Lack) error {
+// readForCancel reads the missing fact, and stores it in c. Reading the creator or the parent also sets the parent of
+// c.Execution, because the parent must be told of the end even if the child's start is never handled.
+func (ex *Executor) readForCancel(c *lifecycle.Cancellation, missingFact lifecycle.Lack) error {
 	x := c.Execution
-	switch lack {
+	switch missingFact {
 	case lifecycle.LacksCreator:
 		creator, err := ex.findCreator(c)
 		record.Adopt(x, creator)
@@ -155,7 +164,7 @@ func (ex *Executor) readForCancel(c *lifecycle.Cancellation, lack lifecycle.Lack
 		c.ParkedCreator = lifecycle.Known(parked)
 		return err
 	}
-	return lack.Unexpected()
+	return missingFact.Unexpected()
 }
 
 // findCreator returns a waiting event that would create the execution and that the request cancels, or nil. It first
@@ -166,15 +175,18 @@ func (ex *Executor) findCreator(c *lifecycle.Cancellation) (*store.InboxEntry, e
 		return nil, err
 	}
 	isCreator := func(e *store.InboxEntry) bool { return ex.def.IsCoveredCreator(c, snapshot, e) }
-	if seq := record.NamedFirst(&c.Request.Event); seq > 0 {
-		// The last argument selects the events that are not parked.
-		named, err := ex.process.Entries(ex.ctx, []int64{seq}, false)
+	namedSeq := record.NamedFirst(&c.Request.Event)
+	if namesEvent := namedSeq > 0; namesEvent {
+		found, err := ex.readUnparked([]int64{namedSeq})
 		if err != nil {
 			return nil, err
 		}
-		isOurs := len(named) == 1 && named[0].ExecutionID == ex.id && named[0].DefinitionID == ex.def.Name
-		if isOurs && isCreator(&named[0]) {
-			return &named[0], nil
+		if len(found) == 1 {
+			named := &found[0]
+			isForThisExecution := named.ExecutionID == ex.id && named.DefinitionID == ex.def.Name
+			if isForThisExecution && isCreator(named) {
+				return named, nil
+			}
 		}
 	}
 	return ex.inbox.Find(ex.ctx, isCreator)
@@ -203,7 +215,7 @@ func (ex *Executor) findFailedJob(c *lifecycle.Cancellation) (*store.InboxEntry,
 // answerDelayedCalls answers the delayed calls of a cancelled execution now. Their callers would otherwise wait until
 // the calls are due, only to get the same replies.
 func (ex *Executor) answerDelayedCalls() error {
-	const page = 500
+	const callsPerWrite = 500
 	if ex.Stored.Status != store.StatusCancelled {
 		return nil
 	}
@@ -211,8 +223,8 @@ func (ex *Executor) answerDelayedCalls() error {
 	if err != nil {
 		return err
 	}
-	for some := range slices.Chunk(seqs, page) {
-		if err := ex.answerCancelledCalls(some); err != nil {
+	for chunk := range slices.Chunk(seqs, callsPerWrite) {
+		if err := ex.answerCancelledCalls(chunk); err != nil {
 			return err
 		}
 	}
@@ -225,10 +237,9 @@ func (ex *Executor) isCancelledCall(e *store.InboxEntry) bool {
 }
 
 // answerCancelledCalls removes the calls with the given sequence numbers and stores their replies, in a write of its
-// own. ensureReply appends each reply to the batch's commit, so the replies are taken out of that commit again at the
-// end.
+// own. The replies are first collected in the batch's commit, so they are taken out of that commit again at the end.
 func (ex *Executor) answerCancelledCalls(seqs []int64) error {
-	entries, err := ex.process.Entries(ex.ctx, seqs, false)
+	entries, err := ex.readUnparked(seqs)
 	if err != nil {
 		return err
 	}
@@ -239,16 +250,23 @@ func (ex *Executor) answerCancelledCalls(seqs []int64) error {
 		if e.ExecutionID != ex.id || !ex.isCancelledCall(e) {
 			continue
 		}
-		// The arguments of Decide say that e is not the first event, and that no timers were just stopped.
-		verdict := ex.def.Decide(ex.Stored, false, nil, e)
-		earlierReplies := len(ex.batch.commit.Replies)
-		err := ex.variant.ApplyVerdict(verdict, e)
 		// A call that fails here stays in the inbox, and is parked when it is due.
-		if ex.ensureReply(e, verdict, earlierReplies, err) == nil {
+		if err := ex.addReplyToCancelledCall(e); err == nil {
 			answered = append(answered, e)
 		}
 	}
-	err = ex.dropWaiting(answered, ex.batch.commit.Replies[batchReplies:])
+	answers := ex.batch.commit.Replies[batchReplies:]
+	err = ex.dropWaiting(answered, answers)
 	ex.batch.commit.Replies = ex.batch.commit.Replies[:batchReplies]
 	return err
+}
+
+// addReplyToCancelledCall handles a delayed call as if it were due, which appends its reply to the batch's commit.
+func (ex *Executor) addReplyToCancelledCall(call *store.InboxEntry) error {
+	const isFirstEvent = false
+	var noStoppedTimers []string
+	verdict := ex.def.Decide(ex.Stored, isFirstEvent, noStoppedTimers, call)
+	earlierReplies := len(ex.batch.commit.Replies)
+	err := ex.variant.ApplyVerdict(verdict, call)
+	return ex.ensureReply(call, verdict, earlierReplies, err)
 }

@@ -20,7 +20,8 @@ import (
 // wakeForParkedStart sends a wake event if s ends a workflow run as cancelled while the run's start is parked. A run
 // may end many turns after the request to cancel, so the request's own step cannot send that event.
 func (ex *Executor) wakeForParkedStart(s *effects.Step) {
-	if !ex.def.Workflow || s.Commit.Execution.Status != store.StatusCancelled {
+	isCancelledRun := ex.def.Workflow && s.Commit.Execution.Status == store.StatusCancelled
+	if !isCancelledRun {
 		return
 	}
 	start, err := ex.inbox.FindLasting(ex.ctx, lifecycle.IsParkedStart)
@@ -38,25 +39,20 @@ func (ex *Executor) removeCancelledStart(s *effects.Step) error {
 	if !hasCancelledJobs && !isCancelledRun {
 		return nil
 	}
-	// The search stops at the second match, which only shows that another wake event is needed.
-	var starts []*store.InboxEntry
-	second, err := ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) bool {
-		isScheduledJob := ex.def.Job && lifecycle.IsCancelledAhead(ex.Stored, e, time.Now())
-		if isScheduledJob || lifecycle.IsCancelledParkedStart(ex.Stored, e) {
-			starts = append(starts, e)
-		}
-		return len(starts) == 2
-	})
-	if err != nil || len(starts) == 0 {
+	start, hasMore, err := ex.findCancelledStart()
+	if err != nil {
 		return fault.Unreachable(err)
 	}
-	if second != nil {
+	if start == nil {
+		return nil
+	}
+	if hasMore {
 		s.WakeAfterCancel(record.WithdrawnUpTo.Of(ex.Stored))
 	}
-	start := starts[0]
 	// An operator may cancel a parked job and then discard its start by number. The note lets that succeed.
 	if start.Parked {
-		if err := (tables.RemovedStarts{Store: ex.store.Sync()}).Note(ex.ctx, start.Seq); err != nil {
+		removedStarts := tables.RemovedStarts{Store: ex.store.Sync()}
+		if err := removedStarts.Note(ex.ctx, start.Seq); err != nil {
 			return fault.Unreachable(err)
 		}
 	}
@@ -69,11 +65,33 @@ func (ex *Executor) removeCancelledStart(s *effects.Step) error {
 	}
 	// The start is removed by the batch's commit if there is one, and otherwise by a write of its own.
 	if !ex.batch.needsCommit {
-		return fault.Unreachable(ex.dropWaiting(starts[:1], answers))
+		return fault.Unreachable(ex.dropWaiting([]*store.InboxEntry{start}, answers))
 	}
 	ex.batch.commit.Take(start)
 	for _, answer := range answers {
 		replies.Add(&ex.batch.commit, &start.Event, answer)
 	}
 	return nil
+}
+
+// findCancelledStart returns the first scheduled or parked start that was cancelled, or nil. hasMore is true if there
+// is another one.
+func (ex *Executor) findCancelledStart() (first *store.InboxEntry, hasMore bool, err error) {
+	second, err := ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) (stop bool) {
+		if !ex.isCancelledStart(e) {
+			return false
+		}
+		if first == nil {
+			first = e
+			return false
+		}
+		return true
+	})
+	return first, second != nil, err
+}
+
+// isCancelledStart reports whether e is a scheduled or parked start that was cancelled with the stored execution.
+func (ex *Executor) isCancelledStart(e *store.InboxEntry) bool {
+	isScheduledJob := ex.def.Job && lifecycle.IsCancelledAhead(ex.Stored, e, time.Now())
+	return isScheduledJob || lifecycle.IsCancelledParkedStart(ex.Stored, e)
 }

@@ -46,7 +46,7 @@ func (ex *Executor) submit() submission {
 		ex.archiveReplacedJob(&ex.batch.commit)
 	}
 	// The commit of a direct call is sent by awaitCommit.
-	if ex.task.Scheduled.Direct == nil {
+	if !ex.isDirectCall() {
 		ex.task.SubmitHandled(&ex.batch.commit)
 	}
 	return submission{hasCommit: true, lostTicks: lostTicks}
@@ -54,9 +54,9 @@ func (ex *Executor) submit() submission {
 
 // Commit waits for the commit that Submit has sent. After a success it updates ex.Stored and delivers the replies.
 //
-// stopped names the timers that the commit has stopped. If there are any, set lists the ids of the events that the
+// stopped names the timers that the commit has stopped. If there are any, sent lists the ids of the events that the
 // commit has sent, so that the scheduler can tell a timer that was set again from a stopped one.
-func (ex *Executor) Commit() (stopped, set []string, err error) {
+func (ex *Executor) Commit() (stopped, sent []string, err error) {
 	if !ex.submission.hasCommit {
 		return nil, nil, ex.submission.err
 	}
@@ -71,28 +71,40 @@ func (ex *Executor) Commit() (stopped, set []string, err error) {
 	}
 	// Steps work on copies of the execution, so only this task uses ex.Stored, and it can be overwritten in place.
 	*ex.Stored = *committed.Execution()
-	// A job's commit may also remove an event from outside the batch, such as a duplicate (see takeDuplicate). The
-	// scheduler must forget that event.
-	if ex.def.Job && len(ex.batch.commit.Takes) > len(ex.batch.events) {
-		ex.host.EventsConsumed(slices.DeleteFunc(ex.batch.commit.Takes, ex.batch.hasTaken))
-	}
+	ex.reportEventsTakenOutsideBatch()
 	if ex.batch.endedAsFailed && ex.Stored.Status == store.StatusFailed {
 		ex.log.Warn("fleet: an execution has failed", "definition", ex.def.Name, "execution", ex.id, "error", ex.Stored.Error)
 		ex.trimFailedJobs()
 	}
-	// With direct calls, the worker delivers the replies after the task has ended. A caller that calls again at once
-	// then finds the mailbox free.
+	ex.deliverReplies()
+	stopped = ex.batch.commit.Stops
+	if len(stopped) > 0 {
+		for i := range ex.batch.commit.Sends {
+			sent = append(sent, ex.batch.commit.Sends[i].Event.ID)
+		}
+	}
+	return stopped, sent, nil
+}
+
+// reportEventsTakenOutsideBatch makes the scheduler forget the events that a job's commit has removed in addition to
+// those of the batch, such as the duplicate of a unique job. It overwrites the commit's Takes.
+func (ex *Executor) reportEventsTakenOutsideBatch() {
+	tookOtherEvents := len(ex.batch.commit.Takes) > len(ex.batch.events)
+	if ex.def.Job && tookOtherEvents {
+		others := slices.DeleteFunc(ex.batch.commit.Takes, ex.batch.hasTaken)
+		ex.host.EventsConsumed(others)
+	}
+}
+
+// deliverReplies passes the committed replies to the callers that wait in this process. If the definition takes direct
+// calls, it leaves that to the worker, which delivers them after the task has ended. A caller that calls again at once
+// then finds the mailbox free.
+func (ex *Executor) deliverReplies() {
 	if ex.def.HasDirect {
 		ex.task.Undelivered = ex.batch.commit.Replies
 	} else if len(ex.batch.commit.Replies) > 0 {
 		ex.process.Replies.Deliver(ex.batch.commit.Replies)
 	}
-	if len(ex.batch.commit.Stops) > 0 {
-		for i := range ex.batch.commit.Sends {
-			set = append(set, ex.batch.commit.Sends[i].Event.ID)
-		}
-	}
-	return ex.batch.commit.Stops, set, nil
 }
 
 // Persist calls write, and retries it after a temporary fault of the database. It implements [attempt.Persister].

@@ -34,6 +34,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
 	"github.com/quorate/quorate/internal/sql/jobtally"
@@ -80,9 +81,24 @@ type Handler struct {
 // isQuick reports whether the handler may join a batch that already has events. Their results wait for it, so its
 // latest call must have been short.
 func (h *Handler) isQuick() bool {
-	took := h.lastRunTime.Load()
-	return took > 0 && took < int64(5*time.Millisecond) && !h.WritesWhileRunning.Load()
+	const quickRunTime = 5 * time.Millisecond
+	took := time.Duration(h.lastRunTime.Load())
+	hasRun := took > 0
+	wasQuick := hasRun && took < quickRunTime
+	return wasQuick && !h.WritesWhileRunning.Load()
 }
+
+// recordRunTime remembers how long the handler's latest call took. It adds a nanosecond, because a stored 0 means that
+// the handler has never run.
+func (h *Handler) recordRunTime(took time.Duration) { h.lastRunTime.Store(int64(took) + 1) }
+
+// staysFinished reports whether the execution x has finished, and the event e does not restart it.
+func (d *Definition) staysFinished(x *store.Execution, e *store.InboxEntry) bool {
+	return x.Status.Finished() && !d.Restarts(x, e)
+}
+
+// hasCancelHandler reports whether a request to cancel calls a handler of the application, which cleans up.
+func (d *Definition) hasCancelHandler() bool { return d.handlerForKind(record.CancelKind) != nil }
 
 // handlerForKind returns the handler that is registered for a kind of event, or else the catch-all handler, or nil.
 func (d *Definition) handlerForKind(kind string) *Handler {
@@ -93,8 +109,11 @@ func (d *Definition) handlerForKind(kind string) *Handler {
 // handlerForEvent returns the handler that e's next attempt calls. That is OnFailure if e has used up its attempts. It
 // returns nil if the definition has no handler for e's kind.
 func (d *Definition) handlerForEvent(e *store.InboxEntry) *Handler {
-	switch h := d.handlerForKind(e.Event.Kind); {
-	case h == nil, !lifecycle.IsExhausted(e):
+	h := d.handlerForKind(e.Event.Kind)
+	switch {
+	case h == nil:
+		return nil
+	case !lifecycle.IsExhausted(e):
 		return h
 	case d.OnFailure == nil:
 		return decliningOnFailure

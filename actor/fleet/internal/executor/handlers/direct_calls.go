@@ -15,16 +15,23 @@ func (d *Definition) TakesDirectly(kind string) bool {
 		return false
 	}
 	h := d.handlerForKind(kind)
-	return h != nil && h.Direct.Load() && time.Duration(h.lastRunTime.Load()) < maxBatchDelay
+	if h == nil || !h.Direct.Load() {
+		return false
+	}
+	isSlow := time.Duration(h.lastRunTime.Load()) >= maxBatchDelay
+	return !isSlow
 }
+
+// isDirectCall reports whether the task handles a call whose event is not stored: see [Definition.TakesDirectly].
+func (ex *Executor) isDirectCall() bool { return ex.task.Scheduled.Direct != nil }
 
 // awaitCommit waits for the batch's commit. The commit of a direct call has not been sent yet, so awaitCommit first
 // sends it in place of the call's event.
 func (ex *Executor) awaitCommit() (store.Committed, error) {
-	call := ex.task.Scheduled.Direct
-	if call == nil {
+	if !ex.isDirectCall() {
 		return ex.task.AwaitHandled(&ex.batch.commit)
 	}
+	call := ex.task.Scheduled.Direct
 	c := ex.batch.commit
 	// The call has no row to remove. Its reply need not be stored, because only this process can ask for it.
 	c.Takes, c.Replies = nil, nil

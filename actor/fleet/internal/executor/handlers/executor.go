@@ -22,6 +22,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
+// dueAtOnce is the due time of an event that is sent without a delay.
+var dueAtOnce time.Time
+
 // Executor is the [attempt.Executor] of one task. It handles the task's events, which all belong to one execution.
 type Executor struct {
 	ctx context.Context
@@ -96,12 +99,16 @@ func (ex *Executor) Running() (*store.InboxEntry, string) { return ex.task.Runni
 // Load sets ex.Stored. If cached is true, it uses the scheduler's prefetched load or the cached state where it can.
 // Otherwise it reads the execution.
 func (ex *Executor) Load(cached bool) (err error) {
-	if p := ex.task.Scheduled.Prefetch; cached && p != nil {
-		if ex.Stored, err = ex.prepareLoaded(p.Await()); err == nil {
+	prefetch := ex.task.Scheduled.Prefetch
+	if cached && prefetch != nil {
+		ex.Stored, err = ex.prepareLoaded(prefetch.Await())
+		if err == nil {
 			return nil
 		}
+		// The prefetch has failed, so the execution is read again below.
 	}
-	if !cached || !isCacheable(ex.Stored) {
+	canUseCache := cached && isCacheable(ex.Stored)
+	if !canUseCache {
 		ex.Stored, err = ex.load()
 	}
 	return err
@@ -115,7 +122,8 @@ func (ex *Executor) load() (*store.Execution, error) {
 // detachIDs replaces x's ids with equal strings that do not point into the loaded document. The ids are copied into
 // the events that the execution sends, so each pending timer would otherwise keep a whole state in memory.
 func (ex *Executor) detachIDs(x *store.Execution) {
-	x.ID, x.ParentID = ex.id, strings.Clone(x.ParentID)
+	x.ID = ex.id
+	x.ParentID = strings.Clone(x.ParentID)
 	// The strings are equal, but the assignment replaces the one that points into the document.
 	if x.DefinitionID == ex.def.Name {
 		x.DefinitionID = ex.def.Name
@@ -125,32 +133,34 @@ func (ex *Executor) detachIDs(x *store.Execution) {
 // prepareLoaded turns the result of a load into the execution that the task works on. A missing execution becomes a new
 // one. An unreadable one is cancelled if that was requested and no cleanup handler needs its state.
 func (ex *Executor) prepareLoaded(x *store.Execution, err error) (*store.Execution, error) {
-	if err == nil {
-		ex.detachIDs(x)
-	}
 	switch {
+	case err == nil:
+		ex.detachIDs(x)
+		return x, nil
 	case errors.Is(err, store.ErrNotFound):
 		x = record.New(ex.def.Name, ex.id)
 		x.Priority = ex.def.Priority
 		return x, nil
-	case errors.Is(err, store.ErrInvalidData) && ex.def.handlerForKind(record.CancelKind) == nil:
+	case errors.Is(err, store.ErrInvalidData) && !ex.def.hasCancelHandler():
 		return ex.cancelUnreadable(err)
 	}
 	return x, err
 }
 
 // cancelUnreadable ends an unreadable execution if a request to cancel it is waiting, and returns the ended execution.
-// That needs no state. If there is no request, or the id belongs to another definition, it returns loadErr.
+// That needs no state. If there is no request, or the id belongs to another definition, it returns loadErr. If it
+// cannot find that out, it returns the error of the failed read instead.
 func (ex *Executor) cancelUnreadable(loadErr error) (*store.Execution, error) {
 	ctx := ex.ctx
-	cancel, err := ex.inbox.FindLasting(ctx, lifecycle.IsCancelRequest)
-	if cancel == nil {
+	request, err := ex.inbox.FindLasting(ctx, lifecycle.IsCancelRequest)
+	if request == nil {
 		return nil, cmp.Or(err, loadErr)
 	}
-	if row, err := lookup.Execution(ctx, ex.store.Sync(), ex.id); row.Definition != ex.def.Name {
+	row, err := lookup.Execution(ctx, ex.store.Sync(), ex.id)
+	if row.Definition != ex.def.Name {
 		return nil, cmp.Or(err, loadErr)
 	}
-	if err := ex.task.Env.Control.EndUnreadable(ctx, ex.id, record.Cancelled, cancel.Seq, loadErr); err != nil {
+	if err := ex.task.Env.Control.EndUnreadable(ctx, ex.id, record.Cancelled, request.Seq, loadErr); err != nil {
 		return nil, err
 	}
 	return ex.store.Load(ctx, ex.id).Await(ctx)
@@ -160,8 +170,11 @@ func (ex *Executor) cancelUnreadable(loadErr error) (*store.Execution, error) {
 // execution may. An outdated copy of it is detected when the next commit conflicts. With any other status, events wait
 // or are dropped without a commit, so an outdated copy would go unnoticed.
 func isCacheable(x *store.Execution) bool {
-	return x != nil && x.Version > 0 && x.Status == store.StatusRunning
+	return x != nil && isStored(x) && x.Status == store.StatusRunning
 }
+
+// isStored reports whether x has a row in the database. A new execution has version 0 until its first commit.
+func isStored(x *store.Execution) bool { return x.Version > 0 }
 
 // Cache returns the state that the execution's next task may use instead of a load.
 func (ex *Executor) Cache() sched.Cache {
@@ -176,12 +189,13 @@ func (ex *Executor) Cache() sched.Cache {
 // declinedBefore is true if an earlier attempt in this process has found that out.
 func (ex *Executor) Declines(e *store.InboxEntry, declinedBefore bool) bool {
 	// An event for a finished execution needs no handler, so any program can deal with it.
-	if ex.Stored.Status.Finished() && !ex.def.Restarts(ex.Stored, e) {
+	if ex.def.staysFinished(ex.Stored, e) {
 		return false
 	}
 	if ex.def.handlerForKind(e.Event.Kind) == nil {
 		// A request to cancel needs no handler, and neither does the end of a child that no program has taken.
-		return e.Event.Kind != record.CancelKind && !isAbandonedChildEnd(e)
+		needsNoHandler := e.Event.Kind == record.CancelKind || isAbandonedChildEnd(e)
+		return !needsNoHandler
 	}
 	return declinedBefore
 }
@@ -189,9 +203,17 @@ func (ex *Executor) Declines(e *store.InboxEntry, declinedBefore bool) bool {
 // isAbandonedChildEnd reports whether e is the end of a child that has been delegated for so long, without any attempt,
 // that no running program seems to have a handler for it.
 func isAbandonedChildEnd(e *store.InboxEntry) bool {
+	const abandonedAfter = 5 * time.Minute
 	isChildEnd := strings.HasPrefix(e.Event.Kind, record.ChildPrefix)
-	nobodyTookIt := e.Passed && e.Attempts == 0
-	return isChildEnd && nobodyTookIt && time.Since(e.Event.CreatedTime) > 5*time.Minute
+	isDelegated := e.Passed
+	nobodyTookIt := isDelegated && e.Attempts == 0
+	return isChildEnd && nobodyTookIt && time.Since(e.Event.CreatedTime) > abandonedAfter
+}
+
+// readUnparked reads the events with the given sequence numbers. It omits those that are parked or no longer exist.
+func (ex *Executor) readUnparked(seqs []int64) ([]store.InboxEntry, error) {
+	const parked = false
+	return ex.process.Entries(ex.ctx, seqs, parked)
 }
 
 // dropWaiting removes events that wait behind the task's own, stores the replies to them, and makes the scheduler
@@ -219,31 +241,37 @@ func (ex *Executor) CancelIfEnded() error {
 		}
 	}
 	x, err := ex.store.Load(ex.ctx, ex.id).Await(ex.ctx)
+	isMissing := errors.Is(err, store.ErrNotFound)
+	isFinished := err == nil && x.Status.Finished()
 	// The handler of a reused id runs while the previous execution is still stored as finished. So a finished row means
 	// that somebody has ended this execution only if its version has changed.
-	if err == nil && x.Status.Finished() && x.Version != ex.Stored.Version {
+	if isFinished && x.Version != ex.Stored.Version {
 		ex.task.Cancel()
 	}
 	// A missing row may be a new execution, and a finished row may be an earlier job's. Neither shows whether the
 	// running work was deleted, so look for the wake event that a deletion sends.
-	if errors.Is(err, store.ErrNotFound) || err == nil && x.Status.Finished() {
+	if isMissing || isFinished {
 		return ex.InterruptDeleted()
 	}
 	return err
 }
 
 // InterruptDeleted cancels the task if a wake event reports that the execution was deleted, together with the event
-// whose handler is running.
+// whose handler is running. If no handler is running, any reported deletion cancels the task.
 func (ex *Executor) InterruptDeleted() error {
-	c := ex.task.Call()
-	wake, err := ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) bool {
+	running := ex.task.Call()
+	reportsDeletion := func(e *store.InboxEntry) bool {
 		if e.Event.Kind != record.WakeKind {
 			return false
 		}
-		news := record.WakeIn(e)
-		return news.Deleted && (c == nil || slices.Contains(news.Discarded, c.Event.Seq))
-	})
-	if wake != nil {
+		wake := record.WakeIn(e)
+		if running == nil {
+			return wake.Deleted
+		}
+		return wake.Deleted && slices.Contains(wake.Discarded, running.Event.Seq)
+	}
+	deletion, err := ex.inbox.FindLasting(ex.ctx, reportsDeletion)
+	if deletion != nil {
 		ex.task.Cancel()
 	}
 	return err
@@ -253,9 +281,9 @@ var errHandlerNotStarted = errors.New("the handler has not begun")
 
 // interruptJob cancels a running job if a request to cancel was sent after it. It does not interrupt OnFailure.
 func (ex *Executor) interruptJob() error {
-	var job *store.InboxEntry
-	if c := ex.task.Call(); c != nil {
-		job = c.Event
+	var job *store.InboxEntry // the job's start event; nil while no handler is running
+	if running := ex.task.Call(); running != nil {
+		job = running.Event
 	}
 	switch {
 	case job == nil && ex.def.OnFailure != nil:
@@ -263,9 +291,11 @@ func (ex *Executor) interruptJob() error {
 		// again.
 		return errHandlerNotStarted
 	case job != nil && lifecycle.IsExhausted(job):
+		// The job has used up its attempts, so the running handler is OnFailure.
 		return nil
 	}
-	request, err := ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) bool { return lifecycle.InterruptsJob(e, job) })
+	interruptsJob := func(e *store.InboxEntry) bool { return lifecycle.InterruptsJob(e, job) }
+	request, err := ex.inbox.FindLasting(ex.ctx, interruptsJob)
 	if request != nil {
 		ex.task.Cancel()
 	}

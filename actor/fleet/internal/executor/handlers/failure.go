@@ -18,30 +18,50 @@ func (ex *Executor) Classify(e *store.InboxEntry, err error) attempt.Failure {
 		policy = h.Policy
 	}
 	f := fault.Explain(err, policy)
+	originalError := e.ExhaustedBy // the error with which e's own handler used up its attempts, if it has
 	switch {
 	// OnFailure has declined the event, so it is parked with the error of its original handler.
 	case errors.Is(err, ErrDeclined):
-		f.Kind, f.Err, f.Text = attempt.Declined, errors.New(e.ExhaustedBy), e.ExhaustedBy
+		f.Kind = attempt.Declined
+		f.Err = errors.New(originalError)
+		f.Text = originalError
 		if stack := lifecycle.StackOf(e); stack != "" {
 			f.Text += "\n" + stack
 		}
 	// OnFailure itself has failed. Operators need both errors.
-	case lifecycle.IsExhausted(e) && (f.Kind == attempt.Retry || f.Kind == attempt.Permanent):
-		f.Text = "OnFailure: " + f.Text + "\nThe event had failed with: " + e.ExhaustedBy
-	// After its last attempt the event is not parked, but goes to OnFailure or ends its job as failed.
-	case (ex.def.OnFailure != nil || ex.isNeverParked(e)) && ex.reachesHandler(e, err):
-		f.HasFallback, f.Reason = true, fault.Text(err)
+	case lifecycle.IsExhausted(e) && countsAsFailedAttempt(f):
+		f.Text = "OnFailure: " + f.Text + "\nThe event had failed with: " + originalError
+	case ex.hasFallback(e) && ex.reachesHandler(e, err):
+		f.HasFallback = true
+		f.Reason = fault.Text(err)
 	}
 	return f
+}
+
+// countsAsFailedAttempt reports whether f uses up an attempt of its event. A handler that postpones its event, for
+// example, does not, and neither does an unreachable database.
+func countsAsFailedAttempt(f attempt.Failure) bool {
+	return f.Kind == attempt.Retry || f.Kind == attempt.Permanent
+}
+
+// hasFallback reports whether e is not parked after its last attempt, but goes to OnFailure or ends its job as failed.
+func (ex *Executor) hasFallback(e *store.InboxEntry) bool {
+	return ex.def.OnFailure != nil || ex.isNeverParked(e)
 }
 
 // reachesHandler reports whether the failed event e has a handler, and an execution that this handler could work on.
 // Otherwise OnFailure could not run for e either.
 func (ex *Executor) reachesHandler(e *store.InboxEntry, err error) bool {
 	x := ex.Stored
-	if x == nil || x.DefinitionID != ex.def.Name || isStray(err) {
+	isLoaded := x != nil
+	isOwnExecution := isLoaded && x.DefinitionID == ex.def.Name
+	if !isOwnExecution || isStray(err) {
 		return false
 	}
-	hasHandler := e.Err == nil && e.Event.Kind != record.WakeKind && ex.def.handlerForKind(e.Event.Kind) != nil
-	return hasHandler && (!x.Status.Finished() || ex.def.Restarts(x, e))
+	isUnreadable := e.Err != nil
+	if isUnreadable || e.Event.Kind == record.WakeKind {
+		return false
+	}
+	hasHandler := ex.def.handlerForKind(e.Event.Kind) != nil
+	return hasHandler && !ex.def.staysFinished(x, e)
 }

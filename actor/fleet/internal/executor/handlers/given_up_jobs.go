@@ -20,54 +20,63 @@ import (
 // That applies to all jobs with WithoutParking. It also applies if a workflow run has called a job without OnFailure:
 // the run acts on the error, so a replay must not let the job take effect later.
 func (ex *Executor) isNeverParked(e *store.InboxEntry) bool {
-	if !ex.def.Job || e.Event.Kind != record.StartKind {
+	if !ex.isJobStart(e) {
 		return false
 	}
 	_, called := record.CallingRunOf(&e.Event)
-	return ex.def.WithoutParking || called && ex.def.OnFailure == nil
+	runGetsError := called && ex.def.OnFailure == nil
+	return ex.def.WithoutParking || runGetsError
 }
 
 // failGivenUpJob ends a job that is never parked as failed, if err, the result of handling e, leaves it no further
 // attempt. It then returns the result of adding that step. In all other cases it returns err unchanged.
 func (ex *Executor) failGivenUpJob(e *store.InboxEntry, v lifecycle.Verdict, err error) error {
 	hasFailed := err != nil && v == lifecycle.Handle && ex.isNeverParked(e)
-	// A cancelled task has not used up an attempt, and a rejected call gets its reply from ensureReply.
-	if !hasFailed || ex.task.Cancelled() || record.IsCall(&e.Event) && ex.process.Rejected(err) != nil {
+	// A cancelled task has not used up an attempt.
+	if !hasFailed || ex.task.Cancelled() {
+		return err
+	}
+	// A rejected call gets its reply from ensureReply.
+	isRejectedCall := record.IsCall(&e.Event) && ex.process.Rejected(err) != nil
+	if isRejectedCall {
 		return err
 	}
 	f := ex.Classify(e, err)
 	isLastAttempt := f.HasFallback && f.IsLast(e)
+	hasAttemptsLeft := !lifecycle.IsExhausted(e) && !isLastAttempt
 	switch {
 	// OnFailure has declined the job. A job without OnFailure gets here too, through decliningOnFailure, if it was
 	// given up after a refused commit or a crash. Report the original error.
 	case f.Kind == attempt.Declined:
-		err = f.Err
+		return ex.endJobAsFailed(e, f.Err)
 	// OnFailure runs before the job may end. If OnFailure itself fails, an operator has to look at what it has left
 	// half done.
 	case ex.def.OnFailure != nil:
 		return err
-	// The error does not count as a failed attempt.
-	case f.Kind != attempt.Retry && f.Kind != attempt.Permanent:
-		return err
-	// The job has attempts left.
-	case !lifecycle.IsExhausted(e) && !isLastAttempt:
+	case !countsAsFailedAttempt(f), hasAttemptsLeft:
 		return err
 	}
-	s := ex.NewStep(e)
+	return ex.endJobAsFailed(e, err)
+}
+
+// endJobAsFailed adds a step to the batch that ends a job with the error jobErr, and replies to the job's caller if it
+// has one. start is the job's start event.
+func (ex *Executor) endJobAsFailed(start *store.InboxEntry, jobErr error) error {
+	s := ex.NewStep(start)
 	x := s.Commit.Execution
 	record.Begin(x)
-	if record.IsHaltedBy(x, e) {
-		record.GoOn(x)
+	if record.IsHaltedBy(x, start) {
+		record.GoOn(x) // The step removes the event that halted the execution, so the halt ends too.
 	}
-	s.End(store.StatusFailed, record.Failed, fault.Text(err))
-	ex.recordFinishedJob(x, e)
+	s.End(store.StatusFailed, record.Failed, fault.Text(jobErr))
+	ex.recordFinishedJob(x, start)
 	s.Ended()
-	if record.IsCall(&e.Event) {
-		reply, err := failureReply(&e.Event, err)
+	if record.IsCall(&start.Event) {
+		reply, err := failureReply(&start.Event, jobErr)
 		s.Check(err)
 		s.Commit.Replies = append(s.Commit.Replies, reply)
 	}
-	if panicked, ok := errors.AsType[*actor.PanicError](err); ok {
+	if panicked, ok := errors.AsType[*actor.PanicError](jobErr); ok {
 		ex.log.Error("fleet: the last attempt of a job has panicked", "definition", ex.def.Name, "execution", ex.id, "stack", string(panicked.Stack))
 	}
 	ex.batch.endedAsFailed = true

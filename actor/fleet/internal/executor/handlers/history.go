@@ -27,8 +27,8 @@ func (ex *Executor) archiveReplacedJob(c *store.Commit) {
 }
 
 // countReplacedSuccess counts a recently succeeded job that the batch's commit has replaced. An id keeps its failed
-// jobs but may not keep the successful ones, so without this count a few failures would look like a failure rate of 100
-// %. The count is skipped for jobs that are parked on failure, because they never end as failed.
+// jobs but may not keep the successful ones, so without this count a few failures would look like a failure rate of
+// 100%. The count is skipped for jobs that are parked on failure, because they never end as failed.
 func (ex *Executor) countReplacedSuccess() {
 	replaced := ex.Stored
 	isRecentSuccess := replaced.Status == store.StatusDone && time.Since(replaced.FinishedAt) < cleanup.Lately
@@ -41,54 +41,71 @@ func (ex *Executor) countReplacedSuccess() {
 // archiveWithdrawnJob adds a job that was cancelled while it waited to the id's history. When several jobs are
 // cancelled together, the execution records only the first, so the others are added here as their starts are removed.
 //
-// It does nothing if the definition keeps no history, unless the job was mended: a mended job would have been kept as a
-// failed one.
+// It does nothing if the definition keeps no history, unless the job was mended, which means that an operator started
+// it again after a failure. Without the mend, it would have been kept as a failed job.
 func (ex *Executor) archiveWithdrawnJob(start *store.InboxEntry) error {
-	if start.Err != nil || start.Event.Kind != record.StartKind || !record.StaysIfWithdrawn(&start.Event, ex.def.History) {
+	isReadableStart := start.Err == nil && start.Event.Kind == record.StartKind
+	if !isReadableStart || !record.StaysIfWithdrawn(&start.Event, ex.def.History) {
 		return nil
 	}
 	// The start of the first cancelled job comes here too. Skip it, whether it is still in the execution or already in
 	// the history.
-	if last, _ := record.JobOf(ex.Stored); last.Key == start.Event.ID {
+	if storedJob, _ := record.JobOf(ex.Stored); storedJob.Key == start.Event.ID {
 		return nil
 	}
-	kept, err := tables.History{Store: ex.store.Sync()}.WithKey(ex.ctx, record.IndexedKey(ex.id, start.Event.ID))
-	if kept != nil || err != nil {
+	history := tables.History{Store: ex.store.Sync()}
+	archived, err := history.WithKey(ex.ctx, record.IndexedKey(ex.id, start.Event.ID))
+	if err != nil {
 		return fault.Unreachable(err)
 	}
+	if archived != nil {
+		return nil
+	}
+	job := ex.newCancelledJob(start)
+
+	// The commit only adds the row to the history, and leaves the stored execution as it is. Clearing replacesFinished
+	// keeps submit from moving the stored job to the history too.
+	s := ex.NewStep(start)
+	s.Commit.Execution = ex.Stored.Clone()
+	ex.batch.replacesFinished = false
+	record.KeepAsItIs(s.Commit.Execution)
+	hidden.Of(ex.store.Sync()).KeepEarlierJob(&s.Commit, record.RowOfJob(job, ex.def.History))
+	return ex.AddStep(s)
+}
+
+// newCancelledJob builds the finished execution of a job that was cancelled while its start event waited. That
+// execution is never stored. It only supplies the job's row in the history.
+func (ex *Executor) newCancelledJob(start *store.InboxEntry) *store.Execution {
 	job := record.New(ex.def.Name, ex.id)
 	record.Adopt(job, start)
-	record.End(job, store.StatusCancelled, record.Cancelled, "")
+	record.End(job, store.StatusCancelled, record.Cancelled, noErrorText)
 	// Only FinishedAt shows that this job ended after the stored one. The stored job may have been ended by a process
 	// whose clock is ahead, so the order is enforced here.
 	if earliest := ex.Stored.FinishedAt.Add(time.Millisecond); job.FinishedAt.Before(earliest) {
 		job.FinishedAt = earliest
 	}
 	ex.recordFinishedJob(job, start)
-
-	// The commit only adds the row to the history, and leaves the stored execution as it is. Clearing replacesFinished
-	// keeps submit from moving the stored job to the history too.
-	s := ex.NewStep(start)
-	s.Commit.Execution, ex.batch.replacesFinished = ex.Stored.Clone(), false
-	record.KeepAsItIs(s.Commit.Execution)
-	hidden.Of(ex.store.Sync()).KeepEarlierJob(&s.Commit, record.RowOfJob(job, ex.def.History))
-	return ex.AddStep(s)
+	return job
 }
 
 // trimFailedJobs removes the id's oldest failed jobs if there are too many and no retention period removes them. It is
 // called after a commit has ended a job as failed, because only that increases their number.
 func (ex *Executor) trimFailedJobs() {
-	isFirstOfID := ex.Stored.Version == 1
-	if !ex.def.Job || ex.def.FailedJobsExpire || isFirstOfID {
+	needsTrimming := ex.def.Job && !ex.def.FailedJobsExpire
+	wasFirstCommit := ex.Stored.Version == 1 // The id then has no earlier jobs.
+	if !needsTrimming || wasFirstCommit {
 		return
 	}
 	kept := max(failedJobsKept, ex.def.History)
-	gone, err := tables.History{Store: ex.store.Sync()}.TrimFailed(ex.ctx, ex.id, kept-1) // The execution itself holds the latest.
+	keptInHistory := kept - 1 // The execution itself holds the latest failed job.
+	history := tables.History{Store: ex.store.Sync()}
+	removed, err := history.TrimFailed(ex.ctx, ex.id, keptInHistory)
 	switch {
-	case gone > 0:
+	case removed > 0:
 		ex.log.Warn("fleet: an id has too many failed jobs, so the oldest is removed with its input; WithRetention keeps them by time instead",
-			"definition", ex.def.Name, "execution", ex.id, "kept", kept, "removed", gone)
-	case err != nil && ex.task.Env.News.IsNews("failed jobs"): // The next failure trims them again.
+			"definition", ex.def.Name, "execution", ex.id, "kept", kept, "removed", removed)
+	// The next failure trims the jobs again, so an error is only logged. IsNews keeps the warning from being repeated.
+	case err != nil && ex.task.Env.News.IsNews("failed jobs"):
 		ex.log.Warn("fleet: the oldest failed jobs of an id may not have been removed", "definition", ex.def.Name, "execution", ex.id, "error", err)
 	}
 }

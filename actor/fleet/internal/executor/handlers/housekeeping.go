@@ -19,27 +19,31 @@ func (d *Definition) mayRunCode(v lifecycle.Verdict, x *store.Execution) bool {
 		lifecycle.Poke, lifecycle.Join, lifecycle.Unreadable, lifecycle.Foreign:
 		return false
 	case lifecycle.Withdraw:
+		// Taking back a call may cancel the run that the call has started.
 		return d.Workflow && record.IsRun(x)
 	case lifecycle.Cancel:
 		if d.Workflow {
-			return record.IsRun(x)
+			return record.IsRun(x) // Only a run that has begun gets a turn to clean up.
 		}
-		return d.handlerForKind(record.CancelKind) != nil
+		return d.hasCancelHandler()
 	}
 	return true
 }
 
-// endingAfterBatch tells the scheduler whether the execution is cleaning up or has been cancelled, now that the batch is
-// handled. first is the task's first event.
+// endingAfterBatch tells the scheduler whether the execution is cleaning up or has been cancelled, now that the batch
+// is handled. first is the task's first event.
 func (ex *Executor) endingAfterBatch(first *store.InboxEntry, out attempt.Outcome) sched.Ending {
-	task, status := ex.task.Scheduled, ex.batch.commit.Execution.Status
-	isCancelRequest := first.Event.Kind == record.CancelKind
+	status := ex.batch.commit.Execution.Status
+	cleanupNeedsWorker := out.NeedsWorker && first.Event.Kind == record.CancelKind
+	isCancelled := !out.NeedsWorker && status == store.StatusCancelled
+	// The cleanup of a workflow run can take several tasks, while the run waits for its children or compensates.
+	wasClosingRun := ex.def.Workflow && ex.task.Scheduled.Closing
 	switch {
-	case out.NeedsWorker && isCancelRequest:
+	case cleanupNeedsWorker:
 		return sched.Closing
-	case !out.NeedsWorker && status == store.StatusCancelled:
+	case isCancelled:
 		return sched.Ended
-	case ex.def.Workflow && task.Closing && !status.Finished(): // The run waits for its children, or compensates.
+	case wasClosingRun && !status.Finished():
 		return sched.Closing
 	}
 	return sched.NotEnding

@@ -15,48 +15,60 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
+// isJobStart reports whether e is the start event of a job. e may be nil.
+func (ex *Executor) isJobStart(e *store.InboxEntry) bool {
+	return ex.def.Job && e != nil && e.Event.Kind == record.StartKind
+}
+
 // recordFinishedJob stores a job's record, with its input and its last attempt, in the execution x. It does nothing
 // unless x has finished and start is the start event of a job. start may be nil.
 func (ex *Executor) recordFinishedJob(x *store.Execution, start *store.InboxEntry) {
-	isJob := ex.def.Job && start != nil && start.Event.Kind == record.StartKind
-	if !isJob || !x.Status.Finished() {
+	if !ex.isJobStart(start) || !x.Status.Finished() {
 		return
 	}
 	end := lifecycle.EndOfJob(x, start)
+	// With WithoutRecord, only a failed job keeps its input.
 	end.WithoutInput = ex.def.Unrecorded && x.Status != store.StatusFailed
-	// archiveWithdrawnJob needs the key to recognize that this job is already recorded.
+	// The key is the id of the start event. When the start of a cancelled job is removed later, archiveWithdrawnJob
+	// needs the key to recognize that this job is already recorded.
 	end.WithKey = record.StaysIfWithdrawn(&start.Event, ex.def.History) && x.Status == store.StatusCancelled
-	end.Last = ex.batch.jobAttempt
-	if end.Last.Began.IsZero() {
+	if ranInThisBatch := !ex.batch.jobAttempt.Began.IsZero(); ranInThisBatch {
+		end.Last = ex.batch.jobAttempt
+	} else {
 		end.Last = ex.def.failedAttempts.last(start.Seq, end.Attempts)
 	}
 	end.Stack = cmp.Or(end.Stack, end.Last.Stack)
 	// The record may grow the execution to half of the size limit. The other half is left for the rest of the
 	// execution's JSON, and for what the job writes with its end.
-	room := hidden.Of(ex.store.Sync()).MaxState() / 2
+	maxBytes := hidden.Of(ex.store.Sync()).MaxState() / 2
 	// Every job's id is reusable. Setting the mark after the record is added would copy the record.
 	record.MarkReusable(x)
-	record.KeepJob(x, end, room)
+	record.KeepJob(x, end, maxBytes)
 }
 
 // recordJobAttempt remembers a call of a job's function for the job's record, and counts it in the definition's
 // statistics. It ignores calls of other handlers, including OnFailure. An attempt that postponed the job or was
 // cancelled counts as neither a success nor a failure.
 func (ex *Executor) recordJobAttempt(e *store.InboxEntry, began time.Time, took time.Duration, err error) {
-	if ex.def.Tally == nil || e.Event.Kind != record.StartKind || lifecycle.IsExhausted(e) {
+	isJob := ex.def.Tally != nil // Only jobs have statistics.
+	calledJobFunction := isJob && e.Event.Kind == record.StartKind && !lifecycle.IsExhausted(e)
+	if !calledJobFunction {
 		return
 	}
 	ex.batch.jobAttempt = record.Attempt{Began: began, Took: took, Process: lease.WorkerName()}
-	if err != nil {
-		ex.def.failedAttempts.remember(e.Seq, e.Attempts+1, ex.batch.jobAttempt)
+	succeeded := err == nil
+	if !succeeded {
+		attemptNumber := e.Attempts + 1
+		ex.def.failedAttempts.remember(e.Seq, attemptNumber, ex.batch.jobAttempt)
 	}
 	// Only this task needs the stack from memory. A later task finds it in the event's row.
 	if panicked, ok := errors.AsType[*actor.PanicError](err); ok {
 		ex.batch.jobAttempt.Stack = string(panicked.Stack)
 	}
-	isUndecided := err != nil && (fault.IsAgain(err) || ex.task.Cancelled())
-	if !isUndecided {
-		ex.def.Tally.Count(began.Add(took), took, err == nil)
+	wasPostponedOrCancelled := !succeeded && (fault.IsAgain(err) || ex.task.Cancelled())
+	if !wasPostponedOrCancelled {
+		ended := began.Add(took)
+		ex.def.Tally.Count(ended, took, succeeded)
 	}
 }
 
@@ -84,9 +96,10 @@ func (f *failedAttempts) remember(seq int64, number int, a record.Attempt) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.recent == nil || len(f.recent) >= attemptsPerGeneration {
-		f.recent, f.older = make(map[int64]numberedAttempt), f.recent
+		f.older = f.recent
+		f.recent = make(map[int64]numberedAttempt)
 	}
-	f.recent[seq] = numberedAttempt{a, number}
+	f.recent[seq] = numberedAttempt{Attempt: a, number: number}
 }
 
 // last returns the last attempt of the job whose start event is seq, given how many of its attempts have ended. The
@@ -94,13 +107,13 @@ func (f *failedAttempts) remember(seq int64, number int, a record.Attempt) {
 func (f *failedAttempts) last(seq int64, endedAttempts int) record.Attempt {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	a, found := f.recent[seq]
+	remembered, found := f.recent[seq]
 	if !found {
-		a = f.older[seq]
+		remembered, found = f.older[seq]
 	}
-	// The remembered attempt is older than the last one, or none is remembered and the number is 0.
-	if a.number < endedAttempts {
+	hasLaterAttempt := remembered.number < endedAttempts
+	if !found || hasLaterAttempt {
 		return record.Attempt{}
 	}
-	return a.Attempt
+	return remembered.Attempt
 }

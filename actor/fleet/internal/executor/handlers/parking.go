@@ -36,8 +36,11 @@ func (ex *Executor) BeforePark(e *store.InboxEntry, f attempt.Failure) error {
 // the process crashes before e is parked, e gets another attempt.
 func (ex *Executor) scheduleNextTick(e *store.InboxEntry) error {
 	s, err := ex.task.Env.Control.SkipTick(ex.ctx, e)
-	if s == nil || err != nil {
+	if err != nil {
 		return err
+	}
+	if s == nil { // No schedule depends on e.
+		return nil
 	}
 	return ex.commitBeforeParking(&s.Commit, "fleet: a schedule stands still until its parked tick is replayed or discarded")
 }
@@ -50,8 +53,9 @@ func (ex *Executor) halt(x *store.Execution, e *store.InboxEntry, why error) err
 	}
 	// Terminate withdraws the waiting events of an execution that has not begun or is marked as reusable, so that they
 	// do not restart it: see [lifecycle.TerminationWithdraws]. After Resume, x counts as begun, so it needs the mark
-	// now. The last argument says that x is stored anyway.
-	if ex.def.NeedsReuseMark(x, true) {
+	// now.
+	const isCommittedAnyway = true
+	if ex.def.NeedsReuseMark(x, isCommittedAnyway) {
 		record.MarkReusable(x)
 	}
 	s := effects.New(ex.ctx, ex.store.Sync(), x)

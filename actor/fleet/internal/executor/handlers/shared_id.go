@@ -23,7 +23,8 @@ func (ex *Executor) declineChild(start *store.InboxEntry) error {
 	if ex.batch.needsCommit {
 		s.Commit.Execution = ex.batch.commit.Execution.Clone()
 	} else {
-		s.Commit.Execution, ex.batch.replacesFinished = ex.Stored.Clone(), false
+		s.Commit.Execution = ex.Stored.Clone()
+		ex.batch.replacesFinished = false
 	}
 	outcome := ex.def.DeclinedAs(ex.Stored, ex.batch.commit.Execution, start)
 	// The parent may never wait for its child, and then nobody would notice.
@@ -58,7 +59,8 @@ func (ex *Executor) cancelWaitingChild(start *store.InboxEntry) error {
 // sendDeclined sends the parent the event that [effects.Step.Decline] has added to s, without a commit. The start's id
 // is the Once key, so a retry does not send the event twice.
 func (ex *Executor) sendDeclined(s *effects.Step, start *store.InboxEntry) error {
-	_, err := ex.store.SendOnce(ex.ctx, start.Event.ID, s.Commit.Sends[0]).Await(ex.ctx)
+	childEnd := s.Commit.Sends[0]
+	_, err := ex.store.SendOnce(ex.ctx, start.Event.ID, childEnd).Await(ex.ctx)
 	return fault.Unreachable(err)
 }
 
@@ -66,15 +68,16 @@ func (ex *Executor) sendDeclined(s *effects.Step, start *store.InboxEntry) error
 // jobs of its id. A parked start is never handled, so its parent would otherwise keep waiting.
 func (ex *Executor) cancelParkedChildren() error {
 	x := ex.Stored
-	if !record.WithdrawnUpTo.In(x) {
+	hasCancelledJobs := record.WithdrawnUpTo.In(x)
+	if !hasCancelledJobs {
 		return nil
 	}
 	var cancelErr error
-	_, err := ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) bool {
+	_, searchErr := ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) (stop bool) {
 		if lifecycle.IsCancelledParkedChild(x, e) {
 			cancelErr = ex.cancelWaitingChild(e)
 		}
 		return cancelErr != nil
 	})
-	return cmp.Or(cancelErr, fault.Unreachable(err))
+	return cmp.Or(cancelErr, fault.Unreachable(searchErr))
 }

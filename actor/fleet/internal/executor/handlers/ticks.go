@@ -21,10 +21,10 @@ func (ex *Executor) findLostTicks() (lost []store.InboxEntry, err error) {
 	if !slices.ContainsFunc(ex.batch.commit.Stops, hasSchedule) {
 		return nil, nil
 	}
-	_, err = ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) bool {
-		stopped := record.IsTick(&e.Event) && slices.Contains(ex.batch.commit.Stops, strings.TrimPrefix(e.Event.Kind, record.TimerPrefix))
-		isUnhandled := e.Parked || record.TickOf(&e.Event).Before(time.Now())
-		if stopped && isUnhandled && !ex.batch.hasTaken(e.Seq) {
+	_, err = ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) (stop bool) {
+		isStoppedTick := record.IsTick(&e.Event) && slices.Contains(ex.batch.commit.Stops, timerOfTick(e))
+		isParkedOrOverdue := e.Parked || record.TickOf(&e.Event).Before(time.Now())
+		if isStoppedTick && isParkedOrOverdue && !ex.batch.hasTaken(e.Seq) {
 			lost = append(lost, *e)
 		}
 		return false
@@ -32,11 +32,19 @@ func (ex *Executor) findLostTicks() (lost []store.InboxEntry, err error) {
 	return lost, fault.Unreachable(err)
 }
 
+// timerOfTick returns the name of the timer that has sent the tick e.
+func timerOfTick(e *store.InboxEntry) string {
+	return strings.TrimPrefix(e.Event.Kind, record.TimerPrefix)
+}
+
+// holdsPeriodicSchedule reports whether the execution has the id at which a periodic job keeps its schedule.
+func (ex *Executor) holdsPeriodicSchedule() bool { return ex.id == record.PeriodicID(ex.def.Name) }
+
 // reportLostTicks logs each tick that a commit has removed unhandled, because that tick's work will never be done.
 func (ex *Executor) reportLostTicks(lost []store.InboxEntry) {
 	for _, e := range lost {
 		ex.log.Warn("fleet: a tick that was not handled is removed with its schedule", "definition", ex.def.Name, "execution", ex.id,
-			"timer", strings.TrimPrefix(e.Event.Kind, record.TimerPrefix), "tick", record.TickOf(&e.Event), "parked", e.Parked, "error", e.Error)
+			"timer", timerOfTick(&e), "tick", record.TickOf(&e.Event), "parked", e.Parked, "error", e.Error)
 	}
 }
 
@@ -53,8 +61,7 @@ func (ex *Executor) reportSkippedTicks(next *effects.Successor) {
 	}
 	// A definition may have a timer in each of a million executions, so it is reported only once. A periodic job has a
 	// single schedule, and is reported every time.
-	isPeriodic := ex.id == record.PeriodicID(ex.def.Name)
-	if isPeriodic || ex.process.IsNewMistake(ex.def.Name, text) {
+	if ex.holdsPeriodicSchedule() || ex.process.IsNewMistake(ex.def.Name, text) {
 		ex.log.Warn(text, "definition", ex.def.Name, "execution", ex.id, "late_tick", next.Last, "first_skipped", first, "next_tick", next.Tick)
 	}
 }

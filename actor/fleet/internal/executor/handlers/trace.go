@@ -23,6 +23,13 @@ const (
 	maxTracedEffects = 20
 )
 
+const (
+	// maxTraceEntryBytes is the size of a timeline entry above which its batch ends.
+	maxTraceEntryBytes = 32 << 10
+	// effectOverheadBytes is the estimated size of a recorded effect, without its names and its id.
+	effectOverheadBytes = 64
+)
+
 // tracer collects the timeline entry for one batch. Without WithTrace the tracer is nil, and the methods that the
 // executor calls do nothing.
 type tracer struct {
@@ -34,13 +41,14 @@ type tracer struct {
 
 // isFull reports whether the entry is so large that the batch should end. That keeps entries small without omitting
 // events.
-func (tr *tracer) isFull() bool { return tr != nil && tr.bytes > 32<<10 }
+func (tr *tracer) isFull() bool { return tr != nil && tr.bytes > maxTraceEntryBytes }
 
 // beginEvent starts to record e. The event counts as skipped until a step or a rejection is recorded for it.
 func (tr *tracer) beginEvent(e *store.InboxEntry) {
 	if tr != nil {
 		tr.current = tracedEvent(e, tr.withPayloads)
-		tr.current.Began, tr.current.Skipped = time.Now(), true
+		tr.current.Began = time.Now()
+		tr.current.Skipped = true
 	}
 }
 
@@ -52,7 +60,8 @@ func (tr *tracer) recordEffects(c *store.Commit) {
 	tr.current.Skipped = false
 	for _, name := range c.Stops {
 		// Setting a timer also lists it in Stops. Report it as stopped only if it is not set again.
-		if !slices.ContainsFunc(c.Sends, func(s store.Send) bool { return s.Name == name }) {
+		isSetAgain := slices.ContainsFunc(c.Sends, func(s store.Send) bool { return s.Name == name })
+		if !isSetAgain {
 			tr.addEffect(timeline.Effect{Verb: timeline.Stopped, Name: name})
 		}
 	}
@@ -70,7 +79,7 @@ func (tr *tracer) addEffect(e timeline.Effect) {
 		return
 	}
 	tr.current.Effects = append(tr.current.Effects, e)
-	tr.bytes += 64 + len(e.Name) + len(e.Definition) + len(e.ID)
+	tr.bytes += effectOverheadBytes + len(e.Name) + len(e.Definition) + len(e.ID)
 }
 
 // recordRejection records that the current event is a call that was rejected. A rejected call is removed without a
@@ -78,7 +87,8 @@ func (tr *tracer) addEffect(e timeline.Effect) {
 func (tr *tracer) recordRejection(r *process.Rejection) {
 	if tr != nil {
 		// beginEvent has marked the event as skipped, but a rejection counts as handling it.
-		tr.current.Skipped, tr.current.Rejection = false, tracedError(r.Code+": "+r.Message)
+		tr.current.Skipped = false
+		tr.current.Rejection = tracedError(r.Code + ": " + r.Message)
 	}
 }
 
@@ -86,7 +96,8 @@ func (tr *tracer) recordRejection(r *process.Rejection) {
 func (tr *tracer) endEvent() {
 	if tr != nil {
 		e := tr.current
-		e.Took, e.Began = time.Since(e.Began), e.Began.UTC()
+		e.Took = time.Since(e.Began)
+		e.Began = e.Began.UTC()
 		tr.handled = append(tr.handled, e)
 		tr.bytes += len(e.Payload) + len(e.Error) + len(e.Rejection)
 	}
@@ -98,24 +109,45 @@ func tracedEvent(e *store.InboxEntry, withPayload bool) timeline.Event {
 	if lifecycle.IsExhausted(e) {
 		failure = e.ExhaustedBy
 	}
-	traced := timeline.Event{Kind: e.Event.Kind, Key: e.Event.ID, Failed: e.Attempts, Replayed: e.Replayed, OnFailure: lifecycle.IsExhausted(e)}
-	if e.Attempts > 0 {
+	traced := timeline.Event{
+		Kind:      e.Event.Kind,
+		Key:       e.Event.ID,
+		Due:       tracedDueTime(e),
+		Failed:    e.Attempts,
+		Replayed:  e.Replayed,
+		OnFailure: lifecycle.IsExhausted(e),
+	}
+	if hasFailed := e.Attempts > 0; hasFailed {
 		traced.Error = tracedError(failure)
 	}
-	// A replay, or a delegation by release 0.5, overwrites the row's due time. The time of creation can stand in for
-	// it, but not for a timer, which was created long before it was due.
-	isDueTimeLost := !e.At.After(inboxrow.DelegatedAt) && strings.HasPrefix(e.Event.Kind, record.TimerPrefix)
-	if due := time.UnixMicro(feed.RowOf(e).Since); !isDueTimeLost && due.After(inboxrow.DelegatedAt) && due.Before(record.LastDue) {
-		traced.Due = due.UTC()
-	}
-	switch data := e.Event.Data.Raw(); {
-	case !withPayload || data == "{}":
-	case len(data) > maxTracedPayload:
-		traced.OmittedBytes = len(data)
-	default:
-		traced.Payload = data
+	data := e.Event.Data.Raw()
+	hasData := data != "{}"
+	if withPayload && hasData {
+		if len(data) > maxTracedPayload {
+			traced.OmittedBytes = len(data)
+		} else {
+			traced.Payload = data
+		}
 	}
 	return traced
+}
+
+// tracedDueTime returns when e was due, or the zero time if its row does not show that. Times up to
+// [inboxrow.DelegatedAt] are not real due times, but mark a row as urgent or delegated, for example.
+func tracedDueTime(e *store.InboxEntry) time.Time {
+	// A replay, or a delegation by release 0.5, overwrites the row's due time. The time of creation can stand in for
+	// it, but not for a timer, which was created long before it was due.
+	rowHasDueTime := e.At.After(inboxrow.DelegatedAt)
+	isTimer := strings.HasPrefix(e.Event.Kind, record.TimerPrefix)
+	if isTimer && !rowHasDueTime {
+		return time.Time{}
+	}
+	due := time.UnixMicro(feed.RowOf(e).Since)
+	isRealTime := due.After(inboxrow.DelegatedAt) && due.Before(record.LastDue)
+	if !isRealTime {
+		return time.Time{}
+	}
+	return due.UTC()
 }
 
 // tracedError shortens an error's text to what the timeline records.
@@ -125,13 +157,14 @@ func tracedError(text string) string {
 
 // effectOf describes a send for the timeline: as a timer, a published message, the start of a child, or a plain send.
 func effectOf(s *store.Send) timeline.Effect {
-	switch _, isChild := record.ParentIn(&s.Event); {
-	// Only timers have a name.
-	case s.Name != "":
+	_, hasParent := record.ParentIn(&s.Event)
+	isTimer := s.Name != ""
+	switch {
+	case isTimer:
 		return timeline.Effect{Verb: timeline.Scheduled, Name: s.Name, Due: s.At.UTC()}
 	case s.DefinitionID == record.PublisherPrefix+s.Event.Kind:
 		return timeline.Effect{Verb: timeline.Published, Name: s.Event.Kind}
-	case isChild && s.Event.Kind == record.StartKind:
+	case hasParent && s.Event.Kind == record.StartKind:
 		return timeline.Effect{Verb: timeline.Spawned, Definition: s.DefinitionID, ID: s.ExecutionID}
 	}
 	return timeline.Effect{Verb: timeline.Sent, Name: s.Event.Kind, Definition: s.DefinitionID, ID: s.ExecutionID, Due: record.DueAt(s.At).UTC()}
@@ -148,12 +181,14 @@ func (ex *Executor) addTraceToCommit() error {
 // traceParking records in the timeline why e is parked, because a replay clears the error in e's row. An execution that
 // was never stored gets no entry, because nothing would ever delete that entry.
 func (ex *Executor) traceParking(e *store.InboxEntry, failure string) {
-	isStored := ex.Stored != nil && ex.Stored.Version > 0 && ex.Stored.DefinitionID == ex.def.Name
-	if !ex.def.Trace || !isStored {
+	isLoaded := ex.Stored != nil
+	hasOwnRow := isLoaded && isStored(ex.Stored) && ex.Stored.DefinitionID == ex.def.Name
+	if !ex.def.Trace || !hasOwnRow {
 		return
 	}
 	parked := tracedEvent(e, ex.def.Payloads)
-	parked.Failed, parked.Error = e.Attempts+1, tracedError(failure)
+	parked.Failed = e.Attempts + 1 // The row does not count the latest failure yet.
+	parked.Error = tracedError(failure)
 	text, err := store.NewObject(timeline.Step{At: time.Now().UTC(), Handled: []timeline.Event{}, Status: ex.Stored.Status, Parked: &parked})
 	if err == nil {
 		_, err = ex.store.AppendTrace(ex.ctx, ex.id, text).Await(ex.ctx)

@@ -36,11 +36,13 @@ func (ex *Executor) takeDuplicate(s *effects.Step, job *store.InboxEntry) error 
 		return nil
 	}
 	duplicate, err := ex.mergeDuplicates(job)
-	isOutdated := errors.Is(err, store.ErrGone) || err == nil && !ex.host.IsSoleHandler()
+	isEventGone := errors.Is(err, store.ErrGone)
+	// During the merge, the task may have been cancelled, or another process may have taken the execution over.
+	hasLostExecution := err == nil && !ex.host.IsSoleHandler()
 	switch {
 	case errors.Is(err, errSentAgain), attempt.Refused(err):
 		return err
-	case isOutdated:
+	case isEventGone, hasLostExecution:
 		return fault.Unreachable(store.ErrConflict) // The next task reads the inbox again.
 	case err != nil:
 		return fault.Unreachable(err)
@@ -61,31 +63,37 @@ func (ex *Executor) mergeDuplicates(job *store.InboxEntry) (*store.InboxEntry, e
 	if err != nil {
 		return nil, err
 	}
-	var cover record.Cover
+	var choice record.Cover
 	if last != nil {
-		cover.Seq = last.Seq
+		choice.Seq = last.Seq
 	}
-	value, _ := json.Marshal(cover) // Encoding a number cannot fail.
-	stored, err := ex.store.SaveCheckpoint(ex.ctx, *job, store.Checkpoint{Name: record.UniqueCheckpoint, Value: string(value)})
-	if err != nil || stored.Value == string(value) {
+	encoded, _ := json.Marshal(choice) // Encoding a number cannot fail.
+	checkpoint := store.Checkpoint{Name: record.UniqueCheckpoint, Value: string(encoded)}
+	stored, err := ex.store.SaveCheckpoint(ex.ctx, *job, checkpoint)
+	if err != nil {
 		return last, err
 	}
-	return ex.duplicateFromCheckpoint(job, stored)
+	if hasEarlierChoice := stored.Value != checkpoint.Value; hasEarlierChoice {
+		return ex.duplicateFromCheckpoint(job, stored)
+	}
+	return last, nil
 }
 
 // duplicateFromCheckpoint returns the duplicate that an earlier attempt of job has saved in checkpoint. It returns nil
 // if that attempt found none, or if the duplicate no longer waits.
 func (ex *Executor) duplicateFromCheckpoint(job *store.InboxEntry, checkpoint store.Checkpoint) (*store.InboxEntry, error) {
-	var cover record.Cover
-	if json.Unmarshal([]byte(checkpoint.Value), &cover) != nil || cover.Seq == 0 {
+	var choice record.Cover
+	decodeErr := json.Unmarshal([]byte(checkpoint.Value), &choice)
+	namesDuplicate := decodeErr == nil && choice.Seq != 0
+	if !namesDuplicate {
 		return nil, nil
 	}
-	// The last argument selects the events that are not parked.
-	sends, err := ex.process.Entries(ex.ctx, []int64{cover.Seq}, false)
+	sends, err := ex.readUnparked([]int64{choice.Seq})
 	if err != nil {
 		return nil, err
 	}
-	if len(sends) == 0 || !lifecycle.IsDuplicate(job, &sends[0], ex.batch.commit.Takes) {
+	stillWaits := len(sends) > 0 && lifecycle.IsDuplicate(job, &sends[0], ex.batch.commit.Takes)
+	if !stillWaits {
 		return nil, nil
 	}
 	return &sends[0], nil
@@ -97,21 +105,22 @@ func (ex *Executor) duplicateFromCheckpoint(job *store.InboxEntry, checkpoint st
 func (ex *Executor) dropDuplicatesExceptLast(job *store.InboxEntry) (last *store.InboxEntry, _ error) {
 	reach := lifecycle.ReachOf(job, time.Now())
 	for range maxDuplicatePages {
-		m := lifecycle.Merge{Job: job, Reach: reach, Taken: ex.batch.commit.Takes}
-		decision, err := ex.decideMerge(&m)
+		merge := lifecycle.Merge{Job: job, Reach: reach, Taken: ex.batch.commit.Takes}
+		decision, err := ex.decideMerge(&merge)
 		switch {
 		case err != nil:
 			return nil, err
-		case decision.Yields:
+		case decision.Yields: // Another job of the id has begun, and is due at decision.Behind.
 			return nil, ex.resendAfter(job, decision.Behind)
-		case len(decision.Others) == 0:
+		case len(decision.Others) == 0: // There is at most one duplicate, so nothing has to be removed now.
 			return decision.Last, nil
 		}
 		if err := ex.dropWaiting(decision.Others, nil); err != nil {
 			return nil, err
 		}
 		last = decision.Last
-		if len(m.Page.Value.Unbegun) < duplicatesPerPage {
+		wasLastPage := len(merge.Page.Value.Unbegun) < duplicatesPerPage
+		if wasLastPage {
 			break
 		}
 	}
@@ -121,8 +130,8 @@ func (ex *Executor) dropDuplicatesExceptLast(job *store.InboxEntry) (last *store
 // decideMerge calls [lifecycle.DecideMerge], and reads each fact that it asks for, until there is a decision.
 func (ex *Executor) decideMerge(m *lifecycle.Merge) (lifecycle.MergeDecision, error) {
 	for {
-		decision, lack := lifecycle.DecideMerge(m)
-		switch lack {
+		decision, missingFact := lifecycle.DecideMerge(m)
+		switch missingFact {
 		case lifecycle.Decided:
 			return decision, nil
 		case lifecycle.LacksPage:
@@ -132,13 +141,13 @@ func (ex *Executor) decideMerge(m *lifecycle.Merge) (lifecycle.MergeDecision, er
 			}
 			m.Page = lifecycle.Known(lifecycle.SendsPage{Unbegun: unbegun, Begun: begun})
 		case lifecycle.LacksSends:
-			sends, err := ex.process.Entries(ex.ctx, m.Page.Value.Unbegun, false)
+			sends, err := ex.readUnparked(m.Page.Value.Unbegun)
 			if err != nil {
 				return decision, err
 			}
 			m.Sends = lifecycle.Known(sends)
 		default:
-			return decision, lack.Unexpected()
+			return decision, missingFact.Unexpected()
 		}
 	}
 }
@@ -147,9 +156,11 @@ func (ex *Executor) decideMerge(m *lifecycle.Merge) (lifecycle.MergeDecision, er
 // if the send has succeeded.
 func (ex *Executor) resendAfter(e *store.InboxEntry, due time.Time) error {
 	again := *e
-	record.KeepSeq(&again)
+	record.KeepSeq(&again) // A request to cancel that covers e must cover the copy too.
 	// Both times are rounded to milliseconds, so adding only one millisecond might not give a later time.
-	again.At = time.UnixMilli(max(due.UnixMilli(), time.Now().UnixMilli()) + 2)
+	const marginMillis = 2
+	laterMillis := max(due.UnixMilli(), time.Now().UnixMilli())
+	again.At = time.UnixMilli(laterMillis + marginMillis)
 	_, err := ex.store.Send(ex.ctx, again.Send).Await(ex.ctx)
 	return cmp.Or(err, errSentAgain)
 }

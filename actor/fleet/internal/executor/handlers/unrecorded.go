@@ -17,11 +17,13 @@ import (
 // removal of its event.
 func (ex *Executor) needsNoRecord() bool {
 	x := ex.batch.commit.Execution
-	// A version above 0 means that the execution is stored, and only a commit can update that row.
-	if !ex.def.Unrecorded || ex.Stored.Version != 0 {
+	// Only a commit can update the row of a stored execution.
+	if !ex.def.Unrecorded || isStored(ex.Stored) {
 		return false
 	}
-	isPlainSuccess := x.Status == store.StatusDone && x.ParentID == "" && !record.WithdrawnUpTo.In(x)
+	// The execution must not have to tell a parent of its end, or to remember which waiting events are cancelled.
+	hasParent := x.ParentID != ""
+	isPlainSuccess := x.Status == store.StatusDone && !hasParent && !record.WithdrawnUpTo.In(x)
 	hasEffects := ex.batch.hasSQL || len(ex.batch.commit.Sends) > 0 || len(ex.batch.commit.Labels) > 0
 	return isPlainSuccess && !hasEffects && ex.host.IsSoleHandler()
 }
@@ -29,19 +31,21 @@ func (ex *Executor) needsNoRecord() bool {
 // dropUnrecorded removes the batch's events, and the duplicate of a unique job if there is one. It stores the replies
 // in the same write.
 func (ex *Executor) dropUnrecorded() error {
-	events, d := ex.batch.events, ex.batch.duplicate
-	takesDuplicate := d != nil && slices.Contains(ex.batch.commit.Takes, d.Seq)
+	events := ex.batch.events
+	duplicate := ex.batch.duplicate
+	takesDuplicate := duplicate != nil && slices.Contains(ex.batch.commit.Takes, duplicate.Seq)
 	if takesDuplicate {
-		events = append(slices.Clip(events), d)
+		events = append(slices.Clip(events), duplicate)
 	}
 	// Count the success first, because the outcome of the removal may stay unknown. A job that runs again is counted
 	// again.
 	ex.process.Successes.Add(ex.def.Name, clock.Now(ex.store.Sync().Engine()))
-	if err := ex.Persist(func() error { return ex.process.Drop(ex.ctx, events, ex.batch.commit.Replies) }); err != nil {
+	drop := func() error { return ex.process.Drop(ex.ctx, events, ex.batch.commit.Replies) }
+	if err := ex.Persist(drop); err != nil {
 		return err
 	}
 	if takesDuplicate {
-		ex.host.EventsConsumed([]int64{d.Seq})
+		ex.host.EventsConsumed([]int64{duplicate.Seq})
 	}
 	return nil
 }

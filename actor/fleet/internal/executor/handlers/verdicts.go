@@ -21,17 +21,8 @@ func (ex *Executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error
 	x := ex.batch.commit.Execution
 	switch v {
 	case lifecycle.Handle, lifecycle.Collect:
-		s := ex.NewStep(e)
-		// If a unique job was sent again for later, its old event is removed without a step.
-		if err := ex.takeDuplicate(s, e); errors.Is(err, errSentAgain) {
-			return nil
-		} else if err != nil {
-			return err
-		}
-		if err := ex.PerformStep(s, e, ex.batch.isFirstEvent, v == lifecycle.Collect); err != nil {
-			return err
-		}
-		return ex.AddStep(s)
+		isChildEnd := v == lifecycle.Collect
+		return ex.performAndAddStep(e, isChildEnd)
 	case lifecycle.Cancel:
 		return ex.handleCancelRequest(e)
 	case lifecycle.Withdraw:
@@ -64,6 +55,24 @@ func (ex *Executor) ApplyVerdict(v lifecycle.Verdict, e *store.InboxEntry) error
 		return fault.Permanent(fmt.Errorf("the execution is of another definition, %q", x.DefinitionID))
 	}
 	return fault.Permanent(fmt.Errorf("the verdict %q is not for an event of a handler", v))
+}
+
+// performAndAddStep performs the step for an ordinary event or the end of a child, and adds it to the batch. A unique
+// job first merges its duplicates.
+func (ex *Executor) performAndAddStep(e *store.InboxEntry, isChildEnd bool) error {
+	s := ex.NewStep(e)
+	err := ex.takeDuplicate(s, e)
+	// If a unique job was sent again for later, its old event is removed without a step.
+	if errors.Is(err, errSentAgain) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	if err := ex.PerformStep(s, e, ex.batch.isFirstEvent, isChildEnd); err != nil {
+		return err
+	}
+	return ex.AddStep(s)
 }
 
 // PerformStep calls the handler for e, and records in s what follows from it: the next tick of a schedule, the end of a
@@ -133,7 +142,8 @@ func (ex *Executor) dispatch(s *effects.Step, e *store.InboxEntry, isFirstEvent,
 	// The end of a child needs a handler only if the program that spawned the child had one, which Awaits reports. Such
 	// a program may still be running, so the event is left to it, unless no program has taken it for too long.
 	// Otherwise the step succeeds without a handler.
-	if !isAbandonedChildEnd(e) && record.Awaits(s.Commit.Execution, strings.TrimPrefix(kind, record.ChildPrefix)) {
+	childDefinition := strings.TrimPrefix(kind, record.ChildPrefix)
+	if !isAbandonedChildEnd(e) && record.Awaits(s.Commit.Execution, childDefinition) {
 		return record.ErrUnhandled
 	}
 	return nil
@@ -142,29 +152,37 @@ func (ex *Executor) dispatch(s *effects.Step, e *store.InboxEntry, isFirstEvent,
 // callHandler calls h for e and returns its error, with a panic turned into an error. It also updates what the process
 // knows about h, which decides whether h may share a batch or take direct calls.
 func (ex *Executor) callHandler(h *Handler, s *effects.Step, e *store.InboxEntry) error {
-	// name is what the observer calls the handler.
-	name := e.Event.Kind
-	if lifecycle.IsExhausted(e) {
-		name = "OnFailure"
-	} else if ex.process.Observed && ex.def.Handlers[name] == nil {
-		name = lifecycle.AnyKind
-	}
-	c := ex.variant.StartCall(name, h, s, e)
-	err := fault.Safely(func() error { return ex.variant.Invoke(c, h, s) })
-	if x := s.Commit.Execution; err == nil && s.Err == nil && x.Status == store.StatusFailed {
-		c.MarkFailed(x.Error)
+	call := ex.variant.StartCall(ex.observedName(e), h, s, e)
+	err := fault.Safely(func() error { return ex.variant.Invoke(call, h, s) })
+	stepSucceeded := err == nil && s.Err == nil
+	// A handler can end its execution as failed without returning an error.
+	if x := s.Commit.Execution; stepSucceeded && x.Status == store.StatusFailed {
+		call.MarkFailed(x.Error)
 		ex.batch.endedAsFailed = true
 	}
-	if c.HasCheckpoints() {
+	if call.HasCheckpoints() {
 		h.WritesWhileRunning.Store(true)
 	}
-	if c.LackedRow() {
+	// A direct call was stopped because the handler needs its event to be stored, so later calls go through the inbox.
+	if call.LackedRow() {
 		h.Direct.Store(false)
 	}
-	took := time.Since(c.Began)
-	h.lastRunTime.Store(int64(took) + 1) // 0 would mean that h has never run.
-	ex.recordJobAttempt(e, c.Began, took, cmp.Or(err, s.Err))
-	return c.End(err)
+	took := time.Since(call.Began)
+	h.recordRunTime(took)
+	ex.recordJobAttempt(e, call.Began, took, cmp.Or(err, s.Err))
+	return call.End(err)
+}
+
+// observedName returns the name under which the observer sees the call of e's handler.
+func (ex *Executor) observedName(e *store.InboxEntry) string {
+	if lifecycle.IsExhausted(e) {
+		return "OnFailure"
+	}
+	// A kind without a handler of its own goes to the catch-all handler, and is reported under that handler's name.
+	if ex.process.Observed && ex.def.Handlers[e.Event.Kind] == nil {
+		return lifecycle.AnyKind
+	}
+	return e.Event.Kind
 }
 
 // Invoke calls h inside its middleware. It implements [Variant].
@@ -183,11 +201,11 @@ func (ex *Executor) StartCall(name string, h *Handler, s *effects.Step, e *store
 func (ex *Executor) StartCallWith(carried record.Carried, name string, h *Handler, s *effects.Step, e *store.InboxEntry) (*invoke.Call, record.Span) {
 	x := s.Commit.Execution
 	c := ex.task.Start(name, h.Timeout, e, carried)
-	c.IsNewExecution = x.Version == 0
+	c.IsNewExecution = !isStored(x)
 	c.ChosenBy = record.ChosenBy(x)
 	c.Prefix = record.PrefixOf(x)
 	span := ex.process.Observer.Span(c.Ctx)
-	if span.Parent != "" {
+	if isTraced := span.Parent != ""; isTraced {
 		s.Check(record.SetSpan(&s.Event, span))
 	}
 	return c, span
@@ -197,9 +215,11 @@ func (ex *Executor) StartCallWith(carried record.Carried, name string, h *Handle
 // returns nil, so that the event is dropped, or returns the permanent error that parks it.
 func (ex *Executor) handleStray(x *store.Execution, e *store.InboxEntry) error {
 	facts := lifecycle.StrayEvent{Execution: x}
-	decision, lack := ex.def.DecideStray(&facts)
-	if lack == lifecycle.LacksParkedCreator {
-		creator, err := ex.inbox.FindLasting(ex.ctx, func(other *store.InboxEntry) bool { return ex.def.HoldsUpBeginning(x, other) })
+	decision, missingFact := ex.def.DecideStray(&facts)
+	// The decision depends on whether the event that would begin the execution is parked, so look for that event.
+	if missingFact == lifecycle.LacksParkedCreator {
+		isParkedCreator := func(other *store.InboxEntry) bool { return ex.def.HoldsUpBeginning(x, other) }
+		creator, err := ex.inbox.FindLasting(ex.ctx, isParkedCreator)
 		if err != nil {
 			return fault.Unreachable(err)
 		}
@@ -212,12 +232,12 @@ func (ex *Executor) handleStray(x *store.Execution, e *store.InboxEntry) error {
 	case lifecycle.ParkBehindFirst:
 		return fault.Permanent(record.ErrFirstParked)
 	}
-	loss := invoke.Stray
+	dropReason := invoke.Stray
 	// The event is a start that was sent with For. Without reuse, its subject can never get another run.
 	if !ex.def.Reuse && record.ClaimedSubject(&e.Event) {
-		loss = invoke.SubjectTaken
+		dropReason = invoke.SubjectTaken
 	}
-	ex.task.Env.Drops.Add(ex.log, e, loss)
+	ex.task.Env.Drops.Add(ex.log, e, dropReason)
 	return nil
 }
 
@@ -232,28 +252,38 @@ func isStray(err error) bool {
 func (ex *Executor) announceEnd(e *store.InboxEntry) error {
 	if err := ex.answerDelayedCalls(); err != nil {
 		return fault.Unreachable(err)
-	} else if err := ex.cancelParkedChildren(); err != nil {
+	}
+	if err := ex.cancelParkedChildren(); err != nil {
 		return err
 	}
 	s := ex.NewStep(e)
 	if err := ex.removeCancelledStart(s); err != nil {
 		return err
 	}
-	// If another service has changed the status, nobody has been told yet.
-	if record.WakeIn(e).Outside {
+	wasEndedByOtherService := record.WakeIn(e).Outside
+	switch {
+	case wasEndedByOtherService: // Nobody has been told yet.
 		s.Ended()
-	} else if effects.HasChildrenToCancel(s.Commit.Execution) {
+	case effects.HasChildrenToCancel(s.Commit.Execution):
 		s.CancelChildren()
-	} else {
+	default:
 		s.AnswerCallers()
 	}
-	// The schedule of a periodic job belongs to its definition, so it is set up again if an operator has ended it.
-	if ex.def.Periodic && ex.id == record.PeriodicPrefix+ex.def.Name && s.Commit.Execution.Status == store.StatusCancelled {
-		ex.log.Warn("fleet: a periodic job was ended, but its schedule continues; to stop it, pause its definition", "definition", ex.def.Name)
-		s.SendAt(time.Time{}, ex.def.Name, ex.id, record.ScheduleKind, nil)
-	}
-	if len(s.Commit.Sends)+len(s.Commit.Replies) == 0 {
+	ex.restartPeriodicSchedule(s)
+	hasSomethingToStore := len(s.Commit.Sends) > 0 || len(s.Commit.Replies) > 0
+	if !hasSomethingToStore {
 		return s.Err
 	}
 	return ex.AddStep(s)
+}
+
+// restartPeriodicSchedule makes s set up the schedule of a periodic job again, if an operator has ended the execution
+// that holds it. The schedule belongs to the definition, so it must outlive that execution.
+func (ex *Executor) restartPeriodicSchedule(s *effects.Step) {
+	wasCancelled := s.Commit.Execution.Status == store.StatusCancelled
+	if ex.def.Periodic && wasCancelled && ex.holdsPeriodicSchedule() {
+		ex.log.Warn("fleet: a periodic job was ended, but its schedule continues; to stop it, pause its definition",
+			"definition", ex.def.Name)
+		s.SendAt(dueAtOnce, ex.def.Name, ex.id, record.ScheduleKind, nil)
+	}
 }

@@ -15,8 +15,9 @@ import (
 // It stays silent if the execution is stored, because cancelling too late is no mistake. It also stays silent for a
 // parent's request and for a deadline, which may well arrive after retention has removed the execution.
 func (ex *Executor) reportNothingToCancel(request *store.InboxEntry) {
+	// Only a parent signs its request, and a deadline is not urgent, which IsCancelRequest requires.
 	isFromCancel := lifecycle.IsCancelRequest(request) && !record.IsSigned(&request.Event)
-	if isFromCancel && ex.Stored.Version == 0 {
+	if isFromCancel && !isStored(ex.Stored) {
 		ex.task.Env.Drops.Add(ex.log, request, invoke.NothingToCancel)
 	}
 }
@@ -25,18 +26,21 @@ func (ex *Executor) reportNothingToCancel(request *store.InboxEntry) {
 // handler has then done its work, and will do it again. Workflows and direct calls need no warning: a workflow keeps
 // the outcomes of its steps, and a direct call has no outside effects.
 func (ex *Executor) reportUnstoredWork(err error) {
-	hasWorked := ex.task.Calls > 0 && !ex.def.Workflow && ex.task.Scheduled.Direct == nil
+	calledHandler := ex.task.Calls > 0
+	mayRepeatWork := calledHandler && !ex.def.Workflow && !ex.isDirectCall()
 	eventStays := errors.Is(err, store.ErrConflict) && !errors.Is(err, store.ErrGone)
-	if !hasWorked || !eventStays {
+	if !mayRepeatWork || !eventStays {
 		return
 	}
 	x, err := ex.store.Load(ex.ctx, ex.id).Await(ex.ctx)
 	if err != nil { // The next task loads the execution again, and reports the error.
 		return
 	}
+	phase := record.PhaseOf(x)
 	// A job is normally stored only when it ends. So a stored job that is queued was suspended, and has been resumed
 	// since.
-	if record.PhaseOf(x) == record.Suspended || ex.def.Job && record.PhaseOf(x) == record.Queued {
+	isResumedJob := ex.def.Job && phase == record.Queued
+	if phase == record.Suspended || isResumedJob {
 		ex.task.Env.Drops.Add(ex.log, ex.batch.events[0], invoke.UnstoredWork)
 	}
 }

@@ -1,8 +1,6 @@
 package handlers
 
 import (
-	"time"
-
 	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
@@ -29,12 +27,16 @@ func (ex *Executor) handleWithdrawal(request *store.InboxEntry) error {
 			return fault.Unreachable(err)
 		}
 	}
+	// The call may have had a turn that was cut short, and nothing else would repeat that turn.
 	if decision.ResumeRun {
-		news := record.Wake{Discarded: []int64{call.Seq}}
-		if _, err := ex.process.Send(ex.ctx, time.Time{}, "", ex.def.Name, ex.id, record.ResumeKind, news).Await(ex.ctx); err != nil {
+		const noOnceKey = ""
+		wake := record.Wake{Discarded: []int64{call.Seq}}
+		resume := ex.process.Send(ex.ctx, dueAtOnce, noOnceKey, ex.def.Name, ex.id, record.ResumeKind, wake)
+		if _, err := resume.Await(ex.ctx); err != nil {
 			return fault.Unreachable(err)
 		}
 	}
+	// The call was parked and had halted the execution, which may now continue.
 	if decision.EndHalt {
 		ex.endHalt()
 	}
@@ -45,8 +47,8 @@ func (ex *Executor) handleWithdrawal(request *store.InboxEntry) error {
 // decision.
 func (ex *Executor) decideWithdrawal(w *lifecycle.Withdrawal) (lifecycle.WithdrawalDecision, error) {
 	for {
-		decision, lack := ex.def.DecideWithdrawal(w)
-		switch lack {
+		decision, missingFact := ex.def.DecideWithdrawal(w)
+		switch missingFact {
 		case lifecycle.Decided:
 			return decision, nil
 		case lifecycle.LacksCall:
@@ -62,7 +64,7 @@ func (ex *Executor) decideWithdrawal(w *lifecycle.Withdrawal) (lifecycle.Withdra
 			}
 			w.OtherStart = lifecycle.Known(start)
 		default:
-			return decision, lack.Unexpected()
+			return decision, missingFact.Unexpected()
 		}
 	}
 }

@@ -70,6 +70,7 @@ func (ex *executor[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 		return attempt.Outcome{Handled: 1}
 	}
 	isNoMessage := func(e *store.InboxEntry) bool { return e.Err != nil || e.Event.Kind == record.WakeKind }
+	// The delivery ends before the next event that is no message.
 	if end := slices.IndexFunc(events, isNoMessage); end > 0 {
 		events = events[:end]
 	}
@@ -77,10 +78,11 @@ func (ex *executor[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 	for i, e := range events {
 		messages[i] = M{ID: e.Event.ID, Execution: ex.task.ID, Data: e.Event.Data}
 	}
-	c := ex.task.Start(ex.publisher.target, ex.deliveryTimeout(len(events)), events[0], record.Carried{})
+	call := ex.task.Start(ex.publisher.target, ex.deliveryTimeout(len(events)), events[0], record.Carried{})
 	failedBefore := events[0].Attempts > 0 || events[0].Crashes > 0
-	sent, err := ex.publisher.deliver(c.PublisherContext(), messages, failedBefore)
-	err = c.End(err)
+	sent, err := ex.publisher.deliver(call.PublisherContext(), messages, failedBefore)
+	err = call.End(err)
+	// An outcome's error belongs to the event after the handled ones, and there is none if all were delivered.
 	if sent == len(events) {
 		err = nil
 	}
@@ -88,20 +90,25 @@ func (ex *executor[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 	return attempt.Outcome{Handled: sent, Err: err}
 }
 
-// deliveryTimeout returns the time limit for delivering n messages. Each call of the publish function has its own
-// timeout, so this limit only matters if the function ignores that. It leaves time for waiting, for a shared call, and
-// for one call for each message.
-func (ex *executor[M]) deliveryTimeout(n int) time.Duration {
-	const year = 365 * 24 * time.Hour // keeps a huge timeout from overflowing the product
+// deliveryTimeout returns the time limit for delivering a number of messages. Each call of the publish function has its
+// own timeout, so this limit only matters if the function ignores that. It leaves time for waiting, for a shared call,
+// and for one call for each message.
+func (ex *executor[M]) deliveryTimeout(messages int) time.Duration {
+	const year = 365 * 24 * time.Hour
+	const extraCalls = 2 // the shared call, and the time of one more to spare
 	perCall := ex.publisher.policy.Timeout
-	return max(perCall, slowCallAfter+time.Duration(n+2)*min(perCall, year))
+	cappedPerCall := min(perCall, year) // A huge timeout would overflow the product.
+	total := slowCallAfter + time.Duration(messages+extraCalls)*cappedPerCall
+	// The cap must not make the limit shorter than a single call's timeout.
+	return max(perCall, total)
 }
 
 // Persist implements [attempt.Persister].
 func (ex *executor[M]) Persist(write func() error) error { return ex.task.Persist(write) }
 
 // Commit removes the delivered events from the inbox. If that fails, their messages may be delivered again.
-func (ex *executor[M]) Commit() (_, _ []string, err error) {
+// A publisher stops no timers and sends no events, so stopped and sent are always nil.
+func (ex *executor[M]) Commit() (stopped, sent []string, err error) {
 	err = ex.Persist(func() error {
 		_, err := ex.task.Process.Store.DropEntries(ex.task.Ctx, ex.delivered...).Await(ex.task.Ctx)
 		return err

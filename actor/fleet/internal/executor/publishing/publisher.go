@@ -51,24 +51,26 @@ type submission[M message] struct {
 // they do not fail the messages of others again.
 func (pub *publisher[M]) deliver(ctx context.Context, messages []M, failedBefore bool) (sent int, err error) {
 	if !failedBefore {
-		s := pub.deliverShared(ctx, messages)
-		if s.err == nil {
+		shared := pub.deliverShared(ctx, messages)
+		if shared.err == nil {
 			return len(messages), nil
 		}
-		if s.wasOnlyMessage {
-			return 0, s.err
+		if shared.wasOnlyMessage { // The message has already failed on its own.
+			return 0, shared.err
 		}
-		sent = s.sent
+		sent = shared.sent
 	}
 	for sent < len(messages) {
 		if err := context.Cause(ctx); err != nil {
 			return sent, err
 		}
-		n, err := countDelivered(1, fault.Safely(func() error { return pub.callPublish(ctx, messages[sent:sent+1]) }))
+		single := messages[sent : sent+1]
+		publishErr := fault.Safely(func() error { return pub.callPublish(ctx, single) })
+		delivered, err := countDelivered(len(single), publishErr)
 		if err != nil {
 			return sent, err
 		}
-		sent += n
+		sent += delivered
 	}
 	return sent, nil
 }
@@ -88,25 +90,25 @@ func (pub *publisher[M]) deliverShared(ctx context.Context, messages []M) *submi
 			continue
 		}
 		batch := pub.waiting
+		pub.waiting = nil
+		pub.isBusy = true
 		pub.lastCallNumber++
-		call := pub.lastCallNumber
-		pub.waiting, pub.isBusy = nil, true
+		callNumber := pub.lastCallNumber
 		pub.mu.Unlock()
-		pub.publishBatch(ctx, batch, call) // This locks pub.mu again.
+		pub.publishBatchAndLock(ctx, batch, callNumber)
 	}
 	return s
 }
 
-// publishBatch delivers batch in one call, stores the outcome in each submission, and wakes their tasks. call is the
-// number of this call.
+// publishBatchAndLock delivers batch in one call, stores the outcome in each submission, and wakes their tasks.
 //
 // The caller must not hold pub.mu, but holds it afterwards. That is also so if the publish function calls
 // runtime.Goexit, because the caller's deferred Unlock then runs.
-func (pub *publisher[M]) publishBatch(ctx context.Context, batch []*submission[M], call int) {
-	slow := time.AfterFunc(slowCallAfter, func() {
+func (pub *publisher[M]) publishBatchAndLock(ctx context.Context, batch []*submission[M], callNumber int) {
+	slowTimer := time.AfterFunc(slowCallAfter, func() {
 		pub.mu.Lock()
 		defer pub.mu.Unlock()
-		pub.allowNextCall(call)
+		pub.allowNextCall(callNumber)
 	})
 	var all []M
 	for _, s := range batch {
@@ -114,20 +116,29 @@ func (pub *publisher[M]) publishBatch(ctx context.Context, batch []*submission[M
 	}
 	err := fault.ErrExited // This error stays if the publish function calls runtime.Goexit.
 	defer func() {
-		slow.Stop()
+		slowTimer.Stop()
 		pub.mu.Lock()
-		pub.allowNextCall(call)
-		n, err := countDelivered(len(all), err)
-		for _, s := range batch {
-			s.isDone, s.sent, s.wasOnlyMessage = true, min(n, len(s.messages)), len(all) == 1
-			n -= s.sent
-			if s.sent < len(s.messages) {
-				s.err = err
-			}
-			bell.Ring(s.wake)
-		}
+		pub.allowNextCall(callNumber)
+		pub.finishSubmissions(batch, len(all), err)
 	}()
 	err = fault.Safely(func() error { return pub.callPublish(ctx, all) })
+}
+
+// finishSubmissions stores the outcome of a batched call in its submissions, and wakes their tasks. The call had total
+// messages, and returned publishErr. The caller holds pub.mu.
+func (pub *publisher[M]) finishSubmissions(batch []*submission[M], total int, publishErr error) {
+	// The delivered messages are the first ones of the call, so they are credited to the submissions in order.
+	uncredited, err := countDelivered(total, publishErr)
+	for _, s := range batch {
+		s.isDone = true
+		s.wasOnlyMessage = total == 1
+		s.sent = min(uncredited, len(s.messages))
+		uncredited -= s.sent
+		if s.sent < len(s.messages) {
+			s.err = err
+		}
+		bell.Ring(s.wake)
+	}
 }
 
 // callPublish calls the application's publish function with its timeout.
@@ -139,17 +150,19 @@ func (pub *publisher[M]) callPublish(ctx context.Context, messages []M) error {
 
 // countDelivered interprets err, the result of publishing total messages. It returns how many were delivered, and an
 // error unless all were.
-func countDelivered(total int, err error) (int, error) {
-	var part Partial
-	switch {
-	case err == nil:
-		return total, nil
-	case !errors.As(err, &part) || part.N <= 0:
-		return 0, err
-	case part.N >= total:
+func countDelivered(total int, err error) (delivered int, _ error) {
+	if err == nil {
 		return total, nil
 	}
-	return part.N, err
+	var partial Partial
+	isPartial := errors.As(err, &partial)
+	switch {
+	case !isPartial || partial.N <= 0:
+		return 0, err
+	case partial.N >= total:
+		return total, nil
+	}
+	return partial.N, err
 }
 
 // slowCallAfter is how long a call may run before the next one starts alongside it.
@@ -157,8 +170,9 @@ const slowCallAfter = time.Second
 
 // allowNextCall lets the first waiting task make the next batched call. It is called when the call with the given
 // number becomes slow, and when it ends. Only the first of the two has an effect. The caller holds pub.mu.
-func (pub *publisher[M]) allowNextCall(call int) {
-	if pub.lastCallNumber != call || !pub.isBusy {
+func (pub *publisher[M]) allowNextCall(callNumber int) {
+	blocksNextCall := pub.isBusy && pub.lastCallNumber == callNumber
+	if !blocksNextCall {
 		return
 	}
 	pub.isBusy = false

@@ -31,86 +31,86 @@ type goroutinePool struct {
 const maxIdleGoroutines = 2048
 
 // run queues f to be called soon. It does not block, and it also works after stop.
-func (c *goroutinePool) run(f func()) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.queue = append(c.queue, f)
-	c.addGoroutines()
+func (p *goroutinePool) run(f func()) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.queue = append(p.queue, f)
+	p.addGoroutines()
 }
 
 // stop makes each goroutine exit as soon as it finds the queue empty.
-func (c *goroutinePool) stop() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.isStopped = true
-	for len(c.idle) > 0 {
-		c.wakeOrSpawn()
+func (p *goroutinePool) stop() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.isStopped = true
+	for len(p.idle) > 0 {
+		p.wakeOrSpawn()
 	}
 }
 
 // addGoroutines sends more goroutines to the queue if it needs them. It allows one more than are busy, so their number
 // doubles while functions block. Adding them one at a time would be too slow in a process that is short of CPU, where
-// each goroutine may wait long before it runs. The caller holds c.mu.
-func (c *goroutinePool) addGoroutines() {
-	for c.starting < min(len(c.queue), c.busy+1) {
-		c.wakeOrSpawn()
+// each goroutine may wait long before it runs. The caller holds p.mu.
+func (p *goroutinePool) addGoroutines() {
+	for p.starting < min(len(p.queue), p.busy+1) {
+		p.wakeOrSpawn()
 	}
 }
 
-// wakeOrSpawn sends one goroutine to the queue: the most recently idle one, or else a new one. The caller holds c.mu.
-func (c *goroutinePool) wakeOrSpawn() {
-	c.starting++
-	last := len(c.idle) - 1
+// wakeOrSpawn sends one goroutine to the queue: the most recently idle one, or else a new one. The caller holds p.mu.
+func (p *goroutinePool) wakeOrSpawn() {
+	p.starting++
+	last := len(p.idle) - 1
 	if last < 0 {
-		go c.work()
+		go p.work()
 		return
 	}
-	c.idle[last] <- struct{}{}
-	c.idle = c.idle[:last]
+	p.idle[last] <- struct{}{}
+	p.idle = p.idle[:last]
 }
 
 // work is the main function of each goroutine.
-func (c *goroutinePool) work() {
+func (p *goroutinePool) work() {
 	// The garbage collector halves a stack of which less than a quarter is in use, and the next task would have to grow
 	// it again. The ballast keeps enough of an idle goroutine's stack in use.
 	var ballast [1280]byte
 	defer runtime.KeepAlive(&ballast)
 	wake := make(chan struct{}, 1)
-	for c.drain(wake) {
+	for p.drain(wake) {
 		<-wake
 	}
 }
 
 // drain runs functions until the queue is empty. It returns true if the goroutine has been registered as idle and must
 // wait on wake, and false if it must exit.
-func (c *goroutinePool) drain(wake chan struct{}) bool {
-	c.entryLock.Lock()
-	c.mu.Lock()
-	c.entryLock.Unlock()
-	defer c.mu.Unlock()
-	c.starting--
-	for len(c.queue) > 0 {
-		c.runFirst()
+func (p *goroutinePool) drain(wake chan struct{}) bool {
+	p.entryLock.Lock()
+	p.mu.Lock()
+	p.entryLock.Unlock()
+	defer p.mu.Unlock()
+	p.starting--
+	for len(p.queue) > 0 {
+		p.runFirst()
 	}
-	if c.isStopped || len(c.idle) >= maxIdleGoroutines {
+	if p.isStopped || len(p.idle) >= maxIdleGoroutines {
 		return false
 	}
-	c.idle = append(c.idle, wake)
+	p.idle = append(p.idle, wake)
 	return true
 }
 
-// runFirst removes the first function from the queue, and runs it. The caller holds c.mu, which is released while the
+// runFirst removes the first function from the queue, and runs it. The caller holds p.mu, which is released while the
 // function runs. It is locked again in a deferred call, because the function may end the goroutine with runtime.Goexit.
-func (c *goroutinePool) runFirst() {
-	f := c.queue[0]
-	c.queue[0] = nil
-	c.queue = c.queue[1:]
-	c.busy++
-	c.addGoroutines()
-	c.mu.Unlock()
+func (p *goroutinePool) runFirst() {
+	f := p.queue[0]
+	p.queue[0] = nil
+	p.queue = p.queue[1:]
+	p.busy++
+	p.addGoroutines()
+	p.mu.Unlock()
 	defer func() {
-		c.mu.Lock()
-		c.busy--
+		p.mu.Lock()
+		p.busy--
 	}()
 	f()
 }

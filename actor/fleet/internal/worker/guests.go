@@ -78,13 +78,13 @@ func givenUpIn(rows []store.InboxEntry) (seqs []int64) {
 }
 
 // update records the result of loading the execution. A new version or a failed load makes two full checks due.
-func (s *versionWatch) update(x *store.Execution, err error) {
+func (v *versionWatch) update(x *store.Execution, err error) {
 	var version int64
 	if err == nil {
 		version = x.Version
 	}
 	hasFailed := err != nil && !errors.Is(err, store.ErrNotFound)
-	if hasFailed || version != s.version {
-		*s = versionWatch{version: version, checksLeft: 2}
+	if hasFailed || version != v.version {
+		*v = versionWatch{version: version, checksLeft: 2}
 	}
 }

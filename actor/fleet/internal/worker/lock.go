@@ -38,14 +38,14 @@ type executionLocks struct {
 const maxContendedLocks = 10_000
 
 // tryAcquire takes the lock for key without waiting. It returns nil and no error if someone else holds the lock.
-func (x *executionLocks) tryAcquire(ctx context.Context, key string) (held *coordination.Held, err error) {
-	x.mu.Lock()
-	lock := x.contended[key]
-	delete(x.contended, key)
-	x.mu.Unlock()
+func (l *executionLocks) tryAcquire(ctx context.Context, key string) (held *coordination.Held, err error) {
+	l.mu.Lock()
+	lock := l.contended[key]
+	delete(l.contended, key)
+	l.mu.Unlock()
 	if lock == nil {
 		name := fmt.Sprintf("%sturn/%d", record.SlotsPrefix, crc32.ChecksumIEEE([]byte(key))%lockCount)
-		if lock, err = x.provider.Lock(name, coordination.LockOptions{Lease: x.lease, KeepAlive: true}); err != nil {
+		if lock, err = l.provider.Lock(name, coordination.LockOptions{Lease: l.lease, KeepAlive: true}); err != nil {
 			return nil, err
 		}
 		*hidden.Of(lock) = true // marks the lock as transient, so that releasing it deletes its row
@@ -53,12 +53,12 @@ func (x *executionLocks) tryAcquire(ctx context.Context, key string) (held *coor
 	if held, err = lock.TryAcquire(ctx); !errors.Is(err, coordination.ErrWouldBlock) {
 		return held, err
 	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	if x.contended == nil || len(x.contended) == maxContendedLocks {
-		x.contended = make(map[string]*coordination.Lock)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.contended == nil || len(l.contended) == maxContendedLocks {
+		l.contended = make(map[string]*coordination.Lock)
 	}
-	x.contended[key] = lock
+	l.contended[key] = lock
 	return nil, nil
 }
 

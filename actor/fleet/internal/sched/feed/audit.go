@@ -104,9 +104,9 @@ func (f *Feed) suspectRollback() {
 	f.lastProbeAt, f.lastAuditAt = time.Time{}, time.Time{}
 }
 
-// detectRollback checks the probes of a read for signs of a rollback, and records what else they have found. After a
+// resetIfRolledBack checks the probes of a read for signs of a rollback, and records what else they have found. After a
 // rollback it resets the Feed and the Sink, so that all slots are read again from the start, and returns true.
-func (f *Feed) detectRollback(now time.Time, r *Read, res *Result) bool {
+func (f *Feed) resetIfRolledBack(now time.Time, r *Read, res *Result) bool {
 	// A read has up to two probes, one before its page and one after it. probe is the first, which has the rows of an
 	// audit. latest is the last, which also shows a change of the server during the read.
 	probe := cmp.Or(res.probeBefore, res.probeAfter)

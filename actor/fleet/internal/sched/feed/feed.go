@@ -296,7 +296,7 @@ func (f *Feed) ReadDone(now time.Time, res *Result) {
 	case res.Err != nil:
 		f.retryAt = now.Add(retryInterval)
 		f.suspectRollback() // the failure may be part of a failover
-	case f.detectRollback(now, r, res), f.updateWatermark(now, r, res):
+	case f.resetIfRolledBack(now, r, res), f.updateWatermark(now, r, res):
 		// The scans have been moved back. The rows of this read could overtake earlier events, so they are read again.
 		f.Notify(now)
 	case r.isPeek:

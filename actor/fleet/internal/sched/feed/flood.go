@@ -15,9 +15,9 @@ import (
 // often fills a single page.
 const floodPages = 2
 
-// detectFlood is called with each page of the live scan. If the page is part of a flood that delays a more urgent
+// splitOffFlood is called with each page of the live scan. If the page is part of a flood that delays a more urgent
 // definition, it moves the page's most frequent definition to a backlog.
-func (f *Feed) detectFlood(rows []store.InboxEntry, isFull bool) {
+func (f *Feed) splitOffFlood(rows []store.InboxEntry, isFull bool) {
 	if !isFull {
 		f.fullPagesInARow = 0
 		return

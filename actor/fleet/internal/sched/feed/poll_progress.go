@@ -29,15 +29,15 @@ func (f *Feed) MayMiss(id int64, before time.Time) bool {
 func (f *Feed) AwaitPoll() { f.isPollAwaited = true }
 
 // beginPass records that the live scan begins a pass.
-func (h *pollProgress) beginPass(now time.Time) { h.passBegan, h.isPollAwaited = now, false }
+func (p *pollProgress) beginPass(now time.Time) { p.passBegan, p.isPollAwaited = now, false }
 
 // endPass records that all events that were stored before the pass began have been delivered.
-func (h *pollProgress) endPass() { h.polledUpTo = h.passBegan }
+func (p *pollProgress) endPass() { p.polledUpTo = p.passBegan }
 
 // endPassBefore is like endPass, for a pass that withheld its last rows. sent is when the first withheld row was sent.
-func (h *pollProgress) endPassBefore(sent time.Time) {
-	h.endPass()
-	if sent.Before(h.polledUpTo) {
-		h.polledUpTo = sent
+func (p *pollProgress) endPassBefore(sent time.Time) {
+	p.endPass()
+	if sent.Before(p.polledUpTo) {
+		p.polledUpTo = sent
 	}
 }

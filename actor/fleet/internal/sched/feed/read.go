@@ -132,7 +132,7 @@ func (r *Read) Perform(src Source) *Result {
 		return r.express.perform(src, r.timedRowsUntil, r.query.Limit)
 	}
 	res := &Result{}
-	isServerKnown := r.readRows(src, res)
+	isServerKnown := r.readPage(src, res)
 	if res.Err == nil && len(res.rows) > 0 && !r.timedRowsUntil.IsZero() {
 		res.timedRows, res.Err = ReadTimed(src.Inbox, executionsOf(res.rows), r.timedRowsUntil, r.query.Limit)
 	}
@@ -152,9 +152,9 @@ func (r *Read) Perform(src Source) *Result {
 	return res
 }
 
-// readRows reads the page, and the probe before it, into res. It reports whether a probe has identified the server that
+// readPage reads the page, and the probe before it, into res. It reports whether a probe has identified the server that
 // returned the rows.
-func (r *Read) readRows(src Source, res *Result) (isServerKnown bool) {
+func (r *Read) readPage(src Source, res *Result) (isServerKnown bool) {
 	var probeQuery *ProbeQuery
 	if r.probesBefore {
 		probeQuery = &ProbeQuery{After: r.query.After, Writers: r.listsWritersBefore, Spans: r.auditSpans}

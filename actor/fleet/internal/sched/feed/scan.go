@@ -246,7 +246,7 @@ func (f *Feed) finishPoll(now time.Time, page scanPage, r *Read, res *Result) {
 	f.noteSingleCall(page.rows, r.highestSeq)
 	f.pruneKnown()
 	f.advanceOverKnown(now)
-	f.detectFlood(res.rows, res.hasMore)
+	f.splitOffFlood(res.rows, res.hasMore)
 }
 
 // mergeIntoLive moves the slots of a backlog that has caught up to the live scan. The live scan has skipped the rows of

@@ -48,16 +48,19 @@ const NewServer = "the server was restarted or replaced"
 
 // planProbes adds the probes and audits that are due to r, a read of a scan.
 func (f *Feed) planProbes(now time.Time, r *Read) {
-	r.listsWritersAfter = len(f.slowWriters) > 0
+	isLive := r.scan == &f.live
+	r.listsWritersAfter = f.hasSlowWriters()
 	// A backlog's first read needs the highest sequence number for its overdueCursor.
-	needsHighestSeq := r.scan != &f.live && !r.overdueCursor.isInitialized
+	needsHighestSeq := !isLive && !r.overdueCursor.isInitialized
 	r.probesBefore = r.isPeek || needsHighestSeq || f.isProbeDue(now)
-	if r.scan == &f.live && now.Sub(f.lastAuditAt) >= auditInterval {
+	isAuditDue := isLive && now.Sub(f.lastAuditAt) >= auditInterval
+	if isAuditDue {
 		r.probesBefore = true
 		r.auditSpans = f.beginAudit(now)
 	}
 	if r.probesBefore {
-		f.lastProbeAt, r.listsWritersBefore = now, f.mayListWriters(now)
+		f.lastProbeAt = now
+		r.listsWritersBefore = f.mayListWriters(now)
 	}
 	if r.listsWritersBefore {
 		f.rowsSinceWriterProbe = 0
@@ -88,67 +91,95 @@ func (f *Feed) beginAudit(now time.Time) []Span {
 	spans := []Span{{After: max(0, upTo-auditWindow), Upto: upTo, Limit: auditWindow}}
 	// A new round of deep audits starts only if events have arrived, so an idle process does not keep searching
 	// through its timers.
-	needsDeepAudit := f.deepAuditCursor > 0 || f.highestAtDeepAudit != f.highestSeq
+	isRoundUnfinished := f.deepAuditCursor > 0
+	haveEventsArrived := f.highestAtDeepAudit != f.highestSeq
+	needsDeepAudit := isRoundUnfinished || haveEventsArrived
 	if needsDeepAudit && now.Sub(f.lastDeepAuditAt) >= deepAuditInterval {
-		f.lastDeepAuditAt, f.highestAtDeepAudit = now, f.highestSeq
+		f.lastDeepAuditAt = now
+		f.highestAtDeepAudit = f.highestSeq
 		spans = append(spans, Span{After: f.deepAuditCursor, Upto: upTo, Limit: f.Page})
 	}
 	return spans
 }
 
-// suspectRollback makes the next read a poll with an audit. A lastRead of 0 gives the live scan the first turn, and the
-// zero times make its probe and audit due. Until that audit is done, this process's own sends are not delivered without
-// a read.
+// suspectRollback makes the next read a poll with an audit. Until that audit is done, this process's own sends are not
+// delivered without a read.
 func (f *Feed) suspectRollback() {
-	f.suspectsRollback, f.demand, f.live.lastRead = true, pollAtOnce, 0
+	f.suspectsRollback = true
+	f.demand = pollAtOnce
+	f.live.lastRead = neverRead // the reader that has waited longest goes first
+	// Forgetting the latest probe and audit makes both due.
 	f.lastProbeAt, f.lastAuditAt = time.Time{}, time.Time{}
 }
 
 // resetIfRolledBack checks the probes of a read for signs of a rollback, and records what else they have found. After a
-// rollback it resets the Feed and the Sink, so that all slots are read again from the start, and returns true.
-func (f *Feed) resetIfRolledBack(now time.Time, r *Read, res *Result) bool {
-	// A read has up to two probes, one before its page and one after it. probe is the first, which has the rows of an
-	// audit. latest is the last, which also shows a change of the server during the read.
-	probe := cmp.Or(res.probeBefore, res.probeAfter)
-	if probe == nil {
+// rollback it resets the Feed and the Sink, so that all slots are read again from the start.
+func (f *Feed) resetIfRolledBack(now time.Time, r *Read, res *Result) (wasReset bool) {
+	// A read has up to two probes, one before its page and one after it. If it has only one, that is both of these.
+	firstProbe := cmp.Or(res.probeBefore, res.probeAfter)
+	lastProbe := cmp.Or(res.probeAfter, res.probeBefore)
+	if firstProbe == nil {
 		return false
 	}
-	reason, latest := "", cmp.Or(res.probeAfter, probe)
-	// An audit clears the suspicion, unless suspectRollback was called while this read was in flight. In that case
-	// lastAuditAt is zero, and the suspicion stays until the next audit.
-	f.suspectsRollback = f.suspectsRollback && (r.auditSpans == nil || f.lastAuditAt.IsZero())
-	switch {
-	case probe.LastIsExact && probe.Last < r.highestSeq:
-		reason = "sequence numbers went back"
-	case f.server != "" && latest.Server != f.server:
-		reason = NewServer
-	// The row of a slow writer can appear below the scan's position without any rollback.
-	case len(f.slowWriters) == 0 && slices.ContainsFunc(probe.SpanRows, f.hasMissedRow):
-		reason = "an event appeared among those that were read"
+	wasAudit := r.auditSpans != nil
+	needsNewAudit := f.lastAuditAt.IsZero() // suspectRollback was called while this read was in flight
+	if wasAudit && !needsNewAudit {
+		f.suspectsRollback = false
 	}
-	f.server, f.highestSeq, f.hasManyDeadRows = latest.Server, max(f.highestSeq, probe.Last), probe.HasManyDeadRows
-	// The second span is the deep audit. It continues where it stopped, or starts over if it has reached the end.
-	if len(probe.SpanRows) > 1 {
-		f.deepAuditCursor = 0
-		if probe.SpanRows[1].Upto < r.auditSpans[1].Upto {
-			f.deepAuditCursor = probe.SpanRows[1].Upto
-		}
-	}
+	reason := f.signOfRollback(r, firstProbe, lastProbe)
+	f.server = lastProbe.Server
+	f.highestSeq = max(f.highestSeq, firstProbe.Last)
+	f.hasManyDeadRows = firstProbe.HasManyDeadRows
+	f.advanceDeepAudit(r.auditSpans, firstProbe.SpanRows)
 	if reason == "" {
 		return false
 	}
-	f.startOver(now, latest.Last)
+	f.startOver(now, lastProbe.Last)
 	f.sink.Reset(reason)
 	return true
 }
 
+// signOfRollback returns the reason to believe that the database was rolled back, or "" if there is none. The first
+// probe of the read r has the rows of an audit, and the last also shows a change of the server during the read.
+func (f *Feed) signOfRollback(r *Read, firstProbe, lastProbe *Probe) (reason string) {
+	knowsServer := f.server != ""
+	switch {
+	case firstProbe.LastIsExact && firstProbe.Last < r.highestSeq:
+		return "sequence numbers went back"
+	case knowsServer && lastProbe.Server != f.server:
+		return NewServer
+	// The row of a slow writer can appear below the scan's position without any rollback.
+	case !f.hasSlowWriters() && slices.ContainsFunc(firstProbe.SpanRows, f.hasMissedRow):
+		return "an event appeared among those that were read"
+	}
+	return ""
+}
+
+// advanceDeepAudit sets where the next deep audit starts, if the spans of an audit included a deep one. found holds the
+// rows of each span.
+func (f *Feed) advanceDeepAudit(spans []Span, found []SpanRows) {
+	const deepSpan = 1 // beginAudit puts it after the regular span
+	if len(found) <= deepSpan {
+		return
+	}
+	reached, end := found[deepSpan].Upto, spans[deepSpan].Upto
+	if reached < end {
+		f.deepAuditCursor = reached
+	} else {
+		f.deepAuditCursor = 0 // the round is complete, and the next one starts at the first row
+	}
+}
+
 // startOver discards the positions of all scans, and adds each slot again as if it had just been gained.
 func (f *Feed) startOver(now time.Time, highestSeq int64) {
-	f.highestSeq, f.watermark = highestSeq, watermark{}
-	f.live, f.backlogs = scan{}, nil
+	f.highestSeq = highestSeq
+	f.watermark = watermark{}
+	f.live = scan{}
+	f.backlogs = nil
 	f.dropKnown()
 	for _, id := range slices.Sorted(maps.Keys(f.slots)) {
-		f.AddSlot(now, f.slots[id].definition, id, f.slots[id].ownsExecution)
+		s := f.slots[id]
+		f.AddSlot(now, s.definition, id, s.ownsExecution)
 	}
 }
 
@@ -157,9 +188,10 @@ func (f *Feed) hasMissedRow(found SpanRows) bool { return slices.ContainsFunc(fo
 // wasMissed reports whether row, which an audit has found below the live scan's position, should have been delivered
 // but is not in its mailbox.
 func (f *Feed) wasMissed(row Ref) bool {
-	if _, gone := f.goneDuringRead[row.Seq]; gone || !f.isLive(f.ownedSlotOf(row.Definition, row.Execution)) {
+	_, isGone := f.goneDuringRead[row.Seq]
+	if isGone || !f.isInLiveSlot(row.Definition, row.Execution) {
 		return false
 	}
-	_, has := f.sink.Has(row)
-	return !has
+	_, isDelivered := f.sink.Has(row)
+	return !isDelivered
 }

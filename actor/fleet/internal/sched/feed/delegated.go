@@ -30,11 +30,14 @@ const (
 // IsOffer reports whether e is an offer: an event that is delegated although no process has failed to handle it. If no
 // other process takes an offer, its owner eventually handles it.
 func IsOffer(e *store.InboxEntry) bool {
-	if !e.Passed || e.Attempts > 0 || !e.RetryAt.IsZero() {
+	isDelegated := e.Passed
+	wasTried := e.Attempts > 0 || !e.RetryAt.IsZero()
+	if !isDelegated || wasTried {
 		return false
 	}
-	text, _ := inboxrow.SplitNote(e.Error)
-	return text == ""
+	// The column Error may also hold a note that the event's handler is running, which is not a failure.
+	errorText, _ := inboxrow.SplitNote(e.Error)
+	return errorText == ""
 }
 
 // ExpectDelegated makes the Feed sweep frequently for delegated events during the next Config.Horizon. The scheduler
@@ -44,9 +47,7 @@ func (f *Feed) ExpectDelegated(now time.Time) { f.expectDelegatedUntil = now.Add
 // SweepDelegated requests one sweep for delegated events, gap plus offerPause after the previous one ended. If a sweep
 // is already requested for an earlier time, that request stays.
 func (f *Feed) SweepDelegated(gap time.Duration) {
-	if at := f.urgentSweep.lastPassEnded.Add(gap + f.offerPause()); f.sweepRequestedAt.IsZero() || at.Before(f.sweepRequestedAt) {
-		f.sweepRequestedAt = at
-	}
+	f.requestSweep(f.urgentSweep.lastPassEnded.Add(gap + f.offerPause()))
 }
 
 // SweepDelegatedAt requests one sweep for delegated events at the given time. If the pause after the previous sweep
@@ -57,11 +58,18 @@ func (f *Feed) SweepDelegatedAt(at time.Time) bool {
 	if !isInTime {
 		at = earliest
 	}
-	if f.sweepRequestedAt.IsZero() || at.Before(f.sweepRequestedAt) {
-		f.sweepRequestedAt = at
-	}
+	f.requestSweep(at)
 	return isInTime
 }
+
+// requestSweep requests a single pass at the given time, unless one is already requested for an earlier time.
+func (d *delegatedSweeps) requestSweep(at time.Time) {
+	if !d.isSweepRequested() || at.Before(d.sweepRequestedAt) {
+		d.sweepRequestedAt = at
+	}
+}
+
+func (d *delegatedSweeps) isSweepRequested() bool { return !d.sweepRequestedAt.IsZero() }
 
 // ReadCount returns the number of reads that have begun, which is also the number of the latest read.
 func (f *Feed) ReadCount() int64 { return f.readCount }
@@ -81,8 +89,9 @@ func (d *delegatedSweeps) countDelegated(w *sweep, rows []store.InboxEntry) {
 			w.delegatedRows++
 		}
 	}
-	if w.cursor == nil {
-		d.lastSweepFirstRead, d.delegatedCount = max(d.lastSweepFirstRead, w.firstRead), w.delegatedRows
+	if !w.isInPass() { // this page was the last
+		d.lastSweepFirstRead = max(d.lastSweepFirstRead, w.firstRead)
+		d.delegatedCount = w.delegatedRows
 	}
 }
 

@@ -48,6 +48,8 @@ type expressRead struct {
 	reusesIDs   map[string]bool // see Config.ReusesIDs
 }
 
+func (x *expressRead) isList() bool { return len(x.rows) == 0 }
+
 // canOvertake reports whether express reads apply to a definition.
 func (f *Feed) canOvertake(definition string) bool {
 	return f.Jobs[definition] || f.Workflows[definition]
@@ -56,8 +58,10 @@ func (f *Feed) canOvertake(definition string) bool {
 // expediteCancelledJob is called with each new urgent event of a slot in a backlog. If the event cancels a job, the job
 // is queued for a fetch. Its start is then dropped, and its caller is told, without waiting for the backlog.
 func (f *Feed) expediteCancelledJob(e *store.InboxEntry) {
-	if f.Jobs[e.DefinitionID] && RowOf(e).Class == inboxrow.Cancel && len(f.express.toFetch) < f.Page {
-		f.express.toFetch = append(f.express.toFetch, Ref{e.Seq, e.DefinitionID, e.ExecutionID})
+	cancelsJob := f.Jobs[e.DefinitionID] && RowOf(e).Class == inboxrow.Cancel
+	isQueueFull := len(f.express.toFetch) >= f.Page
+	if cancelsJob && !isQueueFull {
+		f.express.toFetch = append(f.express.toFetch, refOf(e))
 	}
 }
 
@@ -65,12 +69,14 @@ func (f *Feed) expediteCancelledJob(e *store.InboxEntry) {
 // first page was not enough, or if it is waiting for room. Live slots count during a flood.
 func (f *Feed) expressDefinitions() (definitions []string) {
 	for _, b := range f.backlogs {
-		// A backlog that has been read and still exists has needed more than its first page.
-		if f.canOvertake(b.definition) && (b.lastRead > 0 || f.sink.Room(b.definition) != Plenty) {
+		if !f.canOvertake(b.definition) {
+			continue
+		}
+		if b.needsSeveralPages() || f.sink.Room(b.definition) != Plenty {
 			definitions = append(definitions, b.definition)
 		}
 	}
-	if f.fullPagesInARow >= floodPages {
+	if f.isFlooded() {
 		for _, s := range f.live.slots {
 			if f.canOvertake(s.definition) {
 				definitions = append(definitions, s.definition)
@@ -84,64 +90,80 @@ func (f *Feed) expressDefinitions() (definitions []string) {
 // expressDue reports whether an express read is needed, and when it is due. While a rollback is suspected, express
 // reads wait for the live scan's audit.
 func (f *Feed) expressDue(now time.Time) (at time.Time, isNeeded bool) {
-	if f.suspectsRollback && len(f.live.slots) > 0 {
+	if f.suspectsRollback && f.hasLiveSlots() {
 		return now, false
 	}
 	if len(f.express.toFetch) > 0 {
 		return now, true
 	}
 	// This cheap check comes first, because it runs before every read and usually shows that nothing is behind.
-	isBehind := f.fullPagesInARow >= floodPages || slices.ContainsFunc(f.backlogs, func(b *scan) bool { return f.canOvertake(b.definition) })
-	if !isBehind || len(f.Jobs)+len(f.Workflows) == 0 {
+	backlogCanOvertake := func(b *scan) bool { return f.canOvertake(b.definition) }
+	isBehind := f.isFlooded() || slices.ContainsFunc(f.backlogs, backlogCanOvertake)
+	hasJobsOrWorkflows := len(f.Jobs)+len(f.Workflows) > 0
+	if !isBehind || !hasJobsOrWorkflows {
 		return now, false
 	}
 	// Until the next list is due, only its time matters. The definitions are collected only once it is due.
-	return f.express.nextListAt, f.express.nextListAt.After(now) || len(f.expressDefinitions()) > 0
+	listAt := f.express.nextListAt
+	if listAt.After(now) {
+		return listAt, true
+	}
+	return listAt, len(f.expressDefinitions()) > 0
 }
 
 // planExpressRead returns a fetch of the first rows in toFetch, or a list if there is nothing to fetch.
 func (f *Feed) planExpressRead(now time.Time) *Read {
-	x := &f.express
-	x.lastRead = f.readCount
+	f.express.lastRead = f.readCount
 	r := &Read{express: &expressRead{}, query: store.InboxQuery{Limit: f.Page}, timedRowsUntil: now.Add(f.Horizon)}
-	if len(x.toFetch) == 0 {
+	queue := f.express.toFetch
+	if len(queue) == 0 {
 		r.express.definitions = f.expressDefinitions()
 		return r
 	}
-	ofWorkflows := f.Workflows[x.toFetch[0].Definition]
+	ofWorkflows := f.Workflows[queue[0].Definition]
 	// Jobs and workflows are fetched differently, so the batch ends where the kind changes.
-	n := 1
-	for n < min(len(x.toFetch), maxFetchExecutions) && f.Workflows[x.toFetch[n].Definition] == ofWorkflows {
-		n++
+	size, maxSize := 1, min(len(queue), maxFetchExecutions)
+	for size < maxSize && f.Workflows[queue[size].Definition] == ofWorkflows {
+		size++
 	}
 	r.express.ofWorkflows = ofWorkflows
 	r.express.reusesIDs = f.ReusesIDs
-	r.express.rows, x.toFetch = x.toFetch[:n:n], x.toFetch[n:]
+	r.express.rows = slices.Clip(queue[:size])
+	f.express.toFetch = queue[size:]
 	return r
 }
 
-// perform sends the requests of a list or a fetch. A fetch of jobs reads their plain starts first, and then their timed
-// rows up to until. In that order it cannot miss a timed row that precedes one of the starts.
+// perform sends the requests of a list or a fetch.
 func (x *expressRead) perform(src Source, until time.Time, page int) *Result {
-	res := &Result{}
-	if len(x.rows) == 0 {
-		res.prioritized, res.Err = src.Prioritized(x.definitions, src.Now(), page)
-		return res
-	}
-	if x.ofWorkflows {
+	switch {
+	case x.isList():
+		listed, err := src.Prioritized(x.definitions, src.Now(), page)
+		return &Result{prioritized: listed, Err: err}
+	case x.ofWorkflows:
 		return x.fetchFirstEvents(src, page)
+	default:
+		return x.fetchJobs(src, until, page)
 	}
+}
+
+// fetchJobs is the fetch for jobs. It reads their plain starts first, and then their timed rows up to until. In that
+// order it cannot miss a timed row that precedes one of the starts.
+func (x *expressRead) fetchJobs(src Source, until time.Time, page int) *Result {
 	starts, err := src.PlainStarts(x.rows, maxFetchStarts)
 	if err != nil {
 		return &Result{Err: err}
 	}
+	res := &Result{}
 	var seqs []int64
 	var ids []string
 	for i, startsOfExecution := range starts {
 		// An execution is fetched with all of its starts or not at all, and a list that reached the limit may be
 		// incomplete.
-		if len(startsOfExecution) < maxFetchStarts && len(seqs) < page {
-			seqs, ids = append(seqs, startsOfExecution...), append(ids, x.rows[i].Execution)
+		hasAllStarts := len(startsOfExecution) < maxFetchStarts
+		isPageFull := len(seqs) >= page
+		if hasAllStarts && !isPageFull {
+			seqs = append(seqs, startsOfExecution...)
+			ids = append(ids, x.rows[i].Execution)
 			res.prioritized = append(res.prioritized, x.rows[i])
 		}
 	}
@@ -164,11 +186,9 @@ func (x *expressRead) fetchFirstEvents(src Source, page int) *Result {
 	rows, err := src.Inbox(store.InboxQuery{Seqs: seqs, Limit: len(seqs)})
 	res := &Result{Err: err}
 	for _, e := range rows {
-		// If the workflow reuses ids, a start could overtake a message that was meant for the previous run.
-		isOnlyRun := record.ClaimedSubject(&e.Event) && e.At.IsZero() && !x.reusesIDs[e.DefinitionID]
-		if (record.HasNewID(&e.Event) || isOnlyRun) && !e.Replayed {
+		if x.isFirstEvent(&e) {
 			res.rows = append(res.rows, e)
-			res.prioritized = append(res.prioritized, Ref{e.Seq, e.DefinitionID, e.ExecutionID})
+			res.prioritized = append(res.prioritized, refOf(&e))
 		}
 	}
 	if err == nil && len(res.rows) > 0 {
@@ -177,41 +197,53 @@ func (x *expressRead) fetchFirstEvents(src Source, page int) *Result {
 	return res
 }
 
+// isFirstEvent reports whether the workflow row e is known to be the first event of its execution.
+func (x *expressRead) isFirstEvent(e *store.InboxEntry) bool {
+	isPlain := e.At.IsZero()
+	// If the workflow reuses ids, a start could overtake a message that was meant for the previous run.
+	isOnlyRun := record.ClaimedSubject(&e.Event) && isPlain && !x.reusesIDs[e.DefinitionID]
+	startsNewExecution := record.HasNewID(&e.Event) || isOnlyRun
+	return startsNewExecution && !e.Replayed
+}
+
 // finishExpressRead processes the result of an express read. After a list it queues the fetches, and after a fetch it
 // delivers the rows.
 func (f *Feed) finishExpressRead(now time.Time, r *Read, res *Result) {
-	if len(r.express.rows) == 0 {
+	if r.express.isList() {
 		f.queueFetches(res.prioritized)
 		f.express.nextListAt = now.Add(max(expressInterval, expressPauseFactor*now.Sub(r.began)))
 		return
 	}
+	if r.express.ofWorkflows {
+		// The fetch has dropped the rows that cannot overtake.
+		for _, row := range r.express.rows {
+			if !slices.Contains(res.prioritized, row) {
+				f.express.leftToScan[row.Seq] = true
+			}
+		}
+	}
+	f.deliverFetched(r, res)
+}
+
+// deliverFetched delivers the timed and plain rows of the executions that a fetch has read.
+func (f *Feed) deliverFetched(r *Read, res *Result) {
 	fetched := make(map[executionKey]bool)
 	for _, row := range res.prioritized {
 		fetched[executionKey{row.Definition, row.Execution}] = true
 	}
-	for _, row := range r.express.rows {
-		if r.express.ofWorkflows && !slices.Contains(res.prioritized, row) {
-			f.express.leftToScan[row.Seq] = true
-		}
-	}
 	// A plain row may have arrived just after the fetch. A delayed row that falls due later than everything the fetch
 	// has seen could overtake that row, so it is left to the scan.
-	latestArrival := r.began.UnixMicro()
-	for i := range res.rows {
-		latestArrival = max(latestArrival, res.rows[i].Event.CreatedTime.UnixMicro())
-	}
-	isDeliverable := func(s *slot, e *store.InboxEntry) bool {
-		row := RowOf(e)
-		isTooYoung := row.Class == inboxrow.Delayed && row.Since > latestArrival
-		return s.addedAfterRead < f.readCount && fetched[executionKey{e.DefinitionID, e.ExecutionID}] && !isTooYoung
-	}
-	f.deliverRows(slices.Concat(res.timedRows, res.rows), nil, isDeliverable)
+	latestArrival := max(r.began.UnixMicro(), latestArrivalOf(res.rows))
+	f.deliverRows(slices.Concat(res.timedRows, res.rows), func(s *slot, e *store.InboxEntry) bool {
+		couldOvertake := isDelayedBeyond(e, latestArrival)
+		return f.wasOwnedBeforeRead(s) && fetched[executionOf(e)] && !couldOvertake
+	})
 }
 
 // queueFetches adds the rows of a list to toFetch. It takes one undelivered row for each execution that this process
 // owns. It also drops the rows from leftToScan that are no longer listed.
 func (f *Feed) queueFetches(rows []Ref) {
-	listed := make(map[executionKey]bool)
+	isQueued := make(map[executionKey]bool)
 	previouslyLeft := f.express.leftToScan
 	f.express.leftToScan = make(map[int64]bool)
 	for _, row := range rows {
@@ -220,11 +252,11 @@ func (f *Feed) queueFetches(rows []Ref) {
 			continue
 		}
 		key := executionKey{row.Definition, row.Execution}
-		if listed[key] || f.ownedSlotOf(row.Definition, row.Execution) == nil {
+		if isQueued[key] || f.ownedSlotOf(row.Definition, row.Execution) == nil {
 			continue
 		}
 		if _, isDelivered := f.sink.Has(row); !isDelivered {
-			listed[key] = true
+			isQueued[key] = true
 			f.express.toFetch = append(f.express.toFetch, row)
 		}
 	}

@@ -41,6 +41,7 @@
 package feed
 
 import (
+	"math"
 	"slices"
 	"time"
 
@@ -109,6 +110,10 @@ type Ref struct {
 	Definition, Execution string
 }
 
+func refOf(e *store.InboxEntry) Ref {
+	return Ref{Seq: e.Seq, Definition: e.DefinitionID, Execution: e.ExecutionID}
+}
+
 // RowOf returns the class and times that determine an entry's place among the events of its execution.
 func RowOf(e *store.InboxEntry) inboxrow.Row {
 	return inboxrow.Columns{
@@ -116,6 +121,22 @@ func RowOf(e *store.InboxEntry) inboxrow.Row {
 		Attempts: e.Attempts, Crashes: e.Crashes, Delegated: e.Passed, Replayed: e.Replayed,
 		Replaceable: e.Attempts > 0 && record.IsReplaceable(&e.Event),
 	}.Row()
+}
+
+// isDelayedBeyond reports whether e is a delayed row that falls due, or was sent, after the given time.
+func isDelayedBeyond(e *store.InboxEntry, unixMicro int64) bool {
+	row := RowOf(e)
+	return row.Class == inboxrow.Delayed && row.Since > unixMicro
+}
+
+// latestArrivalOf returns the latest time at which any of the rows was sent. Without rows, it returns the earliest
+// possible time.
+func latestArrivalOf(rows []store.InboxEntry) (unixMicro int64) {
+	unixMicro = math.MinInt64
+	for i := range rows {
+		unixMicro = max(unixMicro, rows[i].Event.CreatedTime.UnixMicro())
+	}
+	return unixMicro
 }
 
 // Feed tracks which inbox rows one process has read, and plans its next read.
@@ -164,6 +185,10 @@ type Feed struct {
 // executionKey identifies an execution in maps.
 type executionKey struct{ definition, id string }
 
+func executionOf(e *store.InboxEntry) executionKey {
+	return executionKey{e.DefinitionID, e.ExecutionID}
+}
+
 // slot is a slot that this process owns. It is called live if it belongs to the live scan. Otherwise it belongs to a
 // backlog.
 type slot struct {
@@ -199,14 +224,23 @@ func New(c Config, sink Sink) *Feed {
 // A process usually gains several slots at once. The new slots of a definition therefore share one backlog, whose first
 // read waits briefly for more of them.
 func (f *Feed) AddSlot(now time.Time, definition string, id int64, ownsExecution func(execution string) bool) {
-	s := &slot{ownsExecution: ownsExecution, id: id, definition: definition, addedAfterRead: f.readCount, lastWrittenAt: now}
-	f.slots[id] = s
-	i := slices.IndexFunc(f.backlogs, func(b *scan) bool { return b.definition == definition && b.isNew() })
-	if i < 0 {
-		i = len(f.backlogs)
-		f.backlogs = append(f.backlogs, &scan{definition: definition, notBefore: now.Add(minDebounce)})
+	s := &slot{
+		id:             id,
+		definition:     definition,
+		ownsExecution:  ownsExecution,
+		addedAfterRead: f.readCount,
+		lastWrittenAt:  now,
 	}
-	f.backlogs[i].add(s)
+	f.slots[id] = s
+	for _, b := range f.backlogs {
+		if b.definition == definition && b.isNew() {
+			b.add(s)
+			return
+		}
+	}
+	backlog := &scan{definition: definition, notBefore: now.Add(minDebounce)}
+	f.backlogs = append(f.backlogs, backlog)
+	backlog.add(s)
 }
 
 // RemoveSlot stops reading a slot.
@@ -222,7 +256,9 @@ func (f *Feed) RemoveSlot(id int64) {
 func (f *Feed) Throttle(definition string) {
 	f.moveToBacklog(definition)
 	for _, b := range f.backlogs {
-		b.readsAtFullSpeed = b.readsAtFullSpeed && b.definition != definition
+		if b.definition == definition {
+			b.readsAtFullSpeed = false
+		}
 	}
 }
 
@@ -254,8 +290,8 @@ func (f *Feed) MarkGone(seq int64) {
 	if f.inFlight != nil {
 		f.goneDuringRead[seq] = struct{}{}
 	}
-	if f.known[seq] != nil {
-		f.known[seq] = nil
+	if f.isHeld(seq) {
+		f.markNothingToDeliver(seq)
 	}
 }
 
@@ -280,7 +316,10 @@ func (f *Feed) MarkWritten(now time.Time, definition, id string) {
 
 // ownedSlotOf returns the slot of an execution, or nil if this process does not own the execution.
 func (f *Feed) ownedSlotOf(definition, id string) *slot {
-	if s := f.slots[store.Slot(definition, id)]; s != nil && s.definition == definition && s.ownsExecution(id) {
+	s := f.slots[store.Slot(definition, id)]
+	// A slot's id contains only a hash of its definition, so the name is compared too.
+	isSlotOwned := s != nil && s.definition == definition
+	if isSlotOwned && s.ownsExecution(id) {
 		return s
 	}
 	return nil
@@ -289,24 +328,25 @@ func (f *Feed) ownedSlotOf(definition, id string) *slot {
 // isLive reports whether s belongs to the live scan. s may be nil.
 func (f *Feed) isLive(s *slot) bool { return s != nil && s.scan == &f.live }
 
+// isInLiveSlot reports whether this process owns an execution, and the live scan reads its slot.
+func (f *Feed) isInLiveSlot(definition, id string) bool {
+	return f.isLive(f.ownedSlotOf(definition, id))
+}
+
+// hasLiveSlots reports whether the live scan has anything to read.
+func (f *Feed) hasLiveSlots() bool { return len(f.live.slots) > 0 }
+
+// wasOwnedBeforeRead reports whether the slot s was added before the read in flight began.
+func (f *Feed) wasOwnedBeforeRead(s *slot) bool { return s.addedAfterRead < f.readCount }
+
 // ReadDone processes the result of the read in flight, and delivers its rows to the Sink.
 func (f *Feed) ReadDone(now time.Time, res *Result) {
 	r := f.inFlight
-	switch {
-	case res.Err != nil:
+	if res.Err != nil {
 		f.retryAt = now.Add(retryInterval)
 		f.suspectRollback() // the failure may be part of a failover
-	case f.resetIfRolledBack(now, r, res), f.updateWatermark(now, r, res):
-		// The scans have been moved back. The rows of this read could overtake earlier events, so they are read again.
-		f.Notify(now)
-	case r.isPeek:
-		f.finishPeek(now, res.probeBefore.Last)
-	case r.express != nil:
-		f.finishExpressRead(now, r, res)
-	case r.scan != nil:
-		f.finishScanRead(now, r, res)
-	default:
-		f.finishSweepRead(now, r, res)
+	} else {
+		f.applyResult(now, r, res)
 	}
 	f.inFlight = nil
 	clear(f.goneDuringRead)
@@ -317,26 +357,59 @@ func (f *Feed) ReadDone(now time.Time, res *Result) {
 	f.roundTrip = min(f.lastReadDuration, f.roundTrip+(f.lastReadDuration-f.roundTrip)/8)
 }
 
+// applyResult processes the result of a read that has succeeded: first its probes, and then its rows.
+func (f *Feed) applyResult(now time.Time, r *Read, res *Result) {
+	scansWentBack := f.resetIfRolledBack(now, r, res)
+	if !scansWentBack {
+		scansWentBack = f.updateWatermark(now, r, res)
+	}
+	switch {
+	// The rows of this read could overtake the earlier events that the scans went back for, so they are read again.
+	case scansWentBack:
+		f.Notify(now)
+	case r.isPeek:
+		f.finishPeek(now, res.probeBefore.Last)
+	case r.express != nil:
+		f.finishExpressRead(now, r, res)
+	case r.scan != nil:
+		f.finishScanRead(now, r, res)
+	default:
+		f.finishSweepRead(now, r, res)
+	}
+}
+
 // RoundTrip estimates the time of a round trip to the database, from the quickest recent reads.
 func (f *Feed) RoundTrip() time.Duration { return f.roundTrip }
 
+// rowFilter reports whether the row e of the owned slot s is to be delivered.
+type rowFilter func(s *slot, e *store.InboxEntry) bool
+
 // deliverRows passes rows of the read in flight to the Sink. A row of an owned slot is delivered if isWanted accepts
-// it, and a row of another slot if it is delegated. unstored is [Page.Unstored], or nil.
-func (f *Feed) deliverRows(rows []store.InboxEntry, unstored []int64, isWanted func(*slot, *store.InboxEntry) bool) {
+// it, and a row of another slot if it is delegated.
+func (f *Feed) deliverRows(rows []store.InboxEntry, isWanted rowFilter) {
+	f.deliverRowsWithUnstored(rows, nil, isWanted)
+}
+
+// deliverRowsWithUnstored is like deliverRows, for a read that has also looked up the rows' executions. unstored holds
+// the sorted sequence numbers of the rows whose executions did not exist.
+func (f *Feed) deliverRowsWithUnstored(rows []store.InboxEntry, unstored []int64, isWanted rowFilter) {
 	for i := range rows {
 		e := &rows[i]
 		f.highestSeq = max(f.highestSeq, e.Seq)
-		if _, gone := f.goneDuringRead[e.Seq]; gone {
+		if _, isGone := f.goneDuringRead[e.Seq]; isGone {
 			continue
 		}
-		switch s := f.ownedSlotOf(e.DefinitionID, e.ExecutionID); {
-		case s == nil && e.Passed:
+		s := f.ownedSlotOf(e.DefinitionID, e.ExecutionID)
+		isOwned, isDelegated := s != nil, e.Passed
+		switch {
+		case !isOwned && isDelegated:
 			f.sink.PutGuest(e)
-		case s != nil && isWanted(s, e):
+		case isOwned && isWanted(s, e):
 			_, wasUnstored := slices.BinarySearch(unstored, e.Seq)
 			f.deliverRow(e, wasUnstored)
+			// If this process has sent the event, the response to that send must not deliver it again.
 			if f.isLive(s) && e.Seq > f.live.deliveredUpTo {
-				f.known[e.Seq] = nil // the event must not be delivered again as one of this process's own sends
+				f.markNothingToDeliver(e.Seq)
 			}
 		}
 	}
@@ -345,10 +418,11 @@ func (f *Feed) deliverRows(rows []store.InboxEntry, unstored []int64, isWanted f
 // deliverRow passes a row of an owned slot to the Sink. wasUnstored is true if the read found that the row's execution
 // does not exist. The row is copied, because a pointer into the page would keep the whole page in memory.
 func (f *Feed) deliverRow(e *store.InboxEntry, wasUnstored bool) {
-	key := executionKey{e.DefinitionID, e.ExecutionID}
+	key := executionOf(e)
 	_, isStale := f.staleDuringRead[key]
 	_, wasWritten := f.writtenDuringRead[key]
-	if wasUnstored && !wasWritten && !isStale {
+	isStillUnstored := wasUnstored && !wasWritten && !isStale
+	if isStillUnstored {
 		f.sink.PutUnstored(new(*e), f.inFlight.began)
 	} else {
 		f.sink.Put(new(*e), isStale)
@@ -358,8 +432,9 @@ func (f *Feed) deliverRow(e *store.InboxEntry, wasUnstored bool) {
 // DeliveredUpTo returns a sequence number up to which all plain rows of the owned slot id have been delivered.
 func (f *Feed) DeliveredUpTo(id int64) int64 {
 	upTo := f.slots[id].scan.deliveredUpTo
-	for _, s := range f.slowWriters {
-		upTo = min(upTo, s.rowsAbove)
+	// A transaction that is still open may yet commit a row that the scan has already passed.
+	for _, writer := range f.slowWriters {
+		upTo = min(upTo, writer.rowsAbove)
 	}
 	return upTo
 }
@@ -367,5 +442,6 @@ func (f *Feed) DeliveredUpTo(id int64) int64 {
 // IsCurrent reports whether the owned slot id is nearly up to date: all of its due events have been delivered, except
 // possibly for those in a limited range of sequence numbers above [Feed.DeliveredUpTo].
 func (f *Feed) IsCurrent(now time.Time, id int64) bool {
-	return f.isLive(f.slots[id]) && f.maySkipPoll(now) && f.highestSeq-f.live.deliveredUpTo <= int64(maxKnownPages*f.Page)
+	isCloseBehind := f.highestSeq-f.live.deliveredUpTo <= int64(maxKnownPages*f.Page)
+	return f.isLive(f.slots[id]) && f.maySkipPoll(now) && isCloseBehind
 }

@@ -15,6 +15,9 @@ import (
 // often fills a single page.
 const floodPages = 2
 
+// isFlooded reports whether the live scan's latest pages count as a flood.
+func (f *Feed) isFlooded() bool { return f.fullPagesInARow >= floodPages }
+
 // splitOffFlood is called with each page of the live scan. If the page is part of a flood that delays a more urgent
 // definition, it moves the page's most frequent definition to a backlog.
 func (f *Feed) splitOffFlood(rows []store.InboxEntry, isFull bool) {
@@ -23,13 +26,14 @@ func (f *Feed) splitOffFlood(rows []store.InboxEntry, isFull bool) {
 		return
 	}
 	f.fullPagesInARow++
-	if f.fullPagesInARow < floodPages {
+	if !f.isFlooded() {
 		return
 	}
 	flooded := commonestDefinition(rows)
 	// Rows above the watermark are read repeatedly, and must not count as a new flood. Their backlog would catch up at
 	// once, and merging it would rewind the live scan to the same rows.
-	if rows[len(rows)-1].Seq <= f.caughtUpTo[flooded] {
+	isReread := rows[len(rows)-1].Seq <= f.caughtUpTo[flooded]
+	if isReread {
 		return
 	}
 	isMoreUrgent := func(s *slot) bool { return f.Priorities[s.definition] > f.Priorities[flooded] }

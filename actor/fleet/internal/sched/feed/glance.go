@@ -28,10 +28,13 @@ type glanceState struct {
 func (f *Feed) Glanced(now time.Time, last int64) {
 	// If the number belongs to another process's slot, the live scan may stay below it for a while. Comparing with the
 	// previous glance prevents a poll at every glance during that time.
-	if last != f.lastGlancedSeq && last > f.live.deliveredUpTo {
+	hasChanged := last != f.lastGlancedSeq
+	isUnread := last > f.live.deliveredUpTo
+	if hasChanged && isUnread {
 		f.Notify(now)
 	}
-	f.isGlancing, f.lastGlancedSeq = true, last
+	f.isGlancing = true
+	f.lastGlancedSeq = last
 }
 
 // GlancePause returns the pause before the next glance.

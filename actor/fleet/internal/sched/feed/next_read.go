@@ -17,17 +17,17 @@ func (f *Feed) NextRead(now time.Time) (*Read, time.Time) {
 	if now.Before(f.retryAt) {
 		return nil, f.retryAt
 	}
-	if len(f.live.slots) > 0 {
-		choice.consider(f.pollDue(now), f.live.lastRead, &f.live, nil)
+	if f.hasLiveSlots() {
+		choice.consider(reader{scan: &f.live}, f.pollDue(now), f.live.lastRead)
 	}
 	backlog, isBehind := f.nextBacklog()
 	if backlog != nil {
-		choice.consider(backlog.notBefore, f.lastBacklogRead, backlog, nil)
+		choice.consider(reader{scan: backlog}, backlog.notBefore, f.lastBacklogRead)
 	}
-	choice.consider(f.timerSweep.nextReadAt(now, f.Horizon/2), f.timerSweep.lastRead, nil, &f.timerSweep)
+	choice.considerSweep(&f.timerSweep, f.timerSweep.nextReadAt(now, f.Horizon/2))
 	f.considerUrgentSweep(&choice, isBehind)
 	if due, isNeeded := f.expressDue(now); isNeeded {
-		choice.consider(due, f.express.lastRead, nil, nil)
+		choice.consider(reader{isExpress: true}, due, f.express.lastRead)
 	}
 	if !choice.isMade {
 		return nil, choice.wake
@@ -39,34 +39,47 @@ func (f *Feed) NextRead(now time.Time) (*Read, time.Time) {
 		f.inFlight = f.planScanRead(now, choice.scan)
 	case choice.sweep != nil:
 		f.inFlight = f.planSweepRead(now, choice.sweep)
-	default:
+	case choice.isExpress:
 		f.inFlight = f.planExpressRead(now)
 	}
-	f.inFlight.highestSeq, f.inFlight.began = f.highestSeq, now
+	f.inFlight.highestSeq = f.highestSeq
+	f.inFlight.began = now
 	return f.inFlight, choice.wake
+}
+
+// reader is a candidate for the next read. Exactly one of its fields is set.
+type reader struct {
+	scan      *scan
+	sweep     *sweep
+	isExpress bool
 }
 
 // readChoice is the best candidate for the next read among those that have been considered so far.
 type readChoice struct {
-	now    time.Time
-	isMade bool // at least one candidate is due
-	// The chosen candidate is a scan or a sweep. If both are nil, it is an express read.
-	scan     *scan
-	sweep    *sweep
+	now      time.Time
+	isMade   bool      // at least one candidate is due
+	reader             // the chosen candidate
 	lastRead int64     // the number of the chosen candidate's latest read
 	wake     time.Time // the earliest time at which a candidate that is not due yet becomes due
 }
 
-// consider chooses a candidate if it is due and has waited longer for a read than the current choice.
-func (c *readChoice) consider(due time.Time, lastRead int64, s *scan, w *sweep) {
+// consider chooses a candidate if it is due and has waited longer for a read than the current choice. A candidate that
+// is not due yet can only make c.wake earlier.
+func (c *readChoice) consider(candidate reader, due time.Time, lastRead int64) {
 	isDue := !due.After(c.now)
+	hasWaitedLonger := lastRead < c.lastRead
 	switch {
-	case isDue && lastRead < c.lastRead:
-		c.isMade, c.lastRead = true, lastRead
-		c.scan, c.sweep = s, w
+	case isDue && hasWaitedLonger:
+		c.isMade = true
+		c.reader = candidate
+		c.lastRead = lastRead
 	case !isDue && due.Before(c.wake):
 		c.wake = due
 	}
+}
+
+func (c *readChoice) considerSweep(w *sweep, due time.Time) {
+	c.consider(reader{sweep: w}, due, w.lastRead)
 }
 
 // nextBacklog returns the backlog that has waited longest among those that may be read now, or nil. isBehind is true if
@@ -74,10 +87,11 @@ func (c *readChoice) consider(due time.Time, lastRead int64, s *scan, w *sweep) 
 func (f *Feed) nextBacklog() (next *scan, isBehind bool) {
 	for _, b := range f.backlogs {
 		mayRead := f.mayReadBacklog(b)
-		if mayRead && (next == nil || b.lastRead < next.lastRead) {
+		hasWaitedLongest := next == nil || b.lastRead < next.lastRead
+		if mayRead && hasWaitedLongest {
 			next = b
 		}
-		if !mayRead || b.lastRead > 0 {
+		if !mayRead || b.needsSeveralPages() {
 			isBehind = true
 		}
 	}
@@ -90,32 +104,37 @@ func (f *Feed) nextBacklog() (next *scan, isBehind bool) {
 // gets another page once it has started enough tasks that the backlogs supply at most half of its work.
 func (f *Feed) mayReadBacklog(b *scan) bool {
 	room := f.sink.Room(b.definition)
-	// A page has about Page - rowsShortOfPage rows. The definition must start twice as many tasks, for each of the
-	// Feed's backlogs, before b is read again.
-	tasksPerPage := int64(2 * (f.Page - b.rowsShortOfPage) * len(f.backlogs))
+	// Before b is read again, the definition must start twice as many tasks as a page has rows, for each of the Feed's
+	// backlogs.
+	rowsPerPage := f.Page - b.rowsShortOfPage
+	tasksPerPage := int64(2 * rowsPerPage * len(f.backlogs))
 	isPageDue := b.readsAtFullSpeed || f.sink.Started(b.definition)-b.tasksAtLastRead >= tasksPerPage
-	return room == Plenty || room == Busy && isPageDue
+	if room == Busy {
+		return isPageDue
+	}
+	return room == Plenty
 }
 
 // considerUrgentSweep adds the urgent sweep to choice, once for each reason that it has to run. Each reason has its own
 // due time, and the earliest takes effect. isBehind is true if a backlog is waiting for room, or has needed more than
 // one page.
 func (f *Feed) considerUrgentSweep(choice *readChoice, isBehind bool) {
-	w, now := &f.urgentSweep, choice.now
+	urgent, now := &f.urgentSweep, choice.now
 	// The scheduler expects more delegated events, which no scan would find.
 	if now.Before(f.expectDelegatedUntil) {
-		choice.consider(w.nextReadAt(now, delegatedSweepInterval+f.offerPause()), w.lastRead, nil, w)
+		choice.considerSweep(urgent, urgent.nextReadAt(now, delegatedSweepInterval+f.offerPause()))
 	}
 	// The scheduler has requested a single sweep, for example because a worker has become free for an offer.
-	if !f.sweepRequestedAt.IsZero() {
-		choice.consider(f.sweepRequestedAt, w.lastRead, nil, w)
+	if f.isSweepRequested() {
+		choice.considerSweep(urgent, f.sweepRequestedAt)
+	}
+	if !isBehind {
+		return
 	}
 	// Urgent events, such as requests to cancel, must not wait until a backlog reaches them.
-	if isBehind {
-		choice.consider(w.nextReadAt(now, urgentSweepInterval), w.lastRead, nil, w)
-	}
+	choice.considerSweep(urgent, urgent.nextReadAt(now, urgentSweepInterval))
 	// The frequent sweeps for wake events run only if nothing else is due, so that they do not slow a backlog down.
-	if isBehind && !choice.isMade && now.Before(f.expectWakesUntil) {
-		choice.consider(w.nextReadAt(now, wakeInterval+f.offerPause()), w.lastRead, nil, w)
+	if !choice.isMade && f.expectsWakes(now) {
+		choice.considerSweep(urgent, urgent.nextReadAt(now, wakeInterval+f.offerPause()))
 	}
 }

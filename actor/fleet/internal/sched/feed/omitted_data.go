@@ -20,14 +20,20 @@ func (*omittedData) Error() string { return "the event's data was left in the da
 // event, and the event's task reads the row again. A small entry is returned unchanged. So is a wake event, because the
 // scheduler itself needs its data.
 func WithoutData(e *store.InboxEntry) *store.InboxEntry {
-	if len(e.Event.Data.Raw()) <= maxSmallEventSize || e.Event.Kind == inboxrow.WakeKind {
+	isSmall := len(e.Event.Data.Raw()) <= maxSmallEventSize
+	if isSmall || e.Event.Kind == inboxrow.WakeKind {
 		return e
 	}
 	// The event's strings are parts of one text, and any of them would keep that whole text in memory, so they are
 	// cloned. Parsing cannot fail, because the text of an Object is always valid.
 	meta, _ := store.ParseObject(strings.Clone(e.Event.Meta.Raw()))
 	stripped := *e
-	stripped.Event = store.Event{ID: strings.Clone(e.Event.ID), Kind: strings.Clone(e.Event.Kind), CreatedTime: e.Event.CreatedTime, Meta: meta}
+	stripped.Event = store.Event{
+		ID:          strings.Clone(e.Event.ID),
+		Kind:        strings.Clone(e.Event.Kind),
+		CreatedTime: e.Event.CreatedTime,
+		Meta:        meta,
+	}
 	stripped.Err = &omittedData{size: SizeOf(e)}
 	return &stripped
 }
@@ -41,8 +47,8 @@ func IsDataOmitted(e *store.InboxEntry) bool {
 // SizeOf returns the total size of an entry's data, metadata and error texts, in bytes. If the data was omitted, it
 // returns the original size.
 func SizeOf(e *store.InboxEntry) int {
-	if o, is := e.Err.(*omittedData); is {
-		return o.size
+	if omitted, isOmitted := e.Err.(*omittedData); isOmitted {
+		return omitted.size
 	}
 	return len(e.Event.Data.Raw()) + len(e.Event.Meta.Raw()) + len(e.Error) + len(e.EarlierErrors)
 }

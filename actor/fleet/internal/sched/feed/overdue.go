@@ -39,46 +39,56 @@ type overdueRows struct {
 // delayed row qualifies if it fell due before the end of that page was sent: see [overdueCursor]. If no row can
 // qualify, readOverdue returns nil without querying the database.
 func (r *Read) readOverdue(src Source, rows []store.InboxEntry) (*overdueRows, error) {
-	// Only a backlog has an initialized cursor. It must first have passed all rows that existed when it began.
-	if !r.overdueCursor.isInitialized || len(rows) == 0 || rows[len(rows)-1].Seq <= r.overdueCursor.initialHighestSeq {
+	cursor, pageSize := &r.overdueCursor, r.query.Limit
+	if !cursor.hasPassedInitialRows(rows) {
 		return nil, nil
 	}
 	// Senders' clocks differ, so the limit is the earliest send time in the last tenth of the page.
+	lastTenth := rows[max(0, len(rows)-1-pageSize/10):]
 	until := src.Now()
-	for _, e := range rows[max(0, len(rows)-1-r.query.Limit/10):] {
+	for _, e := range lastTenth {
 		if e.Event.CreatedTime.Before(until) {
 			until = e.Event.CreatedTime
 		}
 	}
-	// Earlier queries have already covered the due times up to the limit.
-	if !until.After(r.overdueCursor.after.At) {
+	isCoveredByEarlierQueries := !until.After(cursor.after.At)
+	if isCoveredByEarlierQueries {
 		return nil, nil
 	}
-	page, err := src.Inbox(store.InboxQuery{Delayed: true, Slots: r.query.Slots, Behind: &r.overdueCursor.after, Until: until, Limit: r.query.Limit})
-	o := &overdueRows{until: until, nextCursor: store.InboxEntry{Send: store.Send{At: until.Truncate(time.Millisecond)}}}
+	query := store.InboxQuery{Delayed: true, Slots: r.query.Slots, Behind: &cursor.after, Until: until, Limit: pageSize}
+	page, err := src.Inbox(query)
+	overdue := &overdueRows{until: until}
+	overdue.nextCursor.At = until.Truncate(time.Millisecond)
 	if err != nil || len(page) == 0 {
-		return o, err
+		return overdue, err
 	}
 	// After a full page, more overdue rows may follow, so the next query continues after the last one.
-	if len(page) == r.query.Limit {
+	if len(page) == pageSize {
 		last := page[len(page)-1]
-		o.nextCursor.At, o.nextCursor.Seq = last.At, last.Seq
+		overdue.nextCursor.At, overdue.nextCursor.Seq = last.At, last.Seq
 	}
 	// The page only selects the executions. All their timed rows are read, so that none overtakes an earlier one.
-	o.rows, err = ReadTimed(src.Inbox, executionsOf(page), r.timedRowsUntil, r.query.Limit)
-	return o, err
+	overdue.rows, err = ReadTimed(src.Inbox, executionsOf(page), r.timedRowsUntil, pageSize)
+	return overdue, err
+}
+
+// hasPassedInitialRows reports whether a backlog's page reaches beyond the rows that existed when the backlog began. It
+// is false for the pages of other readers, because only a backlog initializes its cursor.
+func (c *overdueCursor) hasPassedInitialRows(page []store.InboxEntry) bool {
+	if !c.isInitialized || len(page) == 0 {
+		return false
+	}
+	return page[len(page)-1].Seq > c.initialHighestSeq
 }
 
 // mergeInto returns the rows of page with the overdue rows inserted, each before the first row that was sent after it
 // fell due. Delayed rows that are due after o.until are left out.
 func (o *overdueRows) mergeInto(page []store.InboxEntry) (all []store.InboxEntry) {
-	due := slices.DeleteFunc(o.rows, func(e store.InboxEntry) bool {
-		row := RowOf(&e)
-		return row.Class == inboxrow.Delayed && row.Since > o.until.UnixMicro()
-	})
+	due := slices.DeleteFunc(o.rows, func(e store.InboxEntry) bool { return isDelayedBeyond(&e, o.until.UnixMicro()) })
 	for _, e := range page {
 		for len(due) > 0 && due[0].At.Before(e.Event.CreatedTime) {
-			all, due = append(all, due[0]), due[1:]
+			all = append(all, due[0])
+			due = due[1:]
 		}
 		all = append(all, e)
 	}

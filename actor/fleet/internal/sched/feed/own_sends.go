@@ -33,8 +33,18 @@ func (s *ownSends) hold(e *store.InboxEntry) {
 	if s.knownBytes > maxKnownBytes {
 		e = WithoutData(e)
 	}
-	s.known[e.Seq], s.held = e, append(s.held, e.Seq)
+	s.known[e.Seq] = e
+	s.held = append(s.held, e.Seq)
 }
+
+// hasHeldSends reports whether a sent event is waiting for a gap to close, and no poll has begun for it yet.
+func (s *ownSends) hasHeldSends() bool { return len(s.held) > 0 }
+
+// isHeld reports whether the event with the number seq is waiting to be delivered.
+func (s *ownSends) isHeld(seq int64) bool { return s.known[seq] != nil }
+
+// markNothingToDeliver lets the live scan pass the number seq without reading a row or delivering an event for it.
+func (s *ownSends) markNothingToDeliver(seq int64) { s.known[seq] = nil }
 
 // maxKnownPages limits the number of entries in ownSends.known, as a multiple of Config.Page.
 const maxKnownPages = 20
@@ -43,87 +53,96 @@ const maxKnownPages = 20
 // store did not learn it.
 func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 	f.countSends(now, len(sent))
-	bytes := 0
+	totalSize := 0
 	for i := range sent {
-		bytes += SizeOf(&sent[i])
+		totalSize += SizeOf(&sent[i])
 	}
 	for i := range sent {
 		e := &sent[i]
-		if bytes > maxSmallEventSize {
+		if totalSize > maxSmallEventSize {
 			e = new(*e) // a pointer into sent would keep all of its events in memory
 		}
 		f.highestSeq = max(f.highestSeq, e.Seq)
-		_, isKnown := f.known[e.Seq]
-		isScanned := e.Seq > 0 && e.Seq <= f.live.deliveredUpTo
-		if isKnown || isScanned || len(f.live.slots) == 0 {
+		if !f.hasLiveSlots() {
+			continue
+		}
+		if f.hasSeen(e.Seq) {
 			// A recent poll may have found the event before the send's response arrived. Without such a poll, the
 			// database must have assigned the same number twice, which suggests a rollback.
-			if len(f.live.slots) > 0 && now.Sub(f.lastPollAt) > minFailoverTime {
+			hasJustPolled := now.Sub(f.lastPollAt) <= minFailoverTime
+			if !hasJustPolled {
 				f.suspectRollback()
 			}
 			continue
 		}
-		// A row without a due time is deliverable at once. A delayed row beyond the horizon is left to the timer sweep.
-		isDeliverable := f.isLive(f.ownedSlotOf(e.DefinitionID, e.ExecutionID)) && (e.At.IsZero() || !e.At.After(now.Add(f.Horizon)))
+		isDeliverable := f.isInLiveSlot(e.DefinitionID, e.ExecutionID) && f.isDueWithinHorizon(now, e)
+		isLeftToPoll := e.Seq <= f.pollOnlyUpTo // this includes events whose number is unknown
+		isNextInOrder := e.Seq == f.live.deliveredUpTo+1
 		switch {
-		case e.Seq <= f.pollOnlyUpTo: // this includes events whose number is unknown
+		case isLeftToPoll:
 			f.Notify(now)
-		case e.Seq == f.live.deliveredUpTo+1 && f.maySkipPoll(now):
+		case isNextInOrder && f.maySkipPoll(now):
 			f.live.deliveredUpTo++
 			if isDeliverable {
 				f.deliverOwnSend(e)
 			}
 		case isDeliverable:
-			if len(f.held) == 0 {
+			if !f.hasHeldSends() {
 				f.heldSince = now
 			}
 			f.hold(e)
 		default:
-			f.known[e.Seq] = nil // the event is for another scan or process, or is not due soon
+			f.markNothingToDeliver(e.Seq) // the event is for another scan or process, or is left to the timer sweep
 		}
 	}
-	heldBefore := len(f.held)
+	hadHeldSends := f.hasHeldSends()
 	f.advanceOverKnown(now)
-	if heldBefore > 0 && len(f.held) == 0 {
+	if hadHeldSends && !f.hasHeldSends() {
 		f.ownGapClosedAt = now
 	}
+}
+
+// hasSeen reports whether the live scan has passed the sequence number of a send, or already knows what it stands for.
+// seq is 0 if the store did not learn the number.
+func (f *Feed) hasSeen(seq int64) bool {
+	_, isKnown := f.known[seq]
+	isScanned := seq > 0 && seq <= f.live.deliveredUpTo
+	return isKnown || isScanned
+}
+
+// isDueWithinHorizon reports whether e is due already, or falls due within Config.Horizon.
+func (f *Feed) isDueWithinHorizon(now time.Time, e *store.InboxEntry) bool {
+	hasDueTime := !e.At.IsZero()
+	return !hasDueTime || !e.At.After(now.Add(f.Horizon))
 }
 
 // deliverOwnSend delivers an event that this process has just stored. If the send's request found that the execution
 // does not exist, the task can skip its load. That finding is used only if no execution of the slot has been written
 // since, because the commit of an earlier event could have created this one.
 func (f *Feed) deliverOwnSend(e *store.InboxEntry) {
-	// unstoredAt is nil unless the send's request found no execution.
-	unstoredAt := *hidden.Of(e)
-	if unstoredAt != nil && f.ownedSlotOf(e.DefinitionID, e.ExecutionID).lastWrittenAt.Before(*unstoredAt) {
-		f.sink.PutUnstored(e, *unstoredAt)
-		return
+	unstoredAt := *hidden.Of(e) // when the send's request found that the execution did not exist, or nil
+	if unstoredAt != nil {
+		s := f.ownedSlotOf(e.DefinitionID, e.ExecutionID)
+		if isStillUnstored := s.lastWrittenAt.Before(*unstoredAt); isStillUnstored {
+			f.sink.PutUnstored(e, *unstoredAt)
+			return
+		}
 	}
-	f.sink.Put(e, false)
+	const isStale = false
+	f.sink.Put(e, isStale)
 }
 
 // maySkipPoll reports whether consecutive sequence numbers prove that no undelivered event precedes a new one. They do
 // not if numbers may have been reused after a rollback, if a slow writer may still commit a lower number, or if a due
 // timer may be unread.
 func (f *Feed) maySkipPoll(now time.Time) bool {
-	return !f.suspectsRollback && len(f.slowWriters) == 0 && !now.After(f.timersCoveredUntil)
+	return !f.suspectsRollback && !f.hasSlowWriters() && f.areDueTimersDelivered(now)
 }
 
 // advanceOverKnown advances the live scan over consecutive known sequence numbers, and delivers the events that were
-// held for them.
+// held for them. It then updates the need for a poll.
 func (f *Feed) advanceOverKnown(now time.Time) {
-	for len(f.known) > 0 && f.maySkipPoll(now) {
-		e, isKnown := f.known[f.live.deliveredUpTo+1]
-		if !isKnown {
-			break
-		}
-		f.live.deliveredUpTo++
-		delete(f.known, f.live.deliveredUpTo)
-		if e != nil && f.isLive(f.ownedSlotOf(e.DefinitionID, e.ExecutionID)) {
-			f.sink.Put(e, e.Name != "") // a timer counts as stale, because it may have been stopped while it was held
-		}
-	}
-	f.live.position = max(f.live.position, f.live.deliveredUpTo)
+	f.deliverConsecutiveKnown(now)
 	// If all rows that a peek saw are now accounted for, the peek counts as a complete pass. A poll is still requested,
 	// because a notification may have arrived since the peek.
 	if f.demand == pollUnlessOwnSends && f.live.deliveredUpTo >= f.peekedSeq {
@@ -131,16 +150,36 @@ func (f *Feed) advanceOverKnown(now time.Time) {
 		f.endPass()
 	}
 	// Events that have been delivered or removed are no longer held.
-	for len(f.held) > 0 && f.known[f.held[0]] == nil {
+	for len(f.held) > 0 && !f.isHeld(f.held[0]) {
 		f.held = f.held[1:]
 	}
 	// A gap that stays open must not let known grow without limit, so a poll takes over.
 	if len(f.known) > maxKnownPages*f.Page {
-		if len(f.held) > 0 {
+		if f.hasHeldSends() {
 			f.Notify(now)
 		}
 		f.dropKnown()
 	}
+}
+
+// deliverConsecutiveKnown moves the live scan forward up to the first sequence number that is not known, and delivers
+// the held events that it passes.
+func (f *Feed) deliverConsecutiveKnown(now time.Time) {
+	for len(f.known) > 0 && f.maySkipPoll(now) {
+		next := f.live.deliveredUpTo + 1
+		e, isKnown := f.known[next]
+		if !isKnown {
+			break
+		}
+		f.live.deliveredUpTo = next
+		delete(f.known, next)
+		wasHeld := e != nil
+		if wasHeld && f.isInLiveSlot(e.DefinitionID, e.ExecutionID) {
+			// An event with a name is a timer. It counts as stale, because it may have been stopped while it was held.
+			f.sink.Put(e, e.Name != "")
+		}
+	}
+	f.live.position = max(f.live.position, f.live.deliveredUpTo)
 }
 
 // pruneKnown forgets the known sequence numbers that the live scan has passed, and recomputes knownBytes.
@@ -159,5 +198,6 @@ func (f *Feed) pruneKnown() {
 // poll.
 func (f *Feed) dropKnown() {
 	clear(f.known)
-	f.held, f.pollOnlyUpTo = nil, f.highestSeq
+	f.held = nil
+	f.pollOnlyUpTo = f.highestSeq
 }

@@ -29,7 +29,10 @@ func (f *Feed) MayMiss(id int64, before time.Time) bool {
 func (f *Feed) AwaitPoll() { f.isPollAwaited = true }
 
 // beginPass records that the live scan begins a pass.
-func (p *pollProgress) beginPass(now time.Time) { p.passBegan, p.isPollAwaited = now, false }
+func (p *pollProgress) beginPass(now time.Time) {
+	p.passBegan = now
+	p.isPollAwaited = false
+}
 
 // endPass records that all events that were stored before the pass began have been delivered.
 func (p *pollProgress) endPass() { p.polledUpTo = p.passBegan }

@@ -69,7 +69,8 @@ const (
 // Notify requests a poll soon, because there may be new events.
 func (f *Feed) Notify(now time.Time) {
 	if f.demand == noPoll {
-		f.demand, f.firstNotifiedAt = pollSoon, now
+		f.demand = pollSoon
+		f.firstNotifiedAt = now
 	}
 }
 
@@ -78,18 +79,26 @@ func (f *Feed) Notify(now time.Time) {
 // operator has stopped the execution.
 func (f *Feed) ExpectWakes(until time.Time) { f.expectWakesUntil = until }
 
+func (p *pollTiming) expectsWakes(now time.Time) bool { return now.Before(p.expectWakesUntil) }
+
 // PollEvery limits the pause between polls to interval until the given time. It has no effect while the database sends
 // notifications.
 func (f *Feed) PollEvery(interval time.Duration, until time.Time) {
 	f.cappedInterval, f.cappedUntil = interval, until
 }
 
-// noteSingleCall sets singleCallSeq from the rows of a poll. highestBefore is the highest sequence number that was
-// known when the poll began, so a row above it is not one of this process's own sends.
+// noteSingleCall remembers whether a poll has found nothing but one call from another process. rows are the poll's
+// rows, and highestBefore is the highest sequence number that was known when it began.
 func (p *pollTiming) noteSingleCall(rows []store.InboxEntry, highestBefore int64) {
-	p.singleCallSeq, p.isSingleCallAnswered = 0, false
-	if len(rows) == 1 && rows[0].Seq > highestBefore && record.IsCall(&rows[0].Event) {
-		p.singleCallSeq = rows[0].Seq
+	p.singleCallSeq = 0
+	p.isSingleCallAnswered = false
+	if len(rows) != 1 {
+		return
+	}
+	only := &rows[0]
+	isFromOtherProcess := only.Seq > highestBefore // the number of an own send would have been known
+	if isFromOtherProcess && record.IsCall(&only.Event) {
+		p.singleCallSeq = only.Seq
 	}
 }
 
@@ -99,11 +108,14 @@ func (f *Feed) SetListening(listening bool) { f.isListening = listening }
 // adaptIntervals is called after each poll. It doubles pollInterval and debounce, or resets them if the poll found a
 // new event. debounce is also reset if polls are infrequent anyway.
 func (p *pollTiming) adaptIntervals(now time.Time, foundNewEvent, mustPollAgain bool) {
-	p.pollInterval, p.debounce = min(2*p.pollInterval, maxPollInterval), min(2*p.debounce, maxDebounce)
+	p.pollInterval = min(2*p.pollInterval, maxPollInterval)
+	p.debounce = min(2*p.debounce, maxDebounce)
 	if foundNewEvent {
-		p.pollInterval, p.lastNewEventAt = minPollInterval, now
+		p.pollInterval = minPollInterval
+		p.lastNewEventAt = now
 	}
-	if foundNewEvent || now.Sub(p.lastPollAt) > 100*time.Millisecond {
+	arePollsInfrequent := now.Sub(p.lastPollAt) > 100*time.Millisecond
+	if foundNewEvent || arePollsInfrequent {
 		p.debounce = minDebounce
 	}
 	p.lastPollAt = now
@@ -118,21 +130,29 @@ func (f *Feed) countSends(now time.Time, n int) {
 	const burstSize, burstTime, busyPeriod = 64, 5 * time.Millisecond, 250 * time.Millisecond
 	f.lastSendAt = now
 	f.sendCount += n
-	if f.sendCount >= min(burstSize, f.Page) {
-		if now.Sub(f.sendCountSince) < burstTime {
-			f.busySendingUntil = now.Add(busyPeriod)
-		}
-		f.sendCount, f.sendCountSince = 0, now
+	if f.sendCount < min(burstSize, f.Page) {
+		return
 	}
+	if now.Sub(f.sendCountSince) < burstTime {
+		f.busySendingUntil = now.Add(busyPeriod)
+	}
+	f.sendCount = 0
+	f.sendCountSince = now
 }
 
-// finishPeek processes the result of a peek, which found last as the highest sequence number. If the live scan has
-// already reached that number, the peek counts as a complete pass. Otherwise a poll follows, unless this process's own
-// sends close the gap first.
-func (f *Feed) finishPeek(now time.Time, last int64) {
-	f.lastPollAt, f.debounce, f.isSingleCallAnswered = now, min(2*f.debounce, maxDebounce), false
-	if last > f.live.deliveredUpTo {
-		f.demand, f.peekedSeq = max(f.demand, pollUnlessOwnSends), last
+// isBusySender reports whether this process has recently stored a burst of events.
+func (p *pollTiming) isBusySender(now time.Time) bool { return now.Before(p.busySendingUntil) }
+
+// finishPeek processes the result of a peek, which reads only the highest sequence number. If the live scan has already
+// reached that number, the peek counts as a complete pass. Otherwise a poll follows, unless this process's own sends
+// close the gap first.
+func (f *Feed) finishPeek(now time.Time, highestSeq int64) {
+	f.lastPollAt = now
+	f.debounce = min(2*f.debounce, maxDebounce)
+	f.isSingleCallAnswered = false
+	if highestSeq > f.live.deliveredUpTo {
+		f.demand = max(f.demand, pollUnlessOwnSends)
+		f.peekedSeq = highestSeq
 	} else {
 		f.endPass()
 	}
@@ -141,47 +161,64 @@ func (f *Feed) finishPeek(now time.Time, last int64) {
 
 // pollDue returns when the live scan should poll next. The first case that matches applies.
 func (f *Feed) pollDue(now time.Time) time.Time {
-	afterDebounce := func(since time.Time) time.Time {
-		if since.Before(f.lastPollAt) {
-			since = f.lastPollAt
-		}
-		// This process's own batches have recently closed a gap, so it is worth waiting longer for their responses.
-		if now.Before(f.busySendingUntil) && now.Sub(f.ownGapClosedAt) < time.Second {
-			return since.Add(3 * maxDebounce)
-		}
-		return since.Add(f.debounce)
-	}
 	switch {
 	case f.demand == pollAtOnce, f.hasNextPage:
 		return now
 	// A sent event is held behind a gap. If this process is a busy sender, the gap is probably one of its own batches,
 	// whose response is about to arrive. Otherwise only a poll can close the gap.
-	case len(f.held) > 0 && !now.Before(f.busySendingUntil):
+	case f.hasHeldSends():
+		if f.isBusySender(now) {
+			return f.debounceEnd(now, f.heldSince)
+		}
 		return now
-	case len(f.held) > 0:
-		return afterDebounce(f.heldSince)
 	// A delayed event that has fallen due is waiting for a poll, so only the debounce delays that poll.
 	case f.isPollAwaited && f.demand <= pollSoon:
 		return f.lastPollAt.Add(f.debounce)
-	// The caller of a call that was just answered is probably waiting again: see singleCallSeq.
-	case f.demand == pollSoon && f.isSingleCallAnswered:
-		return now
-	// Notifications are rare, and this process has not sent anything recently. Debouncing would neither gather more
-	// events nor let a response to its own sends arrive.
-	case f.demand == pollSoon && f.firstNotifiedAt.Sub(f.lastPollAt) > 4*f.debounce && now.Sub(f.lastSendAt) > time.Second:
+	case f.demand == pollSoon && f.isDebounceUseless(now):
 		return now
 	case f.demand != noPoll:
-		return afterDebounce(f.firstNotifiedAt)
-	// In the remaining cases nothing has requested a poll.
+		return f.debounceEnd(now, f.firstNotifiedAt)
+	}
+	return f.lastPollAt.Add(f.regularPollPause(now))
+}
+
+// debounceEnd returns when to serve a request for a poll that was made at requestedAt. The wait starts at the request,
+// or at the end of the latest poll if that is later.
+func (p *pollTiming) debounceEnd(now, requestedAt time.Time) time.Time {
+	start := requestedAt
+	if start.Before(p.lastPollAt) {
+		start = p.lastPollAt
+	}
+	// If this process's own batches have recently closed a gap, it is worth waiting longer for their responses.
+	if p.isBusySender(now) && now.Sub(p.ownGapClosedAt) < time.Second {
+		return start.Add(3 * maxDebounce)
+	}
+	return start.Add(p.debounce)
+}
+
+// isDebounceUseless reports whether waiting after a notification would only delay its event.
+func (p *pollTiming) isDebounceUseless(now time.Time) bool {
+	// The notification is probably for the next call of the caller that was just answered, who is waiting again.
+	if p.isSingleCallAnswered {
+		return true
+	}
+	// Waiting can gather further notifications, or let the response to one of this process's own sends arrive.
+	areNotificationsRare := p.firstNotifiedAt.Sub(p.lastPollAt) > 4*p.debounce
+	return areNotificationsRare && now.Sub(p.lastSendAt) > time.Second
+}
+
+// regularPollPause returns the pause between two polls that nothing has requested.
+func (f *Feed) regularPollPause(now time.Time) time.Duration {
+	switch {
 	case f.isListening:
-		return f.lastPollAt.Add(listeningInterval)
-	case now.Before(f.expectWakesUntil):
-		return f.lastPollAt.Add(min(f.pollInterval, wakeInterval))
+		return listeningInterval
+	case f.expectsWakes(now):
+		return min(f.pollInterval, wakeInterval)
 	case now.Before(f.cappedUntil):
-		return f.lastPollAt.Add(min(f.pollInterval, f.cappedInterval))
+		return min(f.pollInterval, f.cappedInterval)
 	// A glance would find a new event sooner than the next poll, so glances replace the frequent polls.
 	case f.isGlancing && f.pollInterval >= f.GlancePause(now):
-		return f.lastPollAt.Add(listeningInterval)
+		return listeningInterval
 	}
-	return f.lastPollAt.Add(f.pollInterval)
+	return f.pollInterval
 }

@@ -133,23 +133,46 @@ func (r *Read) Perform(src Source) *Result {
 	}
 	res := &Result{}
 	isServerKnown := r.readPage(src, res)
-	if res.Err == nil && len(res.rows) > 0 && !r.timedRowsUntil.IsZero() {
-		res.timedRows, res.Err = ReadTimed(src.Inbox, executionsOf(res.rows), r.timedRowsUntil, r.query.Limit)
-	}
-	if res.Err == nil && r.addsTriedRows {
-		res.timedRows, res.missingTried, res.Err = addTriedRows(src, res.timedRows)
-	}
 	if res.Err == nil {
-		res.overdue, res.Err = r.readOverdue(src, res.rows)
+		res.Err = r.readRelatedRows(src, res)
 	}
 	// Rows from a server that has just taken over must not be delivered before the rollback check has seen that server.
 	// The first probe identifies it only for the rows that came in the same request.
-	isServerKnown = isServerKnown && len(res.timedRows) == 0 && res.overdue == nil
-	mayHaveFailedOver := !isServerKnown && !r.serverTrustedUntil.IsZero() && src.Now().After(r.serverTrustedUntil)
-	if res.Err == nil && (r.listsWritersAfter || mayHaveFailedOver) {
+	if hasRowsOfLaterRequests := len(res.timedRows) > 0 || res.overdue != nil; hasRowsOfLaterRequests {
+		isServerKnown = false
+	}
+	mayHaveFailedOver := !isServerKnown && r.hasOutlastedTrust(src)
+	needsProbeAfter := r.listsWritersAfter || mayHaveFailedOver
+	if res.Err == nil && needsProbeAfter {
 		res.probeAfter, res.Err = src.Probe(ProbeQuery{After: r.query.After, Writers: r.listsWritersAfter})
 	}
 	return res
+}
+
+// hasOutlastedTrust reports whether so much time has passed since the latest probe that a failover could have replaced
+// the server.
+func (r *Read) hasOutlastedTrust(src Source) bool {
+	trustExpires := !r.serverTrustedUntil.IsZero()
+	return trustExpires && src.Now().After(r.serverTrustedUntil)
+}
+
+// readRelatedRows adds to res the timed, tried and overdue rows that must be delivered together with its page.
+func (r *Read) readRelatedRows(src Source, res *Result) (err error) {
+	wantsTimedRows := !r.timedRowsUntil.IsZero()
+	if wantsTimedRows && len(res.rows) > 0 {
+		res.timedRows, err = ReadTimed(src.Inbox, executionsOf(res.rows), r.timedRowsUntil, r.query.Limit)
+		if err != nil {
+			return err
+		}
+	}
+	if r.addsTriedRows {
+		res.timedRows, res.missingTried, err = addTriedRows(src, res.timedRows)
+		if err != nil {
+			return err
+		}
+	}
+	res.overdue, err = r.readOverdue(src, res.rows)
+	return err
 }
 
 // readPage reads the page, and the probe before it, into res. It reports whether a probe has identified the server that
@@ -164,8 +187,7 @@ func (r *Read) readPage(src Source, res *Result) (isServerKnown bool) {
 		return true
 	}
 	page, err := src.Poll(probeQuery, r.query)
-	res.probeBefore, res.rows, res.unstored, res.Err = page.Probe, page.Rows, page.Unstored, err
-	res.hasMore = page.More
+	*res = Result{Err: err, probeBefore: page.Probe, rows: page.Rows, unstored: page.Unstored, hasMore: page.More}
 	return page.Together
 }
 
@@ -194,10 +216,12 @@ func executionsOf(rows []store.InboxEntry) []string {
 // ReadTimed reads all rows of the executions ids that have a due time up to until, in pages of the given size. That
 // includes their urgent and delegated rows.
 func ReadTimed(inbox func(store.InboxQuery) ([]store.InboxEntry, error), ids []string, until time.Time, page int) (all []store.InboxEntry, err error) {
-	for q := (store.InboxQuery{Delayed: true, Executions: ids, Until: until, Limit: page}); ; {
+	q := store.InboxQuery{Delayed: true, Executions: ids, Until: until, Limit: page}
+	for {
 		rows, err := inbox(q)
 		all = append(all, rows...)
-		if err != nil || len(rows) < page {
+		isLastPage := len(rows) < page
+		if err != nil || isLastPage {
 			return all, err
 		}
 		q.Behind = &rows[page-1]

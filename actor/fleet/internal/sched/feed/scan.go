@@ -19,7 +19,7 @@ type scan struct {
 	notBefore       time.Time     // a backlog's first read waits until this time
 	tasksAtLastRead int64         // Sink.Started of a backlog's definition, at the backlog's latest read
 	rowsShortOfPage int           // how many rows the latest page was short of Config.Page, because its events were large
-	lastRead        int64         // the number of the scan's latest read, or 0
+	lastRead        int64         // the number of the scan's latest read, or neverRead
 	overdueCursor   overdueCursor // used only by backlogs
 	// readsAtFullSpeed is true for a backlog that was split off because of a flood. It is read even while its
 	// definition is Busy, as the live scan would have been, because its timers wait until it has caught up.
@@ -33,8 +33,12 @@ type scan struct {
 	passLimit, passWatermark int64
 }
 
+// neverRead is lower than the number of any read.
+const neverRead = 0
+
 func (s *scan) add(slot *slot) {
-	slot.scan, slot.index = s, len(s.slots)
+	slot.scan = s
+	slot.index = len(s.slots)
 	s.slots = append(s.slots, slot)
 }
 
@@ -43,12 +47,16 @@ func (s *scan) add(slot *slot) {
 func (s *scan) remove(slot *slot) {
 	last := len(s.slots) - 1
 	moved := s.slots[last]
-	s.slots[slot.index], moved.index = moved, slot.index
+	s.slots[slot.index] = moved
+	moved.index = slot.index
 	s.slots = slices.Delete(s.slots, last, last+1)
 }
 
 // isNew reports whether s is a backlog of newly gained slots that has not been read yet.
-func (s *scan) isNew() bool { return s.lastRead == 0 && s.deliveredUpTo == 0 }
+func (s *scan) isNew() bool { return s.lastRead == neverRead && s.deliveredUpTo == 0 }
+
+// needsSeveralPages reports whether the backlog s still exists after a read, so that one page was not enough for it.
+func (s *scan) needsSeveralPages() bool { return s.lastRead != neverRead }
 
 // rewind abandons the current pass, and makes the next pass read at least the rows above the sequence number to.
 func (s *scan) rewind(to int64) {
@@ -78,52 +86,85 @@ func (f *Feed) backlogsSharingPage(now time.Time, s *scan) (others []*scan) {
 		return nil
 	}
 	for _, b := range f.backlogs {
-		if b != s && b.isNew() && !b.notBefore.After(now) && f.sink.Room(b.definition) == Plenty {
+		if b != s && f.isReadyForFirstPage(now, b) {
 			others = append(others, b)
 		}
 	}
 	return others
 }
 
+// isReadyForFirstPage reports whether b is a new backlog that has stopped waiting for more slots, and has room.
+func (f *Feed) isReadyForFirstPage(now time.Time, b *scan) bool {
+	isDue := !b.notBefore.After(now)
+	return b.isNew() && isDue && f.sink.Room(b.definition) == Plenty
+}
+
 // planScanRead returns the read for the next page of the scan s.
-func (f *Feed) planScanRead(now time.Time, s *scan) *Read {
+func (f *Feed) planScanRead(now time.Time, s *scan) (r *Read) {
 	isLive := s == &f.live
-	if !isLive {
-		s.tasksAtLastRead, f.lastBacklogRead = f.sink.Started(s.definition), f.readCount
-	}
-	// Once the watermark has passed a backlog's position, the backlog starts a new pass, by going back to
-	// deliveredUpTo. The current pass is bound to an older watermark, so it could not advance deliveredUpTo over the
-	// rows that it has read.
-	if !isLive && s.position <= f.watermarkSeq {
-		s.position = s.deliveredUpTo
-	}
-	sharers := f.backlogsSharingPage(now, s)
-	s.lastRead = f.readCount
-	r := &Read{scan: s, overdueCursor: s.overdueCursor, isFirstPage: s.position == s.deliveredUpTo}
-	r.query = store.InboxQuery{Slots: slotIDs(s), After: s.position, Until: inboxrow.DelegatedAt, Limit: f.Page}
-	if len(sharers) > 0 {
-		r.sharingBacklogs, r.query.Slots = sharers, slotIDs(append(sharers, s)...)
-	}
-	for _, b := range sharers {
-		b.lastRead, b.tasksAtLastRead = f.readCount, f.sink.Started(b.definition)
-	}
 	if isLive {
-		r.query.Until = now.Add(f.Horizon)
-		if r.isFirstPage {
-			// This poll satisfies all requests for a poll so far. A busy sender only peeks, unless rows are known to be
-			// missing.
-			isInNoHurry := f.demand <= pollSoon && !f.hasNextPage && len(f.held) == 0
-			r.isPeek = isInNoHurry && now.Before(f.busySendingUntil)
-			f.demand, f.held = noPoll, f.held[:0]
-			f.beginPass(now)
-		}
+		r = f.planPoll(now)
+	} else {
+		r = f.planBacklogPage(now, s)
 	}
 	// Unless the timer sweep has delivered all due timers of these slots, the page's events could overtake them.
 	// timedRowsUntil then makes the read fetch the timers of the page's executions too.
-	if !isLive || now.After(f.timersCoveredUntil) {
+	if !isLive || !f.areDueTimersDelivered(now) {
 		r.timedRowsUntil = now.Add(f.Horizon)
 	}
 	f.planProbes(now, r)
+	return r
+}
+
+// planNextPage returns a read of the rows that follow the position of the scan s, except for those that fall due after
+// until. It records that read as the scan's latest.
+func (f *Feed) planNextPage(s *scan, until time.Time) *Read {
+	s.lastRead = f.readCount
+	return &Read{
+		scan:          s,
+		query:         store.InboxQuery{Slots: slotIDs(s), After: s.position, Until: until, Limit: f.Page},
+		overdueCursor: s.overdueCursor,
+		isFirstPage:   s.position == s.deliveredUpTo,
+	}
+}
+
+// planPoll returns the read for the next page of the live scan.
+func (f *Feed) planPoll(now time.Time) *Read {
+	r := f.planNextPage(&f.live, now.Add(f.Horizon))
+	if !r.isFirstPage {
+		return r
+	}
+	// A busy sender reads only the highest sequence number, unless rows are known to be missing.
+	areRowsMissing := f.demand > pollSoon || f.hasNextPage || f.hasHeldSends()
+	r.isPeek = !areRowsMissing && f.isBusySender(now)
+	// The new pass satisfies all requests for a poll so far, including those of held sends.
+	f.demand = noPoll
+	f.held = f.held[:0]
+	f.beginPass(now)
+	return r
+}
+
+// planBacklogPage returns the read for the next page of a backlog.
+func (f *Feed) planBacklogPage(now time.Time, backlog *scan) *Read {
+	backlog.tasksAtLastRead = f.sink.Started(backlog.definition)
+	f.lastBacklogRead = f.readCount
+	// Once the watermark has passed a backlog's position, the backlog starts a new pass, by going back to
+	// deliveredUpTo. The current pass is bound to an older watermark, so it could not advance deliveredUpTo over the
+	// rows that it has read.
+	if backlog.position <= f.watermarkSeq {
+		backlog.position = backlog.deliveredUpTo
+	}
+	sharers := f.backlogsSharingPage(now, backlog)
+	// Urgent and delegated rows have the two earliest due times, so this limit leaves out only the delayed rows.
+	r := f.planNextPage(backlog, inboxrow.DelegatedAt)
+	if len(sharers) > 0 {
+		r.sharingBacklogs = sharers
+		r.query.Slots = slotIDs(append(sharers, backlog)...)
+	}
+	for _, b := range sharers {
+		b.lastRead = f.readCount
+		b.tasksAtLastRead = f.sink.Started(b.definition)
+	}
 	return r
 }
 
@@ -136,7 +177,7 @@ func (f *Feed) finishScanRead(now time.Time, r *Read, res *Result) {
 		if res.hasMore && !hasRows {
 			// Other definitions have filled the page. This backlog stays new, so that it shares another page without
 			// them.
-			s.lastRead = 0
+			s.lastRead = neverRead
 			continue
 		}
 		f.applyPage(now, s, r, res)
@@ -175,13 +216,7 @@ func (f *Feed) advanceScan(s *scan, r *Read, res *Result) scanPage {
 	}
 	f.highestSeq = max(f.highestSeq, page.lastSeq)
 	if r.isFirstPage {
-		s.passLimit, s.passWatermark = max(r.highestSeq, page.lastSeq), f.watermarkSeq
-		if res.probeBefore != nil {
-			s.passLimit = max(s.passLimit, res.probeBefore.Last)
-		}
-		if !f.Concurrent { // rows become visible in order, so no watermark is needed
-			s.passWatermark = math.MaxInt64
-		}
+		f.setPassLimits(s, r, res, page.lastSeq)
 	}
 	page.withholdsRows = page.lastSeq > s.passLimit
 	if page.withholdsRows {
@@ -203,31 +238,43 @@ func (f *Feed) advanceScan(s *scan, r *Read, res *Result) scanPage {
 	return page
 }
 
+// setPassLimits fixes how far a new pass of the scan s may deliver rows, and how far it may advance deliveredUpTo. r is
+// the read of the pass's first page, and lastSeq the number of that page's last row.
+func (f *Feed) setPassLimits(s *scan, r *Read, res *Result, lastSeq int64) {
+	s.passLimit = max(r.highestSeq, lastSeq)
+	if res.probeBefore != nil {
+		s.passLimit = max(s.passLimit, res.probeBefore.Last)
+	}
+	s.passWatermark = f.watermarkSeq
+	if !f.Concurrent { // rows become visible in order, so no watermark is needed
+		s.passWatermark = math.MaxInt64
+	}
+}
+
 // deliverScanPage delivers the rows of page that belong to the scan s, together with the overdue and timed rows that
 // were read with the page.
 func (f *Feed) deliverScanPage(s *scan, page scanPage, res *Result) {
-	if s != &f.live && !s.overdueCursor.isInitialized {
+	isBacklog := s != &f.live
+	if isBacklog && !s.overdueCursor.isInitialized {
 		s.overdueCursor = newOverdueCursor(f.highestSeq)
 	}
 	rows := page.rows
 	// The overdue rows were selected by the send times at the end of the page, so they could overtake withheld rows.
 	if res.overdue != nil && !page.withholdsRows {
-		rows, s.overdueCursor.after = res.overdue.mergeInto(page.rows), res.overdue.nextCursor
+		rows = res.overdue.mergeInto(page.rows)
+		s.overdueCursor.after = res.overdue.nextCursor
 	}
-	f.deliverRows(rows, res.unstored, func(slot *slot, _ *store.InboxEntry) bool { return slot.scan == s })
+	belongsToScan := func(slot *slot, _ *store.InboxEntry) bool { return slot.scan == s }
+	f.deliverRowsWithUnstored(rows, res.unstored, belongsToScan)
 	if len(res.timedRows) == 0 {
 		return
 	}
 
 	// A delayed row that falls due after the page's last arrival could overtake an event on the next page. It is
 	// delivered only if there is no next page.
-	latestArrival := int64(math.MinInt64)
-	for i := range page.rows {
-		latestArrival = max(latestArrival, page.rows[i].Event.CreatedTime.UnixMicro())
-	}
-	f.deliverRows(res.timedRows, nil, func(slot *slot, e *store.InboxEntry) bool {
-		row := RowOf(e)
-		couldOvertake := !page.endsPass && row.Class == inboxrow.Delayed && row.Since > latestArrival
+	latestArrival := latestArrivalOf(page.rows)
+	f.deliverRows(res.timedRows, func(slot *slot, e *store.InboxEntry) bool {
+		couldOvertake := !page.endsPass && isDelayedBeyond(e, latestArrival)
 		return slot.scan == s && !couldOvertake
 	})
 }
@@ -254,7 +301,7 @@ func (f *Feed) finishPoll(now time.Time, page scanPage, r *Read, res *Result) {
 func (f *Feed) mergeIntoLive(now time.Time, b *scan) {
 	f.caughtUpTo[b.definition] = b.passLimit
 	f.dropKnown()
-	if len(f.live.slots) == 0 {
+	if !f.hasLiveSlots() { // no other slot needs the rows before the backlog's position
 		f.live.deliveredUpTo = b.deliveredUpTo
 	}
 	f.live.rewind(b.deliveredUpTo)
@@ -263,6 +310,8 @@ func (f *Feed) mergeIntoLive(now time.Time, b *scan) {
 	}
 	f.backlogs = slices.DeleteFunc(f.backlogs, func(other *scan) bool { return other == b })
 	// Neither the timer sweep nor the polls have covered the new slots, so both start over.
-	f.timerSweep, f.timersCoveredUntil, f.polledUpTo = sweep{}, time.Time{}, time.Time{}
+	f.timerSweep = sweep{}
+	f.timersCoveredUntil = time.Time{}
+	f.polledUpTo = time.Time{}
 	f.Notify(now)
 }

@@ -41,28 +41,43 @@ type sweep struct {
 	skippingPassesLeft int
 }
 
+// isInPass reports whether a pass has begun, and has another page to read.
+func (w *sweep) isInPass() bool { return w.cursor != nil }
+
+// hasFinishedPass reports whether at least one pass of the timer sweep has ended since slots last became live.
+func (w *sweep) hasFinishedPass() bool { return !w.lastPassBegan.IsZero() }
+
+// hasOmittedRows reports whether the current or latest pass has left out rows because of Config.MaxEarlyEvents.
+func (w *sweep) hasOmittedRows() bool { return !w.firstOmittedAt.IsZero() }
+
+// areDueTimersDelivered reports whether the timer sweep has delivered every delayed row of a live slot that is due.
+func (f *Feed) areDueTimersDelivered(now time.Time) bool { return !now.After(f.timersCoveredUntil) }
+
 // nextReadAt returns when the sweep's next page is due. A pass in progress continues at once. A new pass begins
 // interval after the previous one ended, or earlier if an omitted row falls due.
 func (w *sweep) nextReadAt(now time.Time, interval time.Duration) time.Time {
-	if w.cursor != nil {
+	if w.isInPass() {
 		return now
 	}
 	next := w.lastPassEnded.Add(interval)
-	if !w.firstOmittedAt.IsZero() && w.firstOmittedAt.Before(next) {
+	if w.hasOmittedRows() && w.firstOmittedAt.Before(next) {
 		return w.firstOmittedAt
 	}
 	return next
 }
 
 func (w *sweep) endPass(now time.Time) {
-	w.cursor, w.lastPassEnded, w.lastPassBegan = nil, now, w.passBegan
+	w.cursor = nil
+	w.lastPassBegan = w.passBegan
+	w.lastPassEnded = now
 }
 
 // planSweepRead returns the read for the next page of the sweep w.
 func (f *Feed) planSweepRead(now time.Time, w *sweep) *Read {
 	w.lastRead = f.readCount
-	if w.cursor == nil { // a new pass begins
-		w.firstRead, w.delegatedRows = f.readCount, 0
+	if !w.isInPass() { // this read begins a new pass
+		w.firstRead = f.readCount
+		w.delegatedRows = 0
 	}
 	if w == &f.timerSweep {
 		return f.planTimerPage(now)
@@ -73,18 +88,18 @@ func (f *Feed) planSweepRead(now time.Time, w *sweep) *Read {
 // planTimerPage returns the read for the next page of the timer sweep.
 func (f *Feed) planTimerPage(now time.Time) *Read {
 	w := &f.timerSweep
-	if w.cursor == nil {
+	if !w.isInPass() {
 		f.beginTimerPass(now)
 	}
 	r := &Read{sweep: w}
 	r.query = store.InboxQuery{Delayed: true, Slots: slotIDs(&f.live), Behind: w.cursor, Until: w.passUntil, Limit: f.Page}
-	if w.skipsOldRows {
+	if w.skipsOldRows { // before it skips ahead, the pass reads only the delegated rows
 		r.query.Until = inboxrow.DelegatedAt
 	}
 	// This is the first pass since slots became live. Their previous owner may have tried a timer that is on a later
 	// page, and a tried event must be delivered before the other events of its execution. timedRowsUntil therefore
 	// makes the read fetch all timed rows of the page's executions that are due.
-	if w.lastPassBegan.IsZero() {
+	if !w.hasFinishedPass() {
 		r.timedRowsUntil = now
 	}
 	return r
@@ -93,11 +108,16 @@ func (f *Feed) planTimerPage(now time.Time) *Read {
 // beginTimerPass resets the timer sweep for a new pass, and decides whether that pass skips old rows.
 func (f *Feed) beginTimerPass(now time.Time) {
 	w := &f.timerSweep
-	w.passBegan, w.passUntil = now, now.Add(f.Horizon)
-	w.earlyRows, w.firstOmittedAt = 0, time.Time{}
-	hasFinishedPass := !w.lastPassBegan.IsZero()
-	w.skipsOldRows = w.skippingPassesLeft > 0 || f.hasManyDeadRows && hasFinishedPass
-	w.skippingPassesLeft = max(0, w.skippingPassesLeft-1)
+	w.passBegan = now
+	w.passUntil = now.Add(f.Horizon)
+	w.earlyRows = 0
+	w.firstOmittedAt = time.Time{}
+	// Old rows can be skipped only if an earlier pass has read them.
+	w.skipsOldRows = f.hasManyDeadRows && w.hasFinishedPass()
+	if w.skippingPassesLeft > 0 {
+		w.skipsOldRows = true
+		w.skippingPassesLeft--
+	}
 	if w.skipsOldRows {
 		w.cursor = &store.InboxEntry{Passed: true} // sorts just before the first delegated row
 	}
@@ -128,7 +148,8 @@ func (f *Feed) finishSweepRead(now time.Time, r *Read, res *Result) {
 		last := res.rows[len(res.rows)-1]
 		w.cursor = &last
 	case w.skipsOldRows: // the delegated rows have been read, so the pass now skips ahead
-		w.cursor, w.skipsOldRows = &store.InboxEntry{Send: store.Send{At: w.lastPassBegan}}, false
+		w.cursor = &store.InboxEntry{Send: store.Send{At: w.lastPassBegan}}
+		w.skipsOldRows = false
 	default:
 		w.endPass(now)
 	}
@@ -136,15 +157,19 @@ func (f *Feed) finishSweepRead(now time.Time, r *Read, res *Result) {
 	if w == &f.timerSweep {
 		f.deliverTimerPage(now, res.rows)
 		// Of the executions' other timed rows, only the urgent, tried and delegated ones must come with this page.
-		f.deliverRows(res.timedRows, nil, func(s *slot, e *store.InboxEntry) bool {
-			return f.isLive(s) && RowOf(e).Class < inboxrow.Delayed
+		f.deliverRows(res.timedRows, func(s *slot, e *store.InboxEntry) bool {
+			return f.isLive(s) && precedesDelayedRows(e)
 		})
 		return
 	}
-	// The query of a pass's first page has no cursor, and the sweep has none left after its last page.
-	f.noteUrgentPage(res.rows, r.query.Behind == nil, w.cursor == nil)
+	isFirstPage := r.query.Behind == nil
+	isLastPage := !w.isInPass()
+	f.noteUrgentPage(res.rows, isFirstPage, isLastPage)
 	f.deliverUrgentPage(res)
 }
+
+// precedesDelayedRows reports whether e is an urgent, tried or delegated row, which its execution handles first.
+func precedesDelayedRows(e *store.InboxEntry) bool { return RowOf(e).Class < inboxrow.Delayed }
 
 // deliverUrgentPage delivers a page of the urgent sweep. Live slots and guests get the page's delegated rows. Slots in
 // backlogs are served from res.timedRows instead, which has all urgent and delegated rows of the page's executions.
@@ -156,52 +181,67 @@ func (f *Feed) deliverUrgentPage(res *Result) {
 			fullDefinitions = append(fullDefinitions, b.definition)
 		}
 	}
-	f.deliverRows(res.rows, nil, func(s *slot, e *store.InboxEntry) bool { return f.isLive(s) && e.Passed })
-	f.deliverRows(res.timedRows, nil, func(s *slot, e *store.InboxEntry) bool {
-		hasMailbox, isDelivered := f.sink.Has(Ref{e.Seq, e.DefinitionID, e.ExecutionID})
-		wasOwnedBeforeRead := s.addedAfterRead < f.readCount
+	f.deliverRows(res.rows, func(s *slot, e *store.InboxEntry) bool { return f.isLive(s) && e.Passed })
+	f.deliverRows(res.timedRows, func(s *slot, e *store.InboxEntry) bool {
+		hasMailbox, isDelivered := f.sink.Has(refOf(e))
 		hasRoom := hasMailbox || !slices.Contains(fullDefinitions, s.definition)
-		isWanted := wasOwnedBeforeRead && hasRoom && !f.mustAwaitScan(e, res.missingTried)
-		if isWanted && !isDelivered && !f.isLive(s) {
+		if !f.wasOwnedBeforeRead(s) || !hasRoom {
+			return false
+		}
+		if f.mustAwaitScan(e, res.missingTried) {
+			return false
+		}
+		if isNewInBacklog := !isDelivered && !f.isLive(s); isNewInBacklog {
 			f.expediteCancelledJob(e)
 		}
-		return isWanted
+		return true
 	})
 }
 
 // deliverTimerPage delivers a page of the timer sweep, and updates timersCoveredUntil.
+func (f *Feed) deliverTimerPage(now time.Time, rows []store.InboxEntry) {
+	w := &f.timerSweep
+	f.deliverRows(rows, func(s *slot, e *store.InboxEntry) bool {
+		if !f.isLive(s) {
+			return false
+		}
+		return f.admitTimerRow(now, e)
+	})
+	// The cursor is the last row of a full page. If even that row was due before the previous pass began, the whole page
+	// was reread, which a later pass makes up for by skipping old rows.
+	mayRereadOldRows := w.isInPass() && !w.skipsOldRows
+	if mayRereadOldRows && w.cursor.At.Before(w.lastPassBegan) {
+		w.skippingPassesLeft++
+	}
+	isPassComplete := !w.isInPass() && !w.hasOmittedRows()
+	isOmittedRowDue := w.hasOmittedRows() && !w.firstOmittedAt.After(now)
+	switch {
+	case isPassComplete:
+		f.timersCoveredUntil = w.passUntil
+	case isOmittedRowDue: // only a new pass can deliver that row
+		w.endPass(now)
+	}
+}
+
+// admitTimerRow counts a row of the timer sweep's current pass, and decides whether to deliver or omit it.
 //
 // To bound memory, a pass that has found more than Config.MaxEarlyEvents rows that are not due yet omits further rows,
 // unless their execution already has a mailbox. No time then counts as covered, which makes the live scan read an
 // execution's timers together with its other events.
-func (f *Feed) deliverTimerPage(now time.Time, rows []store.InboxEntry) {
+func (f *Feed) admitTimerRow(now time.Time, e *store.InboxEntry) (isAdmitted bool) {
 	w := &f.timerSweep
-	f.deliverRows(rows, nil, func(s *slot, e *store.InboxEntry) bool {
-		if !f.isLive(s) {
-			return false
-		}
-		if e.At.After(now) {
-			w.earlyRows++
-		}
-		if w.earlyRows <= f.MaxEarlyEvents {
-			return true
-		}
-		hasMailbox, _ := f.sink.Has(Ref{e.Seq, e.DefinitionID, e.ExecutionID})
-		if !hasMailbox && w.firstOmittedAt.IsZero() {
-			w.firstOmittedAt, f.timersCoveredUntil = e.At, time.Time{}
-		}
-		return hasMailbox
-	})
-	// The page was full, and even its last row was due before the previous pass began.
-	isFullOfOldRows := w.cursor != nil && !w.skipsOldRows && w.cursor.At.Before(w.lastPassBegan)
-	if isFullOfOldRows {
-		w.skippingPassesLeft++
+	if e.At.After(now) {
+		w.earlyRows++
 	}
-	hasOmittedRows := !w.firstOmittedAt.IsZero()
-	switch {
-	case !hasOmittedRows && w.cursor == nil: // the pass is complete
-		f.timersCoveredUntil = w.passUntil
-	case hasOmittedRows && !w.firstOmittedAt.After(now): // an omitted row has fallen due, and needs a new pass
-		w.endPass(now)
+	if w.earlyRows <= f.MaxEarlyEvents {
+		return true
 	}
+	if hasMailbox, _ := f.sink.Has(refOf(e)); hasMailbox {
+		return true
+	}
+	if !w.hasOmittedRows() {
+		w.firstOmittedAt = e.At
+		f.timersCoveredUntil = time.Time{}
+	}
+	return false
 }

@@ -30,7 +30,8 @@ func mayEndBackoffs(e *store.InboxEntry) bool {
 		return false
 	}
 	wake := record.WakeIn(e)
-	return len(wake.Discarded) == 0 && !wake.Deleted
+	reportsRemovedRows := len(wake.Discarded) > 0 || wake.Deleted
+	return !reportsRemovedRows
 }
 
 // addTriedRows finds the wake events in rows, and appends the tried rows of their executions. It also returns a
@@ -48,8 +49,9 @@ func addTriedRows(src Source, rows []store.InboxEntry) ([]store.InboxEntry, miss
 	yielding := make(map[executionKey][]int64)
 	for _, e := range tried {
 		if RowOf(&e).Yields {
-			x := executionKey{e.DefinitionID, e.ExecutionID}
-			yielding[x] = append(yielding[x], e.Seq)
+			// This row must wait for its execution's other rows, which only the scan finds.
+			key := executionOf(&e)
+			yielding[key] = append(yielding[key], e.Seq)
 		} else {
 			rows = append(rows, e)
 		}
@@ -68,8 +70,11 @@ func (f *Feed) mustAwaitScan(e *store.InboxEntry, missing missingTried) bool {
 		// mailbox has one, no tried row is missing.
 		return !f.sink.HasOrdinary(e.DefinitionID, e.ExecutionID)
 	}
-	return slices.ContainsFunc(missing.yielding[executionKey{e.DefinitionID, e.ExecutionID}], func(seq int64) bool {
-		_, isDelivered := f.sink.Has(Ref{seq, e.DefinitionID, e.ExecutionID})
-		return !isDelivered
-	})
+	for _, seq := range missing.yielding[executionOf(e)] {
+		triedRow := Ref{Seq: seq, Definition: e.DefinitionID, Execution: e.ExecutionID}
+		if _, isDelivered := f.sink.Has(triedRow); !isDelivered {
+			return true
+		}
+	}
+	return false
 }

@@ -38,32 +38,42 @@ type slowWriter struct {
 // mayListWriters reports whether listing the open writers could advance the watermark, and enough time has passed since
 // they were last listed.
 func (f *Feed) mayListWriters(now time.Time) bool {
-	return f.Concurrent && f.highestSeq > f.watermarkSeq && !now.Before(f.nextWriterProbeAt)
+	canAdvance := f.Concurrent && f.highestSeq > f.watermarkSeq
+	return canAdvance && !now.Before(f.nextWriterProbeAt)
 }
 
 // updateWatermark applies the lists of open writers that a read has fetched. If a slow writer has ended, it rewinds all
-// scans and returns true. The caller must then discard the read's rows, because they could overtake that writer's rows.
-func (f *Feed) updateWatermark(now time.Time, r *Read, res *Result) bool {
+// scans. The caller must then discard the read's rows, because they could overtake that writer's rows.
+func (f *Feed) updateWatermark(now time.Time, r *Read, res *Result) (hasRewound bool) {
 	if r.listsWritersBefore {
 		f.advanceWatermark(now, r.highestSeq, res.probeBefore)
 	}
 	if !r.listsWritersAfter {
 		return false
 	}
-	watched := len(f.slowWriters)
-	f.slowWriters = slices.DeleteFunc(f.slowWriters, func(s slowWriter) bool {
-		if slices.Contains(res.probeAfter.Writers, s.name) {
-			return false
+	hasEnded := func(s slowWriter) bool { return !slices.Contains(res.probeAfter.Writers, s.name) }
+	for _, writer := range f.slowWriters {
+		if hasEnded(writer) {
+			f.rewindScansFor(writer)
+			hasRewound = true
 		}
-		f.dropKnown()
-		f.live.rewind(s.rowsAbove)
-		for _, b := range f.backlogs {
-			b.rewind(s.rowsAbove)
-		}
-		return true
-	})
-	return len(f.slowWriters) < watched
+	}
+	if hasRewound {
+		f.slowWriters = slices.DeleteFunc(f.slowWriters, hasEnded)
+	}
+	return hasRewound
 }
+
+// rewindScansFor makes all scans reread the range in which the slow writer s may have committed rows.
+func (f *Feed) rewindScansFor(s slowWriter) {
+	f.dropKnown()
+	f.live.rewind(s.rowsAbove)
+	for _, b := range f.backlogs {
+		b.rewind(s.rowsAbove)
+	}
+}
+
+func (w *watermark) hasSlowWriters() bool { return len(w.slowWriters) > 0 }
 
 func (w *watermark) isSlowWriter(writer string) bool {
 	return slices.ContainsFunc(w.slowWriters, func(s slowWriter) bool { return s.name == writer })
@@ -73,20 +83,25 @@ func (w *watermark) isSlowWriter(writer string) bool {
 // watermark over the pending ones, oldest first, until it reaches one that must still wait for an open writer.
 func (f *Feed) advanceWatermark(now time.Time, highestSeq int64, p *Probe) {
 	f.nextWriterProbeAt = now.Add(max(minWriterProbeInterval, p.Pause))
-	if n := len(f.pendingWatermarks); n == 0 || highestSeq > f.pendingWatermarks[n-1].seq {
+	pendingCount := len(f.pendingWatermarks)
+	exceedsAllPending := pendingCount == 0 || highestSeq > f.pendingWatermarks[pendingCount-1].seq
+	if exceedsAllPending {
 		f.pendingWatermarks = append(f.pendingWatermarks, pendingWatermark{highestSeq, p.Writers, now})
 	}
-	for ; len(f.pendingWatermarks) > 0; f.pendingWatermarks = f.pendingWatermarks[1:] {
-		m := f.pendingWatermarks[0]
-		for _, writer := range m.writers {
-			if !slices.Contains(p.Writers, writer) || f.isSlowWriter(writer) {
+	for len(f.pendingWatermarks) > 0 {
+		oldest := f.pendingWatermarks[0]
+		for _, writer := range oldest.writers {
+			hasEnded := !slices.Contains(p.Writers, writer)
+			if hasEnded || f.isSlowWriter(writer) {
 				continue
 			}
-			if now.Sub(m.createdAt) < f.MaxWriterWait {
+			if now.Sub(oldest.createdAt) < f.MaxWriterWait {
 				return
 			}
-			f.slowWriters = append(f.slowWriters, slowWriter{writer, f.watermarkSeq})
+			// The watermark has waited long enough, and advances without this writer.
+			f.slowWriters = append(f.slowWriters, slowWriter{name: writer, rowsAbove: f.watermarkSeq})
 		}
-		f.watermarkSeq = m.seq
+		f.watermarkSeq = oldest.seq
+		f.pendingWatermarks = f.pendingWatermarks[1:]
 	}
 }

@@ -24,21 +24,21 @@ func (w *worker) measureCPU(negligible int) {
 // that goroutine's code has returned. Fork returns false if, while it waits, ctx ends, the worker stops or the task
 // loses its right to run.
 func (t *task) Fork(ctx context.Context) (join func(), ok bool) {
-	b := &sched.Branch{Admitted: make(chan struct{})}
-	join = func() { t.w.withCore(func(c *sched.Core) { c.Join(b) }) }
-	var waits bool
-	t.w.withCore(func(c *sched.Core) { waits = c.Fork(t.invoker.Scheduled, b) })
-	if !waits {
+	branch := &sched.Branch{Admitted: make(chan struct{})}
+	join = func() { t.w.withCore(func(c *sched.Core) { c.Join(branch) }) }
+	var mustWait bool
+	t.w.withCore(func(c *sched.Core) { mustWait = c.Fork(t.invoker.Scheduled, branch) })
+	if !mustWait {
 		return join, true
 	}
 	select {
-	case <-b.Admitted:
+	case <-branch.Admitted:
 		if ctx.Err() == nil && t.MayStart() {
 			return join, true
 		}
 	case <-ctx.Done():
 	case <-t.w.env.Stopping.Done():
 	}
-	join()
+	join() // the goroutine will not run, so the scheduler must forget the branch
 	return nil, false
 }

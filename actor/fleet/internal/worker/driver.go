@@ -54,11 +54,7 @@ type ownedSlot struct {
 
 // startDriver creates the scheduler's core, and starts the goroutines that serve it. The inbox is read until ctx ends.
 func (w *worker) startDriver(ctx context.Context) {
-	cfg := sched.Defaults()
-	cfg.Workers, cfg.Grace = cmp.Or(w.Concurrency, cfg.Workers), w.Grace
-	cfg.Active, cfg.Commits = max(cfg.Active, cfg.Workers), max(cfg.Commits, cfg.Workers)
-	cfg.MinHandlers = sched.HandlersPerCore * runtime.GOMAXPROCS(0)
-	cfg.Feed.Concurrent = nature.Interleaves(w.process.Store.Sync().Traits())
+	cfg := w.coreConfig()
 	definitions, limited := w.scheduledDefinitions()
 	// Exchanges of permits outlive ctx, because handlers still hold permits during the grace period.
 	exchangeCtx, stopExchanges := context.WithCancel(w.ctx)
@@ -72,7 +68,7 @@ func (w *worker) startDriver(ctx context.Context) {
 		stopExchanges:  stopExchanges,
 		goroutines:     &goroutinePool{entryLock: &w.coreMu},
 		slotsChanged:   make(chan struct{}, 1),
-		timer:          time.AfterFunc(time.Hour, func() { w.withCore(func(*sched.Core) {}) }),
+		timer:          time.AfterFunc(time.Hour, w.tickCore), // the first input sets the real time
 	}
 	w.background.Go(func() { w.runInboxReads(ctx) })
 	w.background.Go(func() { w.runPermitExchanges(exchangeCtx) })
@@ -80,6 +76,18 @@ func (w *worker) startDriver(ctx context.Context) {
 	if len(limited) > 0 {
 		w.background.Go(func() { w.warnOfOtherLimits(ctx, limited) })
 	}
+}
+
+// coreConfig returns the scheduler's default limits, adapted to the worker's options, the machine and the database.
+func (w *worker) coreConfig() sched.Config {
+	cfg := sched.Defaults()
+	cfg.Grace = w.Grace
+	cfg.Workers = cmp.Or(w.Concurrency, cfg.Workers)
+	cfg.Active = max(cfg.Active, cfg.Workers)
+	cfg.Commits = max(cfg.Commits, cfg.Workers)
+	cfg.MinHandlers = sched.HandlersPerCore * runtime.GOMAXPROCS(0)
+	cfg.Feed.Concurrent = nature.Interleaves(w.process.Store.Sync().Traits())
+	return cfg
 }
 
 // scheduledDefinitions returns the worker's definitions in the form that the scheduler needs, and the names of those that
@@ -100,7 +108,7 @@ func (w *worker) scheduledDefinitions() (definitions []sched.Definition, limited
 		}
 		w.applyLimits(d, &scheduled, limits)
 		definitions = append(definitions, scheduled)
-		if scheduled.Needs != nil {
+		if hasLimits := scheduled.Needs != nil; hasLimits {
 			limited = append(limited, name)
 		}
 	}
@@ -120,42 +128,52 @@ func (w *worker) stopDriver() {
 }
 
 // withCore calls input with the core locked and its clock updated, and then starts the effects that result. All inputs
-// reach the core this way. An input that does nothing just lets the core act on the time and on pending sends.
+// reach the core this way.
 func (w *worker) withCore(input func(*sched.Core)) {
 	w.coreMu.Lock()
 	defer w.coreMu.Unlock()
 	w.withCoreLocked(input)
 }
 
+// tickCore lets the core act on the time and on pending sends, without any other input.
+func (w *worker) tickCore() { w.withCore(func(*sched.Core) {}) }
+
 // withCoreLocked is withCore for a caller that already holds coreMu.
 func (w *worker) withCoreLocked(input func(*sched.Core)) {
 	now := time.Now()
 	w.core.Tick(now)
-	w.sentMu.Lock()
-	pending := w.pendingSent
-	w.pendingSent = nil
-	w.sentMu.Unlock()
-	for _, sent := range pending {
+	for _, sent := range w.takePendingSent() {
 		w.core.Sent(sent)
 	}
 	input(w.core)
-	if w.timer == nil { // the driver has stopped
+	if hasStopped := w.timer == nil; hasStopped {
 		return
 	}
 	effects, wake := w.core.Flush()
 	for _, e := range effects {
 		w.perform(e)
 	}
-	clear(effects)
+	clear(effects) // the core reuses the slice, which must not keep finished tasks in memory
 	if len(w.guestsToCheck) > 0 {
 		go w.checkGuests(w.guestsToCheck)
 		w.guestsToCheck = nil
 	}
-	// A timer that fires too early is harmless, so it is reset only if it would be late or has already fired.
-	if wake.Before(w.timerDueAt) || !w.timerDueAt.After(now) {
+	// A timer that fires too early is harmless, so it is not reset for a later time.
+	wouldFireLate := wake.Before(w.timerDueAt)
+	hasFired := !w.timerDueAt.After(now)
+	if wouldFireLate || hasFired {
 		w.timerDueAt = wake
 		w.timer.Reset(wake.Sub(now))
 	}
+}
+
+// takePendingSent empties the queue that queueSent fills, and returns its batches of events.
+func (w *worker) takePendingSent() [][]store.InboxEntry {
+	w.sentMu.Lock()
+	pending := w.pendingSent
+	w.pendingSent = nil
+	w.sentMu.Unlock()
+	return pending
 }
 
 // queueSent is called by the store with events that this process has stored. The store's next batch waits for this
@@ -164,15 +182,17 @@ func (w *worker) withCoreLocked(input func(*sched.Core)) {
 func (w *worker) queueSent(events []store.InboxEntry) {
 	w.sentMu.Lock()
 	defer w.sentMu.Unlock()
-	if w.pendingSent = append(w.pendingSent, events); len(w.pendingSent) == 1 {
-		w.goroutines.run(func() { w.withCore(func(*sched.Core) {}) })
+	isTickScheduled := len(w.pendingSent) > 0
+	w.pendingSent = append(w.pendingSent, events)
+	if !isTickScheduled {
+		w.goroutines.run(w.tickCore)
 	}
 }
 
 // perform starts an effect that the core has requested. It runs under coreMu, so it must neither block nor call the
 // application's code, which includes the logger.
 func (w *worker) perform(e sched.Effect) {
-	t := w.active[e.Task]
+	t := w.active[e.Task] // nil unless the effect concerns a task that is active
 	switch e.Action {
 	case sched.Read:
 		w.reads <- e.Read
@@ -189,25 +209,14 @@ func (w *worker) perform(e sched.Effect) {
 		negligible := w.core.NegligibleRunQueue()
 		w.background.Go(func() { w.measureCPU(negligible) })
 	case sched.Start:
-		t := newTask(w, e.Task, w.ownedSlots[e.Task.Slot].lease)
-		t.permitLease, w.active[e.Task] = w.permitLease, t
-		w.activeCount.Add(1)
-		w.goroutines.run(t.run)
+		w.startTask(e.Task)
 	case sched.Proceed, sched.Refuse:
-		t.resumed <- e.Action == sched.Proceed
+		mayProceed := e.Action == sched.Proceed
+		t.resumed <- mayProceed
 	case sched.AdmitBranch:
 		close(e.Branch.Admitted)
 	case sched.MarkRunning, sched.HandOver, sched.ResetCrashScore, sched.CancelIfEnded:
-		// The checks of guests are collected, so that they share their reads: see guests.go.
-		if e.Action == sched.CancelIfEnded && e.Task.Guest {
-			t.sideActions.Add(1)
-			w.guestsToCheck = append(w.guestsToCheck, t)
-			return
-		}
-		t.sideActions.Go(func() {
-			ok := t.attempt.DoSideAction(e.Action)
-			w.withCore(func(c *sched.Core) { c.SideActionDone(e.Task, e.Action, ok) })
-		})
+		w.startSideAction(t, e.Action)
 	case sched.NotifyWatcher:
 		if t != nil { // an earlier effect of the same Flush may have abandoned the task
 			t.notifyWatcher()
@@ -228,19 +237,55 @@ func (w *worker) perform(e sched.Effect) {
 		delete(w.ownedSlots, e.Slot)
 		bell.Ring(w.slotsChanged)
 	case sched.ReportRollback:
-		w.background.Go(func() {
-			if e.Text == feed.NewServer {
-				w.process.Log.Info("fleet: the inbox is read again", "reason", e.Text)
-				return
-			}
-			w.process.Log.Warn("fleet: the database may have been rolled back, so the inbox is read again", "reason", e.Text)
-		})
+		w.logRollback(e.Text)
 	case sched.ReportOverflow:
-		if w.env.News.IsNews("overflow/" + e.Text) {
-			w.background.Go(func() {
-				w.process.Log.Warn("fleet: too many executions have events waiting in this process; events of further executions stay in the database until there is room", "definition", e.Text)
-			})
+		w.logOverflow(e.Text)
+	}
+}
+
+// startTask registers a task as active, and queues it for a goroutine. The caller holds coreMu.
+func (w *worker) startTask(scheduled *sched.Task) {
+	t := newTask(w, scheduled, w.ownedSlots[scheduled.Slot].lease)
+	t.permitLease = w.permitLease
+	w.active[scheduled] = t
+	w.activeCount.Add(1)
+	w.goroutines.run(t.run)
+}
+
+// startSideAction performs an action for t in another goroutine, while t's handler runs, and reports the result to the
+// core. The caller holds coreMu.
+func (w *worker) startSideAction(t *task, action sched.Action) {
+	scheduled := t.invoker.Scheduled
+	// The checks of guests are collected, so that they share their reads: see guests.go.
+	if action == sched.CancelIfEnded && scheduled.Guest {
+		t.sideActions.Add(1)
+		w.guestsToCheck = append(w.guestsToCheck, t)
+		return
+	}
+	t.sideActions.Go(func() {
+		ok := t.attempt.DoSideAction(action)
+		w.withCore(func(c *sched.Core) { c.SideActionDone(scheduled, action, ok) })
+	})
+}
+
+// logRollback logs why the inbox is read again. It does so in another goroutine, because the caller holds coreMu.
+func (w *worker) logRollback(reason string) {
+	w.background.Go(func() {
+		if reason == feed.NewServer { // nothing shows that commits were lost
+			w.process.Log.Info("fleet: the inbox is read again", "reason", reason)
+			return
 		}
+		w.process.Log.Warn("fleet: the database may have been rolled back, so the inbox is read again", "reason", reason)
+	})
+}
+
+// logOverflow logs that a definition has too many mailboxes, unless that was logged recently. It does so in another
+// goroutine, because the caller holds coreMu.
+func (w *worker) logOverflow(definition string) {
+	if w.env.News.IsNews("overflow/" + definition) {
+		w.background.Go(func() {
+			w.process.Log.Warn("fleet: too many executions have events waiting in this process; events of further executions stay in the database until there is room", "definition", definition)
+		})
 	}
 }
 
@@ -251,7 +296,7 @@ func (w *worker) gainSlots(d *Definition, lease *coordination.Slot, numbers []in
 	w.withCore(func(c *sched.Core) {
 		for _, number := range numbers {
 			slot := c.AddSlot(d.Name, slotID(d.Name, number), lease.Has, lease.Abandoned)
-			w.ownedSlots[slot] = ownedSlot{lease, released}
+			w.ownedSlots[slot] = ownedSlot{lease: lease, released: released}
 			slots = append(slots, slot)
 		}
 	})
@@ -264,8 +309,9 @@ func (w *worker) gainSlots(d *Definition, lease *coordination.Slot, numbers []in
 func (w *worker) queueFinished(t *task) {
 	w.finishedMu.Lock()
 	defer w.finishedMu.Unlock()
+	isReportScheduled := len(w.finished) > 0
 	w.finished = append(w.finished, t)
-	if len(w.finished) == 1 {
+	if !isReportScheduled {
 		w.goroutines.run(w.finishQueued)
 	}
 }
@@ -284,9 +330,9 @@ func (w *worker) finishQueued() {
 		}
 	})
 	// The tasks had to stay in w.active until now, because effects of the input above may still have referred to them.
-	// A task that is missing there was abandoned, and has been counted as done separately.
 	for _, t := range finished {
-		if w.active[t.invoker.Scheduled] != nil {
+		wasAbandoned := w.active[t.invoker.Scheduled] == nil // such a task is counted as done by the effect Abandon
+		if !wasAbandoned {
 			delete(w.active, t.invoker.Scheduled)
 			w.activeCount.Done()
 		}

@@ -25,19 +25,36 @@ const (
 // for each definition whose first slot this process owns. One call does the work for all definitions, and the others
 // wait to take over from it.
 func (w *worker) watchChanges(ctx context.Context) {
-	for !w.isWatchingChanges.CompareAndSwap(false, true) {
-		if !retry.Sleep(ctx, changedInterval) {
-			return
-		}
+	if !w.becomeChangeWatcher(ctx) {
+		return
 	}
 	defer w.isWatchingChanges.Store(false)
-	for ; ctx.Err() == nil; retry.Sleep(ctx, changedInterval) {
-		n, err := w.wakeChanged(ctx)
-		for err == nil && n == changedPageSize {
-			n, err = w.wakeChanged(ctx)
-		}
-		if err != nil && ctx.Err() == nil && w.env.News.IsNews("changed executions") {
+	for ctx.Err() == nil {
+		err := w.wakeAllChanged(ctx)
+		if w.shouldLogFailure(ctx, err, "changed executions") {
 			w.process.Log.Warn("fleet: cannot look for executions that other services changed", "error", err)
+		}
+		retry.Sleep(ctx, changedInterval)
+	}
+}
+
+// becomeChangeWatcher waits until no other call of watchChanges is active, and then sets isWatchingChanges. It returns
+// false if ctx ends first.
+func (w *worker) becomeChangeWatcher(ctx context.Context) bool {
+	for !w.isWatchingChanges.CompareAndSwap(false, true) {
+		if !retry.Sleep(ctx, changedInterval) {
+			return false
+		}
+	}
+	return true
+}
+
+// wakeAllChanged calls wakeChanged for as long as it removes the labels of a full page.
+func (w *worker) wakeAllChanged(ctx context.Context) error {
+	for {
+		removed, err := w.wakeChanged(ctx)
+		if err != nil || removed != changedPageSize {
+			return err
 		}
 	}
 }
@@ -45,7 +62,7 @@ func (w *worker) watchChanges(ctx context.Context) {
 // wakeChanged sends wake events for one page of labelled executions, and returns how many labels it removed. A label is
 // removed only after its wake event is stored, and stays if the execution has changed again meanwhile. An execution
 // without a valid status is not woken. It must be repaired first, and the repair labels it again.
-func (w *worker) wakeChanged(ctx context.Context) (int, error) {
+func (w *worker) wakeChanged(ctx context.Context) (removed int, err error) {
 	ctx, cancel := context.WithTimeout(ctx, w.process.Store.Sync().TimeLimit())
 	defer cancel()
 	labels := tables.Labels{Store: w.process.Store.Sync()}

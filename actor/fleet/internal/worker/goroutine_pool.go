@@ -52,7 +52,8 @@ func (p *goroutinePool) stop() {
 // doubles while functions block. Adding them one at a time would be too slow in a process that is short of CPU, where
 // each goroutine may wait long before it runs. The caller holds p.mu.
 func (p *goroutinePool) addGoroutines() {
-	for p.starting < min(len(p.queue), p.busy+1) {
+	wanted := min(len(p.queue), p.busy+1)
+	for p.starting < wanted {
 		p.wakeOrSpawn()
 	}
 }
@@ -60,11 +61,11 @@ func (p *goroutinePool) addGoroutines() {
 // wakeOrSpawn sends one goroutine to the queue: the most recently idle one, or else a new one. The caller holds p.mu.
 func (p *goroutinePool) wakeOrSpawn() {
 	p.starting++
-	last := len(p.idle) - 1
-	if last < 0 {
+	if len(p.idle) == 0 {
 		go p.work()
 		return
 	}
+	last := len(p.idle) - 1
 	p.idle[last] <- struct{}{}
 	p.idle = p.idle[:last]
 }
@@ -76,14 +77,19 @@ func (p *goroutinePool) work() {
 	var ballast [1280]byte
 	defer runtime.KeepAlive(&ballast)
 	wake := make(chan struct{}, 1)
-	for p.drain(wake) {
+	for {
+		if isIdle := p.drain(wake); !isIdle {
+			return
+		}
 		<-wake
 	}
 }
 
 // drain runs functions until the queue is empty. It returns true if the goroutine has been registered as idle and must
 // wait on wake, and false if it must exit.
-func (p *goroutinePool) drain(wake chan struct{}) bool {
+func (p *goroutinePool) drain(wake chan struct{}) (isIdle bool) {
+	// While entryLock is held elsewhere, the functions could only block on it. The goroutine waits here instead, where
+	// it still counts as starting, so that the pool does not add more goroutines.
 	p.entryLock.Lock()
 	p.mu.Lock()
 	p.entryLock.Unlock()

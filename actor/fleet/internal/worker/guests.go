@@ -26,6 +26,9 @@ type versionWatch struct {
 	checksLeft int
 }
 
+// checksPerChange is the value of versionWatch.checksLeft after a change.
+const checksPerChange = 2
+
 // urgentPageSize is the page size for reading the guests' urgent rows.
 const urgentPageSize = 1000
 
@@ -38,32 +41,43 @@ func (w *worker) checkGuests(guests []*task) {
 		ids[i] = t.invoker.ID
 		loads[i] = w.process.Store.Load(w.ctx, ids[i])
 	}
-	rows, inboxErr := feed.ReadTimed(source.New(w.ctx, w.process.Store).Inbox, ids, inboxrow.DelegatedAt, urgentPageSize)
+	// Urgent and delegated rows have the two earliest due times, so a read up to DelegatedAt selects only those.
+	inbox := source.New(w.ctx, w.process.Store).Inbox
+	rows, inboxErr := feed.ReadTimed(inbox, ids, inboxrow.DelegatedAt, urgentPageSize)
 	givenUp := givenUpIn(rows)
 	for i, t := range guests {
-		isUrgentForGuest := func(e store.InboxEntry) bool {
-			// The classes up to Urgent are wake events, requests to cancel and replayed events.
-			return e.ExecutionID == ids[i] && feed.RowOf(&e).Class <= inboxrow.Urgent
-		}
-		mayHaveUrgentEvent := inboxErr != nil || slices.ContainsFunc(rows, isUrgentForGuest)
-		go func() {
-			defer t.sideActions.Done()
-			t.versionWatch.update(loads[i].Await(w.ctx))
-			ok := true
-			if mayHaveUrgentEvent || t.versionWatch.checksLeft > 0 {
-				ok = t.attempt.DoSideAction(sched.CancelIfEnded)
-			}
-			if ok {
-				t.versionWatch.checksLeft = max(0, t.versionWatch.checksLeft-1)
-			}
-			w.withCore(func(c *sched.Core) {
-				for _, seq := range givenUp {
-					c.AbandonIfStuck(t.invoker.Scheduled, seq)
-				}
-				c.SideActionDone(t.invoker.Scheduled, sched.CancelIfEnded, ok)
-			})
-		}()
+		mayHaveUrgentEvent := inboxErr != nil || hasUrgentEvent(rows, ids[i])
+		go t.finishGuestCheck(loads[i], mayHaveUrgentEvent, givenUp)
 	}
+}
+
+// hasUrgentEvent reports whether rows has a wake event, a request to cancel or a replayed event for the execution id.
+func hasUrgentEvent(rows []store.InboxEntry, id string) bool {
+	return slices.ContainsFunc(rows, func(e store.InboxEntry) bool {
+		return e.ExecutionID == id && feed.RowOf(&e).Class <= inboxrow.Urgent
+	})
+}
+
+// finishGuestCheck waits for the load of a guest's execution, does the full check if the execution has changed or may
+// have an urgent event, and reports the result to the core. givenUp lists the events whose handlers are to be abandoned
+// if they hang.
+func (t *task) finishGuestCheck(load *actor.Future[*store.Execution], mayHaveUrgentEvent bool, givenUp []int64) {
+	defer t.sideActions.Done()
+	t.versionWatch.update(load.Await(t.w.ctx))
+	hasChanged := t.versionWatch.checksLeft > 0
+	succeeded := true
+	if hasChanged || mayHaveUrgentEvent {
+		succeeded = t.attempt.DoSideAction(sched.CancelIfEnded)
+	}
+	if hasChanged && succeeded {
+		t.versionWatch.checksLeft--
+	}
+	t.w.withCore(func(c *sched.Core) {
+		for _, seq := range givenUp {
+			c.AbandonIfStuck(t.invoker.Scheduled, seq)
+		}
+		c.SideActionDone(t.invoker.Scheduled, sched.CancelIfEnded, succeeded)
+	})
 }
 
 // givenUpIn returns the sequence numbers of the events whose hung handlers the wake events in rows ask to give up. A
@@ -79,12 +93,12 @@ func givenUpIn(rows []store.InboxEntry) (seqs []int64) {
 
 // update records the result of loading the execution. A new version or a failed load makes two full checks due.
 func (v *versionWatch) update(x *store.Execution, err error) {
-	var version int64
+	var version int64 // stays 0 if the execution does not exist
 	if err == nil {
 		version = x.Version
 	}
 	hasFailed := err != nil && !errors.Is(err, store.ErrNotFound)
 	if hasFailed || version != v.version {
-		*v = versionWatch{version: version, checksLeft: 2}
+		*v = versionWatch{version: version, checksLeft: checksPerChange}
 	}
 }

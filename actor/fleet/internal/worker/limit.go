@@ -24,15 +24,19 @@ type Limit struct {
 // acquisitionOrder returns a key that sorts an event's limits into the order in which their permits are taken. Rates
 // come last, because their tokens expire. Otherwise, a more widely shared limit comes later, so that its permit is held
 // for the shortest time.
-func (l *Limit) acquisitionOrder() (n int) {
+func (l *Limit) acquisitionOrder() (key int) {
+	isSharedByAllExecutions := l.By == nil
+	isSharedByHandlers := l.Named || !l.OfHandler
+	isSharedByDefinitions := l.Named
 	// Each condition is one bit of the key, the most significant first.
-	for _, later := range [...]bool{l.IsRate(), l.By == nil, l.Named || !l.OfHandler, l.Named} {
-		n *= 2
-		if later {
-			n++
+	bits := [...]bool{l.IsRate(), isSharedByAllExecutions, isSharedByHandlers, isSharedByDefinitions}
+	for _, comesLater := range bits {
+		key *= 2
+		if comesLater {
+			key++
 		}
 	}
-	return n
+	return key
 }
 
 // appliedLimit is a limit as it applies to one handler.
@@ -46,10 +50,11 @@ type appliedLimit struct {
 // take named limits in the same order, which prevents them from waiting for each other in a cycle. The name that the
 // application gave such a limit is in Definition; Name only says which of the two bounds it is.
 func compareLimits(a, b appliedLimit) int {
-	if a.acquisitionOrder() != b.acquisitionOrder() || !a.Named {
-		return a.acquisitionOrder() - b.acquisitionOrder()
+	order := a.acquisitionOrder() - b.acquisitionOrder()
+	if order == 0 && a.Named { // with an equal key, b is named too
+		return cmp.Compare(a.Definition, b.Definition)
 	}
-	return cmp.Compare(a.Definition, b.Definition)
+	return order
 }
 
 // applyLimits sets scheduled.Needs and scheduled.Grouped, which tell the scheduler which limits apply to each event of
@@ -61,34 +66,51 @@ func (w *worker) applyLimits(d *Definition, scheduled *sched.Definition, known m
 	for kind, limits := range d.Kinds {
 		var ofKind []appliedLimit
 		for _, l := range limits {
-			if !l.Named {
-				l.Definition = d.Name
-			}
-			if !l.Named && l.OfHandler {
-				l.Name += " of " + kind
-			}
-			known[l.Limit] = cmp.Or(known[l.Limit], &l.Limit)
-			if !slices.Contains(w.limitUses[l.Limit], d.Name) {
-				w.limitUses[l.Limit] = append(w.limitUses[l.Limit], d.Name)
-			}
-			ofKind = append(ofKind, appliedLimit{Limit: &l, canonical: known[l.Limit]})
-			scheduled.Grouped = scheduled.Grouped || l.By != nil
+			ofKind = append(ofKind, w.registerLimit(l, d.Name, kind, known))
 			hasLimits = true
+			if l.By != nil {
+				scheduled.Grouped = true
+			}
 		}
 		slices.SortStableFunc(ofKind, compareLimits)
 		byKind[kind] = ofKind
 	}
-	if !hasLimits {
-		return
+	if hasLimits {
+		scheduled.Needs = w.needsFunc(d, byKind)
 	}
+}
+
+// registerLimit returns l as it applies to the handler for one kind of event of a definition. It adds the limit to
+// known, and the definition to w.limitUses.
+func (w *worker) registerLimit(l Limit, definition, kind string, known map[permit.Limit]*permit.Limit) appliedLimit {
+	// A limit without a name of its own is identified by its definition, and by its handler if it applies to only one.
+	if !l.Named {
+		l.Definition = definition
+		if l.OfHandler {
+			l.Name += " of " + kind
+		}
+	}
+	if known[l.Limit] == nil {
+		known[l.Limit] = &l.Limit
+	}
+	if !slices.Contains(w.limitUses[l.Limit], definition) {
+		w.limitUses[l.Limit] = append(w.limitUses[l.Limit], definition)
+	}
+	return appliedLimit{Limit: &l, canonical: known[l.Limit]}
+}
+
+// needsFunc returns the function that tells the scheduler which permits an event of d needs. That function returns nil
+// for an event without limits. byKind holds the sorted limits of each kind of event.
+func (w *worker) needsFunc(d *Definition, byKind map[string][]appliedLimit) func(*store.InboxEntry) *sched.Needs {
 	// Consecutive events usually have the same limits, so they share one Needs to save memory.
 	last := &sched.Needs{}
-	scheduled.Needs = func(e *store.InboxEntry) *sched.Needs {
+	return func(e *store.InboxEntry) *sched.Needs {
 		keys := make([]permit.Key, 0, sched.MaxLimits)
 		limits, _ := lifecycle.ForKind(byKind, e.Event.Kind)
 		for _, l := range limits {
 			// A request to cancel is exempt from the limits of the whole definition.
-			if e.Event.Kind != record.CancelKind || l.OfHandler {
+			isExempt := e.Event.Kind == record.CancelKind && !l.OfHandler
+			if !isExempt {
 				keys = append(keys, permit.Key{Limit: l.canonical, Group: w.groupOf(l.Limit, d.Name, e.ExecutionID)})
 			}
 		}
@@ -110,10 +132,15 @@ func (w *worker) groupOf(l *Limit, definition, id string) (group string) {
 	}
 	// The caller holds coreMu, and a logger may block, so both messages are logged in new goroutines.
 	const noTenant = "fleet: Limit.By gets a generated id, which names no group; enqueue such work, or its parent, with fleet.Under"
-	if ids.IsUnder(id, "") && w.process.IsNewMistake(definition, noTenant) {
+	isGeneratedID := ids.IsUnder(id, "") // nothing precedes the generated part
+	if isGeneratedID && w.process.IsNewMistake(definition, noTenant) {
 		go w.process.Log.Warn(noTenant, "definition", definition, "execution", id)
 	}
-	if err := fault.Safely(func() error { group = l.By(id); return nil }); err != nil && w.env.News.IsNews("group/"+l.Definition) {
+	err := fault.Safely(func() error {
+		group = l.By(id)
+		return nil
+	})
+	if err != nil && w.env.News.IsNews("group/"+l.Definition) {
 		go w.process.Log.Error("fleet: Limit.By panics, so such executions share one group", "definition", l.Definition, "execution", id, "error", err)
 	}
 	return group

@@ -39,27 +39,51 @@ const maxContendedLocks = 10_000
 
 // tryAcquire takes the lock for key without waiting. It returns nil and no error if someone else holds the lock.
 func (l *executionLocks) tryAcquire(ctx context.Context, key string) (held *coordination.Held, err error) {
-	l.mu.Lock()
-	lock := l.contended[key]
-	delete(l.contended, key)
-	l.mu.Unlock()
+	lock := l.takeContended(key)
 	if lock == nil {
-		name := fmt.Sprintf("%sturn/%d", record.SlotsPrefix, crc32.ChecksumIEEE([]byte(key))%lockCount)
-		if lock, err = l.provider.Lock(name, coordination.LockOptions{Lease: l.lease, KeepAlive: true}); err != nil {
+		lock, err = l.newLock(key)
+		if err != nil {
 			return nil, err
 		}
-		*hidden.Of(lock) = true // marks the lock as transient, so that releasing it deletes its row
 	}
-	if held, err = lock.TryAcquire(ctx); !errors.Is(err, coordination.ErrWouldBlock) {
-		return held, err
+	held, err = lock.TryAcquire(ctx)
+	if errors.Is(err, coordination.ErrWouldBlock) {
+		l.keepContended(key, lock)
+		return nil, nil
 	}
+	return held, err
+}
+
+// newLock returns the lock that the hash of key selects, without acquiring it.
+func (l *executionLocks) newLock(key string) (*coordination.Lock, error) {
+	number := crc32.ChecksumIEEE([]byte(key)) % lockCount
+	name := fmt.Sprintf("%sturn/%d", record.SlotsPrefix, number)
+	lock, err := l.provider.Lock(name, coordination.LockOptions{Lease: l.lease, KeepAlive: true})
+	if err != nil {
+		return nil, err
+	}
+	isTransient := hidden.Of(lock)
+	*isTransient = true // releasing the lock deletes its row
+	return lock, nil
+}
+
+// takeContended removes and returns the Lock that the previous try for key has kept, or returns nil.
+func (l *executionLocks) takeContended(key string) *coordination.Lock {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	lock := l.contended[key]
+	delete(l.contended, key)
+	return lock
+}
+
+// keepContended keeps a Lock that someone else holds, for the next try. If too many are kept, it forgets the others.
+func (l *executionLocks) keepContended(key string, lock *coordination.Lock) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.contended == nil || len(l.contended) == maxContendedLocks {
 		l.contended = make(map[string]*coordination.Lock)
 	}
 	l.contended[key] = lock
-	return nil, nil
 }
 
 // heldLock is an execution's lock while a task holds it.
@@ -70,22 +94,24 @@ type heldLock struct {
 
 // Lock tries to take the execution's lock, and reports whether it succeeded. If the lock is lost later, the task is
 // cancelled.
-func (t *task) Lock() (bool, error) {
+func (t *task) Lock() (isLocked bool, err error) {
 	key := t.invoker.ID
 	// A publisher has its own locks, so that its messages do not wait for the execution's handlers.
 	if t.def.Publisher {
 		key = t.def.Name + "/" + t.invoker.ID
 		// A process of an old release would publish the messages without the lock, so the lock is useless while one is
 		// running.
-		if old, err := lookup.HasOldMember(t.w.ctx, t.w.process.Store.Sync(), record.SlotsOf(t.def.Name)); old || err != nil {
+		hasOldPeer, err := lookup.HasOldMember(t.w.ctx, t.w.process.Store.Sync(), record.SlotsOf(t.def.Name))
+		if hasOldPeer || err != nil {
 			return false, err
 		}
 	}
 	held, err := t.w.locks.tryAcquire(t.w.ctx, key)
-	if held == nil {
+	if held == nil { // the request has failed, or someone else holds the lock
 		return false, err
 	}
-	t.lock.Store(&heldLock{held, context.AfterFunc(held.Context(), t.invoker.Cancel)})
+	unwatch := context.AfterFunc(held.Context(), t.invoker.Cancel)
+	t.lock.Store(&heldLock{Held: held, unwatch: unwatch})
 	// If the task was abandoned meanwhile, abandon has already called Unlock, and nothing else may ever release this
 	// lock.
 	if t.abandoned.Load() {

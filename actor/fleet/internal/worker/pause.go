@@ -23,16 +23,7 @@ func (w *worker) serveUnlessPaused(ctx context.Context, serve func(context.Conte
 	var serving sync.WaitGroup
 	defer serving.Wait()
 	periods := make(map[string]servingPeriod) // the latest period of each definition
-	for wait := time.Duration(0); retry.Sleep(ctx, wait); {
-		paused, err := w.process.Paused(ctx)
-		if err != nil {
-			wait = max(wait, time.Second)
-			if ctx.Err() == nil {
-				w.process.Log.Warn("fleet: failed to read which definitions are paused; retrying", "error", err)
-			}
-			continue
-		}
-		wait = pausePollInterval
+	w.pollPaused(ctx, func(paused []string) {
 		for name, d := range w.definitions {
 			isPaused := slices.Contains(paused, name)
 			previous, hasPrevious := periods[name]
@@ -44,7 +35,7 @@ func (w *worker) serveUnlessPaused(ctx context.Context, serve func(context.Conte
 			}
 			periodCtx, stop := context.WithCancelCause(ctx)
 			ended := make(chan struct{})
-			periods[name] = servingPeriod{isPaused, stop, ended}
+			periods[name] = servingPeriod{isPaused: isPaused, stop: stop, ended: ended}
 			serving.Go(func() {
 				defer close(ended)
 				if hasPrevious {
@@ -59,6 +50,23 @@ func (w *worker) serveUnlessPaused(ctx context.Context, serve func(context.Conte
 				}
 			})
 		}
+	})
+}
+
+// pollPaused calls apply with the names of the paused definitions, at once and then at intervals, until ctx ends.
+func (w *worker) pollPaused(ctx context.Context, apply func(paused []string)) {
+	var wait time.Duration // the first read does not wait
+	for retry.Sleep(ctx, wait) {
+		paused, err := w.process.Paused(ctx)
+		if err != nil {
+			wait = max(wait, time.Second)
+			if ctx.Err() == nil {
+				w.process.Log.Warn("fleet: failed to read which definitions are paused; retrying", "error", err)
+			}
+			continue
+		}
+		wait = pausePollInterval
+		apply(paused)
 	}
 }
 
@@ -74,11 +82,12 @@ type servingPeriod struct {
 func (w *worker) cancelWhilePaused(ctx context.Context, definition string) {
 	// Each read also repeats the range of the previous one, because on PostgreSQL a row can become visible after a row
 	// with a higher sequence number.
-	var from, reached int64
+	var afterSeq, previousEnd int64
 	for retry.Sleep(ctx, pausePollInterval) {
-		upTo, err := w.env.Control.CancelPaused(ctx, definition, from)
-		from, reached = min(reached, upTo), upTo
-		if err != nil && ctx.Err() == nil && w.env.News.IsNews("paused jobs") {
+		end, err := w.env.Control.CancelPaused(ctx, definition, afterSeq)
+		afterSeq = min(previousEnd, end)
+		previousEnd = end
+		if w.shouldLogFailure(ctx, err, "paused jobs") {
 			w.process.Log.Warn("fleet: paused jobs may not show as cancelled until the pause ends", "definition", definition, "error", err)
 		}
 	}

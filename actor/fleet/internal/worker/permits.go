@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/permitdb"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
@@ -13,57 +12,96 @@ import (
 
 // runPermitExchanges sends the scheduler's permit requests to the database, and returns the grants to the scheduler,
 // until ctx ends.
+func (w *worker) runPermitExchanges(ctx context.Context) {
+	exchanger := permitExchanger{
+		w:      w,
+		client: permitdb.New(w.process.Store.Sync(), w.locks.provider, w.Lease, w.limitUses),
+	}
+	for {
+		select {
+		case requests := <-w.permitRequests:
+			exchanger.exchange(ctx, requests)
+		case <-ctx.Done():
+			exchanger.close()
+			return
+		}
+	}
+}
+
+// permitExchanger holds the state of runPermitExchanges.
 //
 // The process holds all of its permits under one lease, so that others can reclaim them if it dies. The lease is taken
 // at the first exchange, so a fleet without limits never has one. If the lease is lost, the next exchange takes a new
 // one.
-func (w *worker) runPermitExchanges(ctx context.Context) {
-	client := permitdb.New(w.process.Store.Sync(), w.locks.provider, w.Lease, w.limitUses)
-	startCleanup := sync.OnceFunc(func() { w.background.Go(func() { permitdb.Sweep(ctx, w.process.Store.Sync(), w.process.Log) }) })
-	var lease *permitdb.Lease
-	unwatch := func() bool { return false } // stops watching for the loss of lease; returns true if it was still being watched
-	for {
-		var requests []permit.Request
-		select {
-		case requests = <-w.permitRequests:
-		case <-ctx.Done():
-			if unwatch() {
-				_ = lease.Release(w.ctx) // if this fails, the lease expires
-			}
-			return
+type permitExchanger struct {
+	w          *worker
+	client     *permitdb.Client
+	lease      *permitdb.Lease // nil until it is taken, and after it was found to be lost
+	unwatch    func() bool     // stops watching for the loss of lease; returns false if that loss has been noticed
+	isSweeping bool            // permitdb.Sweep has been started
+}
+
+// exchange sends one batch of requests to the database, and passes one grant for each request to the scheduler.
+func (x *permitExchanger) exchange(ctx context.Context, requests []permit.Request) {
+	w := x.w
+	grants := make([]permit.Grant, len(requests)) // a zero Grant has the status Failed
+	// The requests count on permits that were held under the lost lease, so they all fail.
+	if isLeaseLost := x.lease != nil && !x.lease.Valid(); isLeaseLost {
+		x.dropLostLease(ctx)
+		w.withCore(func(c *sched.Core) { c.PermitsExchanged(grants) })
+		return
+	}
+	var err error
+	if x.lease == nil {
+		err = x.takeLease(ctx)
+	}
+	if err == nil {
+		grants, err = x.client.Exchange(ctx, x.lease, requests)
+	}
+	if w.shouldLogFailure(ctx, err, "permits") {
+		w.process.Log.Warn("fleet: failed to get permits from the database; events with a limit wait until a retry succeeds", "error", err)
+	}
+	w.withCore(func(c *sched.Core) {
+		if w.permitLease == nil { // the lease was lost during the exchange, so the grants are void
+			clear(grants)
 		}
-		// The requests count on permits that were held under the lost lease, so they all fail. A zero Grant has the
-		// status Failed.
-		if lease != nil && !lease.Valid() {
-			w.losePermits(lease)
-			unwatch()
-			_ = lease.Release(ctx) // if this fails, the lease expires
-			lease = nil
-			w.withCore(func(c *sched.Core) { c.PermitsExchanged(make([]permit.Grant, len(requests))) })
-			continue
-		}
-		var err error
-		if lease == nil {
-			if lease, err = client.Join(ctx); err == nil {
-				startCleanup()
-				joined := lease
-				w.withCore(func(*sched.Core) { w.permitLease = joined })
-				unwatch = context.AfterFunc(joined.Context(), func() { w.losePermits(joined) })
-			}
-		}
-		grants := make([]permit.Grant, len(requests))
-		if err == nil {
-			grants, err = client.Exchange(ctx, lease, requests)
-		}
-		if err != nil && ctx.Err() == nil && w.env.News.IsNews("permits") {
-			w.process.Log.Warn("fleet: failed to get permits from the database; events with a limit wait until a retry succeeds", "error", err)
-		}
-		w.withCore(func(c *sched.Core) {
-			if w.permitLease == nil { // the lease was lost during the exchange, so the grants are void
-				clear(grants)
-			}
-			c.PermitsExchanged(grants)
-		})
+		c.PermitsExchanged(grants)
+	})
+}
+
+// takeLease takes a new lease for the process's permits, and arranges for the scheduler to be told if it is lost. The
+// first lease also starts the background cleanup of stored permits.
+func (x *permitExchanger) takeLease(ctx context.Context) error {
+	w := x.w
+	lease, err := x.client.Join(ctx)
+	if err != nil {
+		return err
+	}
+	x.lease = lease
+	if !x.isSweeping {
+		x.isSweeping = true
+		w.background.Go(func() { permitdb.Sweep(ctx, w.process.Store.Sync(), w.process.Log) })
+	}
+	w.withCore(func(*sched.Core) { w.permitLease = lease })
+	x.unwatch = context.AfterFunc(lease.Context(), func() { w.losePermits(lease) })
+	return nil
+}
+
+// dropLostLease reports the loss of the lease to the scheduler, and forgets the lease.
+func (x *permitExchanger) dropLostLease(ctx context.Context) {
+	x.w.losePermits(x.lease)
+	x.unwatch()
+	_ = x.lease.Release(ctx) // if this fails, the lease expires
+	x.lease = nil
+}
+
+// close releases the lease, if there is one and it is not known to be lost.
+func (x *permitExchanger) close() {
+	if x.lease == nil {
+		return
+	}
+	if isStillHeld := x.unwatch(); isStillHeld {
+		_ = x.lease.Release(x.w.ctx) // if this fails, the lease expires
 	}
 }
 

@@ -24,7 +24,7 @@ func (w *worker) runInboxReads(ctx context.Context) {
 			return
 		case read := <-w.reads:
 			res := read.Perform(src)
-			if res.Err != nil && ctx.Err() == nil && w.env.News.IsNews("inbox") {
+			if w.shouldLogFailure(ctx, res.Err, "inbox") {
 				w.process.Log.Warn("fleet: the inbox cannot be read", "error", res.Err)
 			}
 			w.withCore(func(c *sched.Core) { c.ReadDone(res) })
@@ -36,14 +36,14 @@ func (w *worker) runInboxReads(ctx context.Context) {
 // failure. While it is not listening, the scheduler polls more often. If the engine has no notifications, listen runs
 // glances instead.
 func (w *worker) listen(ctx context.Context) {
-	n, ok := w.process.Store.Sync().Engine().(engine.Notifier)
-	if !ok {
+	notifier, canNotify := w.process.Store.Sync().Engine().(engine.Notifier)
+	if !canNotify {
 		w.runGlances(ctx)
+		return
 	}
-	for ok {
-		err := w.listenToSlots(ctx, n)
-		// Tell the scheduler that notifications have stopped. It then also polls, in case one was missed.
-		w.withCore(func(c *sched.Core) { c.Notified(false) })
+	for {
+		err := w.listenToSlots(ctx, notifier)
+		w.reportListeningEnded()
 		if errors.Is(err, errSlotsChanged) {
 			continue
 		}
@@ -52,11 +52,25 @@ func (w *worker) listen(ctx context.Context) {
 			w.process.Log.Info("fleet: notifications do not work on this connection, so the inbox is polled", "reason", err)
 			return
 		}
-		if err != nil && ctx.Err() == nil && w.env.News.IsNews("listen") {
+		if w.shouldLogFailure(ctx, err, "listen") {
 			w.process.Log.Warn("fleet: listening for new events failed; polling until it works again", "error", err)
 		}
-		ok = retry.Sleep(ctx, time.Second)
+		if !retry.Sleep(ctx, time.Second) {
+			return
+		}
 	}
+}
+
+// reportNotification tells the scheduler that notifications work, and that there may be new events.
+func (w *worker) reportNotification() {
+	const isListening = true
+	w.withCore(func(c *sched.Core) { c.Notified(isListening) })
+}
+
+// reportListeningEnded tells the scheduler that notifications have stopped. It then also polls, in case one was missed.
+func (w *worker) reportListeningEnded() {
+	const isListening = false
+	w.withCore(func(c *sched.Core) { c.Notified(isListening) })
 }
 
 // errSlotsChanged is returned by listenToSlots when it must be called again with new topics.
@@ -68,20 +82,21 @@ const slotsDebounce = 50 * time.Millisecond
 
 // listenToSlots listens for notifications on the topics of the slots that this process owns. It returns when listening
 // ends, or with errSlotsChanged when those topics have changed.
-func (w *worker) listenToSlots(ctx context.Context, n engine.Notifier) error {
+func (w *worker) listenToSlots(ctx context.Context, notifier engine.Notifier) error {
 	topics := w.ownedTopics()
 	ctx, stop := context.WithCancel(enginectx.WithTopics(ctx, topics))
 	defer stop()
 	ended := make(chan error)
-	go func() {
-		ended <- n.Listen(ctx, store.InboxChannel, func() { w.withCore(func(c *sched.Core) { c.Notified(true) }) })
-	}()
+	go func() { ended <- notifier.Listen(ctx, store.InboxChannel, w.reportNotification) }()
 	for {
 		select {
 		case err := <-ended:
 			return err
 		case <-w.slotsChanged:
-			if retry.Sleep(ctx, slotsDebounce) && !slices.Equal(topics, w.ownedTopics()) {
+			if !retry.Sleep(ctx, slotsDebounce) {
+				continue // ctx has ended, so Listen is about to return
+			}
+			if !slices.Equal(topics, w.ownedTopics()) {
 				stop()
 				<-ended
 				return errSlotsChanged

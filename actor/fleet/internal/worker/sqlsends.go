@@ -44,10 +44,14 @@ func (w *worker) watchSQLSends(ctx context.Context) {
 	defer commits.Close()
 
 	var lastCalls int64
-	for pause := time.Duration(0); retry.Sleep(ctx, pause) && !w.cannotListen.Load(); {
+	var pause time.Duration // the first read does not wait
+	for retry.Sleep(ctx, pause) {
+		if w.cannotListen.Load() {
+			return
+		}
 		calls, err := inbox.CallsOfSendFunction(ctx)
 		if err != nil {
-			if ctx.Err() == nil && w.env.News.IsNews("calls of quorate_send") {
+			if w.shouldLogFailure(ctx, err, "calls of quorate_send") {
 				w.process.Log.Warn("fleet: events of quorate_send wait for the next poll, since its calls cannot be counted", "error", err)
 			}
 			pause = max(pause, sqlSendsRetryInterval)
@@ -55,7 +59,7 @@ func (w *worker) watchSQLSends(ctx context.Context) {
 		}
 		if calls != lastCalls {
 			lastCalls = calls
-			commits.Sent(notifier, w.process.Log)
+			commits.Sent(notifier, w.process.Log) // notifies the fleets once the callers' transactions have ended
 		}
 		pause = sqlSendsInterval
 		if calls == 0 {

@@ -78,8 +78,10 @@ func (t *task) conclude() {
 
 // close ends the attempt, and queues its result for the scheduler.
 func (t *task) close() {
-	if c := t.invoker.Call(); c != nil { // a call that never returned has ended its goroutine
-		t.attempt.HandlerExited(c.Event, c.End(fault.ErrExited))
+	// If a call of the application's code is still open, that code has ended its goroutine instead of returning.
+	if openCall := t.invoker.Call(); openCall != nil {
+		err := openCall.End(fault.ErrExited)
+		t.attempt.HandlerExited(openCall.Event, err)
 	}
 	t.result = t.attempt.Close()
 	t.w.queueFinished(t)
@@ -105,19 +107,23 @@ func (t *task) MayStart() bool {
 func (t *task) IsSoleHandler() bool {
 	// The lease must be checked before the lock. A handover takes the lock and then ends the lease, so in the other
 	// order both checks could fail.
-	leased := t.lease != nil && t.lease.Valid()
-	if lock := t.lock.Load(); lock != nil {
-		leased = lock.Valid()
+	isExclusive := t.lease != nil && t.lease.Valid()
+	if lock := t.lock.Load(); lock != nil { // once the task has the lock, only the lock counts
+		isExclusive = lock.Valid()
 	}
-	return leased && !t.invoker.Cancelled()
+	return isExclusive && !t.invoker.Cancelled()
 }
 
 func (t *task) Cancelled() bool { return t.invoker.Cancelled() }
 
-// Stuck frees the task's worker if the call c is still running after its timeout, and reports whether it did.
-func (t *task) Stuck(c *invoke.Call) (stuck bool) {
-	t.w.withCore(func(core *sched.Core) { stuck = t.invoker.Call() == c && core.Stuck(t.invoker.Scheduled) })
-	return stuck
+// Stuck frees the task's worker if call is still running after its timeout, and reports whether it did.
+func (t *task) Stuck(call *invoke.Call) (wasFreed bool) {
+	t.w.withCore(func(c *sched.Core) {
+		if isStillRunning := t.invoker.Call() == call; isStillRunning {
+			wasFreed = c.Stuck(t.invoker.Scheduled)
+		}
+	})
+	return wasFreed
 }
 
 // Yield lets the scheduler take the task's worker until Resume is called: see [sched.Core.Yield].
@@ -131,19 +137,23 @@ func (t *task) Resume() bool {
 	if t.resumed == nil {
 		t.resumed = make(chan bool, 1)
 	}
-	var waits bool
-	t.w.withCore(func(c *sched.Core) { waits = c.Resume(t.invoker.Scheduled) })
-	if !waits {
+	var mustWait bool
+	t.w.withCore(func(c *sched.Core) { mustWait = c.Resume(t.invoker.Scheduled) })
+	if !mustWait {
 		return !t.abandoned.Load()
 	}
-	return <-t.resumed && t.MayStart()
+	mayProceed := <-t.resumed
+	return mayProceed && t.MayStart() // a lease may have ended during the wait
 }
 
 // Watch returns the execution's pending events, and arranges for notify to be called once when they may have changed.
 // notify runs under coreMu, so it must not block.
-func (t *task) Watch(notify func()) (o sched.PendingEvents) {
-	t.w.withCore(func(c *sched.Core) { t.notifyWatcher, o = notify, c.Watch(t.invoker.Scheduled) })
-	return o
+func (t *task) Watch(notify func()) (pending sched.PendingEvents) {
+	t.w.withCore(func(c *sched.Core) {
+		pending = c.Watch(t.invoker.Scheduled)
+		t.notifyWatcher = notify
+	})
+	return pending
 }
 
 // EventsConsumed tells the scheduler that the task has consumed further events of its mailbox.
@@ -166,21 +176,25 @@ func (*task) Random() float64 { return rand.Float64() }
 
 // Begin waits until the process has enough CPU for the task, and reports whether the task may call handlers. After each
 // wait it checks its leases and asks again, because the tasks that were admitted with it may have used up the CPU.
-func (t *task) Begin() (ok bool) {
+func (t *task) Begin() bool {
 	for t.MayStart() {
-		var waits bool
+		var mustWait, hasBegun bool
 		t.w.withCore(func(c *sched.Core) {
-			if waits = c.AwaitCPU(t.invoker.Scheduled); waits {
+			mustWait = c.AwaitCPU(t.invoker.Scheduled)
+			if mustWait {
 				t.resumed = make(chan bool, 1)
 			} else {
-				ok = c.Begin(t.invoker.Scheduled)
+				hasBegun = c.Begin(t.invoker.Scheduled)
 			}
 		})
-		if !waits || !<-t.resumed {
-			break
+		if !mustWait {
+			return hasBegun
+		}
+		if mayProceed := <-t.resumed; !mayProceed {
+			return false
 		}
 	}
-	return ok
+	return false
 }
 
 // Returned tells the scheduler that the handlers have returned, and waits for any side action in progress.
@@ -206,9 +220,12 @@ func (t *task) Recall(e store.InboxEntry) error {
 func (t *task) TellOwner(gone []int64) {
 	// After a handover by a process that is stopping, there may be no next owner. The wake event would then stay in the
 	// inbox and be reported as late, so none is sent.
-	if t.invoker.Scheduled.Guest || t.w.env.Stopping.Err() == nil {
-		t.w.process.SendUrgent(t.w.ctx, t.def.Name, t.invoker.ID, record.WakeKind, record.Wake{Discarded: gone, Handled: true})
+	mayHaveNoOwner := !t.invoker.Scheduled.Guest && t.w.env.Stopping.Err() != nil
+	if mayHaveNoOwner {
+		return
 	}
+	wake := record.Wake{Discarded: gone, Handled: true}
+	t.w.process.SendUrgent(t.w.ctx, t.def.Name, t.invoker.ID, record.WakeKind, wake)
 }
 
 // Unreachable logs that a database request has failed, unless that was logged recently.
@@ -232,7 +249,8 @@ func (t *task) Failed(e *store.InboxEntry, f attempt.Failure) {
 			t.w.process.Log.Error("fleet: an execution cannot be read, so its events wait", "definition", name, "execution", t.invoker.ID, "error", f.Text)
 		}
 	case attempt.Retry, attempt.Permanent, attempt.Declined:
-		if e.ExhaustedAfter == e.Attempts { // this attempt was the last before the fallback
+		wasLastBeforeFallback := e.ExhaustedAfter == e.Attempts
+		if wasLastBeforeFallback {
 			t.w.process.Log.Warn("fleet: an event goes to its OnFailure handler", "definition", name, "kind", e.Event.Kind, "execution", t.invoker.ID, "event", e.Event.ID, "attempts", e.Attempts, "error", f.Text)
 		}
 		if e.Parked {
@@ -250,7 +268,9 @@ func (t *task) Failed(e *store.InboxEntry, f attempt.Failure) {
 // the event is stored. If the future is nil, nothing was done, and the caller must send the event itself.
 func (d *Definition) CallDirectly(ctx context.Context, e store.Send) *actor.DoneFuture {
 	w := d.servedBy.Load()
-	if w == nil || !e.At.IsZero() {
+	isServedHere := w != nil
+	isDelayed := !e.At.IsZero()
+	if !isServedHere || isDelayed {
 		return nil
 	}
 	// Hold reserves the event's place in the store's queue without sending it. It returns nil if it cannot, for example
@@ -259,10 +279,11 @@ func (d *Definition) CallDirectly(ctx context.Context, e store.Send) *actor.Done
 	if held == nil {
 		return nil
 	}
-	call, started := &sched.DirectCall{Entry: store.InboxEntry{Send: e}, Send: held}, false
+	call := &sched.DirectCall{Entry: store.InboxEntry{Send: e}, Send: held}
+	var started bool
 	w.withCore(func(c *sched.Core) { started = c.StartDirect(call) })
 	if !started {
-		held.Release()
+		held.Release() // sends the call through the inbox
 	}
 	return held.Future()
 }
@@ -275,6 +296,6 @@ func (t *task) deliverReplies() {
 		t.w.process.Replies.Deliver(t.invoker.Undelivered)
 	}
 	if call := t.invoker.Scheduled.Direct; call != nil {
-		call.Send.Release()
+		call.Send.Release() // if the commit has replaced the send, this only resolves its future
 	}
 }

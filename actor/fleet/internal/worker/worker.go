@@ -75,12 +75,16 @@ func (d *Definition) Owns(id string) bool { return d.leaseOf(id) != nil }
 
 // leaseOf returns the lease under which this process owns an execution, or nil.
 func (d *Definition) leaseOf(id string) *coordination.Slot {
-	slot := d.slotLeases[store.Slot(d.Name, id)%store.Slots].Load()
-	if slot == nil || !slot.Has(id) {
+	held := d.slotLeases[d.slotNumberOf(id)].Load()
+	// A slot can be split between several processes, so its lease may cover only some of its executions.
+	if held == nil || !held.Has(id) {
 		return nil
 	}
-	return slot
+	return held
 }
+
+// slotNumberOf returns the number, from 0 to store.Slots-1, of the slot to which an execution belongs.
+func (d *Definition) slotNumberOf(id string) int { return int(store.Slot(d.Name, id) % store.Slots) }
 
 // Config holds the options of a worker.
 type Config struct {
@@ -129,8 +133,10 @@ func newWorker(ctx context.Context, p *process.Process, leases *coordination.Pro
 // abandoned. It returns the cause of ctx, or the error that prevented it from continuing.
 func Run(ctx context.Context, p *process.Process, leases *coordination.Provider, cfg Config, definitions map[string]*Definition) (err error) {
 	slots := make(map[*Definition]*coordination.Slots)
+	options := coordination.SlotsOptions{Lease: cfg.Lease, Split: true}
 	for name, d := range definitions {
-		if slots[d], err = leases.Slots(record.SlotsOf(name), store.Slots, coordination.SlotsOptions{Lease: cfg.Lease, Split: true}); err != nil {
+		slots[d], err = leases.Slots(record.SlotsOf(name), store.Slots, options)
+		if err != nil {
 			return err
 		}
 		// Under package fleettest, one lease may cover all slots of a definition: see slotNumbers.
@@ -142,15 +148,17 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 	defer stop(nil)
 	w.startDriver(ctx)
 	// Until Run returns, the store reports this process's sends to the worker, and may ask it which executions it owns.
-	defer w.process.Store.WatchSends(w.queueSent)()
-	defer hidden.Of(w.process.Store).Receivers.Add(localReceiver{w})()
+	unwatchSends := w.process.Store.WatchSends(w.queueSent)
+	defer unwatchSends()
+	removeReceiver := hidden.Of(w.process.Store).Receivers.Add(localReceiver{w})
+	defer removeReceiver()
 	w.background.Go(func() { w.reportWaits(ctx) })
 	for _, loop := range cfg.BackgroundLoops {
 		w.background.Go(func() { loop(ctx) })
 	}
 	w.serveUnlessPaused(ctx, func(ctx context.Context, d *Definition) {
 		err := w.serve(ctx, d, slots[d])
-		if ctx.Err() == nil {
+		if hasFailed := ctx.Err() == nil; hasFailed { // otherwise serve has returned because it was told to
 			stop(err)
 		}
 	})
@@ -159,10 +167,21 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 	return context.Cause(ctx)
 }
 
+// shouldLogFailure reports whether err is a failure that needs a log line. It needs none if ctx has ended, or if a
+// failure with the same subject was logged recently. A result of true is recorded as such a line.
+func (w *worker) shouldLogFailure(ctx context.Context, err error, subject string) bool {
+	if err == nil || ctx.Err() != nil {
+		return false
+	}
+	return w.env.News.IsNews(subject)
+}
+
 // slotID returns the id under which the inbox stores the definition's slot with the given number: see [store.Slot].
 func slotID(definition string, number int) int64 {
 	// The lowest byte of a slot's id is its number, and the other bytes depend only on the definition.
-	return store.Slot(definition, "")&^0xff | int64(number)
+	const numberMask = 0xff
+	definitionBits := store.Slot(definition, "") &^ numberMask
+	return definitionBits | int64(number)
 }
 
 // serve takes part in the division of a definition's slots, and handles the events of those that it gets. It returns
@@ -173,10 +192,13 @@ func (w *worker) serve(ctx context.Context, d *Definition, slots *coordination.S
 	w.background.Go(func() { w.awaitUpgrade(ctx, d.Name) })
 	d.servedBy.Store(w)
 	defer d.servedBy.Store(nil)
-	stop := sync.OnceFunc(func() { w.withCore(func(c *sched.Core) { c.StopDefinition(d.Name) }) })
-	defer stop()
-	defer context.AfterFunc(ctx, stop)()
-	return hidden.Of(slots).Run(ctx, func(ctx context.Context, s *coordination.Slot, done func()) { w.ownSlots(ctx, d, s, done) })
+	// The definition is stopped as soon as ctx ends, or else when serve returns.
+	stopDefinition := sync.OnceFunc(func() { w.withCore(func(c *sched.Core) { c.StopDefinition(d.Name) }) })
+	defer stopDefinition()
+	unwatchCtx := context.AfterFunc(ctx, stopDefinition)
+	defer unwatchCtx()
+	onLeaseGained := func(ctx context.Context, held *coordination.Slot, done func()) { w.ownSlots(ctx, d, held, done) }
+	return hidden.Of(slots).Run(ctx, onLeaseGained)
 }
 
 // slotNumbers returns the numbers of the slots that a lease covers. That is a single slot, except under package
@@ -208,7 +230,8 @@ func (w *worker) ownSlots(ctx context.Context, d *Definition, lease *coordinatio
 	unwatchLease := context.AfterFunc(lease.Lease(), func() { forEachSlot((*sched.Core).LoseSlot) })
 	// Exactly one process owns the first slot, or that part of it which has the empty id. It runs the definition's
 	// background work.
-	if numbers[0] == 0 && lease.Has("") {
+	isLeader := numbers[0] == 0 && lease.Has("")
+	if isLeader {
 		w.background.Go(func() { w.watchChanges(ctx) })
 		w.background.Go(func() { w.watchSQLSends(ctx) })
 		w.background.Go(func() { d.Lead(ctx) })
@@ -217,7 +240,7 @@ func (w *worker) ownSlots(ctx context.Context, d *Definition, lease *coordinatio
 		d.slotLeases[number].Store(lease)
 	}
 	if ownsSchedule(d, lease) {
-		released.Go(func() { w.schedulePeriodic(ctx, d) })
+		released.Go(func() { w.schedulePeriodic(ctx, d) }) // the lease is kept until this has returned
 	}
 	context.AfterFunc(ctx, func() {
 		for _, number := range numbers {
@@ -239,17 +262,22 @@ func ownsSchedule(d *Definition, slot *coordination.Slot) bool {
 		return false
 	}
 	id := record.PeriodicPrefix + d.Name
-	number := int(store.Slot(d.Name, id) % store.Slots)
-	return slices.Contains(slotNumbers(slot), number) && slot.Has(id)
+	return slices.Contains(slotNumbers(slot), d.slotNumberOf(id)) && slot.Has(id)
 }
 
 // schedulePeriodic sends the event that stores a periodic job's schedule, and retries until that succeeds or ctx ends.
 // Each new owner of the schedule's slot calls it. If every process did so at startup instead, an old version that
 // restarts during a deployment could permanently overwrite the new schedule.
 func (w *worker) schedulePeriodic(ctx context.Context, d *Definition) {
+	const noOnceKey = ""
+	var noDueTime time.Time
+	id := record.PeriodicPrefix + d.Name
 	for pause := time.Second; ; pause = min(2*pause, time.Minute) {
-		_, err := w.process.Send(ctx, time.Time{}, "", d.Name, record.PeriodicPrefix+d.Name, record.ScheduleKind, nil).Await(ctx)
-		if err == nil || !retry.Sleep(ctx, pause) {
+		_, err := w.process.Send(ctx, noDueTime, noOnceKey, d.Name, id, record.ScheduleKind, nil).Await(ctx)
+		if err == nil {
+			return
+		}
+		if !retry.Sleep(ctx, pause) {
 			return
 		}
 		w.process.Log.Warn("fleet: a periodic job could not be scheduled; trying again", "definition", d.Name, "error", err)

@@ -189,15 +189,6 @@ func (p *pool) safeBurstTokens(now time.Time) int {
 	return int(savedTokens) / parts
 }
 
-// setNextUp marks or unmarks the waiting head of g as next up.
-func (c *Core) setNextUp(g *gate, isNextUp bool) {
-	if isNextUp {
-		c.markNextUp(g)
-	} else {
-		c.unmarkNextUp(g)
-	}
-}
-
 // markNextUp marks a waiting head as next up, in the pool that it waits for and in its other pools. Slow rates are not
 // told, so they fetch nothing in advance.
 func (c *Core) markNextUp(g *gate) {

@@ -24,9 +24,8 @@ func (c *Core) Fork(t *Task, b *Branch) (waits bool) {
 	b.def = t.Slot.def
 	b.def.branches++
 	w := cpuWaiter{branch: b}
-	isControlOff := cpu.minHandlers == 0
 	wouldOvertake := len(cpu.waiters) > 0
-	if isControlOff || !wouldOvertake && c.hasCPU(w) {
+	if cpu.isDisabled() || !wouldOvertake && c.hasCPU(w) {
 		cpu.countBranch(b, 1)
 		return false
 	}

@@ -117,7 +117,7 @@ func (p *pool) isTotalConcurrency() bool { return p.isConcurrencyLimit() && p.is
 func (c *Core) schedulePoolUpdate(p *pool) { c.poolDeadlines.set(p, c.now) }
 
 // hasPlannedUpdate reports whether p is in Core.poolDeadlines.
-func (p *pool) hasPlannedUpdate() bool { return p.heapIndex > 0 }
+func (p *pool) hasPlannedUpdate() bool { return p.hasDeadline() }
 
 // free returns the number of permits that can be used now and are not reserved. Woken heads may have a claim to some of
 // them.

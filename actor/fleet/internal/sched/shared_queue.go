@@ -246,8 +246,7 @@ func (c *Core) enqueueGuest(d *definition, e *store.InboxEntry) {
 	if c.seemsToRunElsewhere(e) || !feed.RowOf(e).Due(c.now) {
 		return
 	}
-	const isStale = false
-	c.deliver(d.guests, e, isStale)
+	c.deliver(d.guests, e, notStale)
 	m := d.guests.mailboxes[e.ExecutionID]
 	isNewGuest := m.listedByRead == 0
 	if isNewGuest {

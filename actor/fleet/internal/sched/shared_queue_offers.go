@@ -58,8 +58,7 @@ func isReplaceableTimer(e *store.InboxEntry) bool {
 func (d *definition) dependsOnDueTime(e *store.InboxEntry) bool {
 	// The values of At up to DelegatedAt are not due times, but mark the kind of row.
 	hasDueTime := e.At.After(inboxrow.DelegatedAt)
-	isTimer := e.Name != ""
-	startsJob := d.Job && !isTimer
+	startsJob := d.Job && !isTimerRow(e)
 	return hasDueTime && !startsJob
 }
 

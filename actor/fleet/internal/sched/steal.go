@@ -47,9 +47,8 @@ type offerState struct {
 // own all of its slots, and that it is open and not a publisher.
 func (d *definition) hasPeers() bool {
 	ownsAllSlots := d.ownedSlots >= store.Slots
-	isOpen := d.guests != nil
 	isPublisher := d.OwnWorkers
-	return !ownsAllSlots && isOpen && !isPublisher
+	return !ownsAllSlots && d.isOpen() && !isPublisher
 }
 
 // definitionsLackingWorkers yields the definitions that have peers and ready mailboxes. It yields a definition once for

@@ -48,7 +48,7 @@ var faults = []fault{
 	{"a job passes a backlog without the earlier ones of its id", "sched/feed/express.go", "append(seqs, startsOfExecution...)", "append(seqs, x.rows[i].Seq)"},
 	{"the priority of a send does not count", "sched/delivery.go", "	info.priority = record.PriorityOf(&e.Event)\n", ""},
 	{"a job that has ended waits for a worker", "sched/housekeeping.go", " || m.ending == Ended", ""},
-	{"a cleanup waits for its turn", "sched/fairness.go", "(best < 0 || !c.cleanupWentLast)", "best < 0"},
+	{"a cleanup waits for its turn", "sched/fairness.go", "(best == noLevel || !c.cleanupWentLast)", "best == noLevel"},
 	{"waste: a pool asks again while its permit waits for a worker", "sched/permit_requests.go", " && len(p.woken) == 0", ""},
 	{"waste: a pass of several pages begins again at once", "sched/feed/scan.go", "foundNewEvent, page.withholdsRows)", "foundNewEvent, page.withholdsRows || !page.endsPass)"},
 	{"waste: rows that are read again count as a flood", "sched/feed/scan.go", "f.caughtUpTo[b.definition] = b.passLimit", ""},

@@ -50,7 +50,7 @@ func (b bridge) DefineWorkflow(name string, opts []Option, takeTurn turn.Handler
 		d.worker.Kinds[kind] = o.limits
 	}
 	b.f.define(d)
-	b.f.process.Answers.Store(true)
+	b.f.process.MayHaveCallers.Store(true)
 	return *hidden.Of(&o), o.stepPolicy
 }
 

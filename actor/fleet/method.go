@@ -62,7 +62,7 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 		}
 		return s.to.Reply(out)
 	})
-	d.f.process.Answers.Store(true)
+	d.f.process.MayHaveCallers.Store(true)
 	return m
 }
 
@@ -125,7 +125,7 @@ func (f *Fleet) defineJob(name string, opts []Option, run jobFunc) *Definition[s
 		s.to.EndJob()
 		return s.to.Reply(result)
 	})
-	f.process.Answers.Store(true)
+	f.process.MayHaveCallers.Store(true)
 	return d
 }
 

@@ -96,7 +96,7 @@ func (s *Step) Decline(start *store.InboxEntry, outcome string) {
 	}
 	p, _ := record.ParentIn(&start.Event)
 	s.tell(p, end, record.ValuesOf(&start.Event))
-	record.KeepAsItIs(s.Commit.Execution)
+	record.PrepareUnrelatedCommit(s.Commit.Execution)
 }
 
 // Call sends a call for a run, and returns its id.

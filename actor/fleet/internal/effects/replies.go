@@ -56,7 +56,7 @@ func (s *Step) AnswerCallers() {
 		}
 	}
 	s.Check(record.SetCallingRuns(x, runs))
-	record.NoteTold(x, s.Commit.Replies[before:])
+	record.RememberFailureReplies(x, s.Commit.Replies[before:])
 }
 
 // OutcomeOfRun returns the reply that stands for a finished run.

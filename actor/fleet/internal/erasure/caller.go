@@ -77,7 +77,7 @@ func (c *caller) isAwaitedBy(wake event) bool {
 // runWithCallerLast runs the passes that spare the caller, and then those that remove it.
 func (e *Erasure) runWithCallerLast(ctx context.Context) error {
 	err := e.runPasses(ctx)
-	if e.caller == nil || e.caller.LackedRow() {
+	if e.caller == nil || e.caller.NeededStoredEvent() {
 		return err
 	}
 	detached := context.WithoutCancel(ctx)

@@ -46,8 +46,9 @@ type Process struct {
 
 	Replies replies.Hub
 	Streams stream.Hub
-	Answers atomic.Bool // it has handlers for calls, or has answered one
-	upgrade upgradeWatch
+	// MayHaveCallers is true once the process has handlers for calls, or has answered a call.
+	MayHaveCallers atomic.Bool
+	upgrade        upgradeWatch
 
 	// BundlesSlots lets the next worker take one lease for all slots of a definition. Only package fleettest sets it.
 	BundlesSlots atomic.Bool

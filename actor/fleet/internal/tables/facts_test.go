@@ -71,7 +71,7 @@ func (m mimic) execution(t *testing.T, id string) *store.Execution {
 	if m.IntN(2) == 0 {
 		harness.Must(t, record.SetRunHeader(x, m.object()))
 		x.Version = oneOf[int64](m, 0, 0, 10) // the position is void unless the version is right
-		record.Stand(x, record.Position{Step: m.text(), State: oneOf(m, record.StepRetrying, record.StepHung, record.StepRunning), Error: m.text()})
+		record.SetPosition(x, record.Position{Step: m.text(), State: oneOf(m, record.StepRetrying, record.StepHung, record.StepRunning), Error: m.text()})
 		x.Version = 0
 	}
 	if m.sometimes() {

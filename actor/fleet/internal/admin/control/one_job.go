@@ -82,7 +82,7 @@ func (o Operator) CancelJob(ctx context.Context, d Definition, start *store.Inbo
 	}
 	x := (&queued.Execution{Stored: stored, First: start}).Next()
 	s := effects.New(ctx, o.Store.Sync(), x)
-	record.GoOn(x)
+	record.EndSuspension(x)
 	record.Begin(x)
 	s.Abort(record.Cancelled, true)
 	o.keepJob(x, d.Kind, start)

@@ -65,7 +65,7 @@ func (o Operator) CancelsNothing(ctx context.Context, x *store.Execution, reques
 }
 
 // judgeLeftover asks a rule about a parked event of x.
-func (o Operator) judgeLeftover(ctx context.Context, rule func(*lifecycle.Leftover) (bool, lifecycle.Lack), x *store.Execution, e *store.InboxEntry) (bool, error) {
+func (o Operator) judgeLeftover(ctx context.Context, rule func(*lifecycle.Leftover) (bool, lifecycle.MissingFact), x *store.Execution, e *store.InboxEntry) (bool, error) {
 	leftover := &lifecycle.Leftover{Event: e, Stored: x}
 	holds, lack := rule(leftover)
 	if lack == lifecycle.LacksCovered {

@@ -267,7 +267,7 @@ func (ex *Executor) AddStep(s *effects.Step) error {
 // failure.
 func (ex *Executor) ensureReply(e *store.InboxEntry, verdict lifecycle.Verdict, earlierReplies int, err error) error {
 	// From now on, an execution that this process cancels may have waiting callers: see cancelExecution.
-	ex.process.Answers.Store(true)
+	ex.process.MayHaveCallers.Store(true)
 	rejection := ex.process.Rejected(err)
 	hasStep := verdict == lifecycle.Handle || verdict == lifecycle.Collect
 	staysInInbox := err != nil || verdict == lifecycle.Wait
@@ -316,7 +316,7 @@ func (ex *Executor) rejectCall(e *store.InboxEntry, r *process.Rejection, handle
 func (ex *Executor) endHalt() {
 	x := ex.batch.commit.Execution.Clone()
 	record.KeepUnstarted(x)
-	record.GoOn(x)
+	record.EndSuspension(x)
 	ex.batch.commit.Execution = x
 	ex.batch.needsCommit = true
 }

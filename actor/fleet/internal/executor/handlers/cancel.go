@@ -65,7 +65,7 @@ func (ex *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) 
 	if err := ex.PerformStep(s, c.Request, c.First, isChildEnd); err != nil {
 		return err
 	}
-	c.MayHaveCallers = ex.process.Answers.Load()
+	c.MayHaveCallers = ex.process.MayHaveCallers.Load()
 	ending, missingFact := ex.def.AfterCleanup(c, time.Now())
 	for missingFact != lifecycle.Decided {
 		if err := ex.readForCancel(c, missingFact); err != nil {
@@ -138,7 +138,7 @@ func (ex *Executor) withdrawEarlierEvents(s *effects.Step, c *lifecycle.Cancella
 
 // readForCancel reads the missing fact, and stores it in c. Reading the creator or the parent also sets the parent of
 // c.Execution, because the parent must be told of the end even if the child's start is never handled.
-func (ex *Executor) readForCancel(c *lifecycle.Cancellation, missingFact lifecycle.Lack) error {
+func (ex *Executor) readForCancel(c *lifecycle.Cancellation, missingFact lifecycle.MissingFact) error {
 	x := c.Execution
 	switch missingFact {
 	case lifecycle.LacksCreator:

@@ -54,9 +54,9 @@ func (ex *Executor) submit() submission {
 
 // Commit waits for the commit that Submit has sent. After a success it updates ex.Stored and delivers the replies.
 //
-// stopped names the timers that the commit has stopped. If there are any, sent lists the ids of the events that the
-// commit has sent, so that the scheduler can tell a timer that was set again from a stopped one.
-func (ex *Executor) Commit() (stopped, sent []string, err error) {
+// stoppedTimers names the timers that the commit has stopped. If there are any, sentEventIDs lists the events that
+// the commit has sent, so that the scheduler can tell a timer that was set again from a stopped one.
+func (ex *Executor) Commit() (stoppedTimers, sentEventIDs []string, err error) {
 	if !ex.submission.hasCommit {
 		return nil, nil, ex.submission.err
 	}
@@ -77,13 +77,13 @@ func (ex *Executor) Commit() (stopped, sent []string, err error) {
 		ex.trimFailedJobs()
 	}
 	ex.deliverReplies()
-	stopped = ex.batch.commit.Stops
-	if len(stopped) > 0 {
+	stoppedTimers = ex.batch.commit.Stops
+	if len(stoppedTimers) > 0 {
 		for i := range ex.batch.commit.Sends {
-			sent = append(sent, ex.batch.commit.Sends[i].Event.ID)
+			sentEventIDs = append(sentEventIDs, ex.batch.commit.Sends[i].Event.ID)
 		}
 	}
-	return stopped, sent, nil
+	return stoppedTimers, sentEventIDs, nil
 }
 
 // reportEventsTakenOutsideBatch makes the scheduler forget the events that a job's commit has removed in addition to

@@ -66,7 +66,7 @@ func (ex *Executor) endJobAsFailed(start *store.InboxEntry, jobErr error) error 
 	x := s.Commit.Execution
 	record.Begin(x)
 	if record.IsHaltedBy(x, start) {
-		record.GoOn(x) // The step removes the event that halted the execution, so the halt ends too.
+		record.EndSuspension(x) // The step removes the event that halted the execution, so the halt ends too.
 	}
 	s.End(store.StatusFailed, record.Failed, fault.Text(jobErr))
 	ex.recordFinishedJob(x, start)

@@ -68,7 +68,7 @@ func (ex *Executor) archiveWithdrawnJob(start *store.InboxEntry) error {
 	s := ex.NewStep(start)
 	s.Commit.Execution = ex.Stored.Clone()
 	ex.batch.replacesFinished = false
-	record.KeepAsItIs(s.Commit.Execution)
+	record.PrepareUnrelatedCommit(s.Commit.Execution)
 	hidden.Of(ex.store.Sync()).KeepEarlierJob(&s.Commit, record.RowOfJob(job, ex.def.History))
 	return ex.AddStep(s)
 }

@@ -76,7 +76,7 @@ func (ex *Executor) halt(x *store.Execution, e *store.InboxEntry, why error) err
 // would otherwise conclude from the timestamps that e is older, and show the finished run's result.
 func (ex *Executor) markParkedNextRun(e *store.InboxEntry) error {
 	x := ex.Stored.Clone()
-	record.KeepAsItIs(x)
+	record.PrepareUnrelatedCommit(x)
 	record.ParkedFrom.Set(x, e.Seq)
 	return ex.commitBeforeParking(&store.Commit{Execution: x}, "fleet: a parked job may be hidden by the result of the one before it")
 }

@@ -63,7 +63,7 @@ func (ex *Executor) mergeDuplicates(job *store.InboxEntry) (*store.InboxEntry, e
 	if err != nil {
 		return nil, err
 	}
-	var choice record.Cover
+	var choice record.DuplicateChoice
 	if last != nil {
 		choice.Seq = last.Seq
 	}
@@ -82,7 +82,7 @@ func (ex *Executor) mergeDuplicates(job *store.InboxEntry) (*store.InboxEntry, e
 // duplicateFromCheckpoint returns the duplicate that an earlier attempt of job has saved in checkpoint. It returns nil
 // if that attempt found none, or if the duplicate no longer waits.
 func (ex *Executor) duplicateFromCheckpoint(job *store.InboxEntry, checkpoint store.Checkpoint) (*store.InboxEntry, error) {
-	var choice record.Cover
+	var choice record.DuplicateChoice
 	decodeErr := json.Unmarshal([]byte(checkpoint.Value), &choice)
 	namesDuplicate := decodeErr == nil && choice.Seq != 0
 	if !namesDuplicate {

@@ -110,7 +110,7 @@ func (ex *Executor) PerformStep(s *effects.Step, e *store.InboxEntry, isFirstEve
 	s.Repeat(nextTick)
 	ex.reportSkippedTicks(nextTick)
 	if record.IsHaltedBy(x, e) {
-		record.GoOn(x) // The event that halted the execution has now succeeded.
+		record.EndSuspension(x) // The event that halted the execution has now succeeded.
 	}
 	if x.Status.Finished() {
 		ex.recordFinishedJob(x, e)
@@ -164,7 +164,7 @@ func (ex *Executor) callHandler(h *Handler, s *effects.Step, e *store.InboxEntry
 		h.WritesWhileRunning.Store(true)
 	}
 	// A direct call was stopped because the handler needs its event to be stored, so later calls go through the inbox.
-	if call.LackedRow() {
+	if call.NeededStoredEvent() {
 		h.Direct.Store(false)
 	}
 	took := time.Since(call.Began)

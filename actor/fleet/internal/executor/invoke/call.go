@@ -32,14 +32,14 @@ type Call struct {
 	// Prefix is the prefix of the execution's tenant: see [record.PrefixOf].
 	Prefix string
 
-	task        *Task
-	cancel      context.CancelCauseFunc
-	observed    *process.Handling           // what the observer is told; nil without an observer
-	code        Code                        // the handler's attempt; the steps of a turn each have their own
-	isHung      atomic.Bool                 // the handler was still running well after its timeout
-	lackedRow   atomic.Bool                 // a direct call was stopped because it needs its event's row
-	checkpoints atomic.Pointer[Checkpoints] // nil until the handler uses a checkpoint
-	emitter     atomic.Pointer[emitter]     // nil until the handler writes to its stream
+	task              *Task
+	cancel            context.CancelCauseFunc
+	observed          *process.Handling           // what the observer is told; nil without an observer
+	code              Code                        // the handler's attempt; the steps of a turn each have their own
+	isHung            atomic.Bool                 // the handler was still running well after its timeout
+	neededStoredEvent atomic.Bool                 // a direct call was stopped because it needs its event's row
+	checkpoints       atomic.Pointer[Checkpoints] // nil until the handler uses a checkpoint
+	emitter           atomic.Pointer[emitter]     // nil until the handler writes to its stream
 
 	mu    sync.Mutex  // keeps ExpireAfter from restarting a timer that End has stopped
 	timer *time.Timer // calls expire at the timeout
@@ -116,13 +116,13 @@ func (c *Call) stopIfDirect() error {
 	if !c.task.isDirect() {
 		return nil
 	}
-	c.lackedRow.Store(true)
+	c.neededStoredEvent.Store(true)
 	c.task.Cancel()
 	return fault.ErrStopped
 }
 
-// LackedRow reports whether this is a direct call that was stopped because it needed its event to be stored.
-func (c *Call) LackedRow() bool { return c.lackedRow.Load() }
+// NeededStoredEvent reports whether this is a direct call that was stopped because it needed its event to be stored.
+func (c *Call) NeededStoredEvent() bool { return c.neededStoredEvent.Load() }
 
 // ExpireAfter makes the call time out after d from now. It does nothing if the call has already timed out or ended.
 func (c *Call) ExpireAfter(d time.Duration) {

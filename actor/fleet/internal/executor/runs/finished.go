@@ -98,10 +98,10 @@ func (ex *executor) replyWithOutcome(e *store.InboxEntry) error {
 	if _, isCalledByRun := record.CallingRunOf(&e.Event); isCalledByRun {
 		return nil
 	}
-	hasChanged := record.NoteTold(x, []store.Reply{reply})
+	hasChanged := record.RememberFailureReplies(x, []store.Reply{reply})
 	if !hasChanged {
 		return nil
 	}
-	record.KeepAsItIs(x)
+	record.PrepareUnrelatedCommit(x)
 	return ex.handlers.AddStep(s)
 }

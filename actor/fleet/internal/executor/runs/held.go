@@ -76,7 +76,7 @@ func holdBehindOthers(s *effects.Step, h runlog.Header, e *store.InboxEntry) {
 	x := s.Commit.Execution
 	s.Commit.Sends = append(s.Commit.Sends, record.Hold(*e, time.UnixMicro(h.HeldUntil)))
 	// The run has not moved, so its current position is recorded again for the new commit.
-	record.Stand(x, record.PositionIn(x))
+	record.SetPosition(x, record.PositionIn(x))
 }
 
 // A question that this program has not declared is delegated, so that a newer program can answer it. But the run's
@@ -132,6 +132,6 @@ func leaveToNewerCode(s *effects.Step, h runlog.Header, e *store.InboxEntry) err
 	h.HeldUntil = max(h.HeldUntil, until.UnixMicro())
 	invalidateCopyInMemory(&h)
 	// The run has not moved, so its current position is recorded again for the new commit.
-	record.Stand(x, record.PositionIn(x))
+	record.SetPosition(x, record.PositionIn(x))
 	return fault.Permanent(record.SetRunHeader(x, h))
 }

@@ -23,7 +23,7 @@ const nextRunDelay = time.Minute
 func (ex *executor) postponeForNextRun(e *store.InboxEntry) error {
 	s := ex.handlers.NewStep(e)
 	x := s.Commit.Execution
-	record.KeepAsItIs(x)
+	record.PrepareUnrelatedCommit(x)
 	record.MarkNextRunWaits(x)
 	s.Commit.Sends = append(s.Commit.Sends, record.PutOff(*e, time.Now().Add(nextRunDelay)))
 	return ex.handlers.AddStep(s)

@@ -30,7 +30,7 @@ func (ex *executor) omitEffects(refusal error) error {
 	invalidateCopyInMemory(&h)
 	s := effects.New(ex.ctx, ex.store.Sync(), x)
 	s.Check(record.SetRunHeader(x, h))
-	record.KeepAsItIs(x)
+	record.PrepareUnrelatedCommit(x)
 	// The same SQL may have put an earlier event into backoff, and that event would block the ends of children.
 	s.WakeAfterCancel(ex.omittable.eventSeq)
 	if s.Err != nil {

@@ -166,7 +166,7 @@ func (ex *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step)
 		holdBehindOthers(s, header, c.Event)
 		return nil
 	case record.IsHaltedBy(x, c.Event):
-		record.GoOn(x) // The event that had parked the run is tried again, which ends the suspension.
+		record.EndSuspension(x) // The event that had parked the run is tried again, which ends the suspension.
 	}
 	if cause == turn.Started {
 		if err := ex.recordStart(s, begun); err != nil {
@@ -274,7 +274,7 @@ func (ex *executor) prepareCleanup(s *effects.Step, h runlog.Header, request *st
 			return false, fault.Unreachable(err)
 		}
 	}
-	record.GoOn(x)
+	record.EndSuspension(x)
 	return true, nil
 }
 

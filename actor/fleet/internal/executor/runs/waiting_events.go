@@ -160,7 +160,7 @@ func (t *runTurn) Take(e turn.Event) {
 	c := &t.pending.Commit
 	c.Take(e.InboxEntry)
 	if record.IsCall(&e.Event) && e.Cause != turn.Asked {
-		t.executor.process.Answers.Store(true)
+		t.executor.process.MayHaveCallers.Store(true)
 		replies.Add(c, &e.Event, replies.CallHandled.To(&e.Event))
 	}
 }

@@ -107,8 +107,8 @@ func RequeuedChild(x *store.Execution) *store.Execution {
 	return next
 }
 
-// KeepAsItIs prepares an execution for a commit that is none of its business.
-func KeepAsItIs(x *store.Execution) {
+// PrepareUnrelatedCommit prepares an execution for a commit that is none of its business.
+func PrepareUnrelatedCommit(x *store.Execution) {
 	if !x.Status.Finished() {
 		KeepUnstarted(x)
 	}

@@ -178,7 +178,7 @@ func TakeCallers(x *store.Execution) Callers {
 const (
 	// UniqueKey is in the Meta of a job's start that others like it may stand for; for SQL.
 	UniqueKey = "quorate_unique"
-	// UniqueCheckpoint is the name of the checkpoint that such an event gets before its first attempt. Its value is a [Cover].
+	// UniqueCheckpoint is the name of the checkpoint that such an event gets before its first attempt. Its value is a [DuplicateChoice].
 	UniqueCheckpoint = OwnPrefix + "unique"
 )
 
@@ -197,8 +197,8 @@ func KeepSeq(e *store.InboxEntry) { _ = e.Event.Meta.Set(firstSeq, SeqOf(e)) }
 // SeqOf returns the number that an event got when it was first sent, by which a request to cancel covers it.
 func SeqOf(e *store.InboxEntry) int64 { return cmp.Or(get[int64](e.Event.Meta, firstSeq), e.Seq) }
 
-// Cover tells for which other event a unique job runs.
-type Cover struct {
+// DuplicateChoice tells for which other event a unique job runs.
+type DuplicateChoice struct {
 	// Seq is its number, or 0 if none waited when the job began.
 	Seq int64 `json:"stands_for_event,omitempty"`
 }

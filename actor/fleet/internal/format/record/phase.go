@@ -133,14 +133,14 @@ func IsHaltedBy(x *store.Execution, e *store.InboxEntry) bool {
 	return x.Status == store.StatusSuspended && facts.IsHalted(x.History) && get[string](x.History, HaltedByKey) == e.Event.ID
 }
 
-// GoOn ends a suspension or a halt, in a commit that handles an event.
-func GoOn(x *store.Execution) {
+// EndSuspension ends a suspension or a halt, in a commit that handles an event.
+func EndSuspension(x *store.Execution) {
 	x.Status, x.Error = store.StatusRunning, ""
 	x.History.Delete(HaltedByKey)
 	x.History.Delete(runParkedBy)
 }
 
-// Resume is GoOn for an operator, whose commit handles no event.
+// Resume is EndSuspension for an operator, whose commit handles no event.
 func Resume(x *store.Execution) {
 	if !facts.IsHalted(x.History) {
 		KeepUnstarted(x)
@@ -148,7 +148,7 @@ func Resume(x *store.Execution) {
 		MarkNoState(x)
 	}
 	if x.Status == store.StatusSuspended {
-		GoOn(x)
+		EndSuspension(x)
 	}
 }
 

@@ -77,8 +77,8 @@ func HeldUpAt(definition, step string) string {
 	return HeldUpIn(definition) + strconv.Quote(step) + ": "
 }
 
-// Stand notes the position for the next commit of a run.
-func Stand(x *store.Execution, p Position) {
+// SetPosition notes the position for the next commit of a run.
+func SetPosition(x *store.Execution, p Position) {
 	switch {
 	case x.Status == store.StatusFailed:
 		p = Position{Step: p.Step, State: StepFailed, Since: x.FinishedAt}

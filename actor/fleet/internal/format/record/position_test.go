@@ -17,7 +17,7 @@ func FuzzPosition(f *testing.F) {
 		record.PositionOf(&store.Summary{ActivePath: step, Error: reason, Status: store.StatusRunning}) // others write these too
 		x := record.New("trip", "t")
 		want := record.Position{Step: errortext.Storable(step, 100), State: record.StepRetrying, Since: time.Unix(1e9, 0).UTC(), Failed: 3, Left: 22, Error: "refused"}
-		record.Stand(x, record.Position{Step: step, State: want.State, Since: want.Since, Failed: 3, Left: 22, Error: "refused\n" + reason})
+		record.SetPosition(x, record.Position{Step: step, State: want.State, Since: want.Since, Failed: 3, Left: 22, Error: "refused\n" + reason})
 		for _, want := range []record.Position{want, {}} { // after its commit, and after one that has not noted it
 			if x.Version++; record.PositionIn(x) != want {
 				t.Errorf("%q is %+v, want %+v", x.ActivePath, record.PositionIn(x), want)

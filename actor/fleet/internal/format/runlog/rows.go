@@ -20,7 +20,7 @@ func Write(s *store.Store, c *store.Commit, h Header, changed []*Entry, needs *s
 	if len(changed) > 0 && changed[0].Kind == Input { // only a new journal can have another version
 		record.SetRunVersion(c.Execution, h.Version)
 	}
-	record.Stand(c.Execution, h.Position)
+	record.SetPosition(c.Execution, h.Position)
 	if slices.ContainsFunc(changed, needsVersion6) {
 		record.RunFormat.Set(c.Execution, 6)
 	}

@@ -18,7 +18,7 @@ func TestDecideCancel(t *testing.T) {
 		rules *Rules
 		facts Cancellation
 		want  CancelDecision
-		lack  Lack
+		lack  MissingFact
 	}{
 		{"a running execution needs no search for a creator", plain, Cancellation{}, "", LacksParent},
 		{"a running execution", plain, Cancellation{Parent: orphan}, CancelExecution, Decided},
@@ -71,7 +71,7 @@ func TestAfterCleanup(t *testing.T) {
 		rules *Rules
 		facts Cancellation
 		want  CancelEnding
-		lack  Lack
+		lack  MissingFact
 	}{
 		{"it has ended", plain, Cancellation{Execution: ended}, CancelEnding{}, Decided},
 		{"it has ended, and may have callers", plain, Cancellation{Execution: ended, MayHaveCallers: true}, CancelEnding{Wake: true}, Decided},

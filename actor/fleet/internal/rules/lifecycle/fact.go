@@ -18,29 +18,29 @@ func Known[T any](value T) Fact[T] { return Fact[T]{Value: value, IsKnown: true}
 // Found is the result of a search of the inbox: the event, or nil if there is none.
 type Found = Fact[*store.InboxEntry]
 
-// Lack names the fact without which a rule cannot decide. The caller reads that fact and asks again. Each
+// MissingFact names the fact without which a rule cannot decide. The caller reads that fact and asks again. Each
 // constant has the name of the fact's field.
-type Lack string
+type MissingFact string
 
 // Decided tells that the rule lacks nothing, so that its decision counts.
-const Decided Lack = ""
+const Decided MissingFact = ""
 
 // The facts that rules may lack.
 const (
-	LacksCall          Lack = "Call"
-	LacksCovered       Lack = "Covered"
-	LacksCreator       Lack = "Creator"
-	LacksFailedJob     Lack = "FailedJob"
-	LacksNextRun       Lack = "NextRun"
-	LacksOtherStart    Lack = "OtherStart"
-	LacksPage          Lack = "Page"
-	LacksParent        Lack = "Parent"
-	LacksParkedCreator Lack = "ParkedCreator"
-	LacksSends         Lack = "Sends"
-	LacksStart         Lack = "Start"
+	LacksCall          MissingFact = "Call"
+	LacksCovered       MissingFact = "Covered"
+	LacksCreator       MissingFact = "Creator"
+	LacksFailedJob     MissingFact = "FailedJob"
+	LacksNextRun       MissingFact = "NextRun"
+	LacksOtherStart    MissingFact = "OtherStart"
+	LacksPage          MissingFact = "Page"
+	LacksParent        MissingFact = "Parent"
+	LacksParkedCreator MissingFact = "ParkedCreator"
+	LacksSends         MissingFact = "Sends"
+	LacksStart         MissingFact = "Start"
 )
 
 // Unexpected returns the error for a caller that cannot read the fact, which is a fault of the program.
-func (l Lack) Unexpected() error {
+func (l MissingFact) Unexpected() error {
 	return fmt.Errorf("a rule lacks the fact %s, which nothing reads", string(l))
 }

@@ -99,7 +99,7 @@ type Leftover struct {
 // IsObsolete reports whether the event belongs to a run that is over, so that it is dropped instead of replayed. A replay
 // takes a timer's name, so that the timer would begin the next run. And it gives a request to cancel a higher number, so
 // that the request would end that run.
-func IsObsolete(l *Leftover) (bool, Lack) {
+func IsObsolete(l *Leftover) (bool, MissingFact) {
 	x, e := l.Stored, l.Event
 	isStored := x.Version > 0
 	if isStored && (x.DefinitionID != e.DefinitionID || !record.IsReusable(x)) {
@@ -118,7 +118,7 @@ func IsObsolete(l *Leftover) (bool, Lack) {
 }
 
 // CancelsNothing reports whether a parked request to cancel covers no event that waits for the next run.
-func CancelsNothing(l *Leftover) (bool, Lack) {
+func CancelsNothing(l *Leftover) (bool, MissingFact) {
 	switch {
 	case l.Event.Seq <= record.WithdrawnUpTo.Of(l.Stored):
 		return true, Decided
@@ -168,7 +168,7 @@ const (
 )
 
 // DecideAction returns what an operator's action applies to.
-func DecideAction(in Input, t *Target) (ActionDecision, Lack) {
+func DecideAction(in Input, t *Target) (ActionDecision, MissingFact) {
 	ifNextRunWaits := ChangeNextRun
 	switch t.Verdict(in) {
 	case Restart, Hurry:
@@ -197,7 +197,7 @@ func TerminationWithdraws(x *store.Execution) bool {
 }
 
 // IsOver reports whether an execution has finished, and no event waits that begins its next run.
-func IsOver(t *Target) (bool, Lack) {
+func IsOver(t *Target) (bool, MissingFact) {
 	x := t.Stored
 	// Before its first step, only its definition tells whether the id may be reused.
 	mayLackMark := record.WithdrawnUpTo.In(x) && (t.Rules == nil || t.Rules.Reuse)

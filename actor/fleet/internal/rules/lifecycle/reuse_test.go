@@ -78,7 +78,7 @@ func TestIsObsolete(t *testing.T) {
 		name  string
 		facts Leftover
 		want  bool
-		lack  Lack
+		lack  MissingFact
 	}{
 		{"a timer of a run that is over", Leftover{Event: timer, Stored: over}, true, Decided},
 		{"of one that was deleted", Leftover{Event: timer, Stored: unstored()}, true, Decided},
@@ -118,7 +118,7 @@ func TestDecideActionAndIsOver(t *testing.T) {
 		in     Input
 		target Target
 		want   ActionDecision
-		lack   Lack
+		lack   MissingFact
 	}{
 		{"a running execution", Terminate, Target{Stored: stored(), Rules: reused}, ChangeStored, Decided},
 		{"a finished one", Terminate, Target{Stored: stored(done), Rules: plain}, ChangeNothing, Decided},
@@ -141,7 +141,7 @@ func TestDecideActionAndIsOver(t *testing.T) {
 		name   string
 		target Target
 		want   bool
-		lack   Lack
+		lack   MissingFact
 	}{
 		{"a running execution", Target{Stored: stored()}, false, Decided},
 		{"a finished one", Target{Stored: stored(done)}, true, Decided},

@@ -19,7 +19,7 @@ func IsStartFor(request, e *store.InboxEntry) bool {
 }
 
 // cancelWaitingChild decides about a request to cancel a child while its id is another's.
-func (r *Rules) cancelWaitingChild(c *Cancellation) (CancelDecision, Lack) {
+func (r *Rules) cancelWaitingChild(c *Cancellation) (CancelDecision, MissingFact) {
 	// Before the first step the id may yet fall free. Otherwise the start is going to be declined anyway.
 	mayGetTheID := r.Reuse || c.First
 	switch start := c.Start.Value; {
@@ -34,7 +34,7 @@ func (r *Rules) cancelWaitingChild(c *Cancellation) (CancelDecision, Lack) {
 }
 
 // cancelChildJob decides about a parent's request to cancel the job that has the id now.
-func cancelChildJob(c *Cancellation) (CancelDecision, Lack) {
+func cancelChildJob(c *Cancellation) (CancelDecision, MissingFact) {
 	switch start := c.Start.Value; {
 	case !c.Start.IsKnown:
 		return "", LacksStart

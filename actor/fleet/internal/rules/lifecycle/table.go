@@ -12,8 +12,8 @@
 //   - unbegun.go: strays, parked events, and executions that have not begun
 //
 // A rule may depend on what else waits in the inbox, which takes a search. Most events need none, so the caller does not
-// read ahead. It passes what it has, and the rule returns either a decision or the [Lack] of one [Fact]. The caller then
-// reads that fact and asks again.
+// read ahead. It passes what it has, and the rule returns either a decision or a [MissingFact]. The caller then reads
+// that [Fact] and asks again.
 package lifecycle
 
 import (

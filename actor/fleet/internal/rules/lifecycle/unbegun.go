@@ -26,7 +26,7 @@ const (
 )
 
 // DecideStray returns what becomes of an event whose execution has finished or is not there.
-func (r *Rules) DecideStray(s *StrayEvent) (StrayDecision, Lack) {
+func (r *Rules) DecideStray(s *StrayEvent) (StrayDecision, MissingFact) {
 	mayYetBegin := !s.Execution.Status.Finished() || r.Reuse
 	switch {
 	case r.ParkStrays:
@@ -114,7 +114,7 @@ const (
 )
 
 // DecidePlaceholder clears a placeholder away once it is resumed, and no event is left that could start it.
-func (r *Rules) DecidePlaceholder(p *Placeholder) (PlaceholderDecision, Lack) {
+func (r *Rules) DecidePlaceholder(p *Placeholder) (PlaceholderDecision, MissingFact) {
 	x := p.Execution
 	// An event that does not start a placeholder changes nothing but its status, so its note is still there.
 	isPlaceholder := p.Stored.Version > 0 && !record.HasStarted(p.Stored) && record.IsPlaceholder(x)

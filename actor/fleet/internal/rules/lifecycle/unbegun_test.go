@@ -16,7 +16,7 @@ func TestDecideStray(t *testing.T) {
 		rules *Rules
 		facts StrayEvent
 		want  StrayDecision
-		lack  Lack
+		lack  MissingFact
 	}{
 		{"with WithStraysParked", parking, StrayEvent{Execution: unstored()}, ParkStray, Decided},
 		{"after the end", plain, StrayEvent{Execution: stored(done)}, DropStray, Decided},
@@ -80,7 +80,7 @@ func TestDecidePlaceholder(t *testing.T) {
 		name  string
 		facts Placeholder
 		want  PlaceholderDecision
-		lack  Lack
+		lack  MissingFact
 	}{
 		{"a running execution", Placeholder{Stored: stored()}, KeepExecution, Decided},
 		{"one that is not stored", Placeholder{Stored: unstored()}, KeepExecution, Decided},

@@ -65,7 +65,7 @@ type MergeDecision struct {
 }
 
 // DecideMerge returns for which sends a unique job stands.
-func DecideMerge(m *Merge) (MergeDecision, Lack) {
+func DecideMerge(m *Merge) (MergeDecision, MissingFact) {
 	if !isUntried(m.Job) {
 		return MergeDecision{}, Decided
 	}

@@ -31,7 +31,7 @@ func TestDecideMerge(t *testing.T) {
 		name   string
 		job    store.InboxEntry
 		facts  Merge
-		lack   Lack
+		lack   MissingFact
 		yields bool
 		seqs   []int64 // of the last duplicate, and then of the others
 	}{

@@ -34,7 +34,7 @@ type WithdrawalDecision struct {
 }
 
 // DecideWithdrawal returns what a withdrawal does.
-func (r *Rules) DecideWithdrawal(w *Withdrawal) (WithdrawalDecision, Lack) {
+func (r *Rules) DecideWithdrawal(w *Withdrawal) (WithdrawalDecision, MissingFact) {
 	x := w.Execution
 	isOurs := x.DefinitionID == r.Name
 	isOpenRun := r.Workflow && isOurs && record.IsRun(x) && !x.Status.Finished()
@@ -59,7 +59,7 @@ func (r *Rules) DecideWithdrawal(w *Withdrawal) (WithdrawalDecision, Lack) {
 
 // withdrawStart cancels a run that exists only for the call that is withdrawn. Any other run goes on, and the caller
 // waits for its end.
-func withdrawStart(w *Withdrawal) (WithdrawalDecision, Lack) {
+func withdrawStart(w *Withdrawal) (WithdrawalDecision, MissingFact) {
 	x := w.Execution
 	h, _, _ := runlog.HeaderOf(x)
 	// A repeated withdrawal must not count as an operator's second request to cancel.

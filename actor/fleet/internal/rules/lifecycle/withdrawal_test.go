@@ -33,7 +33,7 @@ func TestDecideWithdrawal(t *testing.T) {
 		rules *Rules
 		facts Withdrawal
 		want  WithdrawalDecision
-		lack  Lack
+		lack  MissingFact
 	}{
 		{"a handler's call", plain, Withdrawal{Execution: stored()}, WithdrawalDecision{}, LacksCall},
 		{"that waits", plain, Withdrawal{Execution: stored(), Call: waits}, WithdrawalDecision{DropCall: true}, Decided},

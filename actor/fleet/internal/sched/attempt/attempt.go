@@ -71,7 +71,7 @@ type Executor interface {
 	// Commit stores the results of the handled events, and removes those events from the inbox. If Submit has sent the
 	// commit, Commit only waits for it. It returns the names of the timers that the commit stopped, and the ids of the
 	// events that it sent.
-	Commit() (stopped, set []string, err error)
+	Commit() (stoppedTimers, sentEventIDs []string, err error)
 	// IsStateCurrent reports whether the state on which a handler failed is still the stored state.
 	IsStateCurrent() (bool, error)
 	// Classify determines what an error of Load, Handle or Commit means for the event e.

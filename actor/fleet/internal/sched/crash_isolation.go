@@ -45,8 +45,8 @@ type isolation struct {
 
 // crashScore returns the crash score of the first event, or 0 if there is none.
 func (m *mailbox) crashScore() uint8 {
-	if head := m.events.Head(); head != nil {
-		return head.Value.crashScore
+	if firstEvent := m.events.Head(); firstEvent != nil {
+		return firstEvent.Value.crashScore
 	}
 	return 0
 }

@@ -177,7 +177,7 @@ func (c *Core) dropGuest(d *definition, id string) {
 		return
 	}
 	if m := d.guests.mailboxes[id]; m != nil && m.task == nil {
-		c.swapHeadWithNext(m)
+		c.passGateTurnToNext(m)
 		c.dropMailbox(m)
 	}
 }

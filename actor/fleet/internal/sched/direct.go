@@ -73,10 +73,10 @@ func (c *Core) StartDirect(call *DirectCall) bool {
 // isQuiet reports whether m has no events, or only delayed events that are not due yet.
 func (m *mailbox) isQuiet(now time.Time) bool {
 	m.events.Advance(now)
-	head := m.events.Head()
-	if head == nil {
+	firstEvent := m.events.Head()
+	if firstEvent == nil {
 		return true
 	}
-	isForLater := head.Class == inboxrow.Delayed && !head.Due(now)
+	isForLater := firstEvent.Class == inboxrow.Delayed && !firstEvent.Due(now)
 	return isForLater && len(m.events.Plain()) == 0
 }

@@ -46,15 +46,15 @@ type housekeepingState struct {
 	bytes   int  // the sum of Task.housekeepingWeight
 }
 
-// qualifiesForHousekeeping reports whether head, the first event of m, should be tried in a housekeeping task. It is
+// qualifiesForHousekeeping reports whether the firstEvent of m should be tried in a housekeeping task. It is
 // not tried again once such a task has found that it needs a worker.
-func (m *mailbox) qualifiesForHousekeeping(head *item) bool {
-	onlyEndsWork := isWakeOrCancel(head.Class) || m.ending == Ended
-	if !onlyEndsWork || m.hold.isFor(NeedsWorker, head.Seq) {
+func (m *mailbox) qualifiesForHousekeeping(firstEvent *item) bool {
+	onlyEndsWork := isWakeOrCancel(firstEvent.Class) || m.ending == Ended
+	if !onlyEndsWork || m.hold.isFor(NeedsWorker, firstEvent.Seq) {
 		return false
 	}
 	// An event with a crash score is left to an ordinary task, which records its start.
-	if head.Value.crashScore > 0 {
+	if firstEvent.Value.crashScore > 0 {
 		return false
 	}
 	// A housekeeping task gains nothing for a publisher, which does not wait for the process's workers.
@@ -68,11 +68,11 @@ func (c *Core) wouldWait(m *mailbox) bool {
 
 // headLacksPermit reports whether the first event of m needs a permit from a pool that has none free.
 func (c *Core) headLacksPermit(m *mailbox) bool {
-	head := m.events.Head()
-	if head == nil || head.Value.needs == nil {
+	firstEvent := m.events.Head()
+	if firstEvent == nil || firstEvent.Value.needs == nil {
 		return false
 	}
-	for _, key := range head.Value.needs.Keys {
+	for _, key := range firstEvent.Value.needs.Keys {
 		if p := c.pools[key]; p != nil && p.free(c.now) == 0 {
 			return true
 		}

@@ -35,14 +35,14 @@ type priorityLookup struct {
 	readAt time.Time
 }
 
-// planPriorityLookup plans a lookup if m is a run that waits in a queue, and its first event, head, does not show the
-// run's priority. head may be nil if m is in no queue.
-func (c *Core) planPriorityLookup(m *mailbox, head *item) {
+// planPriorityLookup plans a lookup if m is a run that waits in a queue, and its firstEvent does not show the
+// run's priority. firstEvent may be nil if m is in no queue.
+func (c *Core) planPriorityLookup(m *mailbox, firstEvent *item) {
 	isWaitingRun := m.slot.def.Workflow && m.isInQueue()
 	if !isWaitingRun {
 		return
 	}
-	if head.Value.definesPriority || m.runPriority.isRequested {
+	if firstEvent.Value.definesPriority || m.runPriority.isRequested {
 		return
 	}
 	m.runPriority.isRequested = true

@@ -16,19 +16,19 @@ type queuePosition struct {
 	seq   int64 // the first event's sequence number, which breaks ties
 }
 
-// updatePosition sets the position of m from its first event, head, which may be nil. A mailbox that is already in a
+// updatePosition sets the position of m from its firstEvent which may be nil. A mailbox that is already in a
 // queue keeps its position.
-func (c *Core) updatePosition(m *mailbox, head *item) {
+func (c *Core) updatePosition(m *mailbox, firstEvent *item) {
 	if m.isInQueue() {
 		return
 	}
-	hasDueEvent := head != nil && head.Due(c.now)
+	hasDueEvent := firstEvent != nil && firstEvent.Due(c.now)
 	if !hasDueEvent {
 		return
 	}
-	since := min(waitingSince(head), c.now.UnixMicro()) // The sender's clock may be ahead.
+	since := min(waitingSince(firstEvent), c.now.UnixMicro()) // The sender's clock may be ahead.
 	// The position never moves to an earlier time, so an execution that has just had a turn stays behind the others.
-	m.position = queuePosition{since: max(m.position.since, since), seq: head.Seq}
+	m.position = queuePosition{since: max(m.position.since, since), seq: firstEvent.Seq}
 }
 
 // isInQueue reports whether m waits in a queue for a worker, a permit or an isolated run.
@@ -38,7 +38,7 @@ func (m *mailbox) isInQueue() bool { return m.state >= queuedAtGate && m.state <
 // The event's backoff then determines a new position.
 func (c *Core) leaveQueueIfRetried(m *mailbox) {
 	if m.isInQueue() && m.events.Head().NotBefore > m.position.since {
-		c.swapHeadWithNext(m)
+		c.passGateTurnToNext(m)
 		c.setState(m, unscheduled)
 	}
 }
@@ -134,16 +134,16 @@ func (c *Core) sortGate(g *gate) {
 	}
 	isNextOlder := g.queue.first.position.compare(g.head.position) < 0
 	if isNextOlder {
-		c.swapHeadWithNext(g.head)
+		c.passGateTurnToNext(g.head)
 	}
 }
 
-// swapHeadWithNext makes the next mailbox at m's gate the head, and puts m into the gate's queue. The new head takes
+// passGateTurnToNext makes the next mailbox at m's gate the head, and puts m into the gate's queue. The new head takes
 // over m's state and its place in its list. Callers use this before they take m away, so that the gate does not lose
 // its turn for a worker or a permit.
 //
 // It does nothing if m is not a head, if no mailbox is behind it, or if the two are not interchangeable.
-func (c *Core) swapHeadWithNext(m *mailbox) {
+func (c *Core) passGateTurnToNext(m *mailbox) {
 	g := m.gate
 	if !m.isHeadOfGate() || g.queue.len == 0 {
 		return

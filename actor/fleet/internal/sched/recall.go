@@ -21,7 +21,7 @@ func (c *Core) recallIfNeeded(m *mailbox, e *store.InboxEntry) {
 	if !c.shouldRecall(m, e) {
 		return
 	}
-	c.swapHeadWithNext(m)
+	c.passGateTurnToNext(m)
 	const maxEvents = 1
 	t := c.newTask(m, maxEvents)
 	// newTask includes only due events, and this event may still be in backoff.
@@ -42,14 +42,14 @@ func (c *Core) shouldRecall(m *mailbox, e *store.InboxEntry) bool {
 	if !ownsSlot || isMailboxBusy {
 		return false
 	}
-	head := m.events.Head()
-	if head == nil || head.Seq != e.Seq {
+	firstEvent := m.events.Head()
+	if firstEvent == nil || firstEvent.Seq != e.Seq {
 		return false
 	}
-	wasTried := head.Class == inboxrow.Started && !e.RetryAt.IsZero()
+	wasTried := firstEvent.Class == inboxrow.Started && !e.RetryAt.IsZero()
 	awaitsRetry := wasTried && !c.hasStarted(e)
-	canRunHere := m.slot.def.HasHandler(e.Event.Kind) && m.hold.reason != Delegated
+	canRunHere := m.slot.def.HasHandler(e.Event.Kind) && m.hold.reason != AwaitsOtherProgram
 	// Each failure changes NotBefore, so an equal value shows that the offer is still untried and must stay open.
-	isOfferedSinceFailure := head.NotBefore == m.offeredNotBefore
+	isOfferedSinceFailure := firstEvent.NotBefore == m.offeredNotBefore
 	return awaitsRetry && canRunHere && !isOfferedSinceFailure
 }

@@ -283,9 +283,9 @@ func (c *Core) updateElsewhereHold(m *mailbox, e *store.InboxEntry) {
 		if !hasStarted {
 			m.hold = hold{}
 		}
-	case reason == Delegated: // The event keeps waiting for a program that can handle it.
+	case reason == AwaitsOtherProgram: // The event keeps waiting for a program that can handle it.
 	case hasStarted && c.usesSharedQueue(m.slot.def):
-		c.swapHeadWithNext(m)
+		c.passGateTurnToNext(m)
 		m.setHold(c.now, RunningElsewhere, e.Seq)
 	}
 }
@@ -313,7 +313,7 @@ func (c *Core) finishOfferPoll() {
 		isWaiting := !isDropped(m) && m.task == nil
 		wasListed := m.listedByRead >= listing
 		if isWaiting && !wasListed {
-			c.swapHeadWithNext(m)
+			c.passGateTurnToNext(m)
 			c.dropMailbox(m)
 		}
 		return isDropped(m)

@@ -66,12 +66,12 @@ func (d *definition) dependsOnDueTime(e *store.InboxEntry) bool {
 // events which depend on it may be offered. Processes of release 0.5 cannot see it.
 func (c *Core) AllowTimerOffers(definition string) { c.definitions[definition].offersTimers = true }
 
-// mayBeOffered reports whether head, the first event of the waiting mailbox m, can run in another process and is not
+// mayBeOffered reports whether the firstEvent of the waiting mailbox m can run in another process and is not
 // delegated yet.
-func (m *mailbox) mayBeOffered(head *item) bool {
-	info := &head.Value
-	reason := m.holdReasonFor(head.Seq)
-	isHeld := reason == Suspended || reason == Delegated
+func (m *mailbox) mayBeOffered(firstEvent *item) bool {
+	info := &firstEvent.Value
+	reason := m.holdReasonFor(firstEvent.Seq)
+	isHeld := reason == Suspended || reason == AwaitsOtherProgram
 	wouldLoseDueTime := info.dependsOnDueTime && !m.slot.def.offersTimers
 	mustStay := info.staysWithOwner || wouldLoseDueTime
 	mayHaveCrashed := info.crashScore > 0
@@ -141,17 +141,17 @@ func (c *Core) offerCandidates(d *definition, queue iter.Seq[*mailbox]) (front [
 		if seen > maxFrontSearch || onOffer == c.offersPerQueue(d) {
 			return front, true
 		}
-		head := m.events.Head()
+		firstEvent := m.events.Head()
 		// Other processes cannot see that an execution has just had a turn. They would let its next event overtake
 		// their own waiting events, so it is not offered while a guest is ahead of it.
-		seemsOlder := m.position.since-waitingSince(head) > maxAgeError.Microseconds()
+		seemsOlder := m.position.since-waitingSince(firstEvent) > maxAgeError.Microseconds()
 		wouldOvertake := seemsOlder && isBehindGuest
 		switch {
 		case m.slot.isGuest:
 			isBehindGuest = true
-		case head.Value.isOpenOffer():
+		case firstEvent.Value.isOpenOffer():
 			onOffer++
-		case m.mayBeOffered(head) && !wouldOvertake:
+		case m.mayBeOffered(firstEvent) && !wouldOvertake:
 			front = append(front, m)
 			onOffer++
 		}

@@ -159,8 +159,8 @@ func (d *definition) pruneOffers() {
 		if m.state == housekeeping { // The offer may still be being written.
 			return false
 		}
-		head := m.events.Head()
-		isOnOffer := head != nil && head.Value.isOpenOffer()
+		firstEvent := m.events.Head()
+		isOnOffer := firstEvent != nil && firstEvent.Value.isOpenOffer()
 		isWaitingToStart := m.task == nil && m.state != blocked
 		return !isOnOffer || !isWaitingToStart
 	})
@@ -171,10 +171,10 @@ func (c *Core) startOfferTasks(d *definition, chosen []*mailbox) {
 	for _, m := range chosen {
 		// A timer may have fallen due and become the first event, so the checks are repeated.
 		m.events.Advance(c.now)
-		if head := m.events.Head(); !head.Due(c.now) || !m.mayBeOffered(head) {
+		if firstEvent := m.events.Head(); !firstEvent.Due(c.now) || !m.mayBeOffered(firstEvent) {
 			continue
 		}
-		c.swapHeadWithNext(m)
+		c.passGateTurnToNext(m)
 		const maxEvents = 1
 		t := c.newTask(m, maxEvents)
 		t.Offer = true

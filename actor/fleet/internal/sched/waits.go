@@ -48,20 +48,20 @@ func (c *Core) waitsOf(d *definition, ownedSlots []*Slot) (w record.Waits) {
 // addWait adds the wait of m's first event to w, under the cause of that wait. If the first event is being handled, the
 // wait of the event behind it counts instead. Events that are not due and suspended executions are left out.
 func (c *Core) addWait(w *record.Waits, m *mailbox) {
-	head := m.events.Head()
-	if head == nil || !head.Due(c.now) {
+	firstEvent := m.events.Head()
+	if firstEvent == nil || !firstEvent.Due(c.now) {
 		return
 	}
 	heldFor := NoHold
 	if m.state == blocked {
-		heldFor = m.holdReasonFor(head.Seq)
+		heldFor = m.holdReasonFor(firstEvent.Seq)
 	}
 	if heldFor == Suspended {
 		return
 	}
-	since := time.UnixMicro(waitingSince(head))
+	since := time.UnixMicro(waitingSince(firstEvent))
 	waited := c.now.Sub(since)
-	runsElsewhere := head.Value.runsElsewhere || heldFor == RunningElsewhere || heldFor == Locked
+	runsElsewhere := firstEvent.Value.runsElsewhere || heldFor == RunningElsewhere || heldFor == Locked
 	switch {
 	case m.state == stuck:
 		w.ForWorker = max(w.ForWorker, waited)
@@ -102,12 +102,12 @@ func (m *mailbox) isAtLimit() bool {
 // secondDueEvent returns the event behind the first if it is due, or nil.
 func (m *mailbox) secondDueEvent(now time.Time) *item {
 	m.events.unpack(2) // The loop needs the first two events, which may be packed to save memory.
-	head := m.events.Head()
+	firstEvent := m.events.Head()
 	for it := range m.events.All {
 		if !it.Due(now) {
 			break
 		}
-		if it != head {
+		if it != firstEvent {
 			return it
 		}
 	}

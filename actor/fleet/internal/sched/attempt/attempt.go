@@ -307,7 +307,7 @@ func (a *Attempt) loadState() bool {
 		a.holdAfterRequestError(err)
 		return false
 	case a.declines(first):
-		a.result.Hold = sched.Delegated
+		a.result.Hold = sched.AwaitsOtherProgram
 		a.result.Sharing = sched.Shared
 		a.reportChanged(first)
 		return false

@@ -228,7 +228,7 @@ func (a *Attempt) storeFailure(e *store.InboxEntry, f Failure) {
 	// The event counts as delegated even if the write fails, because only the response may have been lost.
 	if f.Kind == Unhandled {
 		a.result.Sharing = sched.Shared
-		a.result.Hold = sched.Delegated
+		a.result.Hold = sched.AwaitsOtherProgram
 	}
 	// This write replaces any marks in the row, so clearMarks must not write the row again.
 	a.markedRows = slices.DeleteFunc(a.markedRows, func(row *store.InboxEntry) bool { return row.Seq == e.Seq })

@@ -42,7 +42,7 @@ var faults = []fault{
 	{"a rate is not shared", "sched/permit/rate.go", "first := max(l.Next, ", "first := max(0, "},
 	{"owners keep the front of their queues", "sched/shared_queue_offers.go", "c.startOfferTasks(d, chosen)", "chosen = nil"},
 	{"the line is not sorted", "sched/queue_order.go", "l.firstUnsorted = m\n", "_ = m\n"},
-	{"a gate keeps its head whatever comes", "sched/queue_order.go", "c.swapHeadWithNext(g.head)", "_ = g"},
+	{"a gate keeps its head whatever comes", "sched/queue_order.go", "c.passGateTurnToNext(g.head)", "_ = g"},
 	{"a claim takes no lock", "sched/attempt/attempt.go", "a.lockAndReload(a.Task.Events)", "a.loadEventsAndState(a.Task.Events)"},
 	{"nobody tries an offer again whose thief has died", "sched/mailbox.go", "{5 * time.Second, 5 * time.Second, 5 * time.Second}", "{time.Hour, time.Hour, time.Hour}"},
 	{"a job passes a backlog without the earlier ones of its id", "sched/feed/express.go", "append(seqs, startsOfExecution...)", "append(seqs, x.rows[i].Seq)"},

@@ -2,7 +2,7 @@
 //
 //	go run ./examples/rqlite URL
 //
-// docs/rqlite.md shows this program. "make cluster" starts a cluster, and prints its URL.
+// "make cluster" starts a cluster, and prints its URL.
 package main
 
 import (

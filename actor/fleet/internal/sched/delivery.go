@@ -197,13 +197,9 @@ func (c *Core) addEvent(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Cl
 	info.readAhead = e.At.After(c.now)
 	m.recordEventSize(feed.SizeOf(e))
 
-	// An event that was sent for later may be removed when its execution is cancelled, and a kept copy would then seem
-	// to create a new execution. An event that was tried may have been discarded by an operator. Both are read again.
-	sentForLater := !isTimerRow(e) && info.readAhead
-	tried := row.Class == inboxrow.Started || row.Class == inboxrow.Urgent
-	mustReadAgain := stale || sentForLater || tried || feed.IsDataOmitted(e)
+	isCopyReliable := !stale && !mustReadAgain(e, row.Class, info.readAhead)
 	hasMemory := c.eventBytes < c.cfg.Bytes
-	if !mustReadAgain && hasMemory {
+	if isCopyReliable && hasMemory {
 		info.entry = e
 	}
 
@@ -217,6 +213,17 @@ func (c *Core) addEvent(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Cl
 	addedBytes := m.events.Add(it)
 	c.countEventBytes(m, addedBytes)
 	return row.Class
+}
+
+// mustReadAgain reports whether a task must read the row e from the inbox again, even if the copy is current now.
+// isReadAhead is true if the event is not due yet.
+func mustReadAgain(e *store.InboxEntry, class inboxrow.Class, isReadAhead bool) bool {
+	// An event that was sent for later may be removed when its execution is cancelled. A kept copy would then seem to
+	// create a new execution.
+	isSentForLater := !isTimerRow(e) && isReadAhead
+	// An operator may discard an event that was tried.
+	wasTried := class == inboxrow.Started || class == inboxrow.Urgent
+	return isSentForLater || wasTried || feed.IsDataOmitted(e)
 }
 
 // recordEventSize updates m.largestEvent for an event that is about to be added.

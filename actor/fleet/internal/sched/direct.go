@@ -47,7 +47,11 @@ func (c *Core) StartDirect(call *DirectCall) bool {
 	}
 	m := s.mailboxes[e.ExecutionID]
 	canUseCache := m != nil && m.hasCachedState() && !m.needsLock
-	if !canUseCache || !m.isQuiet(c.now) {
+	if !canUseCache {
+		return false
+	}
+	m.events.Advance(c.now) // Delayed events that have fallen due take their places in the order.
+	if !m.hasOnlyFutureEvents(c.now) {
 		return false
 	}
 	if !c.hasWorker(d) || !c.hasRoomToCommit(d) {
@@ -62,17 +66,15 @@ func (c *Core) StartDirect(call *DirectCall) bool {
 		Definition: d.Name, Execution: m.id, Slot: s, mailbox: m,
 		Class: inboxrow.Plain, Cache: m.cache, Direct: call,
 	}
-	t.right = underSlotLease
+	t.takeInitialRight()
 	t.directDeadline = c.now.Add(directCallTimeout)
-	s.leasedTasks++
 	d.tasksStarted++
 	c.launch(t, preparing)
 	return true
 }
 
-// isQuiet reports whether m has no events, or only delayed events that are not due yet.
-func (m *mailbox) isQuiet(now time.Time) bool {
-	m.events.Advance(now)
+// hasOnlyFutureEvents reports whether m has no events, or only delayed events that are not due yet.
+func (m *mailbox) hasOnlyFutureEvents(now time.Time) bool {
 	firstEvent := m.events.Head()
 	if firstEvent == nil {
 		return true

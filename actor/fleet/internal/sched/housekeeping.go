@@ -63,11 +63,11 @@ func (m *mailbox) qualifiesForHousekeeping(firstEvent *item) bool {
 
 // wouldWait reports whether the first event of m would have to wait for a worker or a permit in order to run code.
 func (c *Core) wouldWait(m *mailbox) bool {
-	return c.headLacksPermit(m) || !c.hasWorker(m.slot.def)
+	return c.firstEventLacksPermit(m) || !c.hasWorker(m.slot.def)
 }
 
-// headLacksPermit reports whether the first event of m needs a permit from a pool that has none free.
-func (c *Core) headLacksPermit(m *mailbox) bool {
+// firstEventLacksPermit reports whether the first event of m needs a permit from a pool that has none free.
+func (c *Core) firstEventLacksPermit(m *mailbox) bool {
 	firstEvent := m.events.Head()
 	if firstEvent == nil || firstEvent.Value.needs == nil {
 		return false

@@ -50,26 +50,27 @@ func (c *Core) planPriorityLookup(m *mailbox, firstEvent *item) {
 	c.priorityLookups.waiting = append(c.priorityLookups.waiting, lookup)
 }
 
-// readPriorities starts a read if the oldest lookup is due and no read is in flight. Later lookups join that read. If
-// the oldest lookup is not due yet, it returns when it will be, and otherwise zero.
-func (c *Core) readPriorities() (next time.Time) {
+// startDuePriorityRead emits ReadPriorities if the oldest planned lookup is due and no read is in flight. Later lookups
+// join that read even if they are not due, up to maxPriorityLookups in all. If the read only has to wait for the oldest
+// lookup to fall due, the result is that time. Otherwise it is zero.
+func (c *Core) startDuePriorityRead() (nextDueAt time.Time) {
 	lookups := &c.priorityLookups
 	if isReadInFlight := len(lookups.reading) > 0; isReadInFlight {
 		return time.Time{}
 	}
 	var ids []string
 	for len(lookups.waiting) > 0 && len(ids) < maxPriorityLookups {
-		first := lookups.waiting[0]
+		oldest := lookups.waiting[0]
 		joinsRead := len(ids) > 0
 		switch {
 		// The mailbox has stopped waiting, so its lookup is dropped. A new one is planned if it has to wait again.
-		case !first.isInQueue():
-			first.runPriority.isRequested = false
-		case !joinsRead && first.readAt.After(c.now):
-			return first.readAt
+		case !oldest.isInQueue():
+			oldest.runPriority.isRequested = false
+		case !joinsRead && oldest.readAt.After(c.now):
+			return oldest.readAt
 		default:
-			lookups.reading = append(lookups.reading, first.mailbox)
-			ids = append(ids, first.id)
+			lookups.reading = append(lookups.reading, oldest.mailbox)
+			ids = append(ids, oldest.id)
 		}
 		lookups.waiting[0] = priorityLookup{} // The array must not keep the mailbox in memory.
 		lookups.waiting = lookups.waiting[1:]

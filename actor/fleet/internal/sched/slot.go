@@ -27,20 +27,18 @@ const (
 	released
 )
 
-// AddSlot begins the ownership of a slot. abandoned is true if the previous owner did not release the slot, and so may
-// have crashed.
-//
-// With more than 64 processes, slots are split, and has selects the executions of this process's part. Splitting or
-// merging slots takes up to three seconds.
-func (c *Core) AddSlot(definition string, id int64, has func(execution string) bool, abandoned bool) *Slot {
+// AddSlot begins the ownership of a slot, and makes the feed read its events. With more than 64 processes, a slot is
+// split between several owners, and ownsExecution selects the executions of this process's part. wasAbandoned is true
+// if the previous owner did not release the slot, and so may have crashed.
+func (c *Core) AddSlot(definition string, id int64, ownsExecution func(id string) bool, wasAbandoned bool) *Slot {
 	s := &Slot{id: id, def: c.definitions[definition], mailboxes: make(map[string]*mailbox), ownedSince: c.now}
-	if abandoned {
+	if wasAbandoned {
 		s.startsLeftToRecord = c.cfg.StartsToRecord
 		c.pauseIsolation()
 	}
 	c.slots[id] = s
 	s.def.ownedSlots++
-	c.feed.AddSlot(c.now, definition, id, has)
+	c.feed.AddSlot(c.now, definition, id, ownsExecution)
 	return s
 }
 

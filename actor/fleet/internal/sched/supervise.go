@@ -204,6 +204,17 @@ func (c *Core) planSharedCheck() time.Time {
 	return c.nextCheckAt
 }
 
+// takeInitialRight gives a new task its right to run. A task in an owned slot is counted in Slot.leasedTasks, which
+// keeps the slot from being released until setRight ends that right.
+func (t *Task) takeInitialRight() {
+	if t.Slot.isGuest {
+		t.right = underExecutionLock
+	} else {
+		t.right = underSlotLease
+		t.Slot.leasedTasks++
+	}
+}
+
 // setRight changes what entitles t to run. If t was the last task under a draining slot's lease, the slot is released.
 func (c *Core) setRight(t *Task, r runRight) {
 	if t.right == underSlotLease {

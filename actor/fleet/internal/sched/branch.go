@@ -13,11 +13,12 @@ type Branch struct {
 	awaitsCPU bool
 }
 
-// Fork adds a branch to a task, and reports whether the branch must wait for CPU. If so, AdmitBranch follows, unless
-// [Core.Join] is called first.
+// Fork adds a branch to a task, and reports whether the branch must wait, because there is no CPU for it or others are
+// already waiting. If so, a later Flush emits AdmitBranch, unless [Core.Join] is called first.
 func (c *Core) Fork(t *Task, b *Branch) (waits bool) {
 	cpu := &c.cpu
-	// The task's branches count as handlers in its place, so the task itself stops counting.
+	// The task's branches count as handlers in its place, so the task itself stops counting. An abandoned task has
+	// stopped already. Its mailbox may have a new task by now, which endHandler would stop counting by mistake.
 	if t.right != revoked {
 		cpu.endHandler(t.mailbox)
 	}
@@ -34,10 +35,11 @@ func (c *Core) Fork(t *Task, b *Branch) (waits bool) {
 	return true
 }
 
-// Join removes a branch that has ended, or no longer wants to run.
+// Join removes a branch that has ended, or that gives up waiting for CPU.
 func (c *Core) Join(b *Branch) {
 	b.def.branches--
 	if b.awaitsCPU {
+		// The branch was never counted as a handler. admitCPUWaiters sees the cleared flag, and drops its waiter.
 		b.awaitsCPU = false
 	} else {
 		c.cpu.countBranch(b, -1)

@@ -54,8 +54,9 @@ func (m *mailbox) crashScore() uint8 {
 // isSuspect reports whether the event may have crashed a process, and therefore runs only in isolation.
 func (info *eventInfo) isSuspect() bool { return info.crashScore >= IsolateAtScore }
 
-// pauseIsolation keeps suspects from starting for isolationPause. If a suspect is running, its recorded start is
-// undone, because a crash would no longer point to it.
+// pauseIsolation keeps suspects from starting for isolationPause. It is called when the process takes over a slot whose
+// events may crash it, so a crash would no longer point to the isolated suspect. If that suspect has a task,
+// ResetCrashScore is therefore requested, which undoes its recorded start.
 func (c *Core) pauseIsolation() {
 	c.isolationPausedUntil = c.now.Add(isolationPause)
 	if m := c.isolated; m != nil && m.task != nil {
@@ -73,13 +74,15 @@ func (c *Core) advanceIsolation() {
 		c.isolated = next
 		c.updateState(next)
 	}
+	// If suspects are still waiting, the loop has ended because c.isolated is set.
 	othersAreWaiting := c.isolationQueue.len > 0
 	if othersAreWaiting && c.isolated.state == running {
 		c.planEndOfIsolation(c.isolated.task)
 	}
 }
 
-// strongestSuspect returns the first of the waiting suspects with the highest crash score. At least one must be waiting.
+// strongestSuspect returns the waiting suspect with the highest crash score. Among equals, it returns the one that has
+// waited longest. At least one must be waiting.
 func (c *Core) strongestSuspect() *mailbox {
 	strongest := c.isolationQueue.first
 	for m := strongest.next; m != nil; m = m.next {
@@ -90,8 +93,9 @@ func (c *Core) strongestSuspect() *mailbox {
 	return strongest
 }
 
-// planEndOfIsolation plans to reset the crash score of the isolated task t once its handler has survived for long
-// enough: see survivalTimes.
+// planEndOfIsolation plans ResetCrashScore for the isolated task t, at the time when its handler will have survived for
+// long enough (survivalTimes). Once that action has succeeded, SideActionDone lets the next suspect run. Nothing is
+// planned for a suspect's last isolated run, which lasts as long as its handler.
 func (c *Core) planEndOfIsolation(t *Task) {
 	// Each early crash in an isolated run has added IsolatedCrashScore, so the score shows how many such runs there
 	// were.

@@ -19,20 +19,21 @@ const notStale = false
 // the Core's API.
 type sink struct{ *Core }
 
+// Put delivers e to its execution's mailbox. The feed calls it only for owned slots.
 func (c sink) Put(e *store.InboxEntry, stale bool) {
 	c.deliver(c.slots[store.Slot(e.DefinitionID, e.ExecutionID)], e, stale)
 }
 
-// PutUnstored delivers e, and lets its task skip the load if possible. It does so with a prefetch that answers "not
-// found". All executions of one read share that prefetch. A mailbox keeps it only while all of its events come from
-// that read.
+// PutUnstored delivers e, whose execution did not exist during the read that began at readBegan. To save the task a
+// load, the mailbox may get c.notStored, a prefetch that answers "not found" and is shared by all executions of that
+// read. recordNotStored makes the final decision.
 func (c sink) PutUnstored(e *store.InboxEntry, readBegan time.Time) {
 	s := c.slots[store.Slot(e.DefinitionID, e.ExecutionID)]
 	if c.notStored == nil || !c.notStored.began.Equal(readBegan) {
 		c.notStored = notStoredPrefetch(readBegan)
 	}
-	// The load may be skipped only if all of the mailbox's events come from this read. Any other event may be newer than
-	// the read, and a task may have stored the execution since. Check first, because deliver drops the prefetch.
+	// The load may be skipped only if all of the mailbox's events come from this read. Any other event may be newer
+	// than the read, and a task may have stored the execution since. Check first, because deliver drops the prefetch.
 	m := s.mailboxes[e.ExecutionID]
 	hasOnlyThisRead := m == nil || m.prefetch == c.notStored
 	c.deliver(s, e, notStale)
@@ -41,8 +42,9 @@ func (c sink) PutUnstored(e *store.InboxEntry, readBegan time.Time) {
 	}
 }
 
-// PutGuest puts e into a guest mailbox, if the definition is open, has a handler for e, and either uses the shared
-// queue or should compete for e. Otherwise it ignores e.
+// PutGuest takes e, a delegated event of another process's slot. It ignores e unless the definition is open and has a
+// handler for it. enqueueGuest (in the shared queue) or competesFor (otherwise) then decides whether e enters a guest
+// mailbox.
 func (c sink) PutGuest(e *store.InboxEntry) {
 	d := c.definitions[e.DefinitionID]
 	canHandle := d != nil && d.isOpen() && d.HasHandler(e.Event.Kind)
@@ -62,11 +64,14 @@ func (c sink) PutGuest(e *store.InboxEntry) {
 	}
 }
 
+// Has reports whether the row's execution has a mailbox, and whether that mailbox has the row's event.
 func (c sink) Has(row feed.Ref) (hasMailbox, hasEvent bool) {
 	m := c.slots[store.Slot(row.Definition, row.Execution)].mailboxes[row.Execution]
 	return m != nil, m != nil && m.events.Has(row.Seq)
 }
 
+// HasOrdinary reports whether the mailbox of an execution has any event other than a wake event, a request to cancel
+// or a replayed event.
 func (c sink) HasOrdinary(definition, id string) bool {
 	m := c.slots[store.Slot(definition, id)].mailboxes[id]
 	if m == nil {
@@ -84,6 +89,8 @@ func (c sink) Room(definition string) feed.Room { return c.room(c.definitions[de
 
 func (c sink) Started(definition string) int64 { return c.definitions[definition].tasksStarted }
 
+// Reset forgets all events and cached states, including those of guests, because the database may have been rolled
+// back. The feed then reads the inbox again. why is the reason that the driver reports.
 func (c sink) Reset(why string) {
 	for _, s := range c.slots {
 		c.clearSlot(s)
@@ -97,7 +104,8 @@ func (c sink) Reset(why string) {
 }
 
 // deliver adds e to its execution's mailbox in s, and updates the mailbox's state. The feed may deliver an event more
-// than once. stale is true if the row may have changed or gone since it was read.
+// than once, and a repetition is ignored unless the event is delegated. stale is true if the row may have changed or
+// gone since it was read.
 func (c *Core) deliver(s *Slot, e *store.InboxEntry, stale bool) {
 	isDelegated := e.Passed
 	// This process may have queued a delegated event as a guest before it gained the slot.
@@ -114,8 +122,9 @@ func (c *Core) deliver(s *Slot, e *store.InboxEntry, stale bool) {
 	case m.events.Has(e.Seq):
 		return
 	}
+	// A task can trust a prefetch only if the load began after all of the task's events were stored.
 	c.discardPrefetch(m)
-	m.needsLock = m.needsLock || isDelegated
+	m.needsLock = m.needsLock || isDelegated // Any process may run a delegated event.
 	class := c.addEvent(m, e, stale)
 	if isWakeOrCancel(class) {
 		c.applyWakeOrCancel(m, e, class)
@@ -130,6 +139,7 @@ func (c *Core) deliver(s *Slot, e *store.InboxEntry, stale bool) {
 	}
 	c.notifyWatcher(m.task)
 	c.updateState(m)
+	// A recall starts a task, and depends on the state that updateState has just chosen.
 	if isCurrentDelegatedRow {
 		c.recallIfNeeded(m, e)
 	}
@@ -138,7 +148,7 @@ func (c *Core) deliver(s *Slot, e *store.InboxEntry, stale bool) {
 
 // addMailbox adds an empty mailbox for an execution to s.
 func (c *Core) addMailbox(s *Slot, execution string) *mailbox {
-	c.lastAlarmID++
+	c.lastAlarmID++ // The id puts mailboxes with equal deadlines into a deterministic order.
 	m := &mailbox{id: execution, alarm: alarm{id: c.lastAlarmID}, slot: s, maxBatch: c.cfg.Batch}
 	s.mailboxes[execution] = m
 	return m
@@ -153,9 +163,10 @@ func (c *Core) planThrottleIfFull(d *definition) {
 	}
 }
 
-// applyWakeOrCancel does what cannot wait until the wake event or request to cancel e gets its own task. A wake event
-// can name events that are gone, and a stuck handler that an operator wants abandoned. Either kind of event may mean
-// that the execution has ended, so a running task checks that at once.
+// applyWakeOrCancel applies the immediate effects of e, a wake event or a request to cancel that has just arrived. They
+// cannot wait for the task that handles e, because m may have a long-running task now. A wake event can name events
+// that an operator has discarded, and a stuck handler that is to be abandoned. Either kind of event may mean that the
+// execution has ended, so the current task checks that at once.
 func (c *Core) applyWakeOrCancel(m *mailbox, e *store.InboxEntry, class inboxrow.Class) {
 	if class == inboxrow.Wake {
 		wake := record.WakeIn(e)
@@ -165,19 +176,20 @@ func (c *Core) applyWakeOrCancel(m *mailbox, e *store.InboxEntry, class inboxrow
 		}
 	}
 	if m.task != nil {
-		m.task.checkAt = c.now // Request CancelIfEnded.
-		m.task.hasUrgentEvent = true
+		m.task.checkAt = c.now       // Request CancelIfEnded.
+		m.task.hasUrgentEvent = true // The task is refused if it waits for a worker or for CPU.
 	}
 }
 
-// dropGuest drops the guest mailbox of an execution that this process now owns. The feed no longer updates that
-// mailbox, so it would keep its position in the shared queue even after another process has tried the event.
+// dropGuest drops the guest mailbox of an execution that this process now owns, unless that mailbox has a task. The
+// feed no longer updates the guest mailbox. If it stayed, it would keep its position in the shared queue even after
+// another process has tried its event.
 func (c *Core) dropGuest(d *definition, id string) {
 	if !d.isOpen() {
 		return
 	}
 	if m := d.guests.mailboxes[id]; m != nil && m.task == nil {
-		c.passGateTurnToNext(m)
+		c.passGateTurnToNext(m) // If m heads a gate, that gate keeps its turn for a worker or a permit.
 		c.dropMailbox(m)
 	}
 }
@@ -226,7 +238,8 @@ func mustReadAgain(e *store.InboxEntry, class inboxrow.Class, isReadAhead bool) 
 	return isSentForLater || wasTried || feed.IsDataOmitted(e)
 }
 
-// recordEventSize updates m.largestEvent for an event that is about to be added.
+// recordEventSize updates m.largestEvent for an event that is about to be added. That size limits the mailbox's
+// batches: see maxBatchOf.
 func (m *mailbox) recordEventSize(size int) {
 	if m.events.Len() == 0 {
 		m.largestEvent = 0
@@ -245,7 +258,7 @@ func (c *Core) removeEvent(m *mailbox, seq int64) bool {
 // next event queues behind the mailboxes that are already waiting.
 func (c *Core) removeGoneEvents(m *mailbox, seqs []int64) {
 	for _, seq := range seqs {
-		c.feed.MarkGone(seq)
+		c.feed.MarkGone(seq) // Otherwise a read in flight could deliver the event again.
 		if wasQueued := c.removeEvent(m, seq); wasQueued {
 			m.position.since = c.now.UnixMicro()
 		}
@@ -258,5 +271,5 @@ func (c *Core) clearEvents(m *mailbox) {
 		c.countEventBytes(m, -it.Value.size())
 	}
 	m.events = eventQueue{}
-	m.latestSeqs = nil
+	m.latestSeqs = nil // It refers to the removed events.
 }

@@ -32,11 +32,13 @@ type HeldSend interface {
 const directCallTimeout = time.Second
 
 // StartDirect tries to start a task for a call, and reports whether it did. The call must not overtake an event or wait
-// for anything. It therefore starts only if the execution's state is cached, no other event is due, a worker is free,
-// and the call needs neither a permit nor a lock.
+// for anything. It therefore starts only if all of these hold: the process owns the slot and is up to date with its
+// events, the definition is open, the execution's state is cached, its mailbox has no event that could run now, there
+// is a worker and room for a commit, and the call needs neither a permit nor a lock.
 func (c *Core) StartDirect(call *DirectCall) bool {
 	e := &call.Entry
 	s := c.slots[store.Slot(e.DefinitionID, e.ExecutionID)]
+	// A slot's number contains only a hash of the definition's name, so s could belong to another definition.
 	if s == nil || s.def.Name != e.DefinitionID {
 		return false
 	}
@@ -46,6 +48,7 @@ func (c *Core) StartDirect(call *DirectCall) bool {
 		return false
 	}
 	m := s.mailboxes[e.ExecutionID]
+	// A mailbox with a task has no cached state, so this also rules out a second task.
 	canUseCache := m != nil && m.hasCachedState() && !m.needsLock
 	if !canUseCache {
 		return false
@@ -79,6 +82,7 @@ func (m *mailbox) hasOnlyFutureEvents(now time.Time) bool {
 	if firstEvent == nil {
 		return true
 	}
+	// Events that are not due normally come last. A plain event can be behind one if the clock has gone back.
 	isForLater := firstEvent.Class == inboxrow.Delayed && !firstEvent.Due(now)
 	return isForLater && len(m.events.Plain()) == 0
 }

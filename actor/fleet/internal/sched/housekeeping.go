@@ -46,10 +46,11 @@ type housekeepingState struct {
 	bytes   int  // the sum of Task.housekeepingWeight
 }
 
-// qualifiesForHousekeeping reports whether the firstEvent of m should be tried in a housekeeping task. It is
-// not tried again once such a task has found that it needs a worker.
+// qualifiesForHousekeeping reports whether the first event of m should be tried in a housekeeping task. That applies to
+// wake events, requests to cancel, and all events of a cancelled execution, with the three exceptions below.
 func (m *mailbox) qualifiesForHousekeeping(firstEvent *item) bool {
 	onlyEndsWork := isWakeOrCancel(firstEvent.Class) || m.ending == Ended
+	// The hold NeedsWorker shows that an earlier task has already tried the event, and found that it runs code.
 	if !onlyEndsWork || m.hold.isFor(NeedsWorker, firstEvent.Seq) {
 		return false
 	}
@@ -72,6 +73,7 @@ func (c *Core) firstEventLacksPermit(m *mailbox) bool {
 	if firstEvent == nil || firstEvent.Value.needs == nil {
 		return false
 	}
+	// A pool that does not exist yet has not been asked for permits, and does not count as lacking them.
 	for _, key := range firstEvent.Value.needs.Keys {
 		if p := c.pools[key]; p != nil && p.free(c.now) == 0 {
 			return true
@@ -87,17 +89,20 @@ func (c *Core) mayStartHousekeeping() bool {
 		return false
 	}
 	stageHasRoom := h.running < maxHousekeepingTasks && h.bytes < c.cfg.StageBytes
+	// A housekeeping task ends in a commit too, so it also needs room among the pending commits.
 	return stageHasRoom && c.pendingCommits < c.cfg.Commits
 }
 
-// startHousekeeping starts a housekeeping task for the first events of m.
+// startHousekeeping starts a housekeeping task for the first events of m, unless m no longer qualifies for one.
 func (c *Core) startHousekeeping(m *mailbox) {
+	// The clock may have been adjusted since m began to wait, so that its first event is no longer due.
 	c.updateState(m)
 	if m.state != awaitingHousekeeping {
-		return // The clock was adjusted.
+		return
 	}
 	t := c.newTask(m, c.maxBatchOf(m))
 	t.Housekeeping = true
+	// The state is not loaded yet, so the definition's estimate stands in for its size. endTask subtracts the weight.
 	t.housekeepingWeight = c.taskWeight(t, m.slot.def.stateSize)
 	c.housekeeping.bytes += t.housekeepingWeight
 	c.launch(t, housekeeping)

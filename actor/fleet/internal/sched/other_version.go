@@ -5,11 +5,13 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// renewVersionHold extends the hold on an event that this process has left to another version of its workflow. e is the
-// row as the feed has just read it.
+// renewVersionHold extends the hold of m if its event e waits for a process with another version of the workflow. e is
+// the row as the feed has just read it.
 //
-// Thousands of such events may wait for days. Each time a hold expired, a task would only find that the event is still
-// there, and the feed's read has just shown that. Once the row is gone, the hold is no longer renewed and expires.
+// When the hold expires, a task reads the row to see whether another process has handled the event. The feed's read has
+// just shown that none has, so that task is postponed. Without this, thousands of events that wait for days would each
+// start a useless task whenever their holds expired. Once the row is gone, the feed no longer delivers it, so the hold
+// expires and a task removes the event from the mailbox.
 func (c *Core) renewVersionHold(m *mailbox, e *store.InboxEntry) {
 	isDeclined := m.hold.isFor(AwaitsOtherProgram, e.Seq)
 	if isDeclined && record.WaitsForVersion(e.Error) {

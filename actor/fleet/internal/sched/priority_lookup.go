@@ -35,8 +35,9 @@ type priorityLookup struct {
 	readAt time.Time
 }
 
-// planPriorityLookup plans a lookup if m is a run that waits in a queue, and its firstEvent does not show the
-// run's priority. firstEvent may be nil if m is in no queue.
+// planPriorityLookup plans to read the priority of a workflow run whose mailbox m waits in a queue. It plans nothing if
+// the first event already shows the priority, or if the priority was requested before. firstEvent may be nil if m is in
+// no queue.
 func (c *Core) planPriorityLookup(m *mailbox, firstEvent *item) {
 	isWaitingRun := m.slot.def.Workflow && m.isInQueue()
 	if !isWaitingRun {
@@ -84,13 +85,14 @@ func (c *Core) startDuePriorityRead() (nextDueAt time.Time) {
 // PrioritiesRead takes the result of ReadPriorities: one priority for each of Effect.Executions, in the same order.
 func (c *Core) PrioritiesRead(priorities []record.Priority) {
 	for i, m := range c.priorityLookups.reading {
-		// The id may have begun another run during the read.
+		// refreshEventPriority clears the request if the id may have begun another run, to which this result does not
+		// apply.
 		if !m.runPriority.isRequested {
 			continue
 		}
 		m.runPriority.priority = priorities[i]
 		if m.isInQueue() {
-			c.updateState(m)
+			c.updateState(m) // This moves m to the queue of its priority.
 		}
 	}
 	c.priorityLookups.reading = nil

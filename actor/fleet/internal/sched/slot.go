@@ -33,7 +33,10 @@ const (
 func (c *Core) AddSlot(definition string, id int64, ownsExecution func(id string) bool, wasAbandoned bool) *Slot {
 	s := &Slot{id: id, def: c.definitions[definition], mailboxes: make(map[string]*mailbox), ownedSince: c.now}
 	if wasAbandoned {
+		// One of the slot's events may have crashed the previous owner, and may crash this process too. Recording the
+		// first starts helps to find that event: see crash_isolation.go.
 		s.startsLeftToRecord = c.cfg.StartsToRecord
+		// Without this pause, a suspect that happens to run in isolation would get the blame for such a crash.
 		c.pauseIsolation()
 	}
 	c.slots[id] = s
@@ -46,8 +49,9 @@ func (c *Core) AddSlot(definition string, id int64, ownsExecution func(id string
 // writes.
 const drainTime = 100 * time.Millisecond
 
-// DrainSlot begins to give up a slot. The slot's waiting events are left to the next owner. ReleaseSlot follows once
-// each task has ended, or has been handed over to run under its execution's lock.
+// DrainSlot begins to give up a slot, unless that has begun already. The slot's waiting events are left to the next
+// owner. releaseIfDrained emits ReleaseSlot once each task has ended, or has been handed over to run under its
+// execution's lock.
 func (c *Core) DrainSlot(s *Slot) {
 	if s.state != owned {
 		return
@@ -60,7 +64,7 @@ func (c *Core) DrainSlot(s *Slot) {
 	c.updateTasks(s.def, func(t *Task) {
 		if t.Slot == s {
 			// A task that is still running after drainTime is handed over. If that has not succeeded by the end of the
-			// grace period, the task is cancelled.
+			// grace period, the task is cancelled. Even a short Config.Grace must leave time for the handover.
 			grace := max(c.cfg.Grace, drainTime+AbandonAfter)
 			t.handOverAt = c.now.Add(drainTime)
 			t.evictAt = c.now.Add(grace)
@@ -72,7 +76,7 @@ func (c *Core) DrainSlot(s *Slot) {
 // LoseSlot reports that the lease of a slot is lost. Another process may own the slot already, so the handlers that run
 // under the lease are cancelled at once.
 func (c *Core) LoseSlot(s *Slot) {
-	c.DrainSlot(s)
+	c.DrainSlot(s) // This does nothing if the slot is draining already.
 	c.updateTasks(s.def, func(t *Task) {
 		if t.Slot == s && t.right == underSlotLease {
 			t.evictAt = c.now // Cancel the task now.
@@ -90,7 +94,7 @@ func (c *Core) OpenDefinition(definition string) {
 // drains the definition's slots separately.
 func (c *Core) StopDefinition(definition string) {
 	d := c.definitions[definition]
-	d.guests.state = released
+	d.guests.state = released // This makes endTask drop the mailboxes that still have a task.
 	c.clearSlot(d.guests)
 	d.guests = nil
 	c.updateTasks(d, c.setStopDeadline)
@@ -104,7 +108,8 @@ func (c *Core) setStopDeadline(t *Task) {
 }
 
 // clearSlot removes the events and cached states of a slot from memory. A mailbox with a task stays until the task
-// ends.
+// ends, but loses its events. That task is marked, so that it begins no further handler and Finish ignores most of its
+// result.
 func (c *Core) clearSlot(s *Slot) {
 	for _, m := range s.mailboxes {
 		if m.task == nil {
@@ -121,7 +126,7 @@ func (c *Core) clearSlot(s *Slot) {
 func (c *Core) updateTasks(d *definition, change func(*Task)) {
 	for m := d.withTask.first; m != nil; m = m.next {
 		change(m.task)
-		c.deadlines.set(m, c.now)
+		c.deadlines.set(m, c.now) // Flush calls updateState for a due mailbox, which supervises its task.
 	}
 }
 

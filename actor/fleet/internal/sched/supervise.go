@@ -70,8 +70,9 @@ func (d *nextDeadline) isDueElseRemember(at time.Time) bool {
 // isSet reports whether any future time has been remembered.
 func (d *nextDeadline) isSet() bool { return !d.earliest.IsZero() }
 
-// supervise emits the effects that are due for t, and sets the mailbox's deadline to the next time at which one will
-// be.
+// supervise does what is due for t: it cancels the task, refuses it a worker or CPU, abandons and ends it, or starts a
+// side action. Unless the task was abandoned, the mailbox's deadline is then set to the earliest time that these steps
+// found in the future, so that Flush supervises the task again.
 func (c *Core) supervise(t *Task) {
 	m := t.mailbox
 	next := &nextDeadline{now: c.now}
@@ -91,11 +92,12 @@ func (c *Core) supervise(t *Task) {
 	}
 }
 
-// cancelIfDue cancels the handler's context if one of the task's deadlines has passed. Unless that is only the deadline
-// of a direct call, the task is abandoned if it has not finished after AbandonAfter.
+// cancelIfDue cancels the handler's context if directDeadline, stopAt or evictAt has passed. For the last two it also
+// sets abandonAt, so that supervise abandons the task unless it finishes within AbandonAfter. Deadlines in the future
+// are remembered in next.
 func (c *Core) cancelIfDue(t *Task, next *nextDeadline) {
 	if next.isDueElseRemember(t.directDeadline) {
-		t.directDeadline = time.Time{}
+		t.directDeadline = time.Time{} // Cancel only once.
 		c.emit(Effect{Action: Cancel, Task: t})
 	}
 	if t.isCancelled() {
@@ -115,8 +117,8 @@ func (c *Core) cancelIfDue(t *Task, next *nextDeadline) {
 // isCancelled reports whether the task was told to stop, and will be abandoned unless it finishes.
 func (s *supervision) isCancelled() bool { return !s.abandonAt.IsZero() }
 
-// refuseIfDue ends a task's wait for CPU or for a worker, if the task must not run more code. It also ends a wait for a
-// worker after resumeTimeout.
+// refuseIfDue answers a task that waits for CPU or for a worker with Refuse, if the task must not run more code. It
+// also refuses a task that has yielded its worker and has waited resumeTimeout for another.
 func (c *Core) refuseIfDue(t *Task, next *nextDeadline) {
 	if t.awaitsCPU && t.mustNotRunCode() {
 		c.endCPUWait(t, Refuse)
@@ -128,13 +130,15 @@ func (c *Core) refuseIfDue(t *Task, next *nextDeadline) {
 	case t.mustNotRunCode():
 		c.refuseResume(t)
 	case next.isDueElseRemember(t.resumeDeadline):
+		// Yielding helps only while workers soon become free, so the definition stops yielding for a while.
 		t.Slot.def.yieldAgainAt = c.now.Add(yieldPause)
 		c.refuseResume(t)
 	}
 }
 
 // startDueSideAction starts the most important side action that is due, unless one is in progress. Side actions run
-// only while the task is in a handler. They need the event's row, which a direct call does not have.
+// only while the task is in a handler and has not been cancelled. A direct call gets none, because they need the
+// event's row.
 func (c *Core) startDueSideAction(t *Task, next *nextDeadline) {
 	if !t.mailbox.state.isInHandler() || t.inSideAction {
 		return
@@ -170,7 +174,8 @@ func (s *supervision) plannedTimeOf(action Action) *time.Time {
 // isPlanned reports whether a time is set for a side action.
 func (s *supervision) isPlanned(action Action) bool { return !s.plannedTimeOf(action).IsZero() }
 
-// SideActionDone takes the result of a side action. A failed action is tried again after retryInterval.
+// SideActionDone takes the result of a side action, and lets the next one start. A failed action is tried again after
+// retryInterval. The result is ignored if the task has finished or was abandoned.
 func (c *Core) SideActionDone(t *Task, action Action, ok bool) {
 	if t.right == revoked {
 		return
@@ -182,6 +187,7 @@ func (c *Core) SideActionDone(t *Task, action Action, ok bool) {
 	// The running note is renewed at intervals. A time that is already set requests an earlier rewrite, and is kept.
 	case action == MarkRunning && !t.isPlanned(MarkRunning):
 		t.markRunningAt = c.now.Add(inboxrow.NoteInterval)
+	// The task now has its execution's lock, so its slot can be released while it runs.
 	case action == HandOver:
 		c.setRight(t, underExecutionLock)
 	// With its crash score reset, the suspect is no longer blamed for a crash, so the next suspect may run.
@@ -215,7 +221,8 @@ func (t *Task) takeInitialRight() {
 	}
 }
 
-// setRight changes what entitles t to run. If t was the last task under a draining slot's lease, the slot is released.
+// setRight replaces the right of t with r, which is underExecutionLock or revoked. If t was the last task under a
+// draining slot's lease, the slot is released.
 func (c *Core) setRight(t *Task, r runRight) {
 	if t.right == underSlotLease {
 		t.Slot.leasedTasks--

@@ -220,7 +220,7 @@ func (g *gate) countMailboxes(n int) {
 // leaveGate removes m from its gate. If m was the head, the next mailbox becomes the head in the same Flush. A gate
 // without mailboxes is deleted.
 func (c *Core) leaveGate(m *mailbox) {
-	c.setPrefetch(m, nil)
+	c.discardPrefetch(m) // A prefetch for a mailbox at a gate would never expire.
 	g := m.gate
 	g.countMailboxes(-1)
 	m.gate = nil
@@ -257,10 +257,8 @@ func (c *Core) admitAtGate(m *mailbox, maxEvents int) int {
 	}
 	lacking := make([]*pool, 0, MaxLimits)
 	for _, p := range g.pools {
-		p.withOtherLimits = g.hasSeveralLimits()
-		p.withOtherRates = g.hasSeveralRates()
-		p.isSecondary = g.isSecondary(p)
-		c.dropLateTokens(p)
+		p.recordLimitsOf(g)
+		c.dropLateTokens(p) // Late tokens must not count as free.
 		free := p.freeFor(g, c.now)
 		// The heads that already wait for the pool go first. Otherwise a group whose own permit comes back together
 		// with a shared permit would always take both.
@@ -281,30 +279,46 @@ func (c *Core) admitAtGate(m *mailbox, maxEvents int) int {
 	return 0
 }
 
-// waitForPermit makes the head of g wait for one of the pools that it lacks. If a request will probably bring the
-// permit at once, the head keeps its worker and reserves its other permits. Otherwise it is throttled.
+// recordLimitsOf records how p relates to the other limits of g, whose head is trying to start. The pool's next
+// requests depend on that, for example in whether they ask for permits in stock.
+func (p *pool) recordLimitsOf(g *gate) {
+	p.withOtherLimits = g.hasSeveralLimits()
+	p.withOtherRates = g.hasSeveralRates()
+	p.isSecondary = g.isSecondary(p)
+}
+
+// waitForPermit makes the head of g wait for one of the pools in lacking, which have no permit for it. If a request
+// will probably bring the permit at once, the head keeps its worker and reserves a permit in each pool that has one for
+// it. Otherwise it is throttled, which means that it waits without a worker.
 func (c *Core) waitForPermit(g *gate, lacking []*pool) {
 	p := c.choosePoolToWaitAt(g, lacking)
-	// This head would reserve permits too, and two heads must not each reserve what the other waits for.
-	isReservedByOthers := p.limitReached && len(p.reserved) > 0
-	// If p has free permits although this head lacks one, admitAtGate has left them to the waiters of p.
-	isLeftToOthers := len(p.woken) > 0 || p.free(c.now) > 0
-	othersGoFirst := isReservedByOthers || isLeftToOthers
-	// A head that has had its turn skips the queue. If its token has expired, it must be able to request another, or it
-	// would lose its worker again and again.
-	hasLongQueue := p.hasLongWait && p.waiters.len() > 0
-	mustQueue := hasLongQueue && !g.hasHadTurnAt(p)
-	if othersGoFirst || mustQueue || c.isExhausted(p) {
+	if c.mustThrottle(g, p) {
 		c.throttle(g, p)
 		return
 	}
 	c.waitAt(g, p, requestingPermit)
 	for _, other := range g.pools {
-		isAlreadyReserved := other.pinnedFor == g
+		isAlreadyReserved := other.pinnedFor == g // Pinning a permit reserves it too.
 		if !isAlreadyReserved && !slices.Contains(lacking, other) {
 			g.reserve(other)
 		}
 	}
+}
+
+// mustThrottle reports whether the head of g must give up its worker while it waits for p, because other heads go first
+// or because p cannot expect a permit soon.
+func (c *Core) mustThrottle(g *gate, p *pool) bool {
+	// A head that keeps its worker reserves its other permits. If other heads have reserved the scarce permits of p,
+	// two heads could then each hold what the other waits for.
+	isReservedByOthers := p.limitReached && len(p.reserved) > 0
+	// If p has free permits although this head lacks one, admitAtGate has left them to the waiters of p.
+	isLeftToOthers := len(p.woken) > 0 || p.free(c.now) > 0
+	othersGoFirst := isReservedByOthers || isLeftToOthers
+	// A head that has had its turn at p does not queue again. Its token may have expired while it waited for a worker,
+	// and that could repeat forever unless it keeps the worker while it requests another token.
+	hasLongQueue := p.hasLongWait && p.waiters.len() > 0
+	mustQueue := hasLongQueue && !g.hasHadTurnAt(p)
+	return othersGoFirst || mustQueue || c.isExhausted(p)
 }
 
 // waitAt makes the head of g wait for p in state s, which is requestingPermit or throttled.

@@ -239,16 +239,27 @@ func (c *Core) fillTokenRequest(p *pool, req *permit.Request) {
 	if wantsStock {
 		req.Desired = 4 * p.tokensTaken
 	}
-	// If the first waiter is starving, its token may have to stay pinned while it waits for its other permits, so the
-	// token must be valid for longer.
-	if g := p.firstWaiter(); g != nil {
-		mayNeedPin := p.mayPin(g, c.now) && !g.hasReservedOtherPermits()
-		if mayNeedPin {
-			req.ExtraValidity = max(p.extraValidity, g.extraValidity(p))
-		}
+	req.ExtraValidity = p.extraValidityToRequest(c.now)
+	p.giveUpSurplusTokens(req, c.now)
+}
+
+// extraValidityToRequest returns how much longer than usual the next block of p should stay valid. A starving head may
+// need that time, because its token stays pinned while it waits for its other permits. The result is 0 unless the first
+// waiter still lacks other permits, and p may pin a token for it.
+func (p *pool) extraValidityToRequest(now time.Time) time.Duration {
+	g := p.firstWaiter()
+	mayNeedPin := g != nil && p.mayPin(g, now) && !g.hasReservedOtherPermits()
+	if !mayNeedPin {
+		return 0
 	}
-	// The tokens that the pool does not keep are cut off the end of the block, and go back to the ledger.
-	keep := p.tokensToKeep(c.now)
+	// p.extraValidity is for a starving head that waits at another pool now, but will be back for this block.
+	return max(p.extraValidity, g.extraValidity(p))
+}
+
+// giveUpSurplusTokens cuts the tokens that the pool does not keep off the end of its block, and enters them in req,
+// which returns them to the ledger.
+func (p *pool) giveUpSurplusTokens(req *permit.Request, now time.Time) {
+	keep := p.tokensToKeep(now)
 	req.Unused = time.Duration(p.tokens-keep) * p.interval
 	req.UnusedInterval = p.interval
 	req.End = p.blockEnd
@@ -287,14 +298,20 @@ func (c *Core) fillConcurrencyRequest(p *pool, req *permit.Request) {
 	if !p.isSecondary {
 		req.Desired = 2 * req.Need
 	}
-	mayKeepExtraPermits := req.Need > 0 && !p.isSecondary && !p.contended
+	p.giveUpSurplusPermits(req.Need)
+	req.Keep = p.held
+	p.peakUsed = p.used // The peak is measured anew for the next request.
+}
+
+// giveUpSurplusPermits reduces the permits that a concurrency pool holds. need is how many the process can use now. The
+// pool keeps more than that only while it needs some, is not secondary, and no other process lacks permits.
+func (p *pool) giveUpSurplusPermits(need int) {
+	mayKeepExtraPermits := need > 0 && !p.isSecondary && !p.contended
 	if !mayKeepExtraPermits {
-		p.held = min(p.held, req.Need)
+		p.held = min(p.held, need)
 	}
 	// Permits beyond the process's share are returned in any case, except for those that tasks are still using.
 	p.held = min(p.held, max(p.usable(), p.used))
-	req.Keep = p.held
-	p.peakUsed = p.used
 }
 
 // PermitsExchanged takes the result of ExchangePermits: one grant for each request, in the same order.

@@ -161,22 +161,22 @@ func (p *pool) earliestTokenTime(now time.Time) time.Time {
 	return p.firstUnreservedAt
 }
 
-// dueBy returns how many of the tokens that the pool has now are due by the time by, including spare tokens.
-func (p *pool) dueBy(now, by time.Time) int {
+// dueBy returns how many of the tokens that the pool has now are due by the deadline, including spare tokens.
+func (p *pool) dueBy(now, deadline time.Time) int {
 	if !p.hasBlock(now) {
 		return p.sparesAt(now)
 	}
-	return p.sparesAt(now) + p.dueInBlock(by)
+	return p.sparesAt(now) + p.dueInBlock(deadline)
 }
 
 // dueInBlock returns how many of the block's remaining tokens are due by a time. It does not check whether the block
 // has expired.
-func (p *pool) dueInBlock(by time.Time) int {
-	if by.Before(p.nextTokenAt) {
+func (p *pool) dueInBlock(deadline time.Time) int {
+	if deadline.Before(p.nextTokenAt) {
 		return 0
 	}
 	// The next token is due, and one more for each whole interval since then.
-	due := 1 + int64(by.Sub(p.nextTokenAt)/p.interval)
+	due := 1 + int64(deadline.Sub(p.nextTokenAt)/p.interval)
 	return int(min(due, int64(p.tokens)))
 }
 
@@ -288,6 +288,12 @@ func (c *Core) updatePool(p *pool) {
 	if p.hasRequest || p.hasPlannedUpdate() {
 		return
 	}
+	c.planNextStep(p)
+}
+
+// planNextStep sets the deadline for the next update of p, or queues its request to the ledger if that is due. A pool
+// that needs neither is deleted, unless a gate still uses it.
+func (c *Core) planNextStep(p *pool) {
 	at, mustRequest := c.planPoolUpdate(p)
 	switch {
 	case at.After(c.now):

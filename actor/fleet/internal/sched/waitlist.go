@@ -185,17 +185,19 @@ func (s *priorityShares) charge(g *gate) {
 	if started == cleanupLevel { // Cleanups have no distance.
 		return
 	}
-	advance := s.turnDistance[started]
+	// The reduction is the smallest distance among the priorities with work. The distance of a priority without work
+	// stops at 0, so that priority does not save up turns.
+	reduction := s.turnDistance[started]
 	for level, distance := range s.turnDistance {
-		// Only priorities with work keep their lead, so a priority without work does not save up turns.
 		if hasWork := s.gateCounts[level] > 0; hasWork {
-			advance = min(advance, distance)
+			reduction = min(reduction, distance)
 		}
 	}
-	// The started level stays at most maxCredit behind the others, which limits the turns that they save up.
-	advance = max(advance, s.turnDistance[started]-maxCredit)
+	// A priority with work that other limits hold back does save up turns. To bound them, the reduction is large enough
+	// to bring the distance of the started level down to maxCredit.
+	reduction = max(reduction, s.turnDistance[started]-maxCredit)
 	for level := range s.turnDistance {
-		s.turnDistance[level] = max(0, s.turnDistance[level]-advance)
+		s.turnDistance[level] = max(0, s.turnDistance[level]-reduction)
 	}
 	s.turnDistance[started] += stride(started)
 }

@@ -41,19 +41,24 @@ func (l *Ledger) reserveTokens(request Request, at time.Time) (grant Grant, chan
 	grant.Status = Granted
 	grant.Wait = time.Duration(first - now)
 	if grant.Wait <= request.Lookahead {
-		// A need is met from all saved tokens and those of the next BlockDuration. Tokens that are only desired as
-		// stock are limited to half of the saved ones, which leaves some for other processes.
 		savedTokens := max(0, now-first) / interval
-		upcomingTokens := 1 + int64(BlockDuration)/interval
-		needed := min(int64(request.Need), savedTokens+upcomingTokens)
-		desired := min(int64(request.Desired), savedTokens/2)
-		grant.Permits = int(max(needed, desired))
+		grant.Permits = blockSize(request, savedTokens)
 	}
 	if grant.Permits > 0 {
 		l.Next = first + int64(grant.Permits)*interval + int64(request.ExtraValidity)
 		grant.End = l.Next
 	}
 	return grant, grant.Permits > 0 || l.Next != previousNext
+}
+
+// blockSize returns how many tokens to grant for a request. savedTokens is the number of unreserved tokens whose times
+// have passed. The request's need is met from all of those, and from the tokens of the next BlockDuration. Tokens that
+// are only desired as stock are limited to half of the saved ones, which leaves some for other processes.
+func blockSize(request Request, savedTokens int64) int {
+	upcomingTokens := 1 + int64(BlockDuration/request.Interval)
+	needed := min(int64(request.Need), savedTokens+upcomingTokens)
+	desired := min(int64(request.Desired), savedTokens/2)
+	return int(max(needed, desired))
 }
 
 // returnUnusedTokens makes the unused end of the process's previous block available again, by moving [Ledger.Next]

@@ -74,15 +74,15 @@ func (c *Core) isExhausted(p *pool) bool {
 		untilNextToken := p.earliestTokenTime(c.now).Sub(c.now)
 		return untilNextToken > c.maxWaitAt(p)
 	}
-	// While another process lacks permits, the ledger grants no more than a fair share. That this process has reached
-	// its share is only an estimate, so it does not keep planConcurrencyUpdate from requesting more.
+	// While another process lacks permits, the ledger grants no more than a fair share, and a process that holds any
+	// permits may have its share already.
 	mayHaveFullShare := p.contended && p.held > 0
 	return p.limitReached || mayHaveFullShare
 }
 
-// choosePoolToWaitAt returns the pool, out of those that the head lacks, at which it should wait. An exhausted pool
-// other than the bottleneck comes first, because the head could not use a turn at the bottleneck anyway. The bottleneck
-// comes next. Otherwise the head first requests the permit that is cheapest to waste.
+// choosePoolToWaitAt returns the pool at which the head of g should wait, out of those in lacking, which it may
+// reorder. An exhausted pool other than the bottleneck comes first, because the head could not use a turn at the
+// bottleneck anyway. The bottleneck comes next. Otherwise the head first requests the permit that is cheapest to waste.
 func (c *Core) choosePoolToWaitAt(g *gate, lacking []*pool) *pool {
 	bottleneck := g.bottleneck()
 	for _, p := range lacking {
@@ -99,8 +99,9 @@ func (c *Core) choosePoolToWaitAt(g *gate, lacking []*pool) *pool {
 	return slices.MinFunc(lacking, func(a, b *pool) int { return cmp.Compare(a.interval, b.interval) })
 }
 
-// moveToBottlenecks moves the heads that wait at the secondary rate p to their bottlenecks, once p could supply a token
-// again. If they took that token first, it would expire while they wait at the bottleneck.
+// moveToBottlenecks makes the throttled heads for which the rate p is secondary wait at their bottlenecks instead, once
+// the ledger could supply a token of p again. If they took that token first, it would expire while they wait at the
+// bottleneck. Starving heads stay, and so do all heads while p has a block or has woken a head.
 func (c *Core) moveToBottlenecks(p *pool) {
 	if !p.IsRate() {
 		return
@@ -135,8 +136,9 @@ func (c *Core) expectedPermits(p *pool, d *definition) int {
 	return int(math.Round(float64(p.usable()) * runsPerPermit))
 }
 
-// updateNextUp marks the first waiters of p as next up, as many as p expects permits for. Their other pools then fetch
-// permits for them, so that they can start on time.
+// updateNextUp decides which waiters of p are next up, and unmarks the others. It goes through the waiters in order
+// until it has found as many likely starts as p expects permits. The other pools of a marked head then fetch permits
+// for it, so that it can start on time.
 func (c *Core) updateNextUp(p *pool) {
 	var nextUp []*gate
 	// A waiter that another pool will stop does not count against the expected permits.
@@ -149,7 +151,7 @@ func (c *Core) updateNextUp(p *pool) {
 		if !isBlockedElsewhere {
 			likelyStarts++
 		}
-		// An exhausted pool keeps a head from becoming next up, but does not unmark it.
+		// Another exhausted pool keeps a head from becoming next up, but a head that is next up already stays so.
 		isEligible := g.isNextUp || !isBlockedElsewhere
 		// Only a head with several limits has other permits to fetch, and it can use them only if its definition may
 		// start a task.
@@ -172,8 +174,8 @@ func (c *Core) hasOtherExhaustedPool(g *gate, p *pool) bool {
 	return slices.ContainsFunc(g.pools, func(other *pool) bool { return other != p && c.isExhausted(other) })
 }
 
-// isSlowRate reports whether p allows less than one start per second, as a daily quota does. Returning an unused token
-// can fail, so the tokens of such a rate are fetched only for a head whose turn has come.
+// isSlowRate reports whether p allows less than one start per second, as a daily quota does. The ledger cannot always
+// take an unused token back, so the tokens of such a rate are fetched only for a head whose turn has come.
 func (p *pool) isSlowRate() bool { return p.interval > time.Second }
 
 // safeBurstTokens returns how many tokens of a rate the process can count on getting at once. That is a small part of
@@ -189,8 +191,9 @@ func (p *pool) safeBurstTokens(now time.Time) int {
 	return int(savedTokens) / parts
 }
 
-// markNextUp marks a waiting head as next up, in the pool that it waits for and in its other pools. Slow rates are not
-// told, so they fetch nothing in advance.
+// markNextUp marks the waiting head of g as next up, in the pool that it waits for and in its other pools. It schedules
+// an update of those other pools, so that they request a permit for the head. It skips those that are slow rates, which
+// fetch nothing in advance.
 func (c *Core) markNextUp(g *gate) {
 	if g.isNextUp {
 		return
@@ -206,7 +209,8 @@ func (c *Core) markNextUp(g *gate) {
 	}
 }
 
-// unmarkNextUp undoes markNextUp.
+// unmarkNextUp undoes markNextUp. It schedules an update of the head's other pools, which may now have a permit to
+// spare.
 func (c *Core) unmarkNextUp(g *gate) {
 	if !g.isNextUp {
 		return
@@ -226,8 +230,8 @@ func (c *Core) unmarkNextUp(g *gate) {
 // more than each of its other limits would let start, and at least 1.
 func (c *Core) gateDemand(g *gate, target *pool) int {
 	demand := 1 + g.queue.len // the head and the mailboxes behind it
-	// Returning an unused token can fail. A gate that also depends on another rate therefore asks a slow rate only for
-	// tokens that are saved up, and that its head and the free workers could use at once.
+	// The ledger cannot always take an unused token back. A gate that also depends on another rate therefore asks a
+	// slow rate only for tokens that are saved up, and that its head and the free workers could use at once.
 	if target.isSlowRate() && g.hasSeveralRates() {
 		freeWorkers := min(c.cfg.Workers-c.busyWorkers, g.def.maxWorkers()-g.def.busyWorkers())
 		demand = min(demand, target.safeBurstTokens(c.now), 1+freeWorkers)

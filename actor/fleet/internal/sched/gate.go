@@ -88,8 +88,9 @@ type gate struct {
 	setbacks int
 }
 
-// joinGate moves m to the gate for needs, unless it is there already, and makes it the head if it is first. It reports
-// whether m may compete for a worker, which is true if m is the head, or has no needs and thus no gate.
+// joinGate moves m to the gate for needs, unless it is there already. If the gate has no head and no mailbox is queued
+// before m, m becomes the head. joinGate reports whether m may compete for a worker, which is true if m is the head, or
+// has no needs and thus no gate. The caller then sets the state of m.
 func (c *Core) joinGate(m *mailbox, needs *Needs) (mayCompete bool) {
 	isAtWrongGate := m.gate != nil && !m.gate.needs.equal(needs)
 	if isAtWrongGate {
@@ -99,7 +100,7 @@ func (c *Core) joinGate(m *mailbox, needs *Needs) (mayCompete bool) {
 		return true
 	}
 	if m.gate == nil {
-		// The mailbox must leave the ready queue's list of ungated mailboxes.
+		// A ready mailbox without a gate is in the ready queue's list of ungated mailboxes, and must leave that list.
 		if m.state == ready {
 			c.setState(m, unscheduled)
 		}
@@ -149,6 +150,7 @@ func (c *Core) createGate(d *definition, priorityOffset int8, needs *Needs) *gat
 	}
 	g.countGate(1)
 	c.gates[needs.gateKey(d, priorityOffset)] = g
+	// shareableQueues goes through these gates in order, to find mailboxes that other processes could start.
 	if !d.Grouped {
 		d.ungroupedGates = append(d.ungroupedGates, g)
 		highestLevelFirst := func(a, b *gate) int { return int(b.priorityOffset - a.priorityOffset) }
@@ -157,13 +159,14 @@ func (c *Core) createGate(d *definition, priorityOffset int8, needs *Needs) *gat
 	return g
 }
 
-// deleteGate undoes createGate for a gate without mailboxes. Its pools are updated, which deletes those that nothing
-// needs any more.
+// deleteGate undoes createGate for a gate without mailboxes. It schedules an update of the gate's pools, so that
+// updatePool can delete those that nothing needs any more.
 func (c *Core) deleteGate(g *gate) {
 	delete(c.gates, g.needs.gateKey(g.def, g.priorityOffset))
 	g.def.ungroupedGates = without(g.def.ungroupedGates, g)
-	c.lastGate = nil
-	// The next gate of the same groups needs the ticket, to tell whether its head is a newcomer.
+	c.lastGate = nil // gateOf must not return the deleted gate.
+	// The next gate of the same groups needs the ticket, to tell whether its head is a newcomer. Other gates may share
+	// the entry, and the latest ticket counts.
 	remembered := c.lastStartTicketOf(g.needs)
 	*remembered = max(*remembered, g.lastStartTicket)
 	g.countGate(-1)
@@ -202,7 +205,8 @@ func (g *gate) countGate(n int) {
 	}
 }
 
-// chargeStart counts a start at g against the share of the gate's level in each of its pools.
+// chargeStart counts a start at g against the share of the gate's level in each of its pools. It also draws a ticket
+// for the start, from which waitlist.push can tell how long the gate's groups have been idle.
 func (c *Core) chargeStart(g *gate) {
 	g.lastStartTicket = c.nextTicket()
 	for _, p := range g.pools {
@@ -238,7 +242,8 @@ func (c *Core) leaveGate(m *mailbox) {
 	c.deadlines.set(g.queue.first, c.now)
 }
 
-// clearHead leaves g without a head. It frees the head's reserved permits, and forgets how the head has fared.
+// clearHead leaves g without a head. It frees the head's reserved and pinned permits, and resets the fields that
+// describe the head, so that the next head does not inherit its turns or setbacks.
 func (c *Core) clearHead(g *gate) {
 	g.head = nil
 	g.wokenBy = nil
@@ -248,10 +253,11 @@ func (c *Core) clearHead(g *gate) {
 	g.isNewcomer = false
 }
 
-// admitAtGate returns how many events of m, the head of its gate, may start now, up to maxEvents. It takes no permits.
-// If a pool has no permit for m, it makes m wait and returns 0.
+// admitAtGate returns how many events of m, the head of its gate, may start now, up to maxEvents. If a pool has no
+// permit for m, it makes m wait and returns 0. It takes no permits: the caller does that with takePermitsAt.
 func (c *Core) admitAtGate(m *mailbox, maxEvents int) int {
 	g := m.gate
+	// A woken head uses its claim now. It either takes the permit, or leaves it to the next waiter.
 	if g.isWoken {
 		c.clearWoken(g)
 	}
@@ -323,15 +329,17 @@ func (c *Core) mustThrottle(g *gate, p *pool) bool {
 
 // waitAt makes the head of g wait for p in state s, which is requestingPermit or throttled.
 func (c *Core) waitAt(g *gate, p *pool, s state) {
-	// The head may already wait for another pool, and must leave that waitlist before blockedOn changes.
+	// The head may already wait for another pool. Passing through queuedAtGate removes it from that pool's waitlist and
+	// counters, which must happen while blockedOn still names that pool.
 	c.setState(g.head, queuedAtGate)
-	// The head lacks a permit of p, so the permit that was pinned for it is gone.
+	// If p has a pin for the head, it has not given the head a usable permit, so it ends.
 	if p.pinnedFor == g {
 		c.unreserveAt(g, p)
 	}
 	g.blockedOn = p
 	c.setState(g.head, s)
-	// The permits that the head has not taken can go to other heads.
+	// p must find a permit for its new waiter. The other pools can give the permits that the head has not taken to
+	// other heads.
 	for _, needed := range g.pools {
 		c.schedulePoolUpdate(needed)
 	}
@@ -358,7 +366,8 @@ func (c *Core) clearWoken(g *gate) {
 	}
 }
 
-// reserve sets a permit of p aside for the head.
+// reserve sets a permit of p aside for the head. That counts as the head's turn at p, so the head need not let the
+// waiters of p go first when it takes the permit.
 func (g *gate) reserve(p *pool) {
 	g.recordTurnAt(p)
 	p.reserved = append(p.reserved, g)
@@ -368,8 +377,8 @@ func (g *gate) reserve(p *pool) {
 // hasReservedOtherPermits reports whether a waiting head has reserved all of its other permits.
 func (g *gate) hasReservedOtherPermits() bool { return len(g.reserved) == len(g.pools)-1 }
 
-// unreserve frees the permits that are set aside for the head of g. A pinned permit stays until the head leaves the
-// gate.
+// unreserve frees the permits that are set aside for the head of g. It frees pinned permits only if the head has left
+// the gate, because a pin is meant to last while the head waits for other pools.
 func (c *Core) unreserve(g *gate) {
 	// The loop runs backward, because unreserveAt removes p from g.reserved.
 	for _, p := range slices.Backward(g.reserved) {
@@ -380,7 +389,8 @@ func (c *Core) unreserve(g *gate) {
 	}
 }
 
-// unreserveAt frees the permit of p that is set aside for g, even if it is pinned.
+// unreserveAt frees the permit of p that is set aside for g, even if it is pinned. It schedules an update of p, which
+// can give the permit to a waiter.
 func (c *Core) unreserveAt(g *gate, p *pool) {
 	p.reserved = without(p.reserved, g)
 	g.reserved = without(g.reserved, p)

@@ -51,9 +51,10 @@ func (c *Core) lacksPermitsForNextUp(p *pool) bool {
 }
 
 // planConcurrencyUpdate returns when the pool of a concurrency limit needs its next update, and whether it must send a
-// request then. wantsMore is true if heads wait for its permits, or soon will. The pool sends a request at once if it
-// has permits to return, or if it wants more and the limit is not known to be reached. Otherwise it polls the ledger
-// for as long as it has an account there, or uses or wants permits.
+// request then. wantsMore is true if heads wait for its permits, or soon will.
+//
+// The pool normally sends a request at once if it has permits to return, or if it can expect to get and use more.
+// Otherwise it polls the ledger for as long as it may have an account there, or uses or wants permits.
 func (c *Core) planConcurrencyUpdate(p *pool, wantsMore bool) (at time.Time, mustRequest bool) {
 	claims := p.waiters.len() + len(p.nextUpElsewhere) + len(p.woken) + len(p.reserved)
 	isClaimed := claims > 0 || c.now.Before(p.retainUntil)
@@ -63,7 +64,8 @@ func (c *Core) planConcurrencyUpdate(p *pool, wantsMore bool) (at time.Time, mus
 	hasSurplus := hasIdlePermits && (exceedsShare || returnsIdlePermits)
 	// More permits are of no use until the woken heads have a worker.
 	mayGetMore := wantsMore && !p.limitReached && len(p.woken) == 0
-	// After a request that was not granted, the pool waits for nextRequestAt, which is later if the request failed.
+	// After a request that was not granted, the next one waits for nextRequestAt, so that a failure is not retried at
+	// once.
 	if !p.priorWriteUnknown && (hasSurplus || mayGetMore) {
 		return c.now, withRequest
 	}
@@ -126,6 +128,7 @@ func later(a, b time.Time) time.Time {
 func (c *Core) nextTokenRequestTime(p *pool) time.Time {
 	at := p.firstUnreservedAt.Add(-c.lookahead(p))
 	pollInterval := max(ratePollInterval, time.Duration(len(c.pools))*ratePollPerPool)
+	// For a rate, nextRequestAt is the time of the last answer, or of the retry if the request failed.
 	pollAt := p.nextRequestAt.Add(pollInterval)
 	mayComeEarly := p.Named || (p.isTotal() && p.withOtherLimits)
 	if mayComeEarly && pollAt.Before(at) {
@@ -138,15 +141,18 @@ func (c *Core) nextTokenRequestTime(p *pool) time.Time {
 	return at
 }
 
-// lookahead returns how far in the future p may reserve tokens. It is short unless a waiter reserves ahead. It grows
-// with each refusal, because otherwise the process nearest to the database would always win.
+// lookahead returns how far in the future the next block of the rate p may begin. If no waiter competes for future
+// tokens (see reservesAhead), that is only as long as a head would wait for one. Otherwise it is much longer, and grows
+// each time that another process has reserved the tokens first. Without that growth, the process nearest to the
+// database would always win.
 func (c *Core) lookahead(p *pool) time.Duration {
 	for g := range p.waitersInOrder {
 		if !g.reservesAhead(p) {
 			continue
 		}
 		ahead := baseLookahead + time.Duration(p.refusals)*permit.BlockDuration
-		// The head's pinned permit is idle while it waits, so it may reserve before the other processes.
+		// A pinned permit is idle while its head waits. The head therefore looks one token further ahead, to reserve
+		// before the other processes do.
 		if g.hasPinnedPermit() {
 			ahead += p.interval
 		}
@@ -155,8 +161,8 @@ func (c *Core) lookahead(p *pool) time.Duration {
 	return c.maxWaitAt(p)
 }
 
-// isInHeavyUse reports whether a rate hands out many tokens without being reached. Its next block is then fetched
-// early, at the risk that the rest of the current block expires.
+// isInHeavyUse reports whether a rate hands out many tokens without being reached. A slow rate never counts.
+// planRateUpdate fetches the next block of such a rate early, at the risk that the rest of the current block expires.
 func (p *pool) isInHeavyUse() bool {
 	return !p.limitReached && !p.isSlowRate() && p.tokensTaken >= heavyUseTokens
 }
@@ -195,7 +201,8 @@ func (c *Core) maxWorkersUnder(p *pool) int {
 }
 
 // poolDemand estimates how many more permits of p the process could use. It sums the demand of the gates, up to the
-// number of workers or twice the tokens taken since the last grant, whichever is more.
+// number of workers. A rate can need more than that, because one worker uses many tokens, so its demand may reach twice
+// the tokens taken since the last grant.
 func (c *Core) poolDemand(p *pool) (demand int) {
 	maxDemand := max(c.maxWorkersUnder(p), 2*p.tokensTaken)
 	for g := range p.gatesToFetchFor {
@@ -207,8 +214,10 @@ func (c *Core) poolDemand(p *pool) (demand int) {
 	return demand
 }
 
-// maxUsableTokens returns how many tokens of the reached rate p the process can use in a row, if its first waiter also
-// needs a total concurrency limit for which processes compete. Otherwise it returns math.MaxInt.
+// maxUsableTokens bounds the request for tokens of the rate p, so that they do not expire while their heads wait for a
+// concurrency permit. There is a bound if p is reached, and its first waiter also needs a total concurrency limit for
+// which processes compete. It is the number of permits that this limit will soon have, but at least 1. Without a bound,
+// the result is math.MaxInt.
 func (c *Core) maxUsableTokens(p *pool) int {
 	most := math.MaxInt
 	g := p.firstWaiter()
@@ -295,6 +304,7 @@ func (c *Core) fillConcurrencyRequest(p *pool, req *permit.Request) {
 	}
 	currentNeed := p.used + len(p.reserved) + c.poolDemand(p)
 	req.Need = min(p.maxRunning, max(minNeed, currentNeed))
+	// A stock lets further handlers start without a request. A secondary pool keeps none.
 	if !p.isSecondary {
 		req.Desired = 2 * req.Need
 	}
@@ -314,20 +324,23 @@ func (p *pool) giveUpSurplusPermits(need int) {
 	p.held = min(p.held, max(p.usable(), p.used))
 }
 
-// PermitsExchanged takes the result of ExchangePermits: one grant for each request, in the same order.
+// PermitsExchanged takes the result of ExchangePermits: one grant for each request, in the same order. It applies the
+// grants and updates their pools, which wakes the heads that now have a permit.
 func (c *Core) PermitsExchanged(grants []permit.Grant) {
 	took := c.now.Sub(c.exchangeBeganAt)
 	// The estimate rises to a slower exchange at once, and falls by at most a quarter with each quicker one.
 	c.exchangeLatency = max(took, c.exchangeLatency-c.exchangeLatency/4)
+	// All concurrency pools poll at the same time, so that they share an exchange. That time moves once it has passed.
 	if !c.nextLedgerPollAt.After(c.now) {
 		c.nextLedgerPollAt = c.now.Add(max(permitPollInterval, time.Duration(len(c.pools))*permitPollPerPool))
 	}
 	for i, p := range c.requestsInFlight {
 		c.applyGrant(p, grants[i])
 	}
+	// The pools are updated only after all grants are applied, because a woken head may need permits from several.
 	for _, p := range c.requestsInFlight {
 		c.updatePool(p)
-		// If this pool got no permit for the head, another head must become next up at the pool where it waits.
+		// p may have got no permit for a head that is next up at another pool. That pool must then choose another head.
 		for _, g := range p.nextUpElsewhere {
 			c.schedulePoolUpdate(g.blockedOn)
 		}
@@ -341,13 +354,14 @@ func (c *Core) applyGrant(p *pool, grant permit.Grant) {
 	p.nextRequestAt = c.now
 	p.priorWriteUnknown = grant.Status != permit.Granted
 	switch {
-	// The write may have been applied. Until the retry, the pool behaves as if its limit were reached.
+	// The write may have been applied. Until the retry, the pool behaves as if its limit were reached, so that its
+	// waiters give up their workers.
 	case grant.Status == permit.Failed:
 		p.mayBeInLedger = true
 		p.limitReached = true
 		p.nextRequestAt = c.now.Add(retryInterval)
 		p.firstUnreservedAt = p.nextRequestAt
-	// The write that came first may have been a copy of this process's own write.
+	// The write that won the race may have been a repeated copy of this process's own, and have given it an account.
 	case grant.Status == permit.Raced:
 		p.mayBeInLedger = true
 	case p.IsRate():
@@ -355,7 +369,7 @@ func (c *Core) applyGrant(p *pool, grant permit.Grant) {
 	default:
 		c.applyConcurrencyGrant(p, grant)
 	}
-	p.blockNumber++
+	p.blockNumber++ // Tokens that were lent before this answer can no longer be put back: see returnTokens.
 }
 
 // applyConcurrencyGrant updates a concurrency pool from the ledger's answer.
@@ -369,14 +383,16 @@ func (c *Core) applyConcurrencyGrant(p *pool, grant permit.Grant) {
 	gotTooFew := usable < p.lastRequest.Need
 	hasWholeLimit := usable >= p.maxRunning
 	p.limitReached = gotTooFew || hasWholeLimit
-	p.hasLongWait = p.limitReached
+	p.hasLongWait = p.limitReached // The next permit comes only when a handler returns, which can take any time.
 }
 
-// applyTokenGrant updates a rate's pool from the ledger's answer. If the answer has no tokens because other processes
-// reserved them first, it records that, so that this process eventually wins.
+// applyTokenGrant updates a rate's pool from the ledger's answer, and stores the new block if there is one. If other
+// processes have reserved the tokens first, it counts a refusal for the pool or a setback for its waiters. Both make
+// later requests reserve further ahead, so that this process eventually wins.
 func (c *Core) applyTokenGrant(p *pool, grant permit.Grant) {
 	firstTokenAt := c.now.Add(grant.Wait)
-	// Both of these refer to the first token that was known to be unreserved before this exchange.
+	// p.firstUnreservedAt still holds the token that this request hoped for. These two say whether the request could
+	// have reserved that token, and whether another process has taken it since.
 	wasWithinLookahead := p.firstUnreservedAt.Sub(c.exchangeBeganAt) <= p.lastRequest.Lookahead
 	wentToOtherProcess := firstTokenAt.Sub(p.firstUnreservedAt) > p.interval/2
 	// An operator has changed the rate. The tokens of the old block were timed for the old interval, and are dropped.
@@ -388,6 +404,7 @@ func (c *Core) applyTokenGrant(p *pool, grant permit.Grant) {
 	p.firstUnreservedAt = firstTokenAt
 	untilLastToken := grant.Wait + time.Duration(max(0, grant.Permits-1))*p.interval
 	gotTooFew := grant.Permits < p.lastRequest.Need
+	// The rate is also reached if the process has to wait for some of its tokens.
 	p.limitReached = gotTooFew || untilLastToken > 0
 	p.hasLongWait = gotTooFew || untilLastToken > permit.BlockDuration
 	triedToReserveAhead := p.lastRequest.Lookahead >= baseLookahead
@@ -397,8 +414,8 @@ func (c *Core) applyTokenGrant(p *pool, grant permit.Grant) {
 	// Another process was faster. Each such refusal extends the pool's lookahead.
 	case triedToReserveAhead && wasWithinLookahead:
 		p.refusals++
-	// Other processes reserve ahead, so a head that only waits for a free token would never see one. After enough
-	// setbacks it reserves ahead too.
+	// Another process has reserved the token before it came within this pool's short lookahead, and could do so every
+	// time. After enough setbacks, the waiters are starving and reserve ahead too.
 	case !triedToReserveAhead && !wasWithinLookahead && wentToOtherProcess:
 		for waiter := range p.firstWaiters {
 			waiter.setbacks++
@@ -407,7 +424,7 @@ func (c *Core) applyTokenGrant(p *pool, grant permit.Grant) {
 }
 
 // storeBlock replaces the pool's block with the granted one, whose last token is due after untilLastToken. The tokens
-// left in the old block become spares.
+// left in the old block become spares, unless that block has expired.
 func (c *Core) storeBlock(p *pool, grant permit.Grant, untilLastToken time.Duration) {
 	if p.hasBlock(c.now) {
 		p.spareTokens, p.sparesExpireAt = p.tokens, p.blockExpiresAt
@@ -422,7 +439,9 @@ func (c *Core) storeBlock(p *pool, grant permit.Grant, untilLastToken time.Durat
 	p.blockEnd = grant.End
 	p.blockExpiresAt = c.now.Add(max(untilLastToken, 0) + lifetime + p.lastRequest.ExtraValidity)
 	p.firstUnreservedAt = c.now.Add(untilLastToken + p.interval + p.lastRequest.ExtraValidity)
+	// Heads with several rates are expected to use this block on time only if they can fetch their other tokens before
+	// it begins. Otherwise its tokens are bound to be late, and dropLateTokens must leave them alone.
 	hasTimeToFetchOtherTokens := grant.Wait > c.exchangeLatency
 	p.dropsLateTokens = p.withOtherRates && hasTimeToFetchOtherTokens
-	p.refusals, p.extraValidity = 0, 0
+	p.refusals, p.extraValidity = 0, 0 // Both applied only to the request for this block.
 }

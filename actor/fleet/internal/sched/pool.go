@@ -140,8 +140,8 @@ func (p *pool) unused(now time.Time) int {
 }
 
 // usable returns how many permits of a concurrency limit the process may use, including those in use. A pinned permit
-// stays usable even if the process's share has dropped to 0. Otherwise it could always move to another process before
-// the head has its other permits.
+// stays usable even if the process's share has dropped to 0. Without that exception, the permit could move to another
+// process every time, before the starving head has its other permits.
 func (p *pool) usable() int {
 	if p.isPinned() {
 		return min(p.held, max(p.share, 1))
@@ -169,8 +169,8 @@ func (p *pool) dueBy(now, deadline time.Time) int {
 	return p.sparesAt(now) + p.dueInBlock(deadline)
 }
 
-// dueInBlock returns how many of the block's remaining tokens are due by a time. It does not check whether the block
-// has expired.
+// dueInBlock returns how many of the block's remaining tokens are due by the deadline. It does not check whether the
+// block has expired.
 func (p *pool) dueInBlock(deadline time.Time) int {
 	if deadline.Before(p.nextTokenAt) {
 		return 0
@@ -218,8 +218,8 @@ func (p *pool) takeTokens(n int) {
 }
 
 // returnPermits gives back what a task has taken from its pools: all concurrency permits, and the tokens that it has
-// not used. The task took one token of each rate for each event, and has used as many as it has called handlers, which
-// is calls.
+// not used. calls is the number of handler calls that the task has made. The task took one token of each rate for each
+// event, and each call has used one.
 func (c *Core) returnPermits(t *Task, calls int) {
 	unusedTokens := len(t.Events) - calls
 	for _, l := range t.loans {
@@ -227,13 +227,14 @@ func (c *Core) returnPermits(t *Task, calls int) {
 		switch {
 		case p.isConcurrencyLimit():
 			p.used--
+		// A rate's pool may have been deleted while the task ran, and its tokens are then lost.
 		case unusedTokens > 0 && !c.isPoolDeleted(p):
 			l.returnTokens(c.now, unusedTokens)
 		default:
 			continue // There is nothing to return.
 		}
-		// The pool is updated now if a head or another process may want the permits, or if it keeps no stock. Otherwise
-		// its planned update is early enough.
+		// The pool is updated now if a head or another process may want the permits, or if it is secondary and thus
+		// keeps no stock. Otherwise its planned update is early enough, if it has one.
 		mayBeWanted := p.waiters.len() > 0 || p.contended
 		if mayBeWanted || p.isSecondary || !p.hasPlannedUpdate() {
 			c.schedulePoolUpdate(p)
@@ -245,10 +246,12 @@ func (c *Core) returnPermits(t *Task, calls int) {
 // isPoolDeleted reports whether updatePool has deleted p. Another pool may have been created for its key since.
 func (c *Core) isPoolDeleted(p *pool) bool { return c.pools[p.Key] != p }
 
-// returnTokens puts n unused tokens of the loan back into their block. If that is not possible, because the block is
-// over or they did not all come from it, the pool keeps one as a spare.
+// returnTokens puts n unused tokens of the loan back into their block. That is not possible if the block is over, or if
+// some of the loan's tokens were spares. In that case the pool only makes sure that it has at least one spare token,
+// and renews the lifetime of its spares.
 func (l loan) returnTokens(now time.Time, n int) {
 	p := l.pool
+	// A block ends with the pool's next request, which returns the rest of the block to the ledger.
 	isBlockOver := p.hasRequest || p.blockNumber != l.blockNumber
 	if isBlockOver || l.usedSpare {
 		p.spareTokens = max(1, p.sparesAt(now))
@@ -268,9 +271,9 @@ func (c *Core) returnUnusedTokens(t *Task, calls int) {
 	t.loans = concurrencyLoans
 }
 
-// updatePool brings p up to date after a change or at its deadline. It expires pinned permits and late tokens, and
-// gives free permits to waiters. Then it plans the next update, queues a request to the ledger, or deletes the pool if
-// nothing needs it.
+// updatePool brings p up to date after a change or at its deadline. It ends an expired pin, drops late tokens, and
+// gives the free permits to waiters. For the remaining waiters, it decides which keep their workers, which move to
+// another pool, and which are next up. Then it plans the pool's next step.
 func (c *Core) updatePool(p *pool) {
 	c.poolDeadlines.remove(p)
 	hasPinExpired := p.isPinned() && !c.now.Before(p.pinnedUntil)
@@ -280,6 +283,7 @@ func (c *Core) updatePool(p *pool) {
 	c.dropLateTokens(p)
 	c.wakeWaiters(p)
 	c.releaseWaitersWorkers(p)
+	// A pending request may bring tokens for the waiters, so they stay until it is answered.
 	if !p.hasRequest {
 		c.moveToBottlenecks(p)
 	}
@@ -306,10 +310,12 @@ func (c *Core) planNextStep(p *pool) {
 	}
 }
 
-// dropLateTokens discards tokens that are long overdue because their heads were waiting for other rates. If they were
-// used now, their starts would bunch up with those of the processes that reserved the following tokens.
+// dropLateTokens discards the unreserved tokens that are long overdue because their heads were waiting for other rates.
+// If those tokens were used now, their starts would bunch up with those of the processes that reserved the following
+// tokens. It applies only to a block that storeBlock has marked with p.dropsLateTokens.
 func (c *Core) dropLateTokens(p *pool) {
 	if p.dropsLateTokens && p.hasBlock(c.now) {
+		// A token is late once it has been due for longer than slack.
 		slack := max(maxTokenDelay, p.interval, 2*c.exchangeLatency) + p.lastRequest.ExtraValidity
 		late := p.dueInBlock(c.now.Add(-slack))
 		unclaimed := max(0, p.tokens-len(p.reserved))
@@ -323,7 +329,7 @@ func (c *Core) releaseWaitersWorkers(p *pool) {
 	if p.waitersWithWorker == 0 || p.hasRequest {
 		return
 	}
-	// A woken head goes first, and may need one of these workers.
+	// No waiter keeps its worker if p expects no permit soon, or if a woken head goes first and may need that worker.
 	mustWait := c.isExhausted(p) || len(p.woken) > 0
 	for _, g := range slices.Collect(p.waitersInOrder) {
 		// The limit is reached, so a waiter that has reserved no other permit gives up its worker while it waits for a
@@ -336,11 +342,11 @@ func (c *Core) releaseWaitersWorkers(p *pool) {
 	}
 }
 
-// wakeWaiters makes one waiter ready for each free permit, and gives it a claim to that permit. A waiter that has kept
-// its worker starts at once.
+// wakeWaiters wakes one waiter of p for each free permit to which no woken head has a claim.
 //
-// Several definitions may share a named pool. A head whose definition is full gets no claim there, because the other
-// definitions would then wait for that definition's handlers. Such a head tries again when it gets a worker.
+// Several definitions may share a named pool. There, a woken head whose definition has no free worker first loses its
+// claim, because the waiters of other definitions would otherwise wait for that definition's handlers. The head stays
+// ready, and tries again when it gets a worker.
 func (c *Core) wakeWaiters(p *pool) {
 	if p.Named && p.waiters.len() > 0 {
 		for _, g := range slices.Clone(p.woken) {
@@ -354,15 +360,17 @@ func (c *Core) wakeWaiters(p *pool) {
 	}
 }
 
-// wakeHead makes the head of g ready, because p has a permit for it.
+// wakeHead makes the head of g ready, because p has a permit for it. The head gets a claim to that permit, unless p is
+// named and the head's definition has no free worker. A head that gets a claim and has kept its worker tries to start
+// at once.
 func (c *Core) wakeHead(g *gate, p *pool) {
 	m := g.head
 	hasKeptWorker := m.state == requestingPermit
 	c.setState(m, ready)
 	g.recordTurnAt(p)
 	if !hasKeptWorker {
-		g.wokenBy = p
-		// Tokens that are late only for lack of a worker are not dropped.
+		g.wokenBy = p // If the head is now throttled at another pool, throttle counts a setback.
+		// If the head has to wait for a worker, other rates are not what makes its token late, so the token is kept.
 		p.dropsLateTokens = p.dropsLateTokens && c.hasWorker(g.def)
 		// Another process may have offered an older event, which should get this permit.
 		if p.isTotalConcurrency() && c.usesSharedQueue(g.def) {
@@ -381,8 +389,8 @@ func (c *Core) wakeHead(g *gate, p *pool) {
 }
 
 // LosePermits reports that the lease on the process's permits has ended. Other processes may now take them, so the
-// handlers that hold a concurrency permit are cancelled. The driver must report the grants of an exchange in flight as
-// failed.
+// pools forget their concurrency permits, and the next Flush cancels the tasks that hold one. The driver must report
+// the grants of an exchange in flight as failed.
 func (c *Core) LosePermits() {
 	for _, p := range c.pools {
 		p.held = 0

@@ -34,8 +34,9 @@ type pinnedPermit struct {
 
 func (pin *pinnedPermit) isPinned() bool { return pin.pinnedFor != nil }
 
-// mayPin reports whether the pool can pin a permit for the head of g. A head that is starving more than the previous
-// one need not wait for the cooldown, because other heads could otherwise always come first.
+// mayPin reports whether the pool may pin a permit for the head of g. It pins only one permit at a time, and none
+// during the cooldown after a pin. The cooldown does not apply to a head that is starving more than the head of the
+// last pin was, because less starving heads could otherwise take every pin.
 func (pin *pinnedPermit) mayPin(g *gate, now time.Time) bool {
 	if pin.isPinned() {
 		return false
@@ -83,10 +84,12 @@ func (g *gate) extraValidity(p *pool) time.Duration {
 	return min(time.Duration(steps)*validityPerStep, permit.MaxAhead)
 }
 
-// recordSetback records that the head of g had its turn at turnPool, but must now wait at awaited.
+// recordSetback records that the head of g had its turn at turnPool, but must now wait at awaited. It also prepares
+// turnPool for the head's return, by asking for a longer-lived token or by retaining a concurrency permit.
 func (c *Core) recordSetback(g *gate, turnPool, awaited *pool) {
 	g.setbacks++
-	// If the head will be back before turnPool has its next token, that token can be made to last longer.
+	// If awaited has a token before turnPool has its next one, the head can be back in time for the latter. turnPool
+	// then requests that token with the extra validity that the head needs.
 	isBackInTime := awaited.IsRate() && awaited.earliestTokenTime(c.now).Before(turnPool.firstUnreservedAt)
 	if isBackInTime {
 		turnPool.extraValidity = max(turnPool.extraValidity, g.extraValidity(turnPool))
@@ -107,7 +110,8 @@ func (c *Core) throttle(g *gate, awaited *pool) {
 	}
 }
 
-// pinOtherPermits pins a free permit for the head of g in each of its pools other than awaited, where that is allowed.
+// pinOtherPermits pins and reserves a permit for the head of g in each of its pools other than awaited, the pool at
+// which it waits. It skips a pool that has no free permit or may not pin one, or whose pin would expire too early.
 func (c *Core) pinOtherPermits(g *gate, awaited *pool) {
 	for _, p := range g.pools {
 		if p == awaited {
@@ -115,7 +119,7 @@ func (c *Core) pinOtherPermits(g *gate, awaited *pool) {
 		}
 		canPin := p.mayPin(g, c.now) && p.free(c.now) > 0
 		// A concurrency permit can stay pinned for maxPinTime, and a token until its block expires. The pin is useless
-		// if the awaited pool cannot have a token by then.
+		// if awaited is a rate that cannot have a token by then.
 		until := c.now.Add(maxPinTime)
 		if p.IsRate() {
 			until = p.blockExpiresAt
@@ -136,18 +140,21 @@ func (pin *pinnedPermit) unpin(now time.Time) {
 	pin.cooldownUntil = now.Add(pinCooldownFactor * pinDuration)
 }
 
-// hasPinnedPermit reports whether a permit is pinned for the head. A throttled head has no other reservations.
+// hasPinnedPermit reports whether the head is throttled and has a permit pinned for it. The only permits that stay
+// reserved for a throttled head are pinned ones.
 func (g *gate) hasPinnedPermit() bool { return g.head.state == throttled && len(g.reserved) > 0 }
 
-// retainIfTurnIsNear keeps a contended permit of p in this process for a second, if the head that could not use it will
-// soon have its turn at the pool awaited. With few groups, their permits would otherwise spend most of the time moving
-// between processes.
+// retainIfTurnIsNear keeps an idle permit of p in this process for a second, although another process lacks one. It
+// does so if a head that could not use the permit now waits at awaited, a pool that outranks p, and will soon have its
+// turn there. With few groups, their permits would otherwise spend most of the time moving between processes.
 func (c *Core) retainIfTurnIsNear(p, awaited *pool) {
 	if !p.contended || !awaited.outranks(p) {
 		return
 	}
 	const fewGroups = 3
 	until := c.now.Add(time.Second)
+	// The turn is near if only a few groups like that of p wait at awaited, and if awaited, in case it is a rate, has a
+	// token within the second.
 	hasFewWaiters := awaited.waiters.len() <= fewGroups*p.gateCount
 	canHaveTokenInTime := awaited.firstUnreservedAt.Before(until)
 	if hasFewWaiters && canHaveTokenInTime {

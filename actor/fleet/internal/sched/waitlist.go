@@ -14,13 +14,16 @@ type waitlist struct {
 	priorityShares
 }
 
-// push adds the head m to the waitlist in the order of tickets, and decides whether it is a newcomer.
+// push adds the head m to the waitlist in the order of tickets, and decides whether it is a newcomer. A newcomer's gate
+// has not started a task yet, and the head has not had its turn at this pool. Its group must also have had no start
+// since the oldest waiter of its level became a head.
 func (w *waitlist) push(m *mailbox) {
 	g := m.gate
 	atLevel := &w.levels[g.level()]
 	oldest := older(atLevel.regulars.first, atLevel.newcomers.first)
 	hasStartedTask := g.lastStartAt != 0
 	hasHadTurn := hasStartedTask || g.hasHadTurnAt(g.blockedOn)
+	// Unlike lastStartAt, lastStartTicket also covers the starts at earlier gates of the same groups.
 	wasIdleForRound := oldest == nil || g.lastStartTicket < oldest.gate.ticket
 	g.isNewcomer = !hasHadTurn && wasIdleForRound
 	if g.isNewcomer {
@@ -165,8 +168,8 @@ func (s *priorityShares) nextLevel(competes func(level int) bool) int {
 	return best
 }
 
-// chargePlanned is a simpler form of charge for a start that has not happened yet. It must be called only on a copy of
-// the shares.
+// chargePlanned postpones the next turn of the level of g, for a start that has not happened yet. Unlike charge, it
+// does not keep the distances small. It must be called only on a copy of the shares.
 func (s *priorityShares) chargePlanned(g *gate) {
 	level := g.level()
 	s.newcomerWentLast[level] = g.isNewcomer
@@ -176,8 +179,8 @@ func (s *priorityShares) chargePlanned(g *gate) {
 	}
 }
 
-// charge records a start at g, which postpones the next turn of the gate's level. It also reduces all distances by the
-// smallest one, so that they stay small.
+// charge records a start at g, which postpones the next turn of the gate's level by its stride. Only the differences
+// between the distances matter, so it first reduces all of them, to keep them small.
 func (s *priorityShares) charge(g *gate) {
 	started := g.level()
 	s.newcomerWentLast[started] = g.isNewcomer

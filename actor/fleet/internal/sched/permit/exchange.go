@@ -52,6 +52,7 @@ func Exchange(table Table, me Holder, requests []Request) ([]Grant, error) {
 func (r *Row) applyRequest(
 	request Request, me Holder, now time.Time, alive func(Holder) bool,
 ) (grant Grant, changed bool) {
+	// An operator's setting overrides the program's numbers. The grant tells the process which numbers were applied.
 	request.Limit = request.withSetting(r.Setting)
 	if request.IsRate() {
 		grant, changed = r.reserveTokens(request, now)
@@ -64,7 +65,7 @@ func (r *Row) applyRequest(
 		newPermits := grant.Permits - request.Keep
 		request.Waiting = max(0, request.Waiting-newPermits)
 	}
-	// The queues are only informational, so they seldom cause a write of their own.
+	// The queues only inform operators. They are updated with any other change, but seldom cause a write of their own.
 	changed = changed || r.isQueueWorthWriting(request.Waiting, me, now)
 	if changed {
 		r.updateQueues(request.Waiting, me, now, alive)

@@ -25,7 +25,8 @@ func (l *Ledger) reserveTokens(request Request, at time.Time) (grant Grant, chan
 	now, interval := at.UnixNano(), int64(request.Interval) // The ledger counts in nanoseconds.
 	previousNext := l.Next
 	l.returnUnusedTokens(request, now)
-	// If an operator has changed the rate, the next token follows the last reserved one at the new interval.
+	// Next lies one old interval after the last reserved token. If an operator has changed the rate, adding the
+	// difference puts it one new interval after that token.
 	hasEarlierInterval := l.Interval > 0
 	if request.Named && hasEarlierInterval {
 		l.Next += int64(request.Interval - l.Interval)
@@ -62,9 +63,11 @@ func blockSize(request Request, savedTokens int64) int {
 }
 
 // returnUnusedTokens makes the unused end of the process's previous block available again, by moving [Ledger.Next]
-// back. If a later block has been reserved since, the tokens are wasted instead, because the times of that block would
-// be given out twice. A burst is the exception: its tokens are not tied to particular times, so they can be returned
-// until the burst is used up.
+// back. The tokens are wasted instead if the rate's interval has changed since they were reserved.
+//
+// They are also wasted if a later block has been reserved, because the times of that block would be given out twice. A
+// burst is the exception: its tokens are not tied to particular times, so they can be returned until the burst is used
+// up.
 func (l *Ledger) returnUnusedTokens(request Request, now int64) {
 	hasSameInterval := request.UnusedInterval == l.Interval
 	isLastBlock := l.Next == request.End

@@ -161,22 +161,22 @@ func (p *pool) earliestTokenTime(now time.Time) time.Time {
 	return p.firstUnreservedAt
 }
 
-// dueBy returns how many of the tokens that the pool has now are due by the deadline, including spare tokens.
-func (p *pool) dueBy(now, deadline time.Time) int {
+// dueBy returns how many of the tokens that the pool has now are due by the cutoff, including spare tokens.
+func (p *pool) dueBy(now, cutoff time.Time) int {
 	if !p.hasBlock(now) {
 		return p.sparesAt(now)
 	}
-	return p.sparesAt(now) + p.dueInBlock(deadline)
+	return p.sparesAt(now) + p.dueInBlock(cutoff)
 }
 
-// dueInBlock returns how many of the block's remaining tokens are due by the deadline. It does not check whether the
+// dueInBlock returns how many of the block's remaining tokens are due by the cutoff. It does not check whether the
 // block has expired.
-func (p *pool) dueInBlock(deadline time.Time) int {
-	if deadline.Before(p.nextTokenAt) {
+func (p *pool) dueInBlock(cutoff time.Time) int {
+	if cutoff.Before(p.nextTokenAt) {
 		return 0
 	}
 	// The next token is due, and one more for each whole interval since then.
-	due := 1 + int64(deadline.Sub(p.nextTokenAt)/p.interval)
+	due := 1 + int64(cutoff.Sub(p.nextTokenAt)/p.interval)
 	return int(min(due, int64(p.tokens)))
 }
 

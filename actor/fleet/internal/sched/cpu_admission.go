@@ -253,5 +253,5 @@ func (c *Core) NegligibleRunQueue() int {
 	if len(c.cpu.limitedDefinitions) > 0 {
 		return 0
 	}
-	return 2 * c.cpu.minHandlers
+	return harmlessLoadFactor * c.cpu.minHandlers
 }

@@ -90,11 +90,7 @@ func (c *Core) RunQueueMeasured(runnable int, lag time.Duration) (shortageBegan 
 	cpu.measuring = false
 	cpu.measuredAt = c.now
 	cpu.lag = lag
-	// The run queue also holds goroutines that have just woken and will wait again at once. They add nothing to the
-	// lag, whereas each computing goroutine adds a time slice on one core. So at most cores * lag / timeSlice
-	// goroutines can be computing.
-	cores := max(1, cpu.minHandlers/HandlersPerCore)
-	computing := min(runnable, cores*int(lag.Round(timeSlice)/timeSlice))
+	computing := min(runnable, cpu.maxComputing(lag))
 	cpuBound, busyDefinitions := c.estimateCPUBound(computing)
 	isShortOfCPU := lag >= slowLag && cpuBound > harmlessLoadFactor*cpu.minHandlers
 	isOverloaded := lag >= overloadLag && cpuBound > unmeasuredLoadFactor*cpu.minHandlers
@@ -113,6 +109,14 @@ func (c *Core) RunQueueMeasured(runnable int, lag time.Duration) (shortageBegan 
 		c.grantProbe()
 	}
 	return shortageBegan
+}
+
+// maxComputing returns the highest number of computing goroutines that the given lag allows for: each of them adds one
+// time slice to the lag on one core. The length of the run queue can be far higher, because it includes goroutines that
+// have just woken and will wait again at once.
+func (cpu *cpuControl) maxComputing(lag time.Duration) int {
+	cores := max(1, cpu.minHandlers/HandlersPerCore)
+	return cores * int(lag.Round(timeSlice)/timeSlice)
 }
 
 // nextProcessWindow returns the process's window after a measurement that has found cpuBound handlers computing.
@@ -145,11 +149,7 @@ func (c *Core) updateDefinitionWindows(isShortOfCPU, isOverloaded bool, busyDefi
 			d.cautiousUntil = c.now.Add(cautionPeriod)
 		}
 		d.window = c.nextWindow(d, isLikelyCause, busyDefinitions)
-		d.measuredHandlers = d.handlers
-		d.endedHandlers = 0
-		if seemsToCompute {
-			d.cpuBoundStreak++
-		}
+		d.recordMeasurement(seemsToCompute)
 		if d.hasWindow() {
 			cpu.limitedDefinitions = append(cpu.limitedDefinitions, d)
 		}
@@ -158,6 +158,16 @@ func (c *Core) updateDefinitionWindows(isShortOfCPU, isOverloaded bool, busyDefi
 		}
 	}
 	cpu.rationLeft = probeLoadFactor*cpu.minHandlers - min(rationInUse, cpu.computing)
+}
+
+// recordMeasurement restarts the counts that the next measurement compares with, and extends the streak of measurements
+// with CPU-bound handlers. It must follow nextWindow, which needs the old counts.
+func (u *cpuUsage) recordMeasurement(seemsToCompute bool) {
+	u.measuredHandlers = u.handlers
+	u.endedHandlers = 0
+	if seemsToCompute {
+		u.cpuBoundStreak++
+	}
 }
 
 // estimateCPUBound updates each definition's estimatedCPUBound, given the number of goroutines that compute. It returns

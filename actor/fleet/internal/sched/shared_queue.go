@@ -299,8 +299,7 @@ func (m *mailbox) holdReasonFor(seq int64) HoldReason {
 }
 
 // finishOfferPoll ends the wait for a poll for offers, once the feed has completed another listing of all delegated
-// events. It drops the guest mailboxes that the listing did not deliver, because their events are gone or cannot start
-// now.
+// events. It then drops the guest mailboxes that the listing has made obsolete.
 func (c *Core) finishOfferPoll() {
 	listing := c.feed.LastDelegatedListing()
 	if listing == c.sharedQueue.lastListing {
@@ -308,10 +307,17 @@ func (c *Core) finishOfferPoll() {
 	}
 	c.sharedQueue.lastListing = listing
 	c.sharedQueue.pollDeadline = time.Time{} // Free workers stop waiting.
+	c.dropUnlistedGuests(listing)
+}
+
+// dropUnlistedGuests drops each guest mailbox that has no task, and that enqueueGuest has not seen since the read with
+// the number firstRead. That read began a complete listing, so the mailbox's event is gone or cannot start now. Dropped
+// mailboxes leave sharedQueue.guests, including those that were dropped elsewhere.
+func (c *Core) dropUnlistedGuests(firstRead int64) {
 	isDropped := func(m *mailbox) bool { return m.state == unscheduled }
 	c.sharedQueue.guests = slices.DeleteFunc(c.sharedQueue.guests, func(m *mailbox) bool {
 		isWaiting := !isDropped(m) && m.task == nil
-		wasListed := m.listedByRead >= listing
+		wasListed := m.listedByRead >= firstRead
 		if isWaiting && !wasListed {
 			c.passGateTurnToNext(m)
 			c.dropMailbox(m)
@@ -322,13 +328,13 @@ func (c *Core) finishOfferPoll() {
 
 // holdAfterSharedTask returns the hold for the event of a finished task from the shared queue. A lost lock means that
 // another process is running the event. If the task never began its handler, its definition also gets its turn back.
-func (c *Core) holdAfterSharedTask(t *Task, hold HoldReason) HoldReason {
+func (c *Core) holdAfterSharedTask(t *Task, reported HoldReason) HoldReason {
 	hasBegunHandler := !t.began.IsZero()
 	if !hasBegunHandler {
 		c.returnTurn(t.Slot.def, t.level)
 	}
-	if hold == Locked {
+	if reported == Locked {
 		return RunningElsewhere
 	}
-	return hold
+	return reported
 }

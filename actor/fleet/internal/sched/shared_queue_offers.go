@@ -100,18 +100,24 @@ func (c *Core) offerFrontsOf(d *definition) {
 	var hasBacklog bool
 	var queueCount int
 	for queue := range c.shareableQueues(d) {
-		front, hasMoreBehind := c.offerCandidates(d, queue)
-		chosen = append(chosen, front...)
+		candidates, hasMoreBehind := c.offerCandidates(d, queue)
+		chosen = append(chosen, candidates...)
 		hasBacklog = hasBacklog || hasMoreBehind
 		queueCount++
 	}
 	room := max(0, c.maxOpenOffers(d, queueCount)-len(d.offers))
 	chosen = chosen[:min(len(chosen), room)]
 	c.startOfferTasks(d, chosen)
-	if !hasBacklog {
-		return
+	if hasBacklog {
+		hasNewOffers := len(chosen) > 0
+		c.planTopUpPoll(d, hasNewOffers)
 	}
-	if len(chosen) > 0 {
+}
+
+// planTopUpPoll plans a poll for offers, from which this process learns how many of its offers of d have been taken and
+// must be replaced.
+func (c *Core) planTopUpPoll(d *definition, hasNewOffers bool) {
+	if hasNewOffers {
 		// Idle workers may take the new offers at once, and then need more, so the poll comes soon.
 		c.feed.SweepDelegatedAt(c.now.Add(c.offerPollInterval(d)))
 	} else {
@@ -133,13 +139,13 @@ func (c *Core) offersPerQueue(d *definition) int { return c.maxConcurrent(d) + 2
 
 // offerCandidates returns the mailboxes that must be offered to fill the front of a queue. It also reports whether more
 // mailboxes wait behind the front.
-func (c *Core) offerCandidates(d *definition, queue iter.Seq[*mailbox]) (front []*mailbox, hasMoreBehind bool) {
+func (c *Core) offerCandidates(d *definition, queue iter.Seq[*mailbox]) (candidates []*mailbox, hasMoreBehind bool) {
 	var seen, onOffer int
 	var isBehindGuest bool
 	for m := range queue {
 		seen++
 		if seen > maxFrontSearch || onOffer == c.offersPerQueue(d) {
-			return front, true
+			return candidates, true
 		}
 		firstEvent := m.events.Head()
 		// Other processes cannot see that an execution has just had a turn. They would let its next event overtake
@@ -152,11 +158,11 @@ func (c *Core) offerCandidates(d *definition, queue iter.Seq[*mailbox]) (front [
 		case firstEvent.Value.isOpenOffer():
 			onOffer++
 		case m.mayBeOffered(firstEvent) && !wouldOvertake:
-			front = append(front, m)
+			candidates = append(candidates, m)
 			onOffer++
 		}
 	}
-	return front, false
+	return candidates, false
 }
 
 // shareableQueues yields the queues of d whose mailboxes another process could start sooner, each sorted by rank.

@@ -8,8 +8,8 @@ import (
 )
 
 // Waits reports to operators why due events are waiting. It includes each definition that has an event which has been
-// due for atLeast, and of which this process owns a slot. It visits every mailbox, so it should be called rarely.
-func (c *Core) Waits(atLeast time.Duration) map[string]record.Waits {
+// due for minWait, and of which this process owns a slot. It visits every mailbox, so it should be called rarely.
+func (c *Core) Waits(minWait time.Duration) map[string]record.Waits {
 	slotsByDefinition := make(map[*definition][]*Slot)
 	for _, s := range c.slots {
 		slotsByDefinition[s.def] = append(slotsByDefinition[s.def], s)
@@ -21,7 +21,7 @@ func (c *Core) Waits(atLeast time.Duration) map[string]record.Waits {
 		}
 		w := c.waitsOf(d, ownedSlots)
 		hasDueEvent := !w.Oldest.IsZero()
-		if hasDueEvent && c.now.Sub(w.Oldest) >= atLeast {
+		if hasDueEvent && c.now.Sub(w.Oldest) >= minWait {
 			reports[d.Name] = w
 		}
 	}
@@ -90,7 +90,7 @@ func (c *Core) addWait(w *record.Waits, m *mailbox) {
 
 // waitsForWorkerSince returns since when m has waited for a worker, in microseconds since 1970. It leaves out the time
 // before the execution's last turn and, for the head of a gate, before the gate's last start.
-func (m *mailbox) waitsForWorkerSince() int64 { return max(m.rank().since, m.position.since) }
+func (m *mailbox) waitsForWorkerSince() int64 { return m.rank().since }
 
 // isAtLimit reports whether m waits for a limit that is reached. A head that is ready waits for a worker instead.
 func (m *mailbox) isAtLimit() bool {

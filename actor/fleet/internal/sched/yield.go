@@ -51,9 +51,8 @@ func (c *Core) Yield(t *Task, size int) {
 func (c *Core) mayYield(t *Task, size int) bool {
 	d := t.Slot.def
 	// A definition's concurrency, its limits and an isolated run all apply to a whole turn, including its commits.
-	hasConcurrencyLimit := d.Workers > 0
 	holdsPermits := len(t.loans) > 0
-	if hasConcurrencyLimit || holdsPermits || t.Isolated {
+	if d.hasWorkerLimit() || holdsPermits || t.Isolated {
 		return false
 	}
 	// A wake event or a request to cancel is waiting. A task that yielded now would be refused a worker afterwards.

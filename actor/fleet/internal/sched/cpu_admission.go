@@ -69,9 +69,9 @@ func (w cpuWaiter) mayBeRefused() bool {
 	return w.isTask() && !slices.ContainsFunc(w.task.loans, loan.isQuota)
 }
 
-// exceedsDefinitionWindow reports whether the window of the waiter's definition has no room for it. Branches do not
-// count against a task, because one run with hundreds of steps would otherwise keep all other runs of its workflow from
-// starting.
+// exceedsDefinitionWindow reports whether the waiter's definition has a window, and its running handlers fill that
+// window. If the waiter is a task, running branches are not counted. Otherwise one run with hundreds of parallel steps
+// would keep all other runs of its workflow from starting.
 func (w cpuWaiter) exceedsDefinitionWindow() bool {
 	d := w.def()
 	rivals := d.handlers
@@ -85,9 +85,12 @@ func (w cpuWaiter) exceedsDefinitionWindow() bool {
 // token matters. The refill takes interval * Burst.
 func (l loan) isQuota() bool { return l.interval > time.Second/time.Duration(max(1, l.Burst)) }
 
-// isMeasurementOverdue reports whether the measurement in flight is taking much longer than the last one, which shows
-// that the run queue has grown. Each handler that has begun to compute delays the measurement by a time slice. So this
-// stops further starts after about a dozen such handlers for each core, however wide the windows are.
+// isMeasurementOverdue reports whether starts must pause because the measurement in flight has taken slowLag longer
+// than the last measured lag. It is always false while fewer than minHandlers handlers run, because that many may
+// always compute.
+//
+// A measurement waits in the run queue, so each handler that has begun to compute delays it by a time slice. Starts
+// therefore pause after about a dozen such handlers for each core, however wide the windows are.
 func (c *Core) isMeasurementOverdue() bool {
 	cpu := &c.cpu
 	mayAlwaysStart := cpu.handlers < cpu.minHandlers
@@ -115,7 +118,8 @@ func (cpu *cpuControl) isHeldBackByDefinition(w cpuWaiter) bool {
 	return w.exceedsDefinitionWindow() || cpu.lacksRation(w)
 }
 
-// countHandlers records that a handler of d has begun to run if n is 1, or has stopped if n is -1.
+// countHandlers records that a handler of d has begun to run if n is 1, or has stopped if n is -1. If d is rationed, a
+// start also uses up one of the ration's starts.
 func (cpu *cpuControl) countHandlers(d *definition, n int) {
 	d.handlers += n
 	cpu.handlers += n
@@ -123,6 +127,8 @@ func (cpu *cpuControl) countHandlers(d *definition, n int) {
 	cpu.hasChanged = true
 	if hasStopped := n < 0; hasStopped {
 		d.endedHandlers++
+		// Handlers that keep ending are brief. They bring the streak to 0, which frees d from the ration: see
+		// isRationed.
 		d.cpuBoundStreak /= 2
 	} else if cpu.isRationed(d) {
 		cpu.rationLeft--
@@ -143,20 +149,23 @@ func (cpu *cpuControl) endHandler(m *mailbox) {
 	}
 }
 
-// AwaitCPU is called before [Core.Begin], and reports whether the task must wait for CPU. If so, Proceed or Refuse
-// follows. After Proceed, a new task calls AwaitCPU again, because the tasks that were admitted with it may have filled
-// the run queue meanwhile.
+// AwaitCPU is called before [Core.Begin] and when a task resumes. It reports whether the task must wait for CPU. If so,
+// Proceed or Refuse follows, normally from admitCPUWaiters. If not, the task counts as a running handler, unless it is
+// exempt from the CPU control.
+//
+// After Proceed, a task that has not begun calls AwaitCPU again, because the tasks that were admitted with it may have
+// filled the run queue meanwhile.
 func (c *Core) AwaitCPU(t *Task) (waits bool) {
 	cpu := &c.cpu
 	runsNoCode := t.mailbox.state == housekeeping // That includes offers and recalls.
 	isGivenUp := t.right == revoked || t.mailbox.state == stuck
 	isExempt := cpu.isDisabled() || runsNoCode || isGivenUp
-	// runsCode is already true for a task that was admitted with Proceed. Only an overdue measurement revokes that.
+	// A task that calls again after Proceed already counts as a handler. It stays one unless a measurement is overdue.
 	staysAdmitted := t.mailbox.runsCode && !c.isMeasurementOverdue()
 	if isExempt || staysAdmitted {
 		return false
 	}
-	cpu.endHandler(t.mailbox)
+	cpu.endHandler(t.mailbox) // A task that has lost its admission stops counting as a handler.
 	w := cpuWaiter{task: t}
 	isFirstInLine := len(cpu.waiters) == 0
 	if isFirstInLine && c.hasCPU(w) {
@@ -165,14 +174,14 @@ func (c *Core) AwaitCPU(t *Task) (waits bool) {
 	}
 	t.awaitsCPU = true
 	cpu.waiters = append(cpu.waiters, w)
-	c.supervise(t)
+	c.supervise(t) // This refuses the task at once if it must not run more code.
 	return true
 }
 
 // endCPUWait answers a task that waits for CPU with Proceed or Refuse.
 func (c *Core) endCPUWait(t *Task, answer Action) {
 	t.awaitsCPU = false
-	t.wasRefusedCPU = answer == Refuse
+	t.wasRefusedCPU = answer == Refuse // Finish then restores the mailbox's place in its queue.
 	c.emit(Effect{Action: answer, Task: t})
 }
 
@@ -184,17 +193,18 @@ func (c *Core) admitCPUWaiter(w cpuWaiter) {
 		return
 	}
 	w.branch.awaitsCPU = false
-	// A task calls AwaitCPU again when it gets a core, but a branch does not, so many admitted branches could begin to
-	// compute before the next measurement. Each therefore takes extra places in the process's window until then.
+	// An admitted task calls AwaitCPU again when it gets a core, and stops if a measurement is overdue. A branch has no
+	// such second check, so fewer branches may be admitted at once. Each shrinks the process's window until the next
+	// measurement sets it anew.
 	const extraPlaces = 3
 	c.cpu.window -= extraPlaces
 	c.cpu.countBranch(w.branch, 1)
 	c.emit(Effect{Action: AdmitBranch, Branch: w.branch})
 }
 
-// admitCPUWaiters answers the waiters in order. It stops at the first one that only the process's window or an overdue
-// measurement holds back, because the same applies to all behind it. A waiter that its own definition holds back is
-// refused or deferred, so that it does not block other definitions.
+// admitCPUWaiters admits the waiters in order, until the process's window is full or a measurement is overdue. A waiter
+// that its own definition holds back must not block those of other definitions. It is refused if its definition's
+// window is full and it loses nothing by that. Otherwise it is deferred until the next measurement.
 func (c *Core) admitCPUWaiters() {
 	cpu := &c.cpu
 	for len(cpu.waiters) > 0 {
@@ -203,7 +213,7 @@ func (c *Core) admitCPUWaiters() {
 		case w.wasCancelled(): // The waiter needs no answer, and is only removed.
 		case c.hasCPU(w):
 			c.admitCPUWaiter(w)
-		case !cpu.isHeldBackByDefinition(w):
+		case !cpu.isHeldBackByDefinition(w): // The process has no room, so no later waiter can run either.
 			return
 		case w.exceedsDefinitionWindow() && w.mayBeRefused():
 			c.endCPUWait(w.task, Refuse)
@@ -215,9 +225,11 @@ func (c *Core) admitCPUWaiters() {
 	}
 }
 
-// planMeasurement starts a measurement if one is due. It returns the time of the next measurement, or wake if that is
-// earlier. A quiet process does not wake up just to measure. It does measure when it is awake anyway, so that the load
-// from other code is known before handlers start.
+// planMeasurement starts a measurement of the run queue if one is due. wake is the time at which Flush must run next.
+// The result is wake, or the time of the next measurement if that is earlier and the CPU control is active.
+//
+// An inactive control does not wake the process just to measure. It does measure when the process is awake anyway, so
+// that the load from other code is known before handlers start.
 func (c *Core) planMeasurement(wake time.Time) time.Time {
 	cpu := &c.cpu
 	if cpu.isDisabled() || cpu.measuring {
@@ -247,8 +259,9 @@ func (c *Core) planMeasurement(wake time.Time) time.Time {
 	return wake
 }
 
-// NegligibleRunQueue returns the length of the run queue up to which the driver need not measure the lag. While a
-// definition has a window, the lag always matters.
+// NegligibleRunQueue returns the length of the run queue up to which the driver need not measure the lag, because that
+// many goroutines may compute without harm. It returns 0 while a definition has a window, because the lag then decides
+// whether that window grows.
 func (c *Core) NegligibleRunQueue() int {
 	if len(c.cpu.limitedDefinitions) > 0 {
 		return 0

@@ -5,7 +5,7 @@ import "time"
 // The default concurrency suits handlers that wait for I/O. If that many handlers compute instead, every goroutine
 // waits seconds for a core, the lease is not renewed in time, and all handlers are cancelled. The scheduler cannot know
 // in advance what a handler will do. So the driver measures the lag of Go's run queue, which is how long a goroutine
-// waits for a core, and no handler starts while a measurement is overdue.
+// waits for a core. While a measurement is overdue, a handler starts only if fewer than Config.MinHandlers are running.
 //
 // This file turns the measurements into windows, which limit the number of running handlers. cpu_admission.go enforces
 // them.
@@ -73,18 +73,21 @@ func (d *definition) fillsWindow() bool {
 // isTreatedWithCaution reports whether the definition's window must grow slowly because of a recent overload.
 func (d *definition) isTreatedWithCaution(now time.Time) bool { return now.Before(d.cautiousUntil) }
 
-// isRationed reports whether d takes its starts from the ration. That applies if its window is small, and its handlers
-// compute for a long time. Brief handlers are exempt: they are often taken for CPU-bound by mistake, and could never be
-// cleared if they always started together with handlers that compute.
+// isRationed reports whether d takes its starts from the ration, which all rationed definitions share. That applies if
+// its window is small, and its handlers compute for a long time.
+//
+// Brief handlers are exempt, because estimateCPUBound often takes them for CPU-bound by mistake. Under the ration they
+// would always start together with handlers that do compute, so no measurement could correct the mistake.
 func (cpu *cpuControl) isRationed(d *definition) bool {
 	hasSmallWindow := d.hasWindow() && d.window <= cpu.minHandlers
 	computesForLong := d.cpuBoundStreak > 0
 	return hasSmallWindow && computesForLong
 }
 
-// RunQueueMeasured takes the result of MeasureRunQueue: the number of goroutines that want a core, and how long they
-// wait for one. It sets the windows until the next measurement. It reports whether a new shortage of CPU has begun, so
-// that the driver can warn once.
+// RunQueueMeasured takes the result of MeasureRunQueue: runnable is the number of goroutines that want a core, and lag
+// is how long they wait for one. It sets the windows and the ration until the next measurement, and grants a probe if
+// one is due. It reports whether the process is short of CPU for the first time in cautionPeriod, so that the driver
+// can warn once.
 func (c *Core) RunQueueMeasured(runnable int, lag time.Duration) (shortageBegan bool) {
 	cpu := &c.cpu
 	cpu.measuring = false
@@ -99,11 +102,12 @@ func (c *Core) RunQueueMeasured(runnable int, lag time.Duration) (shortageBegan 
 		shortageBegan = c.now.Sub(cpu.lastShortageAt) > cautionPeriod
 		cpu.lastShortageAt = c.now
 	}
-	cpu.peakHandlers = cpu.handlers
-	// The deferred waiters have waited longest, so they return to the front.
+	cpu.peakHandlers = cpu.handlers // nextProcessWindow has used the old peak.
+	// The new windows may have room for the deferred waiters. They have waited longest, so they return to the front.
 	cpu.waiters = append(cpu.deferredWaiters, cpu.waiters...)
 	cpu.deferredWaiters = nil
 	c.updateDefinitionWindows(isShortOfCPU, isOverloaded, busyDefinitions)
+	// A probe starts handlers that will probably compute, which would add to a heavy load.
 	isUnderHeavyLoad := cpuBound >= heavyLoadFactor*cpu.minHandlers
 	if !isUnderHeavyLoad && c.now.Sub(cpu.lastProbeAt) >= probeInterval {
 		c.grantProbe()
@@ -119,7 +123,8 @@ func (cpu *cpuControl) maxComputing(lag time.Duration) int {
 	return cores * int(lag.Round(timeSlice)/timeSlice)
 }
 
-// nextProcessWindow returns the process's window after a measurement that has found cpuBound handlers computing.
+// nextProcessWindow returns how many handlers the process may run until the next measurement. cpuBound is the number of
+// handlers that the last measurement has found computing.
 func (c *Core) nextProcessWindow(isShortOfCPU bool, cpuBound int) int {
 	cpu := &c.cpu
 	unmeasuredStarts := unmeasuredLoadFactor * cpu.minHandlers
@@ -128,20 +133,23 @@ func (c *Core) nextProcessWindow(isShortOfCPU bool, cpuBound int) int {
 		// already compute. It always has room for minHandlers more.
 		return cpu.handlers + max(cpu.minHandlers, unmeasuredStarts/2-cpuBound)
 	}
-	// The window does not shrink below the busy workers, whose tasks may all be loading at the moment.
+	// Without a shortage, the window has room for the recent peak plus the unmeasured starts. A task that is still
+	// loading has a worker but is not a handler yet, so the peak misses it. The window therefore does not shrink below
+	// the busy workers.
 	stillNeeded := min(cpu.window, c.busyWorkers)
 	return max(stillNeeded, cpu.peakHandlers+unmeasuredStarts)
 }
 
-// updateDefinitionWindows sets each definition's window after a measurement, and renews the ration. The ration is
-// smaller by the rationed handlers that may still be computing.
+// updateDefinitionWindows sets each definition's window after a measurement, and rebuilds limitedDefinitions. It also
+// renews the ration, minus one start for each rationed handler that may still be computing.
 func (c *Core) updateDefinitionWindows(isShortOfCPU, isOverloaded bool, busyDefinitions int) {
 	cpu := &c.cpu
 	cpu.limitedDefinitions = cpu.limitedDefinitions[:0]
 	rationInUse := 0
 	for _, d := range c.sortedDefinitions {
 		seemsToCompute := d.estimatedCPUBound > 0
-		// Jobs that are queued behind an overload could repeat it as soon as workers are free.
+		// A definition with no running handler during an overload has shown nothing about its handlers. Its backlog
+		// could repeat the overload as soon as workers are free, so it is treated like a cause.
 		isBehindOverload := isOverloaded && d.handlers == 0 && d.runnableCount() > 0
 		isLikelyCause := (isShortOfCPU && seemsToCompute) || isBehindOverload
 		// An overload begins a period of caution, and any shortage within that period extends it.
@@ -170,8 +178,9 @@ func (u *cpuUsage) recordMeasurement(seemsToCompute bool) {
 	}
 }
 
-// estimateCPUBound updates each definition's estimatedCPUBound, given the number of goroutines that compute. It returns
-// the estimate for all handlers, and the number of definitions with busy workers, which is at least 1.
+// estimateCPUBound updates each definition's estimatedCPUBound from computing, the number of goroutines that compute
+// now, and stores that number for the next measurement. It returns the estimate for all handlers, and the number of
+// definitions with busy workers. The latter is at least 1, because callers divide by it.
 //
 // The run queue does not show whose goroutines it holds. So each definition is charged with all of the queue's growth
 // that the other definitions do not explain.
@@ -219,20 +228,21 @@ func (d *definition) expectedRunQueueGrowth() int {
 	return -min(missing, d.estimatedCPUBound)
 }
 
-// cappedDouble returns twice the number of handlers, but adds at most half of the number that may start unmeasured.
+// cappedDouble returns twice the given number of handlers, except that the increase is at most half of the number that
+// may start unmeasured. The cap keeps the lease safe even if all additional handlers compute.
 func (cpu *cpuControl) cappedDouble(handlers int) int {
 	return handlers + min(handlers, unmeasuredLoadFactor/2*cpu.minHandlers)
 }
 
-// nextWindow returns the window of d after a measurement, which may be noWindow. isLikelyCause is true if the process
-// is short of CPU and d may be responsible.
+// nextWindow returns the window of d after a measurement, or noWindow if d needs none. isLikelyCause is true if the
+// process is short of CPU and d may be responsible. busyDefinitions is the number of definitions that share the cores.
 func (c *Core) nextWindow(d *definition, isLikelyCause bool, busyDefinitions int) int {
 	if d.isTreatedWithCaution(c.now) {
 		return c.cautiousWindow(d, isLikelyCause, busyDefinitions)
 	}
 	stillComputes := d.hasWindow() && d.estimatedCPUBound > d.estimatedWaiting()
-	// A window of which at most half was used says nothing about what a wider one would do. The use counts the running
-	// handlers, and those that must have both begun and ended since the last measurement.
+	// If d has used at most half of its window, the measurement says nothing about what a wider one would do. Besides
+	// the running handlers, those that both began and ended since the last measurement have used the window.
 	cameAndWent := max(0, d.endedHandlers-d.measuredHandlers)
 	isUntried := d.handlers+cameAndWent <= d.window/2
 	areCoresBusy := c.cpu.computing > c.cpu.minHandlers
@@ -246,26 +256,32 @@ func (c *Core) nextWindow(d *definition, isLikelyCause bool, busyDefinitions int
 	case d.fillsWindow():
 		return 2 * d.window
 	}
+	// d has no window, or no longer fills it.
 	return noWindow
 }
 
-// cautiousWindow is nextWindow for a definition that is treated with caution after an overload. Its window grows only
-// by the handlers that have ended.
+// cautiousWindow is nextWindow for a definition that is treated with caution after an overload. Handlers that wait now
+// may all compute later, so only those that have ended earn a wider window: one place each, up to cappedDouble. A
+// window is never removed during the caution.
 func (c *Core) cautiousWindow(d *definition, isLikelyCause bool, busyDefinitions int) int {
 	earnedWindow := min(d.window+d.endedHandlers, c.cpu.cappedDouble(d.window))
 	switch {
-	// The shortage continues. The smaller window applies, but a few handlers may always start.
+	// d may be causing a shortage, so its window is also limited to fairWindow. It always keeps its share of the few
+	// handlers that may start although they are likely to compute.
 	case isLikelyCause:
 		minWindow := max(1, probeLoadFactor*c.cpu.minHandlers/busyDefinitions)
 		return max(minWindow, min(earnedWindow, c.fairWindow(d, busyDefinitions)))
-	// The shortage is over, and more handlers want to start.
+	// d is not causing a shortage, and more handlers want to start.
 	case d.fillsWindow():
 		return earnedWindow
 	}
 	return d.window
 }
 
-// fairWindow returns the definition's share of the cores, plus room for twice its handlers that wait.
+// fairWindow returns the window for a definition whose handlers compute. It has two parts. The part for computing
+// handlers is an equal share of minHandlers among the busy definitions, or the probe's allowance while a probe lasts
+// and allows more. The other part is room for the handlers that wait to double, so that they are not slowed down by
+// those that compute.
 func (c *Core) fairWindow(d *definition, busyDefinitions int) int {
 	cpu := &c.cpu
 	window := max(1, cpu.minHandlers/busyDefinitions)
@@ -273,7 +289,7 @@ func (c *Core) fairWindow(d *definition, busyDefinitions int) int {
 	if isBeingProbed {
 		window = max(window, d.probeAllowance)
 	}
-	// Under heavy load there is no such room, because handlers that compute might replace those that have waited.
+	// Under heavy load the second part is left out, because computing handlers might take the places of waiting ones.
 	isUnderHeavyLoad := d.estimatedCPUBound >= heavyLoadFactor*cpu.minHandlers
 	if !isUnderHeavyLoad {
 		window += cpu.cappedDouble(d.estimatedWaiting())
@@ -284,12 +300,15 @@ func (c *Core) fairWindow(d *definition, busyDefinitions int) int {
 // estimatedWaiting returns how many of the definition's handlers are probably waiting rather than computing.
 func (d *definition) estimatedWaiting() int { return d.handlers - d.estimatedCPUBound }
 
-// grantProbe widens the full window that has gone longest without a probe, so that its definition can start a few more
-// handlers. Otherwise a definition that was taken for CPU-bound by mistake could never show that its handlers wait.
+// grantProbe lets one definition start a few more handlers than its window allows, which is called a probe. Otherwise a
+// definition that was taken for CPU-bound by mistake could never show that its handlers wait. Among the definitions
+// that fill their windows, it chooses the one that has gone longest without a probe.
 func (c *Core) grantProbe() {
 	cpu := &c.cpu
 	var probed *definition
 	for _, d := range cpu.limitedDefinitions {
+		// Each probe adds to the handlers that compute, so a definition that already has too many is probed only
+		// rarely.
 		computesBeyondWindow := d.estimatedCPUBound > d.window
 		isPaused := computesBeyondWindow && c.now.Sub(d.lastProbeAt) < probePause
 		if isPaused || !d.fillsWindow() {
@@ -302,10 +321,12 @@ func (c *Core) grantProbe() {
 	if probed == nil {
 		return
 	}
-	// A window stays full while cores are idle only after an overload. It can then grow faster.
+	// The probe is larger if cores are idle. A full window and idle cores occur together only during the caution after
+	// an overload, when the window would otherwise grow slowly.
 	spareCPU := max(0, cpu.minHandlers-cpu.computing)
 	extraStarts := max(cpu.minHandlers, probeLoadFactor*spareCPU)
 	probed.window = max(probed.window, probed.handlers) + extraStarts
+	// The next measurement sets the window anew. This allowance makes fairWindow keep it wide while the probe lasts.
 	probed.probeAllowance = probed.estimatedCPUBound + cpu.minHandlers
 	probed.lastProbeAt, cpu.lastProbeAt = c.now, c.now
 }

@@ -33,8 +33,9 @@ type fairness struct {
 	cleanupWentLast bool
 }
 
-// level returns the level at which a mailbox without a task competes. Unless its events have set a priority, the
-// priority in the execution's state can raise it above the definition's.
+// level returns the level at which a mailbox without a task competes. That is cleanupLevel if its execution is closing.
+// Otherwise it is the priority that its events have set. If they have set none, it is the higher of the definition's
+// priority and the priority in the execution's state.
 func (m *mailbox) level() int {
 	if m.ending == Closing {
 		return cleanupLevel
@@ -97,7 +98,7 @@ type readyQueue struct {
 	prefetched, ungated list
 	// gated holds the heads of gates.
 	gated           list
-	ungatedWentLast bool
+	ungatedWentLast bool // the last call of chooseNext preferred an ungated mailbox
 }
 
 func (q *readyQueue) len() int {
@@ -105,13 +106,14 @@ func (q *readyQueue) len() int {
 }
 
 // chooseNext returns the mailbox that gets the next worker, without removing it. Resuming tasks go first. After them,
-// gated and ungated mailboxes alternate, because the head of a gate stands for a whole queue.
+// gated and ungated mailboxes alternate, because the head of a gate stands for a whole queue. Choosing advances that
+// alternation, so chooseNext must be called only once for each turn.
 func (q *readyQueue) chooseNext() *mailbox {
 	if len(q.resuming) > 0 {
 		return q.resuming[0]
 	}
 	ungated := cmp.Or(q.prefetched.first, q.ungated.first)
-	// Each call prefers the other kind of mailbox than the previous call did, if one of that kind is waiting.
+	// The preference flips even if only one kind of mailbox is waiting.
 	prefersUngated := !q.ungatedWentLast
 	q.ungatedWentLast = prefersUngated
 	if prefersUngated {
@@ -132,8 +134,9 @@ func (c *Core) pickNextMailbox() *mailbox {
 	if best == noLevel {
 		return nil
 	}
-	// A start without competition is not charged while a definition is full. That definition divides its own workers by
-	// the same distances, and the starts of other definitions would distort them.
+	// A definition that has reached its maximum of workers divides them among its priorities by turnDistance, which all
+	// definitions share. Other definitions keep starting while it waits, and charging those starts would distort its
+	// shares. So meanwhile a start is charged only if it has won against another priority.
 	isFreeOfCharge := competingLevels == 1 && c.hasFullDefinition()
 	if !isFreeOfCharge {
 		c.chargePriority(best)
@@ -159,8 +162,8 @@ func (c *Core) findNearestPriority() (best, bestIndex, competingLevels int) {
 	return best, bestIndex, competingLevels
 }
 
-// chargePriority records that a priority has its turn. All turns come nearer by that turn's distance, and the
-// priority's next turn is one stride away.
+// chargePriority records that the given priority has its turn. The turns of all priorities come nearer by the distance
+// to this turn, and the given priority's next turn is then one stride away.
 func (f *fairness) chargePriority(started int) {
 	advance := f.turnDistance[started]
 	for level := range f.turnDistance {
@@ -198,6 +201,7 @@ func (c *Core) takeTurn(level, index int) *mailbox {
 	d := c.rotations[level][index]
 	others := slices.Delete(c.rotations[level], index, index+1)
 	c.rotations[level] = append(others, d)
+	// pickNextMailbox uses this to give cleanups only every other turn while other work waits.
 	c.cleanupWentLast = level == cleanupLevel
 	if !c.usesSharedQueue(d) {
 		return d.readyQueues[level].chooseNext()
@@ -214,12 +218,13 @@ func (c *Core) takeTurn(level, index int) *mailbox {
 // stride returns how far a turn postpones the next turn of a priority. It halves with each higher priority.
 func stride(level int) int { return 1 << (Priorities - 1 - level) }
 
-// returnTurn undoes takeTurn for a definition that could not use its turn.
+// returnTurn gives a turn back to a definition that could not use it. It takes back the stride that chargePriority
+// added to the level's distance, and moves d to the front of the rotation, from which takeTurn had moved it to the end.
 func (f *fairness) returnTurn(d *definition, level int) {
 	if level != cleanupLevel { // Cleanups have no distance.
 		f.turnDistance[level] = max(0, f.turnDistance[level]-stride(level))
 	}
-	// The definition returns to the front of the rotation, unless it is there already or has left the rotation.
+	// There is nothing to move if d is already first, or has left the rotation.
 	if index := slices.Index(f.rotations[level], d); index > 0 {
 		others := slices.Delete(f.rotations[level], index, index+1)
 		f.rotations[level] = slices.Insert(others, 0, d)

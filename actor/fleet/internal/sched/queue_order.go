@@ -16,8 +16,8 @@ type queuePosition struct {
 	seq   int64 // the first event's sequence number, which breaks ties
 }
 
-// updatePosition sets the position of m from its firstEvent which may be nil. A mailbox that is already in a
-// queue keeps its position.
+// updatePosition sets the position of m from firstEvent, its first event. The position stays as it is if m is already
+// in a queue, or if firstEvent is nil or not due.
 func (c *Core) updatePosition(m *mailbox, firstEvent *item) {
 	if m.isInQueue() {
 		return
@@ -27,7 +27,8 @@ func (c *Core) updatePosition(m *mailbox, firstEvent *item) {
 		return
 	}
 	since := min(waitingSince(firstEvent), c.now.UnixMicro()) // The sender's clock may be ahead.
-	// The position never moves to an earlier time, so an execution that has just had a turn stays behind the others.
+	// removeGoneEvents sets position.since to the time of the execution's last turn. Keeping the later time puts an
+	// execution that has just had a turn behind the others, however old its next event is.
 	m.position = queuePosition{since: max(m.position.since, since), seq: firstEvent.Seq}
 }
 
@@ -35,7 +36,8 @@ func (c *Core) updatePosition(m *mailbox, firstEvent *item) {
 func (m *mailbox) isInQueue() bool { return m.state >= queuedAtGate && m.state <= ready }
 
 // leaveQueueIfRetried takes m out of its queue if another process has tried its first event since m got its position.
-// The event's backoff then determines a new position.
+// That shows as a backoff that ends later than the position. The caller must then call updateState, which gives m a new
+// position once the backoff has ended.
 func (c *Core) leaveQueueIfRetried(m *mailbox) {
 	if m.isInQueue() && m.events.Head().NotBefore > m.position.since {
 		c.passGateTurnToNext(m)
@@ -77,8 +79,9 @@ func (l *list) pushRanked(m *mailbox) {
 // belongsAtEnd reports whether m can follow the list's last mailbox without breaking the order of ranks.
 func (l *list) belongsAtEnd(m *mailbox) bool { return l.last == nil || compareRanks(l.last, m) <= 0 }
 
-// sort orders the list by rank. It removes the unsorted tail, sorts it, and merges it back in. The merge usually takes
-// only a few steps, because a mailbox that arrives out of order is an offer, and belongs near the front.
+// sort orders the list by rank. It removes the tail that begins at firstUnsorted, sorts it, and merges it back in. The
+// merge usually takes only a few steps, because a mailbox that arrives out of order is typically an old offer, and
+// belongs near the front.
 func (l *list) sort() {
 	var late []*mailbox
 	for l.firstUnsorted != nil {
@@ -92,6 +95,7 @@ func (l *list) sort() {
 			l.push(m)
 			continue
 		}
+		// The last mailbox ranks after m, so next cannot run off the end.
 		for compareRanks(next, m) <= 0 {
 			next = next.next
 		}
@@ -99,8 +103,8 @@ func (l *list) sort() {
 	}
 }
 
-// sort orders the ready queue by rank. Nothing is prefetched in the shared queue, so the prefetched mailboxes return to
-// ungated.
+// sort orders the ready queue by rank, for a definition in the shared queue. Mailboxes that were prefetched before the
+// definition joined the shared queue return to ungated, because chooseNext would otherwise prefer them to older ones.
 func (q *readyQueue) sort() {
 	for q.prefetched.len > 0 {
 		m := q.prefetched.first
@@ -111,8 +115,9 @@ func (q *readyQueue) sort() {
 	q.gated.sort()
 }
 
-// restoreQueuePosition moves a mailbox whose task was refused CPU from the back of its queue to the position that its
-// rank gives it, which is near the front.
+// restoreQueuePosition moves m from the back of its queue to the place that its rank gives it. It is for a mailbox
+// whose task was refused CPU, and so has not had its turn. It does nothing unless m waits for a worker or behind the
+// head of a gate.
 func restoreQueuePosition(m *mailbox) {
 	if m.state != ready && m.state != queuedAtGate {
 		return
@@ -126,12 +131,14 @@ func restoreQueuePosition(m *mailbox) {
 	l.insert(m, next)
 }
 
-// sortGate sorts the queue of g, and makes the oldest mailbox the gate's head.
+// sortGate sorts the queue of g. If the first mailbox in that queue is older than the gate's head, the two change
+// places, provided that passGateTurnToNext allows it.
 func (c *Core) sortGate(g *gate) {
 	g.queue.sort()
 	if g.head == nil || g.queue.len == 0 {
 		return
 	}
+	// This compares positions, because the head's rank would make it seem only as old as the gate's last start.
 	isNextOlder := g.queue.first.position.compare(g.head.position) < 0
 	if isNextOlder {
 		c.passGateTurnToNext(g.head)
@@ -142,7 +149,8 @@ func (c *Core) sortGate(g *gate) {
 // over m's state and its place in its list. Callers use this before they take m away, so that the gate does not lose
 // its turn for a worker or a permit.
 //
-// It does nothing if m is not a head, if no mailbox is behind it, or if the two are not interchangeable.
+// It does nothing if m is not a head, if no mailbox is behind it, if the two have different levels, or if isolation
+// is involved.
 func (c *Core) passGateTurnToNext(m *mailbox) {
 	g := m.gate
 	if !m.isHeadOfGate() || g.queue.len == 0 {

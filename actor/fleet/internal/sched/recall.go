@@ -15,23 +15,25 @@ import (
 // delivers the skipped rows again.
 const maxRecalls = 32
 
-// recallIfNeeded starts a task that ends the delegation of e, a row that the feed has just read, if shouldRecall says
-// so.
+// recallIfNeeded starts a task that ends the delegation of e, if shouldRecall says so. e is a delegated row of m that
+// the feed has just read.
 func (c *Core) recallIfNeeded(m *mailbox, e *store.InboxEntry) {
 	if !c.shouldRecall(m, e) {
 		return
 	}
+	// The task takes m out of its queue, which must not cost m's gate its turn.
 	c.passGateTurnToNext(m)
 	const maxEvents = 1
 	t := c.newTask(m, maxEvents)
-	// newTask includes only due events, and this event may still be in backoff.
+	// newTask includes only due events, and e may still be in backoff, so the event is set here.
 	t.Events = append(t.Events[:0], Reread(e))
 	t.Recall = true
 	c.launch(t, housekeeping)
 }
 
-// shouldRecall reports whether too many events are delegated, and e is one that its owner can take back. It must be the
-// first event of m, be waiting for a retry, and be able to run in this process.
+// shouldRecall reports whether this process should take back the delegated event e now. Too many events must be
+// delegated, and m must be free for a task in a slot that this process owns. e must be the first event of m, wait for a
+// retry that this process can run, and not have been offered since it failed.
 func (c *Core) shouldRecall(m *mailbox, e *store.InboxEntry) bool {
 	hasTooManyDelegated := c.feed.DelegatedCount() > c.cfg.RecallAbove
 	if !hasTooManyDelegated || c.housekeeping.running >= maxRecalls {
@@ -49,7 +51,8 @@ func (c *Core) shouldRecall(m *mailbox, e *store.InboxEntry) bool {
 	wasTried := firstEvent.Class == inboxrow.Started && !e.RetryAt.IsZero()
 	awaitsRetry := wasTried && !c.hasStarted(e)
 	canRunHere := m.slot.def.HasHandler(e.Event.Kind) && m.hold.reason != AwaitsOtherProgram
-	// Each failure changes NotBefore, so an equal value shows that the offer is still untried and must stay open.
+	// startOfferTasks records the NotBefore of each event that it offers, and each failure changes that time. An equal
+	// value therefore means that the retry itself is on offer. Recalling it would only undo that offer.
 	isOfferedSinceFailure := firstEvent.NotBefore == m.offeredNotBefore
 	return awaitsRetry && canRunHere && !isOfferedSinceFailure
 }

@@ -77,12 +77,14 @@ func (mean *movingMean) add(took time.Duration) {
 	*mean += (sample - *mean) / 8
 }
 
-// typicalRunTime returns how long a handler typically occupies one of the workers that d waits for. It returns 0 if
-// there are more than maxSharedQueueWorkers of them.
+// typicalRunTime returns how long a handler typically occupies one of the workers that d waits for. If d can run more
+// than maxSharedQueueWorkers handlers at once, it returns 0, which keeps d out of the shared queue.
 func (c *Core) typicalRunTime(d *definition) time.Duration {
 	switch {
+	// The process has few workers, so d may also wait behind the slow handlers of other definitions.
 	case c.cfg.Workers <= maxSharedQueueWorkers:
 		return time.Duration(max(d.meanRunTime, c.sharedQueue.meanRunTime))
+	// Only the definition's concurrency or limit is low, so d waits for its own handlers.
 	case c.maxConcurrent(d) <= maxSharedQueueWorkers:
 		return time.Duration(d.meanRunTime)
 	}
@@ -106,8 +108,9 @@ func (c *Core) maxConcurrent(d *definition) int {
 // returned.
 func (d *definition) hasTotalLimit() bool { return d.totalLimit > 0 }
 
-// usesSharedQueue reports whether this process currently serves d from the shared queue. The constants above explain
-// the conditions.
+// usesSharedQueue reports whether this process currently serves d from the shared queue. It does if d has peers, has
+// few workers (otherwise typicalRunTime is 0), and its handlers are slow enough to justify the extra round trips. Many
+// delegated events suspend the shared queue, because each poll for offers reads them all.
 func (c *Core) usesSharedQueue(d *definition) bool {
 	runTime := c.typicalRunTime(d)
 	if runTime < minSharedRunTime || !d.hasPeers() {
@@ -118,8 +121,12 @@ func (c *Core) usesSharedQueue(d *definition) bool {
 	return isWorthRoundTrips && !hasTooManyDelegated
 }
 
-// recordRunTime updates the mean run times and totalLimit when the handlers of t have returned. It must be called while
-// t still has its permits. In the shared queue, it also polls for offers, because a worker is about to become free.
+// recordRunTime is called when the handlers of t have returned. It updates the values from which usesSharedQueue
+// decides: the mean run times, and totalLimit. It reads totalLimit from the task's permits, so t must not have returned
+// them yet.
+//
+// If t was slow and its definition uses the shared queue, recordRunTime also polls for offers, so that the worker that
+// is about to become free gets the oldest event in the fleet.
 func (c *Core) recordRunTime(t *Task) {
 	d := t.Slot.def
 	took := c.now.Sub(t.began)
@@ -147,11 +154,11 @@ func lowestTotalLimit(loans []loan) (lowest int) {
 }
 
 // recordUnfinishedRunTime raises the mean run time if all the workers that d waits for are occupied by handlers that
-// have already run for longer. Otherwise the process would not notice that its handlers are slow until the first one
-// returns.
+// have already run for longer than that mean. Otherwise the process would not notice that its handlers are slow, and
+// switch to the shared queue, until the first one returns.
 func (c *Core) recordUnfinishedRunTime(d *definition) {
 	if c.maxConcurrent(d) > maxSharedQueueWorkers {
-		return
+		return // With this many workers, d does not use the shared queue whatever its run time.
 	}
 	switch {
 	// The definition waits for its own handlers.
@@ -163,15 +170,15 @@ func (c *Core) recordUnfinishedRunTime(d *definition) {
 	}
 }
 
-// raiseMeanToUnfinished raises mean to the time for which the newest running handler of the definitions has run.
-// Definitions with their own workers do not count.
+// raiseMeanToUnfinished raises mean to the time for which all running handlers of the definitions have run at least, up
+// to maxRunTimeSample. It skips definitions that do not use the process's workers. It leaves mean alone if a worker has
+// not begun its handler yet, because that handler may turn out to be quick.
 func (c *Core) raiseMeanToUnfinished(mean *movingMean, definitions []*definition) {
 	shortest := maxRunTimeSample
 	for _, d := range definitions {
 		if d.OwnWorkers {
 			continue
 		}
-		// A task that has not begun its handler may turn out to be quick.
 		hasUnbegunTask := d.busyWorkers() > d.inState[running]
 		if hasUnbegunTask {
 			return
@@ -185,9 +192,11 @@ func (c *Core) raiseMeanToUnfinished(mean *movingMean, definitions []*definition
 	*mean = max(*mean, movingMean(shortest))
 }
 
-// pollOffers asks the feed to read the delegated events now. No mailbox of the shared queue starts until that read ends
-// or times out, because it may find an older event. If the feed must postpone the read, mailboxes do not wait for it.
+// pollOffers asks the feed to read the delegated events now, unless the shared queue already waits for such a poll. No
+// mailbox of the shared queue starts until the poll ends or times out (see awaitsOfferPoll), because it may find an
+// older event. If the feed must postpone the poll, mailboxes do not wait for it.
 func (c *Core) pollOffers() {
+	// The shared queue is in use, so a worker that finds nothing now keeps polling: see planIdleOfferPolls.
 	c.sharedQueue.idlePollingUntil = c.now.Add(idlePollingPeriod)
 	if c.isPollingOffers() {
 		return
@@ -206,8 +215,8 @@ func (c *Core) offerPollInterval(d *definition) time.Duration {
 	return min(max(c.typicalRunTime(d)/offerPollsPerRun, minOfferPollInterval), maxOfferPollInterval)
 }
 
-// planIdleOfferPolls keeps a poll for offers planned while a definition in the shared queue has a spare worker. Even a
-// busy process polls for new events at the same interval, because only their owner can offer them.
+// planIdleOfferPolls plans the shared queue's regular polls, until it has seen no work for idlePollingPeriod. Each
+// definition in the shared queue that has a spare worker gets a poll for offers.
 func (c *Core) planIdleOfferPolls() {
 	if !c.now.Before(c.sharedQueue.idlePollingUntil) {
 		return
@@ -222,6 +231,8 @@ func (c *Core) planIdleOfferPolls() {
 			c.feed.SweepDelegated(c.offerPollInterval(d))
 		}
 	}
+	// Even a busy process must look for new events in its own slots this often. Idle processes cannot take those events
+	// until this process has read and offered them.
 	c.feed.PollEvery(shortest, c.sharedQueue.idlePollingUntil)
 }
 
@@ -240,19 +251,21 @@ func (c *Core) hasLiveRunningNote(e *store.InboxEntry) bool {
 	return strings.Contains(note, inboxrow.UntilMark) && inboxrow.SaysRunning(note, c.now)
 }
 
-// enqueueGuest puts a delegated event of another process's slot into the shared queue, if the event can start now.
-// Otherwise a later poll finds it again.
+// enqueueGuest puts a delegated event of another process's slot into the shared queue. It skips an event that is not
+// due or seems to run elsewhere. A later poll delivers that event again if it is still delegated.
 func (c *Core) enqueueGuest(d *definition, e *store.InboxEntry) {
 	if c.seemsToRunElsewhere(e) || !feed.RowOf(e).Due(c.now) {
 		return
 	}
 	c.deliver(d.guests, e, notStale)
 	m := d.guests.mailboxes[e.ExecutionID]
+	// Track the mailbox and the read that listed it, so that dropUnlistedGuests can drop it once polls no longer do.
 	isNewGuest := m.listedByRead == 0
 	if isNewGuest {
 		c.sharedQueue.guests = append(c.sharedQueue.guests, m)
 	}
 	m.listedByRead = c.feed.ReadCount()
+	// An offer shows that the shared queue has work, so idle workers keep polling for more.
 	if feed.IsOffer(e) {
 		c.sharedQueue.idlePollingUntil = c.now.Add(idlePollingPeriod)
 	}
@@ -260,18 +273,20 @@ func (c *Core) enqueueGuest(d *definition, e *store.InboxEntry) {
 
 // seemsToRunElsewhere reports whether a guest should leave the delegated event e to a process that has started it.
 func (c *Core) seemsToRunElsewhere(e *store.InboxEntry) bool {
-	// An offer that has been started is always left, because its owner takes over if the process that stole it dies.
+	// Guests never compete for an offer that has been started. If the process that stole it dies, the owner runs it.
 	if feed.IsOffer(e) {
 		return c.hasStarted(e)
 	}
-	// The owner may have no handler for a retry, so a retry is left only while its running note is live.
+	// A retry cannot be left to its owner like that, because the owner may have no handler for it. So guests compete
+	// for it again as soon as its running note expires. They always compete for an event that is neither an offer nor a
+	// retry.
 	isRetry := e.Attempts > 0 || !e.RetryAt.IsZero()
 	return isRetry && c.hasLiveRunningNote(e)
 }
 
-// updateElsewhereHold holds m if the row e, which has just been read, shows that m's first event is running in another
-// process. It ends that hold if the row no longer shows this. It never extends the hold, because only an attempt to
-// take the execution's lock can reveal that the other process has died.
+// updateElsewhereHold sets or ends the hold RunningElsewhere, which keeps m from spending a worker on an event that
+// another process has started. e is a delegated row that has just been read. It is ignored unless it is the first event
+// of m, and m has no task.
 func (c *Core) updateElsewhereHold(m *mailbox, e *store.InboxEntry) {
 	if m.task != nil || m.events.Head().Seq != e.Seq {
 		return
@@ -279,6 +294,8 @@ func (c *Core) updateElsewhereHold(m *mailbox, e *store.InboxEntry) {
 	reason := m.holdReasonFor(e.Seq)
 	hasStarted := c.hasStarted(e)
 	switch {
+	// An existing hold may end early, but is never extended. It must expire so that a task tries the execution's lock,
+	// which is the only way to find out that the other process has died.
 	case reason == RunningElsewhere:
 		if !hasStarted {
 			m.hold = hold{}
@@ -326,8 +343,10 @@ func (c *Core) dropUnlistedGuests(firstRead int64) {
 	})
 }
 
-// holdAfterSharedTask returns the hold for the event of a finished task from the shared queue. A lost lock means that
-// another process is running the event. If the task never began its handler, its definition also gets its turn back.
+// holdAfterSharedTask settles a finished task from the shared queue, which may have lost its event to another process.
+// If the task never began its handler, its definition gets its turn back. The result is the hold for the task's event.
+// That is the hold that the task reported, except that Locked becomes RunningElsewhere, because the lock's holder is
+// running the event.
 func (c *Core) holdAfterSharedTask(t *Task, reported HoldReason) HoldReason {
 	hasBegunHandler := !t.began.IsZero()
 	if !hasBegunHandler {

@@ -66,8 +66,9 @@ func (d *definition) dependsOnDueTime(e *store.InboxEntry) bool {
 // events which depend on it may be offered. Processes of release 0.5 cannot see it.
 func (c *Core) AllowTimerOffers(definition string) { c.definitions[definition].offersTimers = true }
 
-// mayBeOffered reports whether the firstEvent of the waiting mailbox m can run in another process and is not
-// delegated yet.
+// mayBeOffered reports whether firstEvent, the first event of the waiting mailbox m, may be offered to other processes.
+// It may not if it is already delegated, may have crashed a process, cannot run until its execution is resumed or
+// another program takes it, or would change its meaning by being delegated.
 func (m *mailbox) mayBeOffered(firstEvent *item) bool {
 	info := &firstEvent.Value
 	reason := m.holdReasonFor(firstEvent.Seq)
@@ -89,11 +90,13 @@ func (c *Core) offerFronts() {
 			c.offerFrontsOf(d)
 		}
 	}
+	// This comes last, because starting an offer task changes the state of a mailbox, which sets the flag again.
 	c.sharedQueue.offersAreStale = false
 }
 
-// offerFrontsOf tops up the offers of d. If more mailboxes wait behind the offers, it plans a poll to learn when the
-// offers have been taken.
+// offerFrontsOf offers the mailboxes that are missing from the front of each queue of d, as far as maxOpenOffers
+// allows. If more mailboxes wait behind a front, it plans a poll, so that they can follow when the offers have been
+// taken.
 func (c *Core) offerFrontsOf(d *definition) {
 	d.pruneOffers()
 	var chosen []*mailbox
@@ -121,13 +124,15 @@ func (c *Core) planTopUpPoll(d *definition, hasNewOffers bool) {
 		// Idle workers may take the new offers at once, and then need more, so the poll comes soon.
 		c.feed.SweepDelegatedAt(c.now.Add(c.offerPollInterval(d)))
 	} else {
-		// Larger processes may use up the front long before a handler returns here.
+		// A handler that returns here causes a poll too, but processes with more workers may take all offers long
+		// before that.
 		c.feed.SweepDelegated(c.typicalRunTime(d) / topUpsPerRun)
 	}
 }
 
-// maxOpenOffers returns how many open offers d may have if it shares queueCount queues. That is one for each owned
-// slot, plus the fronts that the comment of maxFronts describes.
+// maxOpenOffers returns how many open offers d may have if it shares queueCount queues. It allows one offer for each
+// owned slot, maxFronts fronts for the first queue, and one front for each further queue, up to the number of
+// priorities. The limit matters because every process reads all open offers in each poll.
 func (c *Core) maxOpenOffers(d *definition, queueCount int) int {
 	furtherQueues := min(queueCount-1, Priorities)
 	return d.ownedSlots + (maxFronts+furtherQueues)*c.offersPerQueue(d)
@@ -137,8 +142,9 @@ func (c *Core) maxOpenOffers(d *definition, queueCount int) int {
 // between two of the owner's polls.
 func (c *Core) offersPerQueue(d *definition) int { return c.maxConcurrent(d) + 2 }
 
-// offerCandidates returns the mailboxes that must be offered to fill the front of a queue. It also reports whether more
-// mailboxes wait behind the front.
+// offerCandidates returns the mailboxes that must be offered so that the first offersPerQueue eligible mailboxes of a
+// queue are on offer. Guests and mailboxes that may not be offered are passed over. hasMoreBehind is true if the search
+// stopped before the end of the queue.
 func (c *Core) offerCandidates(d *definition, queue iter.Seq[*mailbox]) (candidates []*mailbox, hasMoreBehind bool) {
 	var seen, onOffer int
 	var isBehindGuest bool
@@ -148,8 +154,9 @@ func (c *Core) offerCandidates(d *definition, queue iter.Seq[*mailbox]) (candida
 			return candidates, true
 		}
 		firstEvent := m.events.Head()
-		// Other processes cannot see that an execution has just had a turn. They would let its next event overtake
-		// their own waiting events, so it is not offered while a guest is ahead of it.
+		// An execution that has just had a turn moves to the back of this queue. Other processes see only its next
+		// event's row, so to them it seems older. If a guest is ahead of it here, an offer would let it overtake that
+		// guest there.
 		seemsOlder := m.position.since-waitingSince(firstEvent) > maxAgeError.Microseconds()
 		wouldOvertake := seemsOlder && isBehindGuest
 		switch {
@@ -165,7 +172,9 @@ func (c *Core) offerCandidates(d *definition, queue iter.Seq[*mailbox]) (candida
 	return candidates, false
 }
 
-// shareableQueues yields the queues of d whose mailboxes another process could start sooner, each sorted by rank.
+// shareableQueues sorts and yields the queues of d whose mailboxes another process could start sooner. Each level has
+// one queue of the mailboxes without limits. If d has groups, all gates of a level together form another queue.
+// Otherwise each gate is a queue of its own.
 func (c *Core) shareableQueues(d *definition) iter.Seq[iter.Seq[*mailbox]] {
 	return func(yield func(iter.Seq[*mailbox]) bool) {
 		for level := cleanupLevel; level >= 0; level-- {
@@ -174,7 +183,6 @@ func (c *Core) shareableQueues(d *definition) iter.Seq[iter.Seq[*mailbox]] {
 			if q.ungated.len > 0 && !yield(q.ungated.all) {
 				return
 			}
-			// A definition without groups has its gates in ungroupedGates instead.
 			hasGroupedGates := d.Grouped && q.gated.len > 0
 			if hasGroupedGates && !yield(mailboxesAtGates(q.gated.firstGates())) {
 				return
@@ -197,9 +205,10 @@ func (l *list) firstGates() (gates []*gate) {
 	return gates
 }
 
-// mailboxesAtGates yields the heads of the gates, and then the mailboxes in their queues. It skips a gate at a reached
-// rate or a reached limit of a group, because another process could not start its mailboxes either. It also skips a
-// gate whose head is missing or about to start.
+// mailboxesAtGates yields the heads of the gates, and then the mailboxes behind each head, sorted by rank. It deletes
+// two kinds of gate from the given slice first. At a gate that has reached a rate or a group's limit, another process
+// could not start a mailbox either. The other kind has no head, or a head that is requesting its permit and so is about
+// to start here.
 func mailboxesAtGates(gates []*gate) iter.Seq[*mailbox] {
 	stopsOtherProcesses := func(p *pool) bool { return p.limitReached && !p.isTotalConcurrency() }
 	gates = slices.DeleteFunc(gates, func(g *gate) bool {

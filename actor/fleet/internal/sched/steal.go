@@ -43,16 +43,16 @@ type offerState struct {
 	offersTimers       bool       // all processes can see a delegated event's due time, so timers may be offered
 }
 
-// hasPeers reports whether the definition can share work with other processes. That requires that this process does not
-// own all of its slots, and that it is open and not a publisher.
+// hasPeers reports whether the definition can share work with other processes. That takes a slot that this process does
+// not own, as a sign that other processes may exist. A stopped definition and a publisher never share work.
 func (d *definition) hasPeers() bool {
 	ownsAllSlots := d.ownedSlots >= store.Slots
 	isPublisher := d.OwnWorkers
 	return !ownsAllSlots && d.isOpen() && !isPublisher
 }
 
-// definitionsLackingWorkers yields the definitions that have peers and ready mailboxes. It yields a definition once for
-// each level in whose rotation it is.
+// definitionsLackingWorkers yields the definitions that have peers, and have mailboxes that wait for a worker. A
+// definition that is in the rotations of several levels is yielded once for each.
 func (c *Core) definitionsLackingWorkers(yield func(*definition) bool) {
 	for _, rotation := range c.rotations {
 		for _, d := range rotation {
@@ -64,7 +64,7 @@ func (c *Core) definitionsLackingWorkers(yield func(*definition) bool) {
 	}
 }
 
-// planOffers plans the next round of offers, if none is planned and mailboxes are waiting for workers.
+// planOffers plans the next round of offers, if none is planned and a definition with peers lacks workers.
 func (c *Core) planOffers() {
 	isAlreadyPlanned := !c.nextOffersAt.IsZero()
 	if isAlreadyPlanned {
@@ -72,14 +72,18 @@ func (c *Core) planOffers() {
 	}
 	for d := range c.definitionsLackingWorkers {
 		c.nextOffersAt = c.now.Add(offerInterval)
+		// offerFromBack counts the starts from now on, to predict which mailboxes will start here without help.
 		d.startedAtLastRound = d.tasksStarted
 	}
 }
 
-// makeOffers runs a round of offers. A definition in the shared queue is left to offerFronts.
+// makeOffers runs a round of offers for the definitions that lack workers. A definition that waits behind slow handlers
+// offers the back of its queues. One in the shared queue offers their fronts instead, so makeOffers only sets
+// offersAreStale, which makes Flush call offerFronts.
 func (c *Core) makeOffers() {
 	c.nextOffersAt = time.Time{} // planOffers plans the next round if one is needed.
 	for _, d := range slices.Collect(c.definitionsLackingWorkers) {
+		// Handlers that are still running may show that d now belongs in the shared queue.
 		c.recordUnfinishedRunTime(d)
 		if c.usesSharedQueue(d) {
 			c.sharedQueue.offersAreStale = true
@@ -89,8 +93,8 @@ func (c *Core) makeOffers() {
 	}
 }
 
-// waitsBehindSlowHandlers reports whether slow handlers occupy at least half of the workers that d waits for. Those are
-// its own workers if it is full, and otherwise the process's.
+// waitsBehindSlowHandlers reports whether slow handlers occupy at least half of the workers that d waits for. If d has
+// reached its own maximum of workers, only those count. Otherwise all of the process's workers do.
 func (c *Core) waitsBehindSlowHandlers(d *definition) bool {
 	if d.isFull() {
 		return 2*d.slowTaskCount(c.now) >= d.maxWorkers()
@@ -120,17 +124,17 @@ func (t *Task) isSlow(now time.Time) bool {
 	return hasBegun && now.Sub(t.began) >= slowRunTime
 }
 
-// offerFromBack delegates events from the back of d's queues, so that idle processes can steal them. It keeps one offer
-// open for each slot of d that this process owns, and at least two. Offers of a lower priority do not count against an
-// event.
+// offerFromBack delegates events from the back of d's queues, so that idle processes can steal them.
 //
-// Every process reads all open offers. A definition has a fixed number of slots, so this limit keeps that read small as
-// the fleet grows.
+// It tops up the open offers to one for each slot of d that this process owns, or to two if that is more. Every process
+// reads all open offers, and a definition has a fixed number of slots, so this limit keeps that read small as the fleet
+// grows.
 func (c *Core) offerFromBack(d *definition) {
 	d.pruneOffers()
 	// As many mailboxes as started since the last round will probably start here before the next one, so they are not
 	// offered.
 	startingSoon := int(d.tasksStarted - d.startedAtLastRound)
+	// Only offers of the same or a higher level count against a mailbox, so less urgent offers never keep it waiting.
 	var offersAtOrAbove [cleanupLevel + 1]int
 	for _, m := range d.offers {
 		for level := range m.level() + 1 {
@@ -166,7 +170,8 @@ func (d *definition) pruneOffers() {
 	})
 }
 
-// startOfferTasks starts a task for each chosen mailbox that delegates its first event.
+// startOfferTasks starts a task for each chosen mailbox that delegates the mailbox's first event, and adds the mailbox
+// to d.offers. It skips a mailbox whose first event can no longer be offered.
 func (c *Core) startOfferTasks(d *definition, chosen []*mailbox) {
 	for _, m := range chosen {
 		// A timer may have fallen due and become the first event, so the checks are repeated.
@@ -174,14 +179,16 @@ func (c *Core) startOfferTasks(d *definition, chosen []*mailbox) {
 		if firstEvent := m.events.Head(); !firstEvent.Due(c.now) || !m.mayBeOffered(firstEvent) {
 			continue
 		}
+		// The task takes m out of its queue, which must not cost m's gate its turn.
 		c.passGateTurnToNext(m)
 		const maxEvents = 1
 		t := c.newTask(m, maxEvents)
 		t.Offer = true
 		c.launch(t, housekeeping)
+		// This keeps shouldRecall from taking the event back before some process has tried it.
 		m.offeredNotBefore = m.events.Head().NotBefore
 		d.offers = append(d.offers, m)
-		c.expectOffers(d) // The owner learns from the row when the offer is taken.
+		c.expectOffers(d) // Only a poll tells this process that the offer has been taken.
 	}
 }
 
@@ -238,15 +245,15 @@ func (c *Core) hasSpareWorker(d *definition) bool {
 	return processHasRoom && d.busyWorkers()+waiting < d.maxWorkers()
 }
 
-// competesFor reports whether this process should try to run e, a delegated event of another process's slot. It always
-// tries an event that was delegated because another program could not handle it. It tries an offer only if it has a
-// spare worker or less urgent work.
-//
-// An offer with a crash score has already been stolen. If the process that stole it dies, the owner takes over.
+// competesFor reports whether this process should try to run e, a delegated event of another process's slot, outside
+// the shared queue. It tries an offer only if it has a spare worker or less urgent work. It always tries an event that
+// is not an offer, such as a retry or an event that another program could not handle, because the owner may be unable
+// to run that.
 func (c *Core) competesFor(d *definition, e *store.InboxEntry) bool {
 	if !feed.IsOffer(e) {
 		return true
 	}
+	// A process raises the crash score of an offer that it steals. If that process dies, the owner takes over.
 	if isAlreadyStolen := e.Crashes != 0; isAlreadyStolen {
 		return false
 	}
@@ -262,8 +269,8 @@ func (c *Core) outranksWaitingWork(d *definition, e *store.InboxEntry) bool {
 	}
 	for lower, rotation := range c.rotations[:level] {
 		for _, other := range rotation {
-			// Different definitions compete only for the process's workers, and only if neither has reached its own
-			// limit.
+			// A definition that has reached its own maximum of workers neither gains a worker from another definition
+			// nor loses one to it.
 			sharesWorkers := other == d || (!d.isFull() && !other.isFull())
 			if sharesWorkers && other.readyQueues[lower].len() > 0 {
 				return true
@@ -273,8 +280,8 @@ func (c *Core) outranksWaitingWork(d *definition, e *store.InboxEntry) bool {
 	return false
 }
 
-// pollOffersAfterTask polls for offers if t has left a spare worker, and suggests that other processes have too much to
-// do. A task under the execution's lock was probably stolen, which is a strong sign. A slow task is a weaker one.
+// pollOffersAfterTask looks for more work to steal when the task t has finished and left a spare worker. It requests a
+// poll for offers only if t is a sign that other processes have too much to do.
 func (c *Core) pollOffersAfterTask(t *Task) {
 	d := t.Slot.def
 	canSteal := d.hasPeers() && c.hasSpareWorker(d)
@@ -282,8 +289,10 @@ func (c *Core) pollOffersAfterTask(t *Task) {
 		return
 	}
 	switch {
+	// The task was probably stolen, so more offers are likely.
 	case t.NeedsLock:
 		c.feed.SweepDelegated(eagerPollGap)
+	// Other processes run the same slow handlers, and may have offers.
 	case t.isSlow(c.now):
 		c.feed.SweepDelegated(casualPollGap)
 	}

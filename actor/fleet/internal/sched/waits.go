@@ -7,8 +7,9 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/format/record"
 )
 
-// Waits reports to operators why due events are waiting. It includes each definition that has an event which has been
-// due for minWait, and of which this process owns a slot. It visits every mailbox, so it should be called rarely.
+// Waits tells operators why due events are waiting. It returns a report for each definition of which this process owns
+// a slot, if one of the definition's events has been due for at least minWait. It visits every mailbox, so it should be
+// called rarely.
 func (c *Core) Waits(minWait time.Duration) map[string]record.Waits {
 	slotsByDefinition := make(map[*definition][]*Slot)
 	for _, s := range c.slots {
@@ -36,8 +37,8 @@ func (c *Core) waitsOf(d *definition, ownedSlots []*Slot) (w record.Waits) {
 		}
 	}
 	for m := range d.withTask.all {
-		// The loop above has missed the tasks that run as guests, or in slots that this process has given up. The owner
-		// of such an execution assumes that the handler is healthy, so this process must report it.
+		// The loop above has missed the tasks that run as guests, or in slots that this process has given up. Only this
+		// process knows whether such a task is stuck. The slot's owner sees only that the event runs elsewhere.
 		if m.slot.state != owned || m.slot.isGuest {
 			c.addWait(&w, m)
 		}
@@ -45,8 +46,9 @@ func (c *Core) waitsOf(d *definition, ownedSlots []*Slot) (w record.Waits) {
 	return w
 }
 
-// addWait adds the wait of m's first event to w, under the cause of that wait. If the first event is being handled, the
-// wait of the event behind it counts instead. Events that are not due and suspended executions are left out.
+// addWait adds m to the report w. A wait counts as HeldBack if a limit or a healthy handler of the same execution
+// explains it, and otherwise as ForWorker. A mailbox is left out if its first event is not due, its execution is
+// suspended, or its first event runs elsewhere with no due event behind it.
 func (c *Core) addWait(w *record.Waits, m *mailbox) {
 	firstEvent := m.events.Head()
 	if firstEvent == nil || !firstEvent.Due(c.now) {
@@ -63,8 +65,10 @@ func (c *Core) addWait(w *record.Waits, m *mailbox) {
 	waited := c.now.Sub(since)
 	runsElsewhere := firstEvent.Value.runsElsewhere || heldFor == RunningElsewhere || heldFor == Locked
 	switch {
+	// A handler that ignores its timeout is not healthy, so it does not explain the wait.
 	case m.state == stuck:
 		w.ForWorker = max(w.ForWorker, waited)
+	// The first event is being handled, so only an event behind it can be waiting.
 	case m.task != nil || runsElsewhere:
 		if m.task != nil {
 			w.Active++
@@ -94,7 +98,8 @@ func (m *mailbox) waitsForWorkerSince() int64 { return m.rank().since }
 
 // isAtLimit reports whether m waits for a limit that is reached. A head that is ready waits for a worker instead.
 func (m *mailbox) isAtLimit() bool {
-	// A failed permit request also sets limitReached. priorWriteUnknown tells that apart from a limit that is reached.
+	// A permit request that fails also sets limitReached, but together with priorWriteUnknown. Such a wait is not the
+	// limit's doing.
 	isReached := func(p *pool) bool { return p.limitReached && !p.priorWriteUnknown }
 	return m.gate != nil && m.state != ready && slices.ContainsFunc(m.gate.pools, isReached)
 }

@@ -27,13 +27,15 @@ type yieldState struct {
 }
 
 // Yield reports that a task will run no code until [Core.Resume], and keeps size bytes in memory meanwhile. The task
-// may lose its worker.
+// stops counting as a handler in the CPU control. It also loses its worker if mayYield allows that. Yield ignores a
+// task that is abandoned or not in the state running.
 func (c *Core) Yield(t *Task, size int) {
 	if t.right == revoked || t.mailbox.state != running {
 		return
 	}
 	c.cpu.endHandler(t.mailbox)
 	d := t.Slot.def
+	// Steps that ended quickly raise the number of tasks that may yield.
 	if hasRunSteps := !t.stepsBeganAt.IsZero(); hasRunSteps {
 		d.quickReturns.add(c.now, t.stepsBeganAt)
 		t.stepsBeganAt = time.Time{}
@@ -41,16 +43,20 @@ func (c *Core) Yield(t *Task, size int) {
 	if c.mayYield(t, size) {
 		t.keptBytes = size
 		c.setState(t.mailbox, yielded)
-		c.supervise(t)
+		c.supervise(t) // setState has cleared the task's deadline.
+		// The task will continue without loading its execution again, so only a wake event can tell it that an operator
+		// has stopped the run.
 		c.feed.ExpectWakes(c.now.Add(resumeTimeout))
 	}
 }
 
-// mayYield reports whether taking the worker from t is allowed and useful. It is useful only if at least half of the
-// workers are busy, and the definition's code returns quickly.
+// mayYield reports whether t should lose its worker while it keeps size bytes in memory. That is useful only if at
+// least half of the workers are busy, and the definition's code returns quickly enough for t to get a worker back soon.
+// The yielded tasks must also stay within their limits on number and memory.
 func (c *Core) mayYield(t *Task, size int) bool {
 	d := t.Slot.def
-	// A definition's concurrency, its limits and an isolated run all apply to a whole turn, including its commits.
+	// A definition's concurrency, its limits and an isolated run all apply to a whole turn, including its commits, so a
+	// task that is subject to one of them keeps its worker.
 	holdsPermits := len(t.loans) > 0
 	if d.hasWorkerLimit() || holdsPermits || t.Isolated {
 		return false
@@ -64,6 +70,7 @@ func (c *Core) mayYield(t *Task, size int) bool {
 	if !workersAreScarce || !hasRoom {
 		return false
 	}
+	// A task of d has recently yielded, and got no worker back within resumeTimeout.
 	if isPaused := c.now.Before(d.yieldAgainAt); isPaused {
 		return false
 	}
@@ -72,23 +79,25 @@ func (c *Core) mayYield(t *Task, size int) bool {
 }
 
 // Resume is called before a task runs code again after [Core.Yield]. It reports whether the task must wait for a worker
-// or for CPU. If so, Proceed or Refuse follows.
+// or for CPU. If so, the effect Proceed or Refuse ends the wait.
 func (c *Core) Resume(t *Task) (waits bool) {
+	// A task that has kept its worker, or was abandoned, does not queue for a worker.
 	if t.right == revoked || t.mailbox.state != yielded {
 		t.stepsBeganAt = c.now
 		return c.AwaitCPU(t)
 	}
 	t.resumeDeadline = c.now.Add(resumeTimeout)
-	c.setState(t.mailbox, resuming)
-	c.supervise(t)
+	c.setState(t.mailbox, resuming) // This queues the task for a worker. resumeWithWorker continues from there.
+	c.supervise(t)                  // This refuses the task at resumeDeadline, or at once if it must not run more code.
 	return true
 }
 
-// resumeWithWorker gives a worker to a resuming task. The task may still have to wait for CPU.
+// resumeWithWorker gives a worker to a resuming task, and tells it to proceed. If the task must first wait for CPU,
+// admitCPUWaiters answers it instead.
 func (c *Core) resumeWithWorker(t *Task) {
 	t.stepsBeganAt = c.now
 	c.setState(t.mailbox, running)
-	c.supervise(t)
+	c.supervise(t) // setState has cleared the task's deadline.
 	if waits := c.AwaitCPU(t); !waits {
 		c.emit(Effect{Action: Proceed, Task: t})
 	}
@@ -101,6 +110,6 @@ func (t *Task) mustNotRunCode() bool {
 
 // refuseResume tells a resuming task to end without getting a worker.
 func (c *Core) refuseResume(t *Task) {
-	c.setState(t.mailbox, yielded)
+	c.setState(t.mailbox, yielded) // This takes the task out of the queue for a worker.
 	c.emit(Effect{Action: Refuse, Task: t})
 }

@@ -124,7 +124,7 @@ func (q *eventQueue) withdraw(upToSeq int64, snapshot record.Snapshot) {
 func (q *eventQueue) withdrawPacked(upToSeq int64) {
 	for i, c := range q.packed {
 		hasLimitedEvents := len(c.needs) > 0
-		if c.first > upToSeq || !hasLimitedEvents {
+		if c.firstSeq > upToSeq || !hasLimitedEvents {
 			continue
 		}
 		items := c.items()

@@ -198,6 +198,12 @@ func (c *Core) enforceMemoryLimits() {
 	for c.mustEvictIdleMailbox() {
 		c.dropMailbox(c.idleMailboxes.first)
 	}
+	c.throttleFullDefinitions()
+}
+
+// throttleFullDefinitions tells the feed to leave new events in the database for each definition that
+// planThrottleIfFull has found full. It also reports those that have reached Config.Mailboxes to the driver.
+func (c *Core) throttleFullDefinitions() {
 	for _, d := range c.toThrottle {
 		d.awaitsThrottle = false
 		c.feed.Throttle(d.Name)

@@ -35,19 +35,19 @@ const (
 //   - a varint with the difference from the previous event's Since
 //   - two bytes with the digest
 type chunk struct {
-	first, last int64 // the sequence numbers of the first and the last event
-	since       int64 // the Since of the last event
-	len         int
-	needs       []*Needs
-	data        []byte
+	firstSeq, lastSeq int64 // the sequence numbers of the first and the last event
+	lastSince         int64 // the Since of the last event
+	len               int
+	needs             []*Needs
+	data              []byte
 }
 
 // append encodes an event at the end of the chunk.
 func (c *chunk) append(it item) {
 	if c.len == 0 {
-		c.first, c.last = it.Seq, it.Seq
+		c.firstSeq, c.lastSeq = it.Seq, it.Seq
 	}
-	header := uint64(it.Seq-c.last) << flagBits
+	header := uint64(it.Seq-c.lastSeq) << flagBits
 	if it.Value.needs != nil {
 		header |= hasNeeds
 	}
@@ -61,9 +61,9 @@ func (c *chunk) append(it item) {
 	if header&hasPriority != 0 {
 		c.data = append(c.data, byte(it.Value.priority))
 	}
-	c.data = binary.AppendVarint(c.data, it.Since-c.since)
+	c.data = binary.AppendVarint(c.data, it.Since-c.lastSince)
 	c.data = binary.LittleEndian.AppendUint16(c.data, it.Value.digest)
-	c.last, c.since = it.Seq, it.Since
+	c.lastSeq, c.lastSince = it.Seq, it.Since
 	c.len++
 	if c.len == chunkLen {
 		c.data = slices.Clone(c.data) // The chunk is full, so its spare capacity is released.
@@ -81,8 +81,8 @@ func (c *chunk) internNeeds(needs *Needs) byte {
 
 // all decodes and yields the chunk's events.
 func (c *chunk) all(yield func(item) bool) {
-	// Seq and Since are stored as differences. Their sums begin at c.first and at 0, as they did in append.
-	it := item{Row: inboxrow.Columns{Seq: c.first}.Row()}
+	// Seq and Since are stored as differences. Their sums begin at c.firstSeq and at 0, as they did in append.
+	it := item{Row: inboxrow.Columns{Seq: c.firstSeq}.Row()}
 	it.Since = 0
 	for data := c.data; len(data) > 0; {
 		header, n := binary.Uvarint(data)
@@ -122,7 +122,7 @@ func (p packedEvents) len() (n int) {
 
 // chunkOf returns the index of the first chunk that ends at or after seq, or len(p).
 func (p packedEvents) chunkOf(seq int64) int {
-	return sort.Search(len(p), func(i int) bool { return p[i].last >= seq })
+	return sort.Search(len(p), func(i int) bool { return p[i].lastSeq >= seq })
 }
 
 func (p packedEvents) has(seq int64) bool {

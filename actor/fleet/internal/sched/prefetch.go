@@ -116,13 +116,13 @@ func (c *Core) recordNotStored(m *mailbox) {
 }
 
 // needsPrefetch reports whether a new prefetch would save a load for a task of m that starts after the given delay.
-func (c *Core) needsPrefetch(m *mailbox, after time.Duration) bool {
+func (c *Core) needsPrefetch(m *mailbox, startsIn time.Duration) bool {
 	loadsUnderLock := m.needsLock || m.slot.isGuest
 	isPublisher := m.slot.def.OwnWorkers
 	if m.hasCachedState() || loadsUnderLock || isPublisher {
 		return false
 	}
-	return !m.prefetch.isUsable(c.now.Add(after))
+	return !m.prefetch.isUsable(c.now.Add(startsIn))
 }
 
 // beginPrefetch tells the driver to load the execution of m.

@@ -36,9 +36,9 @@ type Host interface {
 	Defer(store.InboxEntry) error
 	// Recall ends the delegation of a row, so that only the owner of its slot handles it.
 	Recall(store.InboxEntry) error
-	// TellOwner notifies the execution's owner that the events gone have left the inbox. The notification may be lost,
-	// because the owner also polls.
-	TellOwner(gone []int64)
+	// TellOwner notifies the execution's owner that the given events have left the inbox. The notification may be lost,
+	// which is harmless because the owner also polls.
+	TellOwner(goneSeqs []int64)
 	// Lock tries to take the execution's lock, and returns false if another task holds it.
 	Lock() (bool, error)
 	// Unlock releases the execution's lock, if this task holds it.
@@ -59,11 +59,11 @@ type Host interface {
 // Executor gives events their meaning, by calling handlers, a workflow or a publisher. Each attempt has its own
 // Executor.
 type Executor interface {
-	// Load reads the execution. If cached is true, it may use the task's cached state instead.
-	Load(cached bool) error
-	// Declines reports whether this program cannot handle the delegated event e. before is true if an earlier attempt
-	// in this process has declined e.
-	Declines(e *store.InboxEntry, before bool) bool
+	// Load reads the execution. If mayUseCache is true, it may use the task's cached state or prefetch instead.
+	Load(mayUseCache bool) error
+	// Declines reports whether this program cannot handle the delegated event e. declinedBefore is true if an earlier
+	// attempt in this process has declined e.
+	Declines(e *store.InboxEntry, declinedBefore bool) bool
 	// Handle handles the events in order. It may stop before the last one.
 	Handle(events []*store.InboxEntry) Outcome
 	// Submit is called after Handle if any event was handled. It may send the commit, without waiting for the outcome.
@@ -129,18 +129,21 @@ type Attempt struct {
 // event, and direct calls, are completed by Run alone.
 func (a *Attempt) Run() {
 	a.result.Gone = a.goneBuffer[:0]
-	if a.Task.Offer {
+	switch {
+	case a.Task.Offer:
 		a.offer()
-		return
-	}
-	if a.Task.Recall {
+	case a.Task.Recall:
 		a.recall()
-		return
-	}
-	if a.Task.Direct != nil {
+	case a.Task.Direct != nil:
 		a.handleDirectCall()
-		return
+	default:
+		a.handleStoredEvents()
 	}
+}
+
+// handleStoredEvents calls the handlers of the task's events, unless prepareToHandle or the process prevents that. If
+// any event was handled, it submits the commit. Conclude continues from a.outcome.
+func (a *Attempt) handleStoredEvents() {
 	if !a.prepareToHandle() {
 		return
 	}
@@ -245,8 +248,8 @@ type Recycler interface{ Recycle() }
 func (a *Attempt) Recycle() {
 	// A handled event proves that Host.Returned has waited for the side actions. Otherwise one may still be using the
 	// executor.
-	hasReturned := a.outcome.Handled > 0
-	if r, ok := a.Executor.(Recycler); ok && hasReturned {
+	sideActionsHaveEnded := a.outcome.Handled > 0
+	if r, ok := a.Executor.(Recycler); ok && sideActionsHaveEnded {
 		a.Executor = nil
 		r.Recycle()
 	}
@@ -392,17 +395,17 @@ func (a *Attempt) endBackoffs() bool {
 		return true
 	}
 	a.result.RowsMayBeStale = true
-	tried, ok := a.fetchEvents(a.Task.MaybeInBackoff, nil)
+	candidates, ok := a.fetchEvents(a.Task.MaybeInBackoff, nil)
 	if !ok {
 		return false
 	}
-	for _, e := range tried {
+	for _, e := range candidates {
 		now := a.Host.Now()
 		isInBackoff := !feed.RowOf(e).Due(now)
 		// A replay gives an event a new sequence number, so a replayed event may be covered although its number is
 		// higher.
-		isCovered := e.Seq <= upToSeq || e.Replayed
-		if isInBackoff && isCovered {
+		isWoken := e.Seq <= upToSeq || e.Replayed
+		if isInBackoff && isWoken {
 			e.RetryAt = retryAtOnce(e, now)
 			if !a.updateRow(e) {
 				return false

@@ -189,6 +189,12 @@ func (a *Attempt) releaseLock() {
 	} else {
 		a.result.Sharing = sched.Shared
 	}
+	a.tellOwnerWhatIsGone()
+}
+
+// tellOwnerWhatIsGone reports the events that have left the inbox to the execution's owner, if the handlers were called
+// here and the owner is another process. The owner can then remove those events from its own mailbox.
+func (a *Attempt) tellOwnerWhatIsGone() {
 	ownedByOther := a.Task.Guest || a.isHandedOver
 	hasRemovedEvents := a.hasCalledHandle && len(a.result.Gone) > 0
 	if ownedByOther && hasRemovedEvents {

@@ -17,6 +17,7 @@ type list struct {
 	firstUnsorted *mailbox
 }
 
+// all yields the mailboxes in order. yield must not remove the mailbox that it is given.
 func (l *list) all(yield func(*mailbox) bool) {
 	m := l.first
 	for m != nil && yield(m) {
@@ -57,7 +58,7 @@ func (m *mailbox) unlink() {
 		return
 	}
 	if l.firstUnsorted == m {
-		l.firstUnsorted = m.next
+		l.firstUnsorted = m.next // The unsorted part of the list now begins after m.
 	}
 	if m.prev == nil {
 		l.first = m.next
@@ -120,7 +121,7 @@ func (d deadlineHeap[T]) hasDue(now time.Time) bool {
 	return len(d) > 0 && !d[0].ownAlarm().deadline.After(now)
 }
 
-// earliest returns the first deadline, or t if that is earlier.
+// earliest returns the earlier of t and the heap's first deadline. It returns t if the heap is empty.
 func (d deadlineHeap[T]) earliest(t time.Time) time.Time {
 	if d.hasDue(t) {
 		return d[0].ownAlarm().deadline
@@ -135,17 +136,21 @@ func (d deadlineHeap[T]) Less(i, j int) bool {
 	return cmp.Or(a.deadline.Compare(b.deadline), cmp.Compare(a.id, b.id)) < 0
 }
 
+// Swap implements [heap.Interface]. Each alarm records its new index, by which set and remove find it.
 func (d deadlineHeap[T]) Swap(i, j int) {
 	d[i], d[j] = d[j], d[i]
 	d[i].ownAlarm().setIndexInHeap(i)
 	d[j].ownAlarm().setIndexInHeap(j)
 }
 
+// Push implements [heap.Interface]. Other code calls set instead.
 func (d *deadlineHeap[T]) Push(x any) {
 	*d = append(*d, x.(T))
 	x.(T).ownAlarm().setIndexInHeap(len(*d) - 1)
 }
 
+// Pop implements [heap.Interface]. It removes the last element, which package heap has moved there. Other code calls
+// remove instead.
 func (d *deadlineHeap[T]) Pop() any {
 	last := len(*d) - 1
 	x := (*d)[last]

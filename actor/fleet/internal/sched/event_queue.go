@@ -23,14 +23,15 @@ func isPlainOrDelayed(class inboxrow.Class) bool { return class >= inboxrow.Dela
 // isTimerRow reports whether e is a timer. Timers are the only rows with a name.
 func isTimerRow(e *store.InboxEntry) bool { return e.Name != "" }
 
-// eventQueue holds the events of a mailbox in handling order. To save memory, a plain event whose row is not kept goes
-// into packed, and so do all later plain events. At least one plain event stays unpacked, so Head is always right, but
+// eventQueue holds the events of a mailbox in handling order. Plain events are the ordinary ones that were neither sent
+// for later, tried nor delegated. To save memory, a plain event whose row is not in memory is encoded in the field
+// packed, and so are all later plain events. The first plain event always stays unpacked, so Head is always right, but
 // All yields only unpacked events.
 type eventQueue struct {
 	inboxrow.Queue[eventInfo]
 	packed packedEvents
 	// hasTransactionIDs is true if an event of a definition with limits has named the transaction that sent it. Only
-	// such an event can have missed a cancellation although its sequence number is covered: see withdraw.
+	// such an event can escape a cancellation that includes its sequence number: see withdraw.
 	hasTransactionIDs bool
 }
 
@@ -40,10 +41,12 @@ func (q *eventQueue) Len() int { return q.Queue.Len() + q.packed.len() }
 // Has reports whether an event is in the queue.
 func (q *eventQueue) Has(seq int64) bool { return q.Queue.Has(seq) || q.packed.has(seq) }
 
-// Add adds an event that is not in the queue yet. It returns the change in the size of the rows in memory, which may be
-// negative.
+// Add adds an event that is not in the queue yet. It returns the change in the size of the rows in memory. A packed
+// event loses its row and adds nothing. The change is negative if Add packs earlier events too.
 func (q *eventQueue) Add(it item) (bytes int) {
 	plain := q.Plain()
+	// Packed events must come after all unpacked plain events. Only an event that goes behind those can be packed, and
+	// it must be if others are packed already.
 	goesLast := it.Class == inboxrow.Plain && len(plain) > 0 && it.Seq > plain[len(plain)-1].Seq
 	mustBePacked := goesLast && (!it.Value.hasRow() || len(q.packed) > 0)
 	if !mustBePacked {
@@ -53,7 +56,8 @@ func (q *eventQueue) Add(it item) (bytes int) {
 	hadOneChunk := len(q.packed) == 1
 	q.packed.add(it)
 	if hasOutgrownChunk := hadOneChunk && len(q.packed) == 2; hasOutgrownChunk {
-		// In so long a queue, kept rows save few reads, and take memory from other mailboxes.
+		// The queue now has hundreds of events, so the unpacked ones at its front are packed too. Their rows would save
+		// only a small part of the queue's reads, and take memory from other mailboxes.
 		freedBytes := q.pack()
 		return -freedBytes
 	}
@@ -92,7 +96,7 @@ func (q *eventQueue) pack() (freedBytes int) {
 		freedBytes += it.Value.size()
 	}
 	if len(q.packed) == 0 {
-		q.packed = make(packedEvents, 1)
+		q.packed = make(packedEvents, 1) // The code below needs a first chunk to replace.
 	}
 	// The unpacked events precede all packed ones, so they go to the front of the first chunk.
 	q.packed.replace(0, slices.Concat(items, q.packed[0].items()))
@@ -100,12 +104,13 @@ func (q *eventQueue) pack() (freedBytes int) {
 	return freedBytes
 }
 
-// withdraw exempts the events up to the sequence number upToSeq from all limits. They were cancelled with their
-// execution, so no handler will run for them.
+// withdraw exempts the events up to the sequence number upToSeq from all limits, by clearing their needs. They stay in
+// the queue, but they were cancelled with their execution, so no handler will run for them.
 //
 // snapshot is the database's snapshot at the cancellation, or empty. An event whose sending transaction had not
-// committed by then was not cancelled, and still needs its permits. Only the event's row names that transaction. So if
-// any event of the queue has named one, the events whose rows are not in memory remain subject to their limits too.
+// committed by then has escaped the cancellation, and still needs its permits. Only the event's row names that
+// transaction. If q.hasTransactionIDs is true, an event whose row is not in memory may therefore have escaped, and
+// keeps its needs.
 func (q *eventQueue) withdraw(upToSeq int64, snapshot record.Snapshot) {
 	dependsOnRow := q.hasTransactionIDs && snapshot != ""
 	for it := range q.All {

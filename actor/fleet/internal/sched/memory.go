@@ -66,7 +66,8 @@ func (c *Core) countEventBytes(m *mailbox, bytes int) {
 // batchesPerStage limits the size of a task's events: this many full batches fit into Config.StageBytes.
 const batchesPerStage = 8
 
-// maxBatchOf returns the maximum number of events in the next task of m. It is lower if the events are large.
+// maxBatchOf returns the maximum number of events in the next task of m. That is m.maxBatch, or fewer if the events are
+// so large that they would take more than a batch's share of Config.StageBytes.
 func (c *Core) maxBatchOf(m *mailbox) int {
 	bytesPerBatch := c.cfg.StageBytes / batchesPerStage
 	bytesPerEvent := max(1, int(m.largestEvent))         // This is the divisor, so it must not be 0.
@@ -74,9 +75,9 @@ func (c *Core) maxBatchOf(m *mailbox) int {
 	return min(m.maxBatch, eventsThatFit)
 }
 
-// taskWeight returns how many bytes t counts for in a stage, if it keeps its events and the given number of other
-// bytes. The weight is at most a quarter of a stage, so that a single commit that waits for a lock does not stop its
-// definition.
+// taskWeight estimates how many bytes t adds to a stage: the size of its events, each taken to be as large as the
+// mailbox's largest, plus otherBytes. The result is capped at a quarter of Config.StageBytes. Without the cap, one
+// large commit that waits for a database lock could fill the stage and stop its definition.
 func (c *Core) taskWeight(t *Task, otherBytes int) int {
 	eventBytes := len(t.Events) * int(t.mailbox.largestEvent)
 	return min(otherBytes+eventBytes, c.cfg.StageBytes/4)
@@ -89,9 +90,9 @@ func (c *Core) setCommitWeight(t *Task, weight int) {
 	t.commitWeight = weight
 }
 
-// hasRoomToCommit reports whether d may start another task, given that the task will end in a commit. A definition may
-// always use an equal share of the limits, so that the blocked commits of other definitions do not stop it. That at
-// most doubles the total.
+// hasRoomToCommit reports whether the limits on pending commits let d start another task, which will end in a commit.
+// If the process has reached a limit, d may still use its equal share of that limit, so that the blocked commits of
+// other definitions do not stop d. All shares together add up to the limit, so the total at most doubles.
 func (c *Core) hasRoomToCommit(d *definition) bool {
 	if c.pendingCommits < c.cfg.Commits && c.commitBytes < c.cfg.StageBytes {
 		return true
@@ -103,22 +104,27 @@ func (c *Core) hasRoomToCommit(d *definition) bool {
 // isWaiting reports whether a mailbox in this state has events, but no task.
 func (s state) isWaiting() bool { return s >= blocked && s <= ready }
 
-// dropStateIfNoRoom drops the cached state of a mailbox that begins to wait, if the cache is full. Blocked mailboxes
-// may fill only three quarters of the cache, which leaves room for the executions that are busy.
+// dropStateIfNoRoom drops the cached state of m, which begins to wait, if the states of the waiting mailboxes would
+// otherwise exceed Config.CachedBytes. Idle mailboxes do not count, because enforceMemoryLimits evicts them to make
+// room. A blocked mailbox gets only three quarters of the limit, which leaves room for those that can run soon. m must
+// have a cached state.
 func (c *Core) dropStateIfNoRoom(m *mailbox) {
 	limit := c.cfg.CachedBytes
 	if m.state == blocked {
 		limit -= limit / 4
 	}
 	if c.waitingBytes+m.cache.size() > limit {
-		// The priority outlives the state, because it determines the queue in which the mailbox waits.
+		// The state's priority is kept, because it determines the queue in which the mailbox waits.
 		m.statePriority = int8(min(max(m.cache.State.Priority, 0), Priorities-1))
 		m.cache = Cache{}
 	}
 }
 
-// runnableCount returns the number of mailboxes that wait only for a worker. Mailboxes queued at a gate do not count if
-// the definition has groups or a limit is reached, because unread events could then run before them.
+// runnableCount returns the number of mailboxes that can be expected to run before any unread event. The feed slows
+// down when there are enough of them: see room.
+//
+// Mailboxes that are queued at a gate normally count. They do not if the definition has groups or a limit is reached,
+// because an unread event could then run before them, and the feed must keep reading to find it.
 func (d *definition) runnableCount() int {
 	isLimitReached := d.inState[throttled] > 0
 	if d.Grouped || isLimitReached {
@@ -131,7 +137,8 @@ func (d *definition) runnableCount() int {
 // so that they do not keep other events from being read.
 func (d *definition) activeCount() int { return d.runnableCount() + d.busyWorkers() + d.storingCount() }
 
-// storingCount returns the number of tasks that have given up their workers for a commit.
+// storingCount returns the number of tasks that have given up their workers to wait for a commit. That is either the
+// task's final commit, or one for which it has yielded in the middle of a handler.
 func (d *definition) storingCount() int {
 	return d.inState[committing] + d.inState[yielded] + d.inState[resuming]
 }
@@ -144,8 +151,10 @@ func (d *definition) mailboxCount() (n int) {
 	return n
 }
 
-// room tells the feed how many more events of d it may read. A backlog is normally read until Config.ReadAhead
-// mailboxes are runnable.
+// room tells the feed how eagerly it may read the events of d. With Plenty it reads freely. With Busy, enough mailboxes
+// can run, and it reads a backlog only as fast as events are handled. With Full it leaves even new events in the
+// database. A lack of memory alone never stops the feed, because a definition with too little to do must still get
+// events, if necessary without their rows.
 func (c *Core) room(d *definition) feed.Room {
 	hasReadEnough := d.runnableCount() >= c.cfg.ReadAhead || c.mayStopReadingEarly(d)
 	hasTooManyMailboxes := d.activeCount() >= c.cfg.Active || d.mailboxCount() >= c.cfg.Mailboxes
@@ -159,8 +168,9 @@ func (c *Core) room(d *definition) feed.Room {
 	return feed.Plenty
 }
 
-// mayStopReadingEarly reports whether the events of d are so large that the feed should stop before Config.ReadAhead.
-// It stops at Config.StageBytes, but only if no unread event could be the next to run.
+// mayStopReadingEarly reports whether the feed has read enough events of d even if fewer than Config.ReadAhead
+// mailboxes can run. That requires that the events fill Config.StageBytes, that no unread event could be the next to
+// run, and that the events in memory can keep the workers busy.
 func (c *Core) mayStopReadingEarly(d *definition) bool {
 	if d.eventBytes < c.cfg.StageBytes {
 		return false
@@ -170,9 +180,10 @@ func (c *Core) mayStopReadingEarly(d *definition) bool {
 	if startsInOrder := d.Job && !d.Grouped; !startsInOrder {
 		return false
 	}
-	// Each priority gets a share of the starts, but the feed can only search for jobs that were sent with one above the
-	// lowest. All other unread jobs have the lowest priority if the definition has. They can stay unread if such a job
-	// is already ready, or if no job is ready at all.
+	// Each priority gets a share of the starts, so an unread job may be next if no job of its priority is ready. The
+	// feed searches the backlog separately for jobs that were sent with a priority above the lowest. All other jobs
+	// have the definition's priority. They may stay unread only if that is the lowest priority, and either a job of
+	// that priority is ready or no job is ready at all.
 	const lowestPriority = 0
 	if d.Priority != lowestPriority {
 		return false

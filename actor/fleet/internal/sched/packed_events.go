@@ -42,7 +42,7 @@ type chunk struct {
 	data              []byte
 }
 
-// append encodes an event at the end of the chunk.
+// append encodes an event at the end of the chunk. Its sequence number must be above all others in the chunk.
 func (c *chunk) append(it item) {
 	if c.len == 0 {
 		c.firstSeq, c.lastSeq = it.Seq, it.Seq
@@ -70,7 +70,8 @@ func (c *chunk) append(it item) {
 	}
 }
 
-// internNeeds adds needs to c.needs unless an equal value is there, and returns its index.
+// internNeeds adds needs to c.needs unless an equal value is there, and returns its index. The index fits into a byte,
+// because a chunk has at most 256 events.
 func (c *chunk) internNeeds(needs *Needs) byte {
 	if i := slices.IndexFunc(c.needs, needs.equal); i >= 0 {
 		return byte(i)
@@ -81,7 +82,8 @@ func (c *chunk) internNeeds(needs *Needs) byte {
 
 // all decodes and yields the chunk's events.
 func (c *chunk) all(yield func(item) bool) {
-	// Seq and Since are stored as differences. Their sums begin at c.firstSeq and at 0, as they did in append.
+	// The zero Columns describe a plain event. Seq and Since are stored as differences from the previous event, so the
+	// loop adds them up, beginning at c.firstSeq and at 0 as append did.
 	it := item{Row: inboxrow.Columns{Seq: c.firstSeq}.Row()}
 	it.Since = 0
 	for data := c.data; len(data) > 0; {
@@ -113,6 +115,7 @@ func (c *chunk) all(yield func(item) bool) {
 
 func (c *chunk) items() []item { return slices.AppendSeq(make([]item, 0, c.len), c.all) }
 
+// len returns the number of events, not of chunks.
 func (p packedEvents) len() (n int) {
 	for i := range p {
 		n += p[i].len
@@ -125,6 +128,7 @@ func (p packedEvents) chunkOf(seq int64) int {
 	return sort.Search(len(p), func(i int) bool { return p[i].lastSeq >= seq })
 }
 
+// has reports whether p holds the event with the sequence number seq.
 func (p packedEvents) has(seq int64) bool {
 	i := p.chunkOf(seq)
 	if i == len(p) {
@@ -147,7 +151,8 @@ func indexOfSeq(items []item, seq int64) int {
 // add inserts an event in the order of sequence numbers.
 func (p *packedEvents) add(it item) {
 	i := p.chunkOf(it.Seq)
-	// The event became visible after one with a higher number, so its chunk must be encoded again.
+	// If an event with a higher number is packed already, the new event belongs inside chunk i. A chunk can only be
+	// appended to, so it is decoded and encoded again.
 	if i < len(*p) {
 		items := (*p)[i].items()
 		p.replace(i, slices.Insert(items, indexOfSeq(items, it.Seq), it))
@@ -160,6 +165,7 @@ func (p *packedEvents) add(it item) {
 	(*p)[len(*p)-1].append(it)
 }
 
+// remove removes the event with the sequence number seq and returns it, if it is there. Its chunk is encoded again.
 func (p *packedEvents) remove(seq int64) (item, bool) {
 	if !p.has(seq) {
 		return item{}, false
@@ -172,7 +178,8 @@ func (p *packedEvents) remove(seq int64) (item, bool) {
 	return it, true
 }
 
-// replace replaces chunk i with as many chunks as the items need, which may be none.
+// replace replaces chunk i with as many chunks as the items need, which may be none. The items must be sorted by
+// sequence number.
 func (p *packedEvents) replace(i int, items []item) {
 	// Removing the first chunk is the usual case, and must not copy all the others.
 	if i == 0 && len(items) == 0 {

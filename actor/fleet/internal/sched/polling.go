@@ -20,7 +20,9 @@ type pollWaiters struct {
 	polledUpTo time.Time // the feed's PolledUpTo when the mailboxes were last updated
 }
 
-// mustAwaitPoll reports whether a due event could overtake an earlier event that the feed has not delivered yet.
+// mustAwaitPoll reports whether a due event of m could overtake an earlier event that the feed has not delivered yet.
+// That applies only to a timer or delayed event that was delivered before it was due, and only until a poll has covered
+// its due time. A guest mailbox never waits, because polls cover only the slots that this process owns.
 func (c *Core) mustAwaitPoll(m *mailbox, it *item) bool {
 	wasReadAhead := it.Class == inboxrow.Delayed && it.Value.readAhead
 	if !wasReadAhead || m.slot.isGuest {
@@ -29,7 +31,8 @@ func (c *Core) mustAwaitPoll(m *mailbox, it *item) bool {
 	return c.feed.MayMiss(m.slot.id, time.UnixMicro(it.NotBefore))
 }
 
-// awaitPoll makes m wait for the next poll, and asks the feed to bring that poll forward.
+// awaitPoll makes m wait for the next poll, for at most pollWaitTimeout, and asks the feed to bring that poll forward.
+// releasePollWaiters ends the wait.
 func (c *Core) awaitPoll(m *mailbox) {
 	c.setState(m, awaitingPoll)
 	c.deadlines.set(m, c.now.Add(pollWaitTimeout))

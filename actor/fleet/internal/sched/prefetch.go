@@ -78,11 +78,11 @@ func (c *Core) hasRoomToPrefetch(d *definition) bool {
 	return d.stateSize <= itemOverhead || c.prefetchBytes < c.cfg.StageBytes
 }
 
-// recordLocalChange records that this process has changed an execution outside a task, so that no prefetch or running
-// task relies on the old state. It does not wait for the wake event, which the feed may deliver much later because it
-// keeps events in order.
+// recordLocalChange is called when this process has changed an execution outside a task. It keeps further code from
+// starting on the old state. The change's wake event would do that too, but the feed keeps events in order, and may
+// deliver it much later.
 func (c *Core) recordLocalChange(definition, id string) {
-	c.feed.MarkWritten(c.now, definition, id)
+	c.feed.MarkWritten(c.now, definition, id) // A read in flight must no longer report the execution as not stored.
 	s := c.slots[store.Slot(definition, id)]
 	if s == nil || s.mailboxes[id] == nil {
 		return
@@ -90,32 +90,39 @@ func (c *Core) recordLocalChange(definition, id string) {
 	m := s.mailboxes[id]
 	c.discardPrefetch(m)
 	if m.task != nil {
+		// With this flag, supervise ends the task's wait for CPU or a worker with a refusal. A running handler
+		// continues.
 		m.task.hasUrgentEvent = true
 		c.supervise(m.task)
 	}
 }
 
-// recordNotStored records that the last inbox read found no stored execution for m, so that m's task can skip its load.
-// That finding can become outdated, so it is recorded only if the task will probably start soon: either a worker is
-// free for it, or the definition's handlers have recently returned quickly.
+// recordNotStored is called when the last inbox read has found no stored execution for m. It gives m the prefetch
+// c.notStored, so that the task skips its load. The finding can become outdated, so m gets the prefetch only if its
+// task will probably start soon. Either a worker is free for it and the read's response was not delayed, or the
+// definition's handlers have recently returned quickly.
 func (c *Core) recordNotStored(m *mailbox) {
 	d := m.slot.def
 	needsOnlyWorker := m.state == ready && m.gate == nil
 	processHasRoom := c.busyWorkers+d.inState[ready] <= c.cfg.Workers
 	definitionHasRoom := d.busyWorkers()+d.inState[ready] <= d.maxWorkers()
 	startsAtOnce := needsOnlyWorker && processHasRoom && definitionHasRoom
-	// An operator may have stopped the execution during a stall, and the wake event would arrive after the start.
+	// While a response was delayed, an operator may have stopped the execution. A task that started at once would run
+	// before the wake event arrives.
 	hasStalled := c.now.Sub(c.notStored.began) > 2*c.feed.RoundTrip()+stallTime
 	switch {
 	case startsAtOnce && !hasStalled:
 		c.setPrefetch(m, c.notStored)
 	case d.quickReturns.recent(c.now) > 0:
 		c.setPrefetch(m, c.notStored)
+		// Until the task starts, only a wake event can reveal an operator's change, so the feed polls for those often.
 		c.feed.ExpectWakes(c.now.Add(prefetchLifetime))
 	}
 }
 
-// needsPrefetch reports whether a new prefetch would save a load for a task of m that starts after the given delay.
+// needsPrefetch reports whether a new prefetch would save a load for a task of m that starts at c.now plus startsIn. It
+// would not if m has a cached state, or a prefetch that is still usable then. Nor would it for a task that needs the
+// execution's lock, which loads after taking the lock, or for a publisher, which loads nothing.
 func (c *Core) needsPrefetch(m *mailbox, startsIn time.Duration) bool {
 	loadsUnderLock := m.needsLock || m.slot.isGuest
 	isPublisher := m.slot.def.OwnWorkers
@@ -131,8 +138,9 @@ func (c *Core) beginPrefetch(m *mailbox, atGate bool) {
 	c.emit(Effect{Action: StartPrefetch, Prefetch: m.prefetch})
 }
 
-// prefetchReady prefetches the ready mailboxes that will soon get a worker. It estimates their number from the
-// definition's recent quick returns, so nothing is loaded long in advance where handlers are slow.
+// prefetchReady prefetches the first ready mailboxes of each definition at each level. It skips the definitions that
+// use the shared queue. Their first events are offered to other processes, and a task for an offered event must load
+// under the execution's lock.
 func (c *Core) prefetchReady() {
 	for level, rotation := range c.rotations {
 		for _, d := range rotation {
@@ -143,8 +151,9 @@ func (c *Core) prefetchReady() {
 	}
 }
 
-// prefetchFront moves the first mailboxes of q, a ready queue of d, to q.prefetched, and begins the loads that they
-// need.
+// prefetchFront prefetches the mailboxes that will soon get a worker from q, a ready queue of d. It moves them from
+// q.ungated to q.prefetched, so that each is considered only once, and begins the loads that they need. It expects as
+// many tasks to start soon as have recently returned quickly, so nothing is loaded where handlers are slow.
 func (c *Core) prefetchFront(d *definition, q *readyQueue) {
 	const atGate = false
 	expectedStarts := min(d.quickReturns.recent(c.now), c.cfg.Commits)
@@ -157,13 +166,15 @@ func (c *Core) prefetchFront(d *definition, q *readyQueue) {
 		q.prefetched.push(m)
 		if c.needsPrefetch(m, quickReturnPeriod) {
 			c.beginPrefetch(m, atGate)
+			// Only a wake event can reveal a change after this load, so the feed polls for those often.
 			c.feed.ExpectWakes(c.now.Add(prefetchLifetime))
 		}
 	}
 }
 
-// prefetchAtGate prefetches mailboxes in the queue of g, if one of its concurrency limits is reached. It is called for
-// each task that starts at g, and begins up to two loads, so that the loads get ahead of the tasks.
+// prefetchAtGate prefetches mailboxes at the front of the queue of g, if one of its concurrency limits is reached, so
+// that a permit does not lie unused during a load. It is called for each task that starts at g. Each call begins up to
+// two loads, so that the loads get ahead of the tasks.
 func (c *Core) prefetchAtGate(g *gate) {
 	const atGate = true
 	loadsLeft := 2
@@ -184,8 +195,9 @@ func (c *Core) prefetchAtGate(g *gate) {
 	}
 }
 
-// prefetchDepth returns how many mailboxes at the front of the queue of g may be prefetched. That is at most the number
-// of permits that the process holds of a concurrency limit that is reached, and 0 if no such limit is reached.
+// prefetchDepth returns how many mailboxes at the front of the queue of g may be prefetched. It is 0 unless a
+// concurrency limit of g is reached. Otherwise it is one mailbox for each permit that the process holds of that limit,
+// up to half of maxGatePrefetches. If several limits are reached, the last one in g.pools decides.
 func (g *gate) prefetchDepth() (depth int) {
 	for _, p := range g.pools {
 		isConcurrencyLimit := p.Running > 0

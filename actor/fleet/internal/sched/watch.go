@@ -21,7 +21,9 @@ type PendingEvents struct {
 	UpTo int64
 }
 
-// Watch returns the pending events of a task's execution. One NotifyWatcher effect follows when they may have changed.
+// Watch returns the pending events of a task's execution, and arranges for one NotifyWatcher effect when they may have
+// changed. If the task's mailbox does not receive the execution's events, Watch returns the zero value and arranges
+// nothing.
 func (c *Core) Watch(t *Task) PendingEvents {
 	if !t.receivesEvents() {
 		return PendingEvents{}
@@ -29,7 +31,7 @@ func (c *Core) Watch(t *Task) PendingEvents {
 	t.isWatching = true
 	pending := PendingEvents{Watched: true, UpTo: c.feed.DeliveredUpTo(t.Slot.id)}
 	events := &t.mailbox.events
-	events.Advance(c.now)
+	events.Advance(c.now)       // This moves the delayed events that have fallen due to their places in the order.
 	events.unpack(events.Len()) // All yields only unpacked events.
 	for it := range events.All {
 		// A timer whose row is not in memory cannot be recognized, and is listed like any other event.
@@ -37,8 +39,8 @@ func (c *Core) Watch(t *Task) PendingEvents {
 		switch {
 		case it.Class == inboxrow.Wake, isKnownTimer:
 			continue
-			// Delayed events that are not due come last, the earliest first.
 		case it.Class == inboxrow.Delayed && !it.Due(c.now):
+			// Delayed events that are not due come last, the earliest first, so no due event follows.
 			pending.Next = time.UnixMicro(it.NotBefore)
 			return pending
 		default:
@@ -48,7 +50,8 @@ func (c *Core) Watch(t *Task) PendingEvents {
 	return pending
 }
 
-// EventsConsumed reports that a task has removed events from the inbox that waited behind its own.
+// EventsConsumed tells the scheduler that t has removed the events seqs from the inbox, which waited behind its own
+// events. They are removed from its mailbox too.
 func (c *Core) EventsConsumed(t *Task, seqs []int64) {
 	// If the task's mailbox no longer receives events, another mailbox has them. That mailbox's task will find them
 	// gone when it reads their rows again under the execution's lock.
@@ -57,10 +60,12 @@ func (c *Core) EventsConsumed(t *Task, seqs []int64) {
 	}
 }
 
-// receivesEvents reports whether new events of the task's execution are delivered to the task's mailbox.
+// receivesEvents reports whether new events of the task's execution are delivered to the task's mailbox. They are not
+// if another process owns the slot, if the mailbox was emptied while the task ran, or if the task has ended.
 func (t *Task) receivesEvents() bool { return !t.Guest && !t.eventsCleared && t.right != revoked }
 
-// notifyWatcher tells t that its pending events may have changed, if it has called Watch. t may be nil.
+// notifyWatcher tells t that its pending events may have changed, if it has called Watch since it was last told. t may
+// be nil.
 func (c *Core) notifyWatcher(t *Task) {
 	if t != nil && t.isWatching {
 		t.isWatching = false

@@ -108,6 +108,10 @@ type Outcome struct {
 }
 
 // Attempt is a task in progress. Set the exported fields, and then call Run, Conclude and Close in that order.
+//
+// Its methods report to the scheduler through the result. Result.Hold makes the mailbox wait before its next task.
+// Result.RowsMayBeStale covers the execution's state as well as its inbox rows: once it is set, neither this attempt
+// nor the next task uses a cached copy of them.
 type Attempt struct {
 	Task     *sched.Task
 	Host     Host
@@ -125,8 +129,8 @@ type Attempt struct {
 	goneBuffer  [1]int64
 }
 
-// Run handles as many of the task's events as it can now, and submits their commit. Tasks that only offer or recall an
-// event, and direct calls, are completed by Run alone.
+// Run handles as many of the task's events as it can now, and submits their commit. If the task only offers or recalls
+// an event, or is a direct call, Run does all of its work and leaves nothing for Conclude.
 func (a *Attempt) Run() {
 	a.result.Gone = a.goneBuffer[:0]
 	switch {
@@ -148,7 +152,9 @@ func (a *Attempt) handleStoredEvents() {
 		return
 	}
 	if !a.Host.Begin() {
-		a.result.Hold = sched.Locked // the process is about to give up the slot, or is short of CPU
+		// The process is about to give up the slot, or is short of CPU. Locked stands for both, and only makes the
+		// mailbox wait.
+		a.result.Hold = sched.Locked
 		return
 	}
 	a.hasCalledHandle = true
@@ -166,8 +172,9 @@ func (a *Attempt) handleStoredEvents() {
 	}
 }
 
-// Conclude waits for the commit that Run has submitted. It then deals with the first event that was not handled, for
-// example by storing its failure.
+// Conclude waits for the commit that Run has submitted, if there is one. Unless that commit fails, it then deals with
+// the first event that was not handled, for example by storing its failure. It does nothing if handleStoredEvents has
+// not called the handlers.
 func (a *Attempt) Conclude() {
 	if !a.hasCalledHandle {
 		return
@@ -185,16 +192,17 @@ func (a *Attempt) Conclude() {
 	switch {
 	case out.NeedsWorker:
 		a.result.Hold = sched.NeedsWorker
-	// The commit has removed the event that was handed over. The remaining events belong to the slot's new owner.
 	case hasCommit && a.isHandedOver:
+		// Nothing is left to do. The commit has removed the event that was handed over, and the remaining events belong
+		// to the slot's new owner.
 	case out.Err != nil:
 		a.handleFailure(a.events[out.Handled], out.Err)
 	case out.Suspended:
 		a.result.Hold = sched.Suspended
-		a.result.MaxBatch = 1
-	// The handlers were too slow for the whole batch. The next task gets at most twice as many events as this one has
-	// handled, which avoids rereading all remaining events for each task.
+		a.result.MaxBatch = 1 // One event is enough for the next task to find out whether the suspension has ended.
 	case out.Handled < len(a.events):
+		// The handlers were too slow for the whole batch. The next task gets at most twice as many events as this one
+		// has handled. Otherwise each task would read all remaining events again, and handle only a few.
 		a.result.MaxBatch = 2 * out.Handled
 	}
 }
@@ -202,8 +210,8 @@ func (a *Attempt) Conclude() {
 // prepareToHandle does everything that must precede the handlers, and reports whether they may run. Like the steps that
 // it calls, it records the reason in a.result if it returns false.
 func (a *Attempt) prepareToHandle() bool {
-	// A task from the shared queue certainly needs the lock, and anything that it read before taking the lock would
-	// have to be read again.
+	// A task from the shared queue always needs the lock. It takes the lock first, because anything that it read
+	// earlier would have to be read again.
 	if a.Task.FromSharedQueue {
 		return a.lockAndReload(a.Task.Events) && a.recordStart()
 	}
@@ -218,19 +226,22 @@ func (a *Attempt) prepareToHandle() bool {
 }
 
 // HandlerExited must be called if the handler of e has ended its goroutine, as runtime.Goexit does. It replaces the
-// rest of Run, and Conclude. If e is the task's first event, err is stored as its failure.
+// rest of Run, including the call of Host.Returned, and Conclude. If e is the first of the task's stored events, err is
+// treated as its failure.
 func (a *Attempt) HandlerExited(e *store.InboxEntry, err error) {
 	a.Host.Returned()
 	isDirectCall := a.Task.Direct != nil // A direct call has no row in which to store a failure.
 	if !isDirectCall && e == a.events[0] {
 		a.handleFailure(e, err)
 	} else {
-		// The results of any earlier events were not committed. The events are retried one at a time, until e is first.
+		// No failure is stored, because the results of the events before e were not committed, and those events must
+		// run again first. The next task gets a single event.
 		a.result.MaxBatch = 1
 	}
 }
 
 // Close removes the attempt's marks from the rows that remain, releases the execution's lock, and returns the result.
+// The result passes the execution's state on to the next task, unless that state may be stale.
 func (a *Attempt) Close() *sched.Result {
 	a.clearMarks()
 	a.releaseLock()
@@ -243,11 +254,11 @@ func (a *Attempt) Close() *sched.Result {
 // Recycler is implemented by an Executor whose memory can be reused for another task.
 type Recycler interface{ Recycle() }
 
-// Recycle lets the executor's memory be reused. It may be called after Close, once nothing that the executor has
-// produced is still in use.
+// Recycle lets the executor's memory be reused, if the executor is a Recycler and has handled a stored event. It may be
+// called after Close, once nothing that the executor has produced is still in use.
 func (a *Attempt) Recycle() {
-	// A handled event proves that Host.Returned has waited for the side actions. Otherwise one may still be using the
-	// executor.
+	// A side action that is still running would use the executor. a.outcome is set only after Host.Returned, which
+	// waits for side actions.
 	sideActionsHaveEnded := a.outcome.Handled > 0
 	if r, ok := a.Executor.(Recycler); ok && sideActionsHaveEnded {
 		a.Executor = nil
@@ -278,8 +289,9 @@ func (a *Attempt) isDue(e *store.InboxEntry) bool {
 	return isImmediate || feed.RowOf(e).Due(a.Host.Now())
 }
 
-// cutBatch returns the first events that may share a task. An event that was tried before, is delegated or is not due
-// never shares one. The batch ends before such an event, or after it if it is the first.
+// cutBatch returns the longest prefix of events that one task may handle. An event that was tried before, is delegated
+// or is not due never shares a task. The prefix ends before such an event, or consists of it alone if it comes first.
+// The scheduler has already chosen the batch, but the rows may have changed since it saw them.
 func (a *Attempt) cutBatch(events []*store.InboxEntry) []*store.InboxEntry {
 	for i, e := range events {
 		wasTried := e.Attempts > 0 || e.Crashes > 0
@@ -295,9 +307,11 @@ func (a *Attempt) cutBatch(events []*store.InboxEntry) []*store.InboxEntry {
 	return events
 }
 
-// loadState loads the execution, and reports whether this program can handle the first of a.events.
+// loadState loads the execution, and reports whether the first of a.events can be handled. It cannot if the execution
+// is unreadable, which is stored as that event's failure, if the load fails, or if the event waits for another program.
 func (a *Attempt) loadState() bool {
 	first := a.events[0]
+	// If an event was found gone, or the lock was just taken, another process may have changed the execution.
 	mayUseCache := !a.result.RowsMayBeStale
 	err := a.Executor.Load(mayUseCache)
 	switch {
@@ -311,16 +325,17 @@ func (a *Attempt) loadState() bool {
 		return false
 	case a.declines(first):
 		a.result.Hold = sched.AwaitsOtherProgram
-		a.result.Sharing = sched.Shared
+		a.result.Sharing = sched.Shared // The event stays delegated, so the next task needs the execution's lock.
 		a.reportChanged(first)
 		return false
 	}
 	return true
 }
 
-// declines reports whether e was delegated for a program that can handle it, and this program cannot.
+// declines reports whether this program must leave e to another program. That requires that e was delegated because
+// some program could not handle it, and that the executor cannot handle it either.
 func (a *Attempt) declines(e *store.InboxEntry) bool {
-	// An offer was delegated only because its owner had no free worker.
+	// An offer is delegated too, but only because its owner had no free worker, so it is never declined.
 	awaitsOtherProgram := e.Passed && !feed.IsOffer(e)
 	if !awaitsOtherProgram {
 		return false
@@ -335,8 +350,9 @@ func (a *Attempt) reportChanged(row *store.InboxEntry) {
 	a.result.Changed = append(a.result.Changed, row)
 }
 
-// fetchEvents appends the entries of batch to events, and reads those that are not in memory. Events whose rows no
-// longer exist are added to the result as gone. It returns false if the read fails.
+// fetchEvents appends the row of each event in batch to events, and returns the extended slice. It reads the rows that
+// are not in memory. An event whose row no longer exists is skipped, and added to a.result.Gone. If the read fails,
+// fetchEvents records that in a.result, and returns nil and false.
 func (a *Attempt) fetchEvents(batch []sched.Event, events []*store.InboxEntry) ([]*store.InboxEntry, bool) {
 	rows, err := a.readMissingRows(batch)
 	if err != nil {
@@ -372,7 +388,8 @@ func (a *Attempt) readMissingRows(batch []sched.Event) ([]store.InboxEntry, erro
 	return a.Host.Inbox(store.InboxQuery{Seqs: unread, Limit: len(unread)})
 }
 
-// findRow returns the row that holds the event e of the task's execution, or nil.
+// findRow returns the row that holds the event e, or nil. It compares the event's digest and execution too, because
+// after a rollback of the database another event may have the same sequence number.
 func (a *Attempt) findRow(rows []store.InboxEntry, e sched.Event) *store.InboxEntry {
 	for i := range rows {
 		if row := &rows[i]; e.Is(row) && a.belongsToExecution(row) {
@@ -394,7 +411,7 @@ func (a *Attempt) endBackoffs() bool {
 	if endsNone := upToSeq == 0; endsNone {
 		return true
 	}
-	a.result.RowsMayBeStale = true
+	a.result.RowsMayBeStale = true // The sender of the wake event may have changed the execution or its rows.
 	candidates, ok := a.fetchEvents(a.Task.MaybeInBackoff, nil)
 	if !ok {
 		return false
@@ -402,8 +419,8 @@ func (a *Attempt) endBackoffs() bool {
 	for _, e := range candidates {
 		now := a.Host.Now()
 		isInBackoff := !feed.RowOf(e).Due(now)
-		// A replay gives an event a new sequence number, so a replayed event may be covered although its number is
-		// higher.
+		// A replay gives an event a new sequence number, which may be above upToSeq although the event was sent
+		// earlier.
 		isWoken := e.Seq <= upToSeq || e.Replayed
 		if isInBackoff && isWoken {
 			e.RetryAt = retryAtOnce(e, now)
@@ -411,7 +428,7 @@ func (a *Attempt) endBackoffs() bool {
 				return false
 			}
 		}
-		a.reportChanged(e)
+		a.reportChanged(e) // Even a row that was not updated here may differ from what the scheduler knows.
 	}
 	return true
 }
@@ -425,8 +442,8 @@ func lastSeqToWake(wakes []*store.InboxEntry) (upToSeq int64) {
 		switch {
 		case onlyReportsGoneRows:
 			continue
-		// The id's next run may have begun, so only the backoffs of the cancelled events end.
 		case followsCancel:
+			// Only the backoffs of the cancelled events end. Later events may belong to a new run with the same id.
 			upToSeq = max(upToSeq, wake.CancelledUpTo)
 		default:
 			upToSeq = math.MaxInt64 // All backoffs end.
@@ -435,18 +452,24 @@ func lastSeqToWake(wakes []*store.InboxEntry) (upToSeq int64) {
 	return upToSeq
 }
 
-// retryAtOnce returns a RetryAt with which e is due now.
+// retryAtOnce returns a RetryAt with which e is due now. That is normally a time just before now. A zero time could
+// make a snoozed event look untried, and cost it its place before the execution's other events.
 func retryAtOnce(e *store.InboxEntry, now time.Time) time.Time {
-	// Guests read a delegated row, and one whose clock is behind could take a recent time for the future.
+	// A delegated event keeps its place anyway. It gets the zero time, because other processes read its row, and a
+	// recent time would still be in the future for a process whose clock is behind.
 	if e.Passed {
 		return time.Time{}
 	}
 	return now.Add(-time.Millisecond)
 }
 
-// commit waits for the commit of events, and reports whether it succeeded. If the database refuses a commit of several
-// events, either the commit is too large or one event is at fault, so the next task gets half as many events. If it
-// refuses the commit of a single event, that event has failed.
+// commit waits for the commit of events, and reports whether it succeeded. If it did, the events are recorded as gone.
+// A failure has one of three consequences:
+//
+//   - After a conflict or a failed request, the events are tried again later.
+//   - If the database refuses a commit of several events, either the commit is too large or one event is at fault, so
+//     the next task gets half as many events.
+//   - If it refuses the commit of a single event, that event has failed.
 func (a *Attempt) commit(events []*store.InboxEntry) bool {
 	stoppedTimers, sentEventIDs, err := a.Executor.Commit()
 	switch {
@@ -489,7 +512,8 @@ func (a *Attempt) holdAfterRequestError(err error) {
 	}
 }
 
-// updateRow stores the delivery state of e, and reports whether that succeeded.
+// updateRow stores the delivery state of e, such as its attempts and backoff, and reports whether that succeeded. If
+// not, a.result tells the scheduler to try again later.
 func (a *Attempt) updateRow(e *store.InboxEntry) bool {
 	err := a.Host.Defer(*e)
 	if err != nil {
@@ -498,8 +522,12 @@ func (a *Attempt) updateRow(e *store.InboxEntry) bool {
 	return err == nil
 }
 
-// handleDirectCall handles a call that has not been stored in the inbox. There is no row in which to record a failure.
-// Instead, unless the commit succeeds, the worker sends the call through the inbox, where it is handled again.
+// handleDirectCall calls the handler of a call that has not been stored in the inbox, and commits the result. It loads
+// nothing, because the scheduler starts a direct call only with a cached state, which the executor already has.
+//
+// The call has no row in which to record a failure, so handleDirectCall simply returns if anything goes wrong. Package
+// worker calls [sched.HeldSend.Release] after the task. That sends the call through the inbox to be handled like any
+// other event, unless the commit was applied or may have been.
 func (a *Attempt) handleDirectCall() {
 	if !a.Host.Begin() {
 		return
@@ -513,5 +541,6 @@ func (a *Attempt) handleDirectCall() {
 	a.Executor.Submit()
 	var err error
 	a.result.StoppedTimers, a.result.SentEventIDs, err = a.Executor.Commit()
+	// After a failed commit the stored state is uncertain. This flag makes Close drop the cached state.
 	a.result.RowsMayBeStale = err != nil
 }

@@ -21,7 +21,7 @@ const (
 	Unhandled                      // this program cannot handle the event, so it is delegated
 	Unreadable                     // the execution cannot be decoded; the event waits, and is never parked
 	Unreachable                    // the database did not answer; nothing is stored
-	Declined                       // the fallback handler refused the event, which is parked as if there were no fallback
+	Declined                       // the fallback handler refused the event, which is parked as if it had none
 )
 
 // Policy holds the options of a handler, a publisher or a workflow's step.
@@ -102,10 +102,10 @@ func (f Failure) NextRow(e store.InboxEntry, now time.Time, random float64) stor
 // countAttempt adds a failed attempt to the row e. It then passes the event to its fallback, parks it, or sets its
 // backoff. previousError is the error text that the row had before this failure.
 func (f Failure) countAttempt(e *store.InboxEntry, previousError string, now time.Time, random float64) {
-	// Both questions must be asked before the attempt is counted.
+	// IsLast and goesToFallback expect the row without this attempt, so they are called before it is counted.
 	isLast := f.IsLast(e)
 	goesToFallback := f.goesToFallback(e)
-	// Failures of the fallback must not overwrite the history of the original handler.
+	// MaxAttempts and EarlierErrors describe the original handler, so a failure of the fallback leaves them unchanged.
 	if isOriginalHandler := e.ExhaustedAfter == 0; isOriginalHandler {
 		e.MaxAttempts = f.MaxAttempts
 		e.EarlierErrors = earlierErrors(e, previousError)
@@ -125,11 +125,11 @@ func (f Failure) countAttempt(e *store.InboxEntry, previousError string, now tim
 // has gone there.
 func attemptsOfCurrentHandler(e *store.InboxEntry) int { return e.Attempts - e.ExhaustedAfter }
 
-// earlierErrors returns the new value of EarlierErrors for an event that has just failed. previousError is the error
-// text that its row had until now.
+// earlierErrors returns the new value of EarlierErrors for an event that has just failed. That is the old list plus
+// previousError, the error text that the row had until now. e.Attempts must not include the new failure yet.
 func earlierErrors(e *store.InboxEntry, previousError string) string {
-	// Without an earlier attempt, previousError does not describe a failure, and is not added. The list is only
-	// trimmed, because a replay may have added one error too many.
+	// Without an earlier attempt, previousError does not describe a failure, and is not added. The list still goes
+	// through inboxrow.EarlierErrors, which limits its length, because a replay appends an error without counting them.
 	if e.Attempts == 0 {
 		return strings.Join(inboxrow.EarlierErrors(e.EarlierErrors), "\n")
 	}
@@ -151,9 +151,9 @@ func (f Failure) goesToFallback(e *store.InboxEntry) bool {
 	return hasUnusedFallback && f.IsLast(e)
 }
 
-// backoffAfter returns the wait after the given attempt. By default the wait doubles with each attempt, and jitter
-// shortens it by up to half. A wait from a Schedule gets no jitter, because a server may have asked for exactly that
-// time.
+// backoffAfter returns the wait after the given attempt. A wait from f.Schedule is used as it is, because a server may
+// have asked for exactly that time. Otherwise the wait begins at f.Backoff, and doubles with each attempt up to
+// maxBackoff. Jitter then shortens it by up to half, but by no more than half of maxBackoff.
 func (f Failure) backoffAfter(attempt int, random float64) time.Duration {
 	if f.Schedule != nil {
 		if wait, ok := f.Schedule(attempt, f.Err); ok {
@@ -171,12 +171,13 @@ func (f Failure) backoffAfter(attempt int, random float64) time.Duration {
 	return wait - time.Duration(random*float64(maxJitter))
 }
 
-// handleFailure stores err as a failure of the event e, unless the handler may not be at fault. That is the case if the
-// task was cancelled, the database was unreachable, the event no longer exists, or someone else has changed the
-// execution since it was loaded.
+// handleFailure stores err as a failure of the event e, but only after ruling out that something other than the handler
+// is at fault. It stores nothing if the task was cancelled, the database is unreachable, the event no longer exists, or
+// someone else has changed the execution since it was loaded. An event that still exists is then tried again, and no
+// attempt is counted.
 func (a *Attempt) handleFailure(e *store.InboxEntry, err error) {
 	if a.Host.Cancelled() {
-		a.result.RowsMayBeStale = true
+		a.result.RowsMayBeStale = true // The execution may have ended, or moved to another process.
 		return
 	}
 	f := a.Executor.Classify(e, err)
@@ -184,7 +185,8 @@ func (a *Attempt) handleFailure(e *store.InboxEntry, err error) {
 		a.holdAfterRequestError(err)
 		return
 	}
-	// If the event is gone or the read fails, fetchEvents returns no event and has recorded the reason in the result.
+	// The row is read again only to check that it exists. If it is gone or the read fails, fetchEvents returns no
+	// event, and has recorded the reason in the result.
 	remaining, _ := a.fetchEvents([]sched.Event{sched.Reread(e)}, nil)
 	if len(remaining) == 0 {
 		return
@@ -201,8 +203,8 @@ func (a *Attempt) handleFailure(e *store.InboxEntry, err error) {
 }
 
 // Persister is implemented by an Executor that can retry a write while the database is temporarily refusing writes. The
-// attempt uses it to store a failure, because otherwise the event would run again at once, without the attempt being
-// counted.
+// attempt uses it to store a failure. If that write were given up, the event would run again without its backoff, and
+// the failed attempt would not be counted.
 type Persister interface {
 	Persist(write func() error) error
 }
@@ -215,8 +217,8 @@ func (a *Attempt) persist(write func() error) error {
 	return write()
 }
 
-// storeFailure writes the failure f to the row of e, which may park or delegate the event, and adds the change to the
-// result.
+// storeFailure writes the failure f to the row of e, which may park or delegate the event. It then reports the failure
+// to operators, and the changed row to the scheduler. If a database request fails, the event is tried again later.
 func (a *Attempt) storeFailure(e *store.InboxEntry, f Failure) {
 	next := f.NextRow(*e, a.Host.Now(), a.Host.Random())
 	if next.Parked {
@@ -225,7 +227,8 @@ func (a *Attempt) storeFailure(e *store.InboxEntry, f Failure) {
 			return
 		}
 	}
-	// The event counts as delegated even if the write fails, because only the response may have been lost.
+	// The write below delegates an unhandled event. The result says so even if that write fails, because only its
+	// response may have been lost.
 	if f.Kind == Unhandled {
 		a.result.Sharing = sched.Shared
 		a.result.Hold = sched.AwaitsOtherProgram
@@ -234,7 +237,9 @@ func (a *Attempt) storeFailure(e *store.InboxEntry, f Failure) {
 	a.markedRows = slices.DeleteFunc(a.markedRows, func(row *store.InboxEntry) bool { return row.Seq == e.Seq })
 	if err := a.persist(func() error { return a.Host.Defer(next) }); err != nil {
 		a.holdAfterRequestError(err)
-		next.RetryAt = a.Host.Now() // the event keeps its place, and the next task reads whether the write was applied
+		// The write may have been applied or not, which the next task finds out by reading the row. With this RetryAt,
+		// the scheduler treats the event as tried, so that no ordinary event overtakes it, but waits for no backoff.
+		next.RetryAt = a.Host.Now()
 		a.reportChanged(&next)
 		return
 	}

@@ -19,7 +19,8 @@ import (
 var ErrCrashed = errors.New("the process crashed or was killed each time the handler of this event ran")
 
 // recordStart raises the crash score of the first event if its start must be recorded, and reports whether its handler
-// may run. If the score is already too high, it stores a permanent failure instead.
+// may run. The handler may not run if that write fails, or if the event is suspected of crashes and this task is not an
+// isolated run. If the score has reached [sched.FailAtScore], the event fails permanently without running.
 func (a *Attempt) recordStart() bool {
 	if a.Task.Housekeeping { // Such a task runs none of the application's code.
 		return true
@@ -32,12 +33,14 @@ func (a *Attempt) recordStart() bool {
 		return false
 	}
 	isSuspect := e.Crashes >= sched.IsolateAtScore
-	// The scheduler did not know this score. It gets the current row, so that it can isolate the event.
+	// The scheduler would have isolated the task if it had known this score. It gets the current row, so that it
+	// isolates the next task.
 	if isSuspect && !a.Task.Isolated {
 		a.reportChanged(e)
 		return false
 	}
-	// The start of a delegated event is always recorded, because no slot's lease expires when a guest dies.
+	// The scheduler sets RecordStart after it has taken over the slot of a dead process. The death of a guest causes no
+	// such takeover, so the start of a delegated event is always recorded.
 	isDelegated := e.Passed
 	hasCrashScore := e.Crashes > 0
 	mustRecord := a.Task.RecordStart || hasCrashScore || isDelegated
@@ -46,6 +49,7 @@ func (a *Attempt) recordStart() bool {
 	}
 	weight := 1
 	if isSuspect {
+		// Only one suspect runs at a time, so a crash now is stronger evidence against this event.
 		weight = sched.IsolatedCrashScore
 	}
 	if err := a.markRow(e, func(row *store.InboxEntry) { row.Crashes += weight }); err != nil {
@@ -70,7 +74,8 @@ func (a *Attempt) DoSideAction(action sched.Action) bool {
 	}
 }
 
-// resetCrashScore undoes recordStart, and reports whether the write succeeded.
+// resetCrashScore restores the crash score that the first event had before recordStart, so that a later crash is not
+// blamed on the running handler. It reports whether the write succeeded.
 func (a *Attempt) resetCrashScore() bool {
 	e := a.events[0] // It still has the score from before the start, because markRow changes a copy.
 	err := a.markRow(e, func(row *store.InboxEntry) { row.Crashes = e.Crashes })
@@ -86,14 +91,15 @@ func (a *Attempt) markRunning() bool {
 	}
 	err := a.markRow(e, func(row *store.InboxEntry) {
 		row.Error = inboxrow.WithNote(row.Error, note)
-		// The handler has been running for a while, so a crash from now on adds at most 1 to the score that e had.
+		// recordStart may have added more than 1 for an isolated run. That excess is taken back now, because the longer
+		// a handler runs, the less a crash says about it. e still has the score from before the start.
 		row.Crashes = min(row.Crashes, e.Crashes+1)
 	})
 	return err == nil
 }
 
-// markRow applies change to a copy of the row e, and stores the copy. Several changes to one row accumulate, and e
-// itself stays as it was read.
+// markRow applies change to the attempt's copy of the row e, and writes that copy to the database. The copy stays in
+// a.markedRows, so that several changes accumulate and clearMarks can find the row. e itself stays as it was read.
 func (a *Attempt) markRow(e *store.InboxEntry, change func(*store.InboxEntry)) error {
 	i := slices.IndexFunc(a.markedRows, func(row *store.InboxEntry) bool { return row.Seq == e.Seq })
 	if isFirstMark := i < 0; isFirstMark {

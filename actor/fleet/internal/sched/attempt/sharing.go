@@ -36,7 +36,8 @@ type lockState struct {
 // delegatedPageSize is the page size for reading an execution's urgent and delegated rows.
 const delegatedPageSize = 1000
 
-// lockIfShared takes the execution's lock and reloads the events, if other processes may handle the execution too. It
+// lockIfShared takes the execution's lock and reloads a.events and the state, if other processes may handle the
+// execution too. That is the case if the scheduler says so, or if the first event's row turns out to be delegated. It
 // reports whether the task can continue.
 func (a *Attempt) lockIfShared() bool {
 	if !a.Task.NeedsLock && !a.events[0].Passed {
@@ -49,9 +50,11 @@ func (a *Attempt) lockIfShared() bool {
 	return a.lockAndReload(batch)
 }
 
-// lockIfGivingUp reports whether the task may consume its wake events now. A wake event can ask to give up a hung
-// handler. If that handler runs in another process, the request must stay in the inbox, because a guest can find it
-// only there. The task therefore consumes such a request only if it can take the execution's lock.
+// lockIfGivingUp takes the execution's lock if one of the task's wake events asks to give up a hung handler, and that
+// handler may be running in another process. It reports whether the task may consume its wake events.
+//
+// A process that runs the handler as a guest holds the lock, and can find the request only in the inbox. The wake
+// events must therefore stay there until this task gets the lock.
 func (a *Attempt) lockIfGivingUp() bool {
 	asksToGiveUp := func(e *store.InboxEntry) bool {
 		wake := record.WakeIn(e)
@@ -64,8 +67,8 @@ func (a *Attempt) lockIfGivingUp() bool {
 	return a.tryLock()
 }
 
-// tryLock tries to take the execution's lock, and reports whether it succeeded. If not, the result tells the scheduler
-// to try again later.
+// tryLock tries to take the execution's lock, and reports whether it succeeded. If not, a.result tells the scheduler to
+// try again later.
 func (a *Attempt) tryLock() bool {
 	var err error
 	a.holdsLock, err = a.Host.Lock()
@@ -75,18 +78,18 @@ func (a *Attempt) tryLock() bool {
 	}
 	if !a.holdsLock {
 		a.result.Hold = sched.Locked
-		a.result.Sharing = sched.Shared
+		a.result.Sharing = sched.Shared // Someone else works on the execution, so the next task needs the lock too.
 	}
 	return a.holdsLock
 }
 
-// lockAndReload takes the execution's lock, and then reads the events and the state again, because another process may
-// have changed them before. It reports whether the task can continue.
+// lockAndReload takes the execution's lock, and then reads the events and the state, because another process may have
+// changed them while the lock was not held. It reports whether the task can continue.
 func (a *Attempt) lockAndReload(events []sched.Event) bool {
 	if !a.tryLock() {
 		return false
 	}
-	a.result.RowsMayBeStale = true // everything that was read without the lock may be outdated
+	a.result.RowsMayBeStale = true // This keeps loadEventsAndState from using the cached state.
 	rows, err := a.readUrgentAndDelegated()
 	if err != nil {
 		a.holdAfterRequestError(err)
@@ -95,8 +98,8 @@ func (a *Attempt) lockAndReload(events []sched.Event) bool {
 	if !a.loadEventsAndState(withEntriesFrom(rows, events)) {
 		return false
 	}
-	// A guest does not see the execution's whole mailbox. It runs its event only if no urgent row, such as a request to
-	// cancel, and no other delegated row precedes it.
+	// A guest does not see the execution's whole mailbox, so it checks the order here. Its event must wait if an urgent
+	// row, such as a request to cancel, or another delegated row precedes it.
 	isFirstRow := len(rows) > 0 && rows[0].Seq == a.events[0].Seq
 	if a.Task.Guest && !isFirstRow {
 		a.result.Hold = sched.Locked
@@ -108,6 +111,8 @@ func (a *Attempt) lockAndReload(events []sched.Event) bool {
 // readUrgentAndDelegated returns the execution's urgent and delegated rows in handling order, without wake events. It
 // also records the delegated ones in a.delegatedSeqs, for releaseLock.
 func (a *Attempt) readUrgentAndDelegated() ([]store.InboxEntry, error) {
+	// Urgent and delegated rows are stored with the two earliest due times, so a read up to DelegatedAt finds no
+	// others.
 	rows, err := feed.ReadTimed(a.Host.Inbox, []string{a.Task.Execution}, inboxrow.DelegatedAt, delegatedPageSize)
 	if err != nil {
 		return nil, err
@@ -143,7 +148,7 @@ func withEntriesFrom(rows []store.InboxEntry, events []sched.Event) []sched.Even
 // therefore waits for the lock. handOver reports whether both steps succeeded.
 func (a *Attempt) handOver() bool {
 	if !a.holdsLock {
-		// An error is treated like a lock that is taken: the scheduler requests the handover again.
+		// The error is ignored, because the scheduler retries a failed handover whatever the reason.
 		a.holdsLock, _ = a.Host.Lock()
 		if !a.holdsLock {
 			return false
@@ -160,8 +165,9 @@ func (a *Attempt) offer() {
 	if len(events) == 0 { // The event is gone or the read has failed, and the result says which.
 		return
 	}
+	// No handler runs, but Begin also checks that the process is not about to give up the slot.
 	if !a.Host.Begin() {
-		a.result.Hold = sched.Locked // the process is about to give up the slot
+		a.result.Hold = sched.Locked // The mailbox waits, as it would for a lock.
 		return
 	}
 	offered := *events[0]
@@ -175,15 +181,15 @@ func (a *Attempt) offer() {
 	a.reportChanged(&offered)
 }
 
-// releaseLock releases the execution's lock if the attempt holds it, and records in the result whether the next task
-// needs the lock too. It does not if all delegated events are known to be gone. If another process owns the execution,
-// releaseLock also tells that process which events are gone.
+// releaseLock releases the execution's lock, and does nothing if the attempt does not hold it. It records in the result
+// whether the next task needs the lock too, and informs the execution's owner if that is another process.
 func (a *Attempt) releaseLock() {
 	if !a.holdsLock {
 		return
 	}
 	a.Host.Unlock()
-	// If Sharing is set already, this attempt has delegated or declined an event.
+	// The next task needs no lock only if no delegated event remains. If Sharing is set already, this attempt has
+	// delegated an event or left one to another program.
 	if a.result.Sharing == sched.SharingUnknown && a.allDelegatedAreGone() {
 		a.result.Sharing = sched.Exclusive
 	} else {

@@ -121,22 +121,34 @@ func (f *Feed) resetIfRolledBack(now time.Time, r *Read, res *Result) (wasReset 
 	if firstProbe == nil {
 		return false
 	}
-	wasAudit := r.auditSpans != nil
-	needsNewAudit := f.lastAuditAt.IsZero() // suspectRollback was called while this read was in flight
-	if wasAudit && !needsNewAudit {
-		f.suspectsRollback = false
-	}
+	f.endSuspicionIfAudited(r)
+	// The check compares the probes with the previous server, so it must come before they are recorded.
 	reason := f.signOfRollback(r, firstProbe, lastProbe)
-	f.server = lastProbe.Server
-	f.highestSeq = max(f.highestSeq, firstProbe.Last)
-	f.hasManyDeadRows = firstProbe.HasManyDeadRows
-	f.advanceDeepAudit(r.auditSpans, firstProbe.SpanRows)
+	f.recordProbes(r, firstProbe, lastProbe)
 	if reason == "" {
 		return false
 	}
 	f.startOver(now, lastProbe.Last)
 	f.sink.Reset(reason)
 	return true
+}
+
+// endSuspicionIfAudited clears suspectsRollback if the finished read r included an audit. An audit that began before the
+// suspicion arose does not count, because it may have missed the rollback.
+func (f *Feed) endSuspicionIfAudited(r *Read) {
+	wasAudit := r.auditSpans != nil
+	needsNewAudit := f.lastAuditAt.IsZero() // suspectRollback was called while this read was in flight
+	if wasAudit && !needsNewAudit {
+		f.suspectsRollback = false
+	}
+}
+
+// recordProbes remembers what the earliest and the latest probe of the read r have found. They may be the same probe.
+func (f *Feed) recordProbes(r *Read, firstProbe, lastProbe *Probe) {
+	f.server = lastProbe.Server
+	f.highestSeq = max(f.highestSeq, firstProbe.Last)
+	f.hasManyDeadRows = firstProbe.HasManyDeadRows
+	f.advanceDeepAudit(r.auditSpans, firstProbe.SpanRows)
 }
 
 // signOfRollback returns the reason to believe that the database was rolled back, or "" if there is none. The first

@@ -215,14 +215,19 @@ func (f *Feed) finishExpressRead(now time.Time, r *Read, res *Result) {
 		return
 	}
 	if r.express.ofWorkflows {
-		// The fetch has dropped the rows that cannot overtake.
-		for _, row := range r.express.rows {
-			if !slices.Contains(res.prioritized, row) {
-				f.express.leftToScan[row.Seq] = true
-			}
-		}
+		f.express.leaveRejectedToScan(r.express.rows, res.prioritized)
 	}
 	f.deliverFetched(r, res)
+}
+
+// leaveRejectedToScan remembers the workflow rows that a fetch has requested but not kept, because they are gone or may
+// not be the first event of their execution. Without this, they would be fetched again after every list.
+func (x *expressState) leaveRejectedToScan(requested, kept []Ref) {
+	for _, row := range requested {
+		if !slices.Contains(kept, row) {
+			x.leftToScan[row.Seq] = true
+		}
+	}
 }
 
 // deliverFetched delivers the timed and plain rows of the executions that a fetch has read.
@@ -234,7 +239,7 @@ func (f *Feed) deliverFetched(r *Read, res *Result) {
 	// A plain row may have arrived just after the fetch. A delayed row that falls due later than everything the fetch
 	// has seen could overtake that row, so it is left to the scan.
 	latestArrival := max(r.began.UnixMicro(), latestArrivalOf(res.rows))
-	f.deliverRows(slices.Concat(res.timedRows, res.rows), func(s *slot, e *store.InboxEntry) bool {
+	f.deliverGuestsAndWanted(slices.Concat(res.timedRows, res.rows), func(s *slot, e *store.InboxEntry) bool {
 		couldOvertake := isDelayedBeyond(e, latestArrival)
 		return f.wasOwnedBeforeRead(s) && fetched[executionOf(e)] && !couldOvertake
 	})

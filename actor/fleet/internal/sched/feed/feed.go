@@ -352,9 +352,15 @@ func (f *Feed) ReadDone(now time.Time, res *Result) {
 	clear(f.goneDuringRead)
 	clear(f.staleDuringRead)
 	clear(f.writtenDuringRead)
-	f.lastReadDuration = now.Sub(r.began)
-	// The estimate falls at once, but rises only by an eighth of the difference per read.
-	f.roundTrip = min(f.lastReadDuration, f.roundTrip+(f.lastReadDuration-f.roundTrip)/8)
+	f.recordReadDuration(now.Sub(r.began))
+}
+
+// recordReadDuration records how long a read took, and updates the estimate of a round trip. A read may consist of
+// several requests, so the quickest reads are the best measure. The estimate therefore falls to a shorter duration at
+// once, but rises only by an eighth of the difference per read.
+func (f *Feed) recordReadDuration(duration time.Duration) {
+	f.lastReadDuration = duration
+	f.roundTrip = min(duration, f.roundTrip+(duration-f.roundTrip)/8)
 }
 
 // applyResult processes the result of a read that has succeeded: first its probes, and then its rows.
@@ -381,18 +387,10 @@ func (f *Feed) applyResult(now time.Time, r *Read, res *Result) {
 // RoundTrip estimates the time of a round trip to the database, from the quickest recent reads.
 func (f *Feed) RoundTrip() time.Duration { return f.roundTrip }
 
-// rowFilter reports whether the row e of the owned slot s is to be delivered.
-type rowFilter func(s *slot, e *store.InboxEntry) bool
-
-// deliverRows passes rows of the read in flight to the Sink. A row of an owned slot is delivered if isWanted accepts
-// it, and a row of another slot if it is delegated.
-func (f *Feed) deliverRows(rows []store.InboxEntry, isWanted rowFilter) {
-	f.deliverRowsWithUnstored(rows, nil, isWanted)
-}
-
-// deliverRowsWithUnstored is like deliverRows, for a read that has also looked up the rows' executions. unstored holds
-// the sorted sequence numbers of the rows whose executions did not exist.
-func (f *Feed) deliverRowsWithUnstored(rows []store.InboxEntry, unstored []int64, isWanted rowFilter) {
+// routeRows sorts the rows of the read in flight by ownership. It passes each row of an owned slot to handleOwned,
+// which decides whether to deliver it. A row of any other slot is delivered as a guest if it is delegated, because any
+// process may handle such a row, and is ignored otherwise. Rows that were removed during the read are skipped.
+func (f *Feed) routeRows(rows []store.InboxEntry, handleOwned func(s *slot, e *store.InboxEntry)) {
 	for i := range rows {
 		e := &rows[i]
 		f.highestSeq = max(f.highestSeq, e.Seq)
@@ -402,16 +400,35 @@ func (f *Feed) deliverRowsWithUnstored(rows []store.InboxEntry, unstored []int64
 		s := f.ownedSlotOf(e.DefinitionID, e.ExecutionID)
 		isOwned, isDelegated := s != nil, e.Passed
 		switch {
-		case !isOwned && isDelegated:
+		case isOwned:
+			handleOwned(s, e)
+		case isDelegated:
 			f.sink.PutGuest(e)
-		case isOwned && isWanted(s, e):
-			_, wasUnstored := slices.BinarySearch(unstored, e.Seq)
-			f.deliverRow(e, wasUnstored)
-			// If this process has sent the event, the response to that send must not deliver it again.
-			if f.isLive(s) && e.Seq > f.live.deliveredUpTo {
-				f.markNothingToDeliver(e.Seq)
-			}
 		}
+	}
+}
+
+// deliverGuestsAndWanted delivers two kinds of rows of the read in flight: all guests, which are the delegated rows of
+// slots that this process does not own, and those rows of owned slots that isWanted accepts.
+func (f *Feed) deliverGuestsAndWanted(rows []store.InboxEntry, isWanted func(s *slot, e *store.InboxEntry) bool) {
+	f.routeRows(rows, func(s *slot, e *store.InboxEntry) {
+		if isWanted(s, e) {
+			f.deliverOwnedRow(s, e, mayBeStored)
+		}
+	})
+}
+
+// mayBeStored is the argument wasUnstored for a row whose execution is not known to be missing from the database.
+const mayBeStored = false
+
+// deliverOwnedRow delivers the row e of the owned slot s. wasUnstored is true if the read found that the row's
+// execution does not exist.
+func (f *Feed) deliverOwnedRow(s *slot, e *store.InboxEntry, wasUnstored bool) {
+	f.deliverRow(e, wasUnstored)
+	// If this process has sent the event, [Feed.Sent] may still receive it, and must not deliver it again. Sent already
+	// ignores the numbers that the live scan has passed, and the events of slots in backlogs.
+	if f.isLive(s) && e.Seq > f.live.deliveredUpTo {
+		f.markNothingToDeliver(e.Seq)
 	}
 }
 

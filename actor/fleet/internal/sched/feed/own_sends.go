@@ -139,21 +139,30 @@ func (f *Feed) maySkipPoll(now time.Time) bool {
 	return !f.suspectsRollback && !f.hasSlowWriters() && f.areDueTimersDelivered(now)
 }
 
-// advanceOverKnown advances the live scan over consecutive known sequence numbers, and delivers the events that were
-// held for them. It then updates the need for a poll.
+// advanceOverKnown advances the live scan over the sequence numbers that need no read, and delivers the events that
+// were held for them. It then updates the state that depends on the scan's position.
 func (f *Feed) advanceOverKnown(now time.Time) {
 	f.deliverConsecutiveKnown(now)
-	// If all rows that a peek saw are now accounted for, the peek counts as a complete pass. A poll is still requested,
-	// because a notification may have arrived since the peek.
+	f.completePeekIfReached()
+	// Events that have been delivered or removed must leave held, because a non-empty held triggers a poll.
+	for len(f.held) > 0 && !f.isHeld(f.held[0]) {
+		f.held = f.held[1:]
+	}
+	f.limitKnown(now)
+}
+
+// completePeekIfReached ends the pass that a peek began, once the live scan has reached the highest sequence number
+// that the peek saw. The demand drops only to pollSoon, because a notification may have arrived since the peek.
+func (f *Feed) completePeekIfReached() {
 	if f.demand == pollUnlessOwnSends && f.live.deliveredUpTo >= f.peekedSeq {
 		f.demand = pollSoon
 		f.endPass()
 	}
-	// Events that have been delivered or removed are no longer held.
-	for len(f.held) > 0 && !f.isHeld(f.held[0]) {
-		f.held = f.held[1:]
-	}
-	// A gap that stays open must not let known grow without limit, so a poll takes over.
+}
+
+// limitKnown forgets all known sequence numbers if there are too many, as happens behind a gap that stays open. The
+// held events are forgotten with them, so it requests a poll to read those from the database.
+func (f *Feed) limitKnown(now time.Time) {
 	if len(f.known) > maxKnownPages*f.Page {
 		if f.hasHeldSends() {
 			f.Notify(now)

@@ -264,8 +264,13 @@ func (f *Feed) deliverScanPage(s *scan, page scanPage, res *Result) {
 		rows = res.overdue.mergeInto(page.rows)
 		s.overdueCursor.after = res.overdue.nextCursor
 	}
-	belongsToScan := func(slot *slot, _ *store.InboxEntry) bool { return slot.scan == s }
-	f.deliverRowsWithUnstored(rows, res.unstored, belongsToScan)
+	f.routeRows(rows, func(slot *slot, e *store.InboxEntry) {
+		// A page can serve several backlogs, and a slot can move to another scan during the read.
+		if slot.scan == s {
+			_, wasUnstored := slices.BinarySearch(res.unstored, e.Seq)
+			f.deliverOwnedRow(slot, e, wasUnstored)
+		}
+	})
 	if len(res.timedRows) == 0 {
 		return
 	}
@@ -273,7 +278,7 @@ func (f *Feed) deliverScanPage(s *scan, page scanPage, res *Result) {
 	// A delayed row that falls due after the page's last arrival could overtake an event on the next page. It is
 	// delivered only if there is no next page.
 	latestArrival := latestArrivalOf(page.rows)
-	f.deliverRows(res.timedRows, func(slot *slot, e *store.InboxEntry) bool {
+	f.deliverGuestsAndWanted(res.timedRows, func(slot *slot, e *store.InboxEntry) bool {
 		couldOvertake := !page.endsPass && isDelayedBeyond(e, latestArrival)
 		return slot.scan == s && !couldOvertake
 	})

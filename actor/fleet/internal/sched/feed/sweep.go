@@ -140,26 +140,13 @@ func (f *Feed) planUrgentPage() *Read {
 	return r
 }
 
-// finishSweepRead advances a sweep past the page that it has read, and delivers the page.
+// finishSweepRead advances a sweep past the page that it has read, updates its counts, and delivers the page.
 func (f *Feed) finishSweepRead(now time.Time, r *Read, res *Result) {
 	w := r.sweep
-	switch {
-	case res.hasMore:
-		last := res.rows[len(res.rows)-1]
-		w.cursor = &last
-	case w.skipsOldRows: // the delegated rows have been read, so the pass now skips ahead
-		w.cursor = &store.InboxEntry{Send: store.Send{At: w.lastPassBegan}}
-		w.skipsOldRows = false
-	default:
-		w.endPass(now)
-	}
+	f.advanceSweep(now, w, res)
 	f.countDelegated(w, res.rows)
 	if w == &f.timerSweep {
-		f.deliverTimerPage(now, res.rows)
-		// Of the executions' other timed rows, only the urgent, tried and delegated ones must come with this page.
-		f.deliverRows(res.timedRows, func(s *slot, e *store.InboxEntry) bool {
-			return f.isLive(s) && precedesDelayedRows(e)
-		})
+		f.finishTimerPage(now, res)
 		return
 	}
 	isFirstPage := r.query.Behind == nil
@@ -168,57 +155,113 @@ func (f *Feed) finishSweepRead(now time.Time, r *Read, res *Result) {
 	f.deliverUrgentPage(res)
 }
 
-// precedesDelayedRows reports whether e is an urgent, tried or delegated row, which its execution handles first.
-func precedesDelayedRows(e *store.InboxEntry) bool { return RowOf(e).Class < inboxrow.Delayed }
-
-// deliverUrgentPage delivers a page of the urgent sweep. Live slots and guests get the page's delegated rows. Slots in
-// backlogs are served from res.timedRows instead, which has all urgent and delegated rows of the page's executions.
-func (f *Feed) deliverUrgentPage(res *Result) {
-	// Delivering rows can fill a definition up. Room is checked first, so that an execution gets all of its rows or none.
-	var fullDefinitions []string
-	for _, b := range f.backlogs {
-		if f.sink.Room(b.definition) == Full {
-			fullDefinitions = append(fullDefinitions, b.definition)
-		}
+// advanceSweep sets where the sweep w continues after the page in res, or ends its pass if nothing is left to read.
+func (f *Feed) advanceSweep(now time.Time, w *sweep, res *Result) {
+	switch {
+	case res.hasMore:
+		last := res.rows[len(res.rows)-1]
+		w.cursor = &last
+	// A pass that skips old rows has read only the delegated rows so far. It continues with the rows that have fallen
+	// due since the previous pass began.
+	case w.skipsOldRows:
+		w.cursor = &store.InboxEntry{Send: store.Send{At: w.lastPassBegan}}
+		w.skipsOldRows = false
+	default:
+		w.endPass(now)
 	}
-	f.deliverRows(res.rows, func(s *slot, e *store.InboxEntry) bool { return f.isLive(s) && e.Passed })
-	f.deliverRows(res.timedRows, func(s *slot, e *store.InboxEntry) bool {
-		hasMailbox, isDelivered := f.sink.Has(refOf(e))
-		hasRoom := hasMailbox || !slices.Contains(fullDefinitions, s.definition)
-		if !f.wasOwnedBeforeRead(s) || !hasRoom {
-			return false
-		}
-		if f.mustAwaitScan(e, res.missingTried) {
-			return false
-		}
-		if isNewInBacklog := !isDelivered && !f.isLive(s); isNewInBacklog {
-			f.expediteCancelledJob(e)
-		}
-		return true
+}
+
+// deliverUrgentPage delivers a page of the urgent sweep, in two steps. The page itself (res.rows) supplies only the
+// delegated rows of live slots and of guests. A slot in a backlog must get an execution's urgent and delegated rows
+// together, but the page may hold just some of them. Such a slot is therefore served from res.timedRows, which has
+// them all. res.timedRows is empty if there was no backlog when the read began.
+func (f *Feed) deliverUrgentPage(res *Result) {
+	// Delivering can fill a definition up. Room is checked beforehand, so that it cannot run out between two rows of
+	// one execution.
+	fullDefinitions := f.fullBacklogDefinitions()
+	f.deliverGuestsAndWanted(res.rows, func(s *slot, e *store.InboxEntry) bool {
+		isDelegated := e.Passed
+		return f.isLive(s) && isDelegated
+	})
+	f.routeRows(res.timedRows, func(s *slot, e *store.InboxEntry) {
+		f.deliverAheadOfScan(s, e, fullDefinitions, res.missingTried)
 	})
 }
 
-// deliverTimerPage delivers a page of the timer sweep, and updates timersCoveredUntil.
-func (f *Feed) deliverTimerPage(now time.Time, rows []store.InboxEntry) {
-	w := &f.timerSweep
-	f.deliverRows(rows, func(s *slot, e *store.InboxEntry) bool {
-		if !f.isLive(s) {
-			return false
+// fullBacklogDefinitions returns the definitions that have a backlog, and no room for more events.
+func (f *Feed) fullBacklogDefinitions() (definitions []string) {
+	for _, b := range f.backlogs {
+		if f.sink.Room(b.definition) == Full {
+			definitions = append(definitions, b.definition)
 		}
-		return f.admitTimerRow(now, e)
+	}
+	return definitions
+}
+
+// deliverAheadOfScan delivers an urgent, delegated or tried row that the urgent sweep has read for the owned slot s,
+// unless one of the checks below leaves the row to a later read.
+func (f *Feed) deliverAheadOfScan(s *slot, e *store.InboxEntry, fullDefinitions []string, missing missingTried) {
+	hasMailbox, isDelivered := f.sink.Has(refOf(e))
+	// The previous owner may have handled the row between the read and the handover.
+	if !f.wasOwnedBeforeRead(s) {
+		return
+	}
+	// A full definition gets no further mailboxes, but its existing mailboxes still get their urgent events.
+	if !hasMailbox && slices.Contains(fullDefinitions, s.definition) {
+		return
+	}
+	// A wake event would have no effect if it arrived before the rows whose backoff it ends.
+	if f.mustAwaitScan(e, missing) {
+		return
+	}
+	// If e cancels a job, the job's start may be far back in the backlog, and has to be fetched as well.
+	if isNewInBacklog := !isDelivered && !f.isLive(s); isNewInBacklog {
+		f.expediteCancelledJob(e)
+	}
+	f.deliverOwnedRow(s, e, mayBeStored)
+}
+
+// finishTimerPage delivers a page of the timer sweep to the live slots and to guests, and records the sweep's progress.
+// Slots in backlogs get nothing, because a backlog reads its own timed rows.
+func (f *Feed) finishTimerPage(now time.Time, res *Result) {
+	f.routeRows(res.rows, func(s *slot, e *store.InboxEntry) {
+		if f.isLive(s) && f.admitTimerRow(now, e) {
+			f.deliverOwnedRow(s, e, mayBeStored)
+		}
 	})
-	// The cursor is the last row of a full page. If even that row was due before the previous pass began, the whole page
-	// was reread, which a later pass makes up for by skipping old rows.
+	f.timerSweep.countRereadPage()
+	f.updateTimerCoverage(now)
+	// res.timedRows has further due rows of the page's executions. Those that an execution must handle before its
+	// delayed rows are delivered with this page. The others follow on their own pages.
+	f.deliverGuestsAndWanted(res.timedRows, func(s *slot, e *store.InboxEntry) bool {
+		return f.isLive(s) && precedesDelayedRows(e)
+	})
+}
+
+// precedesDelayedRows reports whether e is an urgent, tried or delegated row, which its execution handles first.
+func precedesDelayedRows(e *store.InboxEntry) bool { return RowOf(e).Class < inboxrow.Delayed }
+
+// countRereadPage makes one more future pass skip old rows, if the page just read was full and had only old rows. Old
+// rows are those that were due before the previous pass began, so that reading them again is wasted work.
+func (w *sweep) countRereadPage() {
+	// After a full page, the cursor is the page's last row, which has its latest due time.
 	mayRereadOldRows := w.isInPass() && !w.skipsOldRows
 	if mayRereadOldRows && w.cursor.At.Before(w.lastPassBegan) {
 		w.skippingPassesLeft++
 	}
+}
+
+// updateTimerCoverage is called after each page of the timer sweep. If the pass has ended without omitting a row, all
+// delayed rows up to the pass's limit count as delivered. If it has omitted a row that is due by now, the pass is cut
+// short, because only a new pass can deliver that row.
+func (f *Feed) updateTimerCoverage(now time.Time) {
+	w := &f.timerSweep
 	isPassComplete := !w.isInPass() && !w.hasOmittedRows()
 	isOmittedRowDue := w.hasOmittedRows() && !w.firstOmittedAt.After(now)
 	switch {
 	case isPassComplete:
 		f.timersCoveredUntil = w.passUntil
-	case isOmittedRowDue: // only a new pass can deliver that row
+	case isOmittedRowDue:
 		w.endPass(now)
 	}
 }

@@ -46,9 +46,10 @@ const (
 // nothing shows that commits were lost.
 const NewServer = "the server was restarted or replaced"
 
-// planProbes adds the probes and audits that are due to r, a read of a scan.
+// planProbes adds the probes and audits that are due to r, a read of a scan, and records that they were planned.
 func (f *Feed) planProbes(now time.Time, r *Read) {
 	isLive := r.scan == &f.live
+	// If a slow writer has ended by the end of the read, the page could overtake that writer's rows.
 	r.listsWritersAfter = f.hasSlowWriters()
 	// A backlog's first read needs the highest sequence number for its overdueCursor.
 	needsHighestSeq := !isLive && !r.overdueCursor.isInitialized
@@ -65,6 +66,7 @@ func (f *Feed) planProbes(now time.Time, r *Read) {
 	if r.listsWritersBefore {
 		f.rowsSinceWriterProbe = 0
 	}
+	// If the read ends after this time, Read.Perform probes again to see whether a failover has replaced the server.
 	if f.Concurrent {
 		r.serverTrustedUntil = f.lastProbeAt.Add(minFailoverTime)
 	}
@@ -79,12 +81,15 @@ func (f *Feed) isProbeDue(now time.Time) bool {
 	// A read that ends too long after the last probe needs another probe afterwards, in a separate request. A probe
 	// before the page is cheaper, because it shares the page's request.
 	wouldEndTooLate := sinceProbe+f.lastReadDuration >= serverProbeInterval
-	// Polls reread rows until a probe advances the watermark. Up to a hundredth of a page, that costs less than the probe.
+	// Polls reread the rows above the watermark until a probe lists the writers and advances it. Rereading up to a
+	// hundredth of a page costs less than that probe.
 	rereadsTooMuch := f.mayListWriters(now) && f.rowsSinceWriterProbe > f.Page/100
 	return f.Concurrent && (wouldEndTooLate || rereadsTooMuch)
 }
 
-// beginAudit returns the span of a regular audit, followed by the span of a deep audit if one is due.
+// beginAudit records that an audit begins, and returns the ranges of sequence numbers that it searches for missed rows.
+// The first span is the regular audit, just below the live scan's position. If a deep audit is due, a second span
+// continues the search through all older rows.
 func (f *Feed) beginAudit(now time.Time) []Span {
 	f.lastAuditAt = now
 	upTo := f.live.deliveredUpTo
@@ -102,12 +107,12 @@ func (f *Feed) beginAudit(now time.Time) []Span {
 	return spans
 }
 
-// suspectRollback makes the next read a poll with an audit. Until that audit is done, this process's own sends are not
-// delivered without a read.
+// suspectRollback requests an immediate poll with an audit. Until that audit is done, maySkipPoll is false, so that
+// this process's own sends are not delivered without a read.
 func (f *Feed) suspectRollback() {
 	f.suspectsRollback = true
 	f.demand = pollAtOnce
-	f.live.lastRead = neverRead // the reader that has waited longest goes first
+	f.live.lastRead = neverRead // NextRead prefers the reader whose latest read is oldest
 	// Forgetting the latest probe and audit makes both due.
 	f.lastProbeAt, f.lastAuditAt = time.Time{}, time.Time{}
 }
@@ -133,8 +138,8 @@ func (f *Feed) resetIfRolledBack(now time.Time, r *Read, res *Result) (wasReset 
 	return true
 }
 
-// endSuspicionIfAudited clears suspectsRollback if the finished read r included an audit. An audit that began before the
-// suspicion arose does not count, because it may have missed the rollback.
+// endSuspicionIfAudited clears suspectsRollback if the finished read r included an audit. An audit that began before
+// the suspicion arose does not count, because it may have missed the rollback.
 func (f *Feed) endSuspicionIfAudited(r *Read) {
 	wasAudit := r.auditSpans != nil
 	needsNewAudit := f.lastAuditAt.IsZero() // suspectRollback was called while this read was in flight
@@ -151,8 +156,9 @@ func (f *Feed) recordProbes(r *Read, firstProbe, lastProbe *Probe) {
 	f.advanceDeepAudit(r.auditSpans, firstProbe.SpanRows)
 }
 
-// signOfRollback returns the reason to believe that the database was rolled back, or "" if there is none. The first
-// probe of the read r has the rows of an audit, and the last also shows a change of the server during the read.
+// signOfRollback returns the reason to believe that the database was rolled back, or "" if there is none. firstProbe
+// and lastProbe are the earliest and the latest probe of the read r. Only firstProbe can have the rows of an audit. The
+// server is taken from lastProbe, so that a failover during the read is noticed too.
 func (f *Feed) signOfRollback(r *Read, firstProbe, lastProbe *Probe) (reason string) {
 	knowsServer := f.server != ""
 	switch {
@@ -188,13 +194,14 @@ func (f *Feed) startOver(now time.Time, highestSeq int64) {
 	f.watermark = watermark{}
 	f.live = scan{}
 	f.backlogs = nil
-	f.dropKnown()
+	f.dropKnown() // the database may assign the known sequence numbers to other events
 	for _, id := range slices.Sorted(maps.Keys(f.slots)) {
 		s := f.slots[id]
 		f.AddSlot(now, s.definition, id, s.ownsExecution)
 	}
 }
 
+// hasMissedRow reports whether an audit has found a row in one span that the live scan has missed.
 func (f *Feed) hasMissedRow(found SpanRows) bool { return slices.ContainsFunc(found.Rows, f.wasMissed) }
 
 // wasMissed reports whether row, which an audit has found below the live scan's position, should have been delivered

@@ -44,14 +44,15 @@ func IsOffer(e *store.InboxEntry) bool {
 // calls it when more delegated events are likely to follow.
 func (f *Feed) ExpectDelegated(now time.Time) { f.expectDelegatedUntil = now.Add(f.Horizon) }
 
-// SweepDelegated requests one sweep for delegated events, gap plus offerPause after the previous one ended. If a sweep
-// is already requested for an earlier time, that request stays.
+// SweepDelegated requests one pass of the urgent sweep, to look for delegated events. The pass is due when gap and
+// offerPause have both elapsed, one after the other, since the previous pass ended. An earlier request takes
+// precedence.
 func (f *Feed) SweepDelegated(gap time.Duration) {
 	f.requestSweep(f.urgentSweep.lastPassEnded.Add(gap + f.offerPause()))
 }
 
-// SweepDelegatedAt requests one sweep for delegated events at the given time. If the pause after the previous sweep
-// ends later than that, it requests the sweep for the end of the pause, and returns false.
+// SweepDelegatedAt requests one pass of the urgent sweep at the given time, to look for delegated events. Passes must
+// be at least offerPause apart, so the request may have to be postponed. The result is true if it was not postponed.
 func (f *Feed) SweepDelegatedAt(at time.Time) bool {
 	earliest := f.urgentSweep.lastPassEnded.Add(f.offerPause())
 	isInTime := !earliest.After(at)
@@ -74,15 +75,16 @@ func (d *delegatedSweeps) isSweepRequested() bool { return !d.sweepRequestedAt.I
 // ReadCount returns the number of reads that have begun, which is also the number of the latest read.
 func (f *Feed) ReadCount() int64 { return f.readCount }
 
-// LastDelegatedListing returns the number of the read that began the latest complete listing of delegated rows. Every
-// event that has been delegated since before that read was delivered by that read or a later one.
+// LastDelegatedListing returns the number of the first read of the latest finished pass of either sweep. That pass has
+// listed every row that was delegated before it began, and stayed delegated.
 func (f *Feed) LastDelegatedListing() int64 { return f.lastSweepFirstRead }
 
 // DelegatedCount returns the approximate number of delegated events in the whole inbox.
 func (f *Feed) DelegatedCount() int { return f.delegatedCount }
 
-// countDelegated counts the delegated rows in a page of either sweep, and publishes the total at the end of a pass. It
-// must be called after the sweep's cursor has been advanced.
+// countDelegated counts the delegated rows in a page of the sweep w. After the last page of a pass, it publishes the
+// results for DelegatedCount and LastDelegatedListing. It recognizes the last page by the sweep's cursor, so the caller
+// must have advanced that cursor.
 func (d *delegatedSweeps) countDelegated(w *sweep, rows []store.InboxEntry) {
 	for i := range rows {
 		if rows[i].Passed {
@@ -100,8 +102,8 @@ func (d *delegatedSweeps) offerPause() time.Duration {
 	return time.Duration(d.offersInLastSweep) * pausePerOffer
 }
 
-// noteUrgentPage counts the offers in a page of the urgent sweep. The last page of a pass also fulfils any request for
-// a sweep.
+// noteUrgentPage updates the timing of the next pass after a page of the urgent sweep. It counts the pass's offers,
+// which lengthen the pause before the next pass. The last page also clears any request for a pass, as fulfilled.
 func (d *delegatedSweeps) noteUrgentPage(rows []store.InboxEntry, isFirstPage, isLastPage bool) {
 	if isFirstPage {
 		d.offersInLastSweep = 0

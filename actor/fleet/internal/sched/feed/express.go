@@ -55,8 +55,9 @@ func (f *Feed) canOvertake(definition string) bool {
 	return f.Jobs[definition] || f.Workflows[definition]
 }
 
-// expediteCancelledJob is called with each new urgent event of a slot in a backlog. If the event cancels a job, the job
-// is queued for a fetch. Its start is then dropped, and its caller is told, without waiting for the backlog.
+// expediteCancelledJob queues a fetch of e's execution if e is a request to cancel a job. The fetch delivers the job's
+// start ahead of the backlog, so that the scheduler can drop the start and tell the job's caller at once. If a page of
+// fetches is already queued, the start is left to the backlog.
 func (f *Feed) expediteCancelledJob(e *store.InboxEntry) {
 	cancelsJob := f.Jobs[e.DefinitionID] && RowOf(e).Class == inboxrow.Cancel
 	isQueueFull := len(f.express.toFetch) >= f.Page
@@ -87,8 +88,9 @@ func (f *Feed) expressDefinitions() (definitions []string) {
 	return slices.Compact(definitions)
 }
 
-// expressDue reports whether an express read is needed, and when it is due. While a rollback is suspected, express
-// reads wait for the live scan's audit.
+// expressDue reports whether an express read is needed, and when it is due. A queued fetch is due at once. A list is
+// due at nextListAt, if a scan of jobs or workflows is behind. While a rollback is suspected, neither is needed until
+// the live scan has made its audit.
 func (f *Feed) expressDue(now time.Time) (at time.Time, isNeeded bool) {
 	if f.suspectsRollback && f.hasLiveSlots() {
 		return now, false
@@ -111,7 +113,8 @@ func (f *Feed) expressDue(now time.Time) (at time.Time, isNeeded bool) {
 	return listAt, len(f.expressDefinitions()) > 0
 }
 
-// planExpressRead returns a fetch of the first rows in toFetch, or a list if there is nothing to fetch.
+// planExpressRead returns the next express read. If rows are queued in toFetch, it takes a batch of them from the queue
+// and returns their fetch. Otherwise it returns a list, which looks for more rows to fetch.
 func (f *Feed) planExpressRead(now time.Time) *Read {
 	f.express.lastRead = f.readCount
 	r := &Read{express: &expressRead{}, query: store.InboxQuery{Limit: f.Page}, timedRowsUntil: now.Add(f.Horizon)}
@@ -133,7 +136,8 @@ func (f *Feed) planExpressRead(now time.Time) *Read {
 	return r
 }
 
-// perform sends the requests of a list or a fetch.
+// perform sends the requests of a list or a fetch. page is the page size, and until is the latest due time of the timed
+// rows that a fetch of jobs reads.
 func (x *expressRead) perform(src Source, until time.Time, page int) *Result {
 	switch {
 	case x.isList():
@@ -146,8 +150,9 @@ func (x *expressRead) perform(src Source, until time.Time, page int) *Result {
 	}
 }
 
-// fetchJobs is the fetch for jobs. It reads their plain starts first, and then their timed rows up to until. In that
-// order it cannot miss a timed row that precedes one of the starts.
+// fetchJobs reads the events of the jobs in x.rows: first their plain starts, and then their timed rows that are due by
+// until. In that order it cannot miss a timed row that precedes one of the starts. It skips a job that has too many
+// starts, and all further jobs once it has a page of starts. Result.prioritized lists the jobs that it did read.
 func (x *expressRead) fetchJobs(src Source, until time.Time, page int) *Result {
 	starts, err := src.PlainStarts(x.rows, maxFetchStarts)
 	if err != nil {
@@ -192,6 +197,7 @@ func (x *expressRead) fetchFirstEvents(src Source, page int) *Result {
 		}
 	}
 	if err == nil && len(res.rows) > 0 {
+		// Urgent and delegated rows have the two earliest due times, so this limit leaves out all delayed rows.
 		res.timedRows, res.Err = ReadTimed(src.Inbox, executionsOf(res.rows), inboxrow.DelegatedAt, page)
 	}
 	return res
@@ -200,9 +206,12 @@ func (x *expressRead) fetchFirstEvents(src Source, page int) *Result {
 // isFirstEvent reports whether the workflow row e is known to be the first event of its execution.
 func (x *expressRead) isFirstEvent(e *store.InboxEntry) bool {
 	isPlain := e.At.IsZero()
-	// If the workflow reuses ids, a start could overtake a message that was meant for the previous run.
+	// A start that has claimed its subject was stored only because no other work held its id. That is not enough if the
+	// workflow reuses ids, because the start could overtake a message that was meant for the previous run.
 	isOnlyRun := record.ClaimedSubject(&e.Event) && isPlain && !x.reusesIDs[e.DefinitionID]
+	// An id that was generated for this event cannot have earlier events.
 	startsNewExecution := record.HasNewID(&e.Event) || isOnlyRun
+	// Both facts date from the original send, so they say nothing about an event that was requeued later.
 	return startsNewExecution && !e.Replayed
 }
 
@@ -211,6 +220,7 @@ func (x *expressRead) isFirstEvent(e *store.InboxEntry) bool {
 func (f *Feed) finishExpressRead(now time.Time, r *Read, res *Result) {
 	if r.express.isList() {
 		f.queueFetches(res.prioritized)
+		// A slow list lengthens the pause, so that lists take only a small share of the time for reads.
 		f.express.nextListAt = now.Add(max(expressInterval, expressPauseFactor*now.Sub(r.began)))
 		return
 	}
@@ -230,7 +240,8 @@ func (x *expressState) leaveRejectedToScan(requested, kept []Ref) {
 	}
 }
 
-// deliverFetched delivers the timed and plain rows of the executions that a fetch has read.
+// deliverFetched delivers the timed and plain rows of the executions that a fetch has read, except for delayed rows
+// that could overtake an unread event.
 func (f *Feed) deliverFetched(r *Read, res *Result) {
 	fetched := make(map[executionKey]bool)
 	for _, row := range res.prioritized {
@@ -241,12 +252,15 @@ func (f *Feed) deliverFetched(r *Read, res *Result) {
 	latestArrival := max(r.began.UnixMicro(), latestArrivalOf(res.rows))
 	f.deliverGuestsAndWanted(slices.Concat(res.timedRows, res.rows), func(s *slot, e *store.InboxEntry) bool {
 		couldOvertake := isDelayedBeyond(e, latestArrival)
+		// Timed rows are selected by execution id alone, so fetched excludes those of other definitions. A slot that
+		// was gained during the read gets nothing, because its previous owner may have handled the rows meanwhile.
 		return f.wasOwnedBeforeRead(s) && fetched[executionOf(e)] && !couldOvertake
 	})
 }
 
-// queueFetches adds the rows of a list to toFetch. It takes one undelivered row for each execution that this process
-// owns. It also drops the rows from leftToScan that are no longer listed.
+// queueFetches adds the rows that a list has found to toFetch. A fetch reads a whole execution, so it queues only one
+// undelivered row for each execution that this process owns. Rows in leftToScan are skipped, because an earlier fetch
+// has rejected them. That set is rebuilt from the list, so that it does not grow forever.
 func (f *Feed) queueFetches(rows []Ref) {
 	isQueued := make(map[executionKey]bool)
 	previouslyLeft := f.express.leftToScan

@@ -229,7 +229,7 @@ func (f *Feed) AddSlot(now time.Time, definition string, id int64, ownsExecution
 		definition:     definition,
 		ownsExecution:  ownsExecution,
 		addedAfterRead: f.readCount,
-		lastWrittenAt:  now,
+		lastWrittenAt:  now, // the previous owner may have been writing until now
 	}
 	f.slots[id] = s
 	for _, b := range f.backlogs {
@@ -257,7 +257,7 @@ func (f *Feed) Throttle(definition string) {
 	f.moveToBacklog(definition)
 	for _, b := range f.backlogs {
 		if b.definition == definition {
-			b.readsAtFullSpeed = false
+			b.readsAtFullSpeed = false // it would otherwise keep filling memory while the definition is Busy
 		}
 	}
 }
@@ -282,7 +282,7 @@ func (f *Feed) moveToBacklog(definition string) *scan {
 }
 
 // MarkGone records that a row was removed or parked, so that neither the read in flight nor a held send delivers it
-// again.
+// again. If the row is the call in singleCallSeq, that call now counts as answered, which speeds up the next poll.
 func (f *Feed) MarkGone(seq int64) {
 	if seq == f.singleCallSeq {
 		f.isSingleCallAnswered = true
@@ -336,10 +336,13 @@ func (f *Feed) isInLiveSlot(definition, id string) bool {
 // hasLiveSlots reports whether the live scan has anything to read.
 func (f *Feed) hasLiveSlots() bool { return len(f.live.slots) > 0 }
 
-// wasOwnedBeforeRead reports whether the slot s was added before the read in flight began.
+// wasOwnedBeforeRead reports whether the slot s was added before the read in flight began. If not, the read's rows of s
+// are unreliable: the previous owner may have handled them since, and MarkGone and MarkStale record only the changes
+// that this process knows of. The slot's backlog reads those rows again.
 func (f *Feed) wasOwnedBeforeRead(s *slot) bool { return s.addedAfterRead < f.readCount }
 
-// ReadDone processes the result of the read in flight, and delivers its rows to the Sink.
+// ReadDone ends the read in flight. If the read has succeeded, its rows are delivered to the Sink. If it has failed,
+// all reads pause for retryInterval.
 func (f *Feed) ReadDone(now time.Time, res *Result) {
 	r := f.inFlight
 	if res.Err != nil {
@@ -432,8 +435,9 @@ func (f *Feed) deliverOwnedRow(s *slot, e *store.InboxEntry, wasUnstored bool) {
 	}
 }
 
-// deliverRow passes a row of an owned slot to the Sink. wasUnstored is true if the read found that the row's execution
-// does not exist. The row is copied, because a pointer into the page would keep the whole page in memory.
+// deliverRow passes a copy of a row to the Sink, because a pointer into the page would keep the whole page in memory.
+// wasUnstored is true if the read found that the row's execution does not exist. The Sink is told so only if this
+// process has not changed the execution or its rows during the read, which could have outdated that finding.
 func (f *Feed) deliverRow(e *store.InboxEntry, wasUnstored bool) {
 	key := executionOf(e)
 	_, isStale := f.staleDuringRead[key]
@@ -456,8 +460,9 @@ func (f *Feed) DeliveredUpTo(id int64) int64 {
 	return upTo
 }
 
-// IsCurrent reports whether the owned slot id is nearly up to date: all of its due events have been delivered, except
-// possibly for those in a limited range of sequence numbers above [Feed.DeliveredUpTo].
+// IsCurrent reports whether the owned slot id is nearly up to date, which the scheduler requires before it starts a
+// call that bypasses the inbox. The slot must be live, no due event may be missing below the live scan's position, and
+// that position must be at most maxKnownPages pages below the highest known sequence number.
 func (f *Feed) IsCurrent(now time.Time, id int64) bool {
 	isCloseBehind := f.highestSeq-f.live.deliveredUpTo <= int64(maxKnownPages*f.Page)
 	return f.isLive(f.slots[id]) && f.maySkipPoll(now) && isCloseBehind

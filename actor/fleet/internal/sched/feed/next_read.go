@@ -98,14 +98,16 @@ func (f *Feed) nextBacklog() (next *scan, isBehind bool) {
 	return next, isBehind
 }
 
-// mayReadBacklog reports whether the definition of the backlog b has room for another page.
+// mayReadBacklog reports whether the backlog b may read another page: always if its definition has Plenty of room, and
+// never if it is Full.
 //
-// The live slots of a definition could keep it Busy forever, which would starve its backlogs. A Busy definition therefore
-// gets another page once it has started enough tasks that the backlogs supply at most half of its work.
+// The live slots of a definition could keep it Busy forever, which would starve its backlogs. A Busy definition
+// therefore gets another page once it has started enough tasks that the backlogs supply at most half of its work. A
+// backlog with readsAtFullSpeed does not wait for those tasks.
 func (f *Feed) mayReadBacklog(b *scan) bool {
 	room := f.sink.Room(b.definition)
-	// Before b is read again, the definition must start twice as many tasks as a page has rows, for each of the Feed's
-	// backlogs.
+	// Every backlog may read a page in the same period. For those pages to be at most half of the work, the definition
+	// must start two tasks for each of their rows.
 	rowsPerPage := f.Page - b.rowsShortOfPage
 	tasksPerPage := int64(2 * rowsPerPage * len(f.backlogs))
 	isPageDue := b.readsAtFullSpeed || f.sink.Started(b.definition)-b.tasksAtLastRead >= tasksPerPage

@@ -35,9 +35,10 @@ type overdueRows struct {
 	rows       []store.InboxEntry // all timed rows of the executions that have an overdue row
 }
 
-// readOverdue reads up to a page of a backlog's overdue rows. rows is the page that the backlog has just read, and a
-// delayed row qualifies if it fell due before the end of that page was sent: see [overdueCursor]. If no row can
-// qualify, readOverdue returns nil without querying the database.
+// readOverdue reads up to a page of a backlog's overdue rows, and then all timed rows of their executions. rows is the
+// page that the backlog has just read. A delayed row counts as overdue if it fell due before the end of that page was
+// sent, because the backlog has then read the events that precede it: see [overdueCursor]. If no row can qualify, or
+// the read is not for a backlog, readOverdue returns nil without querying the database.
 func (r *Read) readOverdue(src Source, rows []store.InboxEntry) (*overdueRows, error) {
 	cursor, pageSize := &r.overdueCursor, r.query.Limit
 	if !cursor.hasPassedInitialRows(rows) {
@@ -58,6 +59,7 @@ func (r *Read) readOverdue(src Source, rows []store.InboxEntry) (*overdueRows, e
 	query := store.InboxQuery{Delayed: true, Slots: r.query.Slots, Behind: &cursor.after, Until: until, Limit: pageSize}
 	page, err := src.Inbox(query)
 	overdue := &overdueRows{until: until}
+	// Unless the page is full, the query has found all rows up to until, so the next query starts there.
 	overdue.nextCursor.At = until.Truncate(time.Millisecond)
 	if err != nil || len(page) == 0 {
 		return overdue, err
@@ -82,7 +84,8 @@ func (c *overdueCursor) hasPassedInitialRows(page []store.InboxEntry) bool {
 }
 
 // mergeInto returns the rows of page with the overdue rows inserted, each before the first row that was sent after it
-// fell due. Delayed rows that are due after o.until are left out.
+// fell due. Delayed rows that are due after o.until are left out, because they could overtake events that the backlog
+// has not read yet. It overwrites o.rows.
 func (o *overdueRows) mergeInto(page []store.InboxEntry) (all []store.InboxEntry) {
 	due := slices.DeleteFunc(o.rows, func(e store.InboxEntry) bool { return isDelayedBeyond(&e, o.until.UnixMicro()) })
 	for _, e := range page {

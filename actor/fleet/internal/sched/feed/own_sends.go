@@ -24,8 +24,10 @@ type ownSends struct {
 // maxKnownBytes limits the memory for held events. Beyond it, large events are held without their data.
 const maxKnownBytes = 8 << 20
 
-// hold keeps a sent event until all lower sequence numbers are accounted for.
+// hold keeps a sent event until all lower sequence numbers are accounted for. Once the held events exceed
+// maxKnownBytes, it keeps a large event without its data.
 func (s *ownSends) hold(e *store.InboxEntry) {
+	// knownBytes is not reduced when an event is delivered, so it starts again whenever known is empty.
 	if len(s.known) == 0 {
 		s.knownBytes = 0
 	}
@@ -49,8 +51,9 @@ func (s *ownSends) markNothingToDeliver(seq int64) { s.known[seq] = nil }
 // maxKnownPages limits the number of entries in ownSends.known, as a multiple of Config.Page.
 const maxKnownPages = 20
 
-// Sent records events that this process has stored, and delivers those that need no poll. An event's Seq is 0 if the
-// store did not learn it.
+// Sent records events that this process has stored. An event that directly follows the live scan's position is
+// delivered at once, and one behind a gap is held: see [ownSends]. Events of slots that are not live, and events that
+// are due beyond Config.Horizon, are left to other reads. An event's Seq is 0 if the store did not learn it.
 func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 	f.countSends(now, len(sent))
 	totalSize := 0
@@ -63,7 +66,7 @@ func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 			e = new(*e) // a pointer into sent would keep all of its events in memory
 		}
 		f.highestSeq = max(f.highestSeq, e.Seq)
-		if !f.hasLiveSlots() {
+		if !f.hasLiveSlots() { // backlogs read all of their events from the database
 			continue
 		}
 		if f.hasSeen(e.Seq) {
@@ -86,7 +89,7 @@ func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 			if isDeliverable {
 				f.deliverOwnSend(e)
 			}
-		case isDeliverable:
+		case isDeliverable: // an earlier event may be unread, so this one must wait
 			if !f.hasHeldSends() {
 				f.heldSince = now
 			}
@@ -98,12 +101,12 @@ func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 	hadHeldSends := f.hasHeldSends()
 	f.advanceOverKnown(now)
 	if hadHeldSends && !f.hasHeldSends() {
-		f.ownGapClosedAt = now
+		f.ownGapClosedAt = now // no poll was needed, so debounceEnd waits longer for responses next time
 	}
 }
 
-// hasSeen reports whether the live scan has passed the sequence number of a send, or already knows what it stands for.
-// seq is 0 if the store did not learn the number.
+// hasSeen reports whether the sequence number of a send is already accounted for, because the live scan has passed it
+// or it is in known. It is false for 0, which means that the store did not learn the number.
 func (f *Feed) hasSeen(seq int64) bool {
 	_, isKnown := f.known[seq]
 	isScanned := seq > 0 && seq <= f.live.deliveredUpTo
@@ -117,8 +120,8 @@ func (f *Feed) isDueWithinHorizon(now time.Time, e *store.InboxEntry) bool {
 }
 
 // deliverOwnSend delivers an event that this process has just stored. If the send's request found that the execution
-// does not exist, the task can skip its load. That finding is used only if no execution of the slot has been written
-// since, because the commit of an earlier event could have created this one.
+// does not exist, the Sink is told so, and the task can skip its load. That finding is dropped if any execution of the
+// slot has been written since, because that write may have created the event's execution.
 func (f *Feed) deliverOwnSend(e *store.InboxEntry) {
 	unstoredAt := *hidden.Of(e) // when the send's request found that the execution did not exist, or nil
 	if unstoredAt != nil {
@@ -172,7 +175,8 @@ func (f *Feed) limitKnown(now time.Time) {
 }
 
 // deliverConsecutiveKnown moves the live scan forward up to the first sequence number that is not known, and delivers
-// the held events that it passes.
+// the held events that it passes. It does nothing while maySkipPoll is false, because those events could then overtake
+// an unread one.
 func (f *Feed) deliverConsecutiveKnown(now time.Time) {
 	for len(f.known) > 0 && f.maySkipPoll(now) {
 		next := f.live.deliveredUpTo + 1
@@ -183,12 +187,13 @@ func (f *Feed) deliverConsecutiveKnown(now time.Time) {
 		f.live.deliveredUpTo = next
 		delete(f.known, next)
 		wasHeld := e != nil
+		// While the event was held, its slot may have been removed, or moved to a backlog that will read the row.
 		if wasHeld && f.isInLiveSlot(e.DefinitionID, e.ExecutionID) {
 			// An event with a name is a timer. It counts as stale, because it may have been stopped while it was held.
 			f.sink.Put(e, e.Name != "")
 		}
 	}
-	f.live.position = max(f.live.position, f.live.deliveredUpTo)
+	f.live.position = max(f.live.position, f.live.deliveredUpTo) // the next page need not read the passed rows
 }
 
 // pruneKnown forgets the known sequence numbers that the live scan has passed, and recomputes knownBytes.
@@ -203,8 +208,9 @@ func (f *Feed) pruneKnown() {
 	}
 }
 
-// dropKnown forgets all known sequence numbers and held events. Everything that was sent so far is left to the next
-// poll.
+// dropKnown forgets all known sequence numbers and held events, so that polls must read those rows. Sent also leaves to
+// the polls any send up to the current highestSeq whose response arrives later, because it can no longer tell whether a
+// poll has delivered that event.
 func (f *Feed) dropKnown() {
 	clear(f.known)
 	f.held = nil

@@ -52,7 +52,7 @@ type pollDemand uint8
 const (
 	noPoll             pollDemand = iota // only the regular polls are needed
 	pollSoon                             // there may be new events
-	pollUnlessOwnSends                   // a peek saw rows up to peekedSeq, which may turn out to be this process's own sends
+	pollUnlessOwnSends                   // a peek saw rows up to peekedSeq, which may be this process's own sends
 	pollAtOnce                           // a pass withheld rows, or an audit is needed
 )
 
@@ -82,12 +82,13 @@ func (f *Feed) ExpectWakes(until time.Time) { f.expectWakesUntil = until }
 func (p *pollTiming) expectsWakes(now time.Time) bool { return now.Before(p.expectWakesUntil) }
 
 // PollEvery limits the pause between polls to interval until the given time. It has no effect while the database sends
-// notifications.
+// notifications, or while the limit of ExpectWakes applies instead.
 func (f *Feed) PollEvery(interval time.Duration, until time.Time) {
 	f.cappedInterval, f.cappedUntil = interval, until
 }
 
-// noteSingleCall remembers whether a poll has found nothing but one call from another process. rows are the poll's
+// noteSingleCall remembers whether a poll has found nothing but one call from another process. Once that call is
+// answered, the next poll skips the debounce, because the same caller is probably waiting again. rows are the poll's
 // rows, and highestBefore is the highest sequence number that was known when it began.
 func (p *pollTiming) noteSingleCall(rows []store.InboxEntry, highestBefore int64) {
 	p.singleCallSeq = 0
@@ -105,8 +106,10 @@ func (p *pollTiming) noteSingleCall(rows []store.InboxEntry, highestBefore int64
 // SetListening records whether the database's notifications work, so that Notify is called for other processes' events.
 func (f *Feed) SetListening(listening bool) { f.isListening = listening }
 
-// adaptIntervals is called after each poll. It doubles pollInterval and debounce, or resets them if the poll found a
-// new event. debounce is also reset if polls are infrequent anyway.
+// adaptIntervals records that a poll has ended, and sets the timing of the next one. Polls that find nothing new are
+// wasted, so pollInterval and debounce double after each of them, and return to their minimum after a new event.
+// debounce also returns to its minimum if polls are infrequent anyway. If mustPollAgain is true, the next poll is due
+// at once, regardless of both.
 func (p *pollTiming) adaptIntervals(now time.Time, foundNewEvent, mustPollAgain bool) {
 	p.pollInterval = min(2*p.pollInterval, maxPollInterval)
 	p.debounce = min(2*p.debounce, maxDebounce)
@@ -124,8 +127,9 @@ func (p *pollTiming) adaptIntervals(now time.Time, foundNewEvent, mustPollAgain 
 	}
 }
 
-// countSends records that this process has stored n events. If it stores burstSize events within burstTime, it counts
-// as a busy sender for the following busyPeriod.
+// countSends records that this process has stored n events. If it stores burstSize events within burstTime, or a whole
+// page if that is fewer, it counts as a busy sender for the following busyPeriod. A busy sender peeks instead of
+// polling, to avoid reading its own events back.
 func (f *Feed) countSends(now time.Time, n int) {
 	const burstSize, burstTime, busyPeriod = 64, 5 * time.Millisecond, 250 * time.Millisecond
 	f.lastSendAt = now
@@ -148,6 +152,7 @@ func (p *pollTiming) isBusySender(now time.Time) bool { return now.Before(p.busy
 // close the gap first.
 func (f *Feed) finishPeek(now time.Time, highestSeq int64) {
 	f.lastPollAt = now
+	// A peek delivers no new event, so the next notification gets a longer debounce, as after an empty poll.
 	f.debounce = min(2*f.debounce, maxDebounce)
 	f.isSingleCallAnswered = false
 	if highestSeq > f.live.deliveredUpTo {
@@ -189,7 +194,8 @@ func (p *pollTiming) debounceEnd(now, requestedAt time.Time) time.Time {
 	if start.Before(p.lastPollAt) {
 		start = p.lastPollAt
 	}
-	// If this process's own batches have recently closed a gap, it is worth waiting longer for their responses.
+	// Responses to this process's own sends have recently released all held events without a poll. That is likely to
+	// happen again, so the poll waits longer.
 	if p.isBusySender(now) && now.Sub(p.ownGapClosedAt) < time.Second {
 		return start.Add(3 * maxDebounce)
 	}
@@ -202,7 +208,8 @@ func (p *pollTiming) isDebounceUseless(now time.Time) bool {
 	if p.isSingleCallAnswered {
 		return true
 	}
-	// Waiting can gather further notifications, or let the response to one of this process's own sends arrive.
+	// Waiting helps only if further notifications can share the poll, or if the notification is for one of this
+	// process's own sends, whose response may make the poll unnecessary.
 	areNotificationsRare := p.firstNotifiedAt.Sub(p.lastPollAt) > 4*p.debounce
 	return areNotificationsRare && now.Sub(p.lastSendAt) > time.Second
 }

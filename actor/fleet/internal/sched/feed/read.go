@@ -156,7 +156,9 @@ func (r *Read) hasOutlastedTrust(src Source) bool {
 	return trustExpires && src.Now().After(r.serverTrustedUntil)
 }
 
-// readRelatedRows adds to res the timed, tried and overdue rows that must be delivered together with its page.
+// readRelatedRows adds to res the rows that must be delivered together with its page, to keep each execution's events
+// in order. Depending on the plan r, those are the timed rows of the page's executions, the tried rows that its wake
+// events affect (wakes.go), and a backlog's overdue rows (overdue.go).
 func (r *Read) readRelatedRows(src Source, res *Result) (err error) {
 	wantsTimedRows := !r.timedRowsUntil.IsZero()
 	if wantsTimedRows && len(res.rows) > 0 {
@@ -175,8 +177,8 @@ func (r *Read) readRelatedRows(src Source, res *Result) (err error) {
 	return err
 }
 
-// readPage reads the page, and the probe before it, into res. It reports whether a probe has identified the server that
-// returned the rows.
+// readPage reads the page, and the probe before it if one is planned, into res. For a peek it makes only the probe. It
+// reports whether the server that answered is known, which is the case if the probe and any rows came in one request.
 func (r *Read) readPage(src Source, res *Result) (isServerKnown bool) {
 	var probeQuery *ProbeQuery
 	if r.probesBefore {

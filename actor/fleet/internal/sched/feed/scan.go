@@ -18,7 +18,7 @@ type scan struct {
 	slots           []*slot
 	notBefore       time.Time     // a backlog's first read waits until this time
 	tasksAtLastRead int64         // Sink.Started of a backlog's definition, at the backlog's latest read
-	rowsShortOfPage int           // how many rows the latest page was short of Config.Page, because its events were large
+	rowsShortOfPage int           // by how many rows large events made the latest page shorter than Config.Page
 	lastRead        int64         // the number of the scan's latest read, or neverRead
 	overdueCursor   overdueCursor // used only by backlogs
 	// readsAtFullSpeed is true for a backlog that was split off because of a flood. It is read even while its
@@ -99,7 +99,7 @@ func (f *Feed) isReadyForFirstPage(now time.Time, b *scan) bool {
 	return b.isNew() && isDue && f.sink.Room(b.definition) == Plenty
 }
 
-// planScanRead returns the read for the next page of the scan s.
+// planScanRead returns the read for the next page of the scan s, with the timed rows and probes that the page needs.
 func (f *Feed) planScanRead(now time.Time, s *scan) (r *Read) {
 	isLive := s == &f.live
 	if isLive {
@@ -128,13 +128,14 @@ func (f *Feed) planNextPage(s *scan, until time.Time) *Read {
 	}
 }
 
-// planPoll returns the read for the next page of the live scan.
+// planPoll returns the read for the next page of the live scan. If that page is the first of a pass, planPoll also
+// begins the pass, and may reduce the read to a peek, which reads only the highest sequence number.
 func (f *Feed) planPoll(now time.Time) *Read {
 	r := f.planNextPage(&f.live, now.Add(f.Horizon))
 	if !r.isFirstPage {
 		return r
 	}
-	// A busy sender reads only the highest sequence number, unless rows are known to be missing.
+	// A busy sender would mostly read its own events back, so it only peeks, unless rows are known to be missing.
 	areRowsMissing := f.demand > pollSoon || f.hasNextPage || f.hasHeldSends()
 	r.isPeek = !areRowsMissing && f.isBusySender(now)
 	// The new pass satisfies all requests for a poll so far, including those of held sends.
@@ -144,7 +145,8 @@ func (f *Feed) planPoll(now time.Time) *Read {
 	return r
 }
 
-// planBacklogPage returns the read for the next page of a backlog.
+// planBacklogPage returns the read for the next page of a backlog, which other new backlogs may share. For each of them
+// it records the read and the definition's count of started tasks, from which nextBacklog decides whose turn is next.
 func (f *Feed) planBacklogPage(now time.Time, backlog *scan) *Read {
 	backlog.tasksAtLastRead = f.sink.Started(backlog.definition)
 	f.lastBacklogRead = f.readCount
@@ -170,7 +172,7 @@ func (f *Feed) planBacklogPage(now time.Time, backlog *scan) *Read {
 
 // finishScanRead applies a page to the scan that it was read for, and to the backlogs that shared it.
 func (f *Feed) finishScanRead(now time.Time, r *Read, res *Result) {
-	f.rowsSinceWriterProbe += len(res.rows)
+	f.rowsSinceWriterProbe += len(res.rows) // many rows make a probe due, so that they are not reread for long
 	f.applyPage(now, r.scan, r, res)
 	for _, s := range r.sharingBacklogs {
 		hasRows := slices.ContainsFunc(res.rows, func(e store.InboxEntry) bool { return e.DefinitionID == s.definition })
@@ -190,7 +192,7 @@ func (f *Feed) applyPage(now time.Time, s *scan, r *Read, res *Result) {
 	page := f.advanceScan(s, r, res)
 	f.deliverScanPage(s, page, res)
 	if page.endsPass {
-		s.position = s.deliveredUpTo
+		s.position = s.deliveredUpTo // the next pass rereads the range in which rows could still appear
 	}
 	switch {
 	case s == &f.live:
@@ -208,7 +210,8 @@ type scanPage struct {
 	endsPass      bool
 }
 
-// advanceScan moves the scan s past the page in res, and returns the part of the page that the current pass may deliver.
+// advanceScan moves the scan s past the page in res, and returns the part of the page that the current pass may
+// deliver. Rows above s.passLimit are withheld, and end the pass.
 func (f *Feed) advanceScan(s *scan, r *Read, res *Result) scanPage {
 	page := scanPage{rows: res.rows}
 	if len(res.rows) > 0 {
@@ -225,14 +228,17 @@ func (f *Feed) advanceScan(s *scan, r *Read, res *Result) scanPage {
 	}
 	page.endsPass = page.withholdsRows || !res.hasMore
 
+	// Large events shorten a page. mayReadBacklog then lets the next page follow after fewer tasks.
 	s.rowsShortOfPage = 0
 	if res.hasMore {
 		s.rowsShortOfPage = f.Page - len(res.rows)
 	}
+	// A finished pass has covered all numbers up to its limit, even if the last of them belong to other slots.
 	reached := page.lastSeq
 	if page.endsPass {
 		reached = s.passLimit
 	}
+	// A row can still appear above the watermark, so the next pass must read that range again.
 	s.deliveredUpTo = max(s.deliveredUpTo, min(reached, s.passWatermark))
 	s.position = max(s.deliveredUpTo, reached)
 	return page
@@ -241,6 +247,8 @@ func (f *Feed) advanceScan(s *scan, r *Read, res *Result) scanPage {
 // setPassLimits fixes how far a new pass of the scan s may deliver rows, and how far it may advance deliveredUpTo. r is
 // the read of the pass's first page, and lastSeq the number of that page's last row.
 func (f *Feed) setPassLimits(s *scan, r *Read, res *Result, lastSeq int64) {
+	// The limit is the highest number known to have been assigned by the time the first page was read. A row above it
+	// may have been sent after a row that the first page could not see yet.
 	s.passLimit = max(r.highestSeq, lastSeq)
 	if res.probeBefore != nil {
 		s.passLimit = max(s.passLimit, res.probeBefore.Last)
@@ -252,7 +260,8 @@ func (f *Feed) setPassLimits(s *scan, r *Read, res *Result, lastSeq int64) {
 }
 
 // deliverScanPage delivers the rows of page that belong to the scan s, together with the overdue and timed rows that
-// were read with the page.
+// were read with the page, and any guests among them. It also keeps a backlog's overdueCursor in step with the overdue
+// rows that it delivers.
 func (f *Feed) deliverScanPage(s *scan, page scanPage, res *Result) {
 	isBacklog := s != &f.live
 	if isBacklog && !s.overdueCursor.isInitialized {
@@ -286,6 +295,7 @@ func (f *Feed) deliverScanPage(s *scan, page scanPage, res *Result) {
 
 // finishPoll updates everything that depends on the live scan, after one of its pages has been delivered.
 func (f *Feed) finishPoll(now time.Time, page scanPage, r *Read, res *Result) {
+	// Delayed events wait until a finished pass has covered their due time: see poll_progress.go.
 	if page.withholdsRows {
 		firstWithheld := &res.rows[len(page.rows)]
 		f.endPassBefore(firstWithheld.Event.CreatedTime)
@@ -294,8 +304,10 @@ func (f *Feed) finishPoll(now time.Time, page scanPage, r *Read, res *Result) {
 	}
 	f.hasNextPage = !page.endsPass
 	foundNewEvent := page.lastSeq > r.highestSeq
+	// If the page has withheld rows, the next pass begins at once to deliver them.
 	f.adaptIntervals(now, foundNewEvent, page.withholdsRows)
 	f.noteSingleCall(page.rows, r.highestSeq)
+	// The page may have closed the gap behind which this process's own sends were held.
 	f.pruneKnown()
 	f.advanceOverKnown(now)
 	f.splitOffFlood(res.rows, res.hasMore)
@@ -304,7 +316,9 @@ func (f *Feed) finishPoll(now time.Time, page scanPage, r *Read, res *Result) {
 // mergeIntoLive moves the slots of a backlog that has caught up to the live scan. The live scan has skipped the rows of
 // those slots so far, so it goes back to the backlog's position.
 func (f *Feed) mergeIntoLive(now time.Time, b *scan) {
+	// When the live scan rereads the backlog's rows, splitOffFlood must not take them for a new flood.
 	f.caughtUpTo[b.definition] = b.passLimit
+	// Own sends to these slots were marked as having nothing to deliver, so the live scan would skip them.
 	f.dropKnown()
 	if !f.hasLiveSlots() { // no other slot needs the rows before the backlog's position
 		f.live.deliveredUpTo = b.deliveredUpTo

@@ -114,10 +114,11 @@ func (f *Feed) beginTimerPass(now time.Time) {
 	w.firstOmittedAt = time.Time{}
 	// Old rows can be skipped only if an earlier pass has read them.
 	w.skipsOldRows = f.hasManyDeadRows && w.hasFinishedPass()
-	if w.skippingPassesLeft > 0 {
+	if w.skippingPassesLeft > 0 { // earlier passes have reread whole pages of old rows
 		w.skipsOldRows = true
 		w.skippingPassesLeft--
 	}
+	// A row can be delegated at any time, so even a pass that skips old rows begins with the delegated rows.
 	if w.skipsOldRows {
 		w.cursor = &store.InboxEntry{Passed: true} // sorts just before the first delegated row
 	}
@@ -266,11 +267,11 @@ func (f *Feed) updateTimerCoverage(now time.Time) {
 	}
 }
 
-// admitTimerRow counts a row of the timer sweep's current pass, and decides whether to deliver or omit it.
+// admitTimerRow charges a row of the timer sweep to the pass's budget of early rows, and returns whether to deliver it.
 //
 // To bound memory, a pass that has found more than Config.MaxEarlyEvents rows that are not due yet omits further rows,
-// unless their execution already has a mailbox. No time then counts as covered, which makes the live scan read an
-// execution's timers together with its other events.
+// unless their execution already has a mailbox. The first omission clears timersCoveredUntil. The live scan then reads
+// an execution's timers together with its other events, so that no event overtakes an omitted timer.
 func (f *Feed) admitTimerRow(now time.Time, e *store.InboxEntry) (isAdmitted bool) {
 	w := &f.timerSweep
 	if e.At.After(now) {

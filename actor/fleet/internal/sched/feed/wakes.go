@@ -34,7 +34,8 @@ func mayEndBackoffs(e *store.InboxEntry) bool {
 	return !reportsRemovedRows
 }
 
-// addTriedRows finds the wake events in rows, and appends the tried rows of their executions. It also returns a
+// addTriedRows appends to rows the tried rows of each execution for which rows has a wake event that can end backoffs.
+// The wake event affects only the events in the mailbox, so they must be delivered together. It also returns a
 // description of the tried rows that it could not append.
 func addTriedRows(src Source, rows []store.InboxEntry) ([]store.InboxEntry, missingTried, error) {
 	wakes := slices.DeleteFunc(slices.Clone(rows), func(e store.InboxEntry) bool { return !mayEndBackoffs(&e) })

@@ -66,7 +66,7 @@ func (f *Feed) updateWatermark(now time.Time, r *Read, res *Result) (hasRewound 
 
 // rewindScansFor makes all scans reread the range in which the slow writer s may have committed rows.
 func (f *Feed) rewindScansFor(s slowWriter) {
-	f.dropKnown()
+	f.dropKnown() // the polls that reread the range also deliver this process's own sends
 	f.live.rewind(s.rowsAbove)
 	for _, b := range f.backlogs {
 		b.rewind(s.rowsAbove)
@@ -79,8 +79,10 @@ func (w *watermark) isSlowWriter(writer string) bool {
 	return slices.ContainsFunc(w.slowWriters, func(s slowWriter) bool { return s.name == writer })
 }
 
-// advanceWatermark adds highestSeq as a pending watermark that waits for the writers in p. It then advances the
-// watermark over the pending ones, oldest first, until it reaches one that must still wait for an open writer.
+// advanceWatermark applies the probe p, which has listed the open writers. highestSeq is the highest sequence number
+// that was known before p. Unless that number is already pending, it becomes a pending watermark that waits for those
+// writers. The watermark then advances over the pending ones, oldest first, until one must still wait for an open
+// writer. A writer that has been waited for longer than Config.MaxWriterWait becomes a slow writer instead.
 func (f *Feed) advanceWatermark(now time.Time, highestSeq int64, p *Probe) {
 	f.nextWriterProbeAt = now.Add(max(minWriterProbeInterval, p.Pause))
 	pendingCount := len(f.pendingWatermarks)

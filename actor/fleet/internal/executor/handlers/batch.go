@@ -76,15 +76,15 @@ func (ex *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 	if err := ex.prefetchChildren(events); fault.IsUnreachable(err) {
 		return attempt.Outcome{Err: err}
 	}
-	began := time.Now()
-	bytes := 0
+	batchBegan := time.Now()
+	batchBytes := 0
 	startedBeforeBatch := record.HasStarted(ex.Stored)
 	for i, e := range events {
 		isBatchEmpty := i == 0
-		if !isBatchEmpty && !ex.hasRoomFor(e, bytes, began) {
+		if !isBatchEmpty && !ex.hasRoomFor(e, batchBytes, batchBegan) {
 			break // The remaining events wait for the next commit.
 		}
-		bytes += len(e.Event.Data.Raw())
+		batchBytes += len(e.Event.Data.Raw())
 		if restarted := ex.prepareExecutionFor(e); restarted {
 			startedBeforeBatch = false
 		}
@@ -163,33 +163,48 @@ func (ex *Executor) handleEvent(e *store.InboxEntry, verdict lifecycle.Verdict) 
 	return err
 }
 
-// finishBatch completes the commit after the batch's last event, and describes it to the scheduler, in out and in the
-// scheduler's task. first is the task's first event.
-func (ex *Executor) finishBatch(first *store.InboxEntry, out *attempt.Outcome) {
+// finishBatch completes the commit after the batch's last event, and reports the batch to the scheduler, mostly through
+// out. firstEvent is the first event of the task.
+func (ex *Executor) finishBatch(firstEvent *store.InboxEntry, out *attempt.Outcome) {
 	if ex.def.Reuse {
 		ex.markReusable()
-		// After a cancellation, the scheduler needs to know which of the waiting events are withdrawn.
-		mayFollowCancellation := first.Event.Kind == record.CancelKind || first.Event.Kind == record.WakeKind
-		if mayFollowCancellation {
-			out.Withdrawn = record.WithdrawnUpTo.Of(ex.batch.commit.Execution)
-			out.WithdrawnAt = record.WithdrawnAt(ex.batch.commit.Execution)
-		}
+		ex.reportWithdrawnEvents(firstEvent, out)
 	}
 	ex.SaveFamily(&ex.batch.commit)
-	// Tell the scheduler whether the commit has SQL of the application, and how much memory it keeps while in flight.
-	contents := hidden.Of(ex.store.Sync()).Contents(&ex.batch.commit)
-	ex.task.Scheduled.HasSQL = contents.HasStatements
-	ex.task.Scheduled.CommitBytes = contents.Bytes
-	ex.task.Scheduled.StateBytes = max(sched.StateSize(ex.Stored), contents.LoadedBytes)
+	ex.describeCommitToScheduler()
 	out.Handled = len(ex.batch.events)
-	out.Ending = ex.endingAfterBatch(first, *out)
+	out.Ending = ex.endingAfterBatch(firstEvent, *out)
 }
 
-// hasRoomFor reports whether e may join the batch. bytes is the size of the events in the batch, and began is when
-// Handle started on them.
-func (ex *Executor) hasRoomFor(e *store.InboxEntry, bytes int, began time.Time) bool {
+// reportWithdrawnEvents records in out which of the waiting events a cancellation has withdrawn. No handler will run
+// for those events, so the scheduler exempts them from all limits. It reports them only if firstEvent, the first event
+// of the task, is a request to cancel or a wake event, which is sent after a cancellation.
+func (ex *Executor) reportWithdrawnEvents(firstEvent *store.InboxEntry, out *attempt.Outcome) {
+	mayFollowCancellation := firstEvent.Event.Kind == record.CancelKind || firstEvent.Event.Kind == record.WakeKind
+	if mayFollowCancellation {
+		out.Withdrawn = record.WithdrawnUpTo.Of(ex.batch.commit.Execution)
+		out.WithdrawnAt = record.WithdrawnAt(ex.batch.commit.Execution)
+	}
+}
+
+// describeCommitToScheduler stores in the scheduler's task what the scheduler must know while the batch's commit is in
+// flight.
+func (ex *Executor) describeCommitToScheduler() {
+	contents := hidden.Of(ex.store.Sync()).Contents(&ex.batch.commit)
+	// With SQL of the application, the task keeps its permits until it ends, because their next holder may read what
+	// the SQL writes.
+	ex.task.Scheduled.HasSQL = contents.HasStatements
+	// Both sizes count against the memory limit for commits. A loaded execution keeps its whole document in memory, so
+	// it takes at least LoadedBytes.
+	ex.task.Scheduled.CommitBytes = contents.Bytes
+	ex.task.Scheduled.StateBytes = max(sched.StateSize(ex.Stored), contents.LoadedBytes)
+}
+
+// hasRoomFor reports whether e may join a batch that already has events. batchBytes is the size of their data, and
+// batchBegan is when Handle started on them.
+func (ex *Executor) hasRoomFor(e *store.InboxEntry, batchBytes int, batchBegan time.Time) bool {
 	b := &ex.batch
-	isFull := bytes > maxBatchBytes || b.tracer.isFull() || b.hasSQL
+	isFull := batchBytes > maxBatchBytes || b.tracer.isFull() || b.hasSQL
 	// Events that follow the end of an execution are dropped. That may happen only once the end is stored.
 	hasUnstoredEnd := b.needsCommit && b.commit.Execution.Status.Finished()
 	// Another job would move the finished one to the id's history, and a commit can move only one job there.
@@ -197,7 +212,7 @@ func (ex *Executor) hasRoomFor(e *store.InboxEntry, bytes int, began time.Time) 
 	if isFull || hasUnstoredEnd || mayHaveEarlierJob {
 		return false
 	}
-	if time.Since(began) > maxBatchDelay {
+	if time.Since(batchBegan) > maxBatchDelay {
 		return false
 	}
 	h := ex.def.handlerForKind(e.Event.Kind)

@@ -32,12 +32,9 @@ func (ex *Executor) handleCancelRequest(request *store.InboxEntry) error {
 		First:        ex.batch.isFirstEvent,
 		HasOnFailure: ex.def.OnFailure != nil,
 	}
-	decision, missingFact := ex.def.DecideCancel(c)
-	for missingFact != lifecycle.Decided {
-		if err := ex.readForCancel(c, missingFact); err != nil {
-			return fault.Unreachable(err)
-		}
-		decision, missingFact = ex.def.DecideCancel(c)
+	decision, err := ex.decideCancel(c)
+	if err != nil {
+		return fault.Unreachable(err)
 	}
 	switch decision {
 	case lifecycle.CancelNothing:
@@ -57,6 +54,19 @@ func (ex *Executor) handleCancelRequest(request *store.InboxEntry) error {
 	return nil
 }
 
+// decideCancel calls [lifecycle.Rules.DecideCancel], and reads each fact that it asks for, until there is a decision.
+func (ex *Executor) decideCancel(c *lifecycle.Cancellation) (lifecycle.CancelDecision, error) {
+	for {
+		decision, missingFact := ex.def.DecideCancel(c)
+		if missingFact == lifecycle.Decided {
+			return decision, nil
+		}
+		if err := ex.readForCancel(c, missingFact); err != nil {
+			return decision, err
+		}
+	}
+}
+
 // cancelExecution runs the execution's cleanup, which is its OnCancel handler if it has one.
 // [lifecycle.Rules.AfterCleanup] then decides what else the step must do: end the execution, withdraw earlier events,
 // or end their backoff.
@@ -65,13 +75,9 @@ func (ex *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) 
 	if err := ex.PerformStep(s, c.Request, c.First, isChildEnd); err != nil {
 		return err
 	}
-	c.MayHaveCallers = ex.process.MayHaveCallers.Load()
-	ending, missingFact := ex.def.AfterCleanup(c, time.Now())
-	for missingFact != lifecycle.Decided {
-		if err := ex.readForCancel(c, missingFact); err != nil {
-			return fault.Unreachable(err)
-		}
-		ending, missingFact = ex.def.AfterCleanup(c, time.Now())
+	ending, err := ex.decideAfterCleanup(c)
+	if err != nil {
+		return fault.Unreachable(err)
 	}
 	if ending.Repeat {
 		// The request has overtaken the execution's first event, which must not run after the last cleanup. So this
@@ -85,14 +91,9 @@ func (ex *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) 
 		record.CancelledUpTo.Set(c.Execution, s.Spawned())
 		s.Ended()
 	}
-	start := c.Creator.Value
-	// A job's record needs its start event. That has not been read yet if the job was stored before its attempt, for
-	// example by a mend.
-	if ex.def.Job && !c.Creator.IsKnown {
-		var err error
-		if start, err = ex.findCreator(c); err != nil {
-			return fault.Unreachable(err)
-		}
+	start, err := ex.startOfCancelledJob(c)
+	if err != nil {
+		return fault.Unreachable(err)
 	}
 	ex.recordFinishedJob(c.Execution, start)
 	if ending.Withdraw {
@@ -102,6 +103,33 @@ func (ex *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) 
 		s.WakeAfterCancel(c.Request.Seq)
 	}
 	return ex.AddStep(s)
+}
+
+// decideAfterCleanup calls [lifecycle.Rules.AfterCleanup], and reads each fact that it asks for, until there is a
+// decision.
+func (ex *Executor) decideAfterCleanup(c *lifecycle.Cancellation) (lifecycle.CancelEnding, error) {
+	// If callers may be waiting, the decision ends the backoff of their calls, so that they get their replies at once.
+	c.MayHaveCallers = ex.process.MayHaveCallers.Load()
+	for {
+		ending, missingFact := ex.def.AfterCleanup(c, time.Now())
+		if missingFact == lifecycle.Decided {
+			return ending, nil
+		}
+		if err := ex.readForCancel(c, missingFact); err != nil {
+			return ending, err
+		}
+	}
+}
+
+// startOfCancelledJob returns the start event of the job that c cancels, which the job's record needs, or nil if none
+// waits. If the definition is not a job, it reads nothing, and returns c.Creator as it is.
+func (ex *Executor) startOfCancelledJob(c *lifecycle.Cancellation) (*store.InboxEntry, error) {
+	// The decision has not asked for the creator if the job was stored before its attempt, for example because an
+	// operator has started it again after a failure.
+	if ex.def.Job && !c.Creator.IsKnown {
+		return ex.findCreator(c)
+	}
+	return c.Creator.Value, nil
 }
 
 // resendCancelRequest queues a new request to cancel behind the waiting events. Because it is a new event, its cleanup

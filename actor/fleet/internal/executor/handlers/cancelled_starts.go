@@ -59,6 +59,12 @@ func (ex *Executor) removeCancelledStart(s *effects.Step) error {
 	if err := ex.archiveWithdrawnJob(start); err != nil {
 		return err
 	}
+	return ex.discardStart(start)
+}
+
+// discardStart removes a start event that is not in the batch. If the event is a call, its caller gets the reply that
+// the call was discarded.
+func (ex *Executor) discardStart(start *store.InboxEntry) error {
 	var answers []store.Reply
 	if record.IsCall(&start.Event) {
 		answers = append(answers, replies.CallDiscarded.To(&start.Event))
@@ -76,18 +82,18 @@ func (ex *Executor) removeCancelledStart(s *effects.Step) error {
 
 // findCancelledStart returns the first scheduled or parked start that was cancelled, or nil. hasMore is true if there
 // is another one.
-func (ex *Executor) findCancelledStart() (first *store.InboxEntry, hasMore bool, err error) {
+func (ex *Executor) findCancelledStart() (start *store.InboxEntry, hasMore bool, err error) {
 	second, err := ex.inbox.FindLasting(ex.ctx, func(e *store.InboxEntry) (stop bool) {
 		if !ex.isCancelledStart(e) {
 			return false
 		}
-		if first == nil {
-			first = e
+		if start == nil {
+			start = e
 			return false
 		}
 		return true
 	})
-	return first, second != nil, err
+	return start, second != nil, err
 }
 
 // isCancelledStart reports whether e is a scheduled or parked start that was cancelled with the stored execution.

@@ -79,11 +79,17 @@ func (ex *Executor) Commit() (stoppedTimers, sentEventIDs []string, err error) {
 	ex.deliverReplies()
 	stoppedTimers = ex.batch.commit.Stops
 	if len(stoppedTimers) > 0 {
-		for i := range ex.batch.commit.Sends {
-			sentEventIDs = append(sentEventIDs, ex.batch.commit.Sends[i].Event.ID)
-		}
+		sentEventIDs = ex.batch.sentEventIDs()
 	}
 	return stoppedTimers, sentEventIDs, nil
+}
+
+// sentEventIDs returns the ids of the events that the batch's commit sends.
+func (b *batch) sentEventIDs() (ids []string) {
+	for i := range b.commit.Sends {
+		ids = append(ids, b.commit.Sends[i].Event.ID)
+	}
+	return ids
 }
 
 // reportEventsTakenOutsideBatch makes the scheduler forget the events that a job's commit has removed in addition to

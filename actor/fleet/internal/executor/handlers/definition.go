@@ -92,6 +92,18 @@ func (h *Handler) isQuick() bool {
 // the handler has never run.
 func (h *Handler) recordRunTime(took time.Duration) { h.lastRunTime.Store(int64(took) + 1) }
 
+// recordNeeds remembers what a call of the handler has turned out to need, so that later calls are prepared for it.
+func (h *Handler) recordNeeds(call *invoke.Call) {
+	// A checkpoint is stored while the handler runs, so from now on the handler starts a new batch.
+	if call.HasCheckpoints() {
+		h.WritesWhileRunning.Store(true)
+	}
+	// A direct call was stopped because the handler needs its event to be stored, so later calls go through the inbox.
+	if call.NeededStoredEvent() {
+		h.Direct.Store(false)
+	}
+}
+
 // staysFinished reports whether the execution x has finished, and the event e does not restart it.
 func (d *Definition) staysFinished(x *store.Execution, e *store.InboxEntry) bool {
 	return x.Status.Finished() && !d.Restarts(x, e)

@@ -96,19 +96,20 @@ func (ex *Executor) Init(d *Definition, task *invoke.Task, v Variant) {
 // Running returns the event whose handler is running and the running note for its row, or nil.
 func (ex *Executor) Running() (*store.InboxEntry, string) { return ex.task.Running() }
 
-// Load sets ex.Stored. If cached is true, it uses the scheduler's prefetched load or the cached state where it can.
-// Otherwise it reads the execution.
-func (ex *Executor) Load(cached bool) (err error) {
+// Load sets ex.Stored. If mayUseCache is true, it prefers the result of the scheduler's prefetch. If there was no
+// prefetch, it keeps the cached state that Init has put into ex.Stored, provided that [isCacheable] allows it. In all
+// other cases it reads the execution.
+func (ex *Executor) Load(mayUseCache bool) (err error) {
 	prefetch := ex.task.Scheduled.Prefetch
-	if cached && prefetch != nil {
+	if mayUseCache && prefetch != nil {
 		ex.Stored, err = ex.prepareLoaded(prefetch.Await())
 		if err == nil {
 			return nil
 		}
 		// The prefetch has failed, so the execution is read again below.
 	}
-	canUseCache := cached && isCacheable(ex.Stored)
-	if !canUseCache {
+	usesCachedState := mayUseCache && isCacheable(ex.Stored)
+	if !usesCachedState {
 		ex.Stored, err = ex.load()
 	}
 	return err

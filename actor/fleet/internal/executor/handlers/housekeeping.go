@@ -30,11 +30,12 @@ func (d *Definition) mayRunCode(v lifecycle.Verdict, x *store.Execution) bool {
 	return true
 }
 
-// endingAfterBatch tells the scheduler whether the execution is cleaning up or has been cancelled, now that the batch
-// is handled. first is the task's first event.
-func (ex *Executor) endingAfterBatch(first *store.InboxEntry, out attempt.Outcome) sched.Ending {
+// endingAfterBatch returns what the scheduler is told about the execution after the batch: Closing if a cleanup is
+// still to be done, Ended if the execution is cancelled, and otherwise NotEnding. firstEvent is the first event of the
+// task, and out is the outcome of the batch.
+func (ex *Executor) endingAfterBatch(firstEvent *store.InboxEntry, out attempt.Outcome) sched.Ending {
 	status := ex.batch.commit.Execution.Status
-	cleanupNeedsWorker := out.NeedsWorker && first.Event.Kind == record.CancelKind
+	cleanupNeedsWorker := out.NeedsWorker && firstEvent.Event.Kind == record.CancelKind
 	isCancelled := !out.NeedsWorker && status == store.StatusCancelled
 	// The cleanup of a workflow run can take several tasks, while the run waits for its children or compensates.
 	wasClosingRun := ex.def.Workflow && ex.task.Scheduled.Closing

@@ -46,25 +46,37 @@ func (ex *Executor) recordFinishedJob(x *store.Execution, start *store.InboxEntr
 	record.KeepJob(x, end, maxBytes)
 }
 
-// recordJobAttempt remembers a call of a job's function for the job's record, and counts it in the definition's
-// statistics. It ignores calls of other handlers, including OnFailure. An attempt that postponed the job or was
-// cancelled counts as neither a success nor a failure.
+// recordJobAttempt remembers and counts the call of e's handler, if that was a job's function. It ignores calls of
+// other handlers, including OnFailure. err is the result of the call.
 func (ex *Executor) recordJobAttempt(e *store.InboxEntry, began time.Time, took time.Duration, err error) {
 	isJob := ex.def.Tally != nil // Only jobs have statistics.
 	calledJobFunction := isJob && e.Event.Kind == record.StartKind && !lifecycle.IsExhausted(e)
 	if !calledJobFunction {
 		return
 	}
+	ex.rememberJobAttempt(e, began, took, err)
+	ex.countJobAttempt(began, took, err)
+}
+
+// rememberJobAttempt keeps an attempt of a job for [Executor.recordFinishedJob]. start is the job's start event, and err
+// is the attempt's result.
+func (ex *Executor) rememberJobAttempt(start *store.InboxEntry, began time.Time, took time.Duration, err error) {
 	ex.batch.jobAttempt = record.Attempt{Began: began, Took: took, Process: lease.WorkerName()}
-	succeeded := err == nil
-	if !succeeded {
-		attemptNumber := e.Attempts + 1
-		ex.def.failedAttempts.remember(e.Seq, attemptNumber, ex.batch.jobAttempt)
+	// After a failure the job may end in a later task, which has another batch.
+	if err != nil {
+		attemptNumber := start.Attempts + 1
+		ex.def.failedAttempts.remember(start.Seq, attemptNumber, ex.batch.jobAttempt)
 	}
 	// Only this task needs the stack from memory. A later task finds it in the event's row.
 	if panicked, ok := errors.AsType[*actor.PanicError](err); ok {
 		ex.batch.jobAttempt.Stack = string(panicked.Stack)
 	}
+}
+
+// countJobAttempt counts an attempt of a job, which has returned err, in the definition's statistics. An attempt that
+// postponed the job, or failed in a cancelled task, is neither a success nor a failure, and is not counted.
+func (ex *Executor) countJobAttempt(began time.Time, took time.Duration, err error) {
+	succeeded := err == nil
 	wasPostponedOrCancelled := !succeeded && (fault.IsAgain(err) || ex.task.Cancelled())
 	if !wasPostponedOrCancelled {
 		ended := began.Add(took)

@@ -45,9 +45,10 @@ func (ex *Executor) scheduleNextTick(e *store.InboxEntry) error {
 	return ex.commitBeforeParking(&s.Commit, "fleet: a schedule stands still until its parked tick is replayed or discarded")
 }
 
-// halt suspends x until the parked event e has been replayed and handled. why is e's error.
-func (ex *Executor) halt(x *store.Execution, e *store.InboxEntry, why error) error {
-	record.Halt(x, e, fault.Text(why))
+// halt commits x as suspended, until e, which is about to be parked with eventErr, has been replayed and handled. x is
+// a copy of the stored execution, or the next run of a reused id.
+func (ex *Executor) halt(x *store.Execution, e *store.InboxEntry, eventErr error) error {
+	record.Halt(x, e, fault.Text(eventErr))
 	if ex.def.Workflow {
 		record.ParkRun(x, e)
 	}
@@ -90,12 +91,12 @@ func (ex *Executor) storeChildWithParent(start *store.InboxEntry) error {
 	return ex.commitBeforeParking(&store.Commit{Execution: x}, "fleet: a child whose start is parked may not know its parent")
 }
 
-// commitBeforeParking commits c and updates ex.Stored. If the database refuses c, the event must still be parked, so
-// the function only logs consequence and returns nil.
-func (ex *Executor) commitBeforeParking(c *store.Commit, consequence string) error {
+// commitBeforeParking commits c and updates ex.Stored. If the database refuses c permanently, the event must still be
+// parked, so the function only logs logText, which describes the consequence, and returns nil.
+func (ex *Executor) commitBeforeParking(c *store.Commit, logText string) error {
 	done, err := ex.task.Commit(c)
 	if attempt.Refused(err) {
-		ex.log.Error(consequence, "definition", ex.def.Name, "execution", ex.id, "error", err)
+		ex.log.Error(logText, "definition", ex.def.Name, "execution", ex.id, "error", err)
 		return nil
 	}
 	if err != nil {

@@ -48,20 +48,20 @@ func (ex *Executor) reportLostTicks(lost []store.InboxEntry) {
 	}
 }
 
-// reportSkippedTicks warns if the schedule skips ticks, because they fell due while the previous tick was overdue. next
-// may be nil.
-func (ex *Executor) reportSkippedTicks(next *effects.Successor) {
+// reportSkippedTicks warns if a schedule skips ticks, because they fell due while the tick that was just handled was
+// overdue. successor describes the schedule's next tick, and is nil if the handled event was not a tick.
+func (ex *Executor) reportSkippedTicks(successor *effects.Successor) {
 	const text = "fleet: ticks were skipped, because an earlier tick ran late"
-	if next == nil {
+	if successor == nil {
 		return
 	}
-	first, hasSkipped := next.FirstSkipped()
+	firstSkipped, hasSkipped := successor.FirstSkipped()
 	if !hasSkipped {
 		return
 	}
 	// A definition may have a timer in each of a million executions, so it is reported only once. A periodic job has a
 	// single schedule, and is reported every time.
 	if ex.holdsPeriodicSchedule() || ex.process.IsNewMistake(ex.def.Name, text) {
-		ex.log.Warn(text, "definition", ex.def.Name, "execution", ex.id, "late_tick", next.Last, "first_skipped", first, "next_tick", next.Tick)
+		ex.log.Warn(text, "definition", ex.def.Name, "execution", ex.id, "late_tick", successor.Last, "first_skipped", firstSkipped, "next_tick", successor.Tick)
 	}
 }

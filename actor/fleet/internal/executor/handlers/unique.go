@@ -152,14 +152,15 @@ func (ex *Executor) decideMerge(m *lifecycle.Merge) (lifecycle.MergeDecision, er
 	}
 }
 
-// resendAfter sends a copy of e that is due just after due, or just after now if that is later. It returns errSentAgain
-// if the send has succeeded.
-func (ex *Executor) resendAfter(e *store.InboxEntry, due time.Time) error {
+// resendAfter sends a copy of e, so that it runs after another job, which is due at otherDue. The copy is due just
+// after that time, or just after the current time if that is later. resendAfter returns errSentAgain if the send has
+// succeeded.
+func (ex *Executor) resendAfter(e *store.InboxEntry, otherDue time.Time) error {
 	again := *e
 	record.KeepSeq(&again) // A request to cancel that covers e must cover the copy too.
 	// Both times are rounded to milliseconds, so adding only one millisecond might not give a later time.
 	const marginMillis = 2
-	laterMillis := max(due.UnixMilli(), time.Now().UnixMilli())
+	laterMillis := max(otherDue.UnixMilli(), time.Now().UnixMilli())
 	again.At = time.UnixMilli(laterMillis + marginMillis)
 	_, err := ex.store.Send(ex.ctx, again.Send).Await(ex.ctx)
 	return cmp.Or(err, errSentAgain)

@@ -160,13 +160,7 @@ func (ex *Executor) callHandler(h *Handler, s *effects.Step, e *store.InboxEntry
 		call.MarkFailed(x.Error)
 		ex.batch.endedAsFailed = true
 	}
-	if call.HasCheckpoints() {
-		h.WritesWhileRunning.Store(true)
-	}
-	// A direct call was stopped because the handler needs its event to be stored, so later calls go through the inbox.
-	if call.NeededStoredEvent() {
-		h.Direct.Store(false)
-	}
+	h.recordNeeds(call)
 	took := time.Since(call.Began)
 	h.recordRunTime(took)
 	ex.recordJobAttempt(e, call.Began, took, cmp.Or(err, s.Err))

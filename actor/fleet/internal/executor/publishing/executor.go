@@ -80,25 +80,25 @@ func (ex *executor[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 	}
 	call := ex.task.Start(ex.publisher.target, ex.deliveryTimeout(len(events)), events[0], record.Carried{})
 	failedBefore := events[0].Attempts > 0 || events[0].Crashes > 0
-	sent, err := ex.publisher.deliver(call.PublisherContext(), messages, failedBefore)
+	deliveredCount, err := ex.publisher.deliver(call.PublisherContext(), messages, failedBefore)
 	err = call.End(err)
 	// An outcome's error belongs to the event after the handled ones, and there is none if all were delivered.
-	if sent == len(events) {
+	if deliveredCount == len(events) {
 		err = nil
 	}
-	ex.delivered = events[:sent]
-	return attempt.Outcome{Handled: sent, Err: err}
+	ex.delivered = events[:deliveredCount]
+	return attempt.Outcome{Handled: deliveredCount, Err: err}
 }
 
 // deliveryTimeout returns the time limit for delivering a number of messages. Each call of the publish function has its
 // own timeout, so this limit only matters if the function ignores that. It leaves time for waiting, for a shared call,
 // and for one call for each message.
-func (ex *executor[M]) deliveryTimeout(messages int) time.Duration {
+func (ex *executor[M]) deliveryTimeout(messageCount int) time.Duration {
 	const year = 365 * 24 * time.Hour
 	const extraCalls = 2 // the shared call, and the time of one more to spare
 	perCall := ex.publisher.policy.Timeout
 	cappedPerCall := min(perCall, year) // A huge timeout would overflow the product.
-	total := slowCallAfter + time.Duration(messages+extraCalls)*cappedPerCall
+	total := slowCallAfter + time.Duration(messageCount+extraCalls)*cappedPerCall
 	// The cap must not make the limit shorter than a single call's timeout.
 	return max(perCall, total)
 }

@@ -36,7 +36,7 @@ type publisher[M message] struct {
 // submission holds the messages of one execution that wait for a batched call, and afterwards their outcome.
 type submission[M message] struct {
 	messages       []M
-	sent           int           // how many of the messages were delivered
+	delivered      int           // how many of the messages were delivered
 	err            error         // the error of the batched call, unless all messages were delivered
 	wasOnlyMessage bool          // the call had a single message, so err is that message's own
 	isDone         bool          // the call has ended, and the fields above are set
@@ -49,7 +49,7 @@ type submission[M message] struct {
 // It first tries a call that is shared with other executions. If that fails, any of its messages may be the cause, so
 // the remaining ones are sent one by one. If failedBefore is true, they are sent one by one from the start, so that
 // they do not fail the messages of others again.
-func (pub *publisher[M]) deliver(ctx context.Context, messages []M, failedBefore bool) (sent int, err error) {
+func (pub *publisher[M]) deliver(ctx context.Context, messages []M, failedBefore bool) (delivered int, err error) {
 	if !failedBefore {
 		shared := pub.deliverShared(ctx, messages)
 		if shared.err == nil {
@@ -58,21 +58,21 @@ func (pub *publisher[M]) deliver(ctx context.Context, messages []M, failedBefore
 		if shared.wasOnlyMessage { // The message has already failed on its own.
 			return 0, shared.err
 		}
-		sent = shared.sent
+		delivered = shared.delivered
 	}
-	for sent < len(messages) {
+	for delivered < len(messages) {
 		if err := context.Cause(ctx); err != nil {
-			return sent, err
+			return delivered, err
 		}
-		single := messages[sent : sent+1]
+		single := messages[delivered : delivered+1]
 		publishErr := fault.Safely(func() error { return pub.callPublish(ctx, single) })
-		delivered, err := countDelivered(len(single), publishErr)
+		n, err := countDelivered(len(single), publishErr)
 		if err != nil {
-			return sent, err
+			return delivered, err
 		}
-		sent += delivered
+		delivered += n
 	}
-	return sent, nil
+	return delivered, nil
 }
 
 // deliverShared queues messages for the next batched call, and waits for their outcome. There is no background
@@ -124,17 +124,17 @@ func (pub *publisher[M]) publishBatchAndLock(ctx context.Context, batch []*submi
 	err = fault.Safely(func() error { return pub.callPublish(ctx, all) })
 }
 
-// finishSubmissions stores the outcome of a batched call in its submissions, and wakes their tasks. The call had total
-// messages, and returned publishErr. The caller holds pub.mu.
-func (pub *publisher[M]) finishSubmissions(batch []*submission[M], total int, publishErr error) {
+// finishSubmissions stores the outcome of a batched call in its submissions, and wakes their tasks. The call had
+// messageCount messages, and returned publishErr. The caller holds pub.mu.
+func (pub *publisher[M]) finishSubmissions(batch []*submission[M], messageCount int, publishErr error) {
 	// The delivered messages are the first ones of the call, so they are credited to the submissions in order.
-	uncredited, err := countDelivered(total, publishErr)
+	uncredited, err := countDelivered(messageCount, publishErr)
 	for _, s := range batch {
 		s.isDone = true
-		s.wasOnlyMessage = total == 1
-		s.sent = min(uncredited, len(s.messages))
-		uncredited -= s.sent
-		if s.sent < len(s.messages) {
+		s.wasOnlyMessage = messageCount == 1
+		s.delivered = min(uncredited, len(s.messages))
+		uncredited -= s.delivered
+		if s.delivered < len(s.messages) {
 			s.err = err
 		}
 		bell.Ring(s.wake)
@@ -148,19 +148,19 @@ func (pub *publisher[M]) callPublish(ctx context.Context, messages []M) error {
 	return fault.WithCause(ctx, pub.publish(ctx, messages))
 }
 
-// countDelivered interprets err, the result of publishing total messages. It returns how many were delivered, and an
-// error unless all were.
-func countDelivered(total int, err error) (delivered int, _ error) {
+// countDelivered interprets err, which the publish function has returned for messageCount messages. It returns how many
+// were delivered, and err unless all were. After an error, messages count as delivered only if a [Partial] says so.
+func countDelivered(messageCount int, err error) (delivered int, _ error) {
 	if err == nil {
-		return total, nil
+		return messageCount, nil
 	}
 	var partial Partial
 	isPartial := errors.As(err, &partial)
 	switch {
 	case !isPartial || partial.N <= 0:
 		return 0, err
-	case partial.N >= total:
-		return total, nil
+	case partial.N >= messageCount:
+		return messageCount, nil
 	}
 	return partial.N, err
 }
